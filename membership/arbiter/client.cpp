@@ -18,6 +18,7 @@ void Client::take_over(const Client& old) {
   report_ = old.report_;
   yes_ = old.yes_;
   carried_ = old.carried_;
+  voted_ = old.voted_;
 }
 
 ClientOutput Client::start(Instant now) {
@@ -74,11 +75,16 @@ ClientOutput Client::on_frame(BytesView bytes, Instant now) {
   } else if (state_ != State::up) {
     end(msg::arbiter::not_authenticated(), now, out);
   } else if (const auto* vote = std::get_if<Vote>(&*message)) {
+    voted_ = now;
+    last_answered_.clear();
     on_vote(*vote, out);
+  } else if (const auto* last = std::get_if<LastAnswered>(&*message)) {
+    if (report_ && report_->configured.contains(last->node)) last_answered_[last->node] = now - last->age;
   } else if (const auto* pong = std::get_if<Pong>(&*message)) {
     const auto sent = std::find_if(unanswered_.begin(), unanswered_.end(), [&](const auto& p) { return p.first == pong->number; });
     if (sent != unanswered_.end()) {
       good_until_ = std::max(good_until_.value_or(sent->second + lease_), sent->second + lease_);
+      answered_ = sent->second;
       unanswered_.erase(unanswered_.begin(), sent + 1);
       good_ = now < *good_until_;
     }
@@ -190,6 +196,17 @@ ClientOutput Client::on_tick(Instant now) {
     ping(now, out);
   }
   return out;
+}
+
+ClientOutput Client::ping_now(Instant now) {
+  if (state_ == State::up) next_ = now;
+  return on_tick(now);
+}
+
+Instant Client::silent_since(NodeId node) const {
+  // An arbiter grants the vote only after all other partitions have lost it.
+  const auto reported = last_answered_.find(node);
+  return reported == last_answered_.end() ? voted_ : reported->second;
 }
 
 void Client::ping(Instant now, ClientOutput& out) {

@@ -2,6 +2,7 @@
 // It does no I/O and counts no votes.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
 #include <variant>
@@ -62,6 +63,16 @@ class Client {
   /// It has refused the vote for `ring`.
   [[nodiscard]] bool is_refused(const RingId& ring) const { return no_ && no_->ring == ring; }
 
+  /// Sends the next ping early, because the watchdog needs a recent answer.
+  [[nodiscard]] ClientOutput ping_now(Instant now);
+  /// Returns when the last answered ping was sent.
+  [[nodiscard]] std::optional<Instant> last_answered_ping() const { return answered_; }
+  /// Returns the end of the lease. Requires keeps_vote().
+  [[nodiscard]] Instant vote_expires() const { return *good_until_; }
+  /// Returns a time after which `node` has sent no ping that was answered while it kept the vote. Requires has_vote()
+  /// for a ring without that node.
+  [[nodiscard]] Instant silent_since(NodeId node) const;
+
  private:
   enum class State { idle, connecting, proving, up };
   void begin(Instant now, ClientOutput& out);
@@ -86,6 +97,9 @@ class Client {
   std::vector<std::pair<std::uint64_t, Instant>> unanswered_;
   std::optional<Report> report_;
   std::optional<Vote> yes_, no_;
+  std::optional<Instant> answered_;
+  Instant voted_{};  ///< when the last vote arrived
+  std::map<NodeId, Instant> last_answered_;  ///< what the arbiter reported with that vote
   bool carried_ = false;  ///< the last ring's vote was good when that ring broke up
   std::optional<std::uint64_t> to_acknowledge_;
   std::string last_refusal_;

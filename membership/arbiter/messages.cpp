@@ -9,7 +9,7 @@
 namespace relevo::arbiter {
 namespace {
 
-enum class Type : std::uint8_t { hello = 1, welcome, refused, report, vote, vote_taken, ping, pong };
+enum class Type : std::uint8_t { hello = 1, welcome, refused, report, vote, vote_taken, ping, pong, last_answered };
 
 void put(Writer& out, const RingId& ring) {
   out.u32(ring.rep.value);
@@ -63,6 +63,11 @@ struct Encoder {
   void operator()(const VoteTaken& v) { number(Type::vote_taken, v.number); }
   void operator()(const Ping& v) { number(Type::ping, v.number); }
   void operator()(const Pong& v) { number(Type::pong, v.number); }
+  void operator()(const LastAnswered& v) {
+    type(Type::last_answered);
+    out.u32(v.node.value);
+    out.u32(static_cast<std::uint32_t>(std::clamp<std::int64_t>(to_ms(v.age), 0, UINT32_MAX)));
+  }
   void number(Type t, std::uint64_t n) {
     type(t);
     out.u64(n);
@@ -151,6 +156,7 @@ std::optional<Message> read_body(Type type, Reader& in) {
     case Type::vote_taken: return VoteTaken{in.u64()};
     case Type::ping: return Ping{in.u64()};
     case Type::pong: return Pong{in.u64()};
+    case Type::last_answered: return LastAnswered{NodeId{in.u32()}, std::chrono::milliseconds(in.u32())};
   }
   return std::nullopt;
 }

@@ -17,7 +17,9 @@
 namespace relevo::arbiter {
 
 /// The greatest version both sides know is spoken; 1 is the first.
-constexpr std::uint16_t protocol = 1;
+constexpr std::uint16_t protocol = 2;
+/// The first version with LastAnswered.
+constexpr std::uint16_t last_answered_protocol = 2;
 /// Longest frame before a node has proven itself, and after.
 constexpr std::size_t max_frame_before = 4096;
 constexpr std::size_t max_frame = 65536;
@@ -101,8 +103,14 @@ struct Pong {
   std::uint64_t number = 0;
   bool operator==(const Pong&) const = default;
 };
+/// Follows a yes. The arbiter has not answered a ping of `node` for `age`, which shortens the wait for its watchdog.
+struct LastAnswered {
+  NodeId node;
+  Duration age{};
+  bool operator==(const LastAnswered&) const = default;
+};
 
-using Message = std::variant<Hello, Welcome, Refused, Report, Vote, VoteTaken, Ping, Pong>;
+using Message = std::variant<Hello, Welcome, Refused, Report, Vote, VoteTaken, Ping, Pong, LastAnswered>;
 
 [[nodiscard]] Bytes encode(const Message& message);
 /// Nothing when the bytes are no message; any bytes are safe.

@@ -63,6 +63,7 @@ void Server::on_hello(ConnectionId id, Connection& connection, const Hello& hell
   if (hello.version < 1) return refuse(id, msg::arbiter::invalid_protocol(), out);
   connection.cluster = hello.cluster;
   connection.node = hello.node;
+  connection.version = hello.version;
   connection.settings = hello.settings;
   connection.heard = now;
   auto& nodes = cluster->second.nodes;
@@ -76,7 +77,7 @@ void Server::on_hello(ConnectionId id, Connection& connection, const Hello& hell
   out.frames.push_back({id, encode(Welcome{std::min(hello.version, protocol), lease_,
                                            prove(token, connection.binding, Side::arbiter, hello)})});
   out.notes.push_back({Level::info, msg::arbiter::node_connected(hello.cluster, hello.node, connection.address)});
-  take(hello.cluster, cluster->second, cluster->second.court.on_connected(hello.node, now), out);
+  take(hello.cluster, cluster->second, cluster->second.court.on_connected(hello.node, now), now, out);
 }
 
 void Server::on_message(ConnectionId id, Connection& connection, Message message, Instant now, ServerOutput& out) {
@@ -86,19 +87,31 @@ void Server::on_message(ConnectionId id, Connection& connection, Message message
   // Any sign of life shows that the node was there, but only a ping is what it measures its lease by.
   if (const auto* ping = std::get_if<Ping>(&message)) {
     cluster.court.on_ping(connection.node, now);
+    if (cluster.answered.size() > max_nodes) cluster.answered.clear();
+    cluster.answered[connection.node] = now;
     out.frames.push_back({id, encode(Pong{ping->number})});
   } else if (auto* report = std::get_if<Report>(&message)) {
-    take(it->first, cluster, cluster.court.on_report(connection.node, connection.settings, std::move(*report), now), out);
+    take(it->first, cluster, cluster.court.on_report(connection.node, connection.settings, std::move(*report), now), now, out);
   } else if (const auto* taken = std::get_if<VoteTaken>(&message)) {
-    take(it->first, cluster, cluster.court.on_taken(connection.node, taken->number, now), out);
+    take(it->first, cluster, cluster.court.on_taken(connection.node, taken->number, now), now, out);
   } else {
     drop(id, msg::arbiter::unexpected_node_message(), now, out);
   }
 }
 
-void Server::take(const std::string& name, Cluster& cluster, CourtOutput output, ServerOutput& out) {
-  for (const auto& send : output.sends)
-    if (const auto to = cluster.nodes.find(send.node); to != cluster.nodes.end()) out.frames.push_back({to->second, encode(send.vote)});
+void Server::send_vote(const Cluster& cluster, NodeId to, const Vote& vote, Instant now, ServerOutput& out) const {
+  const auto connection = cluster.nodes.find(to);
+  if (connection == cluster.nodes.end()) return;
+  const auto id = connection->second;
+  out.frames.push_back({id, encode(vote)});
+  const auto seat = cluster.court.seats().find(to);
+  if (!vote.yes || connections_.at(id).version < last_answered_protocol || seat == cluster.court.seats().end()) return;
+  for (const auto& [node, time] : cluster.answered)
+    if (!seat->second.report.members.contains(node)) out.frames.push_back({id, encode(LastAnswered{node, now - time})});
+}
+
+void Server::take(const std::string& name, Cluster& cluster, CourtOutput output, Instant now, ServerOutput& out) {
+  for (const auto& send : output.sends) send_vote(cluster, send.node, send.vote, now, out);
   if (output.store) out.stores.push_back({name, output.store->number, encode(*output.store)});
   for (auto& n : output.notes) out.notes.push_back({n.level, msg::arbiter::cluster_context(name, n.message)});
 }
@@ -128,7 +141,7 @@ void Server::forget(ConnectionId id, Instant now, ServerOutput& out) {
   const auto node = cluster->second.nodes.find(gone.node);
   if (node == cluster->second.nodes.end() || node->second != id) return;
   cluster->second.nodes.erase(node);
-  take(cluster->first, cluster->second, cluster->second.court.on_lost(gone.node, now), out);
+  take(cluster->first, cluster->second, cluster->second.court.on_lost(gone.node, now), now, out);
 }
 
 ServerOutput Server::on_closed(ConnectionId id, Instant now) {
@@ -139,7 +152,7 @@ ServerOutput Server::on_closed(ConnectionId id, Instant now) {
 
 ServerOutput Server::on_stored(const std::string& name, std::uint64_t number, Instant now) {
   ServerOutput out;
-  if (const auto it = clusters_.find(name); it != clusters_.end()) take(name, it->second, it->second.court.on_stored(number, now), out);
+  if (const auto it = clusters_.find(name); it != clusters_.end()) take(name, it->second, it->second.court.on_stored(number, now), now, out);
   return out;
 }
 
@@ -160,7 +173,7 @@ ServerOutput Server::on_tick(Instant now) {
   for (const auto& [id, connection] : connections_)
     if (!connection.cluster.empty() && now - connection.heard > lease_ + margin_of(lease_)) silent.push_back(id);
   for (const auto id : silent) drop(id, msg::arbiter::node_timeout(), now, out);
-  for (auto& [name, cluster] : clusters_) take(name, cluster, cluster.court.on_tick(now), out);
+  for (auto& [name, cluster] : clusters_) take(name, cluster, cluster.court.on_tick(now), now, out);
   return out;
 }
 

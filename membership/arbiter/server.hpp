@@ -91,6 +91,7 @@ class Server {
     Token token{};
     Court court;
     std::map<NodeId, ConnectionId> nodes;
+    std::map<NodeId, Instant> answered{};  ///< when the last ping of each node arrived
   };
   struct Connection {
     Binding binding{};
@@ -99,13 +100,15 @@ class Server {
     NodeId node;
     Settings settings;
     Instant heard;
+    std::uint16_t version = 0;
   };
   void on_hello(ConnectionId id, Connection& connection, const Hello& hello, Instant now, ServerOutput& out);
   void on_message(ConnectionId id, Connection& connection, Message message, Instant now, ServerOutput& out);
   void drop(ConnectionId id, const UserMessage& why, Instant now, ServerOutput& out);
   void refuse(ConnectionId id, const UserMessage& why, ServerOutput& out);
   void forget(ConnectionId id, Instant now, ServerOutput& out);
-  void take(const std::string& name, Cluster& cluster, CourtOutput output, ServerOutput& out);
+  void take(const std::string& name, Cluster& cluster, CourtOutput output, Instant now, ServerOutput& out);
+  void send_vote(const Cluster& cluster, NodeId to, const Vote& vote, Instant now, ServerOutput& out) const;
 
   Duration lease_;
   std::map<std::string, Cluster> clusters_;

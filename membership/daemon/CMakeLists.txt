@@ -3,7 +3,7 @@ list(FILTER daemon_sources EXCLUDE REGEX "/main\\.cpp$")
 relevo_library(membership_daemon SHELL SOURCES ${daemon_sources}
   DEPS relevo_common_base relevo_common_config relevo_common_ipc relevo_common_log relevo_common_io relevo_common_io_tls
     relevo_common_config_edit relevo_membership_seal relevo_membership_groups relevo_membership_stack
-    relevo_membership_client nlohmann_json::nlohmann_json PkgConfig::SODIUM)
+    relevo_membership_client relevo_membership_watchdog_host nlohmann_json::nlohmann_json PkgConfig::SODIUM)
 
 add_executable(relevo-membershipd main.cpp)
 target_compile_definitions(relevo-membershipd PRIVATE RELEVO_VERSION="${PROJECT_VERSION}")

@@ -9,6 +9,7 @@
 #include "common/log/log.hpp"
 #include "common/message/codes/membership.hpp"
 #include "membership/daemon/report.hpp"
+#include "membership/watchdog/host/service.hpp"
 
 namespace relevo::membership {
 
@@ -26,7 +27,9 @@ Daemon::Daemon(io::Loop& loop, Setup setup)
       names_timer_(loop),
       alarm_(loop, [this] { on_alarm(); }) {}
 
-Daemon::~Daemon() = default;
+Daemon::~Daemon() {
+  if (watchdog_) watchdog_->stop();
+}
 
 Result<std::unique_ptr<Daemon>> Daemon::create(io::Loop& loop, Setup setup, stack::Random& random) {
   std::unique_ptr<Daemon> daemon(new Daemon(loop, std::move(setup)));
@@ -93,6 +96,7 @@ Status Daemon::start() {
   if (auto refused = step(stack::Start{stored, floor}))
     return fail(refused->kind, msg::membership::ring_number_unusable(refused->reason, setup_.root.state_dir()));
   started_ = true;
+  start_watchdog();
   arbiter_.configure(setup_.config.quorum.device);
   if (failed_) return fail(msg::membership::first_ring_not_stored(setup_.root.state_dir()));
   after_steps();
@@ -112,6 +116,7 @@ std::optional<Error> Daemon::step(const stack::Input& input) {
   if (misses_.is_news(armed_, now, setup_.config.totem.link_timeout / 3)) misses_.add(*armed_, now, std::chrono::system_clock::now());
   auto output = stack_->step(input, now);
   auto refused = std::move(output.refused);
+  for (auto& packet : output.watchdog_packets) watchdog_packets_.push_back(std::move(packet));
   perform(std::move(output));
   if (started_) store_.expect(stack_->greatest_ring_seq());
   return refused;
@@ -148,6 +153,7 @@ void Daemon::after_steps() {
     tick();
     next = next_tick();
   }
+  drive_watchdog();
   in_turn_ = false;
   outbox_.flush(sockets_);
   arm_timer(next);
@@ -214,12 +220,14 @@ void Daemon::stop(const UserMessage& why) {
   outbox_.flush(sockets_);
   stopping_ = true;
   alarm_.clear();
+  if (watchdog_) watchdog_->stop();
   sessions_->close();
   loop_.stop();
 }
 
 Result<std::string> Daemon::report(const std::string& what) const {
   if (what == "keys") return keys_report();
+  if (what == "watchdog") return std::string(as_text(watchdog::encode(watchdog_->state())));
   if (what == "groups") return groups_report(*stack_);
   if (what == "cmap") return cmap_report(configuration_map(stack_->status(), setup_.config, {joins_, last_reload_, debug_, admitted_}));
   if (what == "cmap-stats") return cmap_report(since_cleared(statistics_map(stack_->status(), shell_facts()), cleared_));
@@ -239,6 +247,7 @@ bool Daemon::refuse_aside(const std::string& command, const Reply& reply) const 
 }
 
 void Daemon::control(const std::string& command, const Reply& reply) {
+  if (const auto parsed = watchdog::parse_command(command)) return watchdog_->execute(*parsed, reply);
   if (refuse_aside(command, reply)) return;
   if (trim(command) == "reload") return reload(reply);
   if (control_votes(command, reply) || control_keys(command, reply)) return;

@@ -23,6 +23,10 @@
 #include "membership/stack/disk_gate.hpp"
 #include "membership/stack/stack.hpp"
 
+namespace relevo::watchdog {
+class Service;
+}
+
 namespace relevo::membership {
 
 /// One run of the daemon.
@@ -107,6 +111,9 @@ class Daemon {
   void keep_names();
   void look_for_names();
   void names_are_back(NodeAddresses found);
+  // watchdog.cpp
+  void start_watchdog();
+  void drive_watchdog();
   // keys.cpp
   void perform_keys(const stack::Output& output);
   bool control_keys(const std::string& command, const Reply& reply);
@@ -150,6 +157,8 @@ class Daemon {
   bool still_ = false;        ///< standing still for local programs that read too slowly
   std::unique_ptr<Sessions> sessions_;
   ArbiterLink arbiter_;
+  std::unique_ptr<watchdog::Service> watchdog_;
+  std::vector<std::pair<NodeId, Bytes>> watchdog_packets_;  ///< received in this turn
   io::Timer breath_;
   io::Timer disk_limit_;  ///< for a ring number that is being written
   io::Timer names_timer_;

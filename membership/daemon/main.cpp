@@ -17,6 +17,7 @@
 #include "membership/daemon/key_file.hpp"
 #include "membership/daemon/priority.hpp"
 #include "membership/daemon/setup.hpp"
+#include "membership/watchdog/host/keeper.hpp"
 
 namespace {
 
@@ -94,6 +95,7 @@ int run(const membership::CommandLine& line, bool debug) {
 }  // namespace
 
 int main(int argc, char** argv) {
+  if (argc == 2 && std::string_view(argv[0]) == watchdog::keeper_name) return watchdog::keeper_main(argv[1]);
   membership::CommandLine line;
   bool debug = false, only_test = false;
   args::OptionGroup options;

@@ -12,6 +12,7 @@
 #include "membership/daemon/config_file.hpp"
 #include "membership/daemon/daemon.hpp"
 #include "membership/reload/in_force.hpp"
+#include "membership/watchdog/host/service.hpp"
 
 namespace relevo::membership {
 
@@ -73,6 +74,7 @@ void Daemon::look_for_moved_hosts(Candidate same, Reply reply) {
 
 void Daemon::nothing_to_change(const Reply& reply) {
   load_access();  // Each node has its own uidgid.d directories.
+  watchdog_->configure(setup_.config);
   log_with("");
   file_trouble_ = {};  // The file matches the active configuration again.
   const auto words = msg::reload::file_matches(setup_.config_path);
@@ -175,8 +177,10 @@ void Daemon::look(const std::string& text, std::optional<reload::Id> attempt, st
                   // What is taken over from a ring need not survive: the ring has it.
                   if (!attempt || !looked->words.empty()) return answer();
                   loop_.offload(
-                      [looked, text, path = setup_.config_path] {
-                        if (auto kept = keep_config(path, text); !kept)
+                      [looked, text, path = setup_.config_path, root = setup_.root] {
+                        if (const auto usable = watchdog::read_settings(root, looked->settings->config); !usable)
+                          looked->words = usable.error().reason;
+                        else if (auto kept = keep_config(path, text); !kept)
                           looked->words = msg::reload::write_failed(kept.error().reason);
                       },
                       std::move(answer));
@@ -226,6 +230,7 @@ void Daemon::on_applied(const stack::Applied& applied) {
   log_with("");
   log::write(setup_.config.notes);
   sessions_->set_nodes(welcome());
+  loop_.post([this] { watchdog_->configure(setup_.config); });  // after the clients have received the events of this step
   load_access();
   const auto words =
       restart_.empty() ? msg::reload::applied() : msg::reload::applied_restart_needed(join(restart_, ", "));

@@ -77,6 +77,7 @@ void Sessions::on_client(std::unique_ptr<io::Connection> connection) {
   auto welcome = to_ipc(welcome_);
   welcome.client = id;
   send(id, Type::welcome, ipc::encode(welcome));
+  if (!watchdog_state_.empty()) send_uncounted(id, Type::watchdog, watchdog_state_);
   hooks_.step(stack::ClientConnected{id, static_cast<std::uint32_t>(peer.pid)});
 }
 
@@ -166,7 +167,7 @@ void Sessions::deliver(const stack::ClientEvent& event) {
   const auto reason =
       quorum != nullptr ? ipc::encode(ipc::QuorumReason{encode_message(quorum->typed_reason)}) : Bytes();
   const auto send_event = [&](Id id) {
-    if (quorum != nullptr && !quorum->typed_reason.empty()) send_quorum_reason(id, reason);
+    if (quorum != nullptr && !quorum->typed_reason.empty()) send_uncounted(id, Type::quorum_reason, reason);
     send(id, encoded.type, encoded.payload);
   };
   if (event.all) {
@@ -176,11 +177,16 @@ void Sessions::deliver(const stack::ClientEvent& event) {
   }
 }
 
-/// The frame belongs to the quorum view that follows it, so it is not counted as an event.
-void Sessions::send_quorum_reason(Id id, const Bytes& payload) {
+void Sessions::set_watchdog_state(Bytes state) {
+  watchdog_state_ = std::move(state);
+  for (const auto& [id, session] : sessions_) send_uncounted(id, Type::watchdog, watchdog_state_);
+}
+
+/// Sends a frame that the statistics do not count as an event.
+void Sessions::send_uncounted(Id id, Type type, const Bytes& payload) {
   const auto found = sessions_.find(id);
   if (found == sessions_.end() || slow_.contains(id)) return;
-  found->second->connection->send(static_cast<std::uint16_t>(Type::quorum_reason), payload);
+  found->second->connection->send(static_cast<std::uint16_t>(type), payload);
 }
 
 void Sessions::send(Id id, Type type, const Bytes& payload) {

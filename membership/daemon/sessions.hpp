@@ -67,6 +67,8 @@ class Sessions {
   void set_access(Access access);
   /// The node list has changed: tells all, and those who come later.
   void set_nodes(const Welcome& welcome);
+  /// Sends the encoded state of watchdog fencing to all clients, and to those that connect later.
+  void set_watchdog_state(Bytes state);
   /// Something else has woken the daemon: a sign of life that is due soon leaves now, and costs no turn of its own.
   void send_heartbeats_early();
   /// Ends all connections with a reason. New ones are taken.
@@ -117,13 +119,14 @@ class Sessions {
   [[nodiscard]] Duration heartbeat_interval() const;
   void on_flush(Id id, std::uint32_t number);
   void send(Id id, ipc::MembershipFrame type, const Bytes& payload);
-  void send_quorum_reason(Id id, const Bytes& payload);
+  void send_uncounted(Id id, ipc::MembershipFrame type, const Bytes& payload);
   bool is_refusal_of_offer(const stack::ClientEvent& event);
 
   [[nodiscard]] UserMessage refusal(const io::PeerCredentials& peer) const;
 
   Welcome welcome_;
   SessionHooks hooks_;
+  Bytes watchdog_state_;
   Access access_;
   std::string path_;  ///< of the socket, once it listens
   std::unique_ptr<io::UnixServer> server_;

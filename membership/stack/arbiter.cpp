@@ -47,6 +47,7 @@ void Stack::Impl::configure_arbiter(const config::ClusterConfig& config) {
   const auto& d = config.quorum.device;
   configured_nodes.clear();
   for (const auto& node : config.nodes) configured_nodes.insert(node.id);
+  configured_votes = quorum_options(config).votes;
   configured_version = config.totem.config_version;
   device = d;
   if (!arbiter || device.configured) return;

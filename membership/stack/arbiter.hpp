@@ -23,6 +23,8 @@ struct ArbiterFrame {
 struct ArbiterLost {
   UserMessage why;
 };
+/// Sends a ping to the arbiter now.
+struct PingArbiter {};
 
 /// In order: connect, send on what is connected, end it.
 using ArbiterAction = arbiter::ClientAction;

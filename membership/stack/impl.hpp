@@ -44,6 +44,7 @@ struct Stack::Impl {
   std::optional<TakenOver> taken_over_early{};    ///< waits for the sync that runs: this node has told its old one there
   config::DeviceConfig device{};
   arbiter::Nodes configured_nodes{};
+  std::map<NodeId, std::uint32_t> configured_votes{};
   std::uint64_t configured_version = 0;
   std::optional<arbiter::Client> arbiter{};
   std::uint64_t arbiter_id = 0;  ///< which one that client talks with: after a reload not yet the new one
@@ -95,6 +96,9 @@ struct Stack::Impl {
   void configure_arbiter(const config::ClusterConfig& config);
   void drive_arbiter(Instant now);
   [[nodiscard]] bool on_device_control(NodeId from, BytesView payload);
+  // watchdog.cpp
+  void on(const PingArbiter& input, Instant now);
+  [[nodiscard]] bool on_watchdog_packet(NodeId from, BytesView body);
   // keys.cpp
   void on(const RotateKey& input, Instant now);
   void on(const RetireKey& input, Instant now);

@@ -27,7 +27,7 @@ void Stack::Impl::take(links::Output output, Instant now) {
     } else if (const auto* switched = std::get_if<links::PathSwitched>(&event)) {
       take(ring.step(totem::PathSwitched{switched->node}, now));
     } else if (auto* received = std::get_if<links::Received>(&event)) {
-      if (on_outside(received->from, received->body)) continue;
+      if (on_outside(received->from, received->body) || on_watchdog_packet(received->from, received->body)) continue;
       auto packet = wire::decode(std::move(received->body));
       if (packet) {
         if (const auto* join = std::get_if<wire::Join>(&*packet); join != nullptr && join->leave) {

@@ -7,6 +7,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 #include <variant>
 #include <vector>
 
@@ -25,6 +26,10 @@
 #include "membership/stack/arbiter.hpp"
 #include "membership/stack/keys.hpp"
 #include "membership/stack/reload.hpp"
+
+namespace relevo::watchdog {
+struct Membership;
+}
 
 namespace relevo::stack {
 
@@ -117,7 +122,7 @@ struct AskToLeave {
 using Input = std::variant<Start, Datagram, Unreachable, HostAnswered, SendFailed, PacketTooBig, ClientConnected,
                            ClientGone, ClientJoin, ClientLeave, ClientMulticast, SetExpectedVotes, CancelWaitForAll,
                            Leave, Tick, AskToLeave, Propose, ProposalChecked, TakenOver, HostsMoved, RotateKey,
-                           RetireKey, KeyringStored, ArbiterToken, ArbiterConnected, ArbiterFrame, ArbiterLost>;
+                           RetireKey, KeyringStored, ArbiterToken, ArbiterConnected, ArbiterFrame, ArbiterLost, PingArbiter>;
 
 // ---- outputs ------------------------------------------------------------------------------------------------
 
@@ -155,6 +160,9 @@ struct Output {
   std::optional<reload::Id> proposed;  ///< only after Propose: what its end will be known by
   std::optional<NodeId> asked_to_leave;  ///< who asked this node to leave the cluster: stop after this step
   std::optional<Error> refused;  ///< only after Start and what an operator asked for: nothing was sent
+
+  /// The received packets for the watchdog core, with their senders.
+  std::vector<std::pair<NodeId, Bytes>> watchdog_packets{};
 };
 
 // ---- status -------------------------------------------------------------------------------------------------
@@ -234,6 +242,10 @@ class Stack {
   [[nodiscard]] std::optional<std::string> broken_invariant() const;
   /// All groups: their members with the process id of each.
   [[nodiscard]] const std::map<std::string, std::map<groups::Member, std::uint32_t>>& groups() const;
+  /// Returns the membership as an input for the watchdog core.
+  [[nodiscard]] watchdog::Membership watchdog_membership() const;
+  /// Returns the frames for a packet of the watchdog core. There are none if the peer is down.
+  [[nodiscard]] std::vector<Send> seal_watchdog_packet(NodeId to, BytesView packet);
 
   struct Impl;
   explicit Stack(std::unique_ptr<Impl> impl);

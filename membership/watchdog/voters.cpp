@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "common/base/rng.hpp"
+#include "membership/watchdog/checksum.hpp"
 
 namespace relevo::watchdog {
 
@@ -18,9 +18,7 @@ void normalize(quorum::Basis& basis) {
 std::uint64_t digest_of(const quorum::Bases& bases) {
   Writer out;
   quorum::write(out, bases);
-  std::uint64_t digest = 0;
-  for (const auto byte : out.view()) digest = Rng(digest ^ byte).next();
-  return digest;
+  return checksum(out.view());
 }
 
 }  // namespace

@@ -1,0 +1,2 @@
+relevo_library(membership_watchdog_host SHELL
+  DEPS relevo_membership_watchdog relevo_common_watchdog_io relevo_common_sbd_io relevo_common_log)

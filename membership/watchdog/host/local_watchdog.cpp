@@ -1,0 +1,141 @@
+// The watchdog of this host; see local_watchdog.hpp.
+#include "membership/watchdog/host/local_watchdog.hpp"
+
+#include <fcntl.h>
+#include <sys/reboot.h>
+#include <sys/stat.h>
+#include <unistd.h>
+#include <algorithm>
+#include <cerrno>
+#include <utility>
+#include "common/io/file.hpp"
+#include "common/log/log.hpp"
+#include "common/message/codes/watchdog.hpp"
+#include "membership/watchdog/host/load_record.hpp"
+#include "membership/watchdog/records.hpp"
+
+namespace relevo::watchdog {
+
+namespace {
+
+Status last_error() { return fail(msg::watchdog::self_fence_failed(io::errno_text(errno))); }
+
+Status trigger_sysrq(sbd::TimeoutAction action) {
+  const char* key = "b";
+  if (action == sbd::TimeoutAction::off) key = "o";
+  if (action == sbd::TimeoutAction::crashdump) key = "c";
+  const io::Fd trigger(::open("/proc/sysrq-trigger", O_WRONLY | O_CLOEXEC));
+  return trigger.valid() && ::write(trigger.get(), key, 1) == 1 ? Status{} : last_error();
+}
+
+}  // namespace
+
+LocalWatchdog::LocalWatchdog(io::Root root, std::string boot_id)
+    : root_(std::move(root)), boot_id_(std::move(boot_id)), idle_(io::file_exists(idle_path())) {
+  auto record = load_record(record_path(), decode_armed_record);
+  if (!record || record->boot_id != boot_id_) return;
+  armed_ = std::move(record->armed);
+  adopt(armed_->arming.device);
+}
+
+std::string LocalWatchdog::socket_path(std::string device) const {
+  std::ranges::replace(device, '/', '-');
+  return root_.run_dir() + "/keeper" + device + ".sock";
+}
+
+bool LocalWatchdog::adopt(const std::string& path) {
+  keeper_ = Keeper::connect(socket_path(path));
+  if (auto fd = keeper_ ? keeper_->device() : io::Fd(); fd.valid())
+    device_.emplace(std::move(fd), path);
+  else
+    keeper_.reset();
+  return device_.has_value();
+}
+
+Status LocalWatchdog::open(const std::string& path) {
+  auto device = Device::open(root_, path);
+  if (!device) return pass(device.error());
+  device_ = std::move(*device);
+  return {};
+}
+
+Status LocalWatchdog::replace_keeper(Keeper::Task task) {
+  if (keeper_ && !keeper_->stop()) return fail(msg::watchdog::device_busy(device_->path()));
+  keeper_.reset();
+  auto keeper = Keeper::start(socket_path(device_->path()), device_->descriptor(), task);
+  if (!keeper) return pass(keeper.error());
+  keeper_ = std::move(*keeper);
+  return {};
+}
+
+Result<Armed> LocalWatchdog::arm(const Arming& arming) {
+  auto result = set_up(arming);
+  if (result)
+    armed_ = *result;
+  else
+    disarm();
+  return result;
+}
+
+Result<Armed> LocalWatchdog::set_up(const Arming& arming) {
+  const auto info = inspect_device(root_, arming.device);
+  if (!info) return pass(info.error());
+  if (const auto opened = adopt(arming.device) ? Status{} : open(arming.device); !opened) return pass(opened.error());
+  if (const auto kept = replace_keeper(Keeper::Task::hold); !kept) return pass(kept.error());
+  const auto granted = device_->negotiate(arming.wanted);
+  if (!granted) return pass(granted.error());
+  const ArmedRecord record{boot_id_, {arming, *granted, info->driver, info->grade}};
+  if (const auto written = io::write_file_durably(record_path(), as_text(encode(record)), 0600); !written)
+    return pass(written.error());
+  if (const auto fed = device_->keep_alive(); !fed) return pass(fed.error());
+  return record.armed;
+}
+
+Status LocalWatchdog::feed(std::chrono::seconds timeout) {
+  const auto& path = armed_->arming.device;
+  // If the keeper has died together with the daemon, opening the device is the feed.
+  auto fed = device_ || adopt(path) ? device_->feed(timeout) : open(path);
+  if (!fed || (keeper_ && keeper_->is_running())) return fed;
+  return replace_keeper(Keeper::Task::hold);
+}
+
+void LocalWatchdog::disarm() {
+  if (armed_ && !device_ && !adopt(armed_->arming.device))
+    if (const auto opened = open(armed_->arming.device); !opened) log::write(Level::error, opened.error().reason);
+  ::unlink(record_path().c_str());
+  armed_.reset();
+  if (!device_) return;
+  if (const auto stopped = device_->disarm(); !stopped) {
+    log::write(Level::notice, msg::watchdog::fed_until_shutdown(stopped.error().reason));
+    // A long timeout tolerates stalls, and lets a shutdown finish after the keeper has been killed.
+    for (const auto timeout : {600s, 120s, 60s, 15s})
+      if (device_->feed(timeout)) break;
+    if (const auto kept = replace_keeper(Keeper::Task::feed); !kept) log::write(Level::error, kept.error().reason);
+  } else if (keeper_) {
+    keeper_->stop();
+    ::unlink(socket_path(device_->path()).c_str());
+  }
+  keeper_.reset();
+  device_.reset();
+}
+
+Status LocalWatchdog::fence_host(sbd::TimeoutAction action) {
+  const bool power_off = action == sbd::TimeoutAction::off;
+  if (is_simulated()) return device_->simulate_reset(power_off);
+  // reboot(2) stops some watchdogs and can then hang, so an armed node never calls it.
+  if (device_) return trigger_sysrq(action);
+  if (armed_) return {};
+  if (!root_.prefix.empty()) return fail(msg::watchdog::no_reset_below_root(root_.prefix));
+  // In a container, this ends only the container, whereas SysRq would reset its host.
+  return ::reboot(power_off ? RB_POWER_OFF : RB_AUTOBOOT) == 0 ? Status{} : last_error();
+}
+
+void LocalWatchdog::set_idle(bool idle) {
+  if (std::exchange(idle_, idle) == idle) return;
+  if (idle)
+    ::mknod(idle_path().c_str(), S_IFREG | 0600, 0);
+  else
+    ::unlink(idle_path().c_str());
+}
+
+}  // namespace relevo::watchdog
