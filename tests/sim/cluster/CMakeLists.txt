@@ -1,6 +1,8 @@
 add_executable(relevo_sim_cluster main.cpp scenario.cpp world.cpp hosts.cpp daemon.cpp network.cpp bus.cpp votes.cpp agents.cpp
-  fence_devices.cpp faults.cpp episodes.cpp checks.cpp explain_check.cpp fence_checks.cpp)
-target_link_libraries(relevo_sim_cluster PRIVATE relevo_resmgr_controller relevo_resmgr_explain relevo_plan_check Threads::Threads)
+  fence_devices.cpp faults.cpp episodes.cpp checks.cpp explain_check.cpp fence_checks.cpp watchdog_daemon.cpp
+  watchdog_devices.cpp)
+target_link_libraries(relevo_sim_cluster PRIVATE relevo_resmgr_controller relevo_resmgr_explain relevo_plan_check
+  relevo_membership_watchdog Threads::Threads)
 set_target_properties(relevo_sim_cluster PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   target_compile_options(relevo_sim_cluster PRIVATE -Wno-maybe-uninitialized)
@@ -10,6 +12,7 @@ endif()
 add_test(NAME "sim_cluster: without fencing, seeds 1 to 100 pass all checks" COMMAND relevo_sim_cluster 1 100)
 add_test(NAME "sim_cluster: without fencing, seeds 101 to 200 pass all checks" COMMAND relevo_sim_cluster 101 200)
 add_test(NAME "sim_cluster: with fencing, seeds 1 to 60 pass all checks" COMMAND relevo_sim_cluster --fencing 1 60)
+add_test(NAME "sim_cluster: with watchdogs, seeds 1 to 24 pass all checks" COMMAND relevo_sim_cluster --watchdog 1 24)
 # Each of these long runs once found a bug.
 foreach(seed 141 183 244 249 260 283 486 613 657 712 766 966 978 1009 1037 1206 10182 10289 10560 11076 11780)
   add_test(NAME "sim_cluster: the long run of seed ${seed} passes all checks" COMMAND relevo_sim_cluster --fencing --long ${seed})
@@ -24,4 +27,8 @@ foreach(bug no-grace device-does-nothing status-always-off wrong-port repeated-c
     unfencing-does-nothing promoted-max-two disk-drops-writes monitor-misreports results-dropped)
   add_test(NAME "sim_cluster: the checks detect the planted bug ${bug}"
     COMMAND relevo_sim_cluster --fencing --plant ${bug} 1 200)
+endforeach()
+foreach(bug device-does-nothing holdings-ignored early-watchdog)
+  add_test(NAME "sim_cluster: with watchdogs, the checks detect the planted bug ${bug}"
+    COMMAND relevo_sim_cluster --watchdog --plant ${bug} 1 200)
 endforeach()

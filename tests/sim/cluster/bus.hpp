@@ -102,6 +102,8 @@ class Bus {
   /// Nothing is on its way: the next turn would change nothing.
   [[nodiscard]] bool is_quiet() const;
   void send(NodeId from, Entry entry) { at(from).outbox.push_back(std::move(entry)); }
+  /// Queues an input for the connected process, behind the events that it has not read yet.
+  void tell_client(NodeId id, controller::Input input) { hand(at(id), std::move(input)); }
 
  private:
   void hand(BusDaemon& daemon, controller::Input input);

@@ -133,6 +133,7 @@ std::string World::cluster_obstacle() {
     if (host->paused || host->process->paused) return host->name + " is paused";
     if (!host->process->controller.is_synced()) return host->name + " is not in sync";
     if (bus_.at(host->id).group.size() != nodes_.size()) return host->name + " does not see all nodes";
+    if (auto obstacle = watchdog_obstacle(*host); !obstacle.empty()) return obstacle;
     if (host->process->fence_requests > 0) return "a fence request on " + host->name + " has no answer";
     if (host->process->change_pending) return "a change on " + host->name + " has no answer";
     for (const auto& [id, run] : host->agents)

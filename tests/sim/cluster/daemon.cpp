@@ -8,13 +8,6 @@ namespace {
 
 constexpr controller::ConnectionId client_connection{1};
 
-/// Sets a timer unless an earlier one is already set. Returns whether the caller must schedule an event for it.
-bool set_earlier(std::optional<Instant>& timer, Instant when) {
-  if (timer && *timer <= when) return false;
-  timer = when;
-  return true;
-}
-
 }  // namespace
 
 void World::feed(Host& host, controller::Input input) {
@@ -90,6 +83,7 @@ void World::send_to_membership(Host& host, controller::Output& output) {
   const auto& daemon = bus_.at(host.id);
   if (!daemon.up || !daemon.client) return;
   const auto client = *daemon.client;
+  send_watchdog_commands(host, output.watchdog_commands);
   if (output.ping)
     on_process(host, between(1ms, 5ms), [this, &host] {
       if (bus_.at(host.id).up) feed(host, controller::PingAnswered{});

@@ -235,6 +235,7 @@ void World::settle() {
   ++episode_;
   agents_may_fail_ = false;
   heal_network();
+  repair_watchdogs();
   repair_hosts();
   repair_configuration();
   advance(1s);
@@ -258,7 +259,7 @@ void World::settle() {
   check_no_false_failure();
   check_changes_kept(nodes_.front()->process->controller.snapshot().cib);
   for (auto* host : nodes_) {
-    host->evidence.requested = false;
+    host->evidence.requested = host->watchdog.fence_ordered = false;
     host->agent_time.reset();
   }
   digests_.clear();

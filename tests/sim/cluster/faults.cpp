@@ -27,6 +27,7 @@ void World::inject_fault() {
     Event inject;
   };
   const std::uint64_t with_fencing = scenario_.has_fencing() ? 1 : 0;
+  const std::uint64_t with_watchdog = scenario_.has_watchdog() ? 1 : 0;
   const std::vector<Fault> faults{
       {"power loss", 10, [&] { lose_power(host); }},
       {"kernel crash", 8, [&] { crash_kernel(host); }},
@@ -51,6 +52,18 @@ void World::inject_fault() {
       {"full disk", 3, [&] { fill_disk(host); }},
       {"new disk", 3, [&] { replace_disk(host); }},
       {"manual fence", 4 * with_fencing, [&] { request_fence(host); }},
+      {"SBD disk fault", 12 * scenario_.sbd_disks, [&] { break_sbd_disk(host); }},
+      {"fencing pause", 4 * with_watchdog, [&] { set_watchdogs_paused(true); }},
+      {"reboot with a busy watchdog", 4 * with_watchdog,
+       [&] {
+         host.watchdog.is_busy = true;
+         crash_kernel(host);
+       }},
+      {"stall before a feed, and isolation", 8 * with_watchdog,
+       [&] {
+         host.watchdog.stall_next_feed = between(100ms, 3s);
+         in_episode(between(0s, 1s), [this, &host] { fault_during_fence(host); });
+       }},
   };
   std::uint64_t total = 0;
   for (const auto& fault : faults) total += fault.weight;
@@ -153,7 +166,7 @@ void World::fault_during_fence(Host& target) {
   target.side = 2;
   network_changed();
   const auto is_fence = [](const AgentRun& run) { return run.action == "off" || run.action == "reboot"; };
-  when_agent_runs(is_fence, [this](Host& caller) {
+  const auto disturb = [this](Host& caller) {
     record_fault("a second fault during the fence call", &caller);
     switch (rng_.below(5)) {
       case 0:
@@ -167,6 +180,11 @@ void World::fault_during_fence(Host& target) {
       default:
         return heal_network();
     }
+  };
+  if (!scenario_.has_watchdog()) return when_agent_runs(is_fence, disturb);
+  in_episode(failure_grace + between(0s, 5s), [this, disturb] {
+    for (auto* host : nodes_)
+      if (host->watchdog.daemon && !host->watchdog.daemon->fences.empty()) return disturb(*host);
   });
 }
 

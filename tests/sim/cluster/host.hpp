@@ -10,6 +10,7 @@
 
 #include "resmgr/controller/controller.hpp"
 #include "resmgr/executor/core.hpp"
+#include "tests/sim/cluster/watchdog.hpp"
 
 namespace relevo::sim {
 
@@ -37,6 +38,7 @@ struct Process {
 struct Disk {
   controller::Persist stored;
   std::vector<std::string> saved_aside;  ///< the cib.xml.apart-* files
+  watchdog::Promises promises;
   bool full = false;
 };
 
@@ -119,6 +121,7 @@ struct Host {
   // The test client of this host sends one change at a time. Each sets the host's own property to a greater value.
   std::uint64_t last_value = 0, acknowledged_value = 0;
   FenceEvidence evidence;
+  HostWatchdog watchdog;
 };
 
 }  // namespace relevo::sim

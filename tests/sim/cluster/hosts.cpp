@@ -39,6 +39,7 @@ void World::crash_host(Host& host) {
   kill_membership(host);
   host.up = host.booting = false;
   ++host.boot;
+  host.watchdog.armed.reset();
   host.backlog.clear();
   host.remembered.clear();
   host.restart_state.reset();
@@ -69,7 +70,8 @@ void World::pause_host(Host& host, Duration time) {
 void World::start_membership(Host& host) {
   if (!host.up || host.paused || !host.in_node_list || bus_.at(host.id).up) return;
   bus_.start(host.id);
-  if (host.process) bus_.connect(host.id);
+  start_watchdog(host);
+  if (host.process) connect_to_membership(host);
   network_changed();
 }
 
@@ -79,6 +81,7 @@ void World::kill_membership(Host& host) {
   if (!host.process && now_ < host.process_died_at + simultaneous_within)
     host.unprotected_until = std::max(host.unprotected_until, now_ + address_lease);
   bus_.kill(host.id);
+  host.watchdog.daemon.reset();
   after(arbiter_hold, [this] { bus_.end_hold(); });
   network_changed();
   on_process(host, 0s, [this, &host] { feed(host, controller::MembershipLost{verbatim("killed")}); });
@@ -104,7 +107,7 @@ void World::start_process(Host& host) {
   started.boot_id = std::to_string(host.boot);
   feed(host, std::move(started));
   if (planted(PlantedBug::no_grace)) feed(host, FailureGrace{0s, 0s, false});
-  if (bus_.at(host.id).up) bus_.connect(host.id);
+  if (bus_.at(host.id).up) connect_to_membership(host);
 }
 
 /// Does what the real daemon does with the files and the agents of its predecessor.

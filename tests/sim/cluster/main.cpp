@@ -22,6 +22,7 @@ Simulate one cluster for each seed, inject faults, and check the cluster's safet
 
   --fencing         Simulate clusters with fencing, services and a promotable clone.
                     The default is virtual IPs without fencing.
+  --watchdog        Simulate such clusters with watchdog fencing and up to three SBD disks.
   --long            Run each cluster for one hour.
   --hours N         Run long clusters from FIRST_SEED on, until N hours are simulated.
   --promotions N    Start a promotable clone N times on three nodes, without faults.
@@ -52,11 +53,13 @@ constexpr std::array plants{
     Plant{"disk-drops-writes", PlantedBug::disk_drops_writes, Check::lost_change},
     Plant{"monitor-misreports", PlantedBug::monitor_misreports, Check::false_failure},
     Plant{"results-dropped", PlantedBug::results_dropped, Check::not_settled},
+    Plant{"holdings-ignored", PlantedBug::holdings_ignored, Check::active_twice},
+    Plant{"early-watchdog", PlantedBug::early_watchdog, Check::healthy_node_reset},
 };
 
 struct Options {
   std::uint64_t first = 1, last = 1, hours = 0, promotions = 0, jobs = 1;
-  bool fencing = false, long_run = false, trace = false, twice = false;
+  bool fencing = false, watchdog = false, long_run = false, trace = false, twice = false;
   std::set<Check> ignored;
   const Plant* plant = nullptr;
 };
@@ -73,6 +76,7 @@ bool parse_checks(const std::string& names, std::set<Check>& checks) {
 std::optional<Options> parse_options(const std::vector<std::string>& args) {
   Options options;
   const std::map<std::string, bool*> flags{{"--fencing", &options.fencing},
+{"--watchdog", &options.watchdog},
                                            {"--long", &options.long_run},
                                            {"--trace", &options.trace},
                                            {"--twice", &options.twice}};
@@ -99,13 +103,14 @@ std::optional<Options> parse_options(const std::vector<std::string>& args) {
   if (seeds.empty() || seeds.size() > 2 || seeds.front() > seeds.back()) return std::nullopt;
   options.first = seeds.front();
   options.last = seeds.back();
+  if (options.watchdog) options.fencing = true;
   if (options.hours > 0) options.long_run = true;
   return options;
 }
 
 Scenario scenario_of(const Options& options, std::uint64_t seed) {
   auto scenario = options.promotions > 0 ? promotion_scenario(seed, options.promotions)
-                                         : draw_scenario(seed, options.fencing, options.long_run);
+                                         : options.watchdog ? watchdog_scenario(seed, options.long_run) : draw_scenario(seed, options.fencing, options.long_run);
   scenario.trace = options.trace ? Trace::print : options.twice ? Trace::digest : Trace::off;
   scenario.ignored = options.ignored;
   return scenario;
@@ -113,7 +118,7 @@ Scenario scenario_of(const Options& options, std::uint64_t seed) {
 
 std::string replay_command(const Options& options, std::uint64_t seed) {
   std::string command = "relevo_sim_cluster --trace";
-  if (options.fencing) command += " --fencing";
+  if (options.fencing) command += options.watchdog ? " --watchdog" : " --fencing";
   if (options.long_run) command += " --long";
   if (options.promotions > 0) command += fmt::format(" --promotions {}", options.promotions);
   for (const auto check : options.ignored) command += fmt::format(" --ignore {}", name_of(check));

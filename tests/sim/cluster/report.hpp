@@ -30,14 +30,15 @@ enum class Check {
   controller_bug,
   unsafe_plan,
   explain_differs,
+  healthy_node_reset,
 };
 
 /// The names on the command line and in the output, in the order of `Check`.
-inline constexpr std::array<std::string_view, 16> check_names{
-    "active-twice",  "two-primaries",        "healthy-node-fenced", "double-fence",
-    "fence-loop",    "fence-without-quorum", "start-during-fence",  "start-before-unfencing",
-    "needless-stop", "false-failure",        "lost-change",         "not-settled",
-    "states-differ", "controller-bug",       "unsafe-plan",         "explain-differs"};
+inline constexpr std::array<std::string_view, 17> check_names{
+    "active-twice",         "two-primaries",      "healthy-node-fenced",    "double-fence",   "fence-loop",
+    "fence-without-quorum", "start-during-fence", "start-before-unfencing", "needless-stop",  "false-failure",
+    "lost-change",          "not-settled",        "states-differ",          "controller-bug", "unsafe-plan",
+    "explain-differs",      "healthy-node-reset"};
 
 [[nodiscard]] inline std::string_view name_of(Check check) { return check_names.at(static_cast<std::size_t>(check)); }
 

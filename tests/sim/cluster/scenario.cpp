@@ -79,6 +79,14 @@ std::string fence_devices(const Scenario& scenario) {
       return shared("storage");
     case Fencing::storage_levels:
       return shared("storage") + shared("power");
+    case Fencing::sbd_device:
+      return R"(<primitive id="sbd" class="stonith" type="external/sbd">)" +
+             attribute_set("instance_attributes", "sbd-parameters",
+                           {{"pcmk_delay_base", scenario.delay_base}, {"pcmk_delay_max", scenario.delay_max}}) +
+             "</primitive>";
+    case Fencing::watchdog_levels:
+      return shared("power") + R"(<primitive id="watchdog" class="stonith" type="fence_watchdog"/>)";
+    case Fencing::watchdog:
     case Fencing::disabled:
       break;
   }
@@ -138,6 +146,18 @@ Scenario draw_scenario(std::uint64_t seed, bool fencing, bool long_run) {
   return scenario;
 }
 
+Scenario watchdog_scenario(std::uint64_t seed, bool long_run) {
+  auto scenario = draw_scenario(seed, true, long_run);
+  auto rng = Rng(seed).fork(3);
+  const bool needs_disk = scenario.nodes == 2 && !scenario.arbiter;
+  if (needs_disk || rng.chance(1, 4)) scenario.sbd_disks = 1 + rng.below(3);
+  scenario.fencing = rng.chance(1, 6) ? Fencing::watchdog_levels : Fencing::watchdog;
+  if (scenario.sbd_disks > 0 && rng.chance(1, 3)) scenario.fencing = Fencing::sbd_device;
+  if (scenario.fencing == Fencing::watchdog) scenario.delay_base = scenario.delay_max = "";
+  if (rng.chance(1, 3)) scenario.shortest_watchdog_timeout = std::chrono::seconds(rng.between(3, 10));
+  return scenario;
+}
+
 Scenario promotion_scenario(std::uint64_t seed, std::uint64_t count) {
   Scenario scenario;
   scenario.seed = seed;
@@ -152,9 +172,13 @@ Scenario promotion_scenario(std::uint64_t seed, std::uint64_t count) {
 
 std::string describe(const Scenario& scenario) {
   constexpr std::array fencing{"no fencing",   "one power switch", "one device per node",
-                               "power levels", "storage fencing",  "storage and power levels"};
+                               "power levels", "storage fencing",  "storage and power levels",
+                               "watchdog",     "external/sbd",     "power and watchdog levels"};
   auto text = fmt::format("{} nodes{}, {}", scenario.nodes, scenario.arbiter ? " and an arbiter" : "",
                           fencing.at(static_cast<std::size_t>(scenario.fencing)));
+  if (scenario.has_watchdog())
+    text +=
+        fmt::format(", {} disks, driver minimum {} s", scenario.sbd_disks, scenario.shortest_watchdog_timeout.count());
   if (scenario.fence_action != "reboot") text += ", stonith-action=" + scenario.fence_action;
   if (!scenario.delay_base.empty()) text += ", pcmk_delay_base=" + scenario.delay_base;
   if (!scenario.delay_max.empty()) text += ", pcmk_delay_max=" + scenario.delay_max;
@@ -184,6 +208,7 @@ std::vector<cib::Operation> initial_configuration(const Scenario& scenario) {
   operations.push_back(modify("resources", "<resources>" + resources + "</resources>"));
   if (scenario.fencing == Fencing::power_levels) operations.push_back(fencing_levels("power", "pdu-a,pdu-b"));
   if (scenario.fencing == Fencing::storage_levels) operations.push_back(fencing_levels("storage", "power"));
+  if (scenario.fencing == Fencing::watchdog_levels) operations.push_back(fencing_levels("power", "watchdog"));
   return operations;
 }
 

@@ -19,6 +19,9 @@ enum class Fencing {
   power_levels,     ///< level 1: a shared power device; level 2: two PDUs that must both be off
   storage,          ///< a storage device with unfencing
   storage_levels,   ///< level 1: the storage device; level 2: a shared power device
+  watchdog,         ///< watchdog fencing without a configured device
+  sbd_device,       ///< watchdog fencing with disks, through an external/sbd device
+  watchdog_levels,  ///< level 1: a shared power device; level 2: fence_watchdog
 };
 
 /// A defect that the simulator adds to its own parts, to prove that a check detects it.
@@ -36,6 +39,8 @@ enum class PlantedBug {
   disk_drops_writes,
   monitor_misreports,  ///< monitors report failures that did not happen
   results_dropped,     ///< the results of start operations never reach the controller
+  holdings_ignored,    ///< the membership daemon always believes that its node holds nothing
+  early_watchdog,      ///< the watchdog expires before its timeout
 };
 
 enum class Workload {
@@ -60,6 +65,8 @@ struct Scenario {
   std::size_t nodes = 3;
   bool arbiter = false;
   Fencing fencing = Fencing::disabled;
+  std::size_t sbd_disks = 0;
+  std::chrono::seconds shortest_watchdog_timeout{1};
   std::string fence_action = "reboot";
   std::string delay_base, delay_max;  ///< pcmk_delay_base and pcmk_delay_max; empty: not set
   std::string fence_reaction = "stop";
@@ -77,6 +84,7 @@ struct Scenario {
   std::set<Check> ignored;  ///< violations that are counted and do not end the run
 
   [[nodiscard]] bool has_fencing() const { return fencing != Fencing::disabled; }
+  [[nodiscard]] bool has_watchdog() const { return fencing >= Fencing::watchdog; }
   [[nodiscard]] bool has_storage() const { return fencing == Fencing::storage || fencing == Fencing::storage_levels; }
 };
 
@@ -89,6 +97,8 @@ inline constexpr Duration failure_grace = 3s;
 
 /// Draws a cluster from the seed. A long run lasts an hour.
 [[nodiscard]] Scenario draw_scenario(std::uint64_t seed, bool fencing, bool long_run);
+/// Draws a cluster with watchdog fencing, with or without SBD disks.
+[[nodiscard]] Scenario watchdog_scenario(std::uint64_t seed, bool long_run);
 /// A three-node cluster that starts its promotable clone `count` times.
 [[nodiscard]] Scenario promotion_scenario(std::uint64_t seed, std::uint64_t count);
 /// One line for the head of a trace.

@@ -20,6 +20,7 @@ World::World(Scenario scenario)
 
 Report World::run() {
   log("seed {}: {}", scenario_.seed, describe(scenario_));
+  if (scenario_.has_watchdog()) report_.counters["resets of healthy nodes"] = 0;
   settle();
   if (scenario_.workload == Workload::promotions) {
     for (std::uint64_t i = 0; i < scenario_.promotions && !failed(); ++i) clone_restart_episode();
@@ -64,7 +65,10 @@ void World::in_episode(Duration delay, Event event) {
 void World::advance(Duration time) {
   const auto end = now_ + time;
   while (!failed()) {
-    if (observed_ != bus_.changes()) observe_membership();
+    while (observed_ != bus_.changes()) {
+      observe_membership();
+      if (scenario_.has_watchdog()) observe_watchdogs();
+    }
     if (bus_sleeps_ && !bus_.is_quiet()) wake_bus();
     if (events_.empty() || events_.begin()->first > end) {
       now_ = end;

@@ -105,6 +105,39 @@ class World {
   [[nodiscard]] int operate_device(Host& caller, const AgentRun& run);
   void set_switch(Host& host, bool& power_switch, bool on);
 
+  // ---- the watchdog core in relevo-membershipd (watchdog_daemon.cpp)
+  void start_watchdog(Host& host);
+  void configure_watchdog(Host& host);
+  /// Schedules work of the host's membership daemon. A pause delays it, and the end of the daemon drops it.
+  void on_watchdog(Host& host, Duration delay, Event event);
+  [[nodiscard]] bool arbiter_vouches_for(const Host& host);
+  void update_watchdog_membership(Host& host);
+  void ping_arbiter(Host& host);
+  void feed_watchdog(Host& host, const watchdog::Input& input);
+  void set_watchdog_timer(Host& host);
+  void send_watchdog_packet(Host& from, watchdog::Packet packet);
+  void store_promises(Host& host, const watchdog::Promises& promises);
+  void connect_to_membership(Host& host);
+  void publish_watchdog_state(Host& host);
+  void answer_watchdog_request(Host& host, std::optional<WatchdogRequest> waiting, const UserMessage& error = {});
+  void run_watchdog_command(Host& host, const watchdog::Command& command, WatchdogRequest waiting);
+  void send_watchdog_commands(Host& host, const std::vector<controller::WatchdogCommand>& commands);
+
+  // ---- watchdog devices, SBD disks and the check of resets (watchdog_devices.cpp)
+  void arm_device(Host& host, const watchdog::Arming& arming);
+  void feed_device(Host& host, std::chrono::seconds timeout);
+  void watch_expiry(Host& host);
+  void reset_host(Host& host, bool stays_off);
+  void run_disk_job(Host& host, const watchdog::DiskJob& job);
+  void break_sbd_disk(Host& host);
+  void set_watchdogs_paused(bool paused);
+  void repair_watchdogs();
+  /// Why watchdog fencing is not settled on the host; empty if it is.
+  [[nodiscard]] std::string watchdog_obstacle(const Host& host) const;
+  [[nodiscard]] bool can_get_proof(const Host& host);
+  void observe_watchdogs();
+  void check_reset(const Host& host);
+
   // ---- faults (faults.cpp)
   void inject_fault();
   void inject_short_disturbance();
@@ -185,6 +218,7 @@ class World {
   std::uint64_t plans_ = 0;    ///< counts the plans of all DCs
   std::uint64_t last_id_ = 0;  ///< of requests and agent runs
   std::map<std::tuple<RingId, std::size_t, std::uint64_t>, std::string> digests_;
+  bool watchdogs_paused_ = false;
   bool bus_sleeps_ = true;
   bool agents_may_fail_ = false;
   bool failure_injected_ = false;  ///< an operation really failed or was interrupted since the last cleanup
@@ -195,6 +229,13 @@ class World {
 inline constexpr Duration address_lease = 2s;
 /// The other nodes cannot tell the death of a process from the loss of its host if both happen within this time.
 inline constexpr Duration simultaneous_within = 700ms;
+
+/// Sets a timer unless an earlier one is already set. Returns whether the caller must schedule an event for it.
+inline bool set_earlier(std::optional<Instant>& timer, Instant when) {
+  if (timer && *timer <= when) return false;
+  timer = when;
+  return true;
+}
 
 /// The last value that the test client of a node has set in this CIB; 0 if there is none.
 [[nodiscard]] std::uint64_t value_in(const std::string& cib, NodeId id);
