@@ -1,1 +1,2 @@
-relevo_library(cli_support SHELL DEPS relevo_common_args relevo_common_base relevo_common_io nlohmann_json::nlohmann_json)
+relevo_library(cli_support SHELL DEPS relevo_common_args relevo_common_base relevo_common_io relevo_common_xml
+  nlohmann_json::nlohmann_json)
