@@ -23,7 +23,6 @@
 #include "cli/compat/pacemaker/programs.hpp"
 #include "cli/compat/pcs/cluster_cib.hpp"
 #include "cli/compat/pcs/completion.hpp"
-#include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/pcs.hpp"
 #include "cli/import/keepalived/import.hpp"
 #include "cli/import/pacemaker/migrate.hpp"
@@ -36,6 +35,7 @@
 #include "common/io/file.hpp"
 #include "common/io/root.hpp"
 #include "common/message/codes/cli.hpp"
+#include "cli/compat/pcs/command_order.hpp"
 
 namespace relevo::cli {
 namespace {
@@ -64,12 +64,10 @@ Args with_word(const std::string& word, const Args& args) {
 }
 
 /// Dispatches `relevo cluster` to the local, multi-host or pcs implementation of the subcommand.
-int run_cluster(Args args) {
-  // This pcs option is ignored, because unreachable hosts are detected without it.
-  std::erase_if(args, [](const auto& word) { return word.starts_with("--request-timeout="); });
-  if (hosts::targets_other_hosts(args)) return hosts::cluster_main(args);
-  const bool is_pcs = !args.empty() && (pcs::is_cib_subcommand(args[0]) || pcs::is_unimplemented("cluster " + args[0]));
-  return is_pcs ? pcs::run(with_word("cluster", args)) : cluster::run(args, hosts::cluster_commands());
+int run_cluster(const Args& all_args) {
+  const auto args = pcs::without_ignored_options(all_args);
+  if (pcs::handles_cluster_command(args)) return pcs::run(with_word("cluster", args));
+  return hosts::targets_other_hosts(args) ? hosts::cluster_main(args) : cluster::run(args, hosts::cluster_commands());
 }
 
 int run_pcs(const Args& args) {
@@ -77,13 +75,13 @@ int run_pcs(const Args& args) {
   const bool asks_hosts = args.size() > 1 && args[0] == "status" && args[1] == "pcsd" &&
                           io::file_exists(io::find_root("").hostd_socket()) &&
                           std::find(args.begin(), args.end(), "--root") == args.end();
-  return asks_hosts ? hosts::pcsd_main(with_word("status", {args.begin() + 2, args.end()})) : pcs::run(args);
+  return asks_hosts ? hosts::pcsd_main(with_word("status", pcs::without_ignored_options({args.begin() + 2, args.end()}))) : pcs::run(args);
 }
 
 /// `pcs cluster stop` succeeds on a node that has stopped already, as scripts written for pcs expect.
 int run_pcs_cluster(Args args) {
   if (!args.empty() && args[0] == "stop" && !hosts::targets_other_hosts(args)) args.emplace_back("--if-running");
-  return run_cluster(std::move(args));
+  return run_cluster(args);
 }
 
 /// `quorum status` is an alias of corosync-quorumtool, and accepts all of its options.
@@ -94,13 +92,29 @@ int run_quorum(const Args& args) {
   return run_command("relevo quorum", table, args);
 }
 
+/// Dispatches a command line of pcs. `args` starts with the command name.
+int dispatch_pcs(const Args& args) {
+  if (args.empty()) return run_pcs(args);
+  const Args rest(args.begin() + 1, args.end());
+  if (args[0] == "cluster") return run_pcs_cluster(rest);
+  if (args[0] == "host") return hosts::host_main(pcs::without_ignored_options(rest));
+  if (args[0] == "pcsd") return hosts::pcsd_main(pcs::without_ignored_options(rest));
+  if (args[0] != "quorum") return run_pcs(args);
+  const bool has_subcommand = !rest.empty() && (!rest[0].starts_with("--") || rest[0] == "--help");
+  return run_quorum(pcs::without_ignored_options(has_subcommand ? rest : with_word("config", rest)));
+}
+
+int run_as_pcs(const Args& args) {
+  // A final `help` asks for help, so it must stay the last word.
+  const auto ordered = !args.empty() && args.back() == "help" ? args : pcs::with_command_first(args);
+  const int code = dispatch_pcs(ordered);
+  // On a file, every failure of these commands has the exit code of pcs.
+  const bool uses_file = std::ranges::any_of(args, [](const auto& word) { return word == "-f" || word.starts_with("--corosync_conf"); });
+  return uses_file && (ordered[0] == "cluster" || ordered[0] == "quorum") ? std::min(code, exit_failed) : code;
+}
+
 int run_as(const std::string& name, const Args& args) {
-  if (name == "pcs" && !args.empty() && args[0] == "cluster") return run_pcs_cluster({args.begin() + 1, args.end()});
-  if (name == "pcs" && args == Args{"quorum"}) return run_quorum({"config"});
-  if (name == "pcs" && !args.empty() && args[0] == "quorum") return run_quorum({args.begin() + 1, args.end()});
-  if (name == "pcs" && !args.empty() && args[0] == "host") return hosts::host_main({args.begin() + 1, args.end()});
-  if (name == "pcs" && !args.empty() && args[0] == "pcsd") return hosts::pcsd_main({args.begin() + 1, args.end()});
-  if (name == "pcs") return run_pcs(args);
+  if (name == "pcs") return run_as_pcs(args);
   if (name == "crm") return crmsh::run(args);
   if (name == "crm_mon") return crm_mon::run(args);
   if (name == "crm_simulate") return crm_simulate::crm_simulate(args);

@@ -1,55 +1,82 @@
-// Writes the sections of a new cluster.conf, and converts the option names of pcs to those of the file.
+// Writes the sections of a new cluster.conf.
 #include "cli/cluster_admin/new_cluster.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <map>
+#include <random>
+#include <set>
 #include <string_view>
+
+#include "cli/cluster_admin/config_options.hpp"
+#include "common/base/text.hpp"
 
 namespace relevo::cli::cluster_admin {
 namespace {
 
-/// Converts the pcs name of an option to its name in the configuration file.
-std::string name_in_file(const std::string& section, const std::string& name) {
-  static const std::map<std::string, std::vector<std::string>> prefixed = {
-      {"knet_", {"link_priority", "ping_interval", "ping_precision", "ping_timeout", "pong_count"}}};
-  if (section == "crypto") return "crypto_" + name;
-  if (section == "compression") return "knet_compression_" + name;
-  if (section == "link" && name == "transport") return "knet_transport";
-  for (const auto& [prefix, names] : prefixed)
-    if (section == "link" && std::find(names.begin(), names.end(), name) != names.end()) return prefix + name;
-  return name;
-}
-
-std::string lines_of(const std::string& section, const Pairs& pairs, const char* indent) {
+std::string lines_of(OptionGroup group, const Pairs& pairs, const char* indent = "    ") {
+  config::OptionValues sorted;
+  for (const auto& [name, value] : pairs)
+    if (name != "broadcast")
+      sorted[name_in_file(group, name)] = value;
+    else if (parse_bool(value).value_or(false))
+      sorted.emplace(name, "yes");
   std::string out;
-  for (const auto& [name, value] : pairs) out += fmt::format("{}{}: {}\n", indent, name_in_file(section, name), value);
+  for (const auto& [name, value] : sorted) out += fmt::format("{}{}: {}\n", indent, name, value);
   return out;
 }
 
-bool has(const Pairs& pairs, std::string_view name) {
-  return std::any_of(pairs.begin(), pairs.end(), [&](const auto& pair) { return pair.first == name; });
+std::string value_in(const Pairs& pairs, const std::string& name) {
+  const auto found = std::ranges::find(pairs, name, &Pairs::value_type::first);
+  return found == pairs.end() ? std::string() : found->second;
+}
+
+std::string interface_sections(const NewCluster& cluster) {
+  const auto numbers = link_numbers(cluster);
+  std::multimap<std::uint64_t, Pairs> links;
+  for (std::size_t i = 0; i < numbers.size(); ++i)
+    if (!cluster.links[i].empty()) links.emplace(numbers[i], cluster.links[i]);
+  std::string text;
+  for (auto& [number, link] : links) {
+    if (value_in(link, "linknumber").empty()) link.emplace_back("linknumber", std::to_string(number));
+    text += fmt::format("\n    interface {{\n{}    }}\n", lines_of(OptionGroup::knet_link, link, "        "));
+  }
+  return text;
 }
 
 }  // namespace
 
-std::string link_option(const std::string& name) { return name_in_file("link", name); }
+std::string link_option(const std::string& name) { return name_in_file(OptionGroup::knet_link, name); }
+
+std::string generate_cluster_uuid() {
+  std::random_device random;
+  return fmt::format("{:08x}{:08x}{:08x}{:08x}", random(), random(), random(), random());
+}
+
+std::vector<std::uint64_t> link_numbers(const NewCluster& cluster) {
+  std::set<std::uint64_t> given;
+  for (const auto& link : cluster.links)
+    if (const auto number = parse_uint(value_in(link, "linknumber"))) given.insert(*number);
+  std::vector<std::uint64_t> numbers;
+  std::uint64_t next = 0;
+  for (const auto& link : cluster.links) {
+    while (given.contains(next)) ++next;
+    const auto number = parse_uint(value_in(link, "linknumber"));
+    numbers.push_back(number ? *number : next++);
+  }
+  return numbers;
+}
 
 std::string config_text(const NewCluster& cluster) {
   auto text = fmt::format("totem {{\n    version: 2\n    cluster_name: {}\n    transport: {}\n", cluster.name,
                           cluster.transport);
+  text += lines_of(OptionGroup::totem, cluster.totem) + lines_of(OptionGroup::knet, cluster.options) +
+          lines_of(OptionGroup::compression, cluster.compression) + lines_of(OptionGroup::crypto, cluster.crypto);
   if (cluster.transport == "knet" && cluster.crypto.empty())
     text += "    crypto_cipher: aes256\n    crypto_hash: sha256\n";
-  text += lines_of("transport", cluster.options, "    ") + lines_of("crypto", cluster.crypto, "    ") +
-          lines_of("compression", cluster.compression, "    ") + lines_of("totem", cluster.totem, "    ");
-  std::size_t number = 0;
-  for (const auto& link : cluster.links) {
-    text += "\n    interface {\n";
-    if (!has(link, "linknumber")) text += fmt::format("        linknumber: {}\n", number);
-    text += lines_of("link", link, "        ") + "    }\n";
-    ++number;
-  }
+  if (!cluster.uuid.empty()) text += fmt::format("    cluster_uuid: {}\n", cluster.uuid);
+  text += interface_sections(cluster);
   text += "}\n\nnodelist {\n";
   for (std::size_t i = 0; i < cluster.nodes.size(); ++i) {
     const auto& node = cluster.nodes[i];
@@ -60,8 +87,9 @@ std::string config_text(const NewCluster& cluster) {
       text += fmt::format("        ring{}_addr: {}\n", link, node.addresses[link]);
     text += fmt::format("        name: {}\n        nodeid: {}\n    }}\n", node.name, i + 1);
   }
-  text += "}\n\nquorum {\n    provider: corosync_votequorum\n" + lines_of("quorum", cluster.quorum, "    ");
-  if (cluster.nodes.size() == 2 && !has(cluster.quorum, "auto_tie_breaker")) text += "    two_node: 1\n";
+  text += "}\n\nquorum {\n    provider: corosync_votequorum\n" + lines_of(OptionGroup::quorum, cluster.quorum);
+  if (cluster.nodes.size() == 2 && !parse_bool(value_in(cluster.quorum, "auto_tie_breaker")).value_or(false))
+    text += "    two_node: 1\n";
   return text +
          "}\n\nlogging {\n    to_logfile: yes\n    logfile: /var/log/corosync/corosync.log\n    to_syslog: yes\n    "
          "timestamp: on\n}\n";

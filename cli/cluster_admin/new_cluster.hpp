@@ -1,6 +1,7 @@
 // Generates the configuration file of a new cluster.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <utility>
 #include <vector>
@@ -22,7 +23,14 @@ struct NewCluster {
   Pairs options;  ///< the transport options
   std::vector<Pairs> links;
   Pairs compression, crypto, totem, quorum;
+  std::string uuid{};  ///< empty for a cluster without a UUID
 };
+
+/// Returns a random cluster UUID, as 32 hexadecimal digits.
+[[nodiscard]] std::string generate_cluster_uuid();
+
+/// Returns the link number for each entry of `cluster.links`. An entry without `linknumber` gets the lowest free one.
+[[nodiscard]] std::vector<std::uint64_t> link_numbers(const NewCluster& cluster);
 
 /// Returns the configuration file, in the layout that pcs writes. A node without addresses uses its name as its
 /// address.

@@ -61,11 +61,19 @@ Result<std::string> read_standard_input() {
   return text;
 }
 
+/// Standard input can be read only once, but a command may read its CIB several times.
+const Result<std::string>& saved_standard_input() {
+  static const auto text = read_standard_input();
+  return text;
+}
+
 }  // namespace
 
+bool is_compressed(std::string_view data) { return data.starts_with("BZh"); }
+
 Result<std::string> read_input(const std::string& path) {
-  auto text = path == "-" ? read_standard_input() : io::read_file(path, max_input_size);
-  return text && text->starts_with("BZh") ? unpack(*text, path) : std::move(text);
+  auto text = path == "-" ? saved_standard_input() : io::read_file(path, max_input_size);
+  return text && is_compressed(*text) ? unpack(*text, path) : std::move(text);
 }
 
 Result<std::string> read_xml_argument() {

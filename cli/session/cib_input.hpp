@@ -9,6 +9,8 @@
 
 namespace relevo::cli::session {
 
+/// Returns whether the data is in the bzip2 format.
+[[nodiscard]] bool is_compressed(std::string_view data);
 /// Reads a file, or standard input for `-`, and decompresses bzip2 data.
 /// Errors: not_found, permission, invalid (corrupt bzip2 data), or input larger than 256 MiB.
 Result<std::string> read_input(const std::string& path);

@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <ctime>
-#include <filesystem>
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
@@ -13,7 +12,6 @@
 #include "cli/support/process.hpp"
 #include "common/base/rng.hpp"
 #include "common/io/file.hpp"
-#include "common/message/codes/general.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
 #include "common/message/codes/session.hpp"
 #include "common/xml/tree.hpp"
@@ -21,6 +19,7 @@
 #include "resmgr/cib/limits.hpp"
 #include "resmgr/client/protocol.hpp"
 #include "resmgr/status/plan_text.hpp"
+#include "cli/session/user_file.hpp"
 
 namespace relevo::cli::session {
 namespace {
@@ -82,7 +81,7 @@ Status Session::read_cluster() {
 }
 
 Status Session::read_file() {
-  auto text = io::read_file(file_);
+  auto text = read_input(file_);
   if (!text && convention_ == FileConvention::pcs) return in_context(text.error(), msg::session::reading_cib());
   if (!text) return pass(text.error());
   snapshot_.cib = std::move(*text);
@@ -147,15 +146,10 @@ Status Session::write_file(const cib::Change& change) {
   auto applied = cib::apply_within_limits(document_, change);
   if (!applied) return pass(applied.error());
   document_ = std::move(applied->document);
-  if (convention_ == FileConvention::pacemaker)
-    return applied->changed ? write_output(file_, document_.text()) : Status{};
-  std::error_code error;
-  // The file belongs to the user. Keep its permissions, and write to the target of a symbolic link instead of replacing
-  // the link.
-  const auto file = std::filesystem::canonical(file_, error);
-  const auto mode = std::filesystem::status(file, error).permissions() & std::filesystem::perms::all;
-  if (error) return fail(msg::general::context(file_, error.message()));
-  return io::write_file_durably(file, document_.text(), static_cast<mode_t>(mode));
+  if (!applied->changed) return {};
+  if (file_ == "-" || is_compressed(io::read_file(file_).value_or("")))
+    return fail(ErrorKind::invalid, msg::session::source_read_only(file_));
+  return write_user_file(file_, document_.text(), 0600);
 }
 
 bool Session::is_conflict(const cib::GuardedChange& change, const Error& refusal) {

@@ -115,6 +115,7 @@ int destroy_main(const std::vector<std::string>& args) {
       "Examples:\n"
       "  relevo cluster destroy\n"
       "  relevo cluster destroy --all");
+  options.ignored("--yes,--force", "this command does not ask for confirmation");
   options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   const auto root = io::find_root(prefix);

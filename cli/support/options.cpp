@@ -7,8 +7,11 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/cli.hpp"
 #include "common/message/codes/general.hpp"
+#include "common/message/codes/pcs_options.hpp"
 
 namespace relevo::cli {
+
+void warn_no_effect(const std::string& option) { print_warning(msg::pcs_options::no_effect(option)); }
 
 Options::Options(std::string usage, std::string about) : usage_(std::move(usage)), about_(std::move(about)) {
   flag("--help,-h", "Show this help and exit", help_wanted_);
@@ -45,6 +48,10 @@ Options& Options::number(const std::string& names, std::string help, std::uint32
   return add(names, args::Value::required, "N", std::move(help), {.number = &target, .low = low, .high = high});
 }
 
+Options& Options::ignored(const std::string& names, const std::string& why) {
+  return add(names, args::Value::none, "", "Ignored; " + why, {.is_ignored = true});
+}
+
 Options& Options::stop_after(std::size_t words) {
   syntax_.stop_after_operands = words;
   return *this;
@@ -58,9 +65,13 @@ Options& Options::words(std::size_t least, std::size_t most) {
 
 Status Options::store(const args::Match& match) const {
   const auto& target = targets_[match.option];
+  if (target.is_ignored) warn_no_effect(match.name);
   if (target.flag != nullptr) *target.flag = true;
   if (!match.value) return {};
   const auto& value = *match.value;
+  // An empty file name, as from an unset shell variable, must not select the running cluster instead.
+  if (value.empty() && table_[match.option].placeholder == "FILE")
+    return fail(ErrorKind::invalid, msg::pcs_options::empty_value(match.name));
   if (target.text != nullptr) *target.text = value;
   if (target.texts != nullptr) target.texts->push_back(value);
   if (target.number == nullptr) return {};

@@ -11,6 +11,9 @@
 
 namespace relevo::cli {
 
+/// Prints the warning for an option that was given but has no effect.
+void warn_no_effect(const std::string& option);
+
 /// `--name VALUE`, `--name=VALUE`, `-n VALUE`, flags, and words. Unknown options name the nearest known one.
 class Options {
  public:
@@ -28,6 +31,8 @@ class Options {
   /// A whole number from `low` to `high`.
   Options& number(const std::string& names, std::string help, std::uint32_t& target, std::uint32_t low,
                   std::uint32_t high);
+  /// Accepts a flag that has no effect, and prints a warning if it is given. `why` appears in the help.
+  Options& ignored(const std::string& names, const std::string& why);
   /// After this many words everything that follows is taken as it stands (also what looks like an option).
   Options& stop_after(std::size_t words);
   /// Fewer or more words than this are an error that shows the usage.
@@ -50,6 +55,7 @@ class Options {
     std::uint32_t* number = nullptr;
     std::uint32_t low = 0;
     std::uint32_t high = 0;
+    bool is_ignored = false;
   };
   Options& add(const std::string& names, args::Value value, std::string placeholder, std::string help, Target target);
   Status store(const args::Match& match) const;

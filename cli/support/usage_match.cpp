@@ -95,7 +95,51 @@ StateSet advance_states(const std::vector<Slot>& slots, const StateSet& states, 
   return next;
 }
 
+struct Matcher {
+  std::string usage;
+  std::vector<Slot> slots;
+  StateSet states;
+};
+
+std::vector<Matcher> matchers_of(const std::vector<std::string>& usages) {
+  std::vector<Matcher> matchers;
+  for (const auto& usage : usages) {
+    matchers.push_back({usage, slots_of(usage), {}});
+    add_state(matchers.back().slots, 0, matchers.back().states);
+  }
+  return matchers;
+}
+
+/// Returns the matchers that accept `word`, with their new states.
+std::vector<Matcher> advance_matchers(const std::vector<Matcher>& matchers, const std::string& word) {
+  std::vector<Matcher> next;
+  // A literal match in any usage line overrides placeholders, so `set` in `property set` is not a property name.
+  for (const bool exactly : {true, false}) {
+    for (const auto& matcher : matchers)
+      if (auto states = advance_states(matcher.slots, matcher.states, word, exactly); !states.empty())
+        next.push_back({matcher.usage, matcher.slots, std::move(states)});
+    if (!next.empty()) break;
+  }
+  return next;
+}
+
+bool is_complete(const Matcher& matcher) { return matcher.states.contains(matcher.slots.size() - 1); }
+
 }  // namespace
+
+UsageMatch best_usages(const std::vector<std::string>& usages, const std::vector<std::string>& typed) {
+  UsageMatch match;
+  auto matchers = matchers_of(usages);
+  for (; match.matched_words < typed.size(); ++match.matched_words) {
+    auto next = advance_matchers(matchers, typed[match.matched_words]);
+    if (next.empty()) break;
+    matchers = std::move(next);
+  }
+  const bool only_complete = match.matched_words == typed.size() && std::ranges::any_of(matchers, is_complete);
+  for (const auto& matcher : matchers)
+    if (!only_complete || is_complete(matcher)) match.usages.push_back(matcher.usage);
+  return match;
+}
 
 bool is_placeholder(const std::string& word) {
   return !word.empty() &&
@@ -103,22 +147,8 @@ bool is_placeholder(const std::string& word) {
 }
 
 std::vector<std::string> next_words(const std::vector<std::string>& usages, const std::vector<std::string>& typed) {
-  struct Matcher {
-    std::vector<Slot> slots;
-    StateSet states;
-  };
-  std::vector<Matcher> matchers;
-  for (const auto& usage : usages) {
-    matchers.push_back({slots_of(usage), {}});
-    add_state(matchers.back().slots, 0, matchers.back().states);
-  }
-  for (const auto& word : typed) {
-    // A literal match in any usage line overrides placeholders, so `set` in `property set` is not a property name.
-    const bool exactly = std::any_of(matchers.begin(), matchers.end(), [&](const auto& matcher) {
-      return !advance_states(matcher.slots, matcher.states, word, true).empty();
-    });
-    for (auto& matcher : matchers) matcher.states = advance_states(matcher.slots, matcher.states, word, exactly);
-  }
+  auto matchers = matchers_of(usages);
+  for (const auto& word : typed) matchers = advance_matchers(matchers, word);
   std::vector<std::string> out;
   for (const auto& matcher : matchers)
     for (const auto at : matcher.states)

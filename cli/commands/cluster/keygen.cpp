@@ -135,7 +135,6 @@ int corosync_keygen(const std::vector<std::string>& args) {
   std::string file;
   std::uint32_t size = 256;
   bool force = false;
-  bool less_secure = false;
   std::string source;
   Options options("corosync-keygen [-k FILE] [-s SIZE] [-r FILE] [-l]",
                   "Create a raw cluster key in Corosync's format. All nodes of a cluster need the same file.\n\n"
@@ -147,7 +146,7 @@ int corosync_keygen(const std::vector<std::string>& args) {
   options.number("-s,--size", "Set the key size in bytes (default: 256)", size, 128, 4096);
   options.value("-r,--random-file", "FILE",
                 "Read random bytes from FILE (default: the kernel's random number generator)", source);
-  options.flag("-l,--less-secure", "Ignored; accepted for compatibility", less_secure);
+  options.ignored("-l,--less-secure", "accepted for compatibility");
   options.flag("--force", "Replace an existing key file", force);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   const auto path = !file.empty() ? file : supervisor::usual_key_path(io::find_root(root));

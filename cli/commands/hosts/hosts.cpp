@@ -8,6 +8,7 @@
 #include <array>
 #include <cstdio>
 
+#include "cli/cluster_admin/config_target.hpp"
 #include "cli/cluster_admin/membership_check.hpp"
 #include "cli/cluster_admin/new_cluster.hpp"
 #include "cli/commands/hosts/credentials.hpp"
@@ -18,6 +19,7 @@
 #include "cli/commands/hosts/quorum_loss.hpp"
 #include "cli/commands/hosts/renew.hpp"
 #include "cli/commands/hosts/setup_arguments.hpp"
+#include "cli/commands/hosts/setup_validation.hpp"
 #include "cli/hostd/client/client.hpp"
 #include "cli/hostd/protocol/stored_message.hpp"
 #include "cli/hostd/protocol/wire.hpp"
@@ -28,7 +30,9 @@
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
 #include "common/config/cluster_config.hpp"
+#include "common/config/edit/section_options.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/cluster_config.hpp"
 #include "common/message/codes/command.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/hosts.hpp"
@@ -237,7 +241,7 @@ int deauth(const Args& args) {
 
 /// The options of `pcs cluster setup`, and the remaining arguments.
 struct SetupOptions {
-  bool force = false, start = false, enable = false, wait = false;
+  bool force = false, start = false, enable = false, wait = false, overwrite = false, no_uuid = false;
   std::uint32_t seconds = 0;
   std::string file, prefix;
   Args words;
@@ -246,7 +250,6 @@ struct SetupOptions {
 /// Parses the options. Returns nothing and sets `code` if the command must exit, for example after --help.
 std::optional<SetupOptions> parse_setup_options(const Args& args, int& code) {
   SetupOptions out;
-  bool ignored = false;
   Options options(
       "pcs cluster setup <cluster name> (<node name> [addr=<address>]...)... [transport ...] [totem ...] [quorum ...]",
       "Create a cluster on authenticated hosts. Run 'pcs host auth' first.\n"
@@ -259,8 +262,9 @@ std::optional<SetupOptions> parse_setup_options(const Args& args, int& code) {
   options.flag("--enable", "Enable the cluster to start at boot", out.enable);
   options.flag("--wait", "Wait for the cluster to start (default); --wait=N waits up to N seconds", out.wait,
                out.seconds, 1, 3600);
-  options.flag("--no-keys-sync", "Ignored; all nodes always receive the cluster key", ignored);
-  options.flag("--no-cluster-uuid", "Ignored; Relevo does not create a cluster UUID", ignored);
+  options.ignored("--no-keys-sync", "all nodes always receive the cluster key");
+  options.flag("--no-cluster-uuid", "Do not give the cluster a UUID", out.no_uuid);
+  options.flag("--overwrite", "Replace the file of --corosync_conf if it exists", out.overwrite);
   options.value("--corosync_conf", "FILE", "Write the configuration to FILE instead of creating the cluster", out.file);
   options.value("--root", "DIR", "Use the files under DIR instead of /", out.prefix);
   if (const auto ended = options.parse_or_end(args, out.words)) {
@@ -270,10 +274,36 @@ std::optional<SetupOptions> parse_setup_options(const Args& args, int& code) {
   return out;
 }
 
+/// Rejects options that contradict each other, and warns about those that have no effect.
+Status check_setup_options(const SetupOptions& options) {
+  if (options.file.empty() && options.overwrite)
+    return fail(ErrorKind::invalid, msg::cluster_config::option_needs_option("--overwrite", "--corosync_conf"));
+  if (!options.file.empty() && (options.start || options.enable))
+    return fail(ErrorKind::invalid,
+                msg::cluster_config::options_conflict(options.start ? "--start" : "--enable", "--corosync_conf"));
+  if (options.wait && !options.start) warn_no_effect("--wait");
+  if (options.force && !options.file.empty()) warn_no_effect("--force");
+  return {};
+}
+
+/// Runs `pcs cluster setup --corosync_conf`. The same cluster keeps its UUID, so a second run writes the same file.
+Status write_setup_file(const SetupOptions& options, cluster_admin::NewCluster cluster) {
+  if (auto valid = validate_setup_file(cluster); !valid) return valid;
+  if (io::file_exists(options.file) && !options.overwrite)
+    return fail(ErrorKind::exists, msg::cluster_config::file_exists(options.file));
+  const cluster_admin::ConfigTarget target{.file = options.file};
+  if (const auto previous = cluster_admin::read_config(target); previous && !options.no_uuid) {
+    auto totem = config::options_at(previous->sections, "totem");
+    if (totem["cluster_name"] == cluster.name && totem.contains("cluster_uuid")) cluster.uuid = totem["cluster_uuid"];
+  }
+  return cluster_admin::write_config(target, {options.file, ""}, cluster_admin::config_text(cluster));
+}
+
 int setup(const Args& args) {
   int code = exit_ok;
   const auto opts = parse_setup_options(args, code);
   if (!opts) return code;
+  if (const auto valid = check_setup_options(*opts); !valid) return print_error(valid.error());
   auto cluster = read_setup(opts->words);
   if (!cluster) return print_usage_error(cluster.error().reason);
   const auto root = io::find_root(opts->prefix);
@@ -303,13 +333,16 @@ int setup(const Args& args) {
     node.addresses.push_back(address.empty() ? node.name : default_node_address(root, node.name, address, names));
     say("No addresses specified for host '{}', using '{}'", node.name, node.addresses.back());
   }
+  if (!opts->no_uuid) cluster->uuid = cluster_admin::generate_cluster_uuid();
+  if (!opts->file.empty()) {
+    const auto written = write_setup_file(*opts, *cluster);
+    return written ? exit_ok : print_error(written.error());
+  }
+  if (const auto valid = validate_setup_option_names(*cluster); !valid) return print_error(valid.error());
   const auto text = cluster_admin::config_text(*cluster);
   if (auto valid = config::parse_cluster_config(text, msg::hosts::configuration().text()); !valid)
     return hostd::client::print_errors(valid.error());
-  if (!opts->file.empty()) {
-    const auto written = io::write_file_durably(opts->file, text, 0644);
-    return written ? exit_ok : hostd::client::print_errors(written.error());
-  }
+  cluster_admin::warn_about_ignored_options("", text);
   const auto done =
       hostd::client::request_hostd(root, "setup", {{"hosts", names}, {"config", text}, {"force", opts->force}});
   if (!done) return hostd::client::print_errors(done.error());
@@ -347,8 +380,8 @@ int show_hosts(const Args& args) {
 }
 
 /// `pcs cluster status --all`.
-int show_clusters(const Args& names) {
-  const auto states = hostd::client::request_hostd(io::find_root(""), "states", {{"hosts", names}});
+int show_clusters(const io::Root& root, const Args& names) {
+  const auto states = hostd::client::request_hostd(root, "states", {{"hosts", names}});
   if (!states) return hostd::client::print_errors(states.error());
   int code = exit_ok;
   for (const auto& [name, state] : states->items()) {
@@ -427,7 +460,9 @@ CommandTable cluster_commands() {
           {"node", "Add or remove a node while the cluster is running", node_main},
           {"link", "Add, remove or change a network link between the nodes", link_main},
           {"auth", "Authenticate all nodes of the cluster to each other", auth_nodes},
-          {"renew", "Restart the cluster daemons after an upgrade, without stopping resources", renew_main}};
+          {"renew", "Restart the cluster daemons after an upgrade, without stopping resources", renew_main},
+          {"pcsd-status", "", show_hosts},
+          {"certkey", "", install_certificate}};
 }
 
 bool targets_other_hosts(const Args& args) {
@@ -455,13 +490,17 @@ int cluster_main(const Args& args) {
                               "  pcs cluster {0} --all",
                               args[0]));
   options.flag("--all", "Run the command on all nodes of the cluster", all);
-  options.flag("--force", "Stop the nodes even if the remaining nodes lose quorum", force);
+  if (args[0] == "stop")
+    options.flag("--force", "Stop the nodes even if the remaining nodes lose quorum", force);
+  else
+    options.ignored(args[0] == "destroy" ? "--yes,--force" : "--force", "this command does not ask for confirmation");
   options.flag("--wait", "Wait for the result (default); for 'start', --wait=N waits up to N seconds", wait, seconds, 1,
                3600);
   options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);
   Args names;
   if (const auto ended = options.parse_or_end(rest, names)) return *ended;
   const auto root = io::find_root(prefix);
+  if (seconds != 0 && args[0] != "start") warn_no_effect(fmt::format("--wait={}", seconds));
   if (all && !names.empty()) return print_usage_error(msg::hosts::all_with_nodes());
   const auto configured = configured_nodes(root);
   if (!configured && all) return hostd::client::print_errors(configured.error());
@@ -472,7 +511,7 @@ int cluster_main(const Args& args) {
       return hostd::client::print_errors(done.error());
   if (const auto all_known = check_known(names, known); !all_known)
     return hostd::client::print_errors(all_known.error());
-  if (args[0] == "status") return show_clusters(names);
+  if (args[0] == "status") return show_clusters(root, names);
   if (args[0] == "stop" && !all && !force && stop_costs_quorum(prefix, names))
     return print_error(Error(msg::hosts::stop_loses_quorum()), msg::hosts::stop_loses_quorum_hint());
   return hostd::client::run_on_hosts(root, args[0], names, seconds);

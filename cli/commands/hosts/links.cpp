@@ -4,9 +4,10 @@
 
 #include <algorithm>
 
+#include "cli/cluster_admin/config_options.hpp"
+#include "cli/cluster_admin/config_target.hpp"
 #include "cli/cluster_admin/new_cluster.hpp"
 #include "cli/commands/hosts/names.hpp"
-#include "cli/commands/hosts/setup_arguments.hpp"
 #include "cli/hostd/client/client.hpp"
 #include "cli/session/config_change.hpp"
 #include "cli/support/commands.hpp"
@@ -16,6 +17,7 @@
 #include "common/base/text.hpp"
 #include "common/config/edit/link_list.hpp"
 #include "common/config/options.hpp"
+#include "common/message/codes/cluster_config.hpp"
 #include "common/message/codes/hosts.hpp"
 
 namespace relevo::cli::hosts {
@@ -32,7 +34,7 @@ Result<config::LinkChange> read_change(const Args& words, const config::LinkList
       in_options = true;
       continue;
     }
-    if (auto valid = check_value(word); !valid) return pass(valid.error());
+    if (auto valid = cluster_admin::check_config_value(word); !valid) return pass(valid.error());
     const auto equals = word.find('=');
     if (equals == std::string::npos || equals == 0)
       return fail(ErrorKind::invalid, msg::hosts::option_value_missing(word));
@@ -102,6 +104,8 @@ Result<std::string> edited_config(const std::string& verb, const Args& words, co
       auto change = read_change(rest, *links);
       if (!change) return pass(change.error());
       change->number = *number;
+      if (auto extracted = extract_link_number(*change); !extracted) return pass(extracted.error());
+      if (change->number != *number) return fail(ErrorKind::invalid, msg::cluster_config::link_number_fixed());
       return config::change_link(text, *change);
     }
     auto without = config::remove_link(result, *number);
@@ -131,9 +135,8 @@ constexpr LinkHelp update_help{"update", "NUMBER [NODE=ADDRESS]... [options NAME
 int change_links(const LinkHelp& help, const Args& args) {
   const std::string verb = help.verb;
   std::string prefix;
-  bool force = false;
   Options options(fmt::format("pcs cluster link {} {}", help.verb, help.operands), help.about);
-  options.flag("--force", "Ignored; accepted for compatibility with pcs", force);
+  options.ignored("--force,--skip-offline", "accepted for compatibility with pcs");
   options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);
   Args words;
   if (const auto ended = options.words(verb == "update" ? 2 : 1, 99).parse_or_end(args, words)) return *ended;
@@ -143,6 +146,7 @@ int change_links(const LinkHelp& help, const Args& args) {
   if (!text) return hostd::client::print_errors(text.error());
   if (const auto done = session::change_everywhere(prefix, *file, *text); !done)
     return hostd::client::print_errors(done.error());
+  cluster_admin::warn_about_ignored_options(file->text, *text);
   return exit_ok;
 }
 

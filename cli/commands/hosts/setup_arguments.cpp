@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "cli/cluster_admin/config_options.hpp"
+#include "common/message/codes/cluster_config.hpp"
 #include "common/message/codes/command.hpp"
 #include "common/message/codes/hosts.hpp"
 
@@ -16,26 +18,24 @@ constexpr const char* setup_syntax =
 
 }  // namespace
 
-Status check_value(const std::string& word) {
-  if (word.find_first_of("{}\n\r") == std::string::npos) return {};
-  return fail(ErrorKind::invalid, msg::hosts::character_not_allowed(word));
-}
-
 Result<cluster_admin::NewCluster> read_setup(const std::vector<std::string>& words) {
   if (words.size() < 2) return fail(ErrorKind::invalid, msg::command::usage(setup_syntax));
   cluster_admin::NewCluster out;
   out.name = words[0];
   if (out.name.empty() || out.name.find('=') != std::string::npos)
     return fail(ErrorKind::invalid, msg::hosts::cluster_name_invalid(out.name));
-  if (auto valid = check_value(out.name); !valid) return pass(valid.error());
+  if (auto valid = cluster_admin::check_config_value(out.name); !valid) return pass(valid.error());
   cluster_admin::Pairs* pairs =
       nullptr;  // the section that receives NAME=VALUE arguments; null while nodes are being read
+  bool has_transport = false;
   std::size_t at = 1;
   for (; at < words.size(); ++at) {
     const auto& word = words[at];
-    if (auto valid = check_value(word); !valid) return pass(valid.error());
+    if (auto valid = cluster_admin::check_config_value(word); !valid) return pass(valid.error());
     const auto equals = word.find('=');
-    if (word == "transport" && pairs == nullptr) {
+    if (word == "transport") {
+      if (has_transport) return fail(ErrorKind::invalid, msg::cluster_config::keyword_repeated(word));
+      has_transport = true;
       if (++at == words.size()) return fail(ErrorKind::invalid, msg::hosts::transport_missing());
       out.transport = words[at];
       if (out.transport != "knet" && out.transport != "udp" && out.transport != "udpu")
@@ -52,9 +52,7 @@ Result<cluster_admin::NewCluster> read_setup(const std::vector<std::string>& wor
     } else if (word == "quorum") {
       pairs = &out.quorum;
     } else if (pairs != nullptr) {
-      if (equals == std::string::npos || equals == 0)
-        return fail(ErrorKind::invalid, msg::hosts::option_value_missing(word));
-      pairs->emplace_back(word.substr(0, equals), word.substr(equals + 1));
+      if (auto read = cluster_admin::read_option(word, *pairs); !read) return pass(read.error());
     } else if (word.empty()) {
       return fail(ErrorKind::invalid, msg::hosts::node_name_empty());
     } else if (equals == std::string::npos) {

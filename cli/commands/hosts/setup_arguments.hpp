@@ -11,7 +11,5 @@ namespace relevo::cli::hosts {
 
 /// Parses the arguments that are not command-line options. Errors: invalid, with the offending argument.
 Result<cluster_admin::NewCluster> read_setup(const std::vector<std::string>& words);
-/// Errors: invalid, if the argument contains a line break or a brace, which could inject other options into the file.
-Status check_value(const std::string& word);
 
 }  // namespace relevo::cli::hosts

@@ -10,5 +10,9 @@ namespace relevo::cli::quorum {
 int device_add(const std::vector<std::string>& args);
 int device_remove(const std::vector<std::string>& args);
 int device_status(const std::vector<std::string>& args);
+/// Changes the device in the file that --corosync_conf names.
+int device_update(const std::vector<std::string>& args);
+/// Runs `heuristics delete|remove`.
+int device_heuristics(const std::vector<std::string>& args);
 
 }  // namespace relevo::cli::quorum

@@ -32,7 +32,7 @@ Result<DeviceFacts> ask(const std::string& root) {
 
 int device_status(const std::vector<std::string>& args) {
   std::string root;
-  bool as_json = false, full = false;
+  bool as_json = false;
   Options options("relevo quorum device status [--json]",
                   "Show whether this node is connected to the quorum device (arbiter), and whether its partition has "
                   "the device's vote.\n\n"
@@ -40,7 +40,7 @@ int device_status(const std::vector<std::string>& args) {
                   "  relevo quorum device status");
   options.value("--root", "DIR", "Use the files under DIR instead of /", root);
   options.flag("--json", "Print the result as JSON", as_json);
-  options.flag("--full", "Ignored; accepted for compatibility with pcs", full);
+  options.ignored("--full", "accepted for compatibility with pcs");
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   const auto facts = ask(root);
   if (!facts)

@@ -90,7 +90,7 @@ int unblock(const std::vector<std::string>& args) {
       "Example:\n"
       "  relevo quorum unblock");
   options.value("--root", "DIR", "Use the files under DIR instead of /", root);
-  options.flag("--force", "Do not ask for confirmation", force);
+  options.flag("--force,--yes", "Do not ask for confirmation", force);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   const auto daemon = RingDaemon::connect(root);
   if (!daemon) return not_there(daemon.error());

@@ -6,20 +6,13 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/quorum_command.hpp"
+#include "cli/cluster_admin/config_options.hpp"
+#include "common/message/codes/cluster_config.hpp"
 
 namespace relevo::cli::quorum {
 namespace {
 
-const std::vector<std::string>& device_options() {
-  static const std::vector<std::string> names{"sync_timeout", "timeout"};
-  return names;
-}
-
-const std::vector<std::string>& net_options() {
-  static const std::vector<std::string> names{"algorithm",   "connect_timeout", "force_ip_version", "host", "keep_active_partition_tie_breaker",
-                                              "port",        "tie_breaker",     "tls"};
-  return names;
-}
+using cluster_admin::OptionGroup;
 
 /// One line of the configuration, and nothing that its syntax would read as more.
 bool fits_a_line(const std::string& value) {
@@ -32,39 +25,53 @@ const std::string* find(const config::NamedValues& values, const std::string& na
 }
 
 /// `unknown_option` takes the name, a suggestion and the known names.
-Status add(config::NamedValues& values, const std::string& word, MessageCode<3> unknown_option,
-           const std::vector<std::string>& known) {
-  const auto sign = word.find('=');
-  const auto name = word.substr(0, sign);
-  if (sign == std::string::npos) return fail(ErrorKind::invalid, msg::quorum_command::option_value_missing(name));
-  const auto value = word.substr(sign + 1);
-  if (std::find(known.begin(), known.end(), name) == known.end()) {
-    const auto near = did_you_mean(name, known);
-    return fail(ErrorKind::invalid,
-                unknown_option(name, near ? msg::general::did_you_mean(*near) : UserMessage(), join(known, "', '")));
+Status check_arbiter_options(const config::NamedValues& values, MessageCode<3> unknown_option, OptionGroup group) {
+  const auto known = cluster_admin::option_names(group);
+  for (const auto& [name, value] : values) {
+    if (std::find(known.begin(), known.end(), name) == known.end()) {
+      const auto near = did_you_mean(name, known);
+      return fail(ErrorKind::invalid,
+                  unknown_option(name, near ? msg::general::did_you_mean(*near) : UserMessage(), join(known, "', '")));
+    }
+    if (value.empty()) return fail(ErrorKind::invalid, msg::quorum_command::option_empty(name));
+    if (!fits_a_line(value)) return fail(ErrorKind::invalid, msg::quorum_command::option_value_invalid(name, value));
   }
-  if (value.empty()) return fail(ErrorKind::invalid, msg::quorum_command::option_empty(name));
-  if (!fits_a_line(value)) return fail(ErrorKind::invalid, msg::quorum_command::option_value_invalid(name, value));
-  if (find(values, name) != nullptr) return fail(ErrorKind::invalid, msg::quorum_command::option_repeated(name));
-  values.emplace_back(name, value);
   return {};
 }
 
 }  // namespace
 
-Result<config::DeviceOptions> read_device_words(const std::vector<std::string>& words) {
+Result<config::DeviceOptions> parse_device_arguments(const std::vector<std::string>& words, bool is_new_device) {
+  const auto model = std::ranges::find(words, "model");
+  if (is_new_device && (words.end() - model < 2 || model[1] == "heuristics"))
+    return fail(ErrorKind::invalid, msg::quorum_command::model_missing());
   config::DeviceOptions out;
-  const auto model = std::find(words.begin(), words.end(), "model");
-  for (auto word = words.begin(); word != model; ++word)
-    if (auto ok = add(out.device, *word, msg::quorum_command::unknown_device_option, device_options()); !ok)
-      return pass(ok.error());
-  if (words.end() - model < 2) return fail(ErrorKind::invalid, msg::quorum_command::model_missing());
-  if (*(model + 1) != "net") return fail(ErrorKind::unsupported, msg::quorum_command::model_unsupported(*(model + 1)));
-  for (auto word = model + 2; word != words.end(); ++word) {
-    if (*word == "heuristics") return fail(ErrorKind::unsupported, msg::quorum_command::heuristics_unsupported());
-    if (auto ok = add(out.net, *word, msg::quorum_command::unknown_model_option, net_options()); !ok)
-      return pass(ok.error());
+  auto* values = &out.device;
+  for (auto word = words.begin(); word != words.end(); ++word) {
+    if (*word != "model" && *word != "heuristics") {
+      if (auto read = cluster_admin::read_option(*word, *values); !read) return pass(read.error());
+      continue;
+    }
+    if (std::ranges::count(words, *word) > 1)
+      return fail(ErrorKind::invalid, msg::cluster_config::keyword_repeated(*word));
+    if (word + 1 == words.end() || word[1] == "model" || word[1] == "heuristics")
+      return fail(ErrorKind::invalid, msg::cluster_config::keyword_without_options(*word));
+    values = word == model ? &out.net : &out.heuristics;
+    if (word == model && is_new_device) out.model = *++word;
   }
+  if (auto valid = cluster_admin::check_config_name(out.model); !valid) return pass(valid.error());
+  return out;
+}
+
+Result<config::DeviceOptions> read_device_words(const std::vector<std::string>& words) {
+  auto parsed = parse_device_arguments(words, true);
+  if (!parsed) return parsed;
+  auto out = std::move(*parsed);
+  if (out.model != "net") return fail(ErrorKind::unsupported, msg::quorum_command::model_unsupported(out.model));
+  if (!out.heuristics.empty()) return fail(ErrorKind::unsupported, msg::quorum_command::heuristics_unsupported());
+  auto valid = check_arbiter_options(out.device, msg::quorum_command::unknown_device_option, OptionGroup::device);
+  if (valid) valid = check_arbiter_options(out.net, msg::quorum_command::unknown_model_option, OptionGroup::net);
+  if (!valid) return pass(valid.error());
   if (find(out.net, "host") == nullptr) return fail(ErrorKind::invalid, msg::quorum_command::host_missing());
   if (find(out.net, "algorithm") == nullptr) out.net.emplace_back("algorithm", "ffsplit");
   return out;

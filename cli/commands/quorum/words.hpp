@@ -9,6 +9,10 @@
 
 namespace relevo::cli::quorum {
 
+/// Parses `[OPTION...] [model [MODEL] [OPTION...]] [heuristics OPTION...]`, and checks only the syntax.
+/// `is_new_device` requires `model MODEL`. Otherwise MODEL must be omitted. Errors: invalid.
+Result<config::DeviceOptions> parse_device_arguments(const std::vector<std::string>& words, bool is_new_device);
+
 /// `[timeout=MS] [sync_timeout=MS] model net host=HOST [algorithm=ffsplit|lms] [port=N] [tie_breaker=...]`.
 /// The result always has the options `host` and `algorithm`.
 /// Values are not judged here except that they fit on a line of the configuration.

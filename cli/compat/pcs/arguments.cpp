@@ -10,6 +10,7 @@
 #include "common/message/codes/cli.hpp"
 #include "common/message/codes/pcs.hpp"
 #include "resmgr/edit/lookup.hpp"
+#include "common/message/codes/pcs_options.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
@@ -55,11 +56,12 @@ args::Table make_option_table() {
     add(name.substr(0, name.find('=')), name.ends_with('=') ? args::Value::required : args::Value::none);
   for (const auto& [name, field] : flag_fields()) add(name, args::Value::none);
   for (const auto& [name, field] : text_fields()) add(name, args::Value::required);
+  for (const auto* name : {"-u", "-p"}) add(name, args::Value::required);
   add(old_promoted_option, args::Value::after_equals);
   return table;
 }
 
-bool is_negative_score(std::string_view argument) { return parse_int(argument) || argument == "-INFINITY"; }
+bool is_negative_score(std::string_view argument) { return parse_int(argument) || equals_ignoring_case(argument, "-INFINITY"); }
 
 Status store_wait(Arguments& arguments, const std::string& value) {
   const auto limit = value.empty() ? std::optional(std::chrono::milliseconds(3'600'000)) : parse_duration(value);
@@ -70,6 +72,10 @@ Status store_wait(Arguments& arguments, const std::string& value) {
 
 Status store_option(Arguments& arguments, const args::Match& match) {
   const auto value = match.value.value_or("");
+  arguments.given.insert(match.name == old_promoted_option ? "--promoted" : match.name);
+  // An empty file name, as from an unset shell variable, must not select the running cluster instead.
+  if (value.empty() && (match.name == "-f" || match.name == "--corosync_conf"))
+    return fail(ErrorKind::invalid, msg::pcs_options::empty_value(match.name));
   if (match.name == "--wait") return store_wait(arguments, value);
   if (const auto flag = flag_fields().find(match.name); flag != flag_fields().end())
     arguments.*flag->second = true;

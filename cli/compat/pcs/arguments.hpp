@@ -26,6 +26,7 @@ struct Arguments : cib_admin::EditOptions {
   std::string node;                            ///< --node NAME, node=NAME
   std::set<std::string> flags;                 ///< the others, as `--promoted`
   std::map<std::string, std::string> options;  ///< the others that have a value
+  std::set<std::string> given;                 ///< the names of all options on the command line
 
   [[nodiscard]] bool empty() const { return words.empty(); }
   [[nodiscard]] bool has(const std::string& flag) const { return flags.contains(flag); }

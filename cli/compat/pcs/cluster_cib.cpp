@@ -14,11 +14,15 @@
 #include "cli/cib_admin/run_edit.hpp"
 #include "cli/cluster_admin/membership_config.hpp"
 #include "cli/cluster_admin/reload.hpp"
+#include "cli/compat/pcs/cluster_config.hpp"
+#include "cli/compat/pcs/cluster_node.hpp"
 #include "cli/compat/pcs/cluster_report.hpp"
+#include "cli/compat/pcs/cluster_uidgid.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/node.hpp"
+#include "cli/compat/pcs/status.hpp"
+#include "cli/session/user_file.hpp"
 #include "common/base/text.hpp"
-#include "common/config/cluster_config.hpp"
 #include "common/io/file.hpp"
 #include "common/io/local_time.hpp"
 #include "common/io/program.hpp"
@@ -70,7 +74,7 @@ Status get(Arguments arguments) {
   auto session = Session::open(arguments);
   if (!session) return pass(session.error());
   const auto text = text_of(session->document(), *scope);
-  if (!arguments.empty()) return io::write_file_durably(arguments.words.front(), text, 0600);
+  if (!arguments.empty()) return session::write_user_file(arguments.words.front(), text, 0600);
   fmt::print("{}", text);
   return {};
 }
@@ -87,6 +91,7 @@ Status push(Arguments arguments) {
   if (!scope) return pass(scope.error());
   std::string original;
   if (arguments.words.size() == 2 && arguments.words[1].starts_with("diff-against=")) {
+    if (arguments.words[1] == "diff-against=") return usage_error("cluster cib-push");
     original = arguments.words[1].substr(13);
     arguments.words.pop_back();
   }
@@ -104,7 +109,10 @@ Status push(Arguments arguments) {
     if (!after) return in_context(after.error(), arguments.words.front());
     auto patch = patch_between(*before, *after, session->document());
     if (!patch) return pass(patch.error());
-    if (patch->empty()) return fail(ErrorKind::invalid, msg::pcs::nothing_to_push());
+    if (patch->empty()) {
+      fmt::print(stderr, "{}\n", msg::pcs::nothing_to_push());
+      return arguments.wait && session->live() ? session->client().wait_idle(*arguments.wait) : Status{};
+    }
     operations = std::move(*patch);
   }
   auto ok = session->commit(std::move(operations), arguments);
@@ -180,12 +188,14 @@ Status verify(const Arguments& arguments) {
 
 /// Runs `cluster corosync [NODE]`.
 Status show_corosync_conf(const Arguments& arguments) {
+  if (arguments.words.size() > 1) return usage_error("cluster corosync");
   const auto node = arguments.empty() ? std::nullopt : std::optional(arguments.words.front());
   return cluster_admin::print_membership_config(arguments, node);
 }
 
 /// Runs `cluster cib-upgrade`. Relevo reads legacy syntax directly, so only validate-with needs to change.
 Status upgrade(const Arguments& arguments) {
+  if (!arguments.empty()) return usage_error("cluster cib-upgrade");
   const cib::Document newest;
   const auto schema = xml::attribute_or(newest.root(), "validate-with");
   auto session = Session::open(arguments);
@@ -199,30 +209,16 @@ Status upgrade(const Arguments& arguments) {
   return {};
 }
 
-Status print_cluster_config(Arguments arguments) {
-  const auto verb = arguments.take();
-  if (!verb.empty() && verb != "show") return fail(ErrorKind::unsupported, msg::pcs::cluster_config_unsupported(verb));
-  const auto root = io::find_root(arguments.root);
-  auto path = arguments.option("--corosync_conf");
-  if (path.empty()) path = io::file_exists(root.cluster_conf()) ? root.cluster_conf() : root.corosync_conf();
-  const auto text = io::read_file(path);
-  if (!text) return pass(text.error());
-  const auto config = config::parse_cluster_config(*text, path);
-  if (!config) return pass(config.error());
-  fmt::print("Cluster Name: {}\nNodes:\n", config->totem.cluster_name);
-  for (const auto& node : config->nodes) {
-    fmt::print("  {}:\n", node.name);
-    for (std::size_t link = 0; link < node.addresses.size(); ++link)
-      if (!node.addresses[link].empty()) fmt::print("    Link {} address: {}\n", link, node.addresses[link]);
-    fmt::print("    nodeid: {}\n", node.id.value);
-  }
-  return {};
-}
-
 /// Runs `cluster reload` and `cluster sync` as `relevo membership reload`.
 Status reload_membership(const Arguments& arguments) {
+  if (!arguments.empty() && join(arguments.words, " ") != "corosync") return usage_error("cluster reload");
   if (auto ok = need_live(arguments); !ok) return ok;
   return cluster_admin::reload_config(arguments.root, false) == 0 ? Status{} : fail(msg::pcs::reload_failed());
+}
+
+Status show_cluster_status(Arguments arguments) {
+  arguments.words.insert(arguments.words.begin(), "cluster");
+  return status_command(std::move(arguments));
 }
 
 Status as_node_command(const char* verb, Arguments arguments) {
@@ -237,7 +233,11 @@ const std::map<std::string, Status (*)(Arguments)>& cib_subcommands() {
       {"cib-push", push},
       {"cib-upgrade", [](Arguments a) { return upgrade(a); }},
       {"edit", edit},
-      {"config", print_cluster_config},
+      {"config", cluster_config_command},
+      {"rename", [](Arguments a) { return rename_cluster(a); }},
+      {"node", cluster_node_command},
+      {"uidgid", cluster_uidgid_command},
+      {"status", show_cluster_status},
       {"report", [](Arguments a) { return cluster_report(a); }},
       {"reload", [](Arguments a) { return reload_membership(a); }},
       {"sync", [](Arguments a) { return reload_membership(a); }},
@@ -263,7 +263,12 @@ Result<std::vector<cib::Operation>> patch_between(const cib::Document& before, c
   return cib::patch_operations(target, xml::first_element(**patch));
 }
 
-bool is_cib_subcommand(const std::string& word) { return cib_subcommands().contains(word); }
+bool handles_cluster_command(const std::vector<std::string>& args) {
+  if (args.empty()) return false;
+  if (args[0] == "node") return args.size() > 1 && is_cluster_node_subcommand(args[1]);
+  if (args[0] == "status") return std::ranges::count(args, "-f") != 0;
+  return cib_subcommands().contains(args[0]) || is_unimplemented("cluster " + args[0]);
+}
 
 Status cluster_command(Arguments arguments) {
   const auto verb = arguments.take();

@@ -9,8 +9,8 @@
 
 namespace relevo::cli::pcs {
 
-/// Returns whether cluster_command() implements `cluster WORD`.
-[[nodiscard]] bool is_cib_subcommand(const std::string& word);
+/// Returns whether the arguments after `cluster` are for cluster_command().
+[[nodiscard]] bool handles_cluster_command(const std::vector<std::string>& args);
 Status cluster_command(Arguments arguments);
 
 /// Returns the difference from `before` to `after` as operations on `target`, which may have other changes.

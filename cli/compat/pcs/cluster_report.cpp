@@ -123,7 +123,8 @@ Status cluster_report(const Arguments& arguments) {
   if (arguments.words.size() != 1) return usage_error("cluster report");
   if (auto ok = need_live(arguments); !ok) return ok;
   const auto file = archive_name(arguments.words.front());
-  if (io::file_exists(file) && !arguments.force) return fail(ErrorKind::invalid, msg::pcs::report_exists(file));
+  if (io::file_exists(file) && !arguments.force && !arguments.has("--overwrite"))
+    return fail(ErrorKind::invalid, msg::pcs::report_exists(file));
   const auto now = std::time(nullptr);
   const auto from = parse_report_time(arguments.option("--from"), now - 24L * 3600),
              to = parse_report_time(arguments.option("--to"), now);

@@ -85,7 +85,6 @@ UserMessage alternative_to(std::string_view command) {
       {"status groups", msg::pcs::alternative_status_groups},
       {"cluster authkey", msg::pcs::alternative_cluster_authkey},
       {"cluster kill", msg::pcs::alternative_cluster_kill},
-      {"cluster uidgid", msg::pcs::alternative_cluster_uidgid},
       {"cluster quorum", msg::pcs::alternative_cluster_quorum},
       {"client", msg::pcs::alternative_client},
       {"booth", msg::pcs::alternative_booth},
@@ -110,7 +109,7 @@ const char* const introduction =
     "  alert       Manage alerts and their recipients\n"
     "  tag         Manage resource tags\n"
     "  acl         Edit access control lists (not enforced)\n\n"
-    "Common options: -f FILE (use a CIB file), --force, --wait[=SECONDS], --json, --root DIR.\n"
+    "Common options: -f FILE (use a CIB file), --wait[=SECONDS], --root DIR, --version [--full].\n"
     "Add --plan to preview a change. A command that cannot be previewed refuses --plan.\n"
     "Run COMMAND --help for details.\n";
 
@@ -163,9 +162,18 @@ std::vector<std::string> all_usages() {
   return out;
 }
 
-std::vector<std::string> options_in_usages() {
+bool is_read_only_usage(const std::string& usage) {
+  static const std::vector<std::string> verbs{"Check", "Compare", "List", "Print", "Show"};
+  return std::ranges::any_of(manual_entries(), [&usage](const auto& entry) {
+    if (std::ranges::count(entry.usages, usage) == 0) return false;
+    const auto start = words(entry.description);
+    return start.size() > 1 && std::ranges::count(verbs, start[0]) != 0 && start[1] != "or";
+  });
+}
+
+std::vector<std::string> options_in_usages(const std::vector<std::string>& usages) {
   std::vector<std::string> out;
-  for (const auto& usage : all_usages()) {
+  for (const auto& usage : usages) {
     for (auto at = usage.find("--"); at != std::string::npos; at = usage.find("--", at + 2)) {
       const auto end = std::min(usage.find_first_of(" []|=", at), usage.size());
       const bool has_value =

@@ -25,7 +25,9 @@ namespace relevo::cli::pcs {
 /// Returns all usage lines.
 [[nodiscard]] std::vector<std::string> all_usages();
 /// Returns all long options in the usage lines. An option that takes a separate value ends in '=': `--safe`, `--with=`.
-[[nodiscard]] std::vector<std::string> options_in_usages();
+[[nodiscard]] std::vector<std::string> options_in_usages(const std::vector<std::string>& usages = all_usages());
+/// Returns whether the command of a usage line only displays. The first word of its description tells, such as "Show".
+[[nodiscard]] bool is_read_only_usage(const std::string& usage);
 /// Returns the top-level commands, such as property and resource.
 [[nodiscard]] std::vector<std::string> command_families();
 

@@ -14,7 +14,7 @@ cluster cib-push FILE [diff-against=ORIGINAL|scope=SECTION|--config] [--wait[=SE
   Example: relevo cluster cib-push cib.xml --config
 cluster edit [scope=SECTION|--config]
   Edit the CIB in $EDITOR.
-cluster report [--from TIME] [--to TIME] FILE
+cluster report [--from TIME] [--to TIME] FILE [--overwrite|--force]
   Write the status, configuration, history and logs of this node to an archive for troubleshooting.
   Passwords in the CIB are omitted. By default, the report covers the last 24 hours.
   Example: relevo cluster report --from '2026-12-24 18:00:00' report
@@ -22,13 +22,41 @@ cluster verify [--full]
   Check the configuration for errors. --full also shows warnings.
 cluster cib-upgrade
   Upgrade the CIB to the latest schema version that Relevo supports.
-cluster corosync
+cluster corosync [NODE]
   Print this node's cluster.conf (Relevo's equivalent of corosync.conf).
-cluster config [show]
-  Show the cluster name and node addresses.
+cluster config [show] [--output-format text|cmd|json] [--corosync_conf FILE]
+  Show the nodes, links and options in cluster.conf, or in FILE.
+cluster config update [transport OPTION=VALUE...] [compression OPTION=VALUE...] [crypto OPTION=VALUE...] [totem OPTION=VALUE...] [--corosync_conf FILE] [--force]
+  Change options in cluster.conf on all nodes, or in FILE. An empty value removes an option.
+  If the cluster is stopped, --force changes only the file of this node.
+  Example: relevo cluster config update totem token=5000
+cluster config uuid generate [--corosync_conf FILE] [--force]
+  Give the cluster a UUID. --force replaces an existing one.
+cluster rename NAME [--corosync_conf FILE] [--force]
+cluster node rename-corosync NODE NAME [--corosync_conf FILE] [--force]
+  Rename the cluster or a node in this node's cluster.conf, or in FILE.
+  Stop the cluster on all nodes first. Then run the command with --force on every node.
+  Warning: nodes with different cluster names form separate clusters, and can run the same resources.
+cluster node rename-cib NODE NAME [--force]
+  Replace the old name of a renamed node in constraints, rules, fencing levels and fence devices.
+cluster node clear NODE [--force]
+  Delete a removed node from the CIB. --force also deletes an offline node that is still in cluster.conf.
+  Warning: power that node off first. The cluster forgets which resources are running on it.
+cluster node add-remote NAME [ADDRESS] [OPTION=VALUE...] [op ACTION OPTION=VALUE...]... [meta OPTION=VALUE...] [--no-default-ops] [--force]
+cluster node add-guest NAME RESOURCE [OPTION=VALUE...]
+  Add a remote node or a guest node to a CIB file (-f) for Pacemaker. Relevo cannot run such nodes.
+cluster node delete-remote|remove-remote|delete-guest|remove-guest NAME [--force]
+  Remove a remote node or a guest node from the CIB. --force removes all nodes with that name or address.
+cluster standby|unstandby [NODE...|--all] [--wait[=SECONDS]]
+  Run 'node standby' or 'node unstandby'.
+cluster uidgid
+  List the users and groups in uidgid.d, which may use the membership socket of this node.
+cluster uidgid add|delete|remove [uid=USER] [gid=NAME]
+  Grant or revoke access to the membership socket of this node. Run 'cluster reload' to apply the change.
+  Warning: these users can change the cluster key and force nodes to leave the cluster.
 cluster reload|sync [corosync]
   Apply this node's cluster.conf to all nodes. If any node rejects the file, no node applies it.
-cluster setup NAME (NODE [addr=ADDRESS]...)... [transport udp|udpu|knet [OPTIONS]] [totem OPTIONS] [quorum OPTIONS] [--force] [--start] [--enable]
+cluster setup NAME (NODE [addr=ADDRESS]...)... [transport udp|udpu|knet [OPTIONS]] [totem OPTIONS] [quorum OPTIONS] [--corosync_conf FILE [--overwrite]] [--no-cluster-uuid] [--force] [--start] [--enable]
   Create a cluster on hosts that you have authenticated with 'host auth'.
   Warning: --force destroys any existing cluster on those hosts.
   Example: relevo cluster setup web node1 node2 --start --enable
@@ -60,16 +88,35 @@ host join INVITATION
   Accept an invitation from 'host invite'. Run this command on the invited host.
 host tokens [end NAME|all]
   List the login tokens of external pcs clients, or revoke them with 'end'.
-status [--full] [--hide-inactive]
+qdevice destroy net
+qdevice net-client destroy
+  Check that this host has no quorum device server or client certificates. Use relevo-arbiter to manage a quorum device.
+status [status] [--full] [--hide-inactive] [--json] [--corosync_conf FILE]
   Show the status of the cluster. With --json, print it as JSON.
   --full adds node attributes, fail counts and the fencing history. --hide-inactive omits stopped resources.
-status resources [RESOURCE|TAG] [node=NODE] [--hide-inactive]
+status resources [RESOURCE|TAG] [node=NODE] [--node NODE] [--hide-inactive] [--json]
   Show which resources run on which nodes.
-status nodes [corosync|both|config]
+status nodes [corosync|both]
+status nodes config [--corosync_conf FILE]
   Show the status of the nodes.
-status cluster|corosync|quorum|pcsd|xml
+status cluster|corosync|quorum|xml
+status pcsd [NODE...]
   Show one section of the status: the summary (cluster), membership (corosync), quorum votes (quorum),
   or host reachability (pcsd). 'xml' prints the whole status as XML.
+status wait [TIMEOUT]
+  Check that the cluster has no pending actions, and wait for that if necessary. The default timeout is 60 minutes.
+  Example: relevo status wait 30s
+status query resource RESOURCE exists|is-stonith [--quiet]
+status query resource RESOURCE is-type primitive|group|clone|bundle [unique] [promotable] [--quiet]
+status query resource RESOURCE is-in-group|is-in-clone|is-in-bundle [ID] [--quiet]
+status query resource RESOURCE is-state STATE [on-node NODE] [members all|any|none] [instances all|any|none] [--quiet]
+  Print True (exit status 0) or False (exit status 2). --quiet prints nothing.
+  STATE is started, stopped, promoted, unpromoted, starting, stopping, promoting, demoting, migrating, monitoring,
+  pending, active, enabled, disabled, managed, unmanaged, maintenance, failed, failure_ignored, blocked, orphaned,
+  or 'locked_to [NODE]'. By default, all members of a group and any instance of a clone must be in the state.
+  Example: relevo status query resource web is-state started on-node node1
+status query resource RESOURCE get-type|get-nodes|get-members|get-index-in-group
+  Print the type of a resource, its current nodes, its members, or its position in its group (starting at 0).
 )";
 }
 

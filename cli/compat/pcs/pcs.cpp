@@ -10,20 +10,28 @@
 #include <fmt/format.h>
 
 #include "cli/compat/pcs/arguments.hpp"
+#include "cli/compat/pcs/capabilities.hpp"
 #include "cli/compat/pcs/cluster_cib.hpp"
 #include "cli/compat/pcs/config.hpp"
 #include "cli/compat/pcs/constraints.hpp"
+#include "cli/compat/pcs/emulated_version.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/node.hpp"
+#include "cli/compat/pcs/option_check.hpp"
 #include "cli/compat/pcs/plan_option.hpp"
 #include "cli/compat/pcs/property.hpp"
+#include "cli/compat/pcs/qdevice.hpp"
 #include "cli/compat/pcs/resource.hpp"
 #include "cli/compat/pcs/resource_state.hpp"
 #include "cli/compat/pcs/status.hpp"
+#include "cli/compat/pcs/status_query.hpp"
 #include "cli/compat/pcs/stonith.hpp"
 #include "cli/compat/pcs/tag.hpp"
+#include "cli/session/user_file.hpp"
 #include "common/base/text.hpp"
+#include "common/io/file.hpp"
 #include "common/message/codes/pcs.hpp"
+#include "common/xml/tree.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
@@ -35,7 +43,7 @@ const std::map<std::string, Command>& top_level_commands() {
       {"property", property_command}, {"resource", resource_command}, {"constraint", constraint_command},
       {"node", node_command},         {"status", status_command},     {"stonith", stonith_command},
       {"cluster", cluster_command},   {"tag", tag_command},           {"alert", alert_command},
-      {"acl", acl_command},           {"config", config_command},
+      {"acl", acl_command},           {"config", config_command},     {"qdevice", qdevice_command},
   };
   return table;
 }
@@ -55,6 +63,15 @@ std::optional<std::vector<std::string>> asks_for_help(const std::vector<std::str
   return std::nullopt;
 }
 
+/// As in pcs, -f starts from an empty CIB if the file does not exist.
+Status create_missing_cib_file(const Arguments& arguments) {
+  if (!arguments.given.contains("-f") || arguments.file == "-" || io::file_exists(arguments.file)) return {};
+  if (arguments.plan || !reads_cib(arguments)) return {};
+  const cib::Document empty;
+  xml::set_attribute(empty.root(), "epoch", "1");
+  return session::write_user_file(arguments.file, empty.text(), 0600);
+}
+
 }  // namespace
 
 const std::vector<std::string>& verbs() {
@@ -71,9 +88,11 @@ int run(const std::vector<std::string>& args) {
     fmt::print("{}", help_text(*words));
     return 0;
   }
+  if (const auto known = check_emulated_version(); !known) return report(known.error());
   if (std::find(args.begin(), args.end(), "--version") != args.end()) {
     // Programs ask which commands they can use.
-    fmt::print("0.11.5\n");
+    fmt::print("{}\n", emulated_version());
+    if (std::ranges::count(args, "--full") != 0) fmt::print("{}\n", capabilities());
     if (::isatty(STDOUT_FILENO) != 0) fmt::print(stderr, "{}\n", msg::pcs::version_notice());
     return 0;
   }
@@ -84,12 +103,19 @@ int run(const std::vector<std::string>& args) {
   // A command that is not there has options that nobody knows either.
   for (std::size_t depth = 1; depth <= 2 && depth <= args.size(); ++depth)
     if (const auto command = join({args.begin(), args.begin() + static_cast<std::ptrdiff_t>(depth)}, " ");
-        is_unimplemented(command))
+        is_unimplemented(command) && !top_level_commands().contains(command))
       return report(unknown_subcommand("", command).value());
   auto arguments = parse_arguments(args);
   if (!arguments) return report(arguments.error());
   if (const auto allowed = check_plan_option(*arguments); !allowed) return report(allowed.error());
+  if (const auto allowed = check_options(*arguments); !allowed) return report(allowed.error());
+  if (const auto created = create_missing_cib_file(*arguments); !created) return report(created.error());
   const auto verb = arguments->take();
+  if (verb == "status" && !arguments->empty() && arguments->words.front() == "query") {
+    const auto is_true = status_query(std::move(*arguments));
+    if (!is_true) return report(is_true.error());
+    return *is_true ? 0 : 2;
+  }
   // An agent that is run by hand ends the command with its own code.
   if (verb == "resource" && !arguments->empty() && arguments->words.front().starts_with("debug-"))
     return resource_debug(std::move(*arguments));

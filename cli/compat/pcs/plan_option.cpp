@@ -12,6 +12,7 @@
 
 #include "common/base/text.hpp"
 #include "common/message/codes/pcs.hpp"
+#include "common/message/codes/pcs_cluster.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
@@ -38,6 +39,10 @@ const std::vector<WithoutPreview>& commands_without_preview() {
         "resource debug-demote"},
        msg::pcs::effect_run_resource_agent},
       {{"alert test"}, msg::pcs::effect_run_alert_agent},
+      {{"cluster config update", "cluster config uuid", "cluster rename", "cluster node rename-corosync",
+        "cluster uidgid add", "cluster uidgid delete", "cluster uidgid remove"},
+       msg::pcs::effect_write_file},
+      {{"cluster node clear"}, msg::pcs_cluster::effect_clear_node},
       {{"cluster reload", "cluster sync"}, msg::pcs::effect_reload},
       {{"cluster cib", "cluster report", "config backup"}, msg::pcs::effect_write_file, "", true},
   };
@@ -52,6 +57,13 @@ bool is_invocation_of(const std::vector<std::string>& typed, std::string_view co
 }
 
 }  // namespace
+
+bool acts_outside_cib(const std::vector<std::string>& typed) {
+  for (const auto& entry : commands_without_preview())
+    for (const auto command : entry.commands)
+      if (is_invocation_of(typed, command, false)) return true;
+  return false;
+}
 
 Status check_plan_option(const Arguments& arguments) {
   if (!arguments.plan) return {};

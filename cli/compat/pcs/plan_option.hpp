@@ -10,4 +10,7 @@ namespace relevo::cli::pcs {
 /// `arguments.words` must still start with the name of the command.
 Status check_plan_option(const Arguments& arguments);
 
+/// Returns whether the effect of a command is something other than a change to the CIB.
+[[nodiscard]] bool acts_outside_cib(const std::vector<std::string>& typed);
+
 }  // namespace relevo::cli::pcs

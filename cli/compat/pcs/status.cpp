@@ -1,10 +1,12 @@
 // The status commands; see status.hpp. The layout itself is resmgr/status's.
 #include "cli/compat/pcs/status.hpp"
 
+#include <algorithm>
 #include <set>
 
 #include <fmt/format.h>
 
+#include "cli/cluster_admin/config_target.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/status_filter.hpp"
 #include "cli/node_admin/node_status.hpp"
@@ -13,10 +15,11 @@
 #include "cli/session/session.hpp"
 #include "cli/supervisor/ring.hpp"
 #include "common/base/text.hpp"
-#include "common/config/cluster_config.hpp"
-#include "common/io/file.hpp"
+#include "common/config/edit/link_list.hpp"
+#include "common/config/edit/section_options.hpp"
 #include "common/io/local_time.hpp"
 #include "common/io/root.hpp"
+#include "common/message/codes/hosts.hpp"
 #include "common/message/codes/pcs.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
@@ -55,13 +58,12 @@ Result<status::ClusterView> read_view(const Arguments& arguments) {
 }
 
 /// As pcs does: the name stands in the membership's configuration, the CIB may not know it.
-std::string cluster_name(const status::ClusterView& cluster, const Arguments& arguments) {
-  if (!cluster.cluster_name.empty()) return cluster.cluster_name;
-  const auto root = io::find_root(arguments.root);
-  const auto path = io::file_exists(root.cluster_conf()) ? root.cluster_conf() : root.corosync_conf();
-  const auto text = io::read_file(path);
-  const auto config = text ? config::parse_cluster_config(*text, path) : Result<config::ClusterConfig>(pass(text.error()));
-  return config ? config->totem.cluster_name : std::string{};
+Result<std::string> cluster_name(const status::ClusterView& cluster, const Arguments& arguments) {
+  const auto path = arguments.option("--corosync_conf");
+  if (path.empty() && !cluster.cluster_name.empty()) return cluster.cluster_name;
+  const auto file = cluster_admin::read_config({arguments.root, path});
+  if (!file && !path.empty()) return pass(file.error());
+  return file ? config::options_at(file->sections, "totem")["cluster_name"] : std::string{};
 }
 
 void print_warnings(const status::ClusterView& cluster) {
@@ -97,7 +99,9 @@ Status full_status(const Arguments& arguments) {
   status::TextOptions options;
   options.inactive = !arguments.hide_inactive;
   options.failcounts = options.attributes = options.fences_succeeded = options.all_fences = arguments.full;
-  fmt::print("Cluster name: {}\n", cluster_name(*cluster, arguments));
+  const auto name = cluster_name(*cluster, arguments);
+  if (!name) return pass(name.error());
+  fmt::print("Cluster name: {}\n", *name);
   print_warnings(*cluster);
   fmt::print("{}", status::render(*cluster, options));
   if (arguments.file.empty())  // a file says nothing of daemons
@@ -112,15 +116,45 @@ Status reachable_nodes(const Arguments& arguments) {
   const auto report = supervisor::ask_ring(io::find_root(arguments.root), std::chrono::seconds(5));
   if (!report) return pass(report.error());
   const auto ring = supervisor::summarize(*report);
-  for (const auto& name : ring.members) fmt::print("  {}: Online\n", name);
-  for (const auto& name : ring.missing) fmt::print("  {}: Offline\n", name);
+  auto known = ring.members;
+  known.insert(known.end(), ring.missing.begin(), ring.missing.end());
+  for (const auto& name : arguments.empty() ? known : arguments.words) {
+    const auto node = std::ranges::find_if(known, [&](const auto& one) { return (one + ".").starts_with(name + "."); });
+    if (node == known.end()) return fail(ErrorKind::not_found, msg::hosts::node_not_in_cluster(name));
+    fmt::print("  {}: {}\n", *node, std::ranges::count(ring.members, *node) != 0 ? "Online" : "Offline");
+  }
+  return {};
+}
+
+/// Runs `status nodes config --corosync_conf FILE`.
+Status configured_nodes_in_file(const Arguments& arguments) {
+  const auto file = cluster_admin::read_config({.file = arguments.option("--corosync_conf")});
+  const auto listed = file ? config::links_in(file->text) : pass(file.error());
+  if (!listed) return pass(listed.error());
+  const auto session = Session::open(arguments);
+  if (!session) return pass(session.error());
+  fmt::print("Corosync Nodes:\n {}\nPacemaker Nodes:\n {}\n", join(listed->nodes, " "),
+             join(edit::node_names(session->document()), " "));
   return {};
 }
 
 Status nodes(Arguments arguments) {
   const auto view = node_admin::node_view_named(arguments.take());
-  if (!view) return usage_error("status nodes");
+  if (!view || !arguments.empty()) return usage_error("status nodes");
+  if (view == node_admin::NodeView::config && arguments.options.contains("--corosync_conf"))
+    return configured_nodes_in_file(arguments);
   return node_admin::print_node_status(arguments, *view);
+}
+
+/// Runs `status wait [TIMEOUT]`.
+Status wait_until_settled(const Arguments& arguments) {
+  if (arguments.words.size() > 1) return usage_error("status wait");
+  const auto limit = parse_duration(arguments.empty() ? "0" : arguments.words[0]);
+  if (!limit || limit->count() < 0) return fail(ErrorKind::invalid, msg::pcs::invalid_wait(arguments.words[0]));
+  if (auto ok = need_live(arguments); !ok) return ok;
+  auto client = session::connect_to_cluster(arguments.root);
+  if (!client) return pass(client.error());
+  return client->wait_idle(limit->count() == 0 ? std::chrono::hours(1) : *limit);
 }
 
 /// The summary and the nodes, without the resources.
@@ -199,6 +233,9 @@ Status status_resources(const Arguments& arguments, bool fence_devices) {
 
 Status status_command(Arguments arguments) {
   const auto what = arguments.take();
+  static const std::set<std::string> without_arguments{"status", "cluster", "corosync", "quorum", "xml"};
+  if (without_arguments.contains(what) && !arguments.empty()) return usage_error("status");
+  if (what == "wait") return wait_until_settled(arguments);
   if (what.empty() || what == "status") return full_status(arguments);
   if (what == "resources") return status_resources(arguments);
   if (what == "nodes") return nodes(std::move(arguments));

@@ -86,6 +86,21 @@ Result<std::string> remove_node(std::string_view text, const std::string& name) 
   return editor->text();
 }
 
+Result<std::string> rename_node(std::string_view text, const std::string& old_name, const std::string& new_name) {
+  auto editor = Editor::parse(text, msg::hosts::configuration().text());
+  if (!editor) return pass(editor.error());
+  const Section* renamed = nullptr;
+  for (const auto* node : listed_nodes(editor->root())) {
+    if (node_name(*node) == new_name) return fail(ErrorKind::exists, msg::hosts::node_exists(new_name));
+    if (node_name(*node) == old_name) renamed = node;
+  }
+  if (renamed == nullptr) return fail(ErrorKind::not_found, msg::hosts::node_not_in_cluster(old_name));
+  for (const auto& entry : renamed->entries)
+    if (entry.key == "name") editor->replace(entry.line, editor->indent(entry.line) + "name: " + new_name);
+  if (first_value(*renamed, "name").empty()) editor->append(*renamed, {"        name: " + new_name});
+  return editor->text();
+}
+
 Result<std::string> set_node_votes(std::string_view text, NodeId id, std::uint32_t votes) {
   auto editor = Editor::parse(text, msg::hosts::configuration().text());
   if (!editor) return pass(editor.error());

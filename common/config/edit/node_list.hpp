@@ -22,6 +22,8 @@ Result<std::string> add_node(std::string_view text, const std::string& name, con
 /// Removes a node, and adjusts `two_node` in the same way. Errors: a syntax error; not_found; invalid, if it is the
 /// last node.
 Result<std::string> remove_node(std::string_view text, const std::string& name);
+/// Changes the name of a node. Its ID and addresses stay the same. Errors: a syntax error; not_found; exists.
+Result<std::string> rename_node(std::string_view text, const std::string& old_name, const std::string& new_name);
 /// Sets `quorum_votes` of a node, and returns the new text. Errors: a syntax error; not_found.
 Result<std::string> set_node_votes(std::string_view text, NodeId id, std::uint32_t votes);
 

@@ -11,13 +11,6 @@
 namespace relevo::config {
 namespace {
 
-std::vector<const Section*> device_sections(const Section& root) {
-  std::vector<const Section*> out;
-  for (const auto* quorum : find_sections(root, "quorum"))
-    for (const auto* device : find_sections(*quorum, "device")) out.push_back(device);
-  return out;
-}
-
 /// These options also decide which partition keeps quorum, so they cannot be combined with a device.
 /// Source: votequorum(5), "two_node", "qdevice".
 bool conflicts_with_device(std::string_view key) {
@@ -43,11 +36,11 @@ std::string quorum_indent(const Editor& editor) {
 /// Returns the lines of the section. `indent` is the indentation of one level.
 std::vector<std::string> device_lines(const DeviceOptions& options, const std::string& indent) {
   const auto inner = indent + indent;
-  std::vector<std::string> out = {indent + "device {", inner + "model: net"};
+  std::vector<std::string> out = {indent + "device {", inner + "model: " + options.model};
   for (const auto& [name, value] : options.device) out.push_back(fmt::format("{}{}: {}", inner, name, value));
-  out.push_back(inner + "net {");
+  if (!options.net.empty()) out.push_back(inner + options.model + " {");
   for (const auto& [name, value] : options.net) out.push_back(fmt::format("{}{}{}: {}", inner, indent, name, value));
-  out.push_back(inner + "}");
+  if (!options.net.empty()) out.push_back(inner + "}");
   out.push_back(indent + "}");
   return out;
 }
@@ -57,7 +50,8 @@ std::vector<std::string> device_lines(const DeviceOptions& options, const std::s
 Result<AddedDevice> add_device(std::string_view text, std::string_view file, const DeviceOptions& options) {
   auto editor = Editor::parse(text, file);
   if (!editor) return pass(editor.error());
-  if (!device_sections(editor->root()).empty()) return fail(ErrorKind::exists, msg::quorum_command::device_exists());
+  if (!sections_at(editor->root(), "quorum.device").empty())
+    return fail(ErrorKind::exists, msg::quorum_command::device_exists());
   const auto quorum_sections = find_sections(editor->root(), "quorum");
   if (quorum_sections.empty()) return fail(ErrorKind::not_found, msg::quorum_command::section_missing());
   AddedDevice out;
@@ -73,10 +67,19 @@ Result<AddedDevice> add_device(std::string_view text, std::string_view file, con
   return out;
 }
 
+Result<std::string> update_device(std::string_view text, const DeviceOptions& options) {
+  auto generic = options.device;
+  for (const auto& [name, value] : options.net)
+    if (name == "algorithm" && options.model == "net") generic.emplace_back("votes", value == "ffsplit" ? "1" : "");
+  auto out = set_options(text, "quorum.device", generic);
+  if (out) out = set_options(*out, "quorum.device." + options.model, options.net);
+  return out ? set_options(*out, "quorum.device.heuristics", options.heuristics) : out;
+}
+
 Result<std::string> remove_device(std::string_view text, std::string_view file) {
   auto editor = Editor::parse(text, file);
   if (!editor) return pass(editor.error());
-  const auto devices = device_sections(editor->root());
+  const auto devices = sections_at(editor->root(), "quorum.device");
   if (devices.empty()) return fail(ErrorKind::not_found, msg::quorum_command::device_not_defined());
   for (const auto* device : devices) editor->erase(*device);
   return editor->text();

@@ -7,16 +7,16 @@
 #include <vector>
 
 #include "common/base/result.hpp"
+#include "common/config/edit/section_options.hpp"
 
 namespace relevo::config {
 
-/// Option names and their values, in the order in which they are written.
-using NamedValues = std::vector<std::pair<std::string, std::string>>;
-
-/// The options of a quorum device with the model `net`.
+/// The options of a quorum device.
 struct DeviceOptions {
-  NamedValues device;  ///< for the section `quorum.device`, such as `timeout`
-  NamedValues net;     ///< for the section `quorum.device.net`, such as `host`
+  NamedValues device;         ///< for the section `quorum.device`, such as `timeout`
+  NamedValues net;            ///< for the section `quorum.device.net`, such as `host`
+  std::string model = "net";  ///< also the name of the section for the options in `net`
+  NamedValues heuristics{};   ///< for the section `quorum.device.heuristics`
 };
 
 /// The result of add_device().
@@ -28,6 +28,9 @@ struct AddedDevice {
 /// Adds the device at the end of the quorum section. `file` is the name for error messages.
 /// Errors: a syntax error; exists, if there is a device; not_found, if there is no quorum section.
 Result<AddedDevice> add_device(std::string_view text, std::string_view file, const DeviceOptions& options);
+/// Changes the options of the device. An empty value removes an option. Gives the device one vote if the algorithm
+/// becomes ffsplit, as corosync-qdevice(8) requires. Errors: a syntax error.
+Result<std::string> update_device(std::string_view text, const DeviceOptions& options);
 /// Removes the device, and returns the new text. Errors: a syntax error; not_found, if there is no device.
 Result<std::string> remove_device(std::string_view text, std::string_view file);
 
