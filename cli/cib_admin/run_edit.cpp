@@ -8,6 +8,7 @@
 #include "cli/session/move_simulation.hpp"
 #include "cli/session/resource_location.hpp"
 #include "common/message/codes/pcs.hpp"
+#include "common/message/codes/session.hpp"
 
 namespace relevo::cli::cib_admin {
 namespace {
@@ -25,6 +26,13 @@ Status report_outcome(const session::Session& session, const std::string& id, bo
   return fail(msg::pcs::unexpected_state_after_failure(id, where, failure));
 }
 
+/// Implements --wait for a change that was already made. The cluster may still be acting on it.
+Status wait_without_change(session::Session& session, const EditOptions& options) {
+  if (!options.wait || options.plan) return {};
+  if (!session.live()) return fail(ErrorKind::invalid, msg::session::file_with_wait());
+  return session.client().wait_idle(*options.wait);
+}
+
 /// Makes one attempt. Only the first attempt prints information and warnings, so that retries do not repeat them.
 Status run_edit_once(session::Session& session, const EditOptions& options, const EditFunction& verb, bool is_first) {
   auto change = verb({session.document(), options.force, session.live()});
@@ -36,7 +44,7 @@ Status run_edit_once(session::Session& session, const EditOptions& options, cons
   if (!change->errors.empty())
     return fail(change->not_found ? ErrorKind::not_found : ErrorKind::invalid,
                 join_messages(change->errors, "\nError: "));
-  if (change->operations.empty()) return {};
+  if (change->operations.empty()) return wait_without_change(session, options);
   ChangeSummary summary(session, options);
   auto done = session.commit(std::move(change->operations), options);
   if (done) summary.print();

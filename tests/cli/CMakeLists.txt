@@ -5,6 +5,8 @@ foreach(transcript IN LISTS transcripts)
   add_test(NAME cli.${name} COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/run_transcript.py ${CMAKE_BINARY_DIR}/bin ${transcript})
 endforeach()
 
+add_test(NAME cli.pcs_options COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/pcs_options.py ${CMAKE_BINARY_DIR}/bin)
+
 # Exit codes, resulting CIBs and lists as pcs has them; its answers are recorded.
 set(families resource constraint node property config tag acl alert defaults)
 foreach(family IN LISTS families)

@@ -21,6 +21,7 @@
 #include "common/io/root.hpp"
 #include "common/message/codes/hosts.hpp"
 #include "common/message/codes/pcs.hpp"
+#include "common/message/codes/pcs_options.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/status/cluster_view.hpp"
@@ -150,7 +151,8 @@ Status nodes(Arguments arguments) {
 Status wait_until_settled(const Arguments& arguments) {
   if (arguments.words.size() > 1) return usage_error("status wait");
   const auto limit = parse_duration(arguments.empty() ? "0" : arguments.words[0]);
-  if (!limit || limit->count() < 0) return fail(ErrorKind::invalid, msg::pcs::invalid_wait(arguments.words[0]));
+  if (!limit || limit->count() < 0)
+    return fail(ErrorKind::invalid, msg::pcs_options::invalid_timeout(arguments.words[0]));
   if (auto ok = need_live(arguments); !ok) return ok;
   auto client = session::connect_to_cluster(arguments.root);
   if (!client) return pass(client.error());

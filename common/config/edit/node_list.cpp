@@ -7,6 +7,7 @@
 
 #include "common/base/text.hpp"
 #include "common/config/edit/editor.hpp"
+#include "common/config/edit/section_options.hpp"
 #include "common/message/codes/hosts.hpp"
 #include "common/message/codes/membership.hpp"
 
@@ -22,7 +23,7 @@ std::vector<const Section*> listed_nodes(const Section& root) {
 }
 
 /// Adds or removes `two_node`, because a two-node cluster has its own quorum rule. Source: votequorum(5), "two_node".
-/// A quorum device replaces that rule, and the two cannot be combined.
+/// A quorum device or auto_tie_breaker replaces that rule, and cannot be combined with it.
 void adjust_two_node(Editor& editor, std::size_t node_count) {
   const auto quorum_sections = find_sections(editor.root(), "quorum");
   std::optional<std::size_t> two_node_line;
@@ -33,7 +34,8 @@ void adjust_two_node(Editor& editor, std::size_t node_count) {
     for (const auto* device : find_sections(*quorum, "device"))
       if (!first_value(*device, "model").empty()) has_device = true;
   }
-  if (node_count == 2 && !two_node_line && !has_device && !quorum_sections.empty())
+  const bool has_tie_breaker = parse_bool(options_at(editor.root(), "quorum")["auto_tie_breaker"]).value_or(false);
+  if (node_count == 2 && !two_node_line && !has_device && !has_tie_breaker && !quorum_sections.empty())
     editor.append(*quorum_sections.back(), {"    two_node: 1"});
   if (node_count != 2 && two_node_line) editor.erase(*two_node_line);
 }
