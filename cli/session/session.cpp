@@ -30,6 +30,17 @@ constexpr auto conflict_retry_limit = std::chrono::seconds(60);
 
 WallTime wall_now() { return WallTime{std::time(nullptr)}; }
 
+/// Restores the time and author of the last change, which Pacemaker does not update in a file. Playbooks rebuild a
+/// copy of the CIB, and expect `crm_diff --no-version` to find no difference on the second run.
+void keep_last_change(const cib::Document& before, const cib::Document& after) {
+  for (const auto* name : {"cib-last-written", "update-origin", "update-client", "update-user"}) {
+    if (const auto value = xml::attribute(before.root(), name))
+      xml::set_attribute(after.root(), name, *value);
+    else
+      after.root().remove_attribute(name);
+  }
+}
+
 /// Sleeps for a random time that grows with the number of conflicts, so that concurrent callers stop colliding.
 void pause_after_conflict(int conflicts) {
   constexpr int step_ms = 10, longest_ms = 200;
@@ -145,6 +156,7 @@ Status Session::write(const cib::Change& change) {
 Status Session::write_file(const cib::Change& change) {
   auto applied = cib::apply_within_limits(document_, change);
   if (!applied) return pass(applied.error());
+  keep_last_change(document_, applied->document);
   document_ = std::move(applied->document);
   if (!applied->changed) return {};
   if (file_ == "-" || is_compressed(io::read_file(file_).value_or("")))

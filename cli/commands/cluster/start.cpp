@@ -23,6 +23,8 @@ int start_main(const std::vector<std::string>& args) {
   options.number("--wait-limit", "Wait at most N seconds (default: 60)", wanted.wait_s, 1,
                  cluster_admin::longest_start_wait_s);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
+  if (wanted.no_wait && (wait || wanted.wait_s != cluster_admin::StartRequest().wait_s))
+    warn_no_effect(wait ? "--wait" : "--wait-limit");
   return cluster_admin::start_local_node(wanted);
 }
 

@@ -131,6 +131,7 @@ int explain(const std::vector<std::string>& args) {
   std::vector<std::string> words;
   if (const auto end = options.parse_or_end(args, words)) return *end;
   if (words.empty() == action.empty()) return print_usage_error(msg::command::explain_subject_required());
+  if (!action.empty() && !node.empty()) warn_no_effect("--node");
 
   const auto read = read_input(input);
   if (!read) return print_error(read.error());

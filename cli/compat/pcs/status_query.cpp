@@ -37,9 +37,16 @@ const std::string& tree_id(const status::ResourceTree& tree) {
 /// Returns the ID without an instance number.
 std::string configured_id(const status::ResourceTree& tree) { return tree_id(tree).substr(0, tree_id(tree).find(':')); }
 
+/// Returns whether a bundle generates this resource, such as its container. Queries do not show such resources.
+bool is_bundle_helper(const status::ResourceTree& tree) {
+  using enum scheduler::BundlePart;
+  return tree.instance != nullptr && tree.instance->part != none && tree.instance->part != content;
+}
+
 void find_instances(const std::vector<status::ResourceTree>& trees, const ResourceTrees& parents,
                     QueriedResource& resource) {
   for (const auto& tree : trees) {
+    if (is_bundle_helper(tree)) continue;
     if (tree_id(tree) == resource.id || configured_id(tree) == resource.id) {
       if (resource.trees.empty()) resource.parents = parents;
       resource.trees.push_back(&tree);
@@ -103,7 +110,7 @@ Result<QueryAnswer> query_parent(const QueriedResource& resource, const std::str
   if (kind != "primitive" && (kind != "group" || parent_kind != "clone")) return wrong_type(query, resource);
   const auto* parent = parent_of_kind(resource, parent_kind);
   if (parent == nullptr) return QueryAnswer{false};
-  const auto id = resource.id.find(':') == std::string::npos ? configured_id(*parent) : tree_id(*parent);
+  const auto id = configured_id(*parent);
   return QueryAnswer{arguments.empty() || arguments[0] == id, {id}};
 }
 
@@ -122,8 +129,7 @@ void collect_active_nodes(const ResourceTrees& trees, std::set<std::string>& nod
 Words member_ids(const status::ResourceTree& tree) {
   Words ids;
   for (const auto* member : tree_members(tree))
-    if (member->instance == nullptr || member->instance->part != scheduler::BundlePart::container)
-      ids.push_back(configured_id(*member));
+    if (!is_bundle_helper(*member)) ids.push_back(configured_id(*member));
   return edit::without_duplicates(ids);
 }
 
