@@ -64,7 +64,7 @@ Status Core::check_target(NodeId target) const {
   const auto promise = promises_.of(target);
   if (!promise.covers()) return fail(msg::watchdog::not_covered(target));
   if (promise.disks != disks_.count()) return fail(msg::watchdog::disks_differ(target));
-  if (promise.disks == 0 && voters_.membership().bases.is_two_node()) return fail(msg::watchdog::two_node_needs_disk());
+  if (promise.disks == 0 && voters_.is_pair()) return fail(msg::watchdog::two_node_needs_disk());
   return {};
 }
 
@@ -73,8 +73,8 @@ void Core::on(const FenceRequest& request) {
   on(CancelFence{target});
   // After a split of two nodes, each fences the other. The delay lets exactly one of them survive.
   const auto& membership = voters_.membership();
-  const bool yields = membership.bases.is_two_node() && !request.delayed && voters_.self() > target &&
-                      !membership.members.contains(target);
+  const bool yields =
+      voters_.is_pair() && !request.delayed && voters_.self() > target && !membership.members.contains(target);
   const auto delay =
       yields ? std::max(protection_.state().timeout, disks_.timeouts().value_or(sbd::Timeouts{}).watchdog) : 0s;
   fences_.try_emplace(target, request, promises_.of(target), voucher_.last_request(target).boot_id, delay, now_);

@@ -43,7 +43,7 @@ std::optional<Status> Fence::advance(const Voters& voters, Voucher& voucher, Dis
   const auto ends = begins_ + 2 * wait_after_write(disks) + extra_time;
   next.add(begins_);
   next.add(ends);
-  if (now >= begins_ && voters.membership().quorate) {
+  if (now >= begins_ && voters.may_act()) {
     write_once(disks);
     voucher.refuse(request_.target, now);
     add_local_silences(voters, voucher, now);

@@ -174,10 +174,10 @@ bool Protection::may_hold(Instant now) const {
   const auto promise = binding_promise();
   if (!feeder_) return !wants_watchdog() && !promise.covers();
   if (promise != armed_promise() || mode(now) != Mode::armed || disks_.is_clearing()) return false;
-  if (proof_ < wanted_since_ || !feeder_->is_covered_by(proof_) || !voters_.membership().quorate) return false;
+  if (proof_ < wanted_since_ || !feeder_->is_covered_by(proof_) || !voters_.may_act()) return false;
   // A node that was fenced while it held nothing must learn of the membership change before it starts anything.
   if (vouches_.ring_vouched_since(wanted_since_, voters_)) return true;
-  return voters_.membership().bases.is_two_node() && disks_.proof() >= wanted_since_;
+  return voters_.is_pair() && disks_.proof() >= wanted_since_;
 }
 
 Promise Protection::armed_promise() const {

@@ -38,6 +38,11 @@ void Voters::update(const Membership& membership, Instant now) {
   rules_ = rules;
 }
 
+bool Voters::is_pair() const {
+  const auto decides_alone = [this](const auto& node) { return is_quorum({node.first, arbiter_voter}); };
+  return membership_.votes.size() == 2 && std::ranges::none_of(membership_.votes, decides_alone);
+}
+
 bool Voters::is_quorum(const std::set<NodeId>& voters) const {
   quorum::Presence present;
   for (const auto& [node, votes] : membership_.votes)

@@ -25,6 +25,11 @@ class Voters {
   [[nodiscard]] std::uint64_t rules() const { return rules_; }
   [[nodiscard]] Instant rules_since() const { return rules_since_; }
 
+  /// Returns whether there are two nodes without an arbiter or a tie breaker, so that only a disk can decide a split.
+  [[nodiscard]] bool is_pair() const;
+  /// Returns whether this partition may fence and start resources. For a pair without two_node, the resource manager
+  /// decides that with no-quorum-policy.
+  [[nodiscard]] bool may_act() const { return membership_.quorate || (is_pair() && !membership_.bases.is_two_node()); }
   /// Applies the rules of the quorum module, except that two_node needs both nodes.
   [[nodiscard]] bool is_quorum(const std::set<NodeId>& voters) const;
   /// Returns whether every quorum contains one of `voters`.

@@ -2,17 +2,21 @@
 #include "membership/watchdog/host/disk_worker.hpp"
 
 #include <sys/eventfd.h>
+#include <chrono>
 #include <condition_variable>
 #include <csignal>
 #include <mutex>
 #include <optional>
 #include <thread>
 #include <utility>
+#include "common/message/codes/watchdog.hpp"
 #include "common/sbd/io/disk.hpp"
 
 namespace relevo::watchdog {
 
 namespace {
+
+using Clock = std::chrono::steady_clock;
 
 /// An open disk with the slot of the local node.
 struct Attachment {
@@ -29,7 +33,7 @@ Result<Attachment> attach(const DiskJob& job) {
   return Attachment{std::move(*disk), job.own_slot, *slot};
 }
 
-Result<DiskDone> perform(const DiskJob& job, const Attachment& own) {
+Result<DiskDone> perform(const DiskJob& job, const Attachment& own, Clock::time_point began) {
   const auto header = own.disk.read_header();
   if (!header) return pass(header.error());
   if (const auto safe = sbd::check_timeouts(header->timeouts); !safe) return in_context(safe.error(), job.path);
@@ -41,6 +45,8 @@ Result<DiskDone> perform(const DiskJob& job, const Attachment& own) {
   if (!mailbox) return pass(mailbox.error());
   Status written;
   if (job.kind == DiskJob::Kind::write && !sbd::is_fence_request(mailbox->type)) {
+    // After a hang, the other disks may have completed the fence, and the target may have rejoined.
+    if (Clock::now() - began > header->timeouts.msgwait) return fail(msg::watchdog::disk_hangs(job.path));
     written = own.disk.write_mailbox(*slot, {job.message, own.name});
   } else if (job.kind == DiskJob::Kind::clear && mailbox->type == job.message) {
     *mailbox = {};
@@ -52,12 +58,13 @@ Result<DiskDone> perform(const DiskJob& job, const Attachment& own) {
 
 /// After an error, the next job opens the disk again, because its path may then name another device.
 DiskDone attach_and_perform(const DiskJob& job, std::optional<Attachment>& attachment) {
+  const auto began = Clock::now();
   if (!attachment || attachment->name != job.own_slot) {
     auto attached = attach(job);
     if (!attached) return {.id = job.id, .error = attached.error().reason};
     attachment = std::move(*attached);
   }
-  auto done = perform(job, *attachment);
+  auto done = perform(job, *attachment, began);
   if (done) return std::move(*done);
   attachment.reset();
   return {.id = job.id, .error = done.error().reason};

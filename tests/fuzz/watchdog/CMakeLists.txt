@@ -1,0 +1,1 @@
+relevo_fuzz(watchdog SOURCES fuzz_watchdog.cpp DEPS relevo_membership_watchdog)

@@ -1,0 +1,4 @@
+# A short run. docs/internals/watchdog.md has the options for the long one.
+add_test(NAME system.watchdog COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/self_fencing.py --only stalled_feed)
+set_tests_properties(system.watchdog PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 77 LABELS system RESOURCE_LOCK lab
+  ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")
