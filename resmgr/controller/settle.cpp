@@ -1,6 +1,7 @@
 // The steps that run after every input, in a fixed order, and the time at which the next step is due.
 #include <algorithm>
 
+#include "common/message/codes/scheduler.hpp"
 #include "resmgr/controller/impl.hpp"
 #include "resmgr/controller/node/attribute_rules.hpp"
 
@@ -82,6 +83,9 @@ void Controller::Impl::send_commands(Turn& turn) {
 void Controller::Impl::lead(Turn& turn) {
   if (!is_dc() || safe_mode.is_active() || cut_off.waits_for_others(node_view(), turn.now)) return;
   auto duties = leader.perform(replica, turn.now, turn.wall);
+  // A plan can precede the change that sets have-watchdog. Its advice to disable fencing would be wrong.
+  if (watchdog_daemon.is_enabled())
+    std::erase_if(duties.notes, [](const Note& note) { return note.message.is(msg::scheduler::starts_need_fence_device); });
   turn.out.planned = std::move(duties.planned);
   for (const auto& message : duties.messages) send(message, turn);
   // The notes so far describe this node. The notes of the DC describe the cluster.

@@ -8,6 +8,7 @@
 #include "common/xml/parse.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/verify.hpp"
+#include "resmgr/cib/watchdog.hpp"
 #include "resmgr/explain/verify_parts.hpp"
 
 namespace relevo::explain {
@@ -81,6 +82,8 @@ std::vector<Finding> verify(std::string_view text, LocalTime now, const std::opt
   for (auto& note : cib::verify(*document))
     findings.push_back({note.level, FindingCode::suspicious, "", std::move(note.message)});
   for (auto& warning : safety_warnings(*document, membership))
+    findings.push_back({Level::warning, FindingCode::unsafe, "", std::move(warning)});
+  for (auto& warning : cib::watchdog_state_warnings(*document))
     findings.push_back({Level::warning, FindingCode::unsafe, "", std::move(warning)});
   const auto cluster = scheduler::read_cluster_state(*document, now.at, now.utc_offset);
   for (const auto& note : cluster.notes)

@@ -2,9 +2,11 @@ relevo_test(controller ALONE SOURCES messages_test.cpp history_test.cpp sync_tes
   safe_fencing_test.cpp limits_test.cpp
   DEPS relevo_resmgr_controller)
 relevo_test(agent_requests SOURCES agent_requests_test.cpp DEPS relevo_resmgr_controller)
+relevo_test(controller_watchdog SOURCES watchdog_test.cpp DEPS relevo_resmgr_controller relevo_resmgr_explain)
 relevo_test(resmgr_files SOURCES files_test.cpp DEPS relevo_resmgr_daemon)
 relevo_test(resmgr_protocol SOURCES protocol_test.cpp DEPS relevo_resmgr_client)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   target_compile_options(test_controller PRIVATE -Wno-maybe-uninitialized)
   target_compile_options(test_agent_requests PRIVATE -Wno-maybe-uninitialized)
+  target_compile_options(test_controller_watchdog PRIVATE -Wno-maybe-uninitialized)
 endif()

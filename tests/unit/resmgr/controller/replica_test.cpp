@@ -131,3 +131,21 @@ TEST_CASE("replica: a new ring does not advance the lineage while a sync is in p
   see(12);
   CHECK(replica.lineage() == 8);
 }
+
+TEST_CASE("replica: a tag with an unknown ID is refused while an earlier release is a member", "[controller]") {
+  const auto is_refused = [](std::uint8_t level) {
+    auto replica = with_absent_failure(level);
+    QuorumView quorum;
+    quorum.quorate = true;
+    quorum.quorum = quorum.expected_votes = quorum.total_votes = 1;
+    quorum.members = {NodeId(1)};
+    quorum.votes = {1};
+    replica.set_quorum(quorum);
+    REQUIRE(replica.may_change());
+    const cib::Operation tag{cib::Verb::create, "tags", R"(<tag id="t"><obj_ref id="unknown"/></tag>)"};
+    const auto outcome = replica.apply(Command{7, 1, cib::Change{{tag}, "n1", "pcs", "root", {1}}}, NodeId(1));
+    return std::holds_alternative<Error>(outcome.answer);
+  };
+  CHECK(is_refused(fencing_level));
+  CHECK_FALSE(is_refused(own_level));
+}

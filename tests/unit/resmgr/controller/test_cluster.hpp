@@ -30,6 +30,7 @@ class TestCluster {
     std::set<std::string> running;
     std::vector<groups::Member> view;
     std::vector<Reply> replies;
+    std::vector<WatchdogCommand> watchdog_commands;
     Duration lease_extension{};
   };
   /// A call to power a node off, which the device has not answered yet.
@@ -142,6 +143,7 @@ class TestCluster {
   std::vector<std::string> events;
   std::uint32_t arbiter_votes_for = 0;  ///< the node whose partition gets the vote; 0 if there is no arbiter
   bool status_works = true;             ///< else the device cannot tell whether a node is off
+  bool confirms_holdings = true;        ///< the membership daemons answer each report of holdings at once
 
  private:
   static std::string pairs(const std::map<std::string, std::string>& values) {
@@ -222,6 +224,11 @@ class TestCluster {
     if (out.join || out.leave) node.in_group = out.join;
     if (out.leave) leavers_.push_back(id);
     if (out.persist) local_.emplace_back(id, Stored{out.persist->ticket, {}});
+    for (const auto& one : out.watchdog_commands) {
+      node.watchdog_commands.push_back(one);
+      if (confirms_holdings && std::holds_alternative<watchdog::Holdings>(one.command))
+        local_.emplace_back(id, WatchdogAnswer{one.id});
+    }
     for (auto& multicast : out.multicasts)
       messages_.push_back({group_name, member(id), multicast.guarantee, std::move(multicast.payload)});
     for (const auto& command : out.commands) {
@@ -248,7 +255,7 @@ class TestCluster {
     } else {
       auto& running = nodes[id].running;
       events.push_back(fmt::format("{} {} on n{}", task, operation.resource, id));
-      if (task == "start") running.insert(operation.resource);
+      if (task == "start" || task == "migrate_from") running.insert(operation.resource);
       if (task == "stop") running.erase(operation.resource);
       if (task == "monitor" && !running.contains(operation.resource)) result.rc = 7;
     }

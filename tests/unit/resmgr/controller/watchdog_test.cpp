@@ -1,0 +1,210 @@
+// Clusters of controllers with watchdog fencing. The test plays the part of the membership daemons.
+#include <catch2/catch.hpp>
+
+#include "common/message/codes/self_fencing.hpp"
+#include "resmgr/cib/edit.hpp"
+#include "resmgr/cib/properties.hpp"
+#include "resmgr/cib/watchdog.hpp"
+#include "resmgr/explain/verify_watchdog.hpp"
+#include "tests/unit/resmgr/controller/alone.hpp"
+#include "tests/unit/resmgr/controller/test_cluster.hpp"
+
+using namespace relevo;
+using namespace relevo::controller;
+using namespace relevo::controller::testing;
+using namespace std::chrono_literals;
+using watchdog::Holdings;
+
+namespace {
+
+/// Three nodes with armed watchdogs and no fence device.
+class WatchdogCluster : public TestCluster {
+ public:
+  WatchdogCluster() : TestCluster(3) {
+    state.enabled = true;
+    for (const auto id : {1U, 2U, 3U}) state.nodes.push_back({NodeId(id), watchdog::Mode::armed, 6s, 3s});
+    publish();
+    change({{cib::Verb::remove, "resources", R"(<primitive id="power"/>)"}});
+  }
+
+  void publish() {
+    for (const auto id : {1U, 2U, 3U}) input(id, state);
+    pass(100ms);
+  }
+  [[nodiscard]] cib::Document document() { return cib::Document::parse(nodes[1].core.snapshot().cib).value(); }
+  void change(std::vector<cib::Operation> operations) {
+    ApplyRequest request;
+    request.change.operations = std::move(operations);
+    ask(1, std::move(request));
+    pass(100ms);
+  }
+  void set_standby_of_n3(const char* value) {
+    change(cib::edit::set_node_attribute(document(), "3", "standby", value));
+  }
+  void set_meta_of_s3(const std::string& name, const std::string& value) {
+    const auto set =
+        fmt::format(R"(<meta_attributes id="m"><nvpair id="m1" name="{}" value="{}"/></meta_attributes>)", name, value);
+    change({{cib::Verb::modify, "resources", R"(<primitive id="S3">)" + set + "</primitive>", true}});
+  }
+  /// Empties n3, and then lets the DC order S3 back to it. The membership daemon does not confirm that yet.
+  void request_start_on_n3() {
+    set_standby_of_n3("on");
+    REQUIRE(last<Holdings>(3) == Holdings::nothing);
+    confirms_holdings = false;
+    events.clear();
+    set_standby_of_n3("off");
+    REQUIRE(last<Holdings>(3) == Holdings::wanted);
+  }
+  /// Returns a node's last command, which must have this type.
+  template <class T>
+  T last(std::uint32_t id) {
+    return std::get<T>(nodes[id].watchdog_commands.back().command);
+  }
+  void answer(std::uint32_t id, const UserMessage& error = {}) {
+    input(id, WatchdogAnswer{nodes[id].watchdog_commands.back().id, error});
+  }
+  bool refuses(const std::string& name, const std::string& value) {
+    ask(1, property(name, value));
+    return std::holds_alternative<Error>(nodes[1].replies.back().answer);
+  }
+
+  watchdog::State state;
+};
+
+}  // namespace
+
+TEST_CASE_METHOD(WatchdogCluster, "the cluster sets have-watchdog and publishes the grades") {
+  CHECK(cib::bool_option(document(), "have-watchdog"));
+  CHECK(cib::node_watchdogs(document()).at(2).grade == "best effort");
+  CHECK(explain::watchdog_warnings(document(), true).empty());
+  state.nodes[0].grade = watchdog::Grade::hardware;
+  for (auto& node : state.nodes) node.disks = node.usable_disks = 1;
+  publish();
+  CHECK(explain::watchdog_warnings(document(), true).at(0) == msg::self_fencing::best_effort_with_storage("n2, n3"));
+  state = {};
+  publish();
+  CHECK_FALSE(cib::bool_option(document(), "have-watchdog"));
+  CHECK(cib::node_watchdogs(document()).empty());
+}
+
+TEST_CASE_METHOD(WatchdogCluster, "a start waits until the membership daemon guards the node") {
+  request_start_on_n3();
+  answer(3, verbatim("try again"));
+  pass(2s);
+  CHECK(holders("S3").empty());
+  answer(3);
+  CHECK(holders("S3") == "n3");
+}
+
+TEST_CASE_METHOD(WatchdogCluster, "a confirmation that arrives after a loss of quorum starts nothing") {
+  request_start_on_n3();
+  const auto wanted = nodes[3].watchdog_commands.back().id;
+  connect({{1, 2}, {3}});
+  input(3, WatchdogAnswer{wanted});
+  CHECK(count("start S3 on n3") == 0);
+  CHECK(last<Holdings>(3) == Holdings::nothing);
+}
+
+TEST_CASE_METHOD(WatchdogCluster, "a live migration waits until its target is guarded") {
+  set_meta_of_s3("allow-migrate", "true");
+  request_start_on_n3();
+  CHECK(count("migrate_to S3") == 0);
+  answer(3);
+  CHECK(count("migrate_from S3 on n3") == 1);
+  CHECK(last<Holdings>(3) == Holdings::wanted);  // the node has not reported "nothing" in between
+  set_standby_of_n3("on");
+  CHECK(last<Holdings>(3) == Holdings::nothing);
+}
+
+TEST_CASE_METHOD(WatchdogCluster, "a resource that requires nothing is no reason for a reset") {
+  set_meta_of_s3("requires", "nothing");
+  CHECK(holders("S3") == "n3");
+  CHECK(last<Holdings>(3) == Holdings::nothing);
+}
+
+TEST_CASE_METHOD(WatchdogCluster, "an unmanaged resource counts until the node leaves cleanly") {
+  REQUIRE_FALSE(refuses("maintenance-mode", "true"));
+  CHECK(last<Holdings>(3) == Holdings::active);
+  ask(3, StopRequest{});
+  REQUIRE(nodes[3].exited);
+  CHECK(last<Holdings>(3) == Holdings::nothing);
+}
+
+TEST_CASE_METHOD(WatchdogCluster, "a lost node that has stopped its resources may rejoin without a reboot") {
+  REQUIRE_FALSE(refuses("stonith-watchdog-timeout", "-1"));
+  connect({{1, 2}, {3}});
+  pass(4s);
+  CHECK(last<Holdings>(3) == Holdings::nothing);
+  CHECK(last<watchdog::FenceRequest>(1) == watchdog::FenceRequest{NodeId(3), watchdog::FenceAction::wait, 6s});
+  CHECK(holders("S3").empty());
+  SECTION("after the fence") {
+    answer(1);
+    CHECK(holders("S3") == "n1");
+    connect({{1, 2, 3}});
+  }
+  SECTION("during the fence") {
+    connect({{1, 2, 3}});
+    CHECK(last<watchdog::CancelFence>(1).target == NodeId(3));
+    CHECK(nodes[1].core.snapshot().fences.empty());
+  }
+  pass(1s);
+  CHECK_FALSE(nodes[3].exited);
+  CHECK(holders("S3") == "n3");
+}
+
+TEST_CASE_METHOD(WatchdogCluster, "the resources of a node that is not covered wait for a confirmation") {
+  power_off(3);
+  connect({{1, 2}});
+  pass(4s);
+  answer(1, verbatim("not covered"));
+  pass(1500ms);
+  answer(2, verbatim("not covered"));
+  CHECK(nodes[1].core.snapshot().fences.at(0).state == model::FenceState::failed);
+  CHECK(holders("S3").empty());
+  ask(1, FenceRequest{{.node = "n3", .confirm = true}});
+  CHECK(holders("S3") == "n1");
+}
+
+TEST_CASE_METHOD(WatchdogCluster, "a manual fence resets its target through another node") {
+  ask(1, FenceRequest{{.node = "n1"}});
+  CHECK(last<watchdog::FenceRequest>(2) == watchdog::FenceRequest{NodeId(1), watchdog::FenceAction::reset});
+}
+
+TEST_CASE_METHOD(WatchdogCluster, "a node that cannot arm keeps its resources, gets no new ones, and says why") {
+  request_start_on_n3();
+  for (const auto index : {1U, 2U}) {
+    state.nodes[index].mode = watchdog::Mode::failed;
+    state.nodes[index].problem = verbatim("busy");
+  }
+  publish();
+  CHECK(holders("S2") == "n2");
+  CHECK(holders("S3") == "n1");
+  CHECK(cib::watchdog_state_warnings(document()).at(1) ==
+        msg::self_fencing::starts_nothing(msg::self_fencing::cannot_arm("n3", "busy")));
+}
+
+TEST_CASE_METHOD(WatchdogCluster,
+                 "the third reset within an hour puts a node in standby, until an administrator ends it") {
+  auto after_reset = state;
+  after_reset.last_reset = watchdog::SelfReset{{}, verbatim("no quorum")};
+  after_reset.recent_resets = 2;
+  input(2, after_reset);
+  after_reset.recent_resets = 3;
+  input(3, after_reset);
+  pass(3s);
+  CHECK(holders("S2") == "n2");
+  CHECK(holders("S3") == "n1");
+  set_standby_of_n3("off");
+  input(3, after_reset);
+  CHECK(holders("S3") == "n3");
+}
+
+TEST_CASE_METHOD(WatchdogCluster, "unsafe properties are refused while watchdog fencing is enabled") {
+  CHECK(refuses("no-quorum-policy", "ignore"));
+  CHECK(refuses("stonith-watchdog-timeout", "3s"));
+  CHECK(refuses("fencing-watchdog-timeout", "2"));
+  CHECK_FALSE(refuses("stonith-watchdog-timeout", "4s"));
+  for (auto& node : state.nodes) node.disks = 1;
+  publish();
+  CHECK_FALSE(refuses("no-quorum-policy", "ignore"));
+}
