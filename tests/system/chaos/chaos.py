@@ -1,7 +1,7 @@
 """Injects random faults into real clusters and checks each cluster after every round. A seed repeats a run.
 
 A cluster is named by its number of nodes and these letters: a for an arbiter, f for power fencing, s for storage
-fencing. The rounds are divided among the clusters.
+fencing, w for watchdog fencing, and one d for each SBD disk. The rounds are divided among the clusters.
 """
 import argparse
 import contextlib
@@ -23,9 +23,10 @@ from cluster import SERVICES, THINGS, Cluster
 from faults import CAN_MEET, FAULTS, SUPERVISOR
 from fenced_cluster import FencedCluster
 from labkit import main
+from watchdog_cluster import WatchdogCluster
 
 GRACE = 5  # seconds after a fault within which a host that could not act has let go of what it had
-WITHOUT_FENCING, WITH_FENCING = "3,2a,5,2", "3f,2f,5f,2af,3s"
+WITHOUT_FENCING, WITH_FENCING, WITH_WATCHDOG = "3,2a,5,2", "3f,2f,5f,2af,3s", "3w,2wd,2aw,5w,3wddd"
 
 
 class Round:
@@ -187,11 +188,13 @@ def strike(cluster, number, options):
 
 
 def has_fencing(kind: str) -> bool:
-    return kind.endswith(("f", "s"))
+    return kind.endswith(("f", "s")) or "w" in kind
 
 
 def make_cluster(kind: str, options: argparse.Namespace) -> Cluster | FencedCluster:
-    nodes, arbiter = int(kind.rstrip("afs")), "a" in kind
+    nodes, arbiter = int(kind.rstrip("afswd")), "a" in kind
+    if "w" in kind:
+        return WatchdogCluster(nodes, arbiter, disks=kind.count("d"), timeout=options.slowest + 20)
     if has_fencing(kind):
         return FencedCluster(nodes, arbiter, storage=kind.endswith("s"), timeout=options.slowest + 20)
     return Cluster(nodes, arbiter)
@@ -207,7 +210,8 @@ def run_round(cluster: Cluster | FencedCluster, kind: str, number: int, options:
             cluster, random.Random(f"{options.seed}/{number}"), options.only.split(",") if options.only else [],
             fencing_faults.Slowness(options.slow, options.slowest))
         calls = cluster.device.calls[calls_before:]
-        totals.update({"fence calls": len(calls), "needless fences": sum(bool(call.problem) for call in calls),
+        counted, needless = ("watchdog resets", "resets of healthy nodes") if "w" in kind else ("fence calls", "needless fences")
+        totals.update({counted: len(calls), needless: sum(bool(call.problem) for call in calls),
                        "second copies": sum(problem.startswith("ACTIVE TWICE") for problem in problems)})
     else:
         name, story, problems, settled = strike(cluster, number, options)
@@ -268,8 +272,11 @@ def run_in_parallel(shares: list[tuple[str, range]], options: argparse.Namespace
 def parse_options() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--rounds", type=int, default=300, help="run this many rounds in total")
-    parser.add_argument("--clusters", default=f"{WITHOUT_FENCING},{WITH_FENCING}", help="use these clusters (default: %(default)s)")
-    parser.add_argument("--fencing", dest="clusters", action="store_const", const=WITH_FENCING, help="use only the clusters with fencing")
+    parser.add_argument("--clusters", default=f"{WITHOUT_FENCING},{WITH_FENCING},{WITH_WATCHDOG}",
+                        help="use these clusters (default: %(default)s)")
+    parser.add_argument("--fencing", dest="clusters", action="store_const", const=WITH_FENCING, help="use only the clusters with a fence device")
+    parser.add_argument("--watchdog", dest="clusters", action="store_const", const=WITH_WATCHDOG,
+                        help="use only the clusters with watchdog fencing")
     parser.add_argument("--jobs", type=int, default=1, help="run this many labs at a time")
     parser.add_argument("--slow", type=float, default=2, metavar="PERCENT",
                         help="make an agent, the fence device or a boot very slow in this share of the rounds (default: %(default)s)")
@@ -282,7 +289,8 @@ def parse_options() -> argparse.Namespace:
     options.kinds = options.clusters.split(",")
     if options.only:
         def knows_faults(kind: str) -> bool:
-            faults = fencing_faults.FAULTS if has_fencing(kind) else FAULTS
+            disk_faults = fencing_faults.DISK_FAULTS if "d" in kind else []
+            faults = fencing_faults.FAULTS + disk_faults if has_fencing(kind) else FAULTS
             return set(options.only.split(",")) <= {fault.__name__ for fault in faults}
         options.kinds = list(filter(knows_faults, options.kinds))
         if not options.kinds:

@@ -56,6 +56,8 @@ class FencedCluster:
         self.shared = f"{self.provider}/.shared"
         self.cleanup = contextlib.ExitStack()
         self.log_offsets: dict[str, int] = {}
+        self.min_nodes = 2
+        self.restarted: list[str] = []  # the nodes that this round has stopped cleanly
 
     def __enter__(self) -> "FencedCluster":
         try:
@@ -75,7 +77,7 @@ class FencedCluster:
         shutil.copy(f"{AGENTS}/Lock", self.provider)
         self.set_timing()
         self.cleanup.enter_context(self.lab)
-        self.hosts = Hosts(self.lab)
+        self.hosts = self.make_hosts()
         self.cleanup.callback(self.hosts.close)
         self.device = FenceDevice(self.hosts, self.shared, self.storage, self.has_failed_stop)
         self.cleanup.callback(self.device.close)
@@ -98,9 +100,26 @@ class FencedCluster:
     def pcs(self, *words: str) -> None:
         self.lab.sh(self.nodes[0], "pcs", *words)
 
-    def configure(self) -> None:
+    def make_hosts(self) -> Hosts:
+        return Hosts(self.lab)
+
+    def authenticate(self) -> None:
+        """Lets the first node administer all hosts."""
+        password = "only-for-this-lab"
+        for node in self.nodes:
+            self.lab.sh(node, "sh", "-c", f"echo hacluster:{password} | chpasswd")
+        self.pcs("host", "auth", *map(full_name, self.nodes), "-u", "hacluster", "-p", password)
+
+    def configure_fencing(self) -> None:
         self.pcs("stonith", "create", "fence", "fence_chaos", "pcmk_host_list=" + " ".join(map(full_name, self.nodes)),
                  *(["meta", "provides=unfencing"] if self.storage else []))
+
+    def set_fence_delay(self, delay: str) -> None:
+        self.hosts.modify(self.nodes[0], "resources", '<primitive id="fence"><instance_attributes id="fence-delay">'
+                          f'<nvpair id="fence-delay-base" name="pcmk_delay_base" value="{delay}"/></instance_attributes></primitive>')
+
+    def configure(self) -> None:
+        self.configure_fencing()
         self.pcs("property", "set", "stonith-enabled=true", f"stonith-timeout={self.timeout}")
         agent = f"ocf:{self.lab.name}:Lock"
         timeouts = [word for action in ("start", "stop", "promote", "demote")

@@ -3,12 +3,14 @@
 A fault must record every node that it silences (Hosts.silent), because the fence device counts any other fence as a
 fence of a healthy node.
 """
+import contextlib
+import itertools
 import math
 import random
 import signal
 import threading
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 
@@ -73,7 +75,8 @@ class Round:
             time.sleep(0.05)
 
     def wait_for_fence_call(self, node: str) -> None:
-        self.wait_for(lambda: node in self.cluster.device.active, 8)
+        booted_at = self.hosts.booted_at[node]  # a watchdog makes no call, but its reset changes this time
+        self.wait_for(lambda: node in self.cluster.device.active or self.hosts.booted_at[node] != booted_at, 8)
 
 
 Fault = Callable[[Round], None]
@@ -150,7 +153,7 @@ def daemon_kill_during_fence(r: Round) -> None:
     r.power_off(target)
     r.wait_for_fence_call(target)
     calls = r.cluster.device.calls
-    caller = calls[-1].caller if calls and calls[-1].target == target else r.node()
+    caller = calls[-1].caller if calls and calls[-1].target == target and calls[-1].caller in r.nodes else r.node()
     if r.rng.random() < 0.7:
         r.kill(caller, MANAGER)
     else:
@@ -200,6 +203,7 @@ def standby(r: Round) -> None:
 def cluster_restart(r: Round) -> None:
     """Nodes that stop and start cleanly are never silent, so none of them may be fenced."""
     nodes = r.rng.sample(r.nodes, r.rng.randint(1, len(r.nodes)))
+    r.cluster.restarted = nodes
     for verb in ("stop", "start"):
         with ThreadPoolExecutor(len(nodes)) as pool:
             for done in [pool.submit(r.run, node, "relevo", "cluster", verb) for node in nodes]:
@@ -214,16 +218,13 @@ def clone_restart(r: Round) -> None:
 
 def node_removed_and_added(r: Round) -> None:
     """The new node has run nothing, so it must not be fenced before it starts the cluster."""
-    if len(r.nodes) < 3:
+    if len(r.nodes) <= r.cluster.min_nodes:
         return cluster_restart(r)
-    admin, node, password = r.nodes[0], r.nodes[-1], "only-for-this-lab"
-    for host in r.nodes:
-        r.run(host, "sh", "-c", f"echo hacluster:{password} | chpasswd")
-    authenticate = ("pcs", "host", "auth", *map(full_name, r.nodes), "-u", "hacluster", "-p", password)
-    r.run(admin, *authenticate)
+    admin, node = r.nodes[0], r.nodes[-1]
+    r.cluster.authenticate()
     r.run(admin, "pcs", "cluster", "node", "remove", full_name(node))
     r.wait(0, 1)
-    r.run(admin, *authenticate)
+    r.cluster.authenticate()
     r.run(admin, "pcs", "cluster", "node", "add", full_name(node))
     time.sleep(r.outage_time())
     r.run(node, "relevo", "cluster", "start")
@@ -236,6 +237,37 @@ def short_disturbance(r: Round) -> None:
         raise AssertionError("; ".join(problems))
 
 
+@contextlib.contextmanager
+def broken_disks(r: Round) -> Iterator[None]:
+    """Makes some SBD disks fail or hang during the block, for one node or for all."""
+    disks = r.rng.sample(range(1, r.cluster.lab.disks + 1), r.rng.randint(1, r.cluster.lab.disks))
+    paths = list(itertools.product(r.rng.choice([r.nodes, [r.node()]]), disks))
+    for node, disk in paths:
+        verb = r.rng.choice(["disk-fail", "disk-hang"])
+        r.record(f"{verb} {node} {disk}")
+        r.cluster.lab.lab(verb, node, disk)
+    try:
+        yield
+    finally:
+        r.record("the disks are repaired")
+        for node, disk in paths:
+            r.cluster.lab.lab("disk-repair", node, disk)
+
+
+def disk_loss(r: Round) -> None:
+    """The nodes still hear each other, so nothing may stop or reset."""
+    began = now()
+    with broken_disks(r):
+        r.wait(4, 8)
+    if problems := r.cluster.disruptions(began):
+        raise AssertionError("; ".join(problems))
+
+
+def disk_loss_and_partition(r: Round) -> None:
+    with broken_disks(r):
+        partition(r)
+
+
 # Only one fault at a time may use the network, because `relevo lab heal` ends all network faults.
 NETWORK_FAULTS: list[Fault] = [partition, switch_failure, host_pause]
 HOST_FAULTS: list[Fault] = [power_loss, power_loss_of_all_nodes, kernel_crash, daemon_hang, daemon_kill,
@@ -244,11 +276,14 @@ HOST_FAULTS: list[Fault] = [power_loss, power_loss_of_all_nodes, kernel_crash, d
 EXCLUSIVE_FAULTS: list[Fault] = [daemon_kill_during_operation, stop_failure, cluster_restart, clone_restart,
                                  node_removed_and_added, short_disturbance]
 FAULTS = NETWORK_FAULTS + HOST_FAULTS + EXCLUSIVE_FAULTS
+DISK_FAULTS: list[Fault] = [disk_loss, disk_loss_and_partition]
 
 
-def choose_faults(rng: random.Random, only: list[str]) -> list[Fault]:
+def choose_faults(rng: random.Random, only: list[str], has_disks: bool) -> list[Fault]:
     if only:
-        return [rng.choice([fault for fault in FAULTS if fault.__name__ in only])]
+        return [rng.choice([fault for fault in FAULTS + DISK_FAULTS if fault.__name__ in only])]
+    if has_disks and rng.random() < 0.25:
+        return [rng.choice(DISK_FAULTS)]
     if rng.random() < 0.25:
         return [rng.choice(NETWORK_FAULTS + HOST_FAULTS), rng.choice(HOST_FAULTS)]
     return [rng.choice(FAULTS + NETWORK_FAULTS)]
@@ -277,10 +312,8 @@ def draw_timing(cluster: FencedCluster, rng: random.Random, slowness: Slowness) 
 
 def run_round(cluster: FencedCluster, rng: random.Random, only: list[str], slowness: Slowness) -> tuple[str, list[str], list[str], float]:
     """Runs one round. Returns the names of its faults, its timeline, its problems, and the time that it took to settle."""
-    faults, began, problems = choose_faults(rng, only), now(), []
-    delay = rng.choice(["0s", "0s", "0s", "2s"])
-    cluster.hosts.modify(cluster.nodes[0], "resources", '<primitive id="fence"><instance_attributes id="fence-delay">'
-                         f'<nvpair id="fence-delay-base" name="pcmk_delay_base" value="{delay}"/></instance_attributes></primitive>')
+    faults, began, problems = choose_faults(rng, only, cluster.lab.disks > 0), now(), []
+    cluster.set_fence_delay(rng.choice(["0s", "0s", "0s", "2s"]))
     problems += cluster.settle()
     slow_time = draw_timing(cluster, rng, slowness)
     with cluster.changes.going_on(cluster.nodes), ThreadPoolExecutor(len(faults)) as pool:
@@ -303,6 +336,7 @@ def run_round(cluster: FencedCluster, rng: random.Random, only: list[str], slown
         end_standby(cluster, 60 + 5 * slow_time)
     problems += cluster.settle(60 + 5 * slow_time) + cluster.safety_problems(began)
     cluster.device.requested.clear()
+    cluster.restarted = []
     return "+".join(fault.__name__ for fault in faults), cluster.timeline(began), problems, now() - ended
 
 

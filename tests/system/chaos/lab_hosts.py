@@ -84,7 +84,10 @@ class Hosts:
             if node not in self.outages:
                 self.outages[node] = Silence(now())
                 self.silences[node].append(self.outages[node])
-                self.lab.lab("power-off", node, check=os.path.exists(f"{self.root(node)}/run"))
+                self.cut_power(node)
+
+    def cut_power(self, node: str) -> None:
+        self.lab.lab("power-off", node, check=os.path.exists(f"{self.root(node)}/run"))
 
     def power_on(self, node: str) -> None:
         """Begins to boot the host. It is up after boot_time."""
@@ -127,7 +130,7 @@ class Hosts:
         finally:
             silence.end = now()
 
-    def why_healthy(self, node: str) -> str:
+    def why_healthy(self, node: str, grace: float = GRACE) -> str:
         """Returns why the node's silence does not justify a fence now, or an empty string if it does."""
         at, begin, end = now(), -math.inf, -math.inf
         for silence in sorted(self.silences[node], key=lambda one: one.begin):
@@ -136,7 +139,7 @@ class Hosts:
             end = max(end, silence.end)
         if at > end + REJOIN:
             return "it was never silent" if end == -math.inf else f"its last disturbance ended {at - end:.1f} s ago"
-        if at - begin < GRACE or end - begin <= SHORT:
+        if at - begin < grace or end - begin <= SHORT:
             return f"it was silent for only {min(at, end) - begin:.1f} s"
         return ""
 
