@@ -30,5 +30,5 @@ foreach(bug no-grace device-does-nothing status-always-off wrong-port repeated-c
 endforeach()
 foreach(bug device-does-nothing holdings-ignored early-watchdog)
   add_test(NAME "sim_cluster: with watchdogs, the checks detect the planted bug ${bug}"
-    COMMAND relevo_sim_cluster --watchdog --plant ${bug} 1 200)
+    COMMAND relevo_sim_cluster --watchdog --plant ${bug} 2 200)
 endforeach()
