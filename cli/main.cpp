@@ -174,6 +174,7 @@ std::vector<CommandGroup> command_groups() {
         pcs_command("property", "Show or set cluster properties"),
         pcs_command("alert", "Manage alert agents and their recipients"),
         pcs_command("tag", "Manage tags (named sets of resources)"),
+        pcs_command("cib", "Set the descriptions of configuration elements"),
         pcs_command("acl", "Edit access control lists (stored, but not enforced)"),
         {"undo", "Revert the last configuration change", history::undo}}},
       {"Diagnosis and planning",

@@ -9,8 +9,9 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/edit.hpp"
 #include "common/message/codes/model.hpp"
+#include "common/message/codes/resource_edit.hpp"
 #include "common/xml/tree.hpp"
-#include "resmgr/cib/edit.hpp"
+#include "resmgr/edit/constraint_checks.hpp"
 #include "resmgr/edit/lookup.hpp"
 
 namespace relevo::edit {
@@ -46,8 +47,14 @@ void require_exactly_one(const char* what, const Pairs& pairs, const OptionNames
   if (given > 1) change.add_error(msg::edit::bundle_options_exclusive(what, first, last));
 }
 
+bool is_port_number(const std::string& text) {
+  const auto number = parse_uint(text);
+  return number && *number >= 1 && *number <= 65535;
+}
+
 /// Checks the values of numeric options and port ranges. --force overrides only the netmask and range checks.
-void check_numbers(const EditContext& context, const Pairs& pairs, EditResult& change) {
+/// `may_be_empty` is true in an update, where an empty value removes the option.
+void check_numbers(const EditContext& context, const Pairs& pairs, bool may_be_empty, EditResult& change) {
   struct Rule {
     std::string_view name;
     std::int64_t low, high;
@@ -62,29 +69,39 @@ void check_numbers(const EditContext& context, const Pairs& pairs, EditResult& c
                                    {"port", 1, 65535, port},
                                    {"internal-port", 1, 65535, port}};
   for (const auto& [name, value] : pairs) {
+    if (value.empty() && may_be_empty) continue;
     const auto rule = std::find_if(std::begin(rules), std::end(rules), [&](const auto& r) { return r.name == name; });
     const auto number = parse_int(value);
-    if (rule != std::end(rules) && !value.empty() && (!number || *number < rule->low || *number > rule->high))
+    if (rule != std::end(rules) && (!number || *number < rule->low || *number > rule->high))
       change.add_error(msg::model::invalid_value(value, name, rule->expected()));
-    if (name == "host-netmask" && !value.empty() && (!number || *number < 1 || *number > 32))
+    if (name == "host-netmask" && (!number || *number < 1 || *number > 32))
       change.add_forceable_error(context, msg::model::invalid_value(value, name, msg::edit::allowed_prefix_length()));
     const auto ends = split(value, '-');
-    if (name == "range" && (ends.size() != 2 || !parse_uint(ends[0]) || !parse_uint(ends[1])))
+    if (name == "range" && (ends.size() != 2 || !std::ranges::all_of(ends, is_port_number)))
       change.add_forceable_error(context, msg::model::invalid_value(value, name, msg::edit::allowed_port_range()));
   }
 }
 
-void check_bundle(const EditContext& context, const BundleSpec& wanted, EditResult& change) {
+void check_mapping_id(const Pairs& mapping, EditResult& change) {
+  for (const auto& [name, value] : mapping)
+    if (name == "id" && !invalid_name_message({}, value).empty()) change.add_error(msg::edit::invalid_id(value));
+}
+
+void check_bundle(const EditContext& context, const BundleSpec& wanted, bool is_update, EditResult& change) {
   check_names(context, "container", wanted.options, container_options, change);
   check_names(context, "network", wanted.network, network_options, change);
-  check_numbers(context, wanted.options, change);
-  check_numbers(context, wanted.network, change);
+  check_numbers(context, wanted.options, is_update, change);
+  check_numbers(context, wanted.network, is_update, change);
   for (const auto& port : wanted.ports) {
-    check_numbers(context, port, change);
+    check_numbers(context, port, false, change);
+    check_mapping_id(port, change);
+    if (!value_or(port, "internal-port").empty() && value_or(port, "port").empty())
+      change.add_error(msg::resource_edit::option_needs_option("internal-port", "port"));
     check_names(context, "port-map", port, port_map_options, change);
     require_exactly_one("port-map", port, {"port", "range"}, change);
   }
   for (const auto& storage : wanted.storage) {
+    check_mapping_id(storage, change);
     check_names(context, "storage-map", storage, storage_map_options, change);
     require_exactly_one("storage-map", storage, {"source-dir", "source-dir-root"}, change);
     require_exactly_one("storage-map", storage, {"target-dir"}, change);
@@ -115,7 +132,7 @@ void add_mapping(const Draft& draft, pugi::xml_node bundle, const char* part, co
                  const std::string& wanted_id, const Pairs& options) {
   auto mapping = find_or_create_child(bundle, part).append_child(tag);
   const auto id = value_or(options, "id");
-  xml::set_attribute(mapping, "id", id.empty() ? cib::edit::free_id(draft.document(), wanted_id) : id);
+  xml::set_attribute(mapping, "id", id.empty() ? new_id(draft, wanted_id) : id);
   set_attributes(mapping, options);
 }
 
@@ -152,21 +169,34 @@ pugi::xml_node container_in(const pugi::xml_node& bundle) {
   return {};
 }
 
+/// Applies the container options, and checks the combination that results.
+void set_container_options(pugi::xml_node container, const Pairs& options, EditResult& change) {
+  set_attributes(container, options);
+  if (!container.attribute("image")) change.add_error(msg::edit::bundle_option_missing("container", "image"));
+  if (container.attribute("masters") && container.attribute("promoted-max"))
+    change.add_error(msg::edit::bundle_options_exclusive("container", "masters", "promoted-max"));
+}
+
 }  // namespace
+
+bool has_control_connection(const pugi::xml_node& bundle) {
+  const auto network = bundle.child("network");
+  return network.attribute("control-port") || network.attribute("ip-range-start");
+}
 
 EditResult create_bundle(const EditContext& context, const std::string& id, const BundleSpec& wanted) {
   EditResult change;
   if (const auto bad = invalid_name_message(msg::edit::kind_bundle(), id); !bad.empty()) change.add_error(bad);
   if (id_exists(context.document, id)) change.add_error(msg::edit::id_exists(id));
-  if (wanted.container != "docker" && wanted.container != "podman")
+  if (wanted.container != "docker" && wanted.container != "podman" && wanted.container != "rkt")
     change.add_error(msg::edit::invalid_container_type(wanted.container));
-  check_bundle(context, wanted, change);
+  check_bundle(context, wanted, false, change);
   require_exactly_one("container", wanted.options, {"image"}, change);
   if (!change.errors.empty()) return change;
   Draft draft(context.document);
   auto bundle = draft.section("resources").append_child("bundle");
   xml::set_attribute(bundle, "id", id);
-  set_attributes(bundle.append_child(wanted.container.c_str()), wanted.options);
+  set_container_options(bundle.append_child(wanted.container.c_str()), wanted.options, change);
   write_bundle(draft, bundle, wanted);
   add_block(draft, bundle, "meta_attributes", wanted.meta);
   change.operations = draft.operations();
@@ -178,12 +208,15 @@ EditResult update_bundle(const EditContext& context, const std::string& id, cons
   Draft draft(context.document);
   auto bundle = find_bundle(draft, id, change);
   if (!bundle) return change;
-  check_bundle(context, wanted, change);
+  check_bundle(context, wanted, true, change);
   remove_mappings(bundle.child("network"), "port-mapping", wanted.removed_ports, change);
   remove_mappings(bundle.child("storage"), "storage-mapping", wanted.removed_storage, change);
   if (!change.errors.empty()) return change;
-  set_attributes(container_in(bundle), wanted.options);
+  set_container_options(container_in(bundle), wanted.options, change);
+  const bool was_reachable = has_control_connection(bundle);
   write_bundle(draft, bundle, wanted);
+  if (const auto inner = bundle.child("primitive"); inner && was_reachable && !has_control_connection(bundle))
+    change.add_forceable_error(context, msg::resource_edit::bundle_unreachable(xml::attribute_or(inner, "id"), id));
   update_block(draft, bundle, "meta_attributes", wanted.meta);
   change.operations = draft.operations();
   return change;
@@ -194,12 +227,12 @@ EditResult reset_bundle(const EditContext& context, const std::string& id, const
   Draft draft(context.document);
   auto bundle = find_bundle(draft, id, change);
   if (!bundle) return change;
-  check_bundle(context, wanted, change);
+  check_bundle(context, wanted, false, change);
   require_exactly_one("container", wanted.options, {"image"}, change);
   if (!change.errors.empty()) return change;
   auto container = container_in(bundle);
   container.remove_attributes();
-  set_attributes(container, wanted.options);
+  set_container_options(container, wanted.options, change);
   for (const auto* part : {"network", "storage", "meta_attributes"}) {
     auto node = bundle.child(part);
     node.remove_children();

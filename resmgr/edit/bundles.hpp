@@ -11,11 +11,14 @@ namespace relevo::edit {
 
 /// The requested settings of a bundle. In an update, an empty value removes an option.
 struct BundleSpec {
-  std::string container{};  ///< docker or podman
+  std::string container{};  ///< docker, podman or rkt
   Pairs options{}, network{}, meta{};
   std::vector<Pairs> ports{}, storage{};                        ///< the mappings to add
   std::vector<std::string> removed_ports{}, removed_storage{};  ///< the IDs of the mappings to remove
 };
+
+/// Returns whether the bundle has the network options that the cluster needs to manage a primitive inside it.
+[[nodiscard]] bool has_control_connection(const pugi::xml_node& bundle);
 
 [[nodiscard]] EditResult create_bundle(const EditContext& context, const std::string& id, const BundleSpec& wanted);
 [[nodiscard]] EditResult update_bundle(const EditContext& context, const std::string& id, const BundleSpec& wanted);

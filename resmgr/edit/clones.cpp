@@ -3,11 +3,13 @@
 
 #include "common/base/text.hpp"
 #include "common/message/codes/edit.hpp"
+#include "common/message/codes/resource_edit.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
 #include "resmgr/edit/groups.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/references.hpp"
+#include "resmgr/edit/resource_settings.hpp"
 
 namespace relevo::edit {
 namespace {
@@ -25,17 +27,35 @@ void check_promotable(const EditContext& context, const pugi::xml_node& resource
                       EditResult& change) {
   for (const auto& primitive : primitives_in(resource)) {
     const auto agent = agent_of(primitive);
+    if (agent.standard != "ocf") continue;
     const auto metadata = load_metadata(agent);
     if (!metadata || metadata->api != "1.1" || (metadata->has_action("promote") && metadata->has_action("demote")))
       continue;
     const bool in_group = std::string_view(resource.name()) == "group";
-    change.add_forceable_error(context, in_group ? msg::edit::group_member_not_promotable(
-                                                       to_string(agent), id_text(primitive), id_text(resource))
-                                                 : msg::edit::agent_not_promotable(to_string(agent)));
+    const auto problem =
+        in_group ? msg::edit::group_member_not_promotable(to_string(agent), id_text(primitive), id_text(resource))
+                 : msg::edit::agent_not_promotable(to_string(agent));
+    // Relevo's heartbeat agents replace OCF 1.0 agents, for which pcs accepts the option.
+    if (agent.provider == "heartbeat")
+      change.warnings.push_back(problem);
+    else
+      change.add_forceable_error(context, problem);
   }
 }
 
 }  // namespace
+
+void check_clone_options(const EditContext& context, const pugi::xml_node& resource, const Pairs& options,
+                         const MetadataLoader& load_metadata, EditResult& change) {
+  for (const std::string_view option : {"globally-unique", "promotable"}) {
+    if (!parse_bool(value_or(options, option)).value_or(false)) continue;
+    // A primitive that uses a template has no class of its own.
+    for (const auto& primitive : primitives_in(resource))
+      if (const auto agent = agent_of(primitive); !agent.standard.empty() && agent.standard != "ocf")
+        change.add_error(msg::resource_edit::clone_option_needs_ocf(option, id_text(primitive), to_string(agent)));
+    if (option == "promotable") check_promotable(context, resource, load_metadata, change);
+  }
+}
 
 void wrap_in_clone(Draft& draft, const EditContext& context, pugi::xml_node resource, const CloneSpec& clone,
                    const MetadataLoader& load_metadata, EditResult& change) {
@@ -43,8 +63,7 @@ void wrap_in_clone(Draft& draft, const EditContext& context, pugi::xml_node reso
     change.add_error(bad);
   if (!clone.id.empty() && id_exists(draft.document(), clone.id)) change.add_error(msg::edit::id_exists(clone.id));
   warn_about_meta(clone.options, change);
-  if (parse_bool(value_or(clone.options, "promotable")).value_or(false))
-    check_promotable(context, resource, load_metadata, change);
+  check_clone_options(context, resource, clone.options, load_metadata, change);
   const auto id = clone.id.empty() ? cib::edit::free_id(draft.document(), id_text(resource) + "-clone") : clone.id;
   auto outer = draft.section("resources").append_child("clone");
   xml::set_attribute(outer, "id", id);
@@ -72,7 +91,7 @@ EditResult make_clone(const EditContext& context, const std::string& id, const C
     if (agent_of(primitive).standard == "stonith")
       change.add_forceable_error(context, msg::edit::cloning_fence_device(id_text(primitive)));
   auto top_level = kind == "primitive" ? move_to_top_level(draft, *found, change) : *found;
-  wrap_in_clone(draft, context, top_level, clone, load_metadata, change);
+  wrap_in_clone(draft, context, top_level, {clone.id, merged_pairs({}, clone.options)}, load_metadata, change);
   rename_in_constraints(draft, id, id_text(parent_resource(*find_resource(draft.document(), id))));
   change.operations = draft.operations();
   return change;
@@ -90,6 +109,11 @@ EditResult unclone(const EditContext& context, const std::string& id) {
   while (clone && !is_clone(clone)) clone = parent_resource(clone);
   if (!clone) {
     change.add_error(msg::edit::not_a_clone(id));
+    return change;
+  }
+  if (std::string_view(found->parent().name()) == "group") {
+    move_to_top_level(draft, *found, change);
+    change.operations = draft.operations();
     return change;
   }
   EditResult cleanup;

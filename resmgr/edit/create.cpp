@@ -4,11 +4,14 @@
 #include <fmt/format.h>
 
 #include "common/message/codes/edit.hpp"
+#include "common/message/codes/resource_edit.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
+#include "resmgr/edit/bundles.hpp"
 #include "resmgr/edit/fence_devices.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/parameters.hpp"
+#include "resmgr/edit/resource_settings.hpp"
 #include "resmgr/edit/unsupported.hpp"
 
 namespace relevo::edit {
@@ -26,6 +29,9 @@ void check_ids(const EditContext& context, const NewResource& wanted, EditResult
       change.add_error(msg::edit::bundle_missing(wanted.bundle));
     else if (const auto inner = bundle->child("primitive"))
       change.add_error(msg::edit::bundle_has_resource(wanted.bundle, xml::attribute_or(inner, "id")));
+    else if (!has_control_connection(*bundle))
+      change.add_forceable_error(context, msg::resource_edit::bundle_unreachable(wanted.id, wanted.bundle));
+    if (change.errors.empty()) change.warnings.push_back(msg::resource_edit::bundled_resource_unsupported(wanted.id));
   }
   if (!wanted.with.empty())
     if (const auto found = find_resource(context.document, wanted.with); !found) change.add_error(found.error().reason);
@@ -35,9 +41,7 @@ void check_ids(const EditContext& context, const NewResource& wanted, EditResult
 /// For a cloned resource, the callers set the attribute on the clone and not on the primitive.
 Pairs with_target_role(Pairs meta, bool disabled) {
   if (!disabled) return meta;
-  std::erase_if(meta, [](const auto& pair) { return pair.first == "target-role"; });
-  meta.emplace_back("target-role", "Stopped");
-  return meta;
+  return merged_pairs(std::move(meta), {{"target-role", "Stopped"}});
 }
 
 pugi::xml_node write_primitive(Draft& draft, const NewResource& wanted, const OperationSpecs& operations) {
@@ -92,6 +96,7 @@ EditResult create(const EditContext& context, const NewResource& wanted, const M
   auto metadata = load_metadata(wanted.agent);
   if (!metadata) change.add_forceable_error(context, metadata.error().reason);
   auto operations = wanted.operations;
+  for (auto& operation : operations) normalize_options(operation);
   check_operations(context, metadata ? &*metadata : nullptr, operations, change);
   if (metadata) check_parameters(context, wanted.id, wanted.agent, *metadata, wanted.parameters, true, change);
   check_address(context, wanted.id, wanted.agent, wanted.parameters, probe, change);
@@ -104,7 +109,12 @@ EditResult create(const EditContext& context, const NewResource& wanted, const M
       wanted.group.empty() ? pugi::xml_node() : find_or_create_group(draft, wanted.group, wanted.position, change);
   if (!change.errors.empty()) return change;
   auto completed = wanted;
-  if (metadata && wanted.agent.standard == "stonith") completed.meta = with_unfencing(wanted.meta, *metadata);
+  if (metadata && wanted.agent.standard == "stonith") {
+    completed.meta = merged_pairs(wanted.meta, with_unfencing({}, *metadata));
+    if (const auto given = value_or(wanted.meta, "provides");
+        !given.empty() && given != value_or(completed.meta, "provides"))
+      change.warnings.push_back(msg::resource_edit::unfencing_required(given));
+  }
   auto primitive = write_primitive(draft, completed, operations);
   if (group) insert_members(group, {primitive}, wanted.position);
   if (!wanted.bundle.empty()) find_resource(draft.document(), wanted.bundle)->append_move(primitive);

@@ -4,8 +4,10 @@
 #include "common/message/codes/edit.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/draft.hpp"
+#include "resmgr/edit/fence_devices.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/pairs.hpp"
+#include "resmgr/edit/resource_settings.hpp"
 
 namespace relevo::edit {
 namespace {
@@ -13,13 +15,9 @@ namespace {
 /// Returns the elements of the named resources. A tag is expanded to its members.
 std::vector<pugi::xml_node> named_resources(const Draft& draft, const Names& names, EditResult& change) {
   std::vector<pugi::xml_node> found;
-  for (const auto& name : names) {
+  for (const auto& name : with_tags_expanded(draft.document(), names)) {
     if (const auto resource = find_resource(draft.document(), name)) {
       found.push_back(*resource);
-    } else if (const auto tag = xml::child(draft.document().section("tags"), "tag", name)) {
-      for (const auto& reference : tag.children("obj_ref"))
-        if (const auto member = find_resource(draft.document(), std::string(xml::attribute_or(reference, "id"))))
-          found.push_back(*member);
     } else {
       change.add_error(resource.error().reason);
     }
@@ -58,7 +56,8 @@ EditResult enable(const EditContext& context, const Names& resources) {
     update_block(draft, resource, "meta_attributes", {{"target-role", ""}});
     // target-role=Stopped on either a clone or bundle or on its child stops the resource, so clear it on both.
     const auto is_clone_or_bundle = [](const pugi::xml_node& node) {
-      return std::string_view(node.name()) == "clone" || std::string_view(node.name()) == "bundle";
+      const std::string_view kind = node.name();
+      return kind == "clone" || kind == "master" || kind == "bundle";
     };
     const auto outer = parent_resource(resource);
     const auto inner = resource.child("primitive") ? resource.child("primitive") : resource.child("group");
@@ -75,6 +74,7 @@ EditResult disable(const EditContext& context, const Names& resources) {
   Draft draft(context.document);
   for (const auto& resource : named_resources(draft, resources, change))
     update_block(draft, resource, "meta_attributes", {{"target-role", "Stopped"}});
+  warn_if_no_fence_device_remains(context.document, draft.document(), change);
   change.add(draft.operations());
   return change;
 }
@@ -101,11 +101,15 @@ EditResult manage(const EditContext& context, const Names& resources, bool monit
 EditResult unmanage(const EditContext& context, const Names& resources, bool monitors) {
   EditResult change;
   Draft draft(context.document);
-  for (const auto& resource : named_resources(draft, resources, change))
+  for (const auto& resource : named_resources(draft, resources, change)) {
+    // The containers of a bundle inherit from the bundle, not from its primitive.
+    if (std::string_view(resource.name()) == "bundle")
+      update_block(draft, resource, "meta_attributes", {{"is-managed", "false"}});
     for (const auto& primitive : primitives_in(resource)) {
       update_block(draft, primitive, "meta_attributes", {{"is-managed", "false"}});
       if (monitors) set_monitors(primitive, false);
     }
+  }
   change.add(draft.operations());
   return change;
 }

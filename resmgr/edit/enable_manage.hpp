@@ -17,7 +17,7 @@ using Names = std::vector<std::string>;
 [[nodiscard]] EditResult disable(const EditContext& context, const Names& resources);
 /// Removes is-managed from each resource, its parents and its children. `monitors` also enables the monitors.
 [[nodiscard]] EditResult manage(const EditContext& context, const Names& resources, bool monitors = false);
-/// Sets is-managed=false on all primitives of each resource. `monitors` also disables their monitors.
+/// Sets is-managed=false on each bundle and all primitives. `monitors` also disables their monitors.
 [[nodiscard]] EditResult unmanage(const EditContext& context, const Names& resources, bool monitors = false);
 
 }  // namespace relevo::edit

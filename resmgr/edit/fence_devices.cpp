@@ -6,6 +6,10 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/edit.hpp"
 #include "common/message/codes/model.hpp"
+#include "common/message/codes/resource_edit.hpp"
+#include "resmgr/cib/properties.hpp"
+#include "resmgr/edit/lookup.hpp"
+#include "resmgr/edit/resource_settings.hpp"
 #include "resmgr/model/cluster_options.hpp"
 #include "resmgr/model/fence_parameters.hpp"
 
@@ -30,6 +34,12 @@ Status check_device_option(const model::ClusterOption& option, const std::string
   return model::check_value(option, value);
 }
 
+bool has_enabled_fence_device(const cib::Document& document) {
+  return std::ranges::any_of(primitives_in(document.section("resources")), [](const auto& primitive) {
+    return agent_of(primitive).standard == "stonith" && !is_disabled_resource(primitive);
+  });
+}
+
 }  // namespace
 
 Pairs with_unfencing(Pairs meta, const AgentMetadata& metadata) {
@@ -38,6 +48,12 @@ Pairs with_unfencing(Pairs meta, const AgentMetadata& metadata) {
       [](const AgentAction& action) { return action.name == "on" && action.on_target && action.automatic; });
   if (needs_unfencing && value_or(meta, "provides").empty()) meta.emplace_back("provides", "unfencing");
   return meta;
+}
+
+void warn_if_no_fence_device_remains(const cib::Document& before, const cib::Document& after, EditResult& change) {
+  if (has_enabled_fence_device(before) && !has_enabled_fence_device(after) &&
+      cib::bool_option(after, "stonith-enabled"))
+    change.warnings.push_back(msg::resource_edit::last_fence_device());
 }
 
 void check_fence_parameters(const EditContext& context, const Pairs& parameters, EditResult& change) {
@@ -49,6 +65,8 @@ void check_fence_parameters(const EditContext& context, const Pairs& parameters,
         change.warnings.push_back(valid.error().reason);
     } else if (name == "action" && model::agent_action({{name, value}}, "reboot") == "reboot") {
       change.add_forceable_error(context, msg::edit::fence_action_ignored(value), name);
+    } else if (name == "action") {
+      change.add_forceable_error(context, msg::resource_edit::fence_action_deprecated(value), name);
     } else if (name == "provides") {
       change.warnings.push_back(msg::edit::provides_parameter_ignored());
     } else if (name == "stonith-timeout") {

@@ -8,10 +8,12 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/edit.hpp"
 #include "common/message/codes/model.hpp"
+#include "common/message/codes/resource_edit.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/constraint_checks.hpp"
 #include "resmgr/edit/draft.hpp"
 #include "resmgr/edit/lookup.hpp"
+#include "resmgr/edit/pairs.hpp"
 
 namespace relevo::edit {
 namespace {
@@ -51,21 +53,27 @@ Result<FenceTarget> read_fence_target(const std::string& word) {
   if (word.starts_with("regexp%")) return FenceTarget{FenceTarget::Kind::pattern, word.substr(7), ""};
   if (word.starts_with("attrib%")) {
     const auto equals = word.find('=');
-    if (equals == std::string::npos) return fail(ErrorKind::invalid, msg::edit::fence_target_value_missing(word));
+    if (equals == std::string::npos || equals == 7)
+      return fail(ErrorKind::invalid, msg::edit::fence_target_value_missing(word));
     return FenceTarget{FenceTarget::Kind::attribute, word.substr(7, equals - 7), word.substr(equals + 1)};
   }
   if (word.starts_with("node%")) return FenceTarget{FenceTarget::Kind::node, word.substr(5), ""};
+  if (!word.starts_with('%') && word.find('%') != std::string::npos)
+    return fail(ErrorKind::invalid, msg::resource_edit::unknown_target_type(word));
   return FenceTarget{FenceTarget::Kind::node, word.starts_with('%') ? word.substr(1) : word, ""};
 }
 
 EditResult add_fencing_level(const EditContext& context, const std::string& level_text, const FenceTarget& wanted,
-                             const std::vector<std::string>& devices) {
+                             const std::vector<std::string>& devices, const std::string& id) {
   EditResult change;
   Draft draft(context.document);
   auto target = wanted;
   const auto index = parse_int(level_text);
-  if (!index || *index < 1)
-    change.add_error(msg::model::invalid_value(level_text, "level", msg::edit::allowed_positive_integer()));
+  if (!index || *index < 1 || *index > 9) change.add_error(msg::model::invalid_value(level_text, "level", "1..9"));
+  if (!id.empty() && !invalid_name_message({}, id).empty()) change.add_error(msg::edit::invalid_id(id));
+  if (id_exists(context.document, id)) change.add_error(msg::edit::id_exists(id));
+  for (const auto& device : devices)
+    if (!invalid_name_message({}, device).empty()) change.add_error(msg::edit::invalid_id(device));
   const auto level = std::to_string(index.value_or(0));
   if (target.kind == FenceTarget::Kind::node) {
     if (const auto node = find_node(context.document, target.name))
@@ -81,8 +89,9 @@ EditResult add_fencing_level(const EditContext& context, const std::string& leve
     if (has_target(old, target) && xml::attribute_or(old, "index") == level &&
         xml::attribute_or(old, "devices") == list)
       change.add_error(msg::edit::fencing_level_exists(text_of(target), level, join(devices, "', '")));
+  if (!change.errors.empty()) return change;
   auto element = topology.append_child("fencing-level");
-  xml::set_attribute(element, "id", new_id(draft, fmt::format("fl-{}-{}", target.name, level)));
+  xml::set_attribute(element, "id", id.empty() ? new_id(draft, fmt::format("fl-{}-{}", target.name, level)) : id);
   xml::set_attribute(element, "index", level);
   write_target(element, target);
   xml::set_attribute(element, "devices", list);

@@ -115,6 +115,8 @@ EditResult add_to_group(const EditContext& context, const std::string& id, const
     const auto constraints = constraints_of(context.document, ids_removed_with(old));
     if (!constraints.empty())
       change.add_error(msg::edit::emptied_group_has_constraints(element_id(old), join(constraints, "', '")));
+    else
+      remove_references(draft, ids_removed_with(old), change);
     remove_empty_group(old);
   }
   change.operations = draft.operations();
@@ -145,10 +147,18 @@ EditResult ungroup(const EditContext& context, const std::string& id, const std:
     if (!members.back()) change.add_error(msg::edit::not_in_group(resource, id));
   }
   if (resources.empty()) members = primitives_in(*group);
-  if (parent_resource(*group) && members.size() == primitives_in(*group).size())
-    change.add_error(msg::edit::cloned_group_would_be_empty());
   if (!change.errors.empty()) return change;
-  for (const auto& member : members) move_to_top_level(draft, member, change);
+  auto clone = parent_resource(*group);
+  if (!clone || members.size() < primitives_in(*group).size()) {
+    for (const auto& member : members) move_to_top_level(draft, member, change);
+  } else if (members.size() == 1) {
+    // The only member replaces the group, so it stays cloned.
+    clone.insert_move_before(members.front(), *group);
+    clone.remove_child(*group);
+    remove_references(draft, {id}, change);
+  } else {
+    change.add_error(msg::edit::cloned_group_would_be_empty());
+  }
   change.operations = draft.operations();
   return change;
 }

@@ -10,9 +10,12 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/edit.hpp"
 #include "common/message/codes/model.hpp"
+#include "common/message/codes/resource_edit.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
+#include "resmgr/edit/constraint_checks.hpp"
 #include "resmgr/edit/lookup.hpp"
+#include "resmgr/edit/resource_settings.hpp"
 
 namespace relevo::edit {
 namespace {
@@ -60,6 +63,9 @@ void check_options(OperationSpec& operation, EditResult& change) {
       unknown.push_back(name);
       continue;
     }
+    if (name == "name" && value != operation.action)
+      change.add_error(msg::resource_edit::operation_name_conflict(operation.action, value));
+    if (name == "id" && !invalid_name_message({}, value).empty()) change.add_error(msg::edit::invalid_id(value));
     const bool is_time = name == "interval" || name == "timeout" || name == "start-delay";
     if (is_time && !parse_duration(value)) change.warnings.push_back(invalid_duration_message(name, value));
     const auto choices = operation_choices().find(name);
@@ -148,7 +154,7 @@ std::string describe(const pugi::xml_node& op) {
   return text + fmt::format(" ({})", xml::attribute_or(op, "id"));
 }
 
-/// Returns whether the operation has exactly these options, including its instance attributes. `id` may be omitted.
+/// Returns whether the operation has exactly these options. `id` and the instance attributes may be omitted.
 bool has_exact_options(const pugi::xml_node& op, const Pairs& options) {
   std::size_t found = 0;
   for (const auto& attribute : op.attributes()) {
@@ -158,10 +164,28 @@ bool has_exact_options(const pugi::xml_node& op, const Pairs& options) {
     ++found;
   }
   for (const auto& pair : op.child("instance_attributes").children("nvpair")) {
-    if (value_or(options, xml::attribute_or(pair, "name")) != xml::attribute_or(pair, "value")) return false;
-    ++found;
+    if (value_or(options, xml::attribute_or(pair, "name")) == xml::attribute_or(pair, "value")) ++found;
   }
   return found == options.size();
+}
+
+bool has_action_and_role(const pugi::xml_node& op, const OperationSpec& operation) {
+  return xml::attribute_or(op, "name") == operation.action &&
+         canonical_role(xml::attribute_or(op, "role", "Started")) ==
+             canonical_role(value_or(operation.options, "role", "Started"));
+}
+
+/// Returns whether both have the same action, role and check level, so that one of them is normally enough.
+bool has_same_purpose(const pugi::xml_node& op, const OperationSpec& operation) {
+  return has_action_and_role(op, operation) &&
+         value_or(configured_pairs(op, "instance_attributes"), "OCF_CHECK_LEVEL") ==
+             value_or(operation.options, "OCF_CHECK_LEVEL");
+}
+
+UserMessage interval_conflict(const pugi::xml_node& op, const OperationSpec& operation) {
+  const auto resource = xml::attribute_or(op.parent().parent(), "id");
+  return msg::edit::conflicting_operation(
+      msg::edit::operation_interval_exists(operation.action, interval_of(operation), resource), describe(op));
 }
 
 Result<pugi::xml_node> find_primitive(const cib::Document& document, const std::string& id) {
@@ -172,6 +196,16 @@ Result<pugi::xml_node> find_primitive(const cib::Document& document, const std::
 }
 
 }  // namespace
+
+void normalize_options(OperationSpec& operation) {
+  std::erase_if(operation.options, [](const auto& option) {
+    return option.second.empty() && is_listed(operation_options(), option.first);
+  });
+  for (auto& [name, value] : operation.options)
+    if (const auto choices = operation_choices().find(name); choices != operation_choices().end())
+      for (const auto& choice : choices->second)
+        if (equals_ignoring_case(choice, value)) value = choice;
+}
 
 void check_operations(const EditContext& context, const AgentMetadata* agent, OperationSpecs& operations,
                       EditResult& change, const pugi::xml_node& updated) {
@@ -230,8 +264,8 @@ void write_operation(const Draft& draft, pugi::xml_node primitive, const Operati
   const auto interval = interval_of(operation);
   auto id = value_or(operation.options, "id");
   if (id.empty())
-    id = cib::edit::free_id(draft.document(), fmt::format("{}-{}-interval-{}", xml::attribute_or(primitive, "id"),
-                                                          operation.action, interval));
+    id =
+        new_id(draft, fmt::format("{}-{}-interval-{}", xml::attribute_or(primitive, "id"), operation.action, interval));
   auto op = list.append_child("op");
   xml::set_attribute(op, "name", operation.action);
   xml::set_attribute(op, "interval", interval);
@@ -246,6 +280,33 @@ void write_operation(const Draft& draft, pugi::xml_node primitive, const Operati
   xml::set_attribute(block, "id", cib::edit::free_id(draft.document(), "params-" + id));
   xml::set_attribute(block.child("nvpair"), "id",
                      cib::edit::free_id(draft.document(), fmt::format("{}-OCF_CHECK_LEVEL-{}", id, level)));
+}
+
+void replace_operations(const Draft& draft, pugi::xml_node primitive, const OperationSpecs& operations,
+                        EditResult& change) {
+  auto list = primitive.child("operations");
+  const auto children = list.children("op");
+  std::vector<pugi::xml_node> old(children.begin(), children.end());
+  for (const auto& operation : operations) {
+    auto found = std::ranges::find_if(
+        old, [&](const auto& op) { return is_same_operation(op, operation) && has_same_purpose(op, operation); });
+    if (found == old.end())
+      found = std::ranges::find_if(old, [&](const auto& op) { return has_action_and_role(op, operation); });
+    pugi::xml_node next;
+    if (found != old.end()) {
+      next = found->next_sibling();
+      list.remove_child(*found);
+      old.erase(found);
+    }
+    write_operation(draft, primitive, operation, false);
+    if (next) list.insert_move_before(list.last_child(), next);
+  }
+  for (const auto& operation : operations)
+    for (const auto& op : old) {
+      const auto id = value_or(operation.options, "id");
+      if (!id.empty() && xml::attribute_or(op, "id") == id) change.add_error(msg::edit::id_exists(id));
+      if (is_same_operation(op, operation)) change.add_error(interval_conflict(op, operation));
+    }
 }
 
 EditResult add_operation(const EditContext& context, const std::string& resource, OperationSpec operation,
@@ -263,9 +324,8 @@ EditResult add_operation(const EditContext& context, const std::string& resource
     change.warnings.push_back(msg::edit::agent_action_missing(one.front().action));
   for (const auto& op : found->child("operations").children("op"))
     if (is_same_operation(op, one.front()))
-      change.add_error(msg::edit::conflicting_operation(
-          msg::edit::operation_interval_exists(one.front().action, interval_of(one.front()), resource), describe(op)));
-    else if (xml::attribute_or(op, "name") == one.front().action && !context.force)
+      change.add_error(interval_conflict(op, one.front()));
+    else if (has_same_purpose(op, one.front()) && !context.force)
       change.add_error(msg::edit::conflicting_operation(
           msg::edit::forceable(msg::edit::operation_exists(one.front().action, resource)), describe(op)));
   Draft draft(context.document);

@@ -19,6 +19,8 @@ struct OperationSpec {
 };
 using OperationSpecs = std::vector<OperationSpec>;
 
+/// Removes empty options, and corrects the case of values such as `role=promoted`. pcs does so for new resources only.
+void normalize_options(OperationSpec& operation);
 /// Validates the operations and replaces legacy role names in them. `agent` is null if there is no metadata.
 ///
 /// `updated` is the existing primitive in an update, and empty otherwise. In an update, an operation may reuse the ID
@@ -35,7 +37,13 @@ void check_operations(const EditContext& context, const AgentMetadata* agent, Op
 /// `is_new` is true for a new primitive. pcs uses other IDs for OCF_CHECK_LEVEL when the primitive already exists.
 void write_operation(const Draft& draft, pugi::xml_node primitive, const OperationSpec& operation, bool is_new);
 
-/// Adds an operation. A second one with the same action needs --force. One that also has the same interval is an error.
+/// Writes each operation in place of an existing one with the same action and role, or appends it if there is none.
+/// Prefers the one that also has the same interval and check level. Adds an error if another one has that interval.
+void replace_operations(const Draft& draft, pugi::xml_node primitive, const OperationSpecs& operations,
+                        EditResult& change);
+
+/// Adds an operation. A second one with the same action, role and check level needs --force.
+/// A second one with the same action and interval is an error.
 [[nodiscard]] EditResult add_operation(const EditContext& context, const std::string& resource, OperationSpec operation,
                                        const MetadataLoader& load_metadata);
 /// Deletes the operations of this action that have exactly the given options, or all of them if no options are given.

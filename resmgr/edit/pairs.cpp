@@ -9,13 +9,14 @@
 #include "common/message/codes/model.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
+#include "resmgr/edit/constraint_checks.hpp"
 #include "resmgr/model/meta_attributes.hpp"
 
 namespace relevo::edit {
 namespace {
 
 void add_pair(const Draft& draft, pugi::xml_node block, const std::string& name, const std::string& value) {
-  const auto id = cib::edit::free_id(draft.document(), fmt::format("{}-{}", xml::attribute_or(block, "id"), name));
+  const auto id = new_id(draft, fmt::format("{}-{}", xml::attribute_or(block, "id"), name));
   auto pair = block.append_child("nvpair");
   xml::set_attribute(pair, "id", id);
   xml::set_attribute(pair, "name", name);

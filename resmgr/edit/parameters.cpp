@@ -9,6 +9,7 @@
 #include "resmgr/edit/addresses.hpp"
 #include "resmgr/edit/fence_devices.hpp"
 #include "resmgr/edit/lookup.hpp"
+#include "resmgr/edit/resource_settings.hpp"
 #include "resmgr/model/cluster_options.hpp"
 
 namespace relevo::edit {
@@ -30,10 +31,10 @@ void check_known(const EditContext& context, const Agent& agent, const AgentMeta
   for (const auto& parameter : metadata.parameters) known.push_back(parameter.name);
   // The OCF shell functions implement these two parameters for all agents that use them.
   for (const auto* name : {"trace_file", "trace_ra"})
-    if (std::find(known.begin(), known.end(), name) == known.end()) known.emplace_back(name);
+    if (agent.standard == "ocf" && std::find(known.begin(), known.end(), name) == known.end()) known.emplace_back(name);
   std::sort(known.begin(), known.end());
   for (const auto& [name, value] : parameters)
-    if (!value.empty() && !std::binary_search(known.begin(), known.end(), name) && !is_fencer_parameter(agent, name))
+    if (!std::binary_search(known.begin(), known.end(), name) && !is_fencer_parameter(agent, name))
       unknown.push_back(name);
   if (unknown.empty()) return;
   change.add_forceable_error(
@@ -42,8 +43,8 @@ void check_known(const EditContext& context, const Agent& agent, const AgentMeta
                                    : msg::edit::unknown_parameters(quoted(unknown), quoted(known)));
 }
 
-void check_required(const EditContext& context, const AgentMetadata& metadata, const Pairs& parameters,
-                    EditResult& change) {
+/// Returns the sorted names of the required parameters that are not in `parameters`.
+List missing_parameters(const AgentMetadata& metadata, const Pairs& parameters) {
   List missing;
   for (const auto& parameter : metadata.parameters) {
     const auto matches = [&](const auto& pair) {
@@ -56,6 +57,10 @@ void check_required(const EditContext& context, const AgentMetadata& metadata, c
       missing.push_back(parameter.name);
   }
   std::sort(missing.begin(), missing.end());
+  return missing;
+}
+
+void report_missing_parameters(const EditContext& context, const List& missing, EditResult& change) {
   if (missing.size() == 1)
     change.add_forceable_error(context, msg::edit::required_parameter_missing(missing.front()), missing.front());
   else if (!missing.empty())
@@ -82,9 +87,20 @@ void check_parameters(const EditContext& context, const std::string& resource, c
                       const AgentMetadata& metadata, const Pairs& parameters, bool is_new, EditResult& change) {
   for (const auto& [name, value] : parameters)
     if (is_new && value.empty()) change.add_error(msg::edit::parameter_empty(name), name);
-  check_known(context, agent, metadata, parameters, change);
+  const auto existing = is_new ? Pairs()
+                               : configured_pairs(find_resource(context.document, resource).value_or(pugi::xml_node()),
+                                                  "instance_attributes");
+  // An update reports only new problems. The existing ones were accepted with --force.
+  auto added = parameters;
+  std::erase_if(added, [&](const auto& pair) {
+    return std::ranges::count(existing, pair.first, &Pairs::value_type::first) != 0;
+  });
+  check_known(context, agent, metadata, added, change);
   if (agent.standard == "stonith") check_fence_parameters(context, parameters, change);
-  if (is_new) check_required(context, metadata, parameters, change);
+  auto missing = missing_parameters(metadata, is_new ? parameters : merged_pairs(existing, parameters));
+  if (!is_new)
+    for (const auto& name : missing_parameters(metadata, existing)) std::erase(missing, name);
+  report_missing_parameters(context, missing, change);
   for (const auto& parameter : metadata.parameters) {
     const auto value = value_or(parameters, parameter.name);
     // check_address() reports a duplicate virtual IP.

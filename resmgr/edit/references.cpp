@@ -5,6 +5,7 @@
 
 #include "common/base/text.hpp"
 #include "common/message/codes/edit.hpp"
+#include "common/message/codes/resource_edit.hpp"
 #include "common/xml/tree.hpp"
 
 namespace relevo::edit {
@@ -54,6 +55,31 @@ void remove_from_fencing_levels(Draft& draft, const Ids& ids) {
   }
 }
 
+/// Removes `ids` from all tags. Deletes the tags that become empty, and adds their IDs to `removed`.
+void remove_from_tags(const Draft& draft, const Ids& ids, Ids& removed, EditResult& change) {
+  for (auto& tag : elements_of(draft.document().section("tags"))) {
+    for (auto& reference : elements_of(tag)) {
+      if (!ids.contains(own_id(reference))) continue;
+      change.info.push_back(msg::resource_edit::removing_from_tag(own_id(reference), own_id(tag)));
+      tag.remove_child(reference);
+    }
+    if (xml::first_element(tag)) continue;
+    change.info.push_back(msg::resource_edit::removing_tag(own_id(tag)));
+    removed.insert(own_id(tag));
+    tag.parent().remove_child(tag);
+  }
+}
+
+void remove_permissions_for(const Draft& draft, const Ids& ids, EditResult& change) {
+  for (auto role : draft.document().section("acls").children("acl_role"))
+    for (auto& permission : elements_of(role)) {
+      const auto reference = xml::attribute(permission, "reference");
+      if (!reference || !ids.contains(std::string(*reference))) continue;
+      change.info.push_back(msg::resource_edit::removing_permission(own_id(permission)));
+      role.remove_child(permission);
+    }
+}
+
 }  // namespace
 
 bool refers_to_any(const pugi::xml_node& constraint, const Ids& ids) {
@@ -64,6 +90,7 @@ bool refers_to_any(const pugi::xml_node& constraint, const Ids& ids) {
 }
 
 void remove_references(Draft& draft, const Ids& ids, EditResult& change) {
+  Ids removed;
   auto constraints = draft.section("constraints");
   for (auto& constraint : elements_of(constraints)) {
     const auto id = own_id(constraint);
@@ -74,8 +101,13 @@ void remove_references(Draft& draft, const Ids& ids, EditResult& change) {
     else
       continue;
     constraints.remove_child(constraint);
+    removed.insert(id);
   }
   remove_from_fencing_levels(draft, ids);
+  remove_permissions_for(draft, ids, change);
+  remove_from_tags(draft, ids, removed, change);
+  // A constraint can refer to a deleted tag, and an ACL permission to a deleted constraint.
+  if (!removed.empty()) remove_references(draft, removed, change);
 }
 
 void rename_in_constraints(Draft& draft, const std::string& from, const std::string& to) {

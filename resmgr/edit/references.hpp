@@ -12,9 +12,9 @@ namespace relevo::edit {
 
 using Ids = std::set<std::string>;
 
-/// Removes the references to `ids` from constraints and fencing levels. Reports constraint changes in `change.info`.
+/// Removes the references to `ids` from constraints, tags, ACLs and fencing levels. Reports them in `change.info`.
 /// A constraint that refers to an ID directly is deleted. Resource sets and fencing levels lose only that ID.
-/// Sets, constraints and levels that become empty are deleted. Tags are not changed.
+/// Sets, constraints, tags and levels that become empty are deleted, together with the references to them.
 void remove_references(Draft& draft, const Ids& ids, EditResult& change);
 /// Replaces `from` by `to` in constraints. As in pcs, resource sets are not changed.
 void rename_in_constraints(Draft& draft, const std::string& from, const std::string& to);

@@ -42,12 +42,7 @@ void check_new_remote_node(const EditContext& context, const std::string& name, 
                            EditResult& change) {
   (context.live ? change.errors : change.warnings).push_back(msg::pcs_cluster::remote_nodes_unsupported());
   if (name.empty()) change.add_error(msg::pcs_cluster::new_name_invalid(name));
-  for (const auto& node : configured_remote_nodes(context.document)) {
-    if (node.name == name)
-      change.add_error(msg::pcs_cluster::remote_name_in_use(name));
-    else if ((node.address.empty() ? node.name : node.address) == address)
-      change.add_error(msg::pcs_cluster::remote_name_in_use(address));
-  }
+  check_remote_node_is_unique(context, name, address, change);
 }
 
 void check_guest_option(const std::string& name, const std::string& value, EditResult& change) {
@@ -77,6 +72,16 @@ std::vector<std::string> remote_node_resources(const EditContext& context, const
 }
 
 }  // namespace
+
+void check_remote_node_is_unique(const EditContext& context, const std::string& name, const std::string& address,
+                                 EditResult& change) {
+  for (const auto& node : configured_remote_nodes(context.document)) {
+    if (node.name == name)
+      change.add_error(msg::pcs_cluster::remote_name_in_use(name));
+    else if ((node.address.empty() ? node.name : node.address) == address)
+      change.add_error(msg::pcs_cluster::remote_name_in_use(address));
+  }
+}
 
 EditResult add_remote_node(const EditContext& context, NewResource connection, const std::string& address,
                            const MetadataLoader& load_metadata) {

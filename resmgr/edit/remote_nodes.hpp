@@ -8,6 +8,9 @@
 
 namespace relevo::edit {
 
+/// Adds an error if a remote node or guest node already has this name or address.
+void check_remote_node_is_unique(const EditContext& context, const std::string& name, const std::string& address,
+                                 EditResult& change);
 /// Creates the connection resource of a remote node. The ID of `connection` is the node name.
 [[nodiscard]] EditResult add_remote_node(const EditContext& context, NewResource connection, const std::string& address,
                                          const MetadataLoader& load_metadata);

@@ -2,11 +2,12 @@
 #include "resmgr/edit/removal.hpp"
 
 #include <algorithm>
+#include <map>
 
-#include "common/base/text.hpp"
 #include "common/message/codes/edit.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/draft.hpp"
+#include "resmgr/edit/fence_devices.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/references.hpp"
 
@@ -32,6 +33,25 @@ void collect(const pugi::xml_node& top, Ids& ids, std::vector<std::string>& prim
   for (auto inner = xml::first_element(top); inner; inner = xml::next_element(inner)) {
     const std::string_view kind = inner.name();
     if (kind == "primitive" || kind == "group") collect(inner, ids, primitives);
+  }
+}
+
+/// Deletes the location constraints for the remote and guest nodes that `original` defines and the draft does not.
+void remove_locations_of_deleted_nodes(const cib::Document& original, Draft& draft, EditResult& change) {
+  std::map<std::string, Ids> locations_by_node;
+  auto constraints = draft.section("constraints");
+  for (const auto& location : constraints.children("rsc_location"))
+    if (const auto node = xml::attribute(location, "node"))
+      locations_by_node[std::string(*node)].emplace(xml::attribute_or(location, "id"));
+  for (const auto& [node, ids] : locations_by_node) {
+    if (!is_remote_node(original, node) || is_remote_node(draft.document(), node)) continue;
+    // A cluster node of the same name keeps its constraints.
+    if (const auto host = find_node(original, node); host && xml::attribute_or(*host, "type") != "remote") continue;
+    for (const auto& id : ids) {
+      change.info.push_back(msg::edit::removing_constraint(id));
+      constraints.remove_child(xml::child(constraints, "rsc_location", id));
+    }
+    remove_references(draft, ids, change);
   }
 }
 
@@ -65,17 +85,21 @@ EditResult remove(const EditContext& context, const std::vector<std::string>& re
     Ids ids;
     std::vector<std::string> primitives;
     collect(outermost, ids, primitives);
-    for (const auto& removed_id : ids)
-      if (const auto tags = tags_of(context.document, removed_id); !tags.empty())
-        change.add_error(tags.size() == 1 ? msg::edit::resource_in_tag(removed_id, tags.front())
-                                          : msg::edit::resource_in_tags(removed_id, join(tags, "', '")));
+    // An ACL permission can also refer to an operation or attribute of the resource.
+    for (const auto& inner : outermost.select_nodes(".//*[@id]")) ids.insert(resource_id_of(inner.node()));
     remove_references(draft, ids, change);
     for (const auto& primitive : primitives) change.info.push_back(msg::edit::deleting_resource(primitive));
     if (primitives.empty())
       change.info.push_back(msg::edit::deleting_empty_resource(outermost.name(), resource_id_of(outermost)));
     outermost.parent().remove_child(outermost);
   }
-  if (change.errors.empty()) change.operations = draft.operations();
+  if (!change.errors.empty()) {
+    change.info.clear();
+    return change;
+  }
+  remove_locations_of_deleted_nodes(context.document, draft, change);
+  warn_if_no_fence_device_remains(context.document, draft.document(), change);
+  change.operations = draft.operations();
   return change;
 }
 

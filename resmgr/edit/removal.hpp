@@ -13,7 +13,7 @@ namespace relevo::edit {
 [[nodiscard]] std::vector<std::string> to_stop_first(const cib::Document& document,
                                                      const std::vector<std::string>& resources);
 /// Deletes primitives, groups, clones and bundles with their contents and constraints. A group or clone that becomes
-/// empty is also deleted. It is an error if a tag contains a deleted resource. Nothing is stopped first.
+/// empty is also deleted. Tags, ACLs and fencing levels lose their references. Nothing is stopped first.
 [[nodiscard]] EditResult remove(const EditContext& context, const std::vector<std::string>& resources);
 
 }  // namespace relevo::edit

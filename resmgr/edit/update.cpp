@@ -1,11 +1,10 @@
 // Validates updates of existing resources and turns them into CIB operations.
 #include "resmgr/edit/update.hpp"
 
-#include <algorithm>
-
 #include "common/base/text.hpp"
 #include "common/message/codes/edit.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/edit/clones.hpp"
 #include "resmgr/edit/draft.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/parameters.hpp"
@@ -14,35 +13,24 @@
 namespace relevo::edit {
 namespace {
 
-/// Writes each operation at the position of the one that it replaces. That is the operation with the same action and
-/// interval, or else the first with the same action. An operation that replaces none is appended.
-void replace_operations(const Draft& draft, pugi::xml_node primitive, const OperationSpecs& operations) {
-  auto list = primitive.child("operations");
-  const auto children = list.children("op");
-  std::vector<pugi::xml_node> old(children.begin(), children.end());
-  for (const auto& operation : operations) {
-    auto found = std::find_if(old.begin(), old.end(), [&](const auto& op) { return is_same_operation(op, operation); });
-    if (found == old.end())
-      found = std::find_if(old.begin(), old.end(),
-                           [&](const auto& op) { return xml::attribute_or(op, "name") == operation.action; });
-    pugi::xml_node next;
-    if (found != old.end()) {
-      next = found->next_sibling();
-      list.remove_child(*found);
-      old.erase(found);
-    }
-    write_operation(draft, primitive, operation, false);
-    if (next) list.insert_move_before(list.last_child(), next);
+/// Updates the meta attributes of a clone. As in pcs, a legacy `master` element becomes a promotable clone.
+EditResult update_clone(const EditContext& context, const std::string& id, const Update& wanted,
+                        const MetadataLoader& load_metadata) {
+  EditResult change;
+  if (!wanted.operations.empty()) change.add_error(msg::edit::operations_on_clone(id));
+  auto meta = wanted.parameters;
+  meta.insert(meta.end(), wanted.meta.begin(), wanted.meta.end());
+  const Draft draft(context.document);
+  auto clone = *find_resource(draft.document(), id);
+  warn_about_meta(meta, change);
+  check_clone_options(context, clone, meta, load_metadata, change);
+  if (std::string_view(clone.name()) == "master") {
+    clone.set_name("clone");
+    update_block(draft, clone, "meta_attributes", {{"promotable", "true"}});
   }
-}
-
-/// Adds a forceable error if the update removes a required parameter.
-void check_required_not_removed(const EditContext& context, const AgentMetadata& metadata, const Pairs& parameters,
-                                EditResult& change) {
-  for (const auto& parameter : metadata.parameters)
-    for (const auto& [name, value] : parameters)
-      if (parameter.required && name == parameter.name && value.empty())
-        change.add_forceable_error(context, msg::edit::required_parameter_missing(name), name);
+  update_block(draft, clone, "meta_attributes", meta);
+  change.add(draft.operations());
+  return change;
 }
 
 /// Returns false if the primitive already has this `ip`. The network probe would then find the resource's own address.
@@ -60,13 +48,7 @@ EditResult update(const EditContext& context, const std::string& id, const Updat
                   const MetadataLoader& load_metadata, const AddressProbe& probe) {
   const auto found = find_resource(context.document, id);
   const std::string_view kind = found ? found->name() : "";
-  if (kind == "clone" || kind == "master") {
-    auto meta = wanted.parameters;
-    meta.insert(meta.end(), wanted.meta.begin(), wanted.meta.end());
-    auto change = update_meta(context, id, meta);
-    if (!wanted.operations.empty()) change.add_error(msg::edit::operations_on_clone(id));
-    return change;
-  }
+  if (kind == "clone" || kind == "master") return update_clone(context, id, wanted, load_metadata);
   EditResult change;
   if (kind != "primitive") {
     change.add_error(
@@ -79,7 +61,6 @@ EditResult update(const EditContext& context, const std::string& id, const Updat
   check_operations(context, metadata ? &*metadata : nullptr, operations, change, *found);
   if (metadata) check_parameters(context, id, agent, *metadata, wanted.parameters, false, change);
   check_parameters_are_supported(context, agent, wanted.parameters, change);
-  if (metadata) check_required_not_removed(context, *metadata, wanted.parameters, change);
   if (is_new_address(*found, wanted.parameters)) check_address(context, id, agent, wanted.parameters, probe, change);
   if (!metadata && !wanted.parameters.empty()) change.add_forceable_error(context, metadata.error().reason);
   Draft draft(context.document);
@@ -87,7 +68,7 @@ EditResult update(const EditContext& context, const std::string& id, const Updat
   update_block(draft, primitive, "instance_attributes", wanted.parameters);
   warn_about_meta(wanted.meta, change);
   update_block(draft, primitive, "meta_attributes", wanted.meta);
-  replace_operations(draft, primitive, operations);
+  replace_operations(draft, primitive, operations, change);
   change.add(draft.operations());
   return change;
 }
@@ -111,7 +92,7 @@ EditResult update_utilization(const EditContext& context, const std::string& id,
   if (!found || std::string_view(found->name()) != "primitive")
     change.add_error(msg::edit::utilization_resource_missing(id));
   for (const auto& [name, value] : values)
-    if (!value.empty() && !parse_int(value)) change.add_error(msg::edit::utilization_not_integer(name, value));
+    if (!value.empty() && !parse_int(trim(value))) change.add_error(msg::edit::utilization_not_integer(name, value));
   if (!change.errors.empty()) return change;
   Draft draft(context.document);
   update_block(draft, *find_resource(draft.document(), id), "utilization", values);

@@ -8,6 +8,7 @@
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/metadata.hpp"
 #include "resmgr/metadata/catalogue.hpp"
+#include "resmgr/metadata/fence_agents.hpp"
 
 namespace relevo::metadata {
 namespace {
@@ -27,7 +28,7 @@ Result<edit::Agent> from_bare_type(const std::string& typed) {
 }  // namespace
 
 Result<edit::Agent> resolve_agent(const std::string& typed) {
-  constexpr std::array known{"ocf", "lsb", "service", "systemd", "stonith"};
+  constexpr std::array known{"ocf", "lsb", "service", "systemd", "stonith", "nagios", "upstart"};
   const auto parts = split(typed, ':');
   if (parts.size() == 1 && !typed.empty()) return from_bare_type(typed);
   if (parts.size() == 2 && parts[0] == "ocf") return from_bare_type(parts[1]);
@@ -47,7 +48,8 @@ Result<edit::AgentMetadata> ask_agent(const edit::Agent& agent) {
 Status validate_by_agent(const edit::Agent& agent, const std::string& resource, const edit::Pairs& parameters) {
   Run run{{agent.standard, agent.provider, agent.type}, resource, "validate-all", {}};
   run.parameters.insert(parameters.begin(), parameters.end());
-  const auto result = metadata::run(run);
+  const auto result =
+      agent.standard == "stonith" ? validate_fence_parameters(agent.type, parameters) : metadata::run(run);
   if (!result) return pass(result.error());
   if (result->exit_code == 0) return {};
   // Agents mark the sentence that is for people. Source: OCF resource agent API 1.1, "ocf-exit-reason".

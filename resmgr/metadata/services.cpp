@@ -70,8 +70,9 @@ bool is_enabled_script(const std::string& script) {
 
 /// The defaults that the generated metadata suggests, in seconds.
 struct ServiceTimes {
-  const char* timeout;   ///< the timeout of start, stop, status and monitor
-  const char* interval;  ///< the monitor interval
+  const char* timeout;     ///< the timeout of start, stop, status and monitor
+  const char* interval;    ///< the monitor interval
+  bool is_script = false;  ///< an init script also has the actions restart and force-reload
 };
 
 std::string service_xml(const std::string& name, const std::string& summary, const std::string& description,
@@ -88,8 +89,9 @@ std::string service_xml(const std::string& name, const std::string& summary, con
   }
   agent.append_child("parameters");
   auto actions = agent.append_child("actions");
-  for (const auto* action : {"start", "stop", "status", "monitor", "meta-data"}) {
+  for (const auto* action : {"start", "stop", "status", "restart", "force-reload", "monitor", "meta-data"}) {
     const std::string_view task = action;
+    if (!times.is_script && (task == "restart" || task == "force-reload")) continue;
     auto node = actions.append_child("action");
     xml::set_attribute(node, "name", task);
     xml::set_attribute(node, "timeout", task == "meta-data" ? "5" : times.timeout);
@@ -164,7 +166,7 @@ Result<std::string> script_metadata(const std::string& script) {
   const auto summary = init_info_value(*text, "Short-Description:"),
              description = init_info_value(*text, "Description:");
   return service_xml(script, summary.empty() ? "init script " + path : summary,
-                     description.empty() ? script : description, {"15", "15"});
+                     description.empty() ? script : description, {"15", "15", true});
 }
 
 }  // namespace relevo::metadata

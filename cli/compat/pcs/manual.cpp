@@ -108,6 +108,7 @@ const char* const introduction =
     "  quorum      Manage quorum and the quorum device\n"
     "  alert       Manage alerts and their recipients\n"
     "  tag         Manage resource tags\n"
+    "  cib         Set the descriptions of configuration elements\n"
     "  acl         Edit access control lists (not enforced)\n\n"
     "Common options: -f FILE (use a CIB file), --force, --wait[=SECONDS], --json, --root DIR.\n"
     "Add --plan to preview a change. A command that cannot be previewed refuses --plan.\n"

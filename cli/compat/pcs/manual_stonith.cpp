@@ -5,22 +5,22 @@ namespace relevo::cli::pcs {
 
 std::string_view manual_of_fencing() {
   return R"(
-stonith create NAME AGENT [OPTION=VALUE...] [op ACTION OPTION=VALUE...]... [meta OPTION=VALUE...] [--disabled]
+stonith create NAME AGENT [OPTION=VALUE...] [op ACTION OPTION=VALUE...]... [meta OPTION=VALUE...] [--disabled] [--group ID [--before RESOURCE | --after RESOURCE]] [--no-default-ops] [--agent-validation] [--wait[=SECONDS]] [--force]
   Create a fence device. The cluster fences failed nodes only if the stonith-enabled property is true.
   Example: relevo stonith create ipmi1 fence_ipmilan ip=192.0.2.11 username=admin password=secret pcmk_host_list=node1
-stonith [status] [DEVICE] [node=NODE]
+stonith [status] [DEVICE] [node=NODE] [--hide-inactive] [--node NODE] [--json]
   Show the status of the fence devices.
-stonith config [DEVICE...] [--output-format text|cmd|json]
+stonith config [DEVICE...] [--output-format text|cmd|json] [--show-secrets]
   Show the configuration of the fence devices.
 stonith fence NODE [--off]
   Fence a node now. The node is rebooted, unless you pass --off.
   Example: relevo stonith fence node2
-stonith confirm NODE [--force]
+stonith confirm NODE [--force] [--yes]
   Confirm manually that a node is powered off, so that its resources can start on other nodes.
-  Without --force, you must type the node name to confirm.
+  Without --yes or --force, you must type the node name to confirm.
   Warning: if the node is still running, this can corrupt data.
-stonith history
-stonith history show [NODE]
+stonith history [--json]
+stonith history show [NODE] [--json]
   Show the fencing history.
 stonith history cleanup [NODE]
   Remove failed fencing actions from the history.
@@ -32,18 +32,26 @@ stonith list [FILTER] [--nodesc]
   List the fence agents that are installed on this node. --nodesc omits their descriptions.
 stonith describe AGENT [--full]
   Show the parameters of a fence agent. --full includes the options that all fence devices accept.
-stonith delete|remove|enable|disable DEVICE...
-  Delete, enable or disable fence devices.
-stonith update DEVICE OPTION=VALUE...
+stonith delete|remove DEVICE... [--no-stop] [--force]
+  Stop and delete fence devices, and remove them from the fencing levels. --no-stop or --force skips the stop.
+stonith enable DEVICE... [--wait[=SECONDS]]
+  Allow the cluster to use fence devices.
+stonith disable DEVICE... [--safe [--no-strict]] [--simulate] [--brief] [--wait[=SECONDS]] [--force]
+  Prevent the cluster from using fence devices. The options are those of 'resource disable'.
+stonith description DEVICE [TEXT]
+  Set the description of a fence device, or print it if TEXT is omitted. An empty TEXT removes it.
+stonith update DEVICE [OPTION=VALUE...] [op ACTION OPTION=VALUE...]... [meta OPTION=VALUE...] [--agent-validation] [--wait[=SECONDS]] [--force]
   Change the parameters of a fence device.
-stonith meta DEVICE OPTION=VALUE...
+stonith meta DEVICE OPTION=VALUE... [--wait[=SECONDS]] [--force]
   Set meta attributes of a fence device.
-stonith op add|delete|remove DEVICE ACTION [OPTION=VALUE...]
+stonith op add DEVICE ACTION [OPTION=VALUE...] [--force]
+stonith op delete|remove DEVICE ACTION [OPTION=VALUE...]
+stonith op delete|remove OPERATION_ID
   Add or remove a fence device operation.
-stonith level [config]
+stonith level [config] [--output-format text|cmd|json]
   List the fencing levels.
-stonith level add LEVEL TARGET DEVICE...
-  Add a fencing level. The cluster tries level 1 first, and tries the next level if that fails.
+stonith level add LEVEL TARGET DEVICE... [id=ID] [--force]
+  Add a fencing level from 1 to 9. The cluster tries level 1 first, and tries the next level if that fails.
   TARGET is a node name, 'regexp%PATTERN' or 'attrib%NAME=VALUE'.
   Example: relevo stonith level add 1 node1 ipmi1
 stonith level delete|remove LEVEL [target TARGET] [stonith DEVICE...]

@@ -11,6 +11,7 @@
 
 #include "cli/compat/pcs/arguments.hpp"
 #include "cli/compat/pcs/capabilities.hpp"
+#include "cli/compat/pcs/cib_element.hpp"
 #include "cli/compat/pcs/cluster_cib.hpp"
 #include "cli/compat/pcs/config.hpp"
 #include "cli/compat/pcs/constraints.hpp"
@@ -44,6 +45,7 @@ const std::map<std::string, Command>& top_level_commands() {
       {"node", node_command},         {"status", status_command},     {"stonith", stonith_command},
       {"cluster", cluster_command},   {"tag", tag_command},           {"alert", alert_command},
       {"acl", acl_command},           {"config", config_command},     {"qdevice", qdevice_command},
+      {"cib", cib_element_command},
   };
   return table;
 }

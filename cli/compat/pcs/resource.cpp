@@ -4,6 +4,9 @@
 #include <functional>
 #include <map>
 
+#include <fmt/format.h>
+
+#include "cli/compat/pcs/cib_element.hpp"
 #include "cli/compat/pcs/defaults.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/resource_agents.hpp"
@@ -19,17 +22,47 @@
 #include "cli/compat/pcs/resource_update.hpp"
 #include "cli/compat/pcs/status.hpp"
 #include "cli/resource_admin/enable_manage.hpp"
+#include "cli/session/move_simulation.hpp"
+#include "cli/support/output.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/resource_edit.hpp"
+#include "resmgr/edit/enable_manage.hpp"
+#include "resmgr/edit/resource_settings.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
 
+Status resource_enable(const Arguments& arguments) {
+  const auto session = Session::open(arguments);
+  if (!session) return pass(session.error());
+  return resource_admin::enable(arguments, edit::with_tags_expanded(session->document(), arguments.words));
+}
+
+/// Lists the other resources that disabling `ids` would affect.
+Status print_affected_resources(const cib::Document& document, const std::vector<std::string>& ids, bool only_stops) {
+  const auto change = edit::disable({document}, ids);
+  if (!change.errors.empty()) return fail(ErrorKind::invalid, join_messages(change.errors, "\nError: "));
+  const auto others = session::others_affected(document, change.operations, ids, only_stops);
+  if (!others) return pass(others.error());
+  for (const auto& id : *others) fmt::print("{}\n", id);
+  return {};
+}
+
 /// Runs `resource disable`, or with `safe` `resource safe-disable`.
 Status resource_disable(const Arguments& arguments, bool safe) {
   using resource_admin::DisableCheck;
-  const auto check = arguments.has("--no-strict") ? DisableCheck::stops : DisableCheck::any_effect;
-  return resource_admin::disable(arguments, arguments.words,
-                                 safe || arguments.has("--safe") ? check : DisableCheck::none);
+  const auto session = Session::open(arguments);
+  if (!session) return pass(session.error());
+  // The checks of --safe and --wait need the members of a tag.
+  const auto ids = edit::with_tags_expanded(session->document(), arguments.words);
+  const auto check = arguments.has("--no-strict")      ? DisableCheck::stops
+                     : safe || arguments.has("--safe") ? DisableCheck::any_effect
+                                                       : DisableCheck::none;
+  if (arguments.has("--brief") && !ids.empty()) {
+    if (arguments.plan) return print_affected_resources(session->document(), ids, check == DisableCheck::stops);
+    if (check == DisableCheck::none) print_warning(msg::resource_edit::brief_has_no_effect());
+  }
+  return resource_admin::disable(arguments, ids, arguments.has("--simulate") ? DisableCheck::none : check);
 }
 
 using Command = std::function<Status(Arguments)>;
@@ -47,8 +80,9 @@ const std::map<std::string, Command>& commands() {
       {"defaults", [](Arguments a) { return defaults_command(std::move(a), edit::DefaultsKind::resources); }},
       {"delete", resource_delete},
       {"describe", resource_describe},
+      {"description", resource_description},
       {"disable", [](const Arguments& a) { return resource_disable(a, false); }},
-      {"enable", [](const Arguments& a) { return resource_admin::enable(a, a.words); }},
+      {"enable", resource_enable},
       {"failcount", resource_failcount},
       {"group", resource_group},
       {"list", resource_list},

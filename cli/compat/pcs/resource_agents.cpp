@@ -35,6 +35,7 @@ std::vector<std::string> full_names() {
 
 Status resource_list(Arguments arguments) {
   if (auto ok = need_live(arguments); !ok) return ok;
+  if (arguments.words.size() > 1) return usage_error("resource list");
   const auto filter = to_lower(arguments.take());
   bool found = false;
   for (const auto& name : full_names()) {
@@ -56,6 +57,7 @@ Status resource_describe(Arguments arguments) {
 
 Status resource_names(Arguments arguments, const std::string& what) {
   if (auto ok = need_live(arguments); !ok) return ok;
+  if (arguments.words.size() > (what == "agents" ? 1U : 0U)) return usage_error("resource " + what);
   std::vector<std::string> names;
   if (what == "standards") {
     names = metadata::standards();

@@ -27,9 +27,9 @@ class Sections {
 };
 
 /// Parses the `op` sections. A section can hold several operations: `monitor interval=5s start timeout=9s`.
-/// An empty section is ignored in an update, and is an error otherwise.
+/// An operation without options gets a warning in an update, and is an error otherwise.
 Result<edit::OperationSpecs> read_operations(const Sections& sections, bool is_update = false);
-/// Parses `[ID] [NAME=VALUE]...`. With `promotable`, adds promotable=true.
+/// Parses `[ID] [meta] [NAME=VALUE]...`. A keyword is never an ID. With `promotable`, adds promotable=true.
 Result<edit::CloneSpec> read_clone(std::vector<std::string> words, bool promotable);
 
 }  // namespace relevo::cli::pcs

@@ -6,6 +6,7 @@
 #include "cli/compat/pcs/resource_arguments.hpp"
 #include "common/message/codes/pcs.hpp"
 #include "resmgr/edit/bundles.hpp"
+#include "resmgr/edit/resource_settings.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
@@ -17,7 +18,7 @@ using Words = std::vector<std::string>;
 Status read_mapping(Words words, bool is_update, std::vector<edit::Pairs>& added, Words& removed) {
   if (is_update) {
     const auto verb = words.empty() ? std::string() : words.front();
-    if (verb != "add" && verb != "remove" && verb != "delete")
+    if (words.size() < 2 || (verb != "add" && verb != "remove" && verb != "delete"))
       return fail(ErrorKind::invalid, msg::pcs::mapping_action_missing());
     words.erase(words.begin());
     if (verb != "add") {
@@ -31,9 +32,11 @@ Status read_mapping(Words words, bool is_update, std::vector<edit::Pairs>& added
   return {};
 }
 
-Result<edit::BundleSpec> read_bundle(const Words& words, bool is_update) {
+Result<edit::BundleSpec> read_bundle(const Words& words, const std::string& verb) {
+  const bool is_update = verb == "update";
   edit::BundleSpec bundle;
   const Sections sections(words, {"container", "network", "port-map", "storage-map", "meta"});
+  if (!sections.words("").empty()) return usage_error("resource bundle " + verb);
   for (const auto& [keyword, typed] : sections.all()) {
     if (typed.empty() && !keyword.empty()) return fail(ErrorKind::invalid, msg::pcs::bundle_options_missing(keyword));
     if (keyword == "port-map" || keyword == "storage-map") {
@@ -42,17 +45,18 @@ Result<edit::BundleSpec> read_bundle(const Words& words, bool is_update) {
                                  is_port ? bundle.removed_ports : bundle.removed_storage);
           !ok)
         return pass(ok.error());
-      continue;
     }
-    auto rest = typed;
-    if (keyword == "container" && !rest.empty() && rest.front().find('=') == std::string::npos) {
+  }
+  for (const std::string keyword : {"container", "network", "meta"}) {
+    auto rest = sections.words(keyword);
+    // The type of an existing container cannot be changed.
+    if (verb == "create" && keyword == "container" && !rest.empty() && rest.front().find('=') == std::string::npos) {
       bundle.container = rest.front();
       rest.erase(rest.begin());
     }
     auto pairs = parse_pairs(rest);
     if (!pairs) return pass(pairs.error());
-    auto& target = keyword == "network" ? bundle.network : keyword == "meta" ? bundle.meta : bundle.options;
-    target.insert(target.end(), pairs->begin(), pairs->end());
+    (keyword == "network" ? bundle.network : keyword == "meta" ? bundle.meta : bundle.options) = std::move(*pairs);
   }
   return bundle;
 }
@@ -63,9 +67,9 @@ Status resource_bundle(Arguments arguments) {
   const auto verb = arguments.take();
   const auto id = arguments.take();
   if (id.empty() || (verb != "create" && verb != "update" && verb != "reset")) return usage_error("resource bundle");
-  auto wanted = read_bundle(arguments.words, verb == "update");
+  auto wanted = read_bundle(arguments.words, verb);
   if (!wanted) return pass(wanted.error());
-  if (arguments.disabled) wanted->meta.emplace_back("target-role", "Stopped");
+  if (arguments.disabled) wanted->meta = edit::merged_pairs(wanted->meta, {{"target-role", "Stopped"}});
   return cib_admin::run_edit(arguments, [&](const edit::EditContext& context) {
     return verb == "create"   ? edit::create_bundle(context, id, *wanted)
            : verb == "update" ? edit::update_bundle(context, id, *wanted)

@@ -6,13 +6,17 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "cli/compat/pcs/emulated_version.hpp"
+#include "cli/compat/pcs/output_format.hpp"
 #include "cli/compat/pcs/resource_parts.hpp"
 #include "cli/support/output.hpp"
+#include "common/message/codes/model.hpp"
 #include "common/message/codes/pcs.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/draft.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/pairs.hpp"
+#include "resmgr/model/unsupported_agents.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
@@ -46,11 +50,15 @@ void add_blocks(IndentedLines& lines, const pugi::xml_node& owner, const char* t
   }
 }
 
+void add_description(IndentedLines& lines, const pugi::xml_node& node) {
+  if (const auto description = xml::attribute(node, "description")) lines.add(1, "Description: {}", *description);
+}
+
 void add_primitive(IndentedLines& lines, const pugi::xml_node& node) {
   const auto provider = xml::attribute(node, "provider");
   lines.add(0, "Resource: {} (class={}{} type={})", id_of(node), xml::attribute_or(node, "class"),
             provider ? fmt::format(" provider={}", *provider) : "", xml::attribute_or(node, "type"));
-  if (const auto description = xml::attribute(node, "description")) lines.add(1, "Description: {}", *description);
+  add_description(lines, node);
   add_blocks(lines, node, "instance_attributes", "Attributes");
   add_blocks(lines, node, "meta_attributes", "Meta Attributes");
   add_blocks(lines, node, "utilization", "Utilization");
@@ -58,7 +66,10 @@ void add_primitive(IndentedLines& lines, const pugi::xml_node& node) {
   if (!operations.empty()) lines.add(1, "Operations:");
   for (const auto& op : operations) {
     lines.add(2, "{}: {}", xml::attribute_or(op, "name"), id_of(op));
-    for (const auto& [name, value] : operation_pairs(op)) lines.add(3, "{}={}", name, value);
+    if (emulates_pcs_0_12())
+      lines.add(3, "{}", on_one_line(operation_pairs(op)));
+    else
+      for (const auto& [name, value] : operation_pairs(op)) lines.add(3, "{}={}", name, value);
   }
 }
 
@@ -70,6 +81,7 @@ void add_mappings(IndentedLines& lines, const pugi::xml_node& parent, const char
 
 void add_bundle(IndentedLines& lines, const pugi::xml_node& node) {
   lines.add(0, "Bundle: {}", id_of(node));
+  add_description(lines, node);
   const auto container = container_of(node);
   std::string type = container.name();
   if (!type.empty()) type.front() = static_cast<char>(type.front() - 'a' + 'A');
@@ -117,7 +129,7 @@ Result<std::vector<pugi::xml_node>> chosen(const cib::Document& document, const 
       if (std::string_view(r.name()) != "template" && xml::attribute_or(r, "class") != "stonith") list.push_back(r);
     return list;
   }
-  for (const auto& id : ids) {
+  for (const auto& id : edit::without_duplicates(ids)) {
     const auto found = edit::find_resource(document, id);
     if (found)
       list.push_back(*found);
@@ -141,6 +153,8 @@ std::string resource_text(const pugi::xml_node& node, std::size_t indent) {
     add_bundle(lines, node);
   } else {
     lines.add(0, "{}: {}", kind == "group" ? "Group" : "Clone", id_of(node));
+    add_description(lines, node);
+    add_blocks(lines, node, "instance_attributes", "Attributes");
     add_blocks(lines, node, "meta_attributes", "Meta Attributes");
   }
   for (auto inner = xml::first_element(node); inner; inner = xml::next_element(inner))
@@ -161,18 +175,25 @@ cib::Document with_explicit_promotable(const cib::Document& document) {
   return draft.document().clone();
 }
 
+void warn_about_external_secrets(const std::vector<pugi::xml_node>& resources) {
+  for (const auto& resource : resources)
+    for (const auto& primitive : edit::primitives_in(resource))
+      for (const auto& [name, value] : all_pairs(primitive, "instance_attributes"))
+        if (model::is_cibsecret_placeholder(value)) print_warning(msg::model::needs_cibsecret(name));
+}
+
 Status resource_config(Arguments arguments) {
   auto session = Session::open(arguments);
   if (!session) return pass(session.error());
-  const auto format = arguments.option("--output-format");
-  if (!format.empty() && format != "text" && format != "cmd" && format != "json")
-    return fail(ErrorKind::invalid, msg::pcs::invalid_output_format(format));
+  const auto format = output_format(arguments);
+  if (!format) return pass(format.error());
   const auto document = with_explicit_promotable(session->document());
   const auto resources = chosen(document, arguments.words);
   if (!resources) return pass(resources.error());
-  if (format == "json") {
+  if (arguments.has("--show-secrets")) warn_about_external_secrets(*resources);
+  if (arguments.option("--output-format") == "json") {
     fmt::print("{}\n", resources_json(*resources).dump());
-  } else if (format == "cmd") {
+  } else if (*format == OutputFormat::cmd) {
     fmt::print("{}", resource_commands(*resources));
   } else if (arguments.json) {
     auto list = nlohmann::json::array();

@@ -26,7 +26,12 @@ Status resource_config(Arguments arguments);
 
 /// pcs commands that make these resources, and what is in them, in an empty cluster.
 [[nodiscard]] std::string resource_commands(const std::vector<pugi::xml_node>& resources);
+/// Returns those commands as a list. Warns about each element that no command can create.
+[[nodiscard]] std::vector<std::string> resource_command_list(const std::vector<pugi::xml_node>& resources);
 /// The same in pcs's JSON.
 [[nodiscard]] nlohmann::ordered_json resources_json(const std::vector<pugi::xml_node>& resources);
+
+/// Implements --show-secrets. Values in the CIB are always shown, so this warns about those that cibsecret stores.
+void warn_about_external_secrets(const std::vector<pugi::xml_node>& resources);
 
 }  // namespace relevo::cli::pcs

@@ -24,7 +24,7 @@ std::vector<std::string> still_running(const Session& session, const std::vector
 /// Disables the active resources and waits up to 2 minutes for them to stop.
 /// They are stopped before the deletion, while the configuration still has the parameters that the agent needs.
 Status stop_first(Session& session, const Arguments& arguments) {
-  if (!session.live() || arguments.force || arguments.plan) return {};
+  if (!session.live() || arguments.force || arguments.has("--no-stop") || arguments.plan) return {};
   const auto running = still_running(session, edit::to_stop_first(session.document(), arguments.words));
   if (running.empty()) return {};
   const auto names = join(running, ", ");

@@ -6,7 +6,7 @@
 
 namespace relevo::cli::pcs {
 
-/// Arguments: RESOURCE... With --force, the command does not stop the resources first.
+/// Arguments: RESOURCE... With --no-stop or --force, the command does not stop the resources first.
 Status resource_delete(Arguments arguments);
 
 }  // namespace relevo::cli::pcs

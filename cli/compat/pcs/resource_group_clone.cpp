@@ -27,6 +27,7 @@ Status add_members(Arguments arguments) {
 }
 
 Status list_groups(const Arguments& arguments) {
+  if (!arguments.empty()) return usage_error("resource group list");
   auto session = Session::open(arguments);
   if (!session) return pass(session.error());
   for (const auto& node : session->document().section("resources").select_nodes("descendant::group")) {

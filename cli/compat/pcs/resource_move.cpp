@@ -11,21 +11,40 @@
 #include "cli/session/resource_location.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/pcs.hpp"
+#include "common/message/codes/resource_edit.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/move_constraints.hpp"
+#include "resmgr/edit/resource_settings.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
 
 WallTime wall_now() { return WallTime{std::time(nullptr)}; }
 
+/// Parses a lifetime. pcs lets the leading P be omitted (`1D`), and Pacemaker the T before hours and seconds (`P1H`).
+std::optional<std::chrono::milliseconds> parse_lifetime(const std::string& text) {
+  if (const auto lifetime = parse_duration(text)) return lifetime;
+  auto period = text.starts_with('P') ? text : "P" + text;
+  if (period.find_first_of("TM") == std::string::npos && period.find_first_of("HS") != std::string::npos)
+    period.insert(period.find_last_of("PYWD") + 1, "T");
+  return parse_duration(period);
+}
+
+bool can_be_promoted(const pugi::xml_node& resource) {
+  const std::string_view kind = resource.name();
+  const auto promotable = edit::value_or(edit::configured_pairs(resource, "meta_attributes"), "promotable");
+  return kind == "master" || kind == "bundle" || (kind == "clone" && parse_bool(promotable).value_or(false));
+}
+
 /// RESOURCE [NODE] [lifetime=DURATION]
 Result<edit::MoveRequest> read_placing(const Arguments& arguments, const char* verb) {
   edit::MoveRequest placing{"", arguments.node, arguments.has("--promoted")};
   for (const auto& word : arguments.words) {
     if (word.starts_with("lifetime=")) {
-      const auto lifetime = parse_duration(word.substr(9));
+      if (!placing.until.empty() || std::string_view(verb) == "clear")
+        return fail(ErrorKind::invalid, msg::pcs::move_extra_argument(verb, word));
+      const auto lifetime = parse_lifetime(word.substr(9));
       if (!lifetime || lifetime->count() < 1000)
         return fail(ErrorKind::invalid, msg::pcs::invalid_lifetime(word.substr(9)));
       placing.until = edit::expiry_time(wall_now(), *lifetime);
@@ -45,11 +64,11 @@ Result<edit::MoveRequest> read_placing(const Arguments& arguments, const char* v
 Status settle_names(const cib::Document& document, std::string& resource, std::string& node, bool promoted) {
   const auto found = edit::find_resource(document, resource);
   if (!found) return pass(found.error());
-  const std::string_view kind = found->name();
-  if (promoted && kind != "clone" && kind != "master" && kind != "bundle") {
-    const auto parent = edit::parent_resource(*found);
-    return fail(ErrorKind::invalid, parent ? msg::pcs::promoted_needs_parent(xml::attribute_or(parent, "id"))
-                                           : msg::pcs::promoted_needs_clone());
+  if (promoted && !can_be_promoted(*found)) {
+    const auto parent = edit::enclosing_clone_or_bundle(*found);
+    return fail(ErrorKind::invalid, can_be_promoted(parent)
+                                        ? msg::pcs::promoted_needs_parent(xml::attribute_or(parent, "id"))
+                                        : msg::pcs::promoted_needs_clone());
   }
   if (node.empty() || edit::is_remote_node(document, node)) return {};
   const auto host = edit::find_node(document, node);
@@ -120,12 +139,17 @@ Result<session::Move> planned(const Session& session, const edit::MoveRequest& p
 }  // namespace
 
 Status resource_move(Arguments arguments, bool keep_constraint) {
-  if (auto ok = need_live(arguments); !ok) return ok;
+  if (auto ok = need_live(arguments); !ok && !keep_constraint) return ok;
   auto placing = read_placing(arguments, keep_constraint ? "move-with-constraint" : "move");
   if (!placing) return pass(placing.error());
   auto session = Session::open(arguments);
   if (!session) return pass(session.error());
   if (auto ok = settle_names(session->document(), placing->resource, placing->node, placing->promoted); !ok) return ok;
+  // In a running cluster, check_move() decides whether the move is possible. A file may lack the status for that.
+  if (const auto parent = edit::enclosing_clone_or_bundle(*edit::find_resource(session->document(), placing->resource));
+      parent && !session->live())
+    return fail(ErrorKind::invalid,
+                msg::resource_edit::cannot_move_instance(placing->resource, xml::attribute_or(parent, "id")));
   const bool away = placing->node.empty();
   if (auto ok = settle_node(*session, *placing); !ok) return ok;
   if (!away && session::nodes_of(*session, placing->resource, placing->promoted) == std::vector{placing->node})
@@ -136,7 +160,7 @@ Status resource_move(Arguments arguments, bool keep_constraint) {
   const bool temporary = !keep_constraint && placing->until.empty();
   const auto move = planned(*session, *placing, away, temporary);
   if (!move) return pass(move.error());
-  if (!placing->promoted)
+  if (!placing->promoted && session->live())
     if (auto ok = session::check_move(session->document(), *move); !ok) return ok;
   if (arguments.has("--strict")) {
     const auto others = session::others_affected(session->document(), move->add_constraint, {placing->resource}, false);

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "common/xml/tree.hpp"
+#include "resmgr/edit/constraint_checks.hpp"
 
 namespace relevo::cli::pcs {
 
@@ -37,7 +38,8 @@ TextPairs operation_pairs(const pugi::xml_node& operation) {
   TextPairs pairs;
   for (const auto* name : {"interval", "description", "start-delay", "interval-origin", "timeout", "enabled",
                            "record-pending", "role", "on-fail"})
-    if (const auto value = xml::attribute(operation, name)) pairs.emplace_back(name, *value);
+    if (const auto value = xml::attribute(operation, name))
+      pairs.emplace_back(name, std::string_view(name) == "role" ? edit::canonical_role(*value) : std::string(*value));
   for (auto& pair : all_pairs(operation, "instance_attributes")) pairs.push_back(std::move(pair));
   return pairs;
 }

@@ -128,6 +128,7 @@ Status show(Session& session, Arguments arguments) {
 Status resource_relocate(Arguments arguments) {
   const auto verb = arguments.take();
   if (verb != "show" && verb != "dry-run" && verb != "run" && verb != "clear") return usage_error("resource relocate");
+  if (verb == "clear" && !arguments.empty()) return usage_error("resource relocate clear");
   if (verb == "run" && !arguments.plan)
     if (auto ok = need_live(arguments); !ok) return ok;
   auto session = Session::open(arguments);

@@ -2,16 +2,20 @@
 #include "cli/compat/pcs/resource_state.hpp"
 
 #include <map>
+#include <set>
 
 #include <fmt/format.h>
 
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/resource_admin/recovery.hpp"
 #include "cli/resource_admin/run_agent.hpp"
+#include "cli/support/output.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/pcs.hpp"
+#include "common/message/codes/resource_edit.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
+#include "resmgr/edit/resource_settings.hpp"
 #include "resmgr/model/score.hpp"
 
 namespace relevo::cli::pcs {
@@ -63,6 +67,11 @@ Result<FailureFilter> parse_failure_filter(const Arguments& arguments) {
     else
       return fail(ErrorKind::invalid, msg::pcs::failure_filter_extra_argument(word));
   }
+  if (filter.interval.empty()) return filter;
+  if (filter.operation.empty())
+    return fail(ErrorKind::invalid, msg::resource_edit::option_needs_option("interval", "operation"));
+  if (!parse_duration(filter.interval))
+    return fail(ErrorKind::invalid, edit::invalid_duration_message("interval", filter.interval));
   return filter;
 }
 
@@ -104,18 +113,50 @@ Status show_failcounts(const Arguments& arguments) {
   return {};
 }
 
+/// Clears the failures of one operation. The cluster clears all failures of a resource on a node together, so this
+/// fails without a change if that would include another operation.
+Status clean_up_operation(const Arguments& arguments, const cib::Document& document, FailureFilter filter) {
+  const auto scope = filter.resource.empty() ? Result<pugi::xml_node>(document.section("resources"))
+                                             : edit::find_resource(document, filter.resource);
+  if (!scope) return pass(scope.error());
+  filter.resource.clear();
+  if (!filter.node.empty()) {
+    const auto node = edit::find_node(document, filter.node);
+    if (!node) return pass(node.error());
+    filter.node = xml::attribute_or(*node, "uname");
+  }
+  std::set<std::pair<std::string, std::string>> selected, others;
+  for (const auto& failure : read_failures(document))
+    if (const auto id = failure.resource.substr(0, failure.resource.find(':')); xml::find(*scope, "primitive", id))
+      (matches_filter(failure, filter) ? selected : others).emplace(id, failure.node);
+  for (const auto& [resource, node] : selected)
+    if (others.contains({resource, node}))
+      return fail(ErrorKind::unsupported, msg::resource_edit::other_failures_exist(resource, node));
+  for (const auto& [resource, node] : selected)
+    if (auto ok = resource_admin::cleanup(arguments, {.resource = resource, .node = node}); !ok) return ok;
+  return {};
+}
+
 }  // namespace
 
 Status resource_restart(Arguments arguments) {
   if (auto ok = need_live(arguments); !ok) return ok;
   if (arguments.empty() || arguments.words.size() > 2) return usage_error("resource restart");
   const auto id = arguments.take(), node = arguments.take();
-  return resource_admin::restart(arguments, id, node);
+  const auto session = Session::open(arguments);
+  if (!session) return pass(session.error());
+  const auto parent =
+      edit::enclosing_clone_or_bundle(edit::find_resource(session->document(), id).value_or(pugi::xml_node()));
+  if (!parent || node.empty()) return resource_admin::restart(arguments, id, node);
+  const std::string parent_id(xml::attribute_or(parent, "id"));
+  print_warning(msg::resource_edit::restarting_parent(id, parent_id));
+  return resource_admin::restart(arguments, parent_id, node);
 }
 
 Status resource_failcount(Arguments arguments) {
   const auto verb = arguments.take();
   if (verb.empty() || verb == "show") return show_failcounts(arguments);
+  arguments.flags.insert("--strict");  // reset only the fail counts of the named resource
   if (verb == "reset" || verb == "delete") return resource_cleanup(std::move(arguments), false);
   return usage_error("resource failcount");
 }
@@ -123,9 +164,15 @@ Status resource_failcount(Arguments arguments) {
 // NOLINTNEXTLINE(performance-unnecessary-value-param): every pcs command takes its arguments by value.
 Status resource_cleanup(Arguments arguments, bool refresh) {
   if (auto ok = need_live(arguments); !ok) return ok;
-  const auto filter = parse_failure_filter(arguments);
+  auto filter = parse_failure_filter(arguments);
   if (!filter) return pass(filter.error());
-  if (!filter->operation.empty()) return fail(ErrorKind::unsupported, msg::pcs::cleanup_by_operation_unsupported());
+  if (refresh && !filter->operation.empty()) return usage_error("resource refresh");
+  const auto session = Session::open(arguments);
+  if (!session) return pass(session.error());
+  const auto parent = edit::find_resource(session->document(), filter->resource).value_or(pugi::xml_node()).parent();
+  if (!arguments.has("--strict") && std::string_view(parent.name()) == "group")
+    filter->resource = xml::attribute_or(parent, "id");
+  if (!filter->operation.empty()) return clean_up_operation(arguments, session->document(), *filter);
   return resource_admin::cleanup(arguments, {.resource = filter->resource, .node = filter->node, .refresh = refresh});
 }
 
@@ -141,7 +188,9 @@ int resource_debug(Arguments arguments) {
   auto ok = need_live(arguments);
   if (ok && action == actions.end()) ok = unknown_subcommand("resource", verb);
   if (ok && arguments.words.size() != 1) ok = usage_error("resource " + verb);
-  if (ok) return resource_admin::run_agent({.target = {.resource = arguments.words.front()}, .action = action->second});
+  if (ok)
+    return resource_admin::run_agent(
+        {.target = {.resource = arguments.words.front(), .root = arguments.root}, .action = action->second});
   fmt::print(stderr, "Error: {}\n", ok.error().message);
   return 1;
 }

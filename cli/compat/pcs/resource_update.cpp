@@ -1,6 +1,7 @@
 // Parses the pcs commands that update a resource. resmgr/edit/update and resmgr/edit/operations implement the edits.
 #include "cli/compat/pcs/resource_update.hpp"
 
+#include <algorithm>
 #include <map>
 
 #include <fmt/format.h>
@@ -9,12 +10,13 @@
 #include "cli/compat/pcs/defaults.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/resource_arguments.hpp"
-#include "cli/compat/pcs/resource_parts.hpp"
+#include "cli/compat/pcs/resource_checks.hpp"
+#include "cli/support/output.hpp"
 #include "common/message/codes/pcs.hpp"
+#include "common/message/codes/resource_edit.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/update.hpp"
-#include "resmgr/metadata/resource_agents.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
@@ -26,7 +28,7 @@ Status op_add(Arguments arguments) {
   if (!options) return pass(options.error());
   if (action.empty() || action.find('=') != std::string::npos) return usage_error("resource op add");
   return cib_admin::run_edit(arguments, [&](const edit::EditContext& context) {
-    return edit::add_operation(context, id, {action, *options}, metadata::ask_agent);
+    return edit::add_operation(context, id, {action, *options}, load_agent_metadata);
   });
 }
 
@@ -63,17 +65,19 @@ Status show_utilization(const Arguments& arguments, const std::string& only) {
   return {};
 }
 
-/// Implements --agent-validation. The agent validates the existing parameters merged with the changed ones.
-void run_agent_validation(const edit::EditContext& context, const std::string& id, const edit::Pairs& changed,
-                          edit::EditResult& change) {
-  const auto primitive = *edit::find_resource(context.document, id);
-  if (std::string_view(primitive.name()) != "primitive") return;
-  std::map<std::string, std::string> all;
-  for (const auto& [name, value] : all_pairs(primitive, "instance_attributes")) all[name] = value;
-  for (const auto& [name, value] : changed) all[name] = value;
-  std::erase_if(all, [](const auto& pair) { return pair.second.empty(); });
-  if (const auto ok = metadata::validate_by_agent(edit::agent_of(primitive), id, {all.begin(), all.end()}); !ok)
-    change.add_forceable_error(context, ok.error().reason);
+/// Parses the parameters of an update. As in pcs, the last value of a repeated parameter is used.
+Result<edit::Pairs> parse_updated_parameters(const std::vector<std::string>& typed) {
+  std::vector<std::string> kept;
+  for (auto word = typed.begin(); word != typed.end(); ++word) {
+    const auto prefix = word->substr(0, word->find('=')) + "=";
+    const auto later =
+        std::find_if(word + 1, typed.end(), [&](const auto& other) { return other.starts_with(prefix); });
+    if (later == typed.end())
+      kept.push_back(*word);
+    else if (*later != *word)
+      print_warning(msg::resource_edit::parameter_overridden(prefix));
+  }
+  return parse_pairs(kept);
 }
 
 }  // namespace
@@ -82,7 +86,7 @@ Status resource_update(Arguments arguments) {
   const auto id = arguments.take();
   if (id.empty() || arguments.empty()) return usage_error("resource update");
   const Sections sections(arguments.words, {"op", "meta"});
-  auto parameters = parse_pairs(sections.words(""));
+  auto parameters = parse_updated_parameters(sections.words(""));
   if (!parameters) return pass(parameters.error());
   auto meta = parse_pairs(sections.words("meta"));
   if (!meta) return pass(meta.error());
@@ -90,9 +94,8 @@ Status resource_update(Arguments arguments) {
   if (!operations) return pass(operations.error());
   const edit::Update wanted{std::move(*parameters), std::move(*meta), std::move(*operations)};
   return cib_admin::run_edit(arguments, [&](const edit::EditContext& context) {
-    auto change = edit::update(context, id, wanted, metadata::ask_agent, cib_admin::address_probe(context, arguments));
-    if (arguments.has("--agent-validation") && change.errors.empty())
-      run_agent_validation(context, id, wanted.parameters, change);
+    auto change = edit::update(context, id, wanted, load_agent_metadata, cib_admin::address_probe(context, arguments));
+    check_resource_update(context, arguments, id, wanted, change);
     return change;
   });
 }
@@ -110,8 +113,14 @@ Status resource_meta(Arguments arguments) {
   const auto pairs = parse_pairs(arguments.words);
   if (!pairs) return pass(pairs.error());
   if (id.empty() || pairs->empty()) return usage_error("resource meta");
-  return cib_admin::run_edit(arguments,
-                             [&](const edit::EditContext& context) { return edit::update_meta(context, id, *pairs); });
+  return cib_admin::run_edit(arguments, [&](const edit::EditContext& context) {
+    const edit::Update wanted{.meta = *pairs};
+    const std::string_view kind = edit::find_resource(context.document, id).value_or(pugi::xml_node()).name();
+    auto change = kind == "clone" || kind == "master" ? edit::update(context, id, wanted, load_agent_metadata)
+                                                      : edit::update_meta(context, id, *pairs);
+    check_resource_update(context, arguments, id, wanted, change);
+    return change;
+  });
 }
 
 Status resource_utilization(Arguments arguments) {

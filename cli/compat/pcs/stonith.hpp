@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "cli/compat/pcs/arguments.hpp"
 #include "common/base/result.hpp"
@@ -10,6 +11,11 @@
 namespace relevo::cli::pcs {
 
 Status stonith_command(Arguments arguments);
+
+/// Runs `stonith level`. Arguments: [config] | add ... | delete ... | clear ... | verify
+Status stonith_level(Arguments arguments);
+/// Returns the commands that create all fencing levels with their IDs.
+[[nodiscard]] std::vector<std::string> fencing_level_commands(const cib::Document& document);
 
 /// Formats the fencing levels as lines such as `Target: n1` and `  Level 1 - f1`, each indented by `indent`.
 /// The result is empty if there are no levels.

@@ -18,6 +18,7 @@ std::string in_one_line(const std::string& text) { return join(words(text), " ")
 }  // namespace
 
 Status list_fence_agents(Arguments arguments) {
+  if (arguments.words.size() > 1) return usage_error("stonith list");
   const auto filter = to_lower(arguments.take());
   bool found = false;
   for (const auto& type : metadata::types("stonith")) {

@@ -80,8 +80,9 @@ Status confirm_fenced(const Arguments& arguments) {
   if (!opened) return pass(opened.error());
   auto& [session, node] = *opened;
   const auto warning = msg::pcs::confirm_fencing_warning(node);
-  const bool prompts = !arguments.force && ::isatty(STDIN_FILENO) == 1;
-  if (!arguments.force && !prompts) return fail(ErrorKind::invalid, msg::edit::forceable(warning));
+  const bool is_confirmed = arguments.force || arguments.has("--yes");
+  const bool prompts = !is_confirmed && ::isatty(STDIN_FILENO) == 1;
+  if (!is_confirmed && !prompts) return fail(ErrorKind::invalid, msg::edit::forceable(warning));
   fmt::print(stderr, "Warning: {}\n", warning);
   // Ask for the name instead of yes or no, so that a mistyped argument cannot confirm the wrong node.
   if (prompts && full_name(session, ask(msg::pcs::confirm_fencing_prompt().text())).value_or("") != node)
@@ -95,7 +96,7 @@ Status confirm_fenced(const Arguments& arguments) {
 Status fence_history(Arguments arguments) {
   const auto verb = arguments.take();
   const auto node = arguments.take();
-  if (!arguments.empty()) return usage_error("stonith history");
+  if (!arguments.empty() || (verb == "update" && !node.empty())) return usage_error("stonith history");
   if (verb.empty() || verb == "show") return show_history(arguments, node);
   if (verb != "cleanup" && verb != "update") return unknown_subcommand("stonith history", verb);
   if (auto ok = need_live(arguments); !ok) return ok;

@@ -1,0 +1,14 @@
+// `pcs cib element description` and `pcs resource description`.
+#pragma once
+
+#include "cli/compat/pcs/arguments.hpp"
+#include "common/base/result.hpp"
+
+namespace relevo::cli::pcs {
+
+/// Arguments: element description ID [TEXT]. Without TEXT, prints the description. An empty TEXT removes it.
+Status cib_element_command(Arguments arguments);
+/// Arguments: RESOURCE [TEXT]
+Status resource_description(const Arguments& arguments);
+
+}  // namespace relevo::cli::pcs
