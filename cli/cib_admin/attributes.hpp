@@ -5,6 +5,8 @@
 #include <optional>
 #include <string>
 
+#include "cli/session/session.hpp"
+
 namespace relevo::cli::cib_admin {
 
 /// Selects attributes. All of `name`, `id` and `pattern` that are given must match.
@@ -18,7 +20,12 @@ struct AttributeRequest {
   std::optional<std::string> pattern{};  ///< a regular expression for the name
   bool quiet = false;                    ///< print only values
   std::string root{};                    ///< the value of --root
+  bool score = false;                    ///< increment only an attribute that exists
 };
+
+/// Sets the selected attributes, or deletes them if there is no `value`. Does not print errors.
+Status change_attribute(session::Session& session, const AttributeRequest& request,
+                        const std::optional<std::string>& value);
 
 /// Prints the selected attributes. If there is none, prints `fallback`, or fails without one.
 int show_attribute(const AttributeRequest& request, const std::optional<std::string>& fallback = {});

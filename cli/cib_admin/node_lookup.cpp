@@ -1,6 +1,8 @@
 // Looks up nodes in the nodes section and the status section of the CIB.
 #include "cli/cib_admin/node_lookup.hpp"
 
+#include <sys/utsname.h>
+
 #include "common/base/text.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
 #include "common/xml/tree.hpp"
@@ -22,7 +24,8 @@ Result<std::optional<std::string>> transient_value(const cib::Document& document
 }
 
 std::string node_name(const session::Session& session, const std::string& given) {
-  if (given.empty()) return session.snapshot().local_node;
+  if (given.empty() && session.live()) return session.snapshot().local_node;
+  if (utsname host{}; given.empty()) return ::uname(&host) == 0 ? host.nodename : "";
   const auto nodes = session.document().section("nodes");
   if (nodes.find_child_by_attribute("node", "uname", given.c_str())) return given;
   for (const auto& node : nodes.children("node"))

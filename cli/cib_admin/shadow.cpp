@@ -6,12 +6,16 @@
 #include <cerrno>
 
 #include "cli/session/session.hpp"
+#include "cli/support/output.hpp"
 #include "cli/support/pacemaker_exit.hpp"
+#include "cli/support/tool_output.hpp"
 #include "common/io/fd.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
+#include "common/message/codes/tool_option.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/offline/schema_version.hpp"
 #include "resmgr/cib/patch.hpp"
 
 namespace relevo::cli::cib_admin {
@@ -32,7 +36,9 @@ Status check_shadow_name(const std::string& name) {
 }
 
 int print_shadow_hint(const std::string& name) {
-  fmt::print("{}\n  CIB_shadow={} ; export CIB_shadow\n", msg::pacemaker_tool::shadow_hint(), name);
+  const auto hint = fmt::format("{}\n  CIB_shadow={} ; export CIB_shadow", msg::pacemaker_tool::shadow_hint(), name);
+  pacemaker::write_line("{}", hint);
+  pacemaker::add_text_element(pacemaker::xml_result(), "instruction", hint);
   return pacemaker::exit_ok;
 }
 
@@ -42,13 +48,17 @@ int create_shadow(const Shadow& shadow, const CreateShadowOptions& options) {
   const auto path = session::shadow_file(name);
   const bool exists = io::file_exists(path);
   if (exists && !options.reset && !options.overwrite) {
-    fmt::print(stderr, "A shadow instance '{}' already exists.\n{}\n", name,
-               msg::pacemaker_tool::shadow_overwrite_hint());
+    pacemaker::write_error(
+        fmt::format("A shadow instance '{}' already exists.\n{}", name, msg::pacemaker_tool::shadow_overwrite_hint()));
     return exit_cannot_create;
   }
-  if (!exists && options.reset)
+  if (!exists && options.reset && !options.overwrite)
     return pacemaker::report("crm_shadow", {msg::pacemaker_tool::shadow_not_found(name), ErrorKind::not_found});
-  std::string text = cib::Document().text();
+  const cib::Document empty;
+  if (!options.schema.empty()) xml::set_attribute(empty.root(), "validate-with", options.schema);
+  if (const auto known = cib::offline::schema_version(empty); !known)
+    return pacemaker::report("crm_shadow", known.error());
+  std::string text = empty.text();
   if (!options.empty) {
     const auto cluster = open_cluster(shadow.root);
     if (!cluster) return pacemaker::report("crm_shadow", cluster.error());
@@ -60,7 +70,7 @@ int create_shadow(const Shadow& shadow, const CreateShadowOptions& options) {
   return print_shadow_hint(name);
 }
 
-int commit_shadow(const Shadow& shadow) {
+int commit_shadow(const Shadow& shadow, bool all) {
   if (const auto valid = check_shadow_name(shadow.name); !valid) return pacemaker::report("crm_shadow", valid.error());
   auto text = io::read_file(session::shadow_file(shadow.name));
   if (!text) return pacemaker::report("crm_shadow", text.error());
@@ -69,9 +79,10 @@ int commit_shadow(const Shadow& shadow) {
   const auto document = cib::Document::parse(*text);
   if (!document) return pacemaker::report("crm_shadow", document.error());
   // The version numbers of the shadow CIB have diverged from the cluster's, so replace only the configuration section.
-  const auto done = cluster->apply(
-      {{cib::Verb::replace, "configuration", xml::print(document->configuration(), xml::Style::compact)}},
-      "crm_shadow");
+  const auto part = all && !cluster->live() ? document->root() : document->configuration();
+  if (all && cluster->live()) print_warning(msg::tool_option::status_not_committed());
+  const auto done =
+      cluster->apply({{cib::Verb::replace, part.name(), xml::print(part, xml::Style::compact)}}, "crm_shadow");
   return done ? pacemaker::exit_ok : pacemaker::report("crm_shadow", done.error());
 }
 
@@ -84,7 +95,9 @@ int show_shadow_difference(const Shadow& shadow) {
   if (!cluster) return pacemaker::report("crm_shadow", cluster.error());
   const auto difference = cib::difference(cluster->document().configuration(), document->configuration(), false);
   if (!difference) return pacemaker::report("crm_shadow", difference.error());
-  fmt::print("{}", *difference);
+  pacemaker::write_text(*difference);
+  const auto element = pacemaker::add_element(pacemaker::xml_result(), "shadow", {{"instance", shadow.name}});
+  if (!difference->empty()) pacemaker::add_text_element(element, "xml-patchset", *difference);
   return difference->empty() ? pacemaker::exit_ok : pacemaker::exit_error;
 }
 

@@ -19,6 +19,7 @@ struct CreateShadowOptions {
   bool reset = false;      ///< replace a shadow CIB, which must already exist
   bool overwrite = false;  ///< replace the shadow CIB if it exists
   bool empty = false;      ///< start from an empty CIB instead of a copy of the live one
+  std::string schema{};    ///< the `validate-with` of an empty CIB, unless it is empty
 };
 
 /// Fails if the name is empty or contains a slash. The name becomes part of a file name.
@@ -27,8 +28,8 @@ Status check_shadow_name(const std::string& name);
 int print_shadow_hint(const std::string& name);
 /// Writes the file of a shadow CIB, and prints how to activate it.
 int create_shadow(const Shadow& shadow, const CreateShadowOptions& options);
-/// Replaces the live configuration by that of the shadow CIB.
-int commit_shadow(const Shadow& shadow);
+/// Replaces the live configuration by that of the shadow CIB. With `all`, a CIB file is replaced completely.
+int commit_shadow(const Shadow& shadow, bool all = false);
 /// Prints the difference between the live configuration and the shadow CIB. Returns 1 if there is a difference.
 int show_shadow_difference(const Shadow& shadow);
 /// Deletes the file of a shadow CIB.

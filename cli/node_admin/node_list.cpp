@@ -65,8 +65,6 @@ int list_nodes(const std::string& root) {
 int remove_node(const RemoveNodeRequest& request) {
   auto session = session::Session::open_for_tool(request.root);
   if (!session) return pacemaker::report("crm_node", session.error());
-  if (const auto removal = node_removal(*session, request.name); !removal)
-    return pacemaker::report("crm_node", removal.error());
   if (!request.force)
     return pacemaker::report_usage_error("crm_node", msg::pacemaker_tool::node_removal_needs_force(request.name));
   const auto done = session->update("crm_node", [&] { return node_removal(*session, request.name); });

@@ -3,6 +3,7 @@
 
 #include "cli/cib_admin/node_lookup.hpp"
 #include "cli/support/pacemaker_exit.hpp"
+#include "cli/support/tool_output.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
@@ -40,10 +41,14 @@ int show_fail_count(const FailCountRequest& request, const FailCountQuery& query
         (operation.empty() || (count.operation == operation && count.interval == *interval)))
       sum = sum + count.count;
   const auto suffix = operation.empty() ? "" : fmt::format("#{}_{}", operation, interval->count());
+  pacemaker::add_element(
+      pacemaker::xml_result(), "attribute",
+      {{"name", "fail-count-" + request.resource + suffix}, {"value", model::to_string(sum)}, {"scope", "status"}});
   if (query.quiet)
-    fmt::print("{}\n", model::to_string(sum));
+    pacemaker::write_line("{}", model::to_string(sum));
   else
-    fmt::print("scope=status  name=fail-count-{}{} value={}\n", request.resource, suffix, model::to_string(sum));
+    pacemaker::write_line("scope=status  name=fail-count-{}{} value={}", request.resource, suffix,
+                          model::to_string(sum));
   return pacemaker::exit_ok;
 }
 
@@ -58,7 +63,7 @@ int clear_fail_count(const FailCountRequest& request) {
     return pacemaker::report("crm_failcount", {msg::pacemaker_tool::cleanup_in_file(), ErrorKind::unsupported});
   const auto cleaned = session->client().cleanup(request.resource, node, false);
   if (!cleaned) return pacemaker::report("crm_failcount", cleaned.error());
-  fmt::print("Cleaned up {} on {}\n", request.resource, node);
+  pacemaker::write_line("Cleaned up {} on {}", request.resource, node);
   return pacemaker::exit_ok;
 }
 

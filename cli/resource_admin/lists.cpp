@@ -2,10 +2,13 @@
 #include "cli/resource_admin/lists.hpp"
 
 #include <algorithm>
+#include <set>
 
+#include "cli/resource_admin/lookup.hpp"
+#include "cli/resource_admin/resources_xml.hpp"
 #include "cli/support/pacemaker_exit.hpp"
+#include "cli/support/tool_output.hpp"
 #include "common/base/text.hpp"
-#include "common/io/local_time.hpp"
 #include "resmgr/model/agent_result.hpp"
 #include "resmgr/model/ocf.hpp"
 #include "resmgr/model/score.hpp"
@@ -19,11 +22,6 @@ namespace {
 
 using scheduler::ClusterState;
 using scheduler::ResourceIndex;
-
-ClusterState cluster_state_of(const session::Session& session) {
-  const auto now = io::local_now();
-  return scheduler::read_cluster_state(session.document(), now.at, now.utc_offset);
-}
 
 /// Removes the node names from a status line: `Started n1 (disabled)` becomes `Started (disabled)`.
 std::string without_nodes(const std::string& line, const ClusterState& cluster) {
@@ -63,17 +61,19 @@ std::size_t first_relevant_entry(const std::vector<const scheduler::HistoryEntry
 /// Prints the location and colocation constraints of a resource as nested lists.
 class ConstraintList {
  public:
-  ConstraintList(const ClusterState& cluster, bool recursive) : cluster_(cluster), recursive_(recursive) {}
+  ConstraintList(const ClusterState& cluster, bool recursive)
+      : cluster_(cluster), recursive_(recursive), xml_(pacemaker::xml_result().append_child("constraints")) {}
 
   void show(ResourceIndex resource) {
     show_locations(resource, 0);
     show_colocations(resource, 0, true);
+    visited_.clear();
     show_colocations(resource, 0, false);
   }
 
  private:
   static void put(std::size_t depth, const std::string& text) {
-    fmt::print("{}{}\n", std::string(2 * depth, ' '), text);
+    pacemaker::write_line("{}{}", std::string(2 * depth, ' '), text);
   }
 
   /// Prints a heading. In a nested list, the heading is itself a list item.
@@ -88,14 +88,38 @@ class ConstraintList {
         first = false;
         put(depth + 1, fmt::format("* Node {} (score={}, id={}, rsc={})", cluster_.nodes[node].name,
                                    model::to_string(score), location.id, cluster_.resources[resource].id));
+        pacemaker::add_element(xml_, "rsc_location",
+                               {{"node", cluster_.nodes[node].name},
+                                {"rsc", cluster_.resources[resource].id},
+                                {"id", location.id},
+                                {"score", model::to_string(score)}});
       }
   }
 
-  /// Prints the colocations of a resource. With `dependents`, lists its dependent resources.
-  /// Otherwise lists its primary resources, each with its location constraints.
+  /// Returns the name of a colocation's role, or an empty string if it applies to all roles.
+  static std::string_view role_name(scheduler::Role role) {
+    if (role == scheduler::Role::promoted) return "Promoted";
+    return role == scheduler::Role::unpromoted ? "Unpromoted" : "";
+  }
+
+  void show_colocation(const scheduler::Colocation& colocation, std::size_t depth, bool dependents) {
+    const auto dependent = cluster_.resources[colocation.dependent].id,
+               primary = cluster_.resources[colocation.primary].id;
+    const auto score = model::to_string(colocation.score);
+    const auto role = role_name(colocation.primary_role);
+    put(depth, fmt::format("* {} (score={}, {}id={})", dependents ? dependent : primary, score,
+                           role.empty() ? "" : fmt::format("{} role={}, ", dependents ? "needs" : "with", role),
+                           colocation.id));
+    const auto element = pacemaker::add_element(
+        xml_, "rsc_colocation", {{"id", colocation.id}, {"rsc", dependent}, {"with-rsc", primary}, {"score", score}});
+    pacemaker::add_optional_attribute(element, "node-attribute", colocation.node_attribute);
+    pacemaker::add_optional_attribute(element, "rsc-role", role_name(colocation.dependent_role));
+    pacemaker::add_optional_attribute(element, "with-rsc-role", role);
+  }
+
+  /// Prints the dependent resources, or else the primary resources, each with its location constraints.
   void show_colocations(ResourceIndex resource, std::size_t depth, bool dependents) {
-    if (std::find(path_.begin(), path_.end(), resource) != path_.end()) return;  // a cycle
-    path_.push_back(resource);
+    visited_.insert(resource);
     const auto id = cluster_.resources[resource].id;
     bool first = true;
     for (const auto& colocation : cluster_.colocations) {
@@ -106,18 +130,44 @@ class ConstraintList {
         put_heading(depth, dependents ? fmt::format("Resources colocated with {}:", id)
                                       : fmt::format("Resources {} is colocated with:", id));
       first = false;
-      put(depth + 1, fmt::format("* {} (score={}, id={})", cluster_.resources[other].id,
-                                 model::to_string(colocation.score), colocation.id));
-      if (!dependents) show_locations(other, depth + 2);
+      if (visited_.contains(other)) {
+        put(depth + 1, fmt::format("* {} (id={} - loop)", cluster_.resources[other].id, colocation.id));
+        continue;
+      }
+      show_colocation(colocation, depth + 1, dependents);
+      show_locations(other, depth + 2);
       if (recursive_) show_colocations(other, depth + 2, dependents);
     }
-    path_.pop_back();
   }
 
   const ClusterState& cluster_;
   bool recursive_;
-  std::vector<ResourceIndex> path_;  ///< the current recursion path, for detecting cycles
+  pugi::xml_node xml_;
+  std::set<ResourceIndex> visited_;  ///< the resources whose colocations have been listed
 };
+
+void write_operation(const ClusterState& cluster, const scheduler::ResourceHistory& history,
+                     const scheduler::HistoryEntry& entry) {
+  const auto agent = status::pacemaker::agent_name(cluster.resources[history.resource]);
+  const auto node = cluster.nodes[history.node].name, key = entry.text("operation_key");
+  const auto date = status::date_text(entry.changed_at.seconds);
+  const auto outcome = model::status_text(static_cast<int>(entry.status));
+  pacemaker::write_line("{}\t({}):\t {}: {} (node={}, call={}, rc={}, last-rc-change='{}', exec={}ms): {}",
+                        history.name, agent, state_name(cluster, history.resource), key, node, entry.call_id,
+                        entry.result, date, entry.text("exec-time"), outcome);
+  auto list = pacemaker::xml_result().child("operations");
+  if (!list) list = pacemaker::xml_result().append_child("operations");  // The schema does not allow an empty list.
+  pacemaker::add_element(list, "operation",
+                         {{"op", key},
+                          {"node", node},
+                          {"call", std::to_string(entry.call_id)},
+                          {"rc", std::to_string(entry.result)},
+                          {"status", outcome},
+                          {"rsc", history.name},
+                          {"agent", agent},
+                          {"last-rc-change", date},
+                          {"exec-time", std::to_string(parse_uint(entry.text("exec-time")).value_or(0))}});
+}
 
 }  // namespace
 
@@ -125,17 +175,18 @@ int list_resources(const std::string& root) {
   const auto session = open_cib({.root = root}, Needs::nothing);
   if (!session) return session.error();
   const auto cluster = cluster_state_of(*session);
-  fmt::print("Full List of Resources:\n");
+  pacemaker::write_line("Full List of Resources:");
+  add_resource_status(pacemaker::xml_result().append_child("resources"), cluster);
   bool any = false;
   for (std::uint32_t i = 0; i < cluster.resources.size(); ++i) {
     const auto& resource = cluster.resources[ResourceIndex(i)];
     if (resource.parent || resource.part != scheduler::BundlePart::none) continue;
     for (const auto& line : status::pacemaker::resource_lines(cluster, ResourceIndex(i), !resource.orphan)) {
-      fmt::print("{}\n", without_nodes(line, cluster));
+      pacemaker::write_line("{}", without_nodes(line, cluster));
       any = true;
     }
   }
-  if (!any) fmt::print("  * No resources\n");
+  if (!any) pacemaker::write_line("  * No resources");
   return pacemaker::exit_ok;
 }
 
@@ -144,6 +195,8 @@ int list_operations(const OperationsRequest& request) {
   if (!session) return session.error();
   const auto cluster = cluster_state_of(*session);
   const auto& id = request.target.resource;
+  const auto only_node = full_node_name(*session, request.node);
+  if (!only_node) return report_not_found("Node", request.node);
   std::vector<const scheduler::ResourceHistory*> records;
   for (const auto& record : cluster.histories) records.push_back(&record);
   std::stable_sort(records.begin(), records.end(), [](const auto* a, const auto* b) { return a->node < b->node; });
@@ -152,17 +205,11 @@ int list_operations(const OperationsRequest& request) {
     const auto& resource = cluster.resources[record.resource];
     const auto& node = cluster.nodes[record.node].name;
     if (!id.empty() && resource.id != id && record.name != id) continue;
-    if (!request.node.empty() && request.node != node) continue;
+    if (!only_node->empty() && *only_node != node) continue;
     std::vector<const scheduler::HistoryEntry*> events;
     for (const auto event : record.entries) events.push_back(&cluster.entries[event]);
-    for (auto i = request.all ? 0 : first_relevant_entry(events); i < events.size(); ++i) {
-      const auto& event = *events[i];
-      fmt::print("{}\t({}):\t {}: {} (node={}, call={}, rc={}, last-rc-change='{}', exec={}ms): {}\n", record.name,
-                 status::pacemaker::agent_name(resource), state_name(cluster, record.resource),
-                 event.text("operation_key"), node, event.call_id, event.result,
-                 status::date_text(event.changed_at.seconds), event.text("exec-time"),
-                 model::status_text(static_cast<int>(event.status)));
-    }
+    for (auto i = request.all ? 0 : first_relevant_entry(events); i < events.size(); ++i)
+      write_operation(cluster, record, *events[i]);
   }
   return pacemaker::exit_ok;
 }
@@ -171,7 +218,7 @@ int show_constraints(const ConstraintsRequest& request) {
   const auto session = open_cib(request.target, Needs::resource);
   if (!session) return session.error();
   const auto cluster = cluster_state_of(*session);
-  const auto at = scheduler::find_resource(cluster, request.target.resource);
+  const auto at = find_named_resource(cluster, request.target.resource);
   if (!at) return report_not_found("Resource", request.target.resource);
   ConstraintList(cluster, request.recursive).show(request.only_own ? *at : scheduler::top_of(cluster, *at));
   return pacemaker::exit_ok;

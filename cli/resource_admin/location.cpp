@@ -6,10 +6,14 @@
 #include <set>
 #include <utility>
 
+#include "cli/resource_admin/lookup.hpp"
 #include "cli/support/pacemaker_exit.hpp"
+#include "cli/support/tool_output.hpp"
+#include "common/base/local_time.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
+#include "common/message/codes/tool_option.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/move_constraints.hpp"
@@ -24,60 +28,80 @@ edit::EditContext edit_context_of(const session::Session& session, const Locatio
   return {session.document(), request.force, session.live()};
 }
 
-bool is_promotable(const session::Session& session, const LocationRequest& request) {
-  const auto now = io::local_now();
-  const auto cluster = scheduler::read_cluster_state(session.document(), now.at, now.utc_offset);
+/// Returns whether --promoted applies. Reports if it was given for a resource that is not promotable.
+bool is_for_promoted_role(const session::Session& session, const LocationRequest& request) {
+  if (!request.promoted || request.target.resource.empty()) return request.promoted;
+  const auto cluster = cluster_state_of(session);
   const auto at = scheduler::find_resource(cluster, request.target.resource);
-  return at && cluster.resources[*at].clone.promotable;
+  if (at && cluster.resources[*at].clone.promotable) return true;
+  pacemaker::write_line("Ignoring --promoted option: {} is not promotable", request.target.resource);
+  return false;
 }
 
-/// Checks the role, the node and the lifetime of the request, and stores them in `constraint`.
+/// Checks the resource, the node and the lifetime of the request, and stores them in `constraint`.
 /// Returns an exit code if the command must stop, and nothing on success.
 std::optional<int> read_move_request(const session::Session& session, const LocationRequest& request,
                                      edit::MoveRequest& constraint) {
-  constraint.resource = request.target.resource;
-  constraint.promoted = request.promoted;
-  if (constraint.promoted && !is_promotable(session, request)) {
-    fmt::print("Ignoring --promoted option: {} is not promotable\n", request.target.resource);
-    constraint.promoted = false;
+  const auto& id = request.target.resource;
+  if (!id.empty() && !edit::find_resource(session.document(), id)) {
+    pacemaker::write_error(fmt::format("crm_resource: {}", msg::tool_option::instance_not_movable(id)));
+    return id.find(':') == std::string::npos ? pacemaker::exit_config : pacemaker::exit_invalid_parameter;
   }
-  if (const auto& name = request.node; !name.empty()) {
-    const auto node = edit::find_node(session.document(), name);
-    if (!node && !edit::is_remote_node(session.document(), name)) return report_not_found("Node", name);
-    constraint.node = node ? xml::attribute_or(*node, "uname") : std::string_view(name);
-  }
+  const auto node = full_node_name(session, request.node);
+  if (!node) return report_not_found("Node", request.node);
+  constraint = {id, *node, request.promoted};
   if (!request.lifetime) return std::nullopt;
-  const auto& text = *request.lifetime;
-  const auto lifetime = parse_duration(text);
-  if (!text.starts_with('P') || !lifetime) {
-    fmt::print(stderr, "Invalid duration specified: {}\n{}\n", text, msg::pacemaker_tool::duration_format_hint());
+  const auto lifetime = parse_duration(*request.lifetime);
+  if (!request.lifetime->starts_with('P') || !lifetime) {
+    pacemaker::write_error(fmt::format("Invalid duration specified: {}\n{}", *request.lifetime,
+                                       msg::pacemaker_tool::duration_format_hint()));
     return pacemaker::exit_usage;
   }
   constraint.until = edit::expiry_time(wall_clock(), *lifetime);
   return std::nullopt;
 }
 
-/// Returns the node for a move or ban that names none: the only active node, or the only promoted one.
-/// If there is no such node, prints an error and returns nothing.
-std::optional<std::string> only_active_node(const std::vector<ActiveAt>& locations, const std::string& id) {
-  if (locations.size() == 1) return locations[0].node;
-  const auto is_promoted = [](const ActiveAt& at) { return at.promoted; };
-  if (std::count_if(locations.begin(), locations.end(), is_promoted) == 1)
-    return std::find_if(locations.begin(), locations.end(), is_promoted)->node;
-  fmt::print(stderr, "crm_resource: {}\n", msg::pacemaker_tool::move_needs_node(id, locations.size()));
-  return std::nullopt;
+/// Returns each node on which the resource is active once.
+std::vector<ActiveAt> distinct_nodes(const session::Session& session, const std::string& resource) {
+  std::vector<ActiveAt> nodes;
+  for (const auto& at : active_nodes(session, resource)) {
+    const auto same =
+        std::find_if(nodes.begin(), nodes.end(), [&](const ActiveAt& one) { return one.node == at.node; });
+    if (same == nodes.end())
+      nodes.push_back(at);
+    else if (at.promoted)
+      same->promoted = true;
+  }
+  return nodes;
+}
+
+/// Returns the nodes that a move leaves. If instances are promoted, only their nodes count.
+std::vector<ActiveAt> source_nodes(const session::Session& session, const std::string& resource, bool only_promoted) {
+  auto nodes = distinct_nodes(session, resource);
+  if (only_promoted || std::any_of(nodes.begin(), nodes.end(), [](const ActiveAt& at) { return at.promoted; }))
+    std::erase_if(nodes, [](const ActiveAt& at) { return !at.promoted; });
+  return nodes;
+}
+
+/// Returns the cluster node on which a bundle node runs. Any other node is returned unchanged.
+scheduler::NodeIndex host_of(const scheduler::ClusterState& cluster, scheduler::NodeIndex index) {
+  const auto& node = cluster.nodes[index];
+  if (node.kind != scheduler::NodeKind::bundle || !node.container) return index;
+  const auto hosts = status::pacemaker::state_of(cluster, *node.container).nodes;
+  return hosts.empty() ? index : hosts.front();
 }
 
 /// Applies the move or ban that `build` returns, and prints its warnings once. Returns the exit code.
 int apply_move(session::Session& session, const LocationRequest& request, const edit::MoveRequest& constraint,
                const std::function<edit::EditResult()>& build) {
   const bool quiet = request.quiet;
-  if (!constraint.until.empty() && !quiet) fmt::print("Migration will take effect until: {}\n", constraint.until);
+  if (!constraint.until.empty() && !quiet)
+    pacemaker::write_line("Migration will take effect until: {}", constraint.until);
   bool prints_warnings = !quiet;
   return update_configuration(session, request.target.resource, [&] {
     auto change = build();
     if (std::exchange(prints_warnings, false))
-      for (const auto& warning : change.warnings) fmt::print("WARNING: {}\n", warning);
+      for (const auto& warning : change.warnings) pacemaker::write_line("WARNING: {}", warning);
     return std::move(change.operations);
   });
 }
@@ -93,9 +117,9 @@ edit::EditResult build_clear(const session::Session& session, const LocationRequ
       resources.emplace(xml::attribute_or(location, "rsc"));
   edit::EditResult change;
   for (const auto& id : resources) {
-    auto cleared =
-        edit::clear_move_constraints(edit_context_of(session, request),
-                                     {id, constraint.node, constraint.promoted, request.only_expired, wall_clock()});
+    auto cleared = edit::clear_move_constraints(
+        edit_context_of(session, request),
+        {id, constraint.node, constraint.promoted, request.only_expired, wall_clock(), request.force});
     change.add(std::move(cleared.operations));
     change.info.insert(change.info.end(), cleared.info.begin(), cleared.info.end());
   }
@@ -107,9 +131,11 @@ int apply_ban(session::Session& session, const LocationRequest& request) {
   edit::MoveRequest constraint;
   if (const auto ended = read_move_request(session, request, constraint)) return *ended;
   if (constraint.node.empty()) {
-    const auto node = only_active_node(active_nodes(session, request.target.resource), request.target.resource);
-    if (!node) return pacemaker::exit_usage;
-    constraint.node = *node;
+    const auto nodes = source_nodes(session, constraint.resource, /*only_promoted=*/false);
+    if (nodes.size() != 1)
+      return pacemaker::report_usage_error("crm_resource",
+                                           msg::pacemaker_tool::move_needs_node(constraint.resource, nodes.size()));
+    constraint.node = nodes.front().node;
   }
   return apply_move(session, request, constraint,
                     [&] { return edit::ban(edit_context_of(session, request), constraint); });
@@ -118,19 +144,22 @@ int apply_ban(session::Session& session, const LocationRequest& request) {
 }  // namespace
 
 std::vector<ActiveAt> active_nodes(const session::Session& session, const std::string& resource) {
-  const auto now = io::local_now();
-  const auto cluster = scheduler::read_cluster_state(session.document(), now.at, now.utc_offset);
+  const auto cluster = cluster_state_of(session);
+  const auto named = scheduler::find_resource(cluster, resource);
+  const bool is_bundle = named && cluster.resources[*named].kind == scheduler::ResourceKind::bundle;
   std::vector<ActiveAt> locations;
   for (std::uint32_t i = 0; i < cluster.instances.size(); ++i) {
     const scheduler::InstanceIndex at(i);
     const auto& instance = cluster.instances[at];
     bool matches = instance.name == resource;
     for (std::optional ancestor = instance.resource; ancestor; ancestor = cluster.resources[*ancestor].parent)
-      matches = matches || cluster.resources[*ancestor].id == resource;
+      matches = matches || cluster.resources[*ancestor].id == resource ||
+                (!named && fmt::format("{}:{}", cluster.resources[*ancestor].id, instance.number) == resource);
     if (!matches || instance.active.empty()) continue;
     const auto state = status::pacemaker::state_of(cluster, at);
     for (const auto node : state.nodes)
-      locations.push_back({std::string(cluster.nodes[node].name), state.role == "Promoted"});
+      locations.push_back(
+          {std::string(cluster.nodes[is_bundle ? host_of(cluster, node) : node].name), state.role == "Promoted"});
   }
   return locations;
 }
@@ -138,14 +167,18 @@ std::vector<ActiveAt> active_nodes(const session::Session& session, const std::s
 int locate(const Target& target, bool quiet) {
   const auto session = open_cib(target, Needs::resource);
   if (!session) return session.error();
-  const auto locations = active_nodes(*session, target.resource);
+  const auto locations = distinct_nodes(*session, target.resource);
+  const auto list = pacemaker::add_element(pacemaker::xml_result(), "nodes", {{"resource", target.resource}});
   for (const auto& at : locations) {
+    pacemaker::add_optional_attribute(pacemaker::add_text_element(list, "node", at.node), "state",
+                                      at.promoted ? "promoted" : "");
     if (quiet)
-      fmt::print("{}\n", at.node);
+      pacemaker::write_line("{}", at.node);
     else
-      fmt::print("resource {} is running on: {}{}\n", target.resource, at.node, at.promoted ? " Promoted" : "");
+      pacemaker::write_line("resource {} is running on: {}{}", target.resource, at.node,
+                            at.promoted ? " Promoted" : "");
   }
-  if (locations.empty()) fmt::print(stderr, "resource {} is NOT running\n", target.resource);
+  if (locations.empty() && !quiet) pacemaker::write_error(fmt::format("resource {} is NOT running", target.resource));
   return pacemaker::exit_ok;
 }
 
@@ -160,14 +193,13 @@ int move(const LocationRequest& request) {
   edit::MoveRequest constraint;
   if (const auto ended = read_move_request(*session, request, constraint)) return *ended;
   if (constraint.node.empty()) return apply_ban(*session, request);
-  const auto locations = active_nodes(*session, request.target.resource);
-  const bool is_there = std::any_of(locations.begin(), locations.end(), [&](const ActiveAt& at) {
-    return at.node == constraint.node && (at.promoted || !constraint.promoted);
-  });
+  constraint.promoted = is_for_promoted_role(*session, request);
+  const auto locations = source_nodes(*session, request.target.resource, constraint.promoted);
+  const bool is_there = locations.size() == 1 && locations.front().node == constraint.node;
   const bool force = request.force;
   if (is_there && !force) {
-    fmt::print(stderr, "crm_resource: {}\nError performing operation: Requested item already exists\n",
-               msg::pacemaker_tool::already_on_node(request.target.resource, constraint.node));
+    pacemaker::write_error(fmt::format("crm_resource: {}\nError performing operation: Requested item already exists",
+                                       msg::pacemaker_tool::already_on_node(request.target.resource, constraint.node)));
     return pacemaker::exit_exists;
   }
   return apply_move(*session, request, constraint, [&] {
@@ -189,13 +221,14 @@ int clear(const LocationRequest& request) {
   if (!session) return session.error();
   edit::MoveRequest constraint;
   if (const auto ended = read_move_request(*session, request, constraint)) return *ended;
+  constraint.promoted = is_for_promoted_role(*session, request);
   edit::EditResult change;
   const int code = update_configuration(*session, request.target.resource, [&] {
     change = build_clear(*session, request, constraint);
     return change.operations;
   });
   if (code == pacemaker::exit_ok && !request.quiet)
-    for (const auto& line : change.info) fmt::print("{}\n", line);
+    for (const auto& line : change.info) pacemaker::write_line("{}", line);
   return code;
 }
 

@@ -1,11 +1,16 @@
 // Finds the attribute sets in which a value takes effect, and reads or changes them.
 #include "cli/resource_admin/parameters.hpp"
 
+#include <algorithm>
 #include <vector>
 
 #include "cli/cib_admin/node_lookup.hpp"
+#include "cli/cib_admin/nvpairs.hpp"
+#include "cli/resource_admin/lookup.hpp"
 #include "cli/support/pacemaker_exit.hpp"
-#include "common/io/local_time.hpp"
+#include "cli/support/tool_output.hpp"
+#include "common/message/codes/tool_option.hpp"
+#include "common/xml/chars.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
@@ -29,29 +34,54 @@ cib::edit::PairOwner owner_of(const session::Session& session, const ParameterRe
   return owner;
 }
 
-/// Returns the resources whose attribute has to change for the command to take effect.
+bool is_clone_element(const pugi::xml_node& element) {
+  const std::string_view name = element.name();
+  return name == "clone" || name == "master";
+}
+
+/// Returns the resources whose attribute has to change for the command to take effect on `resource`.
 ///
-/// A cloned primitive keeps its meta attributes in the clone, and a member's own value overrides that of its group or
-/// clone. With `force` or a set ID, only the named resource changes.
-std::vector<cib::edit::PairOwner> owners_to_change(const session::Session& session, const ParameterRequest& request) {
-  const auto& name = request.name;
-  const auto named = owner_of(session, request, configured_id(request));
-  if (request.kind != ParameterKind::meta || request.force || request.set) return {named};
-  const std::string_view parent = named.node.parent().name();
-  const auto top = parent == "clone" || parent == "master" ? named.node.parent() : named.node;
-  std::vector owners{owner_of(session, request, xml::attribute_or(top, "id"))};
-  for (const auto& member : top.select_nodes(".//primitive | .//group")) {
-    auto owner = owner_of(session, request, xml::attribute_or(member.node(), "id"));
-    if (cib::edit::pair_value(owner, name)) owners.push_back(std::move(owner));
-  }
+/// A cloned resource keeps its meta attributes in the clone, unless it has its own value. A member's own value
+/// overrides that of its group. With `force` or an explicit ID, only the named resource changes.
+std::vector<cib::edit::PairOwner> owners_to_change(const session::Session& session, const ParameterRequest& request,
+                                                   const std::string& resource) {
+  const auto named = owner_of(session, request, resource);
+  if (request.kind != ParameterKind::meta || request.force || request.set || !request.id.empty()) return {named};
+  const auto sets_of = [&](const pugi::xml_node& element) {
+    return owner_of(session, request, xml::attribute_or(element, "id"));
+  };
+  const auto has_value = [&](const pugi::xml_node& element) {
+    return element && cib::edit::pair_value(sets_of(element), request.name);
+  };
+  if (const auto parent = named.node.parent(); is_clone_element(parent))
+    return {has_value(named.node) ? named : sets_of(parent)};
+  if (const auto child = named.node.child("primitive"); is_clone_element(named.node))
+    return {has_value(child) ? sets_of(child) : named};
+  std::vector owners{named};
+  for (const auto& member : named.node.children("primitive"))
+    if (has_value(member)) owners.push_back(sets_of(member));
   return owners;
+}
+
+/// Returns the named resource. With `recursive`, adds all resources that depend on it through positive colocations.
+std::vector<std::string> resources_to_change(const session::Session& session, const ParameterRequest& request) {
+  std::vector<std::string> ids{configured_id(request)};
+  if (!request.recursive || request.kind != ParameterKind::meta) return ids;
+  const auto cluster = cluster_state_of(session);
+  for (std::size_t i = 0; i < ids.size(); ++i)
+    for (const auto& colocation : cluster.colocations) {
+      const auto& dependent = cluster.resources[colocation.dependent];
+      if (cluster.resources[colocation.primary].id == ids[i] && colocation.score.value > 0 && dependent.element &&
+          std::find(ids.begin(), ids.end(), dependent.id) == ids.end())
+        ids.emplace_back(dependent.id);
+    }
+  return ids;
 }
 
 /// Returns the value that the scheduler uses, which may come from a template, a group, a clone, a rule or the defaults.
 std::optional<std::string> effective_value(const session::Session& session, const ParameterRequest& request) {
   const auto& name = request.name;
-  const auto now = io::local_now();
-  const auto cluster = scheduler::read_cluster_state(session.document(), now.at, now.utc_offset);
+  const auto cluster = cluster_state_of(session);
   const auto at = scheduler::find_resource(cluster, configured_id(request));
   if (!at) return std::nullopt;
   const auto& resource = cluster.resources[*at];
@@ -72,19 +102,13 @@ std::optional<std::string> effective_value(const session::Session& session, cons
   return std::nullopt;
 }
 
-struct PairIds {
-  std::string pair, set;
-};
-
-/// Returns the IDs of the nvpair `name` and of its set. If the pair does not exist, returns the IDs that it will get.
-PairIds ids_of(const cib::edit::PairOwner& owner, const std::string& name) {
-  const auto first = owner.node.child(owner.block.c_str());
-  const std::string set(first ? xml::attribute_or(first, "id") : std::string_view(owner.new_block_id));
-  for (const auto& block : owner.node.children(owner.block.c_str()))
-    for (const auto& pair : block.children("nvpair"))
-      if (xml::attribute_or(pair, "name") == name)
-        return {std::string(xml::attribute_or(pair, "id")), std::string(xml::attribute_or(block, "id"))};
-  return {set + "-" + name, set};
+std::optional<std::string> value_to_show(const session::Session& session, const ParameterRequest& request) {
+  const auto owner = owner_of(session, request, configured_id(request));
+  if (request.kind == ParameterKind::element)
+    return std::optional<std::string>(xml::attribute(owner.node, request.name));
+  auto value = request.set ? std::nullopt : effective_value(session, request);
+  if (!value) value = cib::edit::pair_value(owner, request.name);
+  return value;
 }
 
 /// The operations of a command, and the lines that report them.
@@ -93,44 +117,64 @@ struct ParameterChange {
   std::vector<std::string> lines;
 };
 
-ParameterChange build_set(const session::Session& session, const ParameterRequest& request, const std::string& value) {
-  const auto& name = request.name;
-  ParameterChange change;
-  for (const auto& owner : owners_to_change(session, request)) {
-    const auto ids = ids_of(owner, name);
-    for (auto& operation : cib::edit::set_pair(session.document(), owner, name, value))
-      change.operations.push_back(std::move(operation));
+/// Adds the change of one resource. Without a `value`, the attribute is deleted.
+Status add_nvpair_change(ParameterChange& change, const cib::Document& document, const cib::edit::PairOwner& owner,
+                         const cib_admin::NvpairKey& key, const std::optional<std::string>& value) {
+  const auto existing = cib_admin::find_one_nvpair(owner, key);
+  if (!existing) return pass(existing.error());
+  if (value) {
+    auto update = cib_admin::set_nvpair(document, owner, *existing, key, *value);
+    if (!update) return pass(update.error());
+    change.operations.push_back(std::move(update->operation));
+    change.lines.push_back(fmt::format("Set '{}' option: id={} set={} name={} value={}", owner.id, update->id,
+                                       update->set_id, key.name, *value));
+  } else if (*existing) {
+    change.operations.push_back(cib_admin::remove_nvpair(owner, *existing));
     change.lines.push_back(
-        fmt::format("Set '{}' option: id={} set={} name={} value={}", owner.id, ids.pair, ids.set, name, value));
+        fmt::format("Deleted '{}' option: id={} name={}", owner.id, xml::attribute_or(*existing, "id"), key.name));
   }
-  return change;
+  return {};
 }
 
-ParameterChange build_delete(const session::Session& session, const ParameterRequest& request) {
-  const auto& name = request.name;
+ParameterChange element_change(const pugi::xml_node& resource, const std::string& name,
+                               const std::optional<std::string>& value) {
+  pugi::xml_document copy;
+  auto element = copy.append_copy(resource);
+  if (value)
+    xml::set_attribute(element, name, *value);
+  else
+    element.remove_attribute(name.c_str());
+  return {{{cib::Verb::replace, xml::path_of(resource), xml::print(element, xml::Style::compact)}},
+          {value ? fmt::format("Set attribute: name={} value={}", name, *value) : "Deleted attribute: " + name}};
+}
+
+Result<ParameterChange> build_change(const session::Session& session, const ParameterRequest& request,
+                                     const std::optional<std::string>& value) {
+  if (request.kind == ParameterKind::element)
+    return element_change(owner_of(session, request, configured_id(request)).node, request.name, value);
   ParameterChange change;
-  for (const auto& owner : owners_to_change(session, request))
-    for (auto& operation : cib::edit::unset_pair(owner, name)) {
-      change.operations.push_back(std::move(operation));
-      change.lines.push_back(
-          fmt::format("Deleted '{}' option: id={} name={}", owner.id, ids_of(owner, name).pair, name));
-    }
+  for (const auto& resource : resources_to_change(session, request))
+    for (const auto& owner : owners_to_change(session, request, resource))
+      if (auto added = add_nvpair_change(change, session.document(), owner, {request.name, request.id}, value); !added)
+        return pass(added.error());
   return change;
 }
 
 /// Sets the attribute, or deletes it if there is no `value`. Returns the exit code.
 int change_parameter(const ParameterRequest& request, const std::optional<std::string>& value) {
+  if (request.name.empty() || (request.kind == ParameterKind::element && !xml::is_ncname(request.name)))
+    return pacemaker::report_usage_error("crm_resource", msg::tool_option::invalid_attribute_name(request.name));
   const auto id = configured_id(request);
   auto session = open_cib({id, request.target.root}, Needs::resource);
   if (!session) return session.error();
-  std::vector<std::string> lines;
+  Result<ParameterChange> change;
   const int code = update_configuration(*session, id, [&] {
-    auto change = value ? build_set(*session, request, *value) : build_delete(*session, request);
-    lines = std::move(change.lines);
-    return std::move(change.operations);
+    change = build_change(*session, request, value);
+    return change ? change->operations : std::vector<cib::Operation>();
   });
+  if (!change) return pacemaker::report("crm_resource", change.error());
   if (code == pacemaker::exit_ok && !request.quiet)
-    for (const auto& line : lines) fmt::print("{}\n", line);
+    for (const auto& line : change->lines) pacemaker::write_line("{}", line);
   return code;
 }
 
@@ -140,12 +184,14 @@ int show_parameter(const ParameterRequest& request) {
   const auto id = configured_id(request);
   const auto session = open_cib({id, request.target.root}, Needs::resource);
   if (!session) return session.error();
-  auto value = request.set ? std::nullopt : effective_value(*session, request);
-  if (!value) value = cib::edit::pair_value(owner_of(*session, request, id), request.name);
-  if (value)
-    fmt::print("{}\n", *value);
-  else
-    fmt::print(stderr, "Attribute '{}' not found for '{}'\n", request.name, id);
+  const auto value = value_to_show(*session, request);
+  if (!value) {
+    pacemaker::write_error(fmt::format("Attribute '{}' not found for '{}'", request.name, id));
+    return pacemaker::exit_ok;
+  }
+  pacemaker::write_line("{}", *value);
+  const auto list = pacemaker::add_element(pacemaker::xml_result(), "list", {{"name", "attributes"}, {"count", "1"}});
+  pacemaker::add_optional_attribute(pacemaker::add_text_element(list, "item", *value), "name", request.name);
   return pacemaker::exit_ok;
 }
 

@@ -10,8 +10,8 @@
 
 namespace relevo::cli::resource_admin {
 
-/// The kinds of attribute sets that a resource has.
-enum class ParameterKind : std::uint8_t { instance, meta, utilization };
+/// The kinds of attribute sets that a resource has. `element` means the XML attributes of the resource itself.
+enum class ParameterKind : std::uint8_t { instance, meta, utilization, element };
 
 /// Selects one attribute of a resource.
 struct ParameterRequest {
@@ -20,8 +20,10 @@ struct ParameterRequest {
   std::string name{};
   std::optional<std::string> set{};  ///< the ID of the attribute set
   std::string node{};                ///< the node for which rules are evaluated; empty means the local node
-  bool force = false;  ///< change a meta attribute only in the named resource, and not in its clone or members
-  bool quiet = false;  ///< do not report changes
+  bool force = false;      ///< change a meta attribute only in the named resource, and not in its clone or members
+  bool quiet = false;      ///< do not report changes
+  std::string id{};        ///< the XML ID of the nvpair
+  bool recursive = false;  ///< also set a meta attribute in the resources that are colocated with this one
 };
 
 /// Prints the value that the scheduler uses. A missing attribute is reported, but the exit code is 0.

@@ -2,10 +2,12 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 
 #include "cli/resource_admin/target.hpp"
+#include "resmgr/metadata/catalogue.hpp"
 
 namespace relevo::cli::resource_admin {
 
@@ -14,10 +16,14 @@ enum class AgentAction : std::uint8_t { start, stop, promote, demote, monitor, v
 
 /// The parameters of run_agent().
 struct AgentRequest {
-  Target target{};  ///< must be a primitive
+  Target target{};  ///< a primitive, or a clone of one
   AgentAction action = AgentAction::monitor;
-  std::string check_level{};             ///< OCF_CHECK_LEVEL, unless it is empty
-  std::optional<std::string> timeout{};  ///< a duration such as `30s`
+  std::string check_level{};                       ///< OCF_CHECK_LEVEL, unless it is empty
+  std::optional<std::string> timeout{};            ///< a duration such as `30s`
+  bool trace = false;                              ///< make a shell agent print the commands that it runs
+  bool force = false;                              ///< start, promote or demote a clone even if it is active
+  std::map<std::string, std::string> overrides{};  ///< parameters that replace the configured ones
+  std::optional<metadata::Agent> agent{};          ///< run this agent instead of a configured resource
 };
 
 /// Runs the agent on this node without notifying the cluster, and prints its output.

@@ -1,24 +1,36 @@
 // Opens the CIB for a resource command, and applies changes while the resource exists.
 #include "cli/resource_admin/target.hpp"
 
+#include "cli/resource_admin/lookup.hpp"
 #include "cli/support/pacemaker_exit.hpp"
+#include "cli/support/tool_output.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
 #include "resmgr/edit/lookup.hpp"
 
 namespace relevo::cli::resource_admin {
+namespace {
+
+bool is_instance_name(const session::Session& session, const std::string& name) {
+  const auto cluster = cluster_state_of(session);
+  const auto resource = find_named_resource(cluster, name);
+  return resource && !cluster.resources[*resource].orphan;
+}
+
+}  // namespace
 
 tl::expected<session::Session, int> open_cib(const Target& target, Needs needs) {
   const auto& id = target.resource;
   if (needs == Needs::resource && id.empty()) {
-    fmt::print(stderr, "crm_resource: Must supply a resource id with -r\n");
+    pacemaker::write_error("crm_resource: Must supply a resource id with -r");
     return tl::unexpected<int>(pacemaker::exit_usage);
   }
   auto session = session::Session::open_for_tool(target.root);
   if (!session) return tl::unexpected(pacemaker::report("crm_resource", session.error()));
   const auto& document = session->document();
   const bool known = id.empty() || edit::find_resource(document, id) ||
-                     (needs == Needs::optional_history && edit::has_history(document, id));
+                     (needs == Needs::optional_history && edit::has_history(document, id)) ||
+                     (needs != Needs::optional_history && is_instance_name(*session, id));
   if (needs != Needs::nothing && !known) return tl::unexpected(report_not_found("Resource", id));
   return std::move(*session);
 }
@@ -31,7 +43,8 @@ Result<Duration> time_limit(const std::optional<std::string>& text, Duration fal
 }
 
 int report_not_found(const char* what, const std::string& name) {
-  fmt::print(stderr, "crm_resource: {} '{}' not found\nError performing operation: No such object\n", what, name);
+  pacemaker::write_error(
+      fmt::format("crm_resource: {} '{}' not found\nError performing operation: No such object", what, name));
   return pacemaker::exit_no_such_object;
 }
 

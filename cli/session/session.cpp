@@ -8,7 +8,9 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/session/cib_input.hpp"
+#include "cli/session/file_access.hpp"
 #include "cli/session/plan_footer.hpp"
+#include "cli/session/user_file.hpp"
 #include "cli/support/process.hpp"
 #include "common/base/rng.hpp"
 #include "common/io/file.hpp"
@@ -17,9 +19,9 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/limits.hpp"
+#include "resmgr/cib/offline/file_change.hpp"
 #include "resmgr/client/protocol.hpp"
 #include "resmgr/status/plan_text.hpp"
-#include "cli/session/user_file.hpp"
 
 namespace relevo::cli::session {
 namespace {
@@ -48,6 +50,12 @@ void pause_after_conflict(int conflicts) {
   pause_for(std::chrono::milliseconds(random.between(0, std::min(conflicts * step_ms, longest_ms))));
 }
 
+Status write_cib_file(const std::string& file, const std::string& text) {
+  if (file == "-" || is_compressed(io::read_file(file).value_or("")))
+    return fail(ErrorKind::invalid, msg::session::source_read_only(file));
+  return write_user_file(file, text, 0600);
+}
+
 }  // namespace
 
 Result<Session> Session::open(const CibSource& source) { return open(source, FileConvention::pcs); }
@@ -74,7 +82,8 @@ Status Session::refresh() {
   auto document = cib::Document::parse(snapshot_.cib);
   if (!document) return in_context(document.error(), file_.empty() ? msg::session::live_cib() : verbatim(file_));
   document_ = std::move(*document);
-  return {};
+  const auto policy = client_ ? std::nullopt : file_policy(snapshot_.cib);
+  return policy ? policy->remove_unreadable(document_.root()) : Status{};
 }
 
 Status Session::read_cluster() {
@@ -154,14 +163,20 @@ Status Session::write(const cib::Change& change) {
 }
 
 Status Session::write_file(const cib::Change& change) {
+  // With ACLs, document_ lacks the unreadable elements, so the change must be applied to the text of the file.
+  if (const auto policy = file_policy(snapshot_.cib); policy || convention_ == FileConvention::pacemaker) {
+    const auto text = cib::offline::change_file_text(snapshot_.cib, change, policy);
+    if (!text) return pass(text.error());
+    if (!*text) return {};
+    if (auto written = write_cib_file(file_, **text); !written) return written;
+    return refresh();
+  }
   auto applied = cib::apply_within_limits(document_, change);
   if (!applied) return pass(applied.error());
   keep_last_change(document_, applied->document);
   document_ = std::move(applied->document);
   if (!applied->changed) return {};
-  if (file_ == "-" || is_compressed(io::read_file(file_).value_or("")))
-    return fail(ErrorKind::invalid, msg::session::source_read_only(file_));
-  return write_user_file(file_, document_.text(), 0600);
+  return write_cib_file(file_, document_.text());
 }
 
 bool Session::is_conflict(const cib::GuardedChange& change, const Error& refusal) {

@@ -21,8 +21,10 @@
 #include "common/io/local_time.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
+#include "common/xml/parse.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
+#include "resmgr/cib/offline/schema_version.hpp"
 #include "resmgr/explain/inject.hpp"
 #include "resmgr/explain/simulate_plan.hpp"
 #include "resmgr/model/clamp_timestamp.hpp"
@@ -34,7 +36,7 @@
 namespace relevo::cli::simulation {
 namespace {
 
-constexpr int exit_usage = 64, exit_data = 65, exit_no_input = 66, exit_cannot_write = 73;
+constexpr int exit_usage = 64, exit_data = 65, exit_no_input = 66, exit_cannot_write = 73, exit_config = 78;
 
 /// Prints an error and returns `code`.
 int report_error(int code, const UserMessage& what) {
@@ -110,8 +112,28 @@ class Simulation {
   }
 
  private:
+  /// Returns the input file, which can be a shadow CIB. An empty result means the running cluster.
+  [[nodiscard]] std::string input_file() const {
+    return request_.live || request_.file.empty() ? session::selected_file() : request_.file;
+  }
+
+  /// Handles an input that is not a valid CIB. As in Pacemaker 2, a CIB that names no schema may have unknown values.
+  std::optional<int> load_without_schema(const Error& error) {
+    const auto problem = msg::general::context(request_.file.empty() ? "CIB" : request_.file, error.reason);
+    const auto tree = xml::parse(session::read_input(input_file()).value_or(""));
+    const auto root = tree ? (*tree)->child("cib") : pugi::xml_node();
+    if (!root) return report_error(exit_data, problem);
+    if (!root.attribute("validate-with")) xml::set_attribute(root, "validate-with", "none");
+    auto document = cib::Document::parse(xml::print(root));
+    if (!document) return report_error(exit_config, problem);
+    fmt::print(stderr, "warning: {}\n", problem);
+    document_ = std::move(*document);
+    document_.root().remove_attribute("validate-with");
+    return {};
+  }
+
   std::optional<int> load() {
-    const auto file = request_.live || request_.file.empty() ? session::selected_file() : request_.file;
+    const auto file = input_file();
     auto snapshot = session::read_snapshot({file, request_.root});
     if (!snapshot) return report_error(exit_no_input, snapshot.error().reason);
     auto text = std::exchange(snapshot->cib, {});
@@ -119,10 +141,12 @@ class Simulation {
     // take() consumes the text. It must be kept if the result is saved, so that its comments can be restored.
     if (request_.in_place || !request_.save_output.empty()) original_ = text;
     auto document = cib::Document::take(std::move(text));
-    if (!document)
-      return report_error(
-          exit_data, msg::general::context(request_.file.empty() ? "CIB" : request_.file, document.error().reason));
-    document_ = std::move(*document);
+    if (document)
+      document_ = std::move(*document);
+    else if (const auto code = load_without_schema(document.error()))
+      return code;
+    if (const auto schema = cib::offline::schema_version(document_); !schema && !file.empty())
+      return report_error(exit_config, schema.error().reason);
     if (!request_.quorum.empty()) {
       const auto quorate = parse_bool(request_.quorum);
       if (!quorate) return report_error(exit_usage, msg::pacemaker_tool::not_a_boolean(request_.quorum));
@@ -318,11 +342,12 @@ class Simulation {
     const auto result = [&] { return session::text_with_comments(document_, original_); };
     if (!save(request_.save_output, result)) return exit_cannot_write;
     if (!request_.in_place) return std::nullopt;
-    if (request_.file == "-" || request_.file.empty()) {
+    const auto file = input_file();
+    if (file == "-" || file.empty()) {
       fmt::print(stderr, "warning: {}\n", msg::pacemaker_tool::in_place_without_file());
       return std::nullopt;
     }
-    const auto written = replace_input_file(request_.file, result());
+    const auto written = replace_input_file(file, result());
     return written ? std::nullopt : std::optional(report_error(exit_cannot_write, written.error().reason));
   }
 

@@ -13,18 +13,23 @@ namespace relevo::cli::pacemaker {
 enum Exit : int {
   exit_ok = 0,
   exit_error = 1,
+  exit_invalid_parameter = 2,
   exit_unimplemented = 3,
   exit_permission = 4,
   exit_usage = 64,
   exit_data = 65,
   exit_no_input = 66,
+  exit_software = 70,
   exit_io = 74,
   exit_try_again = 75,
   exit_config = 78,
   exit_disconnected = 102,
+  exit_too_old = 103,
   exit_no_such_object = 105,
   exit_no_quorum = 106,
+  exit_unsafe = 107,
   exit_exists = 108,
+  exit_multiple = 109,
   exit_timeout = 124,
 };
 
@@ -34,6 +39,7 @@ enum Exit : int {
 /// An exit code and its description.
 struct ExitText {
   int code;
+  const char* name;  ///< the symbolic name that `crm_error --name` prints
   const char* text;
 };
 /// Returns all exit codes with their descriptions.

@@ -109,7 +109,8 @@ EditResult clear_move_constraints(const EditContext& context, const ClearRequest
     const auto node = node_of(location);
     const bool is_move_constraint =
         id == prefer_id(wanted.resource) || id == ban_id(wanted.resource, std::string(node));
-    if (!is_move_constraint || (!wanted.node.empty() && node != wanted.node)) continue;
+    const bool is_any_node = wanted.node.empty() || (wanted.any_move && id == prefer_id(wanted.resource));
+    if (!is_move_constraint || (!is_any_node && node != wanted.node)) continue;
     if (wanted.promoted && xml::attribute_or(location, "role") != "Promoted") continue;
     if (wanted.only_expired && !has_expired(location, wanted.now)) continue;
     remove_location_if_exists(change, context.document, id);

@@ -34,6 +34,7 @@ struct ClearRequest {
   bool promoted = false;      ///< only constraints for the promoted role
   bool only_expired = false;  ///< only constraints that have expired at `now`
   WallTime now{};
+  bool any_move = false;  ///< also the cli-prefer constraint for another node
 };
 /// Removes constraints that prefer() and ban() created (`resource clear`). Lists each one in `info`.
 [[nodiscard]] EditResult clear_move_constraints(const EditContext& context, const ClearRequest& wanted);

@@ -238,11 +238,12 @@ Result<RunResult> run(const Run& run) {
                             {"PATH", links + ":" + agent_search_path},
                             {"HA_SBIN_DIR", links},
                             {"HA_LOGFACILITY", "none"},
-                            {"HA_RSCTMP", io::find_root({}).prefix + "/run/resource-agents"},
+                            {"HA_RSCTMP", io::find_root(run.root).prefix + "/run/resource-agents"},
                             {"OCF_RESKEY_CRM_meta_timeout", std::to_string(to_ms(run.timeout))}});
   for (const auto& [name, value] : run.parameters)
     spec->environment[name == "OCF_CHECK_LEVEL" ? name : "OCF_RESKEY_" + name] = value;
-  add_agent_variables(spec->environment, io::find_root({}).prefix);
+  if (run.trace) spec->environment.insert({{"OCF_TRACE_RA", "1"}, {"OCF_TRACE_FILE", "/dev/stderr"}});
+  add_agent_variables(spec->environment, io::find_root(run.root).prefix);
   spec->timeout = run.timeout;
   auto result = io::run_and_wait(*spec);
   if (!result.started) return fail(ErrorKind::not_found, msg::general::context(to_string(run.agent), result.error));

@@ -44,6 +44,8 @@ struct Run {
   std::string action;                             ///< start, monitor, validate-all and so on
   std::map<std::string, std::string> parameters;  ///< may include OCF_CHECK_LEVEL
   Duration timeout = std::chrono::seconds(60);
+  std::string root{};  ///< the value of --root
+  bool trace = false;  ///< make a shell agent print its commands on standard error
 };
 /// The exit code and the output of the agent.
 struct RunResult {

@@ -6,6 +6,7 @@
 #include "cli/cluster_admin/corosync_commands.hpp"
 #include "cli/compat/corosync/programs.hpp"
 #include "cli/compat/tool/command_line.hpp"
+#include "cli/compat/tool/no_effect.hpp"
 #include "cli/reports/cfg_text.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/corosync_tool.hpp"
@@ -94,6 +95,7 @@ int act(RingDaemon& daemon, const std::string& action, const tool::Arguments& ar
 int cfgtool(const std::vector<std::string>& args) {
   tool::Arguments arguments;
   if (const auto ended = line.parse(args, arguments)) return *ended;
+  tool::warn_of_no_effect(arguments, {"force"});
   if (arguments.has("version")) return line.show_version();
   std::string action;
   for (const std::string name : {"status", "nodes", "reload", "reopen", "kill", "address", "shutdown"}) {

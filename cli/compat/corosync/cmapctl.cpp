@@ -11,6 +11,7 @@
 #include "cli/compat/corosync/cmap_text.hpp"
 #include "cli/compat/corosync/programs.hpp"
 #include "cli/compat/tool/command_line.hpp"
+#include "cli/compat/tool/no_effect.hpp"
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/corosync_tool.hpp"
@@ -196,6 +197,7 @@ Status check(const tool::Arguments& arguments) {
 int cmapctl(const std::vector<std::string>& args) {
   tool::Arguments arguments;
   if (const auto ended = line.begin(args, arguments)) return *ended;
+  tool::warn_of_no_effect(arguments, {"binary"});
   if (const auto ok = check(arguments); !ok) {
     fmt::print(stderr, "{}\n", ok.error().message);
     return tool::corosync_failed;

@@ -2,94 +2,160 @@
 // Resource agents use it to publish measurements.
 #include <map>
 
+#include "cli/cib_admin/attributes.hpp"
 #include "cli/cib_admin/node_lookup.hpp"
+#include "cli/compat/pacemaker/option_value.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
-#include "cli/compat/tool/command_line.hpp"
+#include "cli/compat/pacemaker/tools.hpp"
 #include "cli/session/session.hpp"
+#include "cli/support/output.hpp"
 #include "cli/support/pacemaker_exit.hpp"
+#include "cli/support/tool_output.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
+#include "common/message/codes/tool_option.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/model/pattern.hpp"
 
 namespace relevo::cli::pacemaker {
 namespace {
 
-constexpr const char* attrd_usage =
-    "Usage: attrd_updater -n NAME (-U VALUE | -Q | -D) [-N NODE | -A]\n"
-    "  -n, --name NAME        Select the transient node attribute\n"
-    "  -U, --update VALUE     Set the attribute to VALUE (aliases: -v, -B)\n"
-    "  -Q, --query            Print the value of the attribute\n"
-    "  -D, --delete           Delete the attribute\n"
-    "  -N, --node NODE        Select the node (default: this node)\n"
-    "  -A, --all              With -Q, print the value on every node\n"
-    "  -d, --delay TIME       Wait this long for further changes before the cluster acts on the new value\n"
-    "  -p, --private          Keep a new attribute out of the CIB, so that it does not affect resources\n"
-    "  -s, --set ID           Ignored; accepted for compatibility\n"
-    "  -l, --lifetime TIME    Ignored; accepted for compatibility\n"
-    "  -R, --refresh          Ignored; accepted for compatibility\n"
-    "  -Y, --update-delay     Ignored; accepted for compatibility\n"
-    "      --root DIR         Use DIR instead of / as the root directory\n"
-    "  -h, --help             Show this help and exit\n";
+struct TransientValue {
+  std::string value;
+  bool is_utilization = false;
+};
+using TransientValues = std::map<std::string, TransientValue>;
 
-const std::vector<tool::Option>& attrd_options() {
-  static const std::vector<tool::Option> all{{'n', "name", true},    {'U', "update", true},
-                                             {'v', "update", true},  {'B', "update-both", true},
-                                             {'Y', "update-delay"},  {'Q', "query"},
-                                             {'D', "delete"},        {'R', "refresh"},
-                                             {'N', "node", true},    {'A', "all"},
-                                             {'d', "delay", true},   {'s', "set", true},
-                                             {'S', "section", true}, {'l', "lifetime", true},
-                                             {'p', "private"},       {'q', "quiet"},
-                                             {'V', "verbose"},       {0, "root", true},
-                                             {'h', "help"},          {'?', "help"}};
-  return all;
-}
-
-/// Prints the attribute's value on `only_node`, or on all nodes if that is empty. Returns the exit code.
-int print_values(const session::Session& session, const std::string& name, const std::string& only_node) {
-  std::map<std::string, std::string> values;  // by node
-  for (const auto& state : session.document().section("status").children("node_state")) {
-    const std::string node(xml::attribute_or(state, "uname"));
-    if (const auto value = cib_admin::transient_value(session.document(), node, name); value && *value)
-      values[node] = **value;
-  }
+/// Returns the transient attributes, including the private ones, by node and then by name.
+std::map<std::string, TransientValues> transient_attributes(const session::Session& session) {
+  std::map<std::string, TransientValues> by_node;
+  for (const auto& state : session.document().section("status").children("node_state"))
+    for (const auto& set : state.child("transient_attributes").children())
+      for (const auto& nvpair : set.children("nvpair"))
+        by_node[state.attribute("uname").value()].emplace(
+            xml::attribute_or(nvpair, "name"),
+            TransientValue{nvpair.attribute("value").value(), std::string_view(set.name()) == "utilization"});
   for (const auto& attribute : session.private_attributes())
-    if (attribute.name == name) values[attribute.node] = attribute.value;
-  if (!values.empty()) {
-    // Once any node has the attribute, Pacemaker gives an empty value for the others.
-    if (!only_node.empty()) values.try_emplace(only_node);
-    for (const auto& [node, value] : values)
-      if (only_node.empty() || node == only_node)
-        fmt::print("name=\"{}\" host=\"{}\" value=\"{}\"\n", name, node, value);
-    return exit_ok;
-  }
-  fmt::print(stderr, "Could not query value of {}: attribute does not exist\n", name);
-  return exit_config;
+    by_node[attribute.node][attribute.name] = {attribute.value};
+  return by_node;
 }
+
+Status check_attrd_options(const tool::Arguments& arguments) {
+  if (arguments.has("pattern") && arguments.has("name")) return fail(msg::pacemaker_tool::name_with_pattern());
+  if (!arguments.has("pattern") && arguments.value("name").empty())
+    return fail(msg::pacemaker_tool::attribute_name_missing());
+  if (!parse_duration(arguments.value("delay", "0")))
+    return fail(msg::pacemaker_tool::invalid_delay(arguments.value("delay")));
+  if (const auto lifetime = arguments.value("lifetime", "reboot"); section_of(lifetime) != "status")
+    print_warning(msg::tool_option::no_effect("--lifetime " + lifetime));
+  return check_attribute_wait(arguments);
+}
+
+int query_transient(const tool::Arguments& arguments) {
+  if (const auto valid = check_attrd_options(arguments); !valid)
+    return report_usage_error("attrd_updater", valid.error().reason);
+  const auto session = session::Session::open_for_tool(arguments.value("root"));
+  if (!session) return report("attrd_updater", session.error());
+  const auto name = arguments.value("name");
+  std::map<std::string, std::string> values;  // by node
+  for (const auto& [node, attributes] : transient_attributes(*session))
+    if (const auto found = attributes.find(name); found != attributes.end()) values[node] = found->second.value;
+  if (values.empty()) {
+    write_error(fmt::format("Could not query value of {}: attribute does not exist", name));
+    return exit_config;
+  }
+  // Once any node has the attribute, Pacemaker gives an empty value for the others.
+  if (const auto node = cib_admin::node_name(*session, arguments.value("node"));
+      !arguments.has("all") && (session->live() || arguments.has("node")))
+    values = {{node, values[node]}};
+  for (const auto& [node, value] : values) {
+    write_line("name=\"{}\" host=\"{}\" value=\"{}\"", name, node, value);
+    add_element(xml_result(), "attribute", {{"name", name}, {"value", value}, {"host", node}});
+  }
+  return exit_ok;
+}
+
+/// Returns the attributes of a node that --name or --pattern selects. An existing attribute keeps its kind.
+Result<TransientValues> attributes_to_change(TransientValues existing, const tool::Arguments& arguments) {
+  if (!arguments.has("pattern"))
+    return TransientValues{*existing
+                                .emplace(arguments.value("name"),
+                                         TransientValue{"", arguments.has("utilization") && !arguments.has("private")})
+                                .first};
+  const auto pattern = model::Pattern::compile(arguments.value("pattern"));
+  if (!pattern) return in_context(pattern.error(), "--pattern");
+  std::erase_if(existing, [&](const auto& attribute) { return !pattern->matches(attribute.first); });
+  return existing;
+}
+
+int update_transient(const tool::Arguments& arguments) {
+  if (const auto valid = check_attrd_options(arguments); !valid)
+    return report_usage_error("attrd_updater", valid.error().reason);
+  auto session = session::Session::open_for_tool(arguments.value("root"));
+  if (!session) return report("attrd_updater", session.error());
+  const auto node = cib_admin::node_name(*session, arguments.value("node"));
+  const auto selected = attributes_to_change(transient_attributes(*session)[node], arguments);
+  if (!selected) return report("attrd_updater", selected.error());
+  const auto value = option_value(arguments, "update");
+  const auto delay = *parse_duration(arguments.value("delay", "0"));
+  for (const auto& [name, attribute] : *selected) {
+    if (attribute.is_utilization && delay.count() > 0)
+      print_warning(msg::tool_option::no_effect_with("--delay", "--utilization"));
+    const auto done =
+        attribute.is_utilization
+            ? cib_admin::change_attribute(
+                  *session, {.section = "status", .node = node, .utilization = true, .name = name, .quiet = true},
+                  value)
+            : session->set_transient(node, name, value, delay, arguments.has("private"));
+    if (!done) return report("attrd_updater", done.error());
+  }
+  return exit_ok;
+}
+
+/// Implements --refresh and --update-delay. The CIB always has the current values, and each update has its own delay.
+int warn_of_attrd_command(const tool::Arguments& arguments) {
+  print_warning(msg::tool_option::no_effect(arguments.has("update-delay") ? "--update-delay" : "--refresh"));
+  return exit_ok;
+}
+
+constexpr tool::ToolCommand attrd_commands[] = {
+    {{"-U, --update VALUE", "Set the attribute to VALUE (aliases: -v, -B, --update-both)", "-v -B --update-both"},
+     "name pattern node delay private utilization wait lifetime",
+     update_transient},
+    {{"-Q, --query", "Print the value of the attribute"},
+     "name node all private utilization lifetime",
+     query_transient},
+    {{"-D, --delete", "Delete the attribute"},
+     "name pattern node delay private utilization wait lifetime",
+     update_transient},
+    {{"-Y, --update-delay", ""}, "name pattern delay", warn_of_attrd_command},
+    {{"-R, --refresh", ""}, "", warn_of_attrd_command}};
+
+constexpr tool::ToolOption attrd_options[] = {
+    {"-n, --name NAME", "Select the attribute"},
+    {"-P, --pattern REGEX", "With -U or -D, select the attributes whose names match"},
+    {"-N, --node NODE", "Select the node (default: this node)"},
+    {"-A, --all", "With -Q, print the value on every node"},
+    {"-d, --delay TIME", "Wait this long for further changes before the cluster acts on the new value"},
+    {"-p, --private", "Keep a new attribute out of the CIB, so that it does not affect resources"},
+    {"-z, --utilization", "Create a new attribute as a utilization attribute"},
+    attribute_wait_option,
+    {"-l, --lifetime TIME", "Accept reboot, which is the only lifetime", "-S --section"},
+    {"-s, --set ID", ""},
+    {"-q, --quiet", quiet_option.help}};
 
 }  // namespace
 
-int attrd_updater(const std::vector<std::string>& args) {
-  tool::Arguments arguments;
-  if (const auto ended =
-          tool::CommandLine{"attrd_updater", attrd_usage, attrd_options, exit_usage}.begin(args, arguments))
-    return *ended;
-  const bool updates = arguments.has("update") || arguments.has("update-both");
-  // --refresh and --update-delay are accepted for compatibility and have no effect.
-  if (arguments.has("refresh") || (arguments.has("update-delay") && !updates)) return exit_ok;
-  if (arguments.value("name").empty() || updates + arguments.has("query") + arguments.has("delete") != 1)
-    return report_usage_error("attrd_updater", msg::pacemaker_tool::option_and_choice_required("-n", "-U, -Q, -D"),
-                              attrd_usage);
-  auto session = session::Session::open_for_tool(arguments.value("root"));
-  if (!session) return report("attrd_updater", session.error());
-  const auto name = arguments.value("name");
-  const auto node = cib_admin::node_name(*session, arguments.value("node"));
-  if (arguments.has("query")) return print_values(*session, name, arguments.has("all") ? "" : node);
-  const auto value = updates ? std::optional(arguments.value("update", arguments.value("update-both"))) : std::nullopt;
-  const auto delay = parse_duration(arguments.value("delay", "0"));
-  if (!delay) return report_usage_error("attrd_updater", msg::pacemaker_tool::invalid_delay(arguments.value("delay")));
-  const auto done = session->set_transient(node, name, value, *delay, arguments.has("private"));
-  return done ? exit_ok : report("attrd_updater", done.error());
-}
+const tool::Tool attrd_updater_tool{.name = "attrd_updater",
+                                    .introduction =
+                                        "Usage: attrd_updater COMMAND -n NAME [options]\n"
+                                        "Show, set or delete a transient node attribute.",
+                                    .commands = attrd_commands,
+                                    .options = attrd_options,
+
+                                    .conflict = tool::CommandConflict::first_in_table,
+                                    .refused_if_unused = "pattern query delete"};
+
+int attrd_updater(const std::vector<std::string>& args) { return tool::run(attrd_updater_tool, args); }
 
 }  // namespace relevo::cli::pacemaker

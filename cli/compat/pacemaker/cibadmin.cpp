@@ -1,164 +1,202 @@
 // cibadmin: queries and changes of the CIB as XML; see programs.hpp.
-#include <algorithm>
-#include <array>
+#include <unistd.h>
 
+#include <algorithm>
+#include <memory>
+
+#include "cli/compat/pacemaker/cibadmin_edit.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
-#include "cli/compat/tool/command_line.hpp"
+#include "cli/compat/pacemaker/tools.hpp"
 #include "cli/session/cib_input.hpp"
+#include "cli/session/file_access.hpp"
 #include "cli/session/session.hpp"
+#include "cli/support/output.hpp"
 #include "cli/support/pacemaker_exit.hpp"
-#include "common/base/text.hpp"
-#include "common/io/file.hpp"
+#include "cli/support/tool_output.hpp"
+#include "common/message/codes/cib.hpp"
+#include "common/message/codes/cib_access.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
+#include "common/message/codes/tool_option.hpp"
 #include "common/xml/parse.hpp"
 #include "common/xml/tree.hpp"
 #include "common/xml/xpath.hpp"
+#include "resmgr/cib/acl/access_text.hpp"
+#include "resmgr/cib/legacy_forms.hpp"
+#include "resmgr/cib/offline/file_change.hpp"
+#include "resmgr/cib/offline/schema_version.hpp"
+#include "resmgr/cib/offline/upgrade.hpp"
 #include "resmgr/cib/patch.hpp"
 #include "resmgr/model/digest.hpp"
 
 namespace relevo::cli::pacemaker {
 namespace {
 
-constexpr const char* usage =
-    "Usage: cibadmin COMMAND [options]\n"
-    "Query or change the CIB as XML.\n"
-    "Commands:\n"
-    "  -Q, --query            Print the CIB, one section (-o), or the matches of an XPath expression (-A)\n"
-    "  -C, --create           Add the input XML to the CIB\n"
-    "  -M, --modify           Merge the input XML into the element with the same name and ID\n"
-    "  -R, --replace          Replace the element with the same name and ID with the input XML\n"
-    "  -D, --delete           Delete the element that matches the input XML or the XPath expression\n"
-    "  -d, --delete-all       With -A, delete every matching element\n"
-    "  -E, --erase            Erase the configuration (requires --force)\n"
-    "                         Warning: this deletes all resources and constraints\n"
-    "  -B, --bump             Increment the epoch of the CIB\n"
-    "  -P, --patch            Apply a patch in the format of crm_diff\n"
-    "      --md5-sum          Print the MD5 digest of the input XML\n"
-    "  -a, --empty [SCHEMA]   Print an empty CIB\n"
-    "Options:\n"
-    "  -X, --xml-text XML     Use XML as the input\n"
-    "  -x, --xml-file FILE    Read the input from FILE\n"
-    "  -p, --xml-pipe         Read the input from standard input\n"
-    "  -o, --scope SECTION    Limit the command to one section of the CIB\n"
-    "  -A, --xpath XPATH      Select elements with an XPath expression\n"
-    "  -n, --no-children      With -Q, omit child elements\n"
-    "  -c, --allow-create     With -M, create the element if it does not exist\n"
-    "  -f, --force            Confirm --erase\n"
-    "  -l, --local            Ignored; accepted for compatibility\n"
-    "  -s, --sync-call        Ignored; accepted for compatibility\n"
-    "  -V, --verbose          Ignored; accepted for compatibility\n"
-    "      --root DIR         Use DIR instead of / as the root directory\n"
-    "  -h, --help             Show this help and exit\n";
+using tool::Arguments;
 
-const std::vector<tool::Option>& options() {
-  static const std::vector<tool::Option> all{
-      {'Q', "query"},          {'C', "create"},         {'M', "modify"},       {'R', "replace"},
-      {'D', "delete"},         {'d', "delete-all"},     {'E', "erase"},        {'B', "bump"},
-      {'P', "patch"},          {'u', "upgrade"},        {'5', "md5-sum"},      {'a', "empty", true, true},
-      {'X', "xml-text", true}, {'x', "xml-file", true}, {'p', "xml-pipe"},     {'o', "scope", true},
-      {'A', "xpath", true},    {'n', "no-children"},    {'c', "allow-create"}, {'f', "force"},
-      {'l', "local"},          {'V', "verbose"},        {'s', "sync-call"},    {'t', "timeout", true},
-      {0, "root", true},       {'h', "help"},           {'?', "help"}};
-  return all;
+/// Prints an error and returns the exit code. `call` is the name that Pacemaker's messages have for the command.
+int call_failed(const char* call, const Error& error) {
+  if (error.kind == ErrorKind::not_connected)
+    write_error("Could not connect to the CIB: " + error.message);
+  else
+    write_error(fmt::format("Call {} failed: {}", call, error.message));
+  if (!error.reason.find(msg::cib::target_required).empty()) return exit_no_such_object;
+  return !error.reason.find(msg::cib::duplicate_id).empty() ? exit_config : exit_code_of(error);
 }
 
-struct Command {
-  const char* option;
-  const char* call;  ///< as Pacemaker names it in messages
-};
-constexpr std::array<Command, 10> commands{{{"query", "cib_query"}, {"create", "cib_create"}, {"modify", "cib_modify"},
-                                            {"replace", "cib_replace"}, {"delete-all", "cib_delete"}, {"delete", "cib_delete"},
-                                            {"erase", "cib_erase"}, {"bump", "cib_bump"}, {"patch", "cib_apply_diff"},
-                                            {"upgrade", "cib_upgrade"}}};
-
-int call_failed(const Command& command, const Error& error) {
-  if (error.kind == ErrorKind::not_connected) {
-    fmt::print(stderr, "Could not connect to the CIB: {}\n", error.message);
-    return exit_disconnected;
+/// Opens the CIB with the rights of --user.
+Result<session::Session> open_session(const Arguments& arguments) {
+  if (arguments.has("user")) {
+    if (session::selected_file().empty()) return fail(ErrorKind::unsupported, msg::cib_access::user_needs_file());
+    session::select_user(arguments.value("user"));
   }
-  fmt::print(stderr, "Call {} failed: {}\n", command.call, error.message);
-  return exit_code_of(error);
+  return session::Session::open_for_tool(arguments.value("root"));
 }
 
-Error no_such_object() { return {msg::pacemaker_tool::no_such_object(), ErrorKind::not_found}; }
+/// Returns the XPath expression or the section. An empty result means the whole CIB.
+std::string target_of(const Arguments& arguments) {
+  if (arguments.has("xpath") && arguments.has("scope"))
+    print_warning(msg::tool_option::no_effect_with("--scope", "--xpath"));
+  const auto target = arguments.value("xpath", arguments.value("scope"));
+  return target == "all" ? "" : target;
+}
 
-void print(const pugi::xml_node& node, bool without_children) {
-  if (!without_children) return fmt::print("{}", xml::print(node));
-  pugi::xml_document copy;
-  auto alone = copy.append_copy(node);
-  alone.remove_children();
-  fmt::print("{}", xml::print(alone));
+bool has_input(const Arguments& arguments) {
+  return arguments.has("xml-text") || arguments.has("xml-file") || arguments.has("xml-pipe");
+}
+
+/// Parses the XML that comes with the command. Without input, the document is empty. Errors: invalid.
+Result<std::unique_ptr<pugi::xml_document>> read_xml_input(const Arguments& arguments) {
+  if (!has_input(arguments)) return std::make_unique<pugi::xml_document>();
+  if (arguments.has("xml-text")) return xml::parse(arguments.value("xml-text"));
+  const auto text =
+      arguments.has("xml-file") ? session::read_input(arguments.value("xml-file")) : session::read_xml_argument();
+  if (!text) return fail(ErrorKind::invalid, text.error().reason);
+  return xml::parse(*text);
+}
+
+/// Returns the elements that --scope or --xpath selects. Errors: not_found, if there is none.
+Result<std::vector<pugi::xml_node>> select_elements(const cib::Document& document, const Arguments& arguments) {
+  const auto target = target_of(arguments);
+  if (arguments.has("xpath")) {
+    auto matches = xml::select(document.root().root(), target);
+    if (matches && matches->empty()) return fail(ErrorKind::not_found, msg::pacemaker_tool::no_such_object());
+    return matches;
+  }
+  if (const auto section = target.empty() ? document.root() : document.section(target)) return std::vector{section};
+  return fail(ErrorKind::not_found, msg::pacemaker_tool::no_such_section(target));
 }
 
 /// One match is printed as it is, several inside an element of their own.
-Status query_xpath(const session::Session& session, const tool::Arguments& arguments) {
-  const auto hits = xml::select(session.document().root().root(), arguments.value("xpath"));
-  if (!hits) return pass(hits.error());
-  if (hits->empty()) return pass(no_such_object());
-  const bool alone = arguments.has("no-children");
-  if (hits->size() == 1) {
-    print(hits->front(), alone);
-    return {};
+std::string query_text(const std::vector<pugi::xml_node>& elements, const Arguments& arguments) {
+  if (arguments.has("node-path")) {
+    std::string paths;
+    for (const auto& element : elements) paths += xml::path_of(element) + "\n";
+    return paths;
   }
-  pugi::xml_document all;
-  auto list = all.append_child("xpath-query");
-  for (const auto& hit : *hits) {
-    auto copy = list.append_copy(hit);
-    if (alone) copy.remove_children();
+  const bool has_children = !arguments.has("no-children");
+  if (elements.size() == 1 && has_children) return xml::print(elements.front());
+  pugi::xml_document result;
+  auto parent = elements.size() == 1 ? result.root() : result.append_child("xpath-query");
+  for (const auto& element : elements) {
+    auto copy = parent.append_copy(element);
+    if (!has_children) copy.remove_children();
   }
-  fmt::print("{}", xml::print(list));
-  return {};
+  return xml::print(result);
 }
 
-Status query(const session::Session& session, const tool::Arguments& arguments) {
-  if (arguments.has("xpath")) return query_xpath(session, arguments);
-  const auto scope = arguments.value("scope", "cib");
-  const auto section = session.document().section(scope);
-  if (!section) return fail(ErrorKind::not_found, msg::pacemaker_tool::no_such_section(scope));
-  print(section, arguments.has("no-children"));
-  return {};
+int write_query(const cib::Document& document, const Arguments& arguments) {
+  const auto elements = select_elements(document, arguments);
+  if (!elements) return call_failed("cib_query", elements.error());
+  write_document(query_text(*elements, arguments));
+  return exit_ok;
 }
 
-/// The XML that comes with the command; empty when none was given.
-Result<std::string> given_xml(const tool::Arguments& arguments) {
-  if (arguments.has("xml-text")) return arguments.value("xml-text");
-  if (arguments.has("xml-file")) return io::read_file(arguments.value("xml-file"));
-  if (arguments.has("xml-pipe")) return session::read_xml_argument();
-  return std::string();
+std::optional<cib::acl::Notation> access_notation(std::string_view name) {
+  using cib::acl::Notation;
+  if (name.empty() || name == "auto") name = ::isatty(STDOUT_FILENO) == 1 ? "color" : "text";
+  if (name == "text") return Notation::text;
+  if (name == "color") return Notation::color;
+  return name == "namespace" ? std::optional(Notation::xml_namespace) : std::nullopt;
 }
 
-Result<cib::Operation> operation_of(const std::string& verb, const tool::Arguments& arguments) {
-  auto text = given_xml(arguments);
-  if (!text) return pass(text.error());
-  cib::Operation operation;
-  operation.target = arguments.value("xpath", arguments.value("scope"));
-  operation.xml = std::move(*text);
-  operation.allow_create = arguments.has("allow-create");
-  const bool by_path = arguments.has("xpath");
-  const bool removes = verb == "delete" || verb == "delete-all";
-  const bool alone = verb == "erase" || verb == "bump" || (removes && by_path);
-  if (operation.xml.empty() && !alone) return fail(ErrorKind::invalid, msg::pacemaker_tool::xml_required(verb));
-  if (verb == "create") operation.verb = cib::Verb::create;
-  if (verb == "replace") operation.verb = cib::Verb::replace;
-  if (verb == "erase") operation.verb = cib::Verb::erase;
-  if (verb == "bump") operation.verb = cib::Verb::bump;
-  if (removes) {
-    operation.verb = cib::Verb::remove;
-    operation.if_exists = true;
-    operation.all_matches = verb == "delete-all" && by_path;
+int show_access(const Arguments& arguments) {
+  const auto user = arguments.value("user"), style = arguments.value("show-access");
+  const auto notation = access_notation(style);
+  if (!notation)
+    return report_usage_error(
+        "cibadmin", msg::pacemaker_tool::invalid_choice("--show-access", style, "auto, text, color, namespace"));
+  if (user.empty()) return report_usage_error("cibadmin", msg::tool_option::requires_option("--show-access", "--user"));
+  const auto session = session::Session::open_for_tool(arguments.value("root"));
+  if (!session) return call_failed("cib_query", session.error());
+  const auto policy = cib::acl::Policy::for_user(session->document(), session::look_up_user(user));
+  if (!policy) return report("cibadmin", {msg::cib_access::user_unrestricted(user), ErrorKind::invalid});
+  const auto elements = select_elements(session->document(), arguments);
+  if (!elements) return call_failed("cib_query", elements.error());
+  const auto rights = policy->evaluate(session->document().root());
+  auto text = fmt::format("<!-- ACLs as evaluated for user {} -->\n", user);
+  for (const auto& element : *elements) text += cib::acl::access_text(element, rights, *notation);
+  write_document(text);
+  return exit_ok;
+}
+
+int query(const Arguments& arguments) {
+  const auto session = open_session(arguments);
+  if (!session) return call_failed("cib_query", session.error());
+  if (session->live() || !cib::offline::has_legacy_schema(session->document()))
+    return write_query(session->document(), arguments);
+  // The session has converted old syntax, which would make the output invalid for its own schema.
+  const auto stored = cib::offline::parse_unconverted(session->snapshot().cib);
+  if (!stored) return call_failed("cib_query", stored.error());
+  if (const auto policy = session::file_policy(session->snapshot().cib))
+    if (const auto read = policy->remove_unreadable(stored->root()); !read)
+      return call_failed("cib_query", read.error());
+  return write_query(*stored, arguments);
+}
+
+/// Implements the commands that create, change or delete elements. `command` is the name of the option.
+int change_elements(const Arguments& arguments, cib::Verb verb, const std::string& command) {
+  const auto call = "cib_" + command;
+  if (!has_input(arguments) && !(verb == cib::Verb::remove && arguments.has("xpath"))) {
+    (void)call_failed(call.c_str(), Error(msg::pacemaker_tool::xml_required(command)));
+    return exit_software;
   }
-  return operation;
+  const auto input = read_xml_input(arguments);
+  if (!input) return call_failed(call.c_str(), input.error());
+  auto session = open_session(arguments);
+  if (!session) return call_failed(call.c_str(), session.error());
+  if (const auto whole = (*input)->child("cib"); whole && session->live()) cib::convert_legacy_forms(whole);
+  const XmlChange change{.verb = verb,
+                         .target = target_of(arguments),
+                         .input = (*input)->document_element(),
+                         .allow_create = arguments.has("allow-create"),
+                         .all_matches = arguments.has("delete-all") && arguments.has("xpath"),
+                         .score = arguments.has("score")};
+  const auto done = session->update("cibadmin", [&] { return xml_edit(session->document(), change); });
+  return done ? exit_ok : call_failed(call.c_str(), done.error());
+}
+
+int delete_elements(const Arguments& arguments) { return change_elements(arguments, cib::Verb::remove, "delete"); }
+
+int change_whole_cib(const Arguments& arguments, cib::Verb verb, const char* call) {
+  auto session = open_session(arguments);
+  const auto done = session ? session->apply({{verb, "", ""}}, "cibadmin") : pass(session.error());
+  return done ? exit_ok : call_failed(call, done.error());
+}
+
+int erase(const Arguments& arguments) {
+  if (!arguments.has("force")) return report("cibadmin", Error(msg::pacemaker_tool::erase_needs_force()));
+  return change_whole_cib(arguments, cib::Verb::erase, "cib_erase");
 }
 
 /// Silent when it is done. What it would delete may be gone.
-int apply_given_patch(session::Session& session, const tool::Arguments& arguments) {
-  auto text = given_xml(arguments);
-  if (!text) return call_failed({"patch", "cib_apply_diff"}, text.error());
-  const auto patch = xml::parse(*text);
+int apply_given_patch(const Arguments& arguments) {
+  const auto patch = read_xml_input(arguments);
+  if (!patch) return call_failed("cib_apply_diff", patch.error());
+  auto session = open_session(arguments);
+  if (!session) return call_failed("cib_apply_diff", session.error());
   bool is_applicable = true;
-  const auto ok = session.update("cibadmin", [&]() -> Result<cib::Edit> {
-    auto operations = patch ? cib::patch_operations(session.document(), (*patch)->document_element())
-                            : Result<std::vector<cib::Operation>>(pass(patch.error()));
+  const auto ok = session->update("cibadmin", [&]() -> Result<cib::Edit> {
+    auto operations = cib::patch_operations(session->document(), (*patch)->document_element());
     is_applicable = operations.has_value();
     if (!operations) return pass(operations.error());
     // A patch must change only what it names, but its operations can replace whole elements with the content that was
@@ -167,68 +205,124 @@ int apply_given_patch(session::Session& session, const tool::Arguments& argument
         *operations, [](const cib::Operation& operation) { return operation.target.starts_with("/cib/status"); });
     return cib::Edit{std::move(*operations), is_status ? cib::Guard::none : cib::Guard::rewrites};
   });
-  if (!is_applicable) {
-    fmt::print(stderr, "Call failed: Application of update diff failed\n{}\n", ok.error().message);
-    return exit_error;
-  }
-  return ok ? exit_ok : call_failed({"patch", "cib_apply_diff"}, ok.error());
+  if (is_applicable) return ok ? exit_ok : call_failed("cib_apply_diff", ok.error());
+  write_error("Call failed: Application of update diff failed\n" + ok.error().message);
+  return !ok.error().reason.find(msg::cib::patch_version_mismatch).empty() ? exit_too_old : exit_error;
 }
 
-/// Both need no cluster. Nothing: neither was asked for.
-std::optional<int> answer_at_once(const tool::Arguments& arguments) {
-  if (arguments.has("empty")) {
-    cib::Document document;
-    if (const auto schema = arguments.value("empty"); !schema.empty())
-      xml::set_attribute(document.root(), "validate-with", schema);
-    fmt::print("{}", document.text());
-    return exit_ok;
-  }
-  if (!arguments.has("md5-sum")) return std::nullopt;
-  const auto text = given_xml(arguments);
-  if (!text) return report("cibadmin", text.error());
-  if (text->empty()) return report_usage_error("cibadmin", msg::pacemaker_tool::xml_required("md5-sum"));
-  const auto tree = xml::parse(*text);
+int upgrade(const Arguments& arguments) {
+  auto session = open_session(arguments);
+  if (!session) return call_failed("cib_upgrade", session.error());
+  const auto done = session->update("cibadmin", [&]() -> Result<cib::Edit> {
+    auto operations = cib::offline::upgrade_operations(session->document());
+    if (!operations) return pass(operations.error());
+    if (operations->empty())
+      write_line("The configuration already uses the latest schema");
+    else if (!arguments.has("force"))
+      return fail(msg::cib_access::upgrade_needs_force());
+    else if (!session->live())
+      operations->push_back({cib::Verb::modify, "cib", R"(<cib epoch="1" num_updates="1"/>)"});
+    return cib::Edit{std::move(*operations)};
+  });
+  return done ? exit_ok : call_failed("cib_upgrade", done.error());
+}
+
+int print_empty(const Arguments& arguments) {
+  const cib::Document document;
+  if (const auto schema = arguments.value("empty"); !schema.empty())
+    xml::set_attribute(document.root(), "validate-with", schema);
+  write_document(document.text());
+  return exit_ok;
+}
+
+/// Removes the attributes that differ between nodes with the same CIB.
+void remove_author_attributes(pugi::xml_node element) {
+  for (const auto* name : {"crm-debug-origin", "cib-last-written", "update-origin", "update-client", "update-user"})
+    element.remove_attribute(name);
+  for (const auto& child : element.children()) remove_author_attributes(child);
+}
+
+int print_digest(const Arguments& arguments) {
+  if (!has_input(arguments)) return report_usage_error("cibadmin", msg::pacemaker_tool::xml_required("md5-sum"));
+  const auto tree = read_xml_input(arguments);
   if (!tree) return report("cibadmin", tree.error());
+  const bool is_versioned = !arguments.has("md5-sum");
+  if (is_versioned) remove_author_attributes((*tree)->document_element());
   // Of the text in one line, as Pacemaker writes it when it signs a CIB.
-  std::string line = " ";
+  std::string line;
   for (const char c : xml::print((*tree)->document_element(), xml::Style::compact))
     c == '\'' ? line += "&apos;" : line += c;
-  fmt::print("{}\n", model::md5_hex(line + "\n"));
+  write_document(model::md5_hex(is_versioned ? line : " " + line + "\n") + "\n");
   return exit_ok;
 }
 
-/// Implements --upgrade, which has nothing to do because Relevo reads the syntax of older schemas directly.
-int upgrade() {
-  fmt::print("The configuration already uses the latest schema\n");
-  return exit_ok;
-}
+constexpr tool::ToolCommand commands[] = {
+    {{"-a, --empty [SCHEMA]", "Print an empty CIB"}, "", print_empty},
+    {{"-5, --md5-sum", "Print the MD5 digest of the input XML"}, "xml-text xml-file xml-pipe", print_digest},
+    {{"-6, --md5-sum-versioned", "Print the digest without the time and author of the last change"},
+     "xml-text xml-file xml-pipe",
+     print_digest},
+    {{"-S, --show-access [STYLE]",
+      "Print the CIB with the access rights of the user given by -U\n"
+      "STYLE is auto (default), text, color or namespace"},
+     "query user scope xpath local sync-call",
+     show_access},
+    {{"-Q, --query", "Print the CIB, one section, or the matches of an XPath expression (default)"},
+     "scope xpath no-children node-path user local sync-call",
+     query},
+    {{"-C, --create", "Add the input XML to the CIB"},
+     "xml-text xml-file xml-pipe scope xpath user sync-call",
+     [](const Arguments& a) { return change_elements(a, cib::Verb::create, "create"); }},
+    {{"-M, --modify", "Merge the input XML into the element with the same name and ID"},
+     "xml-text xml-file xml-pipe scope xpath allow-create score user sync-call",
+     [](const Arguments& a) { return change_elements(a, cib::Verb::modify, "modify"); }},
+    {{"-R, --replace", "Replace the element with the same name and ID with the input XML"},
+     "xml-text xml-file xml-pipe scope xpath allow-create user sync-call",
+     [](const Arguments& a) { return change_elements(a, cib::Verb::replace, "replace"); }},
+    {{"-d, --delete-all", "With -A, delete every matching element"},
+     "delete force xml-text xml-file xml-pipe scope xpath user sync-call",
+     delete_elements},
+    {{"-D, --delete", "Delete the first element that matches the input XML or the XPath expression"},
+     "xml-text xml-file xml-pipe scope xpath user sync-call",
+     delete_elements},
+    {{"-E, --erase", "Erase the configuration (requires --force)\nWarning: this deletes all resources and constraints"},
+     "force user sync-call",
+     erase},
+    {{"-B, --bump", "Increment the epoch of the CIB"},
+     "user sync-call",
+     [](const Arguments& a) { return change_whole_cib(a, cib::Verb::bump, "cib_bump"); }},
+    {{"-P, --patch", "Apply a patch in the format of crm_diff"},
+     "xml-text xml-file xml-pipe user sync-call",
+     apply_given_patch},
+    {{"-u, --upgrade", "Convert the CIB to the current schema (requires --force)"}, "force user sync-call", upgrade}};
+
+constexpr tool::ToolOption options[] = {
+    {"-X, --xml-text XML", "Use XML as the input"},
+    {"-x, --xml-file FILE", "Read the input from FILE"},
+    {"-p, --xml-pipe", "Read the input from standard input"},
+    {"-o, --scope SECTION", "Limit the command to one section of the CIB"},
+    {"-A, --xpath XPATH", "Select elements with an XPath expression"},
+    {"-n, --no-children", "With -Q, omit child elements"},
+    {"-e, --node-path", "With -Q, print the paths of the elements instead of their XML"},
+    {"-c, --allow-create", "With -M, create the element if it does not exist"},
+    {"--score", "With -M, expand NAME++ and NAME+=SCORE only for attributes that exist"},
+    {"-U, --user USER", "Apply the ACLs of USER (requires a CIB file, or --show-access)"},
+    {"-f, --force", "Confirm a dangerous command"},
+    {"-l, --local", "With -Q, read the CIB of this node (default)"},
+    {"-s, --sync-call", "Wait until the command has completed (default)"},
+    {"-N, --node NODE", ""},
+    {"-t, --timeout SECONDS", ""}};
 
 }  // namespace
 
-int cibadmin(const std::vector<std::string>& args) {
-  tool::Arguments arguments;
-  if (const auto ended = tool::CommandLine{"cibadmin", usage, options, exit_usage}.begin(args, arguments))
-    return *ended;
-  if (const auto answered = answer_at_once(arguments)) return *answered;
-  const Command* command = nullptr;
-  for (const auto& candidate : commands)
-    if (command == nullptr && arguments.has(candidate.option)) command = &candidate;
-  if (command == nullptr) return report_usage_error("cibadmin", msg::pacemaker_tool::command_missing(), usage);
-  const std::string verb = command->option;
-  if (verb == "upgrade") return upgrade();
-  if (verb == "erase" && !arguments.has("force"))
-    return report_usage_error("cibadmin", msg::pacemaker_tool::erase_needs_force());
-  auto session = session::Session::open_for_tool(arguments.value("root"));
-  if (!session) return call_failed(*command, session.error());
-  if (verb == "query") {
-    const auto ok = query(*session, arguments);
-    return ok ? exit_ok : call_failed(*command, ok.error());
-  }
-  if (verb == "patch") return apply_given_patch(*session, arguments);
-  auto operation = operation_of(verb, arguments);
-  if (!operation) return call_failed(*command, operation.error());
-  const auto ok = session->apply({std::move(*operation)}, "cibadmin");
-  return ok ? exit_ok : call_failed(*command, ok.error());
-}
+const tool::Tool cibadmin_tool{.name = "cibadmin",
+                               .introduction = "Usage: cibadmin [COMMAND] [options]\nQuery or change the CIB as XML.",
+                               .commands = commands,
+                               .options = options,
+                               .default_command = "query",
+                               .conflict = tool::CommandConflict::first_in_table,
+                               .refused_if_unused = "OPERANDS"};
+
+int cibadmin(const std::vector<std::string>& args) { return tool::run(cibadmin_tool, args); }
 
 }  // namespace relevo::cli::pacemaker

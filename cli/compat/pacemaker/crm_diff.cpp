@@ -1,8 +1,9 @@
 // crm_diff: prints the differences between two CIBs as a patch, or applies such a patch to a CIB.
 #include "cli/compat/pacemaker/programs.hpp"
-#include "cli/compat/tool/command_line.hpp"
+#include "cli/compat/pacemaker/tools.hpp"
 #include "cli/session/cib_input.hpp"
 #include "cli/support/pacemaker_exit.hpp"
+#include "cli/support/tool_output.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
 #include "common/xml/parse.hpp"
@@ -11,36 +12,6 @@
 
 namespace relevo::cli::pacemaker {
 namespace {
-
-constexpr const char* diff_usage =
-    "Usage: crm_diff (-o FILE | -O XML) (-n FILE | -N XML | -p FILE) [-u]\n"
-    "Print the differences between two CIBs as a patch, or apply a patch.\n"
-    "A comparison exits with status 1 if the CIBs differ.\n"
-    "  -o, --original FILE         Read the original CIB from FILE (- for standard input)\n"
-    "  -O, --original-string XML   Use XML as the original CIB\n"
-    "  -n, --new FILE              Compare the original with the CIB in FILE\n"
-    "  -N, --new-string XML        Compare the original with XML\n"
-    "  -p, --patch FILE            Apply the patch in FILE to the original, and print the result\n"
-    "  -u, --no-version            Ignore the CIB versions, and create a patch that applies to any version\n"
-    "  -c, --cib                   Ignored; accepted for compatibility\n"
-    "  -s, --stdin                 Ignored; accepted for compatibility\n"
-    "  -h, --help                  Show this help and exit\n";
-
-const std::vector<tool::Option>& diff_options() {
-  static const std::vector<tool::Option> all{{'o', "original", true},
-                                             {'O', "original-string", true},
-                                             {'n', "new", true},
-                                             {'N', "new-string", true},
-                                             {'p', "patch", true},
-                                             {'u', "no-version"},
-                                             {'c', "cib"},
-                                             {'s', "stdin"},
-                                             {'V', "verbose"},
-                                             {'$', "version"},
-                                             {'h', "help"},
-                                             {'?', "help"}};
-  return all;
-}
 
 using Tree = std::unique_ptr<pugi::xml_document>;
 
@@ -56,16 +27,13 @@ Tree read_tree(const tool::Arguments& arguments, const std::string& file_option,
                   : io::read_file(file);
   auto tree = text ? xml::parse(*text) : Result<Tree>(pass(text.error()));
   if (tree) return std::move(*tree);
-  fmt::print(stderr, "Could not parse the {} XML fragment\n{}\n", which, tree.error().message);
+  write_error(fmt::format("Could not parse the {} XML fragment\n{}", which, tree.error().message));
   return nullptr;
 }
 
-}  // namespace
-
-int crm_diff(const std::vector<std::string>& args) {
-  tool::Arguments arguments;
-  if (const auto ended = tool::CommandLine{"crm_diff", diff_usage, diff_options, exit_usage}.begin(args, arguments))
-    return *ended;
+int compare_or_patch(const tool::Arguments& arguments) {
+  if (arguments.has("cib") && arguments.has("no-version") && !arguments.has("patch"))
+    return report_usage_error("crm_diff", msg::pacemaker_tool::conflicting_commands("cib", "no-version"));
   const auto original = read_tree(arguments, "original", "original-string", "first");
   if (!original) return exit_data;
   const bool patches = arguments.has("patch");
@@ -75,13 +43,45 @@ int crm_diff(const std::vector<std::string>& args) {
   const auto from = original->document_element(), to = other->document_element();
   if (patches) {
     if (const auto ok = cib::apply_patch(from, to); !ok) return report("crm_diff", ok.error());
-    fmt::print("{}", xml::print(from));
+    write_document(xml::print(from));
     return exit_ok;
   }
   const auto difference = cib::difference(from, to, !arguments.has("no-version"));
   if (!difference) return report("crm_diff", difference.error());
-  fmt::print("{}", *difference);
+  write_document(*difference);
   return difference->empty() ? exit_ok : exit_error;
 }
+
+constexpr tool::ToolCommand diff_commands[] = {
+    {{"-p, --patch FILE", "Apply the patch in FILE to the original, and print the result"},
+     "original original-string cib",
+     compare_or_patch},
+    {{"-N, --new-string XML", "Compare the original with XML"},
+     "original original-string cib no-version",
+     compare_or_patch},
+    {{"-n, --new FILE", "Compare the original with the CIB in FILE"},
+     "original original-string cib no-version",
+     compare_or_patch}};
+
+constexpr tool::ToolOption diff_options[] = {
+    {"-o, --original FILE", "Read the original CIB from FILE (- for standard input)"},
+    {"-O, --original-string XML", "Use XML as the original CIB"},
+    {"-u, --no-version", "Ignore the CIB versions, and create a patch that applies to any version"},
+    {"-c, --cib", "Include the CIB versions (default)"},
+    {"-s, --stdin", ""}};
+
+}  // namespace
+
+const tool::Tool crm_diff_tool{.name = "crm_diff",
+                               .introduction =
+                                   "Usage: crm_diff (-o FILE | -O XML) COMMAND [options]\n"
+                                   "Print the differences between two CIBs as a patch, or apply a patch.\n"
+                                   "A comparison exits with status 1 if the CIBs differ.",
+                               .commands = diff_commands,
+                               .options = diff_options,
+                               .default_command = "new",
+                               .conflict = tool::CommandConflict::first_in_table};
+
+int crm_diff(const std::vector<std::string>& args) { return tool::run(crm_diff_tool, args); }
 
 }  // namespace relevo::cli::pacemaker

@@ -2,95 +2,118 @@
 #include <algorithm>
 
 #include "cli/compat/pacemaker/programs.hpp"
-#include "cli/compat/tool/command_line.hpp"
+#include "cli/compat/pacemaker/tools.hpp"
 #include "cli/node_admin/node_list.hpp"
 #include "cli/session/session.hpp"
 #include "cli/support/pacemaker_exit.hpp"
+#include "cli/support/tool_output.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
 
 namespace relevo::cli::pacemaker {
 namespace {
 
-constexpr const char* usage =
-    "Usage: crm_node -n | -i | -l | -p | -q | -N ID | -R NAME\n"
-    "Show node names, node IDs and quorum, or remove a node.\n"
-    "  -n, --name             Print the name of this node\n"
-    "  -i, --cluster-id       Print the ID of this node\n"
-    "  -l, --list             List all nodes with their ID, name and state (member or lost)\n"
-    "  -p, --partition        List the members of this partition\n"
-    "  -q, --quorum           Print 1 if this partition has quorum, and 0 otherwise\n"
-    "  -N, --name-for-id ID   Print the name of the node with this ID\n"
-    "  -R, --remove NAME      Remove a node that has permanently left the cluster (requires --force)\n"
-    "      --root DIR         Use DIR instead of / as the root directory\n"
-    "  -h, --help             Show this help and exit\n";
-
-const std::vector<tool::Option>& options() {
-  static const std::vector<tool::Option> all{{'n', "name"},         {'i', "cluster-id"}, {'l', "list"},
-                                             {'p', "partition"},    {'q', "quorum"},     {'N', "name-for-id", true},
-                                             {'R', "remove", true}, {'f', "force"},      {'Q', "quiet"},
-                                             {'V', "verbose"},      {0, "root", true},   {'h', "help"},
-                                             {'?', "help"}};
-  return all;
-}
-
 using node_admin::Node;
 
-int print_id(const std::vector<Node>& nodes, const std::string& name) {
-  const auto found = std::find_if(nodes.begin(), nodes.end(), [&](const Node& node) { return node.name == name; });
-  if (found == nodes.end())
-    return report("crm_node", {msg::pacemaker_tool::node_not_in_cib(name), ErrorKind::not_found});
-  fmt::print("{}\n", found->id);
-  return exit_ok;
-}
-
-int print_name_of(const std::vector<Node>& nodes, const std::string& id) {
-  const auto found = std::find_if(nodes.begin(), nodes.end(), [&](const Node& node) { return node.id == id; });
-  if (found == nodes.end())
-    return report("crm_node", {msg::pacemaker_tool::node_id_not_in_cib(id), ErrorKind::not_found});
-  fmt::print("{}\n", found->name);
-  return exit_ok;
-}
-
-int print_partition(const std::vector<Node>& nodes) {
+/// Implements --list and --partition.
+int list_nodes(const tool::Arguments& arguments, bool only_members) {
+  const auto session = session::Session::open_for_tool(arguments.value("root"));
+  if (!session) return report("crm_node", session.error());
+  auto nodes = node_admin::cluster_nodes(*session);
+  if (only_members) std::erase_if(nodes, [](const Node& node) { return !node.member; });
+  const auto list = nodes.empty() ? pugi::xml_node() : xml_result().append_child("nodes");
   std::vector<std::string> names;
-  for (const auto& node : nodes)
-    if (node.member) names.push_back(node.name);
+  for (const auto& node : nodes) {
+    const auto* const state = node.member ? "member" : "lost";
+    add_element(list, "node", {{"id", node.id}, {"name", node.name}, {"state", state}});
+    if (!only_members) write_line("{} {} {}", node.id, node.name, state);
+    names.push_back(node.name);
+  }
   std::sort(names.begin(), names.end());
-  fmt::print("{}\n", join(names, " "));
+  if (only_members) write_line("{}", join(names, " "));
   return exit_ok;
 }
 
-int run(const session::Session& session, const tool::Arguments& arguments, const std::string& command) {
-  const auto& snapshot = session.snapshot();
-  if (!session.live() && (command == "name" || command == "cluster-id" || command == "quorum"))
-    return report("crm_node", {msg::pacemaker_tool::file_has_no_local_node(), ErrorKind::unsupported});
-  const auto nodes = node_admin::cluster_nodes(session);
-  if (command == "name") fmt::print("{}\n", snapshot.local_node);
-  if (command == "quorum") fmt::print("{}\n", snapshot.quorate ? 1 : 0);
-  if (command == "name-for-id") return print_name_of(nodes, arguments.value("name-for-id"));
-  if (command == "cluster-id") return print_id(nodes, snapshot.local_node);
-  if (command == "partition") return print_partition(nodes);
+Result<session::Session> open_live(const tool::Arguments& arguments) {
+  if (!session::selected_file().empty())
+    return fail(ErrorKind::unsupported, msg::pacemaker_tool::file_has_no_local_node());
+  return session::Session::open_for_tool(arguments.value("root"));
+}
+
+int write_node(const Node& node, const std::string& text) {
+  write_line("{}", text);
+  add_element(xml_result(), "node-info", {{"nodeid", node.id}, {"uname", node.name}});
   return exit_ok;
 }
+
+int show_local_node(const tool::Arguments& arguments, bool as_id) {
+  const auto session = open_live(arguments);
+  if (!session) return report("crm_node", session.error());
+  const auto& name = session->snapshot().local_node;
+  for (const auto& node : node_admin::cluster_nodes(*session))
+    if (node.name == name) return write_node(node, as_id ? node.id : name);
+  if (!as_id) return write_node({"0", name}, name);
+  return report("crm_node", {msg::pacemaker_tool::node_not_in_cib(name), ErrorKind::not_found});
+}
+
+int show_name_for_id(const tool::Arguments& arguments) {
+  const auto session = session::Session::open_for_tool(arguments.value("root"));
+  if (!session) return report("crm_node", session.error());
+  const auto id = arguments.value("name-for-id");
+  for (const auto& node : node_admin::cluster_nodes(*session))
+    if (node.id == id) return write_node(node, node.name);
+  return report("crm_node", {msg::pacemaker_tool::node_id_not_in_cib(id), ErrorKind::not_found});
+}
+
+int show_quorum(const tool::Arguments& arguments) {
+  const auto session = open_live(arguments);
+  if (!session) return report("crm_node", session.error());
+  const bool quorate = session->snapshot().quorate;
+  write_line("{}", quorate ? 1 : 0);
+  add_element(xml_result(), "cluster-info", {{"quorum", quorate ? "true" : "false"}});
+  return exit_ok;
+}
+
+int remove_node(const tool::Arguments& arguments) {
+  if (!arguments.last_of({"name", "cluster-id", "list", "partition", "quorum", "name-for-id"}).empty())
+    return report_usage_error("crm_node", msg::pacemaker_tool::node_command_required());
+  return node_admin::remove_node(
+      {.name = arguments.value("remove"), .force = arguments.has("force"), .root = arguments.value("root")});
+}
+
+constexpr tool::ToolCommand commands[] = {
+    {{"-n, --name", "Print the name of this node"},
+     "",
+     [](const tool::Arguments& a) { return show_local_node(a, /*as_id=*/false); }},
+    {{"-i, --cluster-id", "Print the ID of this node"},
+     "",
+     [](const tool::Arguments& a) { return show_local_node(a, /*as_id=*/true); }},
+    {{"-l, --list", "List all nodes with their ID, name and state (member or lost)"},
+     "",
+     [](const tool::Arguments& a) { return list_nodes(a, /*only_members=*/false); }},
+    // The RabbitMQ agent calls `crm_node -l -p`.
+    {{"-p, --partition", "List the members of this partition"},
+     "list",
+     [](const tool::Arguments& a) { return list_nodes(a, /*only_members=*/true); }},
+    {{"-q, --quorum", "Print 1 if this partition has quorum, and 0 otherwise"}, "", show_quorum},
+    {{"-N, --name-for-id ID", "Print the name of the node with this ID"}, "", show_name_for_id},
+    {{"-R, --remove NAME", "Remove a node that has permanently left the cluster (requires --force)"},
+     "force",
+     remove_node}};
+
+constexpr tool::ToolOption options[] = {{"-f, --force", "Confirm --remove"}, quiet_option};
 
 }  // namespace
 
-int crm_node(const std::vector<std::string>& args) {
-  tool::Arguments arguments;
-  if (const auto ended = tool::CommandLine{"crm_node", usage, options, exit_usage}.begin(args, arguments))
-    return *ended;
-  // As in Pacemaker, the last query wins: the RabbitMQ agent calls `crm_node -l -p`.
-  const auto command = arguments.last_of({"name", "cluster-id", "list", "partition", "quorum", "name-for-id"});
-  if (command.empty() != arguments.has("remove"))
-    return report_usage_error("crm_node", msg::pacemaker_tool::node_command_required(), usage);
-  if (arguments.has("remove"))
-    return node_admin::remove_node(
-        {.name = arguments.value("remove"), .force = arguments.has("force"), .root = arguments.value("root")});
-  if (command == "list") return node_admin::list_nodes(arguments.value("root"));
-  const auto session = session::Session::open_for_tool(arguments.value("root"));
-  if (!session) return report("crm_node", session.error());
-  return run(*session, arguments, command);
-}
+const tool::Tool crm_node_tool{.name = "crm_node",
+                               .introduction =
+                                   "Usage: crm_node COMMAND [options]\n"
+                                   "Show node names, node IDs and quorum, or remove a node.",
+                               .commands = commands,
+                               .options = options,
+                               .conflict = tool::CommandConflict::last_given,
+                               .refused_if_unused = "remove"};
+
+int crm_node(const std::vector<std::string>& args) { return tool::run(crm_node_tool, args); }
 
 }  // namespace relevo::cli::pacemaker

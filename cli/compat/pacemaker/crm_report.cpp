@@ -5,6 +5,7 @@
 
 #include "cli/compat/pacemaker/programs.hpp"
 #include "cli/compat/tool/command_line.hpp"
+#include "cli/compat/tool/no_effect.hpp"
 #include "cli/support/pacemaker_exit.hpp"
 #include "cli/support/process.hpp"
 #include "cli/support/self.hpp"
@@ -23,7 +24,7 @@ constexpr const char* report_usage =
     "  -t, --to TIME       Include logs up to TIME (default: now)\n"
     "      --dest DEST     Set the name of the report\n"
     "  -d, --as-directory  Write a directory instead of an archive\n"
-    "  -S, --single-node   Ignored; a report always covers only this node\n"
+    "  -S, --single-node   Cover only this node (default)\n"
     "      --root DIR      Use DIR instead of / as the root directory\n"
     "  -v, --version       Show the version and exit\n"
     "  -h, --help          Show this help and exit\n";
@@ -41,6 +42,7 @@ int crm_report(const std::vector<std::string>& args) {
   tool::Arguments arguments;
   const tool::CommandLine line{"crm_report", report_usage, report_options, exit_usage};
   if (const auto ended = line.begin(args, arguments)) return *ended;
+  tool::warn_of_no_effect(arguments, {"verbose", "no-search"});
   auto dest = arguments.value("dest", arguments.words().empty() ? "" : arguments.words().front());
   if (dest.empty()) dest = fmt::format("report-{:%Y-%m-%d-%H%M%S}", io::local_calendar(WallTime{std::time(nullptr)}));
   std::vector<std::string> words{"cluster", "report", dest};

@@ -1,139 +1,28 @@
 // crm_resource: parses the command line and calls a command of crm_resource.hpp or cli/resource_admin.
 #include "cli/compat/pacemaker/crm_resource.hpp"
 
+#include <algorithm>
+
+#include "cli/compat/pacemaker/option_list.hpp"
 #include "cli/compat/pacemaker/option_value.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
-#include "cli/compat/tool/command_line.hpp"
+#include "cli/compat/pacemaker/tools.hpp"
 #include "cli/resource_admin/lists.hpp"
 #include "cli/resource_admin/location.hpp"
+#include "cli/resource_admin/lookup.hpp"
 #include "cli/resource_admin/parameters.hpp"
 #include "cli/resource_admin/run_agent.hpp"
 #include "cli/resource_admin/target.hpp"
+#include "cli/support/output.hpp"
 #include "cli/support/pacemaker_exit.hpp"
+#include "cli/support/tool_output.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
+#include "common/message/codes/tool_option.hpp"
 
 namespace relevo::cli::pacemaker {
 namespace {
 
-constexpr const char* resource_usage =
-    "Usage: crm_resource [COMMAND] [-r RESOURCE] [options]\n"
-    "Query and manage cluster resources.\n"
-    "Queries:\n"
-    "  -L, --list                        List all resources and their status (default)\n"
-    "  -l, --list-raw                    List the names of all primitives and clone instances\n"
-    "  -O, --list-operations             List the operations that determine the current state of resources\n"
-    "  -o, --list-all-operations         List all recorded operations\n"
-    "  -q, --query-xml                   Print the XML configuration of the resource\n"
-    "  -w, --query-xml-raw               Print the XML configuration without expanding templates\n"
-    "  -W, --locate                      Show the nodes on which the resource is running\n"
-    "  -a, --constraints                 Show the location and colocation constraints of the resource\n"
-    "  -A, --stack                       Show the constraints as -a does, and follow colocations recursively\n"
-    "  -Y, --why                         Show whether resources are running\n"
-    "  -g, --get-parameter NAME          Print a parameter of the resource\n"
-    "Agents:\n"
-    "      --list-standards              List the supported agent standards\n"
-    "      --list-ocf-providers          List the installed OCF providers\n"
-    "      --list-agents STANDARD[:PROVIDER]\n"
-    "                                    List the installed agents of a standard or provider\n"
-    "      --list-ocf-alternatives TYPE  List the OCF providers that have this agent\n"
-    "      --show-metadata AGENT         Print the metadata of an agent\n"
-    "Changes:\n"
-    "  -p, --set-parameter NAME -v VALUE\n"
-    "                                    Set a parameter of the resource\n"
-    "  -d, --delete-parameter NAME       Delete a parameter of the resource\n"
-    "  -M, --move                        Move the resource to the node given by -N, or off its current node\n"
-    "  -B, --ban                         Ban the resource from the node given by -N, or from its current node\n"
-    "  -U, --clear                       Remove the constraints that -M and -B created\n"
-    "  -C, --cleanup                     Clear failures (default: of all resources on all nodes)\n"
-    "  -R, --refresh                     Discard the operation history and probe the resource state again\n"
-    "  -D, --delete -t ELEMENT           Delete the resource, whose XML element type must be ELEMENT\n"
-    "      --restart                     Restart the resource; with -N, restart only the clone instance there\n"
-    "      --wait                        Wait until the cluster has no pending actions\n"
-    "      --validate                    Run the agent on this node to validate the resource's parameters\n"
-    "      --force-start, --force-stop, --force-promote, --force-demote, --force-check\n"
-    "                                    Run this action of the agent on this node\n"
-    "                                    Warning: this bypasses the cluster and can corrupt shared data\n"
-    "Options:\n"
-    "  -r, --resource ID                 Select the resource\n"
-    "  -N, --node NODE                   Select the node\n"
-    "  -m, --meta                        With -g, -p or -d, select a meta attribute\n"
-    "  -z, --utilization                 With -g, -p or -d, select a utilization attribute\n"
-    "  -s, --set-name ID                 With -g, -p or -d, select the attribute set\n"
-    "  -u, --lifetime TIME               With -M or -B, let the constraint expire after TIME, such as PT10M\n"
-    "  -e, --expired                     With -U, remove only expired constraints\n"
-    "      --promoted                    Apply -M, -B or -U only to the promoted role\n"
-    "  -T, --timeout SECONDS             Set the timeout for --wait, --restart and agent actions\n"
-    "  -Q, --quiet                       Print less output\n"
-    "  -f, --force                       With -M and -N, also ban the resource from its current node\n"
-    "                                    With -p, -d or -a, act only on the named resource, not on related ones\n"
-    "      --root DIR                    Use DIR instead of / as the root directory\n"
-    "  -h, --help                        Show this help and exit\n";
-
-const std::vector<tool::Option>& resource_options() {
-  static const std::vector<tool::Option> all{
-      {'L', "list"},
-      {'l', "list-raw"},
-      {'O', "list-operations"},
-      {'o', "list-all-operations"},
-      {0, "list-standards"},
-      {0, "list-ocf-providers"},
-      {0, "list-agents", true},
-      {0, "list-ocf-alternatives", true},
-      {0, "show-metadata", true},
-      {'q', "query-xml"},
-      {'w', "query-xml-raw"},
-      {'g', "get-parameter", true},
-      {'p', "set-parameter", true},
-      {'d', "delete-parameter", true},
-      {'v', "parameter-value", true},
-      {'m', "meta"},
-      {'z', "utilization"},
-      {'s', "set-name", true},
-      {'i', "nvpair", true},
-      {'W', "locate"},
-      {'a', "constraints"},
-      {'A', "stack"},
-      {0, "recursive"},
-      {'Y', "why"},
-      {'M', "move"},
-      {'B', "ban"},
-      {'U', "clear"},
-      {'e', "expired"},
-      {'u', "lifetime", true},
-      {0, "promoted"},
-      {0, "master"},
-      {'C', "cleanup"},
-      {'R', "refresh"},
-      {'n', "operation", true},
-      {'I', "interval", true},
-      {'D', "delete"},
-      {'t', "resource-type", true},
-      {'F', "fail"},
-      {0, "restart"},
-      {0, "wait"},
-      {0, "digests"},
-      {0, "force-start"},
-      {0, "force-stop"},
-      {0, "force-promote"},
-      {0, "force-demote"},
-      {0, "force-check", true, true},
-      {0, "validate", true, true},
-      {'T', "timeout", true},
-      {'r', "resource", true},
-      {'N', "node", true},
-      {'H', "host-uname", true, false, "node"},
-      {'f', "force"},
-      {'Q', "quiet"},
-      {'V', "verbose"},
-      {0, "root", true},
-      {'$', "version"},
-      {'h', "help"},
-      {0, "help-all"},
-      {'?', "help"},
-  };
-  return all;
-}
-
+using resource_admin::AgentAction;
 using resource_admin::Needs;
 
 resource_admin::Target target_from(const tool::Arguments& arguments) {
@@ -145,19 +34,22 @@ resource_admin::ParameterRequest parameter_request(const tool::Arguments& argume
   return {.target = target_from(arguments),
           .kind = arguments.has("meta")          ? ParameterKind::meta
                   : arguments.has("utilization") ? ParameterKind::utilization
+                  : arguments.has("element")     ? ParameterKind::element
                                                  : ParameterKind::instance,
           .name = arguments.value(command),
           .set = option_value(arguments, "set-name"),
           .node = arguments.value("node"),
           .force = arguments.has("force"),
-          .quiet = arguments.has("quiet")};
+          .quiet = arguments.has("quiet"),
+          .id = arguments.value("nvpair"),
+          .recursive = arguments.has("recursive") && arguments.has("set-parameter")};
 }
 
 resource_admin::LocationRequest location_request(const tool::Arguments& arguments) {
   return {.target = target_from(arguments),
           .node = arguments.value("node"),
           .lifetime = option_value(arguments, "lifetime"),
-          .promoted = arguments.has("promoted") || arguments.has("master"),
+          .promoted = arguments.has("promoted"),
           .only_expired = arguments.has("expired"),
           .force = arguments.has("force"),
           .quiet = arguments.has("quiet")};
@@ -174,97 +66,227 @@ int show_constraints(const tool::Arguments& arguments) {
                                            .only_own = arguments.has("force")});
 }
 
-/// Implements --validate and the --force-* actions. If several are given, the last one in this list applies.
-int run_agent(const tool::Arguments& arguments) {
-  using resource_admin::AgentAction;
-  constexpr std::pair<const char*, AgentAction> actions[] = {
-      {"force-start", AgentAction::start},     {"force-stop", AgentAction::stop},
-      {"force-promote", AgentAction::promote}, {"force-demote", AgentAction::demote},
-      {"force-check", AgentAction::monitor},   {"validate", AgentAction::validate}};
-  resource_admin::AgentRequest request{.target = target_from(arguments), .timeout = option_value(arguments, "timeout")};
-  for (const auto& [option, action] : actions)
-    if (arguments.has(option)) {
-      request.action = action;
-      request.check_level = arguments.value(option);
-    }
-  return resource_admin::run_agent(request);
+int set_parameter(const tool::Arguments& arguments) {
+  if (arguments.has("recursive") && !arguments.has("meta"))
+    print_warning(msg::tool_option::requires_option("--recursive", "--meta"));
+  if (arguments.has("parameter-value"))
+    return resource_admin::set_parameter(parameter_request(arguments, "set-parameter"),
+                                         arguments.value("parameter-value"));
+  if (const auto session = resource_admin::open_cib(target_from(arguments), Needs::resource); !session)
+    return session.error();
+  write_error("crm_resource: You need to supply a value with the -v option");
+  return exit_usage;
 }
 
-/// Opens the CIB, validates --resource and runs a command of crm_resource.hpp. Returns the exit code.
+int list_resource_options(const tool::Arguments& arguments) {
+  const auto type = arguments.value("list-options");
+  if (type != "primitive" && type != "fencing")
+    return report_usage_error("crm_resource",
+                              msg::pacemaker_tool::invalid_choice("--list-options", type, "primitive, fencing"));
+  write_option_list(type == "primitive" ? OptionList::primitive : OptionList::fencing, arguments.has("all"));
+  return exit_ok;
+}
+
+/// Returns the agent that --class, --provider and --agent name, or nothing without these options.
+Result<std::optional<metadata::Agent>> named_agent(const tool::Arguments& arguments) {
+  const auto option = arguments.last_of({"class", "provider", "agent"});
+  if (option.empty()) return std::optional<metadata::Agent>();
+  if (arguments.has("resource")) return fail(msg::pacemaker_tool::conflicting_commands("resource", option));
+  const metadata::Agent agent{arguments.value("class"), arguments.value("provider"), arguments.value("agent")};
+  const auto types = metadata::types(agent.standard, agent.provider);
+  if (agent.provider.empty() == (agent.standard == "ocf") ||
+      std::find(types.begin(), types.end(), agent.type) == types.end())
+    return fail(msg::tool_option::agent_not_installed(metadata::to_string(agent)));
+  return std::optional(agent);
+}
+
+/// Implements --validate and the --force-* actions.
+int run_agent(const tool::Arguments& arguments, AgentAction action) {
+  auto assignments = arguments.values("option");
+  assignments.insert(assignments.end(), arguments.words().begin(), arguments.words().end());
+  const auto overrides = resource::parse_assignments(assignments);
+  if (!overrides) return report_usage_error("crm_resource", overrides.error().reason);
+  const auto agent = named_agent(arguments);
+  if (!agent) return report_usage_error("crm_resource", agent.error().reason);
+  return resource_admin::run_agent({.target = target_from(arguments),
+                                    .action = action,
+                                    .check_level = arguments.value("validate", arguments.value("force-check")),
+                                    .timeout = option_value(arguments, "timeout"),
+                                    .trace = arguments.count("verbose") > 1,
+                                    .force = arguments.has("force"),
+                                    .overrides = *overrides,
+                                    .agent = *agent});
+}
+
+int refuse_fail(const tool::Arguments& arguments) {
+  for (const std::string option : {"resource", "node"})
+    if (!arguments.has(option))
+      return report_usage_error("crm_resource", msg::tool_option::requires_option("--fail", "--" + option));
+  return report("crm_resource", {msg::pacemaker_tool::fail_unsupported(), ErrorKind::unsupported});
+}
+
+/// Opens the CIB, validates --resource and --node, and runs a command of crm_resource.hpp. Returns the exit code.
 template <int (*command)(resource::Call&), Needs needs = Needs::nothing>
 int with_cib(const tool::Arguments& arguments) {
   auto session = resource_admin::open_cib(target_from(arguments), needs);
   if (!session) return session.error();
-  resource::Call call{*session, arguments, arguments.value("resource")};
+  const auto node = resource_admin::full_node_name(*session, arguments.value("node"));
+  if (!node) return resource_admin::report_not_found("Node", arguments.value("node"));
+  resource::Call call{*session, arguments, arguments.value("resource"), *node};
   return command(call);
 }
 
-/// A command and the option that selects it.
-struct ResourceCommand {
-  const char* option;
-  int (*run)(const tool::Arguments&);
-};
-/// If several commands are given, the first one in this list runs.
-constexpr ResourceCommand resource_commands[] = {
-    {"list-standards", resource::list_standards},
-    {"list-ocf-providers", resource::list_providers},
-    {"list-ocf-alternatives", resource::list_providers},
-    {"list-agents", resource::list_agents},
-    {"show-metadata", resource::show_metadata},
-    {"list-raw", with_cib<resource::list_raw>},
-    {"list-operations", list_operations},
-    {"list-all-operations", list_operations},
-    {"query-xml", with_cib<resource::show_xml, Needs::resource>},
-    {"query-xml-raw", with_cib<resource::show_xml, Needs::resource>},
-    {"get-parameter",
+constexpr std::string_view agent_options = "resource class provider agent option timeout force verbose OPERANDS";
+
+constexpr tool::ToolCommand resource_commands[] = {
+    {{"--list-standards", "List the supported agent standards"}, "", resource::list_standards},
+    {{"--list-ocf-providers", "List the installed OCF providers"}, "", resource::list_providers},
+    {{"--list-ocf-alternatives TYPE", "List the OCF providers that have this agent"}, "", resource::list_providers},
+    {{"--list-agents STANDARD", "List the installed agents of a standard, or of ocf:PROVIDER"},
+     "",
+     resource::list_agents},
+    {{"--show-metadata AGENT", "Print the metadata of an agent"}, "", resource::show_metadata},
+    {{"--list-options TYPE", "List the meta attributes (primitive) or fence device options (fencing)"},
+     "all",
+     list_resource_options},
+    {{"-l, --list-raw", "List the names of all primitives and clone instances"}, "", with_cib<resource::list_raw>},
+    {{"-o, --list-all-operations", "List all recorded operations"}, "resource node", list_operations},
+    {{"-O, --list-operations", "List the operations that determine the current state of resources"},
+     "resource node",
+     list_operations},
+    {{"-q, --query-xml", "Print the XML configuration of the resource"},
+     "resource",
+     with_cib<resource::show_xml, Needs::resource>},
+    {{"-w, --query-xml-raw", "Print the XML configuration without expanding its template"},
+     "resource",
+     with_cib<resource::show_xml, Needs::resource>},
+    {{"-g, --get-parameter NAME", "Print a parameter of the resource"},
+     "resource meta utilization element set-name node",
      [](const tool::Arguments& a) { return resource_admin::show_parameter(parameter_request(a, "get-parameter")); }},
-    {"set-parameter",
-     [](const tool::Arguments& a) {
-       return resource_admin::set_parameter(parameter_request(a, "set-parameter"), a.value("parameter-value"));
-     }},
-    {"delete-parameter",
+    {{"-p, --set-parameter NAME", "Set a parameter of the resource to the value of -v"},
+     "resource parameter-value meta utilization element set-name nvpair recursive force",
+     set_parameter},
+    {{"-d, --delete-parameter NAME", "Delete a parameter of the resource"},
+     "resource meta utilization element set-name nvpair force",
      [](const tool::Arguments& a) {
        return resource_admin::delete_parameter(parameter_request(a, "delete-parameter"));
      }},
-    {"locate", [](const tool::Arguments& a) { return resource_admin::locate(target_from(a), a.has("quiet")); }},
-    {"constraints", show_constraints},
-    {"stack", show_constraints},
-    {"why", with_cib<resource::why>},
-    {"move", [](const tool::Arguments& a) { return resource_admin::move(location_request(a)); }},
-    {"ban", [](const tool::Arguments& a) { return resource_admin::ban(location_request(a)); }},
-    {"clear", [](const tool::Arguments& a) { return resource_admin::clear(location_request(a)); }},
-    {"cleanup", with_cib<resource::cleanup, Needs::optional_history>},
-    {"refresh", with_cib<resource::refresh, Needs::optional_history>},
-    {"delete", with_cib<resource::remove, Needs::resource>},
-    {"restart", with_cib<resource::restart, Needs::resource>},
-    {"wait", with_cib<resource::wait>},
-    {"force-start", run_agent},
-    {"force-stop", run_agent},
-    {"force-promote", run_agent},
-    {"force-demote", run_agent},
-    {"force-check", run_agent},
-    {"validate", run_agent}};
+    {{"-W, --locate", "Show the nodes on which the resource is running"},
+     "resource",
+     [](const tool::Arguments& a) { return resource_admin::locate(target_from(a), a.has("quiet")); }},
+    {{"-A, --stack", "Show the constraints as -a does, and follow colocations recursively"},
+     "resource recursive force",
+     show_constraints},
+    {{"-a, --constraints", "Show the location and colocation constraints of the resource"},
+     "resource recursive force",
+     show_constraints},
+    {{"-Y, --why", "Show whether resources are running, and which settings prevent it"},
+     "resource node",
+     with_cib<resource::why, Needs::optional_resource>},
+    {{"--digests", "Show the hashes of the resource's parameters on the node given by -N"},
+     "resource node OPERANDS",
+     with_cib<resource::show_digests, Needs::resource>},
+    {{"-F, --fail", "Report that marking a resource as failed is not supported"}, "resource node", refuse_fail},
+    {{"-M, --move", "Move the resource to the node given by -N, or off its current node"},
+     "resource node lifetime promoted force",
+     [](const tool::Arguments& a) { return resource_admin::move(location_request(a)); }},
+    {{"-B, --ban", "Ban the resource from the node given by -N, or from its current node"},
+     "resource node lifetime promoted",
+     [](const tool::Arguments& a) { return resource_admin::ban(location_request(a)); }},
+    {{"-U, --clear", "Remove the constraints that -M and -B created"},
+     "resource node expired promoted force",
+     [](const tool::Arguments& a) { return resource_admin::clear(location_request(a)); }},
+    {{"-C, --cleanup", "Clear failures (default: of all resources on all nodes)"},
+     "resource node operation force",
+     with_cib<resource::cleanup, Needs::optional_history>},
+    {{"-R, --refresh", "Discard the operation history and probe the resource state again"},
+     "resource node operation force",
+     with_cib<resource::refresh, Needs::optional_history>},
+    {{"-D, --delete", "Delete the resource, whose XML element type is given by -t"},
+     "resource resource-type",
+     with_cib<resource::remove, Needs::resource>},
+    {{"--restart", "Restart the resource; with -N, restart only the clone instance there"},
+     "resource node timeout",
+     with_cib<resource::restart, Needs::resource>},
+    {{"--wait", "Wait until the cluster has no pending actions"}, "timeout", with_cib<resource::wait>},
+    {{"--validate [LEVEL]", "Run the agent on this node to validate the resource's parameters"},
+     agent_options,
+     [](const tool::Arguments& a) { return run_agent(a, AgentAction::validate); }},
+    {{"--force-check [LEVEL]", "Run the monitor action on this node"},
+     agent_options,
+     [](const tool::Arguments& a) { return run_agent(a, AgentAction::monitor); }},
+    {{"--force-demote", "Run the demote action on this node"},
+     agent_options,
+     [](const tool::Arguments& a) { return run_agent(a, AgentAction::demote); }},
+    {{"--force-promote", "Run the promote action on this node"},
+     agent_options,
+     [](const tool::Arguments& a) { return run_agent(a, AgentAction::promote); }},
+    {{"--force-stop", "Run the stop action on this node"},
+     agent_options,
+     [](const tool::Arguments& a) { return run_agent(a, AgentAction::stop); }},
+    {{"--force-start",
+      "Run the start action on this node\n"
+      "Warning: the --force-* commands bypass the cluster and can corrupt shared data"},
+     agent_options,
+     [](const tool::Arguments& a) { return run_agent(a, AgentAction::start); }},
+    {{"-L, --list", "List all resources and their status (default)"}, "", [](const tool::Arguments& a) {
+       return resource_admin::list_resources(a.value("root"));
+     }}};
 
-/// Unsupported options, each with an error message that suggests an alternative.
-constexpr std::pair<const char*, MessageCode<0>> unsupported_options[] = {
-    {"fail", msg::pacemaker_tool::fail_unsupported}, {"digests", msg::pacemaker_tool::digests_unsupported}};
+constexpr tool::ToolOption resource_options[] = {
+    {"-r, --resource ID", "Select the resource"},
+    {"-N, --node NODE", "Select the node", "-H --host-uname"},
+    {"-v, --parameter-value VALUE", "With -p, specify the new value"},
+    {"-m, --meta", "With -g, -p or -d, select a meta attribute"},
+    {"-z, --utilization", "With -g, -p or -d, select a utilization attribute"},
+    {"--element", "With -g, -p or -d, select an XML attribute of the resource, such as description"},
+    {"-s, --set-name ID", "With -g, -p or -d, select the attribute set"},
+    {"-i, --nvpair ID", "With -p or -d, select the attribute by its XML ID"},
+    {"--recursive", "With -a, or with -p and -m, follow colocation chains"},
+    {"-u, --lifetime TIME", "With -M or -B, let the constraint expire after TIME, such as PT10M"},
+    {"-e, --expired", "With -U, remove only expired constraints"},
+    {"--promoted", "Apply -M, -B or -U only to the promoted role", "--master"},
+    {"-n, --operation NAME", "With -C, report that clearing a single operation is not supported"},
+    {"-I, --interval TIME", ""},
+    {"-t, --resource-type ELEMENT", "With -D, specify primitive, group, clone or bundle"},
+    {"--class STANDARD", "Select an agent instead of a resource, for --validate and --force-*"},
+    {"--provider PROVIDER", "With --class, select the OCF provider"},
+    {"--agent TYPE", "With --class, select the agent type"},
+    {"--option NAME=VALUE", "Pass a parameter to the agent"},
+    {"--all", "With --list-options, include the options that have no effect"},
+    {"-T, --timeout SECONDS", "Set the timeout for --wait, --restart and agent actions"},
+    {"-f, --force",
+     "With -M and -N, also ban the resource from its current node\n"
+     "With -U and -N, also clear a move to another node\n"
+     "With -p, -d, -a, -C or -R, act only on the named resource\n"
+     "With --force-*, run the action even if the clone is active"},
+    {"-V, --verbose", "Specify twice to trace the agent of --validate or --force-*"},
+    {"-Q, --quiet", "Print less output"}};
 
 }  // namespace
 
-int crm_resource(const std::vector<std::string>& args) {
-  tool::Arguments arguments;
-  const tool::CommandLine line{"crm_resource", resource_usage, resource_options, exit_usage};
-  if (const auto ended = line.begin(args, arguments)) return *ended;
-  if (arguments.has("help-all")) return line.show_usage();
-  if (arguments.has("set-parameter") && !arguments.has("parameter-value")) {
-    fmt::print(stderr, "crm_resource: You need to supply a value with the -v option\n");
-    return exit_usage;
+const tool::Tool crm_resource_tool{.name = "crm_resource",
+                                   .introduction =
+                                       "Usage: crm_resource [COMMAND] [-r RESOURCE] [options] [NAME=VALUE...]\n"
+                                       "Query and manage cluster resources.\n"
+                                       "NAME=VALUE overrides a parameter for --digests, --validate and --force-*.",
+                                   .commands = resource_commands,
+                                   .options = resource_options,
+                                   .default_command = "list",
+                                   .conflict = tool::CommandConflict::first_in_table,
+                                   .refused_if_unused = "OPERANDS class provider agent option expired"};
+
+int crm_resource(const std::vector<std::string>& args) { return tool::run(crm_resource_tool, args); }
+
+Result<resource::Assignments> resource::parse_assignments(const std::vector<std::string>& words) {
+  Assignments assignments;
+  for (const auto& word : words) {
+    const auto equals = word.find('=');
+    if (equals == 0 || equals == std::string::npos)
+      return fail(ErrorKind::invalid, msg::tool_option::invalid_assignment(word));
+    assignments[word.substr(0, equals)] = word.substr(equals + 1);
   }
-  for (const auto& [option, message] : unsupported_options)
-    if (arguments.has(option)) return report("crm_resource", {message(), ErrorKind::unsupported});
-  for (const auto& command : resource_commands)
-    if (arguments.has(command.option)) return command.run(arguments);
-  return resource_admin::list_resources(arguments.value("root"));
+  return assignments;
 }
 
 }  // namespace relevo::cli::pacemaker

@@ -2,7 +2,9 @@
 // crm_resource.cpp parses the command line. Texts and exit codes follow crm_resource 2.1.5, run on CIB files.
 #pragma once
 
+#include <map>
 #include <string>
+#include <vector>
 
 #include "cli/compat/tool/arguments.hpp"
 #include "cli/session/session.hpp"
@@ -13,8 +15,14 @@ namespace relevo::cli::pacemaker::resource {
 struct Call {
   session::Session& session;
   const tool::Arguments& arguments;
-  std::string id;  ///< the value of --resource; already validated if the command requires it
+  std::string id;    ///< the value of --resource; already validated if the command requires it
+  std::string node;  ///< the full name of the node that --node selects, or an empty string
 };
+
+/// Parameter values by name.
+using Assignments = std::map<std::string, std::string>;
+/// Parses words of the form NAME=VALUE. Errors: invalid.
+Result<Assignments> parse_assignments(const std::vector<std::string>& words);
 
 // Commands that inspect the agents on this host. They do not read the CIB.
 int list_standards(const tool::Arguments& arguments);
@@ -27,10 +35,12 @@ int show_metadata(const tool::Arguments& arguments);
 
 /// Prints the names of all primitives and clone instances.
 int list_raw(Call& call);
-/// Implements --query-xml and --query-xml-raw. Both print the resource's element without expanding its template.
+/// Implements --query-xml and --query-xml-raw.
 int show_xml(Call& call);
-/// Prints whether resources are running. For the reason, it refers to `relevo explain`.
+/// Prints whether resources are running, and which of their own settings prevent that.
 int why(Call& call);
+/// Prints the parameter digests of a resource on a node. The operands override parameters.
+int show_digests(Call& call);
 
 // Commands that need a running cluster.
 

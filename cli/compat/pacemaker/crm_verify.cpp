@@ -5,38 +5,14 @@
 
 #include "cli/cib_admin/verify.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
-#include "cli/compat/tool/command_line.hpp"
+#include "cli/compat/pacemaker/tools.hpp"
 #include "cli/session/cib_input.hpp"
 #include "cli/support/pacemaker_exit.hpp"
-#include "common/base/text.hpp"
+#include "cli/support/tool_output.hpp"
 #include "common/xml/parse.hpp"
-#include "common/xml/writer.hpp"
 
 namespace relevo::cli::pacemaker {
 namespace {
-
-constexpr const char* usage =
-    "Usage: crm_verify -L | -x FILE | -X XML | -p [options]\n"
-    "Check a CIB for configuration errors.\n"
-    "  -L, --live-check        Check the CIB of the running cluster\n"
-    "  -x, --xml-file FILE     Check FILE, which can be compressed with bzip2 (- for standard input)\n"
-    "  -X, --xml-text XML      Check the given XML\n"
-    "  -p, --xml-pipe          Read the CIB from standard input\n"
-    "  -S, --save-xml FILE     Save the checked CIB to FILE\n"
-    "  -V, --verbose           Show the errors; specify twice to also show warnings\n"
-    "      --output-as FORMAT  Set the output format: text (default), xml or json\n"
-    "      --output-to FILE    Write the XML or JSON output to FILE (- for standard output)\n"
-    "      --root DIR          Use DIR instead of / as the root directory\n"
-    "  -$, --version           Show the version and exit\n"
-    "  -?, -h, --help          Show this help and exit\n";
-
-const std::vector<tool::Option>& options() {
-  static const std::vector<tool::Option> all{
-      {'L', "live-check"}, {'x', "xml-file", true}, {'X', "xml-text", true}, {'p', "xml-pipe"}, {'S', "save-xml", true}, {'V', "verbose"},
-      {0, "output-as", true}, {0, "output-to", true}, {0, "text-fancy"}, {0, "root", true}, {'$', "version"}, {'h', "help"}, {'?', "help"},
-      {0, "help-all"}, {0, "help-output"}, {0, "help-data"}, {0, "help-additional"}};
-  return all;
-}
 
 constexpr int exit_protocol = 76;  ///< what the field's program gives for a document that is no CIB
 
@@ -76,19 +52,6 @@ Verdict check(const std::string& text, const tool::Arguments& arguments) {
                                      : cib_admin::verify_text(text);
 }
 
-std::string as_xml(const Verdict& ending, std::string_view request) {
-  xml::Writer out;
-  out.open("pacemaker-result");
-  out.attribute("api-version", "2.25");
-  out.attribute("request", request);
-  out.open("status");
-  out.attribute("code", ending.code);
-  out.attribute("message", exit_text(ending.code));
-  out.close();
-  out.close();
-  return out.take();
-}
-
 std::string as_data(const Verdict& ending) {
   auto notes = nlohmann::json::array();
   for (const auto& note : ending.notes)
@@ -97,28 +60,45 @@ std::string as_data(const Verdict& ending) {
   return all.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + "\n";
 }
 
+int verify(const tool::Arguments& arguments) {
+  const auto text = text_of(arguments);
+  const auto verdict = text ? check(*text, arguments) : text.error();
+  if (!arguments.has("quiet")) cib_admin::print_verdict(verdict, arguments.count("verbose"));
+  if (arguments.value("output-as") == "json") write_text(as_data(verdict));
+  if (xml_result() && verdict.code == exit_config) {
+    for (const auto& note : verdict.notes)
+      write_error(fmt::format("{}: {}", note.level == Level::error ? "error" : "warning", note.message));
+    write_error(verdict.complaint);
+  }
+  return verdict.code;
+}
+
+constexpr tool::ToolCommand commands[] = {
+    {{"-L, --live-check", "Check the CIB of the running cluster"}, "save-xml verbose", verify},
+    {{"-x, --xml-file FILE", "Check FILE, which can be compressed with bzip2 (- for standard input)"},
+     "save-xml verbose",
+     verify},
+    {{"-X, --xml-text XML", "Check the given XML"}, "save-xml verbose", verify},
+    {{"-p, --xml-pipe", "Read the CIB from standard input"}, "save-xml verbose", verify}};
+
+constexpr tool::ToolOption options[] = {
+    {"-S, --save-xml FILE", "Save the checked CIB to FILE"},
+    {"-V, --verbose", "Show the errors; specify twice to also show warnings"},
+    {"-q, --quiet", "Report the result only in the exit status"},
+    {"--output-as FORMAT", "Set the output format: text (default), xml, json or none"}};
+
 }  // namespace
 
-int crm_verify(const std::vector<std::string>& args) {
-  tool::Arguments arguments;
-  const tool::CommandLine line{"crm_verify", usage, options, exit_usage};
-  if (const auto ended = line.begin(args, arguments)) return *ended;
-  for (const auto* name : {"help-all", "help-output", "help-data", "help-additional"})
-    if (arguments.has(name)) return line.show_usage();
-  const auto format = arguments.value("output-as", "text");
-  if (format != "text" && format != "xml" && format != "json") {
-    fmt::print(stderr, "crm_verify: Error creating output format {}: Unknown output format\n", format);
-    return exit_error;
-  }
-  const auto text = text_of(arguments);
-  const auto ending = text ? check(*text, arguments) : text.error();
-  cib_admin::print_verdict(ending, arguments.count("verbose"));
-  if (format == "text") return ending.code;
-  const auto request = "crm_verify " + join(args, " ");
-  const auto answer = format == "xml" ? as_xml(ending, request) : as_data(ending);
-  if (const auto written = session::write_output(arguments.value("output-to", "-"), answer); !written)
-    return report("crm_verify", written.error());
-  return ending.code;
-}
+const tool::Tool crm_verify_tool{.name = "crm_verify",
+                                 .introduction =
+                                     "Usage: crm_verify COMMAND [options]\n"
+                                     "Check a CIB for configuration errors.",
+                                 .commands = commands,
+                                 .options = options,
+                                 .default_command = "xml-pipe",
+                                 .conflict = tool::CommandConflict::first_in_table,
+                                 .own_format = "json"};
+
+int crm_verify(const std::vector<std::string>& args) { return tool::run(crm_verify_tool, args); }
 
 }  // namespace relevo::cli::pacemaker

@@ -1,13 +1,17 @@
 // Implements the `metadata` and `version` commands of Pacemaker's daemons. pcs and crmsh call them to discover the
 // cluster properties and fence device options. Relevo provides these program names for that purpose only.
+// Newer clients get the same metadata from --list-options.
 #include <algorithm>
 
+#include "cli/compat/pacemaker/option_list.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
 #include "cli/support/pacemaker_exit.hpp"
+#include "cli/support/tool_output.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/model/cluster_options.hpp"
+#include "resmgr/model/meta_attributes.hpp"
 #include "resmgr/model/pacemaker_version.hpp"
 
 namespace relevo::cli::pacemaker {
@@ -32,6 +36,9 @@ constexpr std::string_view controller_options[] = {"cluster-name",
                                                    "join-finalization-timeout",
                                                    "stonith-watchdog-timeout",
                                                    "stonith-max-attempts"};
+
+/// The properties that the cluster sets itself.
+constexpr std::string_view generated_options[] = {"dc-version", "cluster-infrastructure", "have-watchdog"};
 
 template <std::size_t N>
 bool is_among(const std::string_view (&names)[N], std::string_view name) {
@@ -63,7 +70,7 @@ void put_descriptions(pugi::xml_node parent, const std::string& text) {
   }
 }
 
-void put_parameter(pugi::xml_node parameters, const ClusterOption& option) {
+pugi::xml_node put_parameter(pugi::xml_node parameters, const ClusterOption& option) {
   auto parameter = parameters.append_child("parameter");
   xml::set_attribute(parameter, "name", option.name);
   put_descriptions(parameter, std::string(option.description));
@@ -72,6 +79,32 @@ void put_parameter(pugi::xml_node parameters, const ClusterOption& option) {
   xml::set_attribute(content, "default", option.default_value);
   for (const auto& choice : split(option.choices, '|'))
     if (!choice.empty()) xml::set_attribute(content.append_child("option"), "value", choice);
+  return parameter;
+}
+
+/// Appends a `resource-agent` element, and returns its `parameters` element.
+pugi::xml_node put_agent(pugi::xml_node parent, const std::string& name, const std::string& description) {
+  auto agent = add_element(parent, "resource-agent", {{"name", name}, {"version", model::pacemaker_version}});
+  agent.append_child("version").text().set("1.1");
+  put_descriptions(agent, description);
+  return agent.append_child("parameters");
+}
+
+void write_options(const char* name, const char* title, const std::vector<ClusterOption>& options, bool all) {
+  write_line("{}", title);
+  const auto parameters = put_agent(xml_result(), name, title);
+  for (const auto& option : options) {
+    if (!option.alias_of.empty()) continue;
+    const auto type = option.type == OptionType::score ? "score" : type_name(option);
+    const auto parameter = put_parameter(parameters, option);
+    xml::set_attribute(parameter.child("content"), "type", type);
+    xml::set_attribute(parameter, "advanced", option.has_effect ? "0" : "1");
+    xml::set_attribute(parameter, "generated", is_among(generated_options, option.name) ? "1" : "0");
+    if (!option.has_effect && !all) continue;
+    write_line("\n  * {}: {}\n    * Possible values: {} ({})", option.name, option.description,
+               option.choices.empty() ? std::string(type) : join(split(option.choices, '|'), ", "),
+               option.default_value.empty() ? "no default" : fmt::format("default: \"{}\"", option.default_value));
+  }
 }
 
 /// Prints the options whose names `wanted` accepts, as OCF metadata. Aliases are omitted.
@@ -79,15 +112,10 @@ template <class Wanted>
 int print_option_metadata(const std::string& program, const std::string& description,
                           const std::vector<ClusterOption>& options, Wanted wanted) {
   pugi::xml_document document;
-  auto agent = document.append_child("resource-agent");
-  xml::set_attribute(agent, "name", program);
-  xml::set_attribute(agent, "version", model::pacemaker_version);
-  agent.append_child("version").text().set("1.1");
-  put_descriptions(agent, description);
-  auto parameters = agent.append_child("parameters");
+  const auto parameters = put_agent(document.root(), program, description);
   for (const auto& option : options)
     if (option.alias_of.empty() && wanted(option.name)) put_parameter(parameters, option);
-  fmt::print("<?xml version=\"1.0\"?>\n{}", xml::print(agent));
+  fmt::print("<?xml version=\"1.0\"?>\n{}", xml::print(document));
   return exit_ok;
 }
 
@@ -117,6 +145,18 @@ int run_daemon_command(const std::string& program, const std::vector<std::string
 }
 
 }  // namespace
+
+void write_option_list(OptionList list, bool all) {
+  switch (list) {
+    case OptionList::cluster:
+      return write_options("cluster-options", "Cluster properties", model::cluster_options(), all);
+    case OptionList::primitive:
+      return write_options("primitive-meta", "Resource meta attributes", model::meta_attributes(), all);
+    case OptionList::fencing:
+      return write_options("fence-attributes", "Options that all fence devices accept", model::fence_device_options(),
+                           all);
+  }
+}
 
 int pacemaker_based(const std::vector<std::string>& args) { return run_daemon_command("pacemaker-based", args); }
 int pacemaker_controld(const std::vector<std::string>& args) { return run_daemon_command("pacemaker-controld", args); }

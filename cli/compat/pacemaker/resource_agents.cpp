@@ -1,24 +1,34 @@
 // The crm_resource commands that list the installed standards, providers and agents, and print an agent's metadata.
 #include "cli/compat/pacemaker/crm_resource.hpp"
 #include "cli/support/pacemaker_exit.hpp"
+#include "cli/support/tool_output.hpp"
 #include "resmgr/metadata/catalogue.hpp"
 
 namespace relevo::cli::pacemaker::resource {
 namespace {
 
-int print_names(const std::vector<std::string>& names) {
-  for (const auto& name : names) fmt::print("{}\n", name);
+/// Writes one line for each name, and appends one `item` element for each to `list`.
+int print_names(const std::vector<std::string>& names, pugi::xml_node list, const char* item) {
+  for (const auto& name : names) {
+    write_line("{}", name);
+    add_text_element(list, item, name);
+  }
   return exit_ok;
 }
 
 int nothing_found(const std::string& what, int code, const char* code_text) {
-  fmt::print(stderr, "crm_resource: {}\nError performing operation: {}\n", what, code_text);
+  write_error(fmt::format("crm_resource: {}\nError performing operation: {}", what, code_text));
   return code;
 }
 
 }  // namespace
 
-int list_standards(const tool::Arguments& /*arguments*/) { return print_names(metadata::standards()); }
+int list_standards(const tool::Arguments& /*arguments*/) {
+  const auto names = metadata::standards();
+  return print_names(
+      names, add_element(xml_result(), "list", {{"name", "standards"}, {"count", std::to_string(names.size())}}),
+      "item");
+}
 
 int list_providers(const tool::Arguments& arguments) {
   const auto type = arguments.value("list-ocf-alternatives");
@@ -26,7 +36,9 @@ int list_providers(const tool::Arguments& arguments) {
   if (found.empty())
     return nothing_found("No OCF providers found" + (type.empty() ? "" : " for " + type), exit_no_such_object,
                          "No such object");
-  return print_names(found);
+  const auto list = type.empty() ? add_element(xml_result(), "providers", {{"standard", "ocf"}})
+                                 : add_element(xml_result(), "providers", {{"for", type}});
+  return print_names(found, list, "provider");
 }
 
 int list_agents(const tool::Arguments& arguments) {
@@ -39,7 +51,9 @@ int list_agents(const tool::Arguments& arguments) {
     return nothing_found(fmt::format("No agents found for standard '{}'{}", standard,
                                      provider.empty() ? "" : fmt::format(" and provider '{}'", provider)),
                          exit_error, "Error occurred");
-  return print_names(found);
+  const auto list = add_element(xml_result(), "agents", {{"standard", standard}});
+  add_optional_attribute(list, "provider", provider);
+  return print_names(found, list, "agent");
 }
 
 int show_metadata(const tool::Arguments& arguments) {
@@ -50,7 +64,8 @@ int show_metadata(const tool::Arguments& arguments) {
   if (!text)
     return nothing_found(fmt::format("Metadata query for {} failed: {}", name, text.error().message),
                          exit_no_such_object, "No such object");
-  fmt::print("{}{}", *text, text->ends_with('\n') ? "" : "\n");
+  write_text(text->ends_with('\n') ? *text : *text + "\n");
+  add_text_element(xml_result(), "metadata", *text);
   return exit_ok;
 }
 

@@ -6,6 +6,7 @@
 #include "cli/resource_admin/location.hpp"
 #include "cli/resource_admin/target.hpp"
 #include "cli/support/pacemaker_exit.hpp"
+#include "cli/support/tool_output.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
 #include "common/xml/tree.hpp"
@@ -19,22 +20,19 @@ namespace {
 /// Returns the connection to the cluster. For a CIB file, prints that the option `what` needs one and returns null.
 resmgr::Client* require_client(Call& call, const char* what) {
   if (call.session.live()) return &call.session.client();
-  fmt::print(stderr, "crm_resource: {}\n", msg::pacemaker_tool::running_cluster_required(what));
+  write_error(fmt::format("crm_resource: {}", msg::pacemaker_tool::running_cluster_required(what)));
   return nullptr;
 }
 
 /// The default timeout for --wait and --restart.
 constexpr Duration default_wait_timeout = std::chrono::hours(1);
 
-/// Returns the full name of the node that --node names, or an empty string without that option.
-/// Returns nothing if the node does not exist.
-std::optional<std::string> node_option(const Call& call) {
-  auto name = call.arguments.value("node");
-  if (name.empty()) return name;
-  if (const auto found = edit::find_node(call.session.document(), name))
-    return std::string(xml::attribute_or(*found, "uname"));
-  if (edit::is_remote_node(call.session.document(), name)) return name;
-  return std::nullopt;
+/// Returns the resource to clean up. Without --force, this is the outermost group, clone or bundle.
+std::string cleanup_scope(const Call& call) {
+  auto resource = edit::find_resource(call.session.document(), call.id).value_or(pugi::xml_node());
+  if (!resource || call.arguments.has("force")) return call.id;
+  while (const auto parent = edit::parent_resource(resource)) resource = parent;
+  return std::string(xml::attribute_or(resource, "id"));
 }
 
 /// Implements --cleanup, or with `whole_history` --refresh.
@@ -43,17 +41,15 @@ int clean_up_history(Call& call, bool whole_history) {
   auto* client = require_client(call, whole_history ? "--refresh" : "--cleanup");
   if (client == nullptr) return exit_usage;
   const auto& document = call.session.document();
-  const auto named = node_option(call);
-  if (!named) return resource_admin::report_not_found("Node", call.arguments.value("node"));
-  const auto& node = *named;
-  if (auto cleaned = client->cleanup(call.id, node, whole_history); !cleaned)
+  const auto& node = call.node;
+  if (auto cleaned = client->cleanup(cleanup_scope(call), node, whole_history); !cleaned)
     return report("crm_resource", cleaned.error());
   // Like Pacemaker, list every node, including those that had no failure to clear.
   if (call.id.empty())
-    fmt::print("Cleaned up all resources on {}\n", node.empty() ? "all nodes" : node);
+    write_line("Cleaned up all resources on {}", node.empty() ? "all nodes" : node);
   else
     for (const auto& name : node.empty() ? edit::node_names(document) : std::vector{node})
-      fmt::print("Cleaned up {} on {}\n", call.id, name);
+      write_line("Cleaned up {} on {}", call.id, name);
   return exit_ok;
 }
 
@@ -121,28 +117,29 @@ int cleanup(Call& call) { return clean_up_history(call, false); }
 int refresh(Call& call) { return clean_up_history(call, true); }
 
 int restart(Call& call) {
-  if (require_client(call, "--restart") == nullptr) return exit_usage;
   const auto limit = resource_admin::time_limit(option_value(call.arguments, "timeout"), default_wait_timeout);
   if (!limit) return report("crm_resource", limit.error());
-  const auto node = node_option(call);
-  if (!node) return resource_admin::report_not_found("Node", call.arguments.value("node"));
-  const auto banned = node->empty() ? Result<std::string>(std::string()) : resource_to_ban(call);
+  const auto& node = call.node;
+  if (!edit::find_resource(call.session.document(), call.id))
+    return resource_admin::report_not_found("Resource", call.id);
+  const auto banned = node.empty() ? Result<std::string>(std::string()) : resource_to_ban(call);
   if (!banned) return report("crm_resource", banned.error());
-  if (active_on(call, *node).empty()) {
-    fmt::print(stderr, "{} is not running {} and so cannot be restarted\n", call.id,
-               node->empty() ? "anywhere" : "on " + *node);
+  if (active_on(call, node).empty()) {
+    write_error(fmt::format("{} is not running {} and so cannot be restarted", call.id,
+                            node.empty() ? "anywhere" : "on " + node));
     return exit_no_such_object;
   }
+  if (require_client(call, "--restart") == nullptr) return exit_usage;
   // A clone instance has no target-role of its own, so a temporary ban stops it.
   const bool uses_ban = !banned->empty();
-  const edit::MoveRequest request{*banned, *node};
+  const edit::MoveRequest request{*banned, node};
   const auto unban = uses_ban ? unban_operations(call.session.document(), request) : std::vector<cib::Operation>();
   const auto before = cib::edit::pair_value(
       cib::edit::resource_pairs(call.session.document(), call.id, "meta_attributes"), "target-role");
   const auto stopped = apply_and_wait(
       call, uses_ban ? edit::ban({call.session.document()}, request).operations : role_operations(call, "Stopped"),
       *limit);
-  const auto not_stopped = active_on(call, *node);
+  const auto not_stopped = active_on(call, node);
   // Revert the change even if the stop failed or timed out, so that the resource does not remain disabled.
   if (auto read = call.session.refresh(); !read) return report("crm_resource", read.error());
   const auto started = apply_and_wait(call, uses_ban ? unban : role_operations(call, before), *limit);
@@ -151,9 +148,9 @@ int restart(Call& call) {
   if (!not_stopped.empty())
     return report("crm_resource", Error(msg::pacemaker_tool::restart_did_not_stop(call.id, not_stopped[0].node)));
   // A resource with one instance may start on another node.
-  const auto locations = active_on(call, uses_ban ? *node : std::string());
+  const auto locations = active_on(call, uses_ban ? node : std::string());
   if (locations.empty()) return report("crm_resource", Error(msg::pacemaker_tool::restart_did_not_start(call.id)));
-  if (!call.arguments.has("quiet")) fmt::print("{} was restarted and is running on {}\n", call.id, locations[0].node);
+  if (!call.arguments.has("quiet")) write_line("{} was restarted and is running on {}", call.id, locations[0].node);
   return exit_ok;
 }
 

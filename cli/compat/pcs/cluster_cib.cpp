@@ -29,6 +29,7 @@
 #include "common/message/codes/pcs.hpp"
 #include "common/xml/parse.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/offline/upgrade.hpp"
 #include "resmgr/cib/patch.hpp"
 #include "resmgr/edit/fencing_levels.hpp"
 #include "resmgr/edit/lookup.hpp"
@@ -196,15 +197,12 @@ Status show_corosync_conf(const Arguments& arguments) {
 /// Runs `cluster cib-upgrade`. Relevo reads legacy syntax directly, so only validate-with needs to change.
 Status upgrade(const Arguments& arguments) {
   if (!arguments.empty()) return usage_error("cluster cib-upgrade");
-  const cib::Document newest;
-  const auto schema = xml::attribute_or(newest.root(), "validate-with");
   auto session = Session::open(arguments);
   if (!session) return pass(session.error());
-  if (xml::attribute_or(session->document().root(), "validate-with") != schema)
-    if (auto ok = session->commit({{cib::Verb::modify, "cib", fmt::format("<cib validate-with=\"{}\"/>", schema)}},
-                                  arguments);
-        !ok)
-      return ok;
+  auto operations = cib::offline::upgrade_operations(session->document());
+  if (!operations) return pass(operations.error());
+  if (!operations->empty())
+    if (auto ok = session->commit(std::move(*operations), arguments); !ok) return ok;
   if (!arguments.plan) fmt::print(stderr, "{}\n", msg::pcs::cib_upgraded());
   return {};
 }

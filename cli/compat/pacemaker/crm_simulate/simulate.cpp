@@ -11,10 +11,12 @@
 #include "cli/compat/pacemaker/crm_simulate/simulate_options.hpp"
 #include "cli/session/cib_input.hpp"
 #include "cli/simulation/simulation.hpp"
+#include "cli/support/output.hpp"
 #include "common/base/text.hpp"
 #include "common/io/huge_pages.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/general.hpp"
+#include "common/message/codes/tool_option.hpp"
 #include "resmgr/cib/document.hpp"
 #include "resmgr/scheduler/scheduler.hpp"
 
@@ -92,7 +94,10 @@ int crm_simulate(const std::vector<std::string>& args) {
     fmt::print("Relevo {}\n", RELEVO_VERSION);
     return 0;
   }
+  if (!options->quiet)
+    for (const auto& name : options->without_effect) print_warning(msg::tool_option::no_effect(name));
   if (!options->profile.empty()) return profile(*options);
+  if (options->output_as == "none") options->output_to.clear();
   options->as_xml = options->output_as == "xml";
   options->command_line = "crm_simulate " + join(args, " ");
   for (const auto& [letter, subject] : options->events)

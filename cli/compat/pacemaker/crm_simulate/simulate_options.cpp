@@ -191,6 +191,8 @@ Result<SimulateOptions> parse_simulate_options(const std::vector<std::string>& a
   for (const auto& match : parsed.options) {
     const auto stored = store_option(options, declarations()[match.option].code, match.value.value_or(""));
     if (!stored) return pass(stored.error());
+    if (const int code = declarations()[match.option].code; code == 'V' || code == ignored)
+      options.without_effect.insert(match.name);
   }
   if (const auto& error = parsed.error) {
     const auto& argument = args[error->position];
@@ -200,7 +202,7 @@ Result<SimulateOptions> parse_simulate_options(const std::vector<std::string>& a
   }
   if (!parsed.operands.empty())
     return fail(ErrorKind::invalid, msg::pacemaker_tool::simulate_takes_only_options(parsed.operands.front()));
-  if (options.output_as != "text" && options.output_as != "xml")
+  if (options.output_as != "text" && options.output_as != "xml" && options.output_as != "none")
     return fail(ErrorKind::invalid, msg::pacemaker_tool::unknown_output_format(options.output_as));
   // Events are applied in this order of option letters, regardless of their order on the command line.
   const std::string_view order = "udfgrbei";
@@ -228,7 +230,7 @@ const char* simulate_usage() {
          "  -U, --show-utilization        Show the total and remaining capacity of each node\n"
          "  -Q, --quiet                   Omit the cluster status and the transition summary\n"
          "      --text-fancy              Keep the headings when scores are shown\n"
-         "      --output-as=text|xml      Set the output format (default: text)\n"
+         "      --output-as=FORMAT        Set the output format: text (default), xml or none\n"
          "      --output-to=FILE          Write the output to FILE\n"
          "  -P, --profile=DIR             Measure the scheduling time for each XML file in DIR\n"
          "  -N, --repeat=N                With -P, run the scheduler N times for each file\n\n"

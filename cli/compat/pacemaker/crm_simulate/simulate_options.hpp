@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -20,6 +21,7 @@ struct SimulateOptions : simulation::SimulationRequest {
   /// The events to inject, as option letter and argument. They are sorted in the order -u -d -f -g -r -b -e -i.
   /// Events with the same letter keep their command-line order.
   std::vector<std::pair<char, std::string>> events;
+  std::set<std::string> without_effect;  ///< the given options that only cause a warning
 };
 
 /// Parses the arguments. Errors: invalid, with a message for the user.

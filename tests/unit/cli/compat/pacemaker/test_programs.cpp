@@ -82,9 +82,9 @@ TEST_CASE("lowlevel: cibadmin's exit codes are Pacemaker's", "[cli]") {
   CHECK(cibadmin({"-C", "-o", "resources", "-X", "<primitive id='a' clas='lsb' type='y'/>"}) == 78);
   CHECK(cibadmin({"-M", "-X", "<primitive id='none'/>"}) == 105);
   CHECK(cibadmin({"-D", "-X", "<primitive id='none'/>"}) == 0);
-  CHECK(cibadmin({"-E"}) == 64);
+  CHECK(cibadmin({"-E"}) == 107);
   CHECK(cibadmin({"--nonsense"}) == 64);
-  CHECK(cibadmin({}) == 64);
+  CHECK(cibadmin({}) == 0);
 }
 
 TEST_CASE("lowlevel: without a cluster the programs say so by their exit codes", "[cli]") {

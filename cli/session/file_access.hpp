@@ -1,0 +1,20 @@
+// Applies the ACLs of a CIB file to the user that CIB_user names. This lets an administrator test ACLs. It does not
+// protect the file, because the caller can read and write it directly.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "resmgr/cib/acl/policy.hpp"
+
+namespace relevo::cli::session {
+
+/// Returns a user with the groups that the system database lists. An unknown user has no groups.
+[[nodiscard]] cib::acl::User look_up_user(const std::string& name);
+/// Sets CIB_user for this process.
+void select_user(const std::string& name);
+/// Returns the rights of CIB_user in the CIB with this text. Returns nothing if the user is unrestricted or not set.
+[[nodiscard]] std::optional<cib::acl::Policy> file_policy(std::string_view text);
+
+}  // namespace relevo::cli::session

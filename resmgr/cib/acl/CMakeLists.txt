@@ -1,0 +1,1 @@
+relevo_library(resmgr_cib_acl PURE DEPS relevo_common_base relevo_common_xml relevo_resmgr_cib)

@@ -1,0 +1,87 @@
+// Moves the settings that schema 3.0 no longer allows in their old places. Document::parse() has already converted the
+// old elements. The new IDs are those in the output of Pacemaker's cibadmin.
+#include "resmgr/cib/offline/upgrade.hpp"
+
+#include <string>
+
+#include "common/xml/tree.hpp"
+#include "resmgr/cib/offline/schema_version.hpp"
+#include "resmgr/cib/sections.hpp"
+
+namespace relevo::cib::offline {
+namespace {
+
+/// A cluster property that has become a default.
+struct MovedProperty {
+  const char *old_name, *section, *set_id, *new_name;
+};
+constexpr MovedProperty moved_properties[] = {
+    {"default-action-timeout", "op_defaults", "_2TO3_-op-defaults", "timeout"},
+    {"default-migration-threshold", "rsc_defaults", "_2TO3_-rsc-defaults", "migration-threshold"},
+    {"default-resource-stickiness", "rsc_defaults", "_2TO3_-rsc-defaults", "resource-stickiness"},
+    {"is-managed-default", "rsc_defaults", "_2TO3_-rsc-defaults", "is-managed"}};
+
+/// Returns the nvpairs of that name in some sets. Sets with a rule are skipped, because a move would lose the rule.
+pugi::xpath_node_set unconditional_nvpairs(const Document& document, const char* sets, const char* name) {
+  return document.configuration().select_nodes(fmt::format("{}[not(rule)]/nvpair[@name='{}']", sets, name).c_str());
+}
+
+/// Deletes an nvpair, and also its set if that becomes empty.
+void remove_nvpair(const pugi::xml_node& nvpair) {
+  auto set = nvpair.parent();
+  set.remove_child(nvpair);
+  if (!set.first_child()) set.parent().remove_child(set);
+}
+
+void move_to_meta_attributes(const pugi::xml_node& nvpair, pugi::xml_node owner, const std::string& set_id) {
+  auto set = xml::child(owner, "meta_attributes", set_id);
+  if (!set) set = owner.append_child("meta_attributes");
+  xml::set_attribute(set, "id", set_id);
+  set.append_copy(nvpair);
+  remove_nvpair(nvpair);
+}
+
+void move_properties(const Document& document) {
+  for (const auto& property : moved_properties)
+    for (const auto& match : unconditional_nvpairs(document, "crm_config/*", property.old_name)) {
+      xml::set_attribute(match.node(), "name", property.new_name);
+      move_to_meta_attributes(match.node(), ensure_section(document.root(), property.section), property.set_id);
+    }
+}
+
+void move_operation_settings(const Document& document) {
+  constexpr const char* sets = "resources//op/instance_attributes";
+  const auto move = [](const pugi::xml_node& nvpair, const pugi::xml_node& owner) {
+    move_to_meta_attributes(nvpair, owner, fmt::format("_2TO3_{}-meta", xml::attribute_or(owner, "id")));
+  };
+  for (const auto* name : {"enabled", "interval-origin", "on-fail", "record-pending", "role", "start-delay", "timeout"})
+    for (const auto& match : unconditional_nvpairs(document, sets, name)) move(match.node(), match.parent().parent());
+  for (const auto& match : unconditional_nvpairs(document, sets, "requires")) {
+    const auto op = match.parent().parent();
+    if (const auto action = xml::attribute_or(op, "name"); action == "start" || action == "promote")
+      move(match.node(), op.parent().parent());
+    else
+      remove_nvpair(match.node());
+  }
+}
+
+}  // namespace
+
+Result<std::vector<Operation>> upgrade_operations(const Document& document) {
+  const Document current;
+  const auto version = schema_version(document);
+  if (!version) return pass(version.error());
+  if (*version >= *schema_version(current)) return std::vector<Operation>();
+  const auto upgraded = document.clone();
+  if (has_legacy_schema(document)) {
+    move_properties(upgraded);
+    move_operation_settings(upgraded);
+  }
+  return std::vector<Operation>{
+      {Verb::replace, "/cib/configuration", xml::print(upgraded.configuration(), xml::Style::compact)},
+      {Verb::modify, "cib",
+       fmt::format("<cib validate-with=\"{}\" admin_epoch=\"{}\"/>", xml::attribute_or(current.root(), "validate-with"),
+                   document.version().admin_epoch + 1)}};
+}
+
+}  // namespace relevo::cib::offline
