@@ -9,6 +9,7 @@
 
 #include "cli/commands/cluster/cluster.hpp"
 #include "cli/commands/explain/explain.hpp"
+#include "cli/commands/fencing/fencing.hpp"
 #include "cli/commands/history/history.hpp"
 #include "cli/commands/hosts/hosts.hpp"
 #include "cli/commands/membership/membership.hpp"
@@ -24,6 +25,7 @@
 #include "cli/compat/pcs/cluster_cib.hpp"
 #include "cli/compat/pcs/completion.hpp"
 #include "cli/compat/pcs/pcs.hpp"
+#include "cli/compat/sbd/sbd.hpp"
 #include "cli/import/keepalived/import.hpp"
 #include "cli/import/pacemaker/migrate.hpp"
 #include "cli/lab/lab.hpp"
@@ -116,6 +118,7 @@ int run_as_pcs(const Args& args) {
 int run_as(const std::string& name, const Args& args) {
   if (name == "pcs") return run_as_pcs(args);
   if (name == "crm") return crmsh::run(args);
+  if (name == "sbd") return sbd_tool::run(args);
   if (name == "crm_mon") return crm_mon::run(args);
   if (name == "crm_simulate") return crm_simulate::crm_simulate(args);
   if (name == "corosync-keygen") return cluster::corosync_keygen(args);
@@ -171,6 +174,7 @@ std::vector<CommandGroup> command_groups() {
        {pcs_command("config", "Show, back up or restore the configuration"),
         pcs_command("constraint", "Manage resource location, colocation and ordering constraints"),
         pcs_command("stonith", "Configure fence devices and fence nodes"),
+        {"fencing", "Show how each node is fenced, or pause watchdog fencing", fencing::run},
         pcs_command("property", "Show or set cluster properties"),
         pcs_command("alert", "Manage alert agents and their recipients"),
         pcs_command("tag", "Manage tags (named sets of resources)"),

@@ -3,6 +3,7 @@
 
 #include <sys/stat.h>
 
+#include "cli/session/fencing_layout.hpp"
 #include "cli/session/membership_query.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "common/config/cluster_config.hpp"
@@ -24,7 +25,7 @@ Status write(const std::string& path, const std::string& text) {
 
 Status check(const ConfigFile& file, const std::string& text) {
   const auto parsed = config::parse_cluster_config(text, file.path);
-  return parsed ? Status() : Status(pass(parsed.error()));
+  return parsed ? check_fencing_change(file, text) : Status(pass(parsed.error()));
 }
 
 /// Restores the previous text after the cluster has rejected `text`, unless another process has changed the file.
@@ -44,7 +45,7 @@ Result<ConfigFile> read_config_file(const io::Root& root) {
   auto text = io::read_file(path, config::max_config_size);
   auto plain = text ? config::normalize_text(*text, path) : std::move(text);  // what is put into it is plain
   if (!plain) return pass(plain.error());
-  return ConfigFile{path, std::move(*plain)};
+  return ConfigFile{path, std::move(*plain), root};
 }
 
 Result<std::string> change_everywhere(const std::string& root, const ConfigFile& file, const std::string& text) {

@@ -1,6 +1,7 @@
 // A new text for the configuration file of this node, taken over by the whole cluster or by nobody. It judges no option.
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "common/base/result.hpp"
@@ -12,6 +13,7 @@ namespace relevo::cli::session {
 struct ConfigFile {
   std::string path;
   std::string text;
+  std::optional<io::Root> root{};  ///< empty for a file that no daemon reads
 };
 Result<ConfigFile> read_config_file(const io::Root& root);
 

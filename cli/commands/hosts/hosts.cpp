@@ -23,6 +23,7 @@
 #include "cli/hostd/client/client.hpp"
 #include "cli/hostd/protocol/stored_message.hpp"
 #include "cli/hostd/protocol/wire.hpp"
+#include "cli/sbd_admin/new_nodes.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/support/commands.hpp"
 #include "cli/support/exit_codes.hpp"
@@ -36,6 +37,7 @@
 #include "common/message/codes/command.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/hosts.hpp"
+#include "common/message/codes/sbd_command.hpp"
 #include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hosts {
@@ -243,7 +245,7 @@ int deauth(const Args& args) {
 struct SetupOptions {
   bool force = false, start = false, enable = false, wait = false, overwrite = false, no_uuid = false;
   std::uint32_t seconds = 0;
-  std::string file, prefix;
+  std::string file, prefix, fencing = "auto";
   Args words;
 };
 
@@ -260,6 +262,9 @@ std::optional<SetupOptions> parse_setup_options(const Args& args, int& code) {
   options.flag("--force", "Destroy any existing cluster on these hosts first", out.force);
   options.flag("--start", "Start the cluster after creating it", out.start);
   options.flag("--enable", "Enable the cluster to start at boot", out.enable);
+  options.value("--fencing", "METHOD",
+                "Use none, watchdog, softdog, or auto (default): watchdogs, if each of 3 or more nodes has one",
+                out.fencing);
   options.flag("--wait", "Wait for the cluster to start (default); --wait=N waits up to N seconds", out.wait,
                out.seconds, 1, 3600);
   options.ignored("--no-keys-sync", "all nodes always receive the cluster key");
@@ -306,6 +311,11 @@ int setup(const Args& args) {
   if (const auto valid = check_setup_options(*opts); !valid) return print_error(valid.error());
   auto cluster = read_setup(opts->words);
   if (!cluster) return print_usage_error(cluster.error().reason);
+  const auto fencing = sbd_admin::parse_fencing_choice(opts->fencing);
+  if (!fencing) return print_usage_error(fencing.error().reason);
+  if (!opts->file.empty() &&
+      (*fencing == sbd_admin::FencingChoice::watchdog || *fencing == sbd_admin::FencingChoice::softdog))
+    return print_error(Error(msg::sbd_command::fencing_needs_hosts(opts->fencing)));
   const auto root = io::find_root(opts->prefix);
   // A node without addr= gets the address that was used for `pcs host auth`.
   const auto known = opts->file.empty() ? hostd::client::request_hostd(root, "known", nlohmann::json::object())
@@ -343,13 +353,18 @@ int setup(const Args& args) {
   if (auto valid = config::parse_cluster_config(text, msg::hosts::configuration().text()); !valid)
     return hostd::client::print_errors(valid.error());
   cluster_admin::warn_about_ignored_options("", text);
-  const auto done =
-      hostd::client::request_hostd(root, "setup", {{"hosts", names}, {"config", text}, {"force", opts->force}});
+  const auto done = sbd_admin::create_with_fencing(root, text, *fencing, [&](const std::string& final_text) {
+    const auto created =
+        hostd::client::request_hostd(root, "setup", {{"hosts", names}, {"config", final_text}, {"force", opts->force}});
+    return created ? Status() : pass(created.error());
+  });
   if (!done) return hostd::client::print_errors(done.error());
   if (cluster->transport != "knet")
     say("Note: Relevo always encrypts cluster traffic, even with 'transport {}'.", cluster->transport);
   if (opts->enable) code = std::max(code, hostd::client::run_on_hosts(root, "enable", names));
   if (opts->start) code = std::max(code, cluster_admin::start_and_verify(root, names, opts->seconds));
+  if (opts->start && code == exit_ok)
+    if (const auto armed = sbd_admin::verify_started(root); !armed) return hostd::client::print_errors(armed.error());
   return code;
 }
 

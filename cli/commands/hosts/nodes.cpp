@@ -10,7 +10,9 @@
 #include "cli/commands/hosts/quorum_loss.hpp"
 #include "cli/hostd/client/client.hpp"
 #include "cli/node_admin/node_list.hpp"
+#include "cli/sbd_admin/new_nodes.hpp"
 #include "cli/session/config_change.hpp"
+#include "cli/session/fencing_layout.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/supervisor/ring.hpp"
 #include "cli/support/commands.hpp"
@@ -20,6 +22,7 @@
 #include "common/config/cluster_config.hpp"
 #include "common/config/edit/node_list.hpp"
 #include "common/message/codes/hosts.hpp"
+#include "common/message/codes/sbd_command.hpp"
 #include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hosts {
@@ -61,28 +64,49 @@ bool replaces_offline_node(const io::Root& root, const std::string& name, const 
                      [&](const auto& node) { return node.name == name && node.addresses == addresses; });
 }
 
+/// Installs the configuration `text` on a host, and then applies it to the cluster unless it is unchanged.
+Status join_cluster(const io::Root& root, const std::string& name, const session::ConfigFile& file,
+                    const std::string& text, bool force) {
+  const auto joined = hostd::client::request_hostd(
+      root, "setup", {{"hosts", {name}}, {"config", text}, {"force", force}, {"join", true}});
+  if (!joined) return pass(joined.error());
+  if (text == file.text) return {};
+  const auto done = session::change_everywhere(root.prefix, file, text);
+  if (done) return {};
+  print_warning(msg::hosts::node_add_rolled_back(name));
+  (void)hostd::client::run_on_hosts(root, "destroy", {name});
+  return pass(done.error());
+}
+
 int add(const Args& args) {
   std::string prefix;
-  bool start = false, enable = false, force = false, wait = false, ignored = false;
+  bool start = false, enable = false, force = false, wait = false, skips_probe = false;
   std::uint32_t seconds = 0;
-  Options options("pcs cluster node add <node name> [addr=<node address>]... [--start] [--enable]",
-                  "Add a node to the running cluster. Authenticate the host with 'pcs host auth' first.\n"
-                  "Warning: --force destroys any existing cluster on that host.\n\n"
-                  "Examples:\n"
-                  "  pcs cluster node add node3 --start --enable");
+  Options options(
+      "pcs cluster node add <node name> [addr=<node address>]... [watchdog=<path>] [device=<path>]... [--start] "
+      "[--enable]",
+      "Add a node to the running cluster. Authenticate the host with 'pcs host auth' first.\n"
+      "With watchdog fencing, the node uses /dev/watchdog and this node's SBD devices by default.\n"
+      "Warning: --force destroys any existing cluster on that host.\n\n"
+      "Examples:\n"
+      "  pcs cluster node add node3 --start --enable");
   options.flag("--start", "Start the cluster on the new node", start);
   options.flag("--enable", "Enable the cluster to start at boot on the new node", enable);
   options.flag("--force", "Destroy any existing cluster on the host first", force);
   options.flag("--wait", "Wait for the cluster to start (default); --wait=N waits up to N seconds", wait, seconds, 1,
                3600);
-  options.flag("--no-watchdog-validation", "Ignored; Relevo does not use a watchdog", ignored);
+  options.flag("--no-watchdog-validation", "Do not start the node's watchdog to check it", skips_probe);
   options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);
-  Args words, addresses;
+  Args words, addresses, sbd_words;
   if (const auto ended = options.words(1, 99).parse_or_end(args, words)) return *ended;
   auto name = words[0];
   for (std::size_t i = 1; i < words.size(); ++i) {
-    if (!words[i].starts_with("addr=")) return print_usage_error(msg::hosts::node_option_invalid(words[i]));
-    addresses.push_back(words[i].substr(5));
+    if (words[i].starts_with("addr="))
+      addresses.push_back(words[i].substr(5));
+    else if (words[i].starts_with("watchdog=") || words[i].starts_with("device="))
+      sbd_words.push_back(words[i]);
+    else
+      return print_usage_error(msg::sbd_command::node_option_invalid(words[i]));
   }
   const auto root = io::find_root(prefix);
   if (const auto configured = configured_nodes(root); !configured)
@@ -103,19 +127,14 @@ int add(const Args& args) {
   if (!text && text.error().kind == ErrorKind::exists)
     return hostd::client::print_errors({msg::hosts::node_exists_remove_first(name), ErrorKind::exists});
   if (!text) return hostd::client::print_errors(text.error());
-  const auto joined = hostd::client::request_hostd(
-      root, "setup", {{"hosts", {name}}, {"config", *text}, {"force", force}, {"join", true}});
+  const auto joined = sbd_admin::add_with_fencing(root, {name, *text, sbd_words, !skips_probe},
+                                                  [&] { return join_cluster(root, name, *file, *text, force); });
   if (!joined) return hostd::client::print_errors(joined.error());
-  if (const auto done = is_replacement ? Result<std::string>() : session::change_everywhere(prefix, *file, *text);
-      !done) {
-    const int code = hostd::client::print_errors(done.error());
-    print_warning(msg::hosts::node_add_rolled_back(name));
-    (void)hostd::client::run_on_hosts(root, "destroy", {name});
-    return code;
-  }
   say("{}: added to the cluster", name);
   int code = enable ? hostd::client::run_on_hosts(root, "enable", {name}) : exit_ok;
   if (start) code = std::max(code, cluster_admin::start_and_verify(root, {name}, seconds));
+  if (start && code == exit_ok)
+    if (const auto armed = sbd_admin::verify_started(root); !armed) return hostd::client::print_errors(armed.error());
   return code;
 }
 
@@ -151,7 +170,7 @@ int remove(const Args& args) {
     const auto text = file ? config::remove_node(file->text, name) : pass(file.error());
     if (!text) return hostd::client::print_errors(text.error());
     // A destroyed node cannot be restored, so check first that the cluster can accept the new configuration.
-    if (const auto valid = config::parse_cluster_config(*text, file->path); !valid)
+    if (const auto valid = session::check_fencing_change(*file, *text); !valid)
       return hostd::client::print_errors(
           {msg::hosts::removal_invalid_config(name, valid.error().reason), valid.error().kind});
     const auto ring = supervisor::ask_ring(root, 5s);

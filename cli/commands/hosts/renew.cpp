@@ -6,6 +6,7 @@
 #include "cli/commands/hosts/hostd_restart.hpp"
 #include "cli/commands/hosts/names.hpp"
 #include "cli/hostd/client/client.hpp"
+#include "cli/sbd_admin/pause.hpp"
 #include "cli/supervisor/ring.hpp"
 #include "cli/supervisor/running.hpp"
 #include "cli/support/exit_codes.hpp"
@@ -64,10 +65,7 @@ Status restart_daemons(const io::Root& root) {
 }
 
 /// Restarts the local daemons in maintenance mode, and then restores the previous value of that property.
-Status renew_local_node() {
-  const auto root = io::find_root("");
-  if (!supervisor::any_daemon(supervisor::what_runs(root)))
-    return fail(ErrorKind::not_connected, msg::hosts::renew_not_running());
+Status restart_in_maintenance_mode(const io::Root& root) {
   const auto before = run_relevo({"crm_attribute", "--name", maintenance_property, "--query", "--quiet"});
   const auto value = before ? std::string(trim(*before)) : std::string();
   const bool is_on = parse_bool(value).value_or(false);
@@ -84,6 +82,13 @@ Status renew_local_node() {
   return restored ? Status{} : pass(restored.error());
 }
 
+/// Pauses watchdog fencing for the restart, because the node keeps its resources while no daemon feeds its watchdog.
+Status renew_local_node(const io::Root& root) {
+  if (!supervisor::any_daemon(supervisor::what_runs(root)))
+    return fail(ErrorKind::not_connected, msg::hosts::renew_not_running());
+  return sbd_admin::with_fencing_paused(root, [&root] { return restart_in_maintenance_mode(root); });
+}
+
 }  // namespace
 
 int renew_main(const Args& args) {
@@ -91,7 +96,7 @@ int renew_main(const Args& args) {
   Options options("relevo cluster renew [--all | <node>...]",
                   "Restart the cluster daemons after an upgrade, without stopping resources.\n"
                   "By default, only this node's daemons are restarted. Multiple nodes are handled one at a time.\n"
-                  "Resource monitoring and recovery pause for a few seconds during each restart.\n\n"
+                  "Resource monitoring, recovery and watchdog fencing pause for a few seconds during each restart.\n\n"
                   "Examples:\n"
                   "  relevo cluster renew --all");
   options.flag("--all", "Restart the daemons on all nodes of the cluster", all);
@@ -105,7 +110,7 @@ int renew_main(const Args& args) {
     names = *configured;
   }
   if (names.empty()) {
-    if (const auto renewed = renew_local_node(); !renewed) return hostd::client::print_errors(renewed.error());
+    if (const auto renewed = renew_local_node(root); !renewed) return hostd::client::print_errors(renewed.error());
     if (const auto restarted = restart_outdated_hostd(root); !restarted)
       return hostd::client::print_errors(restarted.error());
     print_line("This node is now running the installed version");

@@ -14,6 +14,7 @@
 #include "cli/cluster_admin/membership_config.hpp"
 #include "cli/compat/crmsh/command_arguments.hpp"
 #include "cli/compat/crmsh/configure.hpp"
+#include "cli/compat/crmsh/sbd.hpp"
 #include "cli/compat/crmsh/shadow.hpp"
 #include "cli/node_admin/fence.hpp"
 #include "cli/node_admin/mode.hpp"
@@ -377,9 +378,13 @@ CommandTable corosync_commands() {
 }  // namespace
 
 const std::map<std::string, CommandTable>& levels() {
-  static const std::map<std::string, CommandTable> table{
-      {"resource", resource_commands()}, {"node", node_commands()}, {"ra", agent_commands()},
-      {"cluster", cluster_commands()},   {"cib", cib_commands()},   {"corosync", corosync_commands()}};
+  static const std::map<std::string, CommandTable> table{{"resource", resource_commands()},
+                                                         {"node", node_commands()},
+                                                         {"ra", agent_commands()},
+                                                         {"cluster", cluster_commands()},
+                                                         {"cib", cib_commands()},
+                                                         {"corosync", corosync_commands()},
+                                                         {"sbd", sbd_commands()}};
   return table;
 }
 

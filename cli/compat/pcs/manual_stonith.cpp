@@ -26,8 +26,24 @@ stonith history cleanup [NODE]
   Remove failed fencing actions from the history.
 stonith history update
   Do nothing (accepted for compatibility with pcs). The fencing history is synchronized automatically.
-stonith sbd status
-  Show the SBD status. Relevo does not support SBD, so it is always reported as not in use.
+stonith sbd enable [watchdog=PATH[@NODE]]... [device=PATH[@NODE]]... [SBD_NAME=VALUE]... [--no-watchdog-validation]
+  Enable watchdog fencing on all nodes, with up to three shared disks. No restart is required.
+  The command starts each watchdog briefly to check it. --no-watchdog-validation skips that check.
+stonith sbd disable [--force]
+  Disable watchdog fencing. --force proceeds if no other fencing remains, and deletes the fence devices that need SBD.
+stonith sbd status [--full]
+  Show whether SBD runs on each node, and the messages on the disks. --full adds the disk headers.
+stonith sbd config
+  Show the SBD settings, and the watchdog and disks of each node.
+stonith sbd device setup device=PATH... [NAME=SECONDS]... [--yes] [--force]
+  Initialize shared disks. Warning: this destroys their data. --yes or --force skips the confirmation.
+  The timeouts are watchdog-timeout (default 5), allocate-timeout (2), loop-timeout (1) and msgwait-timeout (10).
+stonith sbd device message PATH NODE TYPE
+  Write a message to the slot of a node. TYPE is test, reset, off, crashdump, exit or clear.
+stonith sbd watchdog list
+  List the watchdogs of this node without starting them.
+stonith sbd watchdog test [PATH] [--yes] [--force]
+  Let a watchdog expire. Warning: this resets the host without a shutdown. --yes or --force skips the confirmation.
 stonith list [FILTER] [--nodesc]
   List the fence agents that are installed on this node. --nodesc omits their descriptions.
 stonith describe AGENT [--full]

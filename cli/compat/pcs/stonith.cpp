@@ -10,6 +10,7 @@
 #include "cli/compat/pcs/resource.hpp"
 #include "cli/compat/pcs/resource_config.hpp"
 #include "cli/compat/pcs/resource_create.hpp"
+#include "cli/compat/pcs/sbd.hpp"
 #include "cli/compat/pcs/status.hpp"
 #include "cli/compat/pcs/stonith_agents.hpp"
 #include "cli/compat/pcs/stonith_fence.hpp"

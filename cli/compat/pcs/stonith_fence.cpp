@@ -109,13 +109,4 @@ Status fence_history(Arguments arguments) {
   return session->client().forget_failed_fences(node.empty() ? "" : full_name(*session, node).value_or(node));
 }
 
-Status sbd_command(Arguments arguments) {
-  const auto verb = arguments.take();
-  if (verb != "status" && verb != "config")
-    return fail(ErrorKind::unsupported,
-                msg::pcs::sbd_unsupported(verb.empty() ? "stonith sbd" : "stonith sbd " + verb));
-  fmt::print("SBD is not in use. Relevo does not support SBD. Run 'pcs stonith' to list the fence devices.\n");
-  return {};
-}
-
 }  // namespace relevo::cli::pcs

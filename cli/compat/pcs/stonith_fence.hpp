@@ -1,4 +1,4 @@
-// `pcs stonith fence`, `confirm`, `history` and `sbd`.
+// `pcs stonith fence`, `confirm` and `history`.
 #pragma once
 
 #include "cli/compat/pcs/arguments.hpp"
@@ -12,7 +12,5 @@ Status fence_node(const Arguments& arguments);
 Status confirm_fenced(const Arguments& arguments);
 /// Arguments: [show [NODE] | cleanup [NODE] | update]. `cleanup` removes the failed attempts.
 Status fence_history(Arguments arguments);
-/// Arguments: status | config. Both print that SBD is not in use. All other subcommands are errors.
-Status sbd_command(Arguments arguments);
 
 }  // namespace relevo::cli::pcs

@@ -17,6 +17,7 @@
 #include "common/message/codes/status.hpp"
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/cib/quorum_exemptions.hpp"
+#include "resmgr/cib/watchdog.hpp"
 #include "resmgr/events/log/legacy_text.hpp"
 #include "resmgr/model/ocf.hpp"
 #include "resmgr/model/score.hpp"
@@ -49,6 +50,16 @@ std::string_view state_of(const status::ResourceLine& resource, bool has_failed)
   if (!resource.managed) return "unmanaged";
   if (resource.role == "Promoted") return "promoted";
   return resource.role == "Unpromoted" ? "unpromoted" : "started";
+}
+
+/// Returns the grade of a watchdog that protects its node, or else the reason why it does not.
+std::string_view watchdog_label(const cib::NodeWatchdog& watchdog, bool is_used) {
+  if (watchdog.state == cib::watchdog_state::paused) return "paused";
+  if (watchdog.state == cib::watchdog_state::no_device) return "none";
+  if (watchdog.state == cib::watchdog_state::failed) return "failed";
+  if (watchdog.state != cib::watchdog_state::armed) return "arming";
+  if (!is_used) return "unused";
+  return watchdog.grade == cib::hardware_grade ? "hardware" : "best_effort";
 }
 
 /// A pending start or stop.
@@ -169,6 +180,11 @@ class StateBuilder {
     json out{{"name", node.name},   {"short", short_name(node.name)},   {"state", state}, {"since", since},
              {"is_dc", node.is_dc}, {"running", node.resources_running}};
     if (!node.online && was_lost(inputs_.history, node.name)) out["is_lost"] = true;
+    if (const auto found = std::ranges::find(watchdogs_, node.name, &cib::NodeWatchdog::node);
+        found != watchdogs_.end())
+      out["watchdog"] =
+          watchdog_label(*found, inputs_.cluster.fencing_enabled &&
+                                     (!found->disks.empty() || cib::assumes_self_reset(inputs_.document)));
     return out;
   }
 
@@ -381,6 +397,7 @@ class StateBuilder {
   }
 
   const StateInputs& inputs_;
+  std::vector<cib::NodeWatchdog> watchdogs_ = cib::node_watchdogs(inputs_.document);
   MessageIndex index_{inputs_.history};
   UserMessage quorum_reason_ = typed_quorum_reason(inputs_.cluster.quorum_reason);
   VoteCounts votes_ = vote_counts_in(quorum_reason_);

@@ -112,7 +112,7 @@ void Host::serve_host(const Peers::Peer& from, const std::string& operation, con
     return helper_.request(operation, args, wrapped);
   }
   for (const auto* verb :
-       {"node", "start", "stop", "enable", "disable", "destroy", "renew", "leave", "empty", "abort", "seen"})
+       {"node", "start", "stop", "enable", "disable", "destroy", "renew", "leave", "empty", "abort", "seen", "sbd"})
     if (operation == verb) return helper_.request(operation, args, responder);
   // Another host can never request the cluster key. A new node receives it together with its configuration.
   if (operation == "key" && key == identity_.key()) return helper_.request(operation, args, responder);
@@ -144,6 +144,7 @@ void Host::execute(const std::string& operation, const nlohmann::json& args, con
   if (operation == "join") return password_auth_.authenticate_hosts(args, responder);
   if (operation == "part") return deauthenticate_hosts(shared_data_, certificate_, args, responder);
   if (operation == "all") return multi_host_.run_on_hosts(args, responder);
+  if (operation == "sbd") return multi_host_.forward_sbd_requests(args, responder);
   if (operation == "known") {
     auto out = nlohmann::json::object();
     for (const auto& name : shared_data_.store().names("host/"))

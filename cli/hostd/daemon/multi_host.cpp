@@ -20,6 +20,8 @@ constexpr Duration host_query_timeout = 5s, host_command_timeout = std::chrono::
 /// The timeout for a node that the cluster considers offline. Such a host is usually powered off, but it is still
 /// queried because only its cluster daemons may have stopped.
 constexpr Duration offline_host_timeout = 1s;
+/// Longer than the time that the helper allows for the request.
+constexpr Duration sbd_request_timeout = 35s;
 
 }  // namespace
 
@@ -112,6 +114,24 @@ void MultiHostCommands::drain_nodes(const std::vector<std::string>& names, const
             [this, drain_host, args = group.to_json(), done](const std::map<std::string, Reply>&) {
               hosts_.request(drain_host, "empty", args, host_command_timeout, {{}, [done](const Reply&) { done(); }});
             });
+      });
+}
+
+void MultiHostCommands::forward_sbd_requests(const nlohmann::json& args, const Responder& responder) {
+  const auto requests = object_of(args, "requests");
+  std::vector<std::string> names;
+  for (const auto& [name, request] : requests.items()) names.push_back(name);
+  request_all(
+      names,
+      [&](const std::string& name, std::function<void(Reply)> end) {
+        hosts_.request(name, "sbd", requests.at(name), sbd_request_timeout, {{}, std::move(end)});
+      },
+      [responder](const std::map<std::string, Reply>& replies) {
+        auto out = nlohmann::json::object();
+        for (const auto& [name, reply] : replies)
+          out[name] = with_message({{"status", reply.status}, {"text", text_of(reply.body, "text")}}, "message",
+                                   reply.reason());
+        responder.end({200, std::move(out)});
       });
 }
 

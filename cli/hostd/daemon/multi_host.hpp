@@ -26,6 +26,8 @@ class MultiHostCommands {
   void run_on_hosts(const nlohmann::json& args, const Responder& responder);
   /// Replies with the state of the named hosts, or of all known hosts if none is named.
   void query_host_states(const nlohmann::json& args, const Responder& responder);
+  /// Sends each host its own SBD request, and replies with all results. See cli/sbd_admin/node_requests.hpp.
+  void forward_sbd_requests(const nlohmann::json& args, const Responder& responder);
 
  private:
   void drain_nodes(const std::vector<std::string>& names, const std::vector<std::string>& offline,

@@ -34,7 +34,7 @@ using resmgr::text_of;
 
 /// A stop may take as long as the slowest resource.
 constexpr Duration cluster_command_timeout = std::chrono::minutes(31);
-constexpr Duration status_query_timeout = 10s, reload_timeout = 55s;
+constexpr Duration status_query_timeout = 10s, reload_timeout = 55s, sbd_timeout = 30s;
 /// Every rejected password takes this long, so that the response time does not reveal which accounts exist. Even a busy
 /// host checks a password in less time.
 constexpr Duration rejection_delay = 1s;
@@ -339,6 +339,9 @@ void Helper::serve(const std::string& operation, const nlohmann::json& args, Res
   // The membership daemon accepts requests only from root.
   if (operation == "links")
     return run(relevo_command({"membership", "links", "--json"}, status_query_timeout), std::move(responder));
+  if (operation == "sbd")
+    return run(relevo_command({"fencing", "node-request", resmgr::write_json(args)}, sbd_timeout),
+               std::move(responder));
   if (operation == "key") {
     const auto key = io::read_file(supervisor::usual_key_path(root_), 1U << 20);
     return responder.end(key ? Reply{200, {{"key", to_base64(*key)}}} : error_reply(404, key.error().reason));

@@ -1,4 +1,5 @@
 relevo_library(cli_hostd_pcsd SHELL DEPS relevo_cli_hostd_api relevo_cli_hostd_core relevo_cli_hostd_daemon
   relevo_cli_hostd_settings relevo_common_base relevo_common_io relevo_common_io_http relevo_common_log
-  relevo_resmgr_client relevo_resmgr_status nlohmann_json::nlohmann_json)
+  relevo_resmgr_client relevo_resmgr_status nlohmann_json::nlohmann_json
+  relevo_common_config)
 target_compile_definitions(relevo_cli_hostd_pcsd PRIVATE RELEVO_VERSION="${PROJECT_VERSION}")

@@ -11,9 +11,11 @@
 #include "cli/hostd/daemon/tokens.hpp"
 #include "cli/hostd/pcsd/responses.hpp"
 #include "common/base/text.hpp"
+#include "common/config/fencing_section.hpp"
 #include "common/io/local_time.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/hostd.hpp"
+#include "common/message/codes/sbd_command.hpp"
 #include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hostd::pcsd {
@@ -166,7 +168,12 @@ void PcsdHandler::serve(const Route& route, const std::string& user, const Form&
     case Operation::destroy:
       return run_cluster_command("destroy", "Successfully destroyed cluster", respond);
     case Operation::disable_sbd:
-      return respond(text_response("SBD is not in use on this node"));
+      return call_helper_("config", json::object(), [respond](const Reply& reply) {
+        const auto config = config::parse_cluster_config(text_of(reply.body, "text"), "cluster.conf");
+        respond(config && config::fencing_of(*config).watchdog
+                    ? error_text_response(msg::sbd_command::pcsd_cannot_disable(), 400)
+                    : text_response("SBD is not in use on this node"));
+      });
     case Operation::certificate:
       return services_.execute(
           user, "certificate", {{"certificate", form.value("ssl_cert")}, {"key", form.value("ssl_key")}},

@@ -5,7 +5,7 @@ file(GLOB_RECURSE page_sources CONFIGURE_DEPENDS *.ts *.tsx *.js *.json *.css)
 file(GLOB catalogue CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/common/message/catalogue/*.toml)
 add_custom_command(
   OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/files.cpp
-  COMMAND ${ESBUILD} main.tsx --bundle --minify --target=es2022 --format=iife --log-level=warning --outfile=${bundle}/app.js
+  COMMAND ${ESBUILD} main.tsx --bundle --minify --target=es2022 --format=iife --charset=utf8 --log-level=warning --outfile=${bundle}/app.js
   COMMAND ${ESBUILD} style/app.css --bundle --minify --target=chrome109,firefox115,safari16 --log-level=warning --outfile=${bundle}/app.css
   COMMAND ${CMAKE_COMMAND} -E copy index.html icon.svg ${bundle}
   COMMAND python3 -B pack.py ${CMAKE_CURRENT_BINARY_DIR}/files.cpp vendor/preact/LICENSE ${bundle}

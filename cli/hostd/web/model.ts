@@ -20,6 +20,8 @@ export interface Said {
 export interface ClusterNode {
   name: string;
   short: string;
+  /** The grade of the node's watchdog fencing, or why it has none. Absent for an offline node, or if the feature is disabled. */
+  watchdog?: "hardware" | "best_effort" | "arming" | "paused" | "unused" | "none" | "failed";
   state: NodeState;
   since: number;
   /** It went without a word. */

@@ -2,10 +2,10 @@
 
 usage: pack.py OUT.cpp LICENSE FOLDER    FOLDER has index.html, app.js, app.css and icon.svg
 """
-import gzip
 import json
 import os
 import sys
+import zlib
 
 from translations import patterns_by_language
 
@@ -29,11 +29,26 @@ def compact_json(value):
     return json.dumps(value, ensure_ascii=False, separators=(",", ":"))
 
 
+def by_area(patterns: dict[str, str]) -> dict[str, dict[str, str]]:
+    """Groups the patterns by the first part of their code, which makes the file smaller."""
+    areas: dict[str, dict[str, str]] = {}
+    for code, pattern in patterns.items():
+        area, name = code.split(".", 1)
+        areas.setdefault(area, {})[name] = pattern
+    return areas
+
+
+def smallest_gzip(data: bytes) -> bytes:
+    """Tries each memory level, because the level also sets the block size, and the best size depends on the content."""
+    compressors = (zlib.compressobj(9, zlib.DEFLATED, 16 + zlib.MAX_WBITS, level) for level in range(5, 10))
+    return min((compressor.compress(data) + compressor.flush() for compressor in compressors), key=len)
+
+
 def main():
     out, licence, folder = sys.argv[1:]
     patterns = patterns_by_language()
     with open(os.path.join(folder, "sentences.es.json"), "w", encoding="utf-8") as file:
-        file.write(compact_json(patterns["es"]))
+        file.write(compact_json(by_area(patterns["es"])))
     # words.ts declares this constant. The directive must be the first statement of the script.
     english = f'"use strict";const ENGLISH_PATTERNS={compact_json(patterns["en"])};\n'.encode()
     arrays, entries, total = [], [], 0
@@ -41,7 +56,7 @@ def main():
         data = open(os.path.join(folder, name), "rb").read()
         if name == "app.js":  # the library's licence asks for it
             data = b"/*! Contains Preact.\n" + open(licence, "rb").read() + b"*/\n" + english + data
-        packed = gzip.compress(data, 9, mtime=0)
+        packed = smallest_gzip(data)
         total += len(packed)
         arrays += [array(f"plain_{number}", data), array(f"gzip_{number}", packed)]
         entries.append(f'    {{"{path}", "{kind}", text(plain_{number}), text(gzip_{number})}},')

@@ -68,7 +68,8 @@ export async function loadSentences() {
     try {
       const answer = await fetch("/manage/sentences.es.json");
       if (!answer.ok) return;
-      sentences.es = await answer.json();
+      const areas: Record<string, Record<string, string>> = await answer.json();
+      for (const area in areas) for (const name in areas[area]) sentences.es[`${area}.${name}`] = areas[area]![name]!;
       redraw();
     } catch {
       await new Promise((done) => setTimeout(done, 1000));

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "cli/import/pacemaker/placement.hpp"
+#include "cli/import/pacemaker/sbd_checks.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/migrate.hpp"
@@ -66,20 +67,12 @@ void check_fencing(const std::map<std::string, std::string>& options, Findings& 
 }
 
 void check_properties(const std::map<std::string, std::string>& options, Findings& out) {
-  check_fencing(options, out);
   const auto is_true = [&](const char* name) {
     const auto found = options.find(name);
     return found != options.end() && parse_bool(found->second).value_or(false);
   };
   if (is_true("enable-acl"))
     out.push_back({Severity::warn, msg::migrate::acls_not_enforced(), msg::migrate::remedy_restrict_haclient()});
-  const auto uses_watchdog = [&](const char* name) {
-    const auto found = options.find(name);
-    return found != options.end() && parse_duration(found->second) != std::chrono::milliseconds(0);
-  };
-  if (is_true("have-watchdog") || uses_watchdog("stonith-watchdog-timeout") ||
-      uses_watchdog("fencing-watchdog-timeout"))
-    out.push_back({Severity::fail, msg::migrate::watchdog_fencing_unsupported(), msg::migrate::remedy_replace_sbd()});
   if (is_true("maintenance-mode"))
     out.push_back({Severity::warn, msg::migrate::maintenance_mode_on(), msg::migrate::remedy_end_maintenance()});
 }
@@ -138,8 +131,12 @@ int exit_code(const Findings& findings) {
 
 Findings check_cib(const cib::Document& cib) {
   Findings out;
+  // With SBD, the migration itself turns fencing off and on.
+  const bool keeps_fencing = uses_sbd(cib);
+  if (!keeps_fencing) check_fencing(edit::properties(cib), out);
   check_properties(edit::properties(cib), out);
-  for (const auto& primitive : all_primitives(cib)) check_resource(primitive, out);
+  for (const auto& primitive : all_primitives(cib))
+    if (!keeps_fencing || edit::agent_of(primitive).standard != "stonith") check_resource(primitive, out);
   check_unsupported(cib.section("resources"), cib, out);
   check_dummy_resources(cib, out);
   for (const auto& id : ids_in(cib.section("resources"), "bundle"))

@@ -7,7 +7,9 @@
 #include <set>
 
 #include "cli/import/pacemaker/placement.hpp"
+#include "cli/import/pacemaker/sbd_checks.hpp"
 #include "cli/import/pacemaker/stack.hpp"
+#include "cli/sbd_admin/devices.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/support/process.hpp"
 #include "common/base/text.hpp"
@@ -101,6 +103,9 @@ std::set<std::string> process_names() {
   return names;
 }
 
+/// Does not open the watchdog, which the running stack uses.
+sbd_admin::NodeReport inspect_sbd() { return sbd_admin::inspect_local_node({}, {}, sbd_admin::Inspection::devices); }
+
 }  // namespace
 
 Findings preflight_migration() {
@@ -112,12 +117,17 @@ Findings preflight_migration() {
   add(out, check_ping(pacemaker_stack(), online, input->config));
   add(out, check_corosync_conf(input->config, io::Root{}.corosync_conf(), input->cib));
   add(out, check_cib(input->cib));
-  add(out, check_host(process_names(), io::read_file("/proc/mounts").value_or("")));
+  auto processes = process_names();
+  if (uses_sbd(input->cib)) {
+    processes.erase("sbd");
+    add(out, check_sbd(input->config, input->cib, sbd_admin::local_host_name(), inspect_sbd()));
+  }
+  add(out, check_host(processes, io::read_file("/proc/mounts").value_or("")));
   add(out, check_agents(input->cib, [](const auto& standard, const auto& provider, const auto& type) {
         const auto installed = metadata::types(standard, provider);
         return std::find(installed.begin(), installed.end(), type) != installed.end();
       }));
-  for (const auto* name : {"corosync", "pacemaker", "sbd"})
+  for (const auto* name : {"corosync", "pacemaker"})
     if (const auto text = io::read_file(std::string("/etc/default/") + name))
       add(out, check_defaults_file(std::string("/etc/default/") + name, *text));
   add(out, check_placement(input->cib, io::local_now()));
@@ -133,6 +143,9 @@ Findings preflight_rollback() {
     out.push_back({Severity::fail, msg::migrate::corosync_conf_rejected(valid.error().reason)});
   const auto key = io::read_file(io::Root{}.corosync_authkey());
   add(out, check_rollback(input->cib, input->config, key.value_or("")));
+  if (uses_sbd(input->cib))
+    add(out, check_sbd_rollback(input->cib, inspect_sbd(),
+                                run_tool("systemctl", {"is-enabled", "sbd.service"}).has_value()));
   return out;
 }
 

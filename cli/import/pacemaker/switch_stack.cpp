@@ -7,11 +7,15 @@
 
 #include "cli/import/pacemaker/interruptible_wait.hpp"
 #include "cli/import/pacemaker/placement.hpp"
+#include "cli/import/pacemaker/sbd_checks.hpp"
+#include "cli/import/pacemaker/sbd_steps.hpp"
 #include "cli/import/pacemaker/token.hpp"
+#include "cli/sbd_admin/cluster.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/support/output.hpp"
 #include "cli/support/process.hpp"
 #include "common/base/text.hpp"
+#include "common/config/edit/fencing.hpp"
 #include "common/io/file.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/general.hpp"
@@ -43,12 +47,24 @@ bool is_in_progress(const cib::Document& document) {
   return is_on(options, marker) && is_on(options, maintenance);
 }
 
+Result<cib::Document> read_cib_file(const Stack& stack) {
+  const auto text = io::read_file(stack.cib);
+  return text ? cib::Document::parse(*text) : pass(text.error());
+}
+
+/// Returns whether the CIB that was copied for Relevo relies on SBD.
+bool takes_over_sbd() {
+  const auto document = read_cib_file(relevo_stack());
+  return document && uses_sbd(*document);
+}
+
 /// Every node makes the same edit after its Corosync has stopped, so the files stay identical.
-Status write_token() {
+Status adapt_corosync_conf() {
   const auto path = supervisor::config_path(io::Root{});
   const auto text = io::read_file(path);
   if (!text) return pass(text.error());
-  const auto edited = with_explicit_token(*text, path);
+  const auto with_token = with_explicit_token(*text, path);
+  const auto edited = with_token ? config::set_watchdog_fencing(*with_token, takes_over_sbd()) : with_token;
   if (!edited) return pass(edited.error());
   if (*edited == *text) return {};
   std::error_code error;
@@ -56,7 +72,8 @@ Status write_token() {
   const auto mode = std::filesystem::status(file, error).permissions() & std::filesystem::perms::all;
   if (error) return fail(msg::general::context(path, error.message()));
   auto written = io::write_file_durably(file, *edited, static_cast<mode_t>(mode));
-  if (written) say("Added 'token: 3000' to {}, so that failure detection takes as long as with Corosync", path);
+  if (written && *with_token != *text)
+    say("Added 'token: 3000' to {}, so that failure detection takes as long as with Corosync", path);
   return written;
 }
 
@@ -82,6 +99,10 @@ class StackSwitcher {
   Status copy_cib_file();
   /// Enables the new stack at boot if the old one was enabled, and stops the old stack.
   Status stop_old_stack();
+  /// With SBD, waits until the old membership daemon can stop without causing a reset of another node.
+  Status prevent_self_fencing();
+  /// With SBD, waits for the watchdogs, and enables fencing again.
+  Status restore_fencing();
   Status start_new_stack();
   /// Waits until the new stack has found all resources on their previous nodes.
   Status wait_for_resources();
@@ -170,6 +191,10 @@ Status StackSwitcher::enter_maintenance() {
     return waited ? UserMessage() : msg::migrate::operations_pending(waited.error().reason);
   });
   if (!settled) return settled;
+  if (uses_sbd(*document)) {
+    if (auto suspended = suspend_fencing(direction_.from, *document); !suspended) return suspended;
+    say("Fencing is off until all nodes run {}", direction_.to.name);
+  }
   document = read_cib(direction_.from);
   if (!document) return pass(document.error());
   if (!is_on(edit::properties(*document), maintenance))
@@ -182,14 +207,27 @@ Status StackSwitcher::enter_maintenance() {
 /// Copies the CIB file of the old stack, which is the only source if that stack stopped before the migration began.
 /// Does not overwrite a CIB with the same or a higher version.
 Status StackSwitcher::copy_cib_file() {
-  const auto read = [](const std::string& path) -> Result<cib::Document> {
-    const auto text = io::read_file(path);
-    return text ? cib::Document::parse(*text) : Result<cib::Document>(pass(text.error()));
-  };
-  const auto copied = read(direction_.from.cib);
+  const auto copied = read_cib_file(direction_.from);
   if (!copied) return {};
-  const auto present = read(direction_.to.cib);
+  const auto present = read_cib_file(direction_.to);
   return present && present->version() >= copied->version() ? Status() : write_cib(direction_.to, *copied);
+}
+
+Status StackSwitcher::prevent_self_fencing() {
+  if (&direction_.from == &relevo_stack())
+    return sbd_admin::is_enabled({}) ? waiter_.wait(daemon_timeout, pending_disarming) : Status();
+  if (!takes_over_sbd()) return {};
+  const auto requested = run_tool("systemctl", {"--no-block", "stop", direction_.from.manager_unit});
+  return requested ? waiter_.wait(settings_.wait_limit, pending_pacemaker_stops) : pass(requested.error());
+}
+
+Status StackSwitcher::restore_fencing() {
+  if (&direction_.to == &relevo_stack() && sbd_admin::is_enabled({})) {
+    if (auto armed = waiter_.wait(daemon_timeout, pending_arming); !armed) return armed;
+    say("Relevo has taken over the watchdog and the SBD settings");
+    for (const auto& node : settings_.powered_off_nodes) print_warning(msg::migrate::confirm_powered_off(node));
+  }
+  return waiter_.wait(daemon_timeout, [this] { return pending_fencing(direction_.to); });
 }
 
 Status StackSwitcher::stop_old_stack() {
@@ -198,11 +236,14 @@ Status StackSwitcher::stop_old_stack() {
     for (const auto& [verb, stack] : {std::pair{"enable", &to}, {"disable", &from}})
       if (const auto done = run_tool("systemctl", {verb, stack->membership_unit, stack->manager_unit}); !done)
         return pass(done.error());
+  if (auto safe = prevent_self_fencing(); !safe) return safe;
   if (const auto requested = run_tool("systemctl", {"--no-block", "stop", from.manager_unit, from.membership_unit});
       !requested)
     return pass(requested.error());
   return waiter_.wait(daemon_timeout, [&]() -> Result<UserMessage> {
-    return is_stack_running(from) ? msg::migrate::stack_stopping(from.name) : UserMessage();
+    // The sbd daemon stops together with Corosync, and must release the watchdog.
+    const bool holds_watchdog = &from == &pacemaker_stack() && is_active("sbd.service");
+    return is_stack_running(from) || holds_watchdog ? msg::migrate::stack_stopping(from.name) : UserMessage();
   });
 }
 
@@ -326,9 +367,10 @@ Status StackSwitcher::run() {
     say("{} has stopped on this node", direction_.from.name);
   }
   if (&direction_.to == &relevo_stack() && !is_stack_running(direction_.to))
-    if (auto written = write_token(); !written) return written;
+    if (auto written = adapt_corosync_conf(); !written) return written;
   if (auto joined = start_new_stack(); !joined) return joined;
   if (auto found = wait_for_resources(); !found) return found;
+  if (auto restored = restore_fencing(); !restored) return restored;
   if (auto ended = leave_maintenance(); !ended) return ended;
   warn_of_differences();
   std::error_code ignored;

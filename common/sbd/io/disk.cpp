@@ -152,4 +152,11 @@ Status Disk::initialize(const Timeouts& timeouts) const {
   return write_sectors(0, encode_header(header));
 }
 
+Status Disk::set_timeouts(const Timeouts& timeouts) const {
+  auto header = read_header();
+  if (!header) return pass(header.error());
+  header->timeouts = timeouts;
+  return write_sectors(0, encode_header(*header));
+}
+
 }  // namespace relevo::sbd

@@ -51,6 +51,8 @@ class Disk {
   Status check_size() const { return check_size(Header{}); }
   /// Writes a header with a new UUID, and empty slots. This destroys the first 511 sectors.
   Status initialize(const Timeouts& timeouts) const;
+  /// Changes the timeouts in the header, and keeps the UUID and the slots.
+  Status set_timeouts(const Timeouts& timeouts) const;
 
  private:
   Disk(std::string path, io::Fd fd, std::uint32_t sector_size, std::uint64_t size)

@@ -2,12 +2,14 @@
 # Runs a system test on a Debian kernel of its own, in an emulator: this machine's may lack ip_vs, and then no keepalived balances load.
 #   tests/system/keepalived/debian_kernel.sh build/release tests/system/keepalived/balancing.py
 # The guest sees this machine's files and changes none. Needs root and the packages qemu-system-x86 and busybox-static. Not part of `make test`: it takes minutes.
+# KERNEL_FLAVOR selects another Debian kernel, and QEMU_DEVICE adds an emulated device.
 set -eu
 build=$(realpath "$1") test=$(realpath "$2") source=$(realpath "$(dirname "$0")/../../..")
-kernel=$build/debian-kernel
+flavor=${KERNEL_FLAVOR:-cloud-amd64}
+kernel=$build/debian-kernel${KERNEL_FLAVOR:+-$flavor}
 if [ ! -d "$kernel/lib" ]; then
   mkdir -p "$kernel"
-  name=$(apt-cache search --names-only '^linux-image-[0-9.-]*-cloud-amd64-unsigned$' | cut -d' ' -f1 | sort -V | tail -n 1)
+  name=$(apt-cache search --names-only "^linux-image-[0-9.-]*-$flavor-unsigned\$" | cut -d' ' -f1 | sort -V | tail -n 1)
   (cd "$kernel" && apt-get download "$name" && dpkg-deb -x ./*.deb . && busybox depmod -b . "$(ls lib/modules)")
 fi
 version=$(ls "$kernel/lib/modules") modules=$kernel/lib/modules/$version/kernel work=$(mktemp -d)
@@ -58,6 +60,6 @@ until [ -S "$work/files" ]; do kill -0 $files || { cat "$work/log"; exit 1; }; s
 qemu-system-x86_64 -nodefaults -no-reboot -nographic -serial stdio -machine q35 -cpu max -smp 2 -m 3G \
   -object memory-backend-memfd,id=memory,size=3G,share=on -numa node,memdev=memory \
   -chardev socket,id=files,path="$work/files" -device vhost-user-fs-pci,chardev=files,tag=host \
-  -kernel "$kernel/boot/vmlinuz-$version" -initrd "$work/ram.img" \
-  -append "quiet console=ttyS0 no_timer_check tsc=reliable mitigations=off random.trust_cpu=on" | tee "$work/said"
+  ${QEMU_DEVICE:+-device "$QEMU_DEVICE"} -kernel "$kernel/boot/vmlinuz-$version" -initrd "$work/ram.img" \
+  -append "relevo.test_guest quiet console=ttyS0 no_timer_check tsc=reliable mitigations=off random.trust_cpu=on" | tee "$work/said"
 grep -q '^ended with 0' "$work/said"

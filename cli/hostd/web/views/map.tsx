@@ -86,6 +86,9 @@ function NodeHead({ node }: { node: ClusterNode }) {
       {node.links && node.links.up > 0 && (
         <small class={node.links.up < node.links.all ? "alarm" : ""}>{say("map.links", { up: node.links.up, all: node.links.all, time: `${number(node.links.ms)}\u00a0ms` })}</small>
       )}
+      {node.watchdog && (
+        <small class={["hardware", "best_effort", "arming"].includes(node.watchdog) ? "" : "alarm"}>{say(`watchdog.${node.watchdog}`)}</small>
+      )}
       <span class="acts">
         {may("operating") && (isUp || isAway) && act(node.state === "standby" ? "unstandby" : isUp ? "standby" : "unmaintenance")}
         {may("admin") && (isUp || isAway) && <PowerButton node={node} verb="stop" />}

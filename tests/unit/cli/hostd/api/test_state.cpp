@@ -344,3 +344,24 @@ TEST_CASE("state: a failure that has not been cleared is a warning after the res
   CHECK(state["troubles"][0]["id"] == "failure_not_cleared");
   CHECK(state["troubles"][0]["values"]["node"] == "nodo1.example.com");
 }
+
+TEST_CASE("state: a node shows its watchdog grade only while the watchdog protects it", "[hostd_page]") {
+  const auto label = [](const char* state, const char* grade, const char* fencing) {
+    auto text = test::cluster_text();
+    const std::string property = R"("stonith-enabled" value="false")";
+    text.replace(text.find(property), property.size(), fmt::format(R"("stonith-enabled" value="{}")", fencing));
+    text.insert(text.find("</node_state>"),
+                fmt::format(R"(<transient_attributes id="1"><instance_attributes id="status-1">)"
+                            R"(<nvpair id="ws" name="#watchdog-state" value="{}"/>)"
+                            R"(<nvpair id="wg" name="#watchdog-grade" value="{}"/>)"
+                            R"(</instance_attributes></transient_attributes>)",
+                            state, grade));
+    const auto nodes = picture(cib::Document::parse(text).value())["nodes"];
+    CHECK_FALSE(nodes[1].contains("watchdog"));
+    return nodes[0].value("watchdog", "");
+  };
+  CHECK(label("armed", "hardware", "true") == "hardware");
+  CHECK(label("armed", "best effort", "true") == "best_effort");
+  CHECK(label("armed", "hardware", "false") == "unused");
+  CHECK(label("paused", "", "true") == "paused");
+}

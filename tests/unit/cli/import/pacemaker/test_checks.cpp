@@ -163,8 +163,8 @@ TEST_CASE("migrate: the check fails for features that require Corosync or Pacema
               "</primitive>") == 2);
   CHECK(grade(R"(<group id="g">)" + with("password", "lrm://") + "<primitive " + file_system + "/></group>") == 2);
   CHECK(grade(R"(<clone id="c"><primitive id="d" class="ocf" provider="pacemaker" type="controld"/></clone>)") == 2);
-  CHECK(grade(R"(<primitive id="f" class="stonith" type="fence_sbd"/>)") == 2);
-  CHECK(grade("", R"(<nvpair id="w" name="stonith-watchdog-timeout" value="10s"/>)") == 2);
+  CHECK(grade(R"(<primitive id="f" class="stonith" type="fence_sbd"/>)") == 0);
+  CHECK(grade("", R"(<nvpair id="w" name="stonith-watchdog-timeout" value="10s"/>)") == 0);
   CHECK(grade("", R"(<nvpair id="w" name="stonith-watchdog-timeout" value="0"/>)") == 0);
   CHECK(exit_code(check_host({"sshd", "dlm_controld"}, "")) == 2);
   CHECK(exit_code(check_host({}, "/dev/sdb /data gfs2 rw 0 0\n")) == 2);

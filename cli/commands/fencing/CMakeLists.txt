@@ -1,0 +1,1 @@
+relevo_library(cli_commands_fencing SHELL DEPS relevo_cli_sbd_admin relevo_cli_support relevo_common_base relevo_common_io)

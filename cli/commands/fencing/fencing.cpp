@@ -1,0 +1,89 @@
+// Argument parsing and output for `relevo fencing`.
+#include "cli/commands/fencing/fencing.hpp"
+
+#include "cli/sbd_admin/node_requests.hpp"
+#include "cli/sbd_admin/pause.hpp"
+#include "cli/sbd_admin/report.hpp"
+#include "cli/support/commands.hpp"
+#include "cli/support/exit_codes.hpp"
+#include "cli/support/options.hpp"
+#include "cli/support/output.hpp"
+#include "common/base/text.hpp"
+#include "common/message/codes/sbd_command.hpp"
+
+namespace relevo::cli::fencing {
+namespace {
+
+using Args = std::vector<std::string>;
+
+int show_status(const Args& args) {
+  std::string root;
+  bool as_json = false;
+  Options options("relevo fencing status [--json]",
+                  "Show the fencing method, the watchdog and the takeover time of each node.\n\n"
+                  "Example:\n"
+                  "  relevo fencing status");
+  options.flag("--json", "Print the status as JSON", as_json);
+  options.value("--root", "DIR", "Use the files under DIR instead of /", root);
+  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
+  const auto shown = sbd_admin::print_fencing(io::find_root(root), as_json);
+  return shown ? exit_ok : print_error(shown.error());
+}
+
+int start_pause(const Args& args) {
+  std::string root, text;
+  Options options(
+      "relevo fencing pause --for DURATION",
+      "Disarm the watchdogs of all nodes, for example during network maintenance.\n"
+      "Warning: during the pause, the resources of a failed node are recovered only if a fence device can fence it.\n\n"
+      "Example:\n"
+      "  relevo fencing pause --for 30m");
+  options.value("--for", "DURATION", "Resume automatically after DURATION, such as 30m (at most 24h)", text);
+  options.value("--root", "DIR", "Use the files under DIR instead of /", root);
+  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
+  const auto duration = parse_duration(text);
+  if (!duration || *duration < 1s || *duration > sbd_admin::max_pause)
+    return print_usage_error(msg::sbd_command::pause_duration_invalid());
+  const auto paused = sbd_admin::pause_fencing(io::find_root(root), std::chrono::ceil<std::chrono::seconds>(*duration));
+  if (!paused) return print_error(paused.error());
+  say("Watchdog fencing is paused for {}. To end the pause earlier, run 'relevo fencing resume'.", text);
+  print_warning(msg::sbd_command::pause_risk());
+  return exit_ok;
+}
+
+int end_pause(const Args& args) {
+  std::string root;
+  Options options("relevo fencing resume",
+                  "End a pause, and arm the watchdogs of all nodes again.\n\n"
+                  "Example:\n"
+                  "  relevo fencing resume");
+  options.value("--root", "DIR", "Use the files under DIR instead of /", root);
+  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
+  if (const auto resumed = sbd_admin::resume_fencing(io::find_root(root)); !resumed)
+    return print_error(resumed.error());
+  say("Watchdog fencing is active.");
+  return exit_ok;
+}
+
+/// The internal command through which relevo-hostd inspects and changes this node.
+int serve_request(const Args& args) {
+  if (args.size() != 1) return print_usage_error(msg::sbd_command::request_invalid());
+  const auto answer = sbd_admin::serve_node_request(io::find_root(""), args.front());
+  if (!answer) return print_error(answer.error());
+  print_line(*answer);
+  return exit_ok;
+}
+
+}  // namespace
+
+int run(const Args& args) {
+  if (args.empty() || (args[0].starts_with("--") && args[0] != "--help")) return show_status(args);
+  return run_command("relevo fencing",
+                     {{"status", "Show how each node is fenced (default)", show_status},
+                      {"pause", "Disarm the watchdogs of all nodes for a limited time", start_pause},
+                      {"resume", "Arm the watchdogs of all nodes again", end_pause},
+                      {"node-request", "", serve_request}},
+                     args);
+}
+
+}  // namespace relevo::cli::fencing

@@ -1,0 +1,145 @@
+// The arguments and the output formats of `pcs stonith sbd`. cli/sbd_admin performs the operations.
+#include "cli/compat/pcs/sbd.hpp"
+
+#include <map>
+
+#include "cli/compat/pcs/manual.hpp"
+#include "cli/sbd_admin/confirm.hpp"
+#include "cli/sbd_admin/devices.hpp"
+#include "cli/sbd_admin/enable.hpp"
+#include "cli/sbd_admin/node_requests.hpp"
+#include "cli/sbd_admin/reconfigure.hpp"
+#include "cli/sbd_admin/report.hpp"
+#include "cli/sbd_admin/settings.hpp"
+#include "cli/sbd_admin/watchdogs.hpp"
+#include "cli/support/output.hpp"
+#include "common/base/text.hpp"
+#include "common/message/codes/sbd_command.hpp"
+
+namespace relevo::cli::pcs {
+namespace {
+
+Status confirm_sbd_action(const Arguments& arguments, const UserMessage& warning) {
+  return sbd_admin::confirm(warning, arguments.force || arguments.has("--yes"), "--yes");
+}
+
+Status print_sbd_status(const io::Root& root, const sbd_admin::NodeReports& reports, bool full) {
+  say("SBD STATUS\n<node name>: <installed> | <enabled> | <running>");
+  const auto word = [](bool value) { return value ? "YES" : " NO"; };
+  for (const auto& [node, report] : reports) {
+    if (report.problem.empty())
+      say("{}: YES | {} | {}", node, word(report.enabled), word(report.active));
+    else
+      say("{}: N/A | N/A | N/A", node);
+  }
+  if (auto printed = sbd_admin::print_slots(root); !printed || !full) return printed;
+  return sbd_admin::print_headers(root);
+}
+
+void print_sbd_config(const sbd_admin::NodeReports& reports) {
+  std::optional<sbd::Variables> common;
+  std::string watchdogs, devices;
+  for (const auto& [node, report] : reports) {
+    if (!report.problem.empty()) continue;
+    const auto settings = report.settings();
+    watchdogs +=
+        fmt::format("  {}: {}\n", node, settings.watchdog_device.empty() ? "/dev/null" : settings.watchdog_device);
+    if (!settings.devices.empty()) devices += fmt::format("  {}: \"{}\"\n", node, join(settings.devices, ";"));
+    auto variables = report.variables;
+    for (const auto* name : {"SBD_DEVICE", "SBD_WATCHDOG_DEV", "SBD_OPTS"}) variables.erase(name);
+    if (!common) common = variables;
+    if (*common != variables) print_warning(msg::sbd_command::settings_differ(node));
+  }
+  for (const auto& [name, value] : common.value_or(sbd::Variables{})) say("{}={}", name, value);
+  fmt::print("\nWatchdogs:\n{}", watchdogs);
+  if (!devices.empty()) fmt::print("\nDevices:\n{}", devices);
+}
+
+/// Implements `status` and `config`.
+Status show_sbd(const io::Root& root, const std::string& verb, const Arguments& arguments) {
+  if (!arguments.empty()) return usage_error("stonith sbd " + verb);
+  if (!sbd_admin::is_enabled(root)) {
+    say("SBD is not in use. To enable it, run 'pcs stonith sbd enable'.");
+    return {};
+  }
+  const auto cluster = sbd_admin::read_cluster(root);
+  if (!cluster) return pass(cluster.error());
+  const auto reports =
+      sbd_admin::inspect_nodes(root, sbd_admin::for_nodes(cluster->node_names()), sbd_admin::Inspection::settings);
+  if (!reports) return pass(reports.error());
+  for (const auto& [node, report] : *reports)
+    if (!report.problem.empty()) print_warning(sbd_admin::about_node(node, report.problem));
+  if (verb == "status") return print_sbd_status(root, *reports, arguments.full);
+  print_sbd_config(*reports);
+  return {};
+}
+
+Status set_up_sbd_devices(const io::Root& root, const Arguments& arguments) {
+  constexpr std::string_view device_prefix = "device=";
+  std::vector<std::string> paths, others;
+  for (const auto& word : arguments.words) {
+    if (word.starts_with(device_prefix))
+      paths.push_back(word.substr(device_prefix.size()));
+    else
+      others.push_back(word);
+  }
+  const auto options = parse_pairs(others);
+  if (!options) return pass(options.error());
+  sbd::Timeouts timeouts;
+  for (const auto& [name, value] : *options)
+    if (auto set = sbd_admin::set_timeout(timeouts, name, value); !set) return set;
+  if (paths.empty()) return fail(ErrorKind::invalid, msg::sbd_command::device_required("device=PATH"));
+  if (auto valid = sbd::check_device_paths(paths); !valid) return valid;
+  if (auto safe = sbd::check_timeouts(timeouts); !safe) return safe;
+  if (auto unused = sbd_admin::check_not_configured(root, paths); !unused) return unused;
+  if (auto unused = sbd_admin::check_unused(paths); !unused) return unused;
+  if (auto agreed = confirm_sbd_action(arguments, msg::sbd_command::overwrite_warning(join(paths, ", "))); !agreed)
+    return agreed;
+  if (auto done = sbd_admin::initialize_devices(paths, timeouts); !done) return done;
+  say("Initialized {} for SBD.", join(paths, ", "));
+  return {};
+}
+
+Status sbd_device_command(const io::Root& root, Arguments arguments) {
+  const auto verb = arguments.take();
+  if (verb == "setup") return set_up_sbd_devices(root, arguments);
+  const auto& words = arguments.words;
+  if (verb != "message" || words.size() != 3) return usage_error("stonith sbd device");
+  const auto type = sbd::parse_message_type(words[2]);
+  if (!type) return pass(type.error());
+  return sbd_admin::send_message({words[0]}, words[1], {*type, sbd_admin::local_host_name()});
+}
+
+Status sbd_watchdog_command(const io::Root& root, Arguments arguments) {
+  const auto verb = arguments.take();
+  const auto available = sbd_admin::list_watchdogs(root);
+  if (verb == "list" && arguments.empty()) {
+    print_line(available.empty() ? "No available watchdog" : "Available watchdog(s):\n  " + join(available, "\n  "));
+    return {};
+  }
+  if (verb != "test" || arguments.words.size() > 1) return usage_error("stonith sbd watchdog");
+  if (arguments.empty() && available.size() != 1) return fail(msg::sbd_command::watchdog_not_unique(available.size()));
+  const auto path = arguments.empty() ? available.front() : arguments.take();
+  if (const auto info = sbd_admin::describe_watchdog(root, path); !info) return pass(info.error());
+  if (sbd_admin::read_active_cluster(root)) return fail(msg::sbd_command::test_needs_stopped_node());
+  if (auto agreed = confirm_sbd_action(arguments, msg::sbd_command::reset_warning()); !agreed) return agreed;
+  return pass(sbd_admin::let_watchdog_expire(root, path));
+}
+
+}  // namespace
+
+Status sbd_command(Arguments arguments) {
+  const auto root = io::find_root(arguments.root);
+  const auto verb = arguments.take();
+  if (verb == "status" || verb == "config") return show_sbd(root, verb, arguments);
+  if (auto live = need_live(arguments); !live) return live;
+  if (arguments.plan) return fail(ErrorKind::invalid, msg::sbd_command::plan_unsupported());
+  if (verb == "enable") return sbd_admin::enable(root, arguments.words, !arguments.has("--no-watchdog-validation"));
+  if (verb == "disable" && arguments.empty())
+    return sbd_admin::disable(root, {.allows_no_fencing = arguments.force, .deletes_devices = arguments.force});
+  if (verb == "device") return sbd_device_command(root, std::move(arguments));
+  if (verb == "watchdog") return sbd_watchdog_command(root, std::move(arguments));
+  return usage_error("stonith sbd");
+}
+
+}  // namespace relevo::cli::pcs
