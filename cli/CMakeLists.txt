@@ -12,7 +12,7 @@ target_link_libraries(relevo PRIVATE relevo_cli_commands_cluster relevo_cli_comm
 set(RELEVO_FIELD_NAMES
   pcs crm sbd
   crm_mon crm_verify crm_simulate cibadmin crm_diff crm_resource crm_node crm_attribute crm_master crm_standby crm_failcount crm_ticket
-  crm_report crm_rule crm_shadow crm_error crmadmin stonith_admin attrd_updater
+  crm_report crm_rule crm_shadow crm_error crmadmin stonith_admin attrd_updater iso8601
   pacemakerd pacemaker-based pacemaker-controld pacemaker-fenced pacemaker-schedulerd
   corosync corosync-keygen corosync-quorumtool corosync-cfgtool corosync-cmapctl corosync-cpgtool corosync-blackbox)
 list(JOIN RELEVO_FIELD_NAMES " " field_names)

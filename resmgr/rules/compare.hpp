@@ -1,4 +1,4 @@
-// How `expression` compares an attribute with a value: by type, without floating point. Internal to resmgr/rules.
+// How `expression` compares an attribute with a value: by type, without floating point.
 #pragma once
 
 #include <compare>

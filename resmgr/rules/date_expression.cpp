@@ -78,12 +78,8 @@ std::int64_t moon_phase(const Calendar& local, WallTime now) {
 
 Result<Answer> matches_spec(const pugi::xml_node& spec, std::chrono::seconds utc_offset, WallTime now) {
   const auto c = calendar(now, utc_offset);
-  const std::array<std::pair<const char*, std::int64_t>, 11> fields{
-      {{"seconds", c.second}, {"minutes", c.minute}, {"hours", c.hour}, {"monthdays", c.monthday}, {"weekdays", c.weekday},
-       {"yeardays", c.yearday}, {"months", c.month}, {"weeks", c.week}, {"weekyears", c.weekyear}, {"years", c.year},
-       {"moon", moon_phase(c, now)}}};
   bool holds = true;
-  for (const auto& [name, value] : fields) {
+  for (const auto& [name, value] : date_spec_fields({now, utc_offset})) {
     const auto text = xml::attribute(spec, name);
     if (!text) continue;
     const auto inside = in_range(*text, value);
@@ -94,6 +90,21 @@ Result<Answer> matches_spec(const pugi::xml_node& spec, std::chrono::seconds utc
 }
 
 }  // namespace
+
+DateSpecFields date_spec_fields(LocalTime now) {
+  const auto c = calendar(now.at, now.utc_offset);
+  return {{{"years", c.year},
+           {"months", c.month},
+           {"monthdays", c.monthday},
+           {"hours", c.hour},
+           {"minutes", c.minute},
+           {"seconds", c.second},
+           {"yeardays", c.yearday},
+           {"weekyears", c.weekyear},
+           {"weeks", c.week},
+           {"weekdays", c.weekday},
+           {"moon", moon_phase(c, now.at)}}};
+}
 
 Result<Answer> evaluate_date(const pugi::xml_node& node, std::chrono::seconds utc_offset, WallTime now) {
   const auto operation = xml::attribute_or(node, "operation", "in_range");

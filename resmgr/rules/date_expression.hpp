@@ -1,15 +1,24 @@
 // `date_expression`, `date_spec` and `duration` against an instant: whether it holds, and when that may change.
 #pragma once
 
+#include <array>
 #include <chrono>
+#include <cstdint>
 #include <optional>
+#include <utility>
 
 #include <pugixml.hpp>
 
+#include "common/base/local_time.hpp"
 #include "common/base/result.hpp"
 #include "common/base/time.hpp"
 
 namespace relevo::rules {
+
+/// The attributes of a `date_spec`, each with its value at one time.
+using DateSpecFields = std::array<std::pair<const char*, std::int64_t>, 11>;
+/// Returns the fields for a time. The calendar date comes first, starting with the year.
+[[nodiscard]] DateSpecFields date_spec_fields(LocalTime now);
 
 struct Answer {
   bool holds = false;

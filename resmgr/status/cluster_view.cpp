@@ -21,22 +21,16 @@
 #include "resmgr/scheduler/holds/absent_nodes.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
 #include "resmgr/scheduler/scheduler.hpp"
-#include "resmgr/status/pacemaker/resource_lines.hpp"
-#include "resmgr/status/pacemaker/status_text.hpp"
 
 namespace relevo::status {
 namespace {
 
 using scheduler::ClusterState;
 
-/// Renders the node list and the resource list in advance, because select_only() filters their lines.
-void put_text_lines(ClusterView& cluster) {
-  cluster.node_texts = pacemaker::node_items(cluster, 1);
-  for (const auto& tree : resource_trees(cluster)) {
-    auto& text = cluster.resource_texts.emplace_back();
-    pacemaker::put_resource(text.lines, tree, 1, true);
-    pacemaker::put_resource(text.active_lines, tree, 1, false);
-  }
+void put_tags(ClusterView& cluster, const cib::Document& document) {
+  for (const auto& tag : document.section("tags").children("tag"))
+    for (const auto& member : tag.children("obj_ref"))
+      cluster.tags[tag.attribute("id").value()].emplace_back(xml::attribute_or(member, "id"));
 }
 
 /// The last one first, as crm_mon lists them.
@@ -73,6 +67,9 @@ void put_tickets(ClusterView& cluster, const cib::Document& document) {
 
 void put_root(ClusterView& cluster, const cib::Document& document) {
   const auto root = document.root();
+  cluster.cib_schema = xml::attribute_or(root, "validate-with");
+  cluster.cib_feature_set = xml::attribute_or(root, "crm_feature_set");
+  if (!cluster.has_cluster) cluster.stack = cib::property(document, "cluster-infrastructure").value_or("unknown");
   cluster.last_change = xml::attribute_or(root, "cib-last-written");
   cluster.change_user = xml::attribute_or(root, "update-user");
   cluster.change_client = cib::parse_client_name(xml::attribute_or(root, "update-client")).tool;
@@ -149,7 +146,7 @@ Result<ClusterView> build(const cib::Document& document, const resmgr::Snapshot&
   const auto facts = scheduler::read_cluster_state(document, now.at, now.utc_offset);
   ClusterView cluster;
   static_cast<ClusterStatus&>(cluster) = read_full_status(facts, document);
-  put_text_lines(cluster);
+  put_tags(cluster, document);
   cluster.now = now.at;
   put_options(cluster, document, facts);
   cluster.has_cluster = !snapshot.local_node.empty();

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -16,12 +17,6 @@
 #include "resmgr/status/pacemaker/status_line.hpp"
 
 namespace relevo::status {
-
-/// What crm_mon prints of one resource that stands in no other.
-struct ResourceText {
-  StatusLines lines;         ///< with what does not run
-  StatusLines active_lines;  ///< without it; empty when nothing of it runs
-};
 
 /// A constraint that keeps a resource from a node.
 struct BanLine {
@@ -46,8 +41,8 @@ struct ClusterView : ClusterStatus {
   std::int64_t fencing_timeout_ms = 0, fencing_delay_ms = 0;
   WallTime now;
   std::string last_change, change_user, change_client, change_origin;
-  StatusLines node_texts;                    ///< `nodes` as crm_mon's summary list
-  std::vector<ResourceText> resource_texts;  ///< crm_mon's lines for each top-level resource
+  std::string cib_schema, cib_feature_set;               ///< validate-with and crm_feature_set
+  std::map<std::string, std::vector<std::string>> tags;  ///< the IDs of the members of each tag
   std::vector<resmgr::Fence> fences;  ///< the newest first
   std::vector<cib::NodeWatchdog> watchdogs;
   std::vector<BanLine> bans;

@@ -43,21 +43,24 @@ std::string failure_details(const FailedAction& f) {
 
 }  // namespace
 
-void put_attribute_text(StatusLines& out, const ClusterView& cluster) {
-  add_title(out, "Node Attributes");
-  for (auto& line : pacemaker::attribute_items(cluster, 1, OutputFormat::crm_mon)) out.push_back(std::move(line));
+void put_attribute_text(StatusLines& out, const ClusterView& cluster, bool detail) {
+  add_section(out, "Node Attributes", pacemaker::attribute_items(cluster, 1, OutputFormat::crm_mon, detail));
 }
 
-void put_fail_counts_text(StatusLines& out, const ClusterView& cluster) {
+void put_fail_counts_text(StatusLines& out, const ClusterView& cluster, bool detail) {
   add_title(out, "Migration Summary");
-  for (auto& line : pacemaker::fail_count_items(cluster.fail_counts, 1, date_text)) out.push_back(std::move(line));
+  auto counts = cluster.fail_counts;
+  for (auto& count : counts) count.node = pacemaker::node_title(cluster, count.node, detail);
+  for (auto& line : pacemaker::fail_count_items(counts, 1, date_text)) out.push_back(std::move(line));
 }
 
-void put_operations_text(StatusLines& out, const ClusterView& cluster, bool timing) {
-  add_title(out, "Operations");
+void put_operations_text(StatusLines& out, const ClusterView& cluster, bool timing, bool detail) {
+  if (!cluster.nodes.empty()) add_title(out, "Operations");
   std::string node;
   for (const auto& history : cluster.history) {
-    if (history.node != node) out.push_back(list_item(1, fmt::format("Node: {}:", node = history.node)));
+    if (history.node != node)
+      out.push_back(list_item(1, fmt::format("Node: {}:", pacemaker::node_title(cluster, history.node, detail))));
+    node = history.node;
     out.push_back(list_item(
         2, fmt::format("{}: {}migration-threshold={}{}{}:", history.resource, history.orphan ? "orphan: " : "",
                        history.threshold, history.fail_count.empty() ? "" : " fail-count=" + history.fail_count,
@@ -92,12 +95,13 @@ void put_tickets_text(StatusLines& out, const ClusterView& cluster) {
   add_section(out, "Tickets", items);
 }
 
-void put_bans_text(StatusLines& out, const ClusterView& cluster, const std::string& prefix) {
+void put_bans_text(StatusLines& out, const ClusterView& cluster, const std::string& prefix, bool detail) {
   StatusLines items;
   for (const auto& ban : cluster.bans)
     if (ban.id.starts_with(prefix))
       items.push_back(list_item(1, fmt::format("{}\tprevents {} from {} on {}", ban.id, ban.resource,
-                                               ban.promoted_only ? "becoming promoted" : "running", ban.node)));
+                                               ban.promoted_only ? "running in Promoted role" : "running",
+                                               pacemaker::node_title(cluster, ban.node, detail))));
   add_section(out, "Negative Location Constraints", items);
 }
 

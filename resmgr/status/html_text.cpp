@@ -23,17 +23,30 @@ const char* class_of(const StatusLine& line) {
   return "";
 }
 
+StatusLines cluster_option_items(const ClusterView& cluster) {
+  return {
+      list_item(1, cluster.fencing_enabled ? "STONITH of failed nodes enabled" : "STONITH of failed nodes disabled"),
+      list_item(1, cluster.symmetric ? "Cluster is symmetric" : "Cluster is asymmetric"),
+      list_item(1, "No quorum policy: " + cluster.no_quorum_policy)};
+}
+
 }  // namespace
 
-std::string render_html(const ClusterView& cluster, const TextOptions& options, std::int64_t refresh_s) {
+std::string render_html(const ClusterView& cluster, const TextOptions& options, std::int64_t refresh_s,
+                        const HtmlHead& head) {
   std::string out =
-      "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<title>Cluster Status</title>\n<meta charset=\"utf-8\">\n" +
+      "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<title>" + xml::escape(head.title) +
+      "</title>\n<meta charset=\"utf-8\">\n" +
       (refresh_s > 0 ? fmt::format("<meta http-equiv=\"refresh\" content=\"{}\">\n", refresh_s) : std::string{}) +
       "<style>body { font-family: sans-serif } .good { color: green } .bad { color: #c00 } .odd { color: #a60 "
-      "}</style>\n"
+      "}</style>\n" +
+      (head.stylesheet.empty() ? ""
+                               : fmt::format("<link rel=\"stylesheet\" href=\"{}\">\n", xml::escape(head.stylesheet))) +
       "</head>\n<body>\n";
   std::size_t depth = 0;
-  for (const auto& line : status_lines(cluster, options)) {
+  auto lines = status_lines(cluster, options);
+  if (options.cluster_options) add_section(lines, "Config Options", cluster_option_items(cluster));
+  for (const auto& line : lines) {
     for (; depth > line.depth; --depth) out += "</ul>\n";
     for (; depth < line.depth; ++depth) out += "<ul>\n";
     if (line.depth > 0)

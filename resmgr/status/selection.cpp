@@ -1,72 +1,123 @@
 // Filters the cluster view for crm_mon's --node and --resource options. select_only() is declared in text.hpp.
 #include <algorithm>
+#include <set>
+
+#include <fmt/format.h>
 
 #include "resmgr/status/text.hpp"
 
 namespace relevo::status {
 namespace {
 
-bool is_about_nodes(const StatusLine& line) { return !line.nodes.empty(); }
+using NameSet = std::set<std::string>;
+/// Primitive instances, identified by ResourceCommon::position.
+using PositionSet = std::set<std::size_t>;
 
-/// Removes the lines about other nodes, and reduces a list such as `Online: [ n1 n2 ]` to `node`. Headings are kept.
-void keep_lines_of_node(StatusLines& lines, const std::string& node) {
-  std::erase_if(lines, [&](const StatusLine& line) {
-    return is_about_nodes(line) && std::find(line.nodes.begin(), line.nodes.end(), node) == line.nodes.end();
-  });
-  for (auto& line : lines)
-    if (is_about_nodes(line)) line.nodes = {node};
+/// Returns the members of the tag with this name, or the name itself if there is no such tag.
+NameSet expand_tag(const ClusterView& cluster, const std::string& name) {
+  const auto tag = cluster.tags.find(name);
+  return tag == cluster.tags.end() ? NameSet{name} : NameSet(tag->second.begin(), tag->second.end());
 }
 
-void keep_node(ClusterView& cluster, const std::string& node) {
-  const auto other = [&](const auto& line) { return line.node != node; };
-  std::erase_if(cluster.nodes, [&](const NodeLine& line) { return line.name != node; });
-  keep_lines_of_node(cluster.node_texts, node);
-  std::erase_if(cluster.fail_counts, other);
-  std::erase_if(cluster.failed, other);
-  std::erase_if(cluster.fences, [&](const resmgr::Fence& fence) { return fence.target != node; });
-  std::erase_if(cluster.history, other);
-  std::erase_if(cluster.bans, other);
-  std::erase_if(cluster.resources, [&](const ResourceLine& line) {
-    return std::find(line.nodes.begin(), line.nodes.end(), node) == line.nodes.end();
-  });
-  for (auto& resource : cluster.resource_texts) {
-    auto& lines = resource.active_lines;
-    keep_lines_of_node(lines, node);
-    if (std::none_of(lines.begin(), lines.end(), is_about_nodes)) lines.clear();  // only headings remain
-    resource.lines = lines;
+/// Removes all other instances, and hides the collections that become empty.
+void keep_instances(ClusterView& cluster, const PositionSet& kept) {
+  std::erase_if(cluster.resources, [&](const ResourceLine& line) { return !kept.contains(line.position); });
+  for (auto& collection : cluster.collections) collection.is_hidden = true;
+  for (const auto& line : cluster.resources)
+    for (const auto at : line.inside) cluster.collections[at].is_hidden = false;
+}
+
+bool is_active_on(const ResourceTree& tree, const NameSet& nodes) {
+  if (tree.instance != nullptr)
+    return std::ranges::any_of(tree.instance->nodes, [&](const auto& node) { return nodes.contains(node); });
+  return std::ranges::any_of(tree.members, [&](const auto& member) { return is_active_on(member, nodes); });
+}
+
+bool is_active_only_elsewhere(const ResourceTree& tree, const NameSet& nodes) {
+  return tree.is_active() && !is_active_on(tree, nodes);
+}
+
+/// Collects the instances that run on the nodes or nowhere. The container decides for a whole bundle replica.
+void collect_for_nodes(const ResourceTree& tree, const NameSet& nodes, PositionSet& kept) {
+  if (is_active_only_elsewhere(tree, nodes)) return;
+  if (tree.instance != nullptr) {
+    kept.insert(tree.instance->position);
+  } else if (tree.collection->kind != "bundle") {
+    for (const auto& member : tree.members) collect_for_nodes(member, nodes, kept);
+  } else {
+    for (const auto& replica : replicas_of(tree)) {
+      if (is_active_only_elsewhere({replica.container, nullptr, {}}, nodes)) continue;
+      for (const auto* part : {replica.address, replica.content, replica.container, replica.connection})
+        if (part != nullptr) kept.insert(part->position);
+    }
   }
 }
 
-/// Returns whether the lines name `id` as a primitive, or as a group, clone or bundle.
-bool names_resource(const ResourceText& text, const std::string& id) {
-  return std::any_of(text.lines.begin(), text.lines.end(), [&](const StatusLine& line) {
-    return std::find(line.resources.begin(), line.resources.end(), id) != line.resources.end();
-  });
-}
-
-void keep_resource(ClusterView& cluster, const std::string& id) {
-  std::vector<std::string> parts{id};
-  for (const auto& line : cluster.resources)
-    for (const auto at : line.inside)
-      if (cluster.collections[at].id == id) parts.push_back(line.id);
-  const auto other = [&](const auto& line) {
-    return std::find(parts.begin(), parts.end(), line.resource) == parts.end();
-  };
+void keep_nodes(ClusterView& cluster, const std::string& name) {
+  NameSet nodes{name};
+  // A tag lists nodes by their IDs.
+  if (cluster.node_named(name) == nullptr && cluster.tags.contains(name)) {
+    const auto ids = expand_tag(cluster, name);
+    for (const auto& node : cluster.nodes)
+      if (ids.contains(node.id)) nodes.insert(node.name);
+  }
+  const auto is_other_node = [&](const auto& node) { return !nodes.contains(node.name); };
+  for (const auto& node : cluster.nodes)
+    if (is_other_node(node)) cluster.hidden_nodes.push_back(node);
+  std::erase_if(cluster.nodes, is_other_node);
+  for (auto& collection : cluster.collections) std::erase_if(collection.inactive_nodes, is_other_node);
+  const auto other = [&](const auto& line) { return !nodes.contains(line.node); };
   std::erase_if(cluster.fail_counts, other);
   std::erase_if(cluster.failed, other);
   std::erase_if(cluster.history, other);
-  std::erase_if(cluster.bans, other);
-  std::erase_if(cluster.resources, [&](const ResourceLine& line) {
-    return std::find(parts.begin(), parts.end(), line.id) == parts.end();
-  });
-  std::erase_if(cluster.resource_texts, [&](const ResourceText& text) { return !names_resource(text, id); });
+  std::erase_if(cluster.fences, [&](const resmgr::Fence& fence) { return !nodes.contains(fence.target); });
+  PositionSet kept;
+  for (const auto& tree : resource_trees(cluster)) collect_for_nodes(tree, nodes, kept);
+  keep_instances(cluster, kept);
+}
+
+std::string configured_id(const std::string& id) { return id.substr(0, id.find(':')); }
+
+/// Returns whether `ids` has the instance or one of its parents, with or without the instance number.
+bool is_selected(const ClusterView& cluster, const ResourceLine& line, const NameSet& ids) {
+  const auto is_named = [&](const std::string& id) { return ids.contains(id) || ids.contains(configured_id(id)); };
+  return is_named(line.inside.empty() ? line.id : fmt::format("{}:{}", configured_id(line.id), line.number)) ||
+         std::ranges::any_of(line.inside, [&](std::size_t at) { return is_named(cluster.collections[at].id); });
+}
+
+void keep_resources(ClusterView& cluster, const NameSet& ids) {
+  PositionSet kept;
+  auto related = ids;
+  for (const auto& line : cluster.resources) {
+    if (!is_selected(cluster, line, ids)) continue;
+    kept.insert(line.position);
+    related.insert(configured_id(line.id));
+  }
+  // The history of a clone or bundle is shown as a whole.
+  NameSet parents;
+  for (const auto& line : cluster.resources)
+    if (kept.contains(line.position) && !line.inside.empty() && cluster.collections[line.inside[0]].kind != "group")
+      parents.insert(cluster.collections[line.inside[0]].id);
+  auto with_siblings = related;
+  for (const auto& line : cluster.resources)
+    if (!line.inside.empty() && parents.contains(cluster.collections[line.inside[0]].id))
+      with_siblings.insert(configured_id(line.id));
+  const auto not_in = [](const NameSet& names) {
+    return [&names](const auto& line) { return !names.contains(configured_id(line.resource)); };
+  };
+  std::erase_if(cluster.fail_counts, not_in(with_siblings));
+  std::erase_if(cluster.history, not_in(with_siblings));
+  std::erase_if(cluster.failed, not_in(related));
+  std::erase_if(cluster.bans, not_in(related));
+  for (auto& collection : cluster.collections) collection.lists_parts = !ids.contains(collection.id);
+  keep_instances(cluster, kept);
 }
 
 }  // namespace
 
 void select_only(ClusterView& cluster, const std::string& node, const std::string& resource) {
-  if (!node.empty()) keep_node(cluster, node);
-  if (!resource.empty()) keep_resource(cluster, resource);
+  if (!node.empty() && node != "*") keep_nodes(cluster, node);
+  if (!resource.empty() && resource != "*") keep_resources(cluster, expand_tag(cluster, resource));
 }
 
 }  // namespace relevo::status

@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include "common/base/text.hpp"
-#include "resmgr/model/feature_set.hpp"
 #include "resmgr/status/pacemaker/status_text.hpp"
 #include "resmgr/status/text_parts.hpp"
 
@@ -24,7 +23,7 @@ std::string resource_count(const ClusterView& cluster) {
 
 std::string dc_line(const ClusterView& cluster, bool detail) {
   if (cluster.dc.empty()) return "NONE";
-  return fmt::format("{} (version {}) - partition {} quorum", node_title(cluster, cluster.dc, detail),
+  return fmt::format("{} (version {}) - partition {} quorum", pacemaker::node_title(cluster, cluster.dc, detail),
                      cluster.dc_version.empty() ? "unknown" : cluster.dc_version, cluster.quorate ? "with" : "WITHOUT");
 }
 
@@ -36,7 +35,7 @@ std::string last_change(const ClusterView& cluster) {
 
 void put_summary(StatusLines& out, const ClusterView& cluster, const TextOptions& options) {
   StatusLines items;
-  if (options.stack) items.push_back(list_item(1, "Stack: " + (cluster.has_cluster ? cluster.stack : "unknown")));
+  if (options.stack) items.push_back(list_item(1, "Stack: " + cluster.stack));
   if (options.dc)
     items.push_back(list_item(1, "Current DC: " + dc_line(cluster, options.detail),
                               cluster.dc.empty() || cluster.quorate ? LineStyle::plain : LineStyle::bad));
@@ -45,15 +44,17 @@ void put_summary(StatusLines& out, const ClusterView& cluster, const TextOptions
     items.push_back(list_item(1, "Last change:  " + last_change(cluster)));
   }
   if (options.counts) {
-    items.push_back(list_item(1, counted(cluster.nodes.size(), "node configured", "nodes configured")));
+    items.push_back(list_item(1, counted(cluster.node_count(), "node configured", "nodes configured")));
     items.push_back(list_item(1, resource_count(cluster)));
   }
   if (options.dc && cluster.has_cluster && !cluster.quorate && !cluster.quorum_reason.empty())
     items.push_back(list_item(1, "Quorum: " + cluster.quorum_reason.text()));
   add_section(out, "Cluster Summary", items);
-  if (!cluster.maintenance_mode) return;
-  for (const auto* text : {"", "              *** Resource management is DISABLED ***",
-                           "  The cluster will not attempt to start, stop or recover services"})
+  if (!options.maintenance_notice || (!cluster.maintenance_mode && !cluster.stop_all)) return;
+  for (const auto* text :
+       {"", "              *** Resource management is DISABLED ***",
+        cluster.maintenance_mode ? "  The cluster will not attempt to start, stop or recover services"
+                                 : "  The cluster will keep all resources stopped"})
     out.push_back({LineKind::paragraph, 0, text});
 }
 
@@ -63,7 +64,7 @@ void put_node_list(StatusLines& out, const ClusterView& cluster, bool detail) {
   if (detail)
     for (const auto& node : cluster.nodes) out.push_back(node_item(cluster, node, true));
   else
-    out.insert(out.end(), cluster.node_texts.begin(), cluster.node_texts.end());
+    for (auto& line : pacemaker::node_items(cluster, 1)) out.push_back(std::move(line));
 }
 
 void put_watchdog_lines(StatusLines& out, const ClusterView& cluster) {
@@ -85,31 +86,29 @@ void put_warning_lines(StatusLines& out, const ClusterView& cluster) {
 
 StatusLine node_item(const ClusterView& cluster, const NodeLine& node, bool detail) {
   const auto state = pacemaker::node_state(node, pacemaker::NodeListForm::per_node);
-  return list_item(1,
-                   fmt::format("Node {}: {}{}", node_title(cluster, node.name, detail), state.text,
-                               detail && node.online ? fmt::format(", feature set {}", model::feature_set) : ""),
-                   state.style);
+  const auto* kind = node.kind == scheduler::NodeKind::cluster ? "" : node.container.empty() ? "Remote" : "Guest";
+  auto text = fmt::format("{}Node {}: {}", kind, pacemaker::node_title(cluster, node.name, detail), state.text);
+  if (!node.health.empty()) text += fmt::format(" (health is {})", node.health);
+  if (detail && !node.feature_set.empty()) text += ", feature set " + node.feature_set;
+  return list_item(1, std::move(text), state.style);
 }
 
 StatusLines status_lines(const ClusterView& cluster, const TextOptions& options) {
   StatusLines out;
   if (options.heading) put_summary(out, cluster, options);
-  if (options.by_node && options.nodes) {
-    put_resources_by_node(out, cluster, options);
-  } else {
-    if (options.nodes) put_node_list(out, cluster, options.detail);
-    if (options.resources) put_resource_list(out, cluster, options);
-  }
-  if (options.attributes) put_attribute_text(out, cluster);
+  if (options.nodes && options.by_node) put_resources_by_node(out, cluster, options);
+  if (options.nodes && !options.by_node) put_node_list(out, cluster, options.detail);
+  if (options.resources) put_resource_list(out, cluster, options);
+  if (options.attributes) put_attribute_text(out, cluster, options.detail);
   if (options.operations || options.timing)
-    put_operations_text(out, cluster, options.timing);
+    put_operations_text(out, cluster, options.timing, options.detail);
   else if (options.failcounts)
-    put_fail_counts_text(out, cluster);
+    put_fail_counts_text(out, cluster, options.detail);
   if (options.failures) put_failed_text(out, cluster, options.detail);
   if (options.nodes && options.failures) put_watchdog_lines(out, cluster);
   put_fences_text(out, cluster, options);
   if (options.tickets) put_tickets_text(out, cluster);
-  if (options.bans) put_bans_text(out, cluster, options.ban_prefix);
+  if (options.bans) put_bans_text(out, cluster, options.ban_prefix, options.detail);
   if (options.failures) put_warning_lines(out, cluster);
   if (!out.empty()) out.erase(out.begin());  // the empty line before the first section
   return out;

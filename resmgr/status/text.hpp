@@ -27,18 +27,29 @@ struct TextOptions {
   bool fences_failed = true, fences_pending = true;
   bool fences_succeeded = false;  ///< -m2
   bool all_fences = false;        ///< -m3: also those that a newer one of the same kind stands for
+  bool descriptions = false;      ///< --show-description
+  bool maintenance_notice = true;  ///< the section maint-mode
+  bool cluster_options = false;    ///< the section options, which only XML and HTML have
+};
+
+/// The head of the HTML page.
+struct HtmlHead {
+  std::string title = "Cluster Status";
+  std::string stylesheet{};  ///< the URI of an additional style sheet
 };
 
 /// The whole text, each line ended.
 [[nodiscard]] std::string render(const ClusterView& cluster, const TextOptions& options);
 /// The same as a page for browsers, which asks again every `refresh_s` seconds; 0 = never.
-[[nodiscard]] std::string render_html(const ClusterView& cluster, const TextOptions& options, std::int64_t refresh_s);
+[[nodiscard]] std::string render_html(const ClusterView& cluster, const TextOptions& options, std::int64_t refresh_s,
+                                      const HtmlHead& head = {});
 /// Only the lines of the resources (`pcs status resources`).
 [[nodiscard]] std::string render_resources(const ClusterView& cluster, bool inactive);
 /// `crm_mon -s`: one line for monitoring programs. `exit_code` gets 0 OK, 1 WARN.
 [[nodiscard]] std::string render_one_line(const ClusterView& cluster, int& exit_code);
 
 /// Takes out what does not concern the node or the resource (a collection: all that is in it). Empty = all.
+/// Either name may be a tag. Stopped resources concern every node.
 void select_only(ClusterView& cluster, const std::string& node, const std::string& resource);
 
 }  // namespace relevo::status

@@ -1,12 +1,11 @@
 // Writes crm_mon's XML document. pacemaker/status_xml.cpp writes the elements that crm_simulate has too.
 #include "resmgr/status/xml.hpp"
 
-#include <algorithm>
-
 #include <fmt/format.h>
 
 #include "common/xml/writer.hpp"
 #include "resmgr/model/agent_result.hpp"
+#include "resmgr/rules/compare.hpp"
 #include "resmgr/status/fences.hpp"
 #include "resmgr/status/pacemaker/status_xml.hpp"
 #include "resmgr/status/time_format.hpp"
@@ -14,23 +13,33 @@
 namespace relevo::status {
 namespace {
 
+using pacemaker::ApiRelease;
 using pacemaker::xml_bool;
+
+ApiRelease release_for_cib(const ClusterView& cluster) {
+  const auto is_after = [](std::string_view version, const char* other) {
+    return std::is_gt(rules::compare("version", true, version, other));
+  };
+  if (is_after(cluster.cib_feature_set, "3.20.1")) return ApiRelease::v3_0_2;
+  return is_after(cluster.cib_schema.substr(cluster.cib_schema.find('-') + 1), "3.9") ? ApiRelease::v3_0_0
+                                                                                      : ApiRelease::v2_1_5;
+}
 
 void write_current_dc(xml::Writer& out, const ClusterView& cluster) {
   out.open("current_dc");
   out.attribute("present", xml_bool(!cluster.dc.empty()));
   if (!cluster.dc.empty()) {
-    const auto node = std::ranges::find(cluster.nodes, cluster.dc, &NodeLine::name);
+    const auto* node = cluster.node_named(cluster.dc);
     out.attribute("version", cluster.dc_version);
     out.attribute("name", cluster.dc);
-    out.attribute("id", node == cluster.nodes.end() ? "" : node->id);
+    out.attribute("id", node == nullptr ? "" : node->id);
     out.attribute("with_quorum", xml_bool(cluster.quorate));
     out.attribute("mixed_version", "false");
   }
   out.close();
 }
 
-void write_cluster_options(xml::Writer& out, const ClusterView& cluster) {
+void write_cluster_options(xml::Writer& out, const ClusterView& cluster, ApiRelease release) {
   out.open("cluster_options");
   out.attribute("stonith-enabled", xml_bool(cluster.fencing_enabled));
   out.attribute("symmetric-cluster", xml_bool(cluster.symmetric));
@@ -39,15 +48,14 @@ void write_cluster_options(xml::Writer& out, const ClusterView& cluster) {
   out.attribute("stop-all-resources", xml_bool(cluster.stop_all));
   out.attribute("stonith-timeout-ms", cluster.fencing_timeout_ms);
   out.attribute("priority-fencing-delay-ms", cluster.fencing_delay_ms);
+  if (release >= ApiRelease::v3_0_2) {
+    out.attribute("fencing-enabled", xml_bool(cluster.fencing_enabled));
+    out.attribute("fencing-timeout-ms", cluster.fencing_timeout_ms);
+  }
   out.close();
 }
 
-void write_summary(xml::Writer& out, const ClusterView& cluster) {
-  out.open("summary");
-  out.open("stack");
-  out.attribute("type", cluster.has_cluster ? cluster.stack : "unknown");
-  out.close();
-  write_current_dc(out, cluster);
+void write_times(xml::Writer& out, const ClusterView& cluster) {
   out.open("last_update");
   out.attribute("time", date_text(cluster.now.seconds));
   out.close();
@@ -58,15 +66,32 @@ void write_summary(xml::Writer& out, const ClusterView& cluster) {
   out.attribute("client", cluster.change_client);
   out.attribute("origin", cluster.change_origin);
   out.close();
+}
+
+void write_counts(xml::Writer& out, const ClusterView& cluster) {
   out.open("nodes_configured");
-  out.attribute("number", cluster.nodes.size());
+  out.attribute("number", cluster.node_count());
   out.close();
   out.open("resources_configured");
   out.attribute("number", cluster.instances);
   out.attribute("disabled", cluster.disabled);
   out.attribute("blocked", cluster.blocked);
   out.close();
-  write_cluster_options(out, cluster);
+}
+
+void write_summary(xml::Writer& out, const ClusterView& cluster, TextOptions options, ApiRelease release) {
+  if (!options.heading) options.stack = options.dc = options.times = options.counts = false;
+  if (!options.stack && !options.dc && !options.times && !options.counts && !options.cluster_options) return;
+  out.open("summary");
+  if (options.stack) {
+    out.open("stack");
+    out.attribute("type", cluster.stack);
+    out.close();
+  }
+  if (options.dc) write_current_dc(out, cluster);
+  if (options.times) write_times(out, cluster);
+  if (options.counts) write_counts(out, cluster);
+  if (options.cluster_options) write_cluster_options(out, cluster, release);
   out.close();
 }
 
@@ -120,10 +145,11 @@ void write_tickets(xml::Writer& out, const ClusterView& cluster) {
   out.close();
 }
 
-void write_bans(xml::Writer& out, const ClusterView& cluster) {
-  if (cluster.bans.empty()) return;
+void write_bans(xml::Writer& out, std::vector<BanLine> bans, const std::string& prefix) {
+  std::erase_if(bans, [&](const BanLine& ban) { return !ban.id.starts_with(prefix); });
+  if (bans.empty()) return;
   out.open("bans");
-  for (const auto& ban : cluster.bans) {
+  for (const auto& ban : bans) {
     out.open("ban");
     out.attribute("id", ban.id);
     out.attribute("resource", ban.resource);
@@ -138,22 +164,43 @@ void write_bans(xml::Writer& out, const ClusterView& cluster) {
 
 }  // namespace
 
-std::string to_xml(const ClusterView& cluster, std::string_view request, XmlRoot root) {
+TextOptions all_sections() {
+  return {.failcounts = true,
+          .attributes = true,
+          .operations = true,
+          .tickets = true,
+          .bans = true,
+          .fences_succeeded = true,
+          .cluster_options = true};
+}
+
+std::string to_xml(const ClusterView& cluster, std::string_view request, XmlRoot root, const TextOptions& options,
+                   std::optional<ApiRelease> release) {
+  const auto api = release.value_or(release_for_cib(cluster));
   xml::Writer out;
   if (root == XmlRoot::crm_mon) {
     out.open("crm_mon");
     out.attribute("version", "2.1.5");
   } else {
     out.open("pacemaker-result");
-    out.attribute("api-version", "2.25");
+    out.attribute("api-version", api == ApiRelease::v2_1_5 && !options.descriptions ? "2.25" : "2.38");
     out.attribute("request", request);
   }
-  write_summary(out, cluster);
-  pacemaker::write_status_xml(out, cluster, {.format = OutputFormat::crm_mon, .format_date = date_text});
-  write_failures(out, cluster);
+  write_summary(out, cluster, options, api);
+  pacemaker::write_status_xml(out, cluster,
+                              {.attributes = options.attributes,
+                               .format_date = date_text,
+                               .nodes = options.nodes,
+                               .resources = options.resources,
+                               .operations = options.operations,
+                               .fail_counts = options.failcounts,
+                               .by_node = options.by_node,
+                               .descriptions = options.descriptions,
+                               .release = api});
+  if (options.failures) write_failures(out, cluster);
   write_fence_history(out, cluster);
-  write_tickets(out, cluster);
-  write_bans(out, cluster);
+  if (options.tickets) write_tickets(out, cluster);
+  if (options.bans) write_bans(out, cluster.bans, options.ban_prefix);
   if (root == XmlRoot::pacemaker_result) {
     out.open("status");
     out.attribute("code", 0);

@@ -23,6 +23,7 @@ constexpr std::pair<const char*, tool::Program> programs[] = {
     {"crm_ticket", crm_ticket},
     {"crm_verify", crm_verify},
     {"crmadmin", crmadmin},
+    {"iso8601", iso8601},
     {"pacemaker-based", pacemaker_based},
     {"pacemaker-controld", pacemaker_controld},
     {"pacemaker-fenced", pacemaker_fenced},

@@ -35,6 +35,8 @@ int crm_failcount(const std::vector<std::string>& args);
 int crmadmin(const std::vector<std::string>& args);
 /// Whether a rule with dates holds. Source: crm_rule(8).
 int crm_rule(const std::vector<std::string>& args);
+/// Parses and converts dates, durations and periods. Source: iso8601(8).
+int iso8601(const std::vector<std::string>& args);
 /// Copies of the configuration to try changes on. Source: crm_shadow(8).
 int crm_shadow(const std::vector<std::string>& args);
 /// Tickets of this site. Source: crm_ticket(8).

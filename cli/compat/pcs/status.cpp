@@ -224,7 +224,7 @@ Status status_resources(const Arguments& arguments, bool fence_devices) {
   if (!cluster) return pass(cluster.error());
   if (arguments.json)
     fmt::print("{}\n", status::resources_json(*cluster));
-  else if (cluster->resource_texts.empty())
+  else if (cluster->resources.empty() && cluster->collections.empty())
     fmt::print("{}\n", !arguments.empty() || !arguments.node.empty() ? "No matching resources"
                        : fence_devices                               ? "NO stonith devices configured"
                                                                      : "NO resources configured");

@@ -9,8 +9,11 @@
 
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/model/feature_set.hpp"
+#include "resmgr/scheduler/input/attribute_sets.hpp"
 #include "resmgr/status/pacemaker/instance_state.hpp"
 #include "resmgr/status/pacemaker/operation_history.hpp"
+#include "resmgr/status/pacemaker/status_line.hpp"
 
 namespace relevo::status {
 namespace {
@@ -59,6 +62,8 @@ NodeLine read_node(const ClusterState& cluster, const scheduler::Node& node) {
   line.seen = node.seen;
   line.is_dc = node.is_dc;
   line.may_run_resources = pacemaker::is_unclean(node);
+  if (node.online && node.kind == NodeKind::cluster)
+    line.feature_set = scheduler::value_of(node.attributes, "#feature-set").value_or(model::feature_set);
   for (const auto& [name, value] : node.attributes)
     if (!name.starts_with('#') && !name.starts_with("fail-count-") && !name.starts_with("last-failure-"))
       line.attributes.emplace_back(name, value);
@@ -70,6 +75,22 @@ void add_nodes(ClusterStatus& status, const ClusterState& cluster) {
   for (const auto& node : cluster.nodes) status.nodes.push_back(read_node(cluster, node));
   for (const auto& instance : cluster.instances)
     for (const auto history : instance.active) ++status.nodes[cluster.histories[history].node.value].resources_running;
+}
+
+void add_expected_ping_scores(ClusterStatus& status, const ClusterState& cluster) {
+  for (const auto instance : cluster.instances.indexes()) {
+    const auto type = cluster.resources[cluster.instances[instance].resource].type;
+    if (type != "ping" && type != "pingd") continue;
+    for (const auto history : cluster.instances[instance].active) {
+      const auto node = cluster.histories[history].node;
+      const auto parameters = scheduler::parameters(cluster, instance, node);
+      const auto parameter = [&](const char* name) { return scheduler::value_of(parameters, name); };
+      const auto multiplier = model::parse_score(parameter("multiplier").value_or("1")).value_or(model::Score(1));
+      status.nodes[node.value].expected_ping_scores.emplace(
+          parameter("name").value_or("pingd"),
+          std::ssize(words(parameter("host_list").value_or(""))) * multiplier.value);
+    }
+  }
 }
 
 // ---- resources
@@ -99,6 +120,9 @@ class ResourceStatusReader {
     line.target_role = cluster_.resources[at].options.target_role;
     line.disabled = line.target_role == scheduler::Role::stopped;
     if (!with_configured_roles_) return;
+    if (const auto part = cluster_.resources[at].part;
+        part == scheduler::BundlePart::none || part == scheduler::BundlePart::content)
+      line.description = xml::attribute_or(cluster_.resources[at].element, "description");
     for (const auto& [name, value] : scheduler::meta_attributes(cluster_, at))
       if (name == "target-role") line.configured_target_role = value;
   }
@@ -159,7 +183,10 @@ class ResourceStatusReader {
     const Resource& group = cluster_.resources[at];
     auto& line = open_collection(at);
     if (group.parent) line.id += fmt::format(":{}", number);
+    const auto first = status_.resources.size();
     for (const auto member : group.children) add_numbered(member, number);
+    for (auto i = first; i < status_.resources.size(); ++i)
+      if (status_.resources[i].nodes.empty()) ++line.inactive_members;
     inside_.pop_back();
   }
 
@@ -286,7 +313,10 @@ ClusterStatus read_full_status(const ClusterState& cluster, const cib::Document&
     const auto state = status_section.find_child_by_attribute("node_state", "uname", node.name.c_str());
     node.expected_up = xml::attribute_or(state, "expected") == "member";
   }
+  add_expected_ping_scores(status, cluster);
   add_operation_history(status, cluster, status_section);
+  std::stable_sort(status.nodes.begin(), status.nodes.end(),
+                   [](const auto& a, const auto& b) { return natural_less(a.name, b.name); });
   return status;
 }
 
@@ -294,6 +324,29 @@ ClusterStatus read_resource_status(const ClusterState& cluster, ResourceIndex re
   ClusterStatus status;
   ResourceStatusReader(status, cluster, false).add(resource);
   return status;
+}
+
+const NodeLine* ClusterStatus::node_named(std::string_view name) const {
+  for (const auto* list : {&nodes, &hidden_nodes})
+    for (const auto& node : *list)
+      if (node.name == name) return &node;
+  return nullptr;
+}
+
+std::vector<const ResourceLine*> ClusterStatus::resources_on(const std::string& node) const {
+  std::map<std::string_view, std::size_t> order;
+  for (const auto& line : history)
+    if (line.node == node) order.emplace(line.resource, order.size());
+  std::vector<const ResourceLine*> active;
+  for (const auto& line : resources)
+    if (std::find(line.nodes.begin(), line.nodes.end(), node) != line.nodes.end()) active.push_back(&line);
+  std::stable_sort(active.begin(), active.end(),
+                   [&](const auto* a, const auto* b) { return order[a->id] < order[b->id]; });
+  return active;
+}
+
+bool ResourceTree::is_fully_active() const {
+  return instance != nullptr ? is_active() : std::ranges::all_of(members, &ResourceTree::is_fully_active);
 }
 
 bool ResourceTree::has_instance() const {

@@ -4,8 +4,10 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -30,11 +32,15 @@ struct NodeLine {
   std::size_t resources_running = 0;
   /// The node attributes, sorted by name. Built-in attributes, fail counts and failure times are omitted.
   std::vector<std::pair<std::string, std::string>> attributes;
+  /// The value that each ping resource on this node sets if all its hosts answer, by attribute name.
+  /// Set by read_full_status().
+  std::map<std::string, std::int64_t> expected_ping_scores;
+  std::string feature_set;  ///< Empty unless the node is an online cluster node.
 };
 
 /// What primitives, groups, clones and bundles have in common.
 struct ResourceCommon {
-  std::string id;
+  std::string id, description;
   std::vector<std::size_t> inside;  ///< Indexes into ClusterStatus::collections, with the outermost first.
   std::size_t position = 0;         ///< The place in the display order of all resources and collections.
   std::optional<scheduler::Role> target_role;
@@ -58,6 +64,9 @@ struct CollectionLine : ResourceCommon {
   std::vector<InactiveNode> inactive_nodes;  ///< Anonymous clones only.
   std::string container_type, image;         ///< Bundles only. The type is `docker` or `podman`, for example.
   bool has_container = false;                ///< Bundles only. A bundle without a container element is invalid.
+  std::size_t inactive_members = 0;          ///< Groups only.
+  bool is_hidden = false;                    ///< A filter has removed all members.
+  bool lists_parts = false;                  ///< Bundles only. A filter has selected single parts of the replicas.
 };
 
 /// One instance of a primitive. The instances of an anonymous clone share one ID.
@@ -98,7 +107,7 @@ struct FailedAction {
 struct OperationLine {
   std::string task;  ///< A monitor without an interval is called `probe`.
   std::int64_t call = 0, interval_ms = 0, at = 0, exec_ms = 0, queue_ms = 0;
-  int rc = 0;
+  int rc = 0, expected_rc = 0, status = 0;
 };
 
 /// The operation history of a resource on a node.
@@ -120,6 +129,7 @@ struct RefusedProbe {
 /// The displayed state of the cluster. It owns its strings, so it can outlive the CIB.
 struct ClusterStatus {
   std::vector<NodeLine> nodes;              ///< Sorted by name.
+  std::vector<NodeLine> hidden_nodes;       ///< The nodes that a filter has removed from `nodes`.
   std::vector<CollectionLine> collections;  ///< In configuration order, with each parent before its children.
   std::vector<ResourceLine> resources;      ///< In configuration order. Inactive orphans are omitted.
   /// The numbers of configured, disabled and blocked instances. Orphans are not counted.
@@ -131,6 +141,13 @@ struct ClusterStatus {
   std::vector<HistoryLine> history;  ///< In the order of the status section.
   std::vector<FailedAction> failed;  ///< In the order of the status section.
   std::vector<RefusedProbe> refused_probes;
+
+  /// Returns the node with this name, even if it is hidden. Returns null if there is none.
+  [[nodiscard]] const NodeLine* node_named(std::string_view name) const;
+  /// Returns the number of configured nodes, including hidden ones.
+  [[nodiscard]] std::size_t node_count() const { return nodes.size() + hidden_nodes.size(); }
+  /// Returns the instances that are active on a node, in the order of its operation history.
+  [[nodiscard]] std::vector<const ResourceLine*> resources_on(const std::string& node) const;
 };
 
 /// Returns the nodes, resources and fail counts. It omits the parts that are slow to read in a large cluster and that
@@ -152,6 +169,8 @@ struct ResourceTree {
   [[nodiscard]] bool has_instance() const;
   /// Returns whether the tree contains an active primitive instance.
   [[nodiscard]] bool is_active() const;
+  /// Returns whether all primitive instances of the tree are active.
+  [[nodiscard]] bool is_fully_active() const;
 };
 
 /// Returns one tree for each top-level resource. The trees point into `status`, which must not change during their use.

@@ -51,6 +51,8 @@ OperationLine operation_line(const HistoryEntry& entry) {
   line.exec_ms = parse_int(entry.text("exec-time")).value_or(0);
   line.queue_ms = parse_int(entry.text("queue-time")).value_or(0);
   line.rc = entry.result;
+  line.expected_rc = entry.expected;
+  line.status = static_cast<int>(entry.status);
   return line;
 }
 
@@ -82,7 +84,11 @@ class OperationLister {
                      [](const OperationLine& a, const OperationLine& b) { return a.call < b.call; });
     history.node = node;
     history.resource = resource;
-    const auto known = scheduler::find_resource(cluster_, without_instance_number(resource));
+    auto known = scheduler::find_resource(cluster_, without_instance_number(resource));
+    // The implicit resources of a bundle are recorded under the names of their instances.
+    if (!known)
+      for (const auto& instance : cluster_.instances)
+        if (instance.name == resource) known = instance.resource;
     history.orphan = !known || cluster_.resources[*known].orphan;
     if (known) history.threshold = std::to_string(cluster_.resources[*known].options.migration_threshold.value);
     for (const auto& count : status_.fail_counts)

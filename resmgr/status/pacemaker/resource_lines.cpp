@@ -29,28 +29,6 @@ LineStyle instance_style(const ResourceLine& instance) {
   return role_style(instance.role_or_pending());
 }
 
-/// Returns the status line of one instance: its name, agent, state, nodes and flags.
-StatusLine instance_line(const ResourceLine& instance, std::size_t depth) {
-  auto state = instance.orphaned ? std::string("ORPHANED ") : std::string();
-  if (instance.failed)
-    state += instance.role == "Promoted" ? "FAILED Promoted" : "FAILED";
-  else
-    state += instance.role_or_pending();
-  const bool is_locked = instance.nodes.empty() && !instance.locked_to.empty();
-  if (instance.nodes.size() == 1) state += " " + instance.nodes.front();
-  if (is_locked) state += " " + instance.locked_to;
-  state += flags({instance.monitor_pending ? "Monitoring" : "", instance.problem, instance.unclean ? "UNCLEAN" : "",
-                  is_locked ? "LOCKED" : "", disabled_flag(instance),
-                  instance.blocked ? "blocked" : management_flag(instance),
-                  instance.failure_ignored ? "failure ignored" : ""});
-  auto line =
-      list_item(depth, fmt::format("{}\t({}):\t {}", instance.id, instance.agent, state), instance_style(instance));
-  line.nodes = instance.nodes;
-  line.lists_nodes = line.nodes.size() > 1;
-  line.resources.push_back(instance.id);
-  return line;
-}
-
 /// Returns whether an instance needs no flags, so that a line such as `Started: [ n1 n2 ]` describes it completely.
 bool is_stopped_or_healthy(const ResourceLine& instance) {
   if (instance.nodes.empty()) return true;
@@ -92,15 +70,16 @@ ResourceLine replica_as_instance(const CollectionLine& bundle, const Replica& re
   return shown;
 }
 
-/// Appends the lines of a resource to a list. Inactive instances are included only with `inactive`.
+/// Appends the lines of a resource to a list.
 class ResourceList {
  public:
-  ResourceList(StatusLines& out, bool inactive) : out_(out), inactive_(inactive) {}
+  ResourceList(StatusLines& out, const ResourceListOptions& options) : out_(out), options_(options) {}
 
   void put(const ResourceTree& tree, std::size_t depth) {
-    if (!inactive_ && !tree.is_active()) return;
+    if (!options_.inactive && !tree.is_active()) return;
+    if (tree.collection != nullptr && tree.collection->is_hidden) return;
     if (tree.instance != nullptr)
-      out_.push_back(instance_line(*tree.instance, depth));
+      put_instance(*tree.instance, depth);
     else if (tree.collection->kind == "group")
       put_group(tree, depth);
     else if (tree.collection->kind == "clone")
@@ -110,7 +89,13 @@ class ResourceList {
   }
 
  private:
+  void put_instance(const ResourceLine& instance, std::size_t depth) {
+    out_.push_back(instance_line(instance, depth, options_.descriptions));
+  }
+
   void put_heading(LineKind kind, const CollectionLine& collection, std::size_t depth, std::string text) {
+    if (options_.descriptions) text += flags({collection.description});
+    text += ':';
     const bool is_managed_normally = collection.managed && !collection.maintenance;
     out_.push_back({kind, depth, std::move(text), is_managed_normally ? LineStyle::plain : LineStyle::warning});
     out_.back().resources.push_back(collection.id);
@@ -119,22 +104,29 @@ class ResourceList {
 
   void put_group(const ResourceTree& tree, std::size_t depth) {
     const auto& group = *tree.collection;
-    put_heading(LineKind::group, group, depth,
-                fmt::format("Resource Group: {}{}:", group.id, flags({management_flag(group), disabled_flag(group)})));
+    const auto omitted = options_.inactive ? 0 : group.inactive_members;
+    const auto inactive = omitted == 0 ? "" : fmt::format("{} member{} inactive", omitted, omitted == 1 ? "" : "s");
+    put_heading(
+        LineKind::group, group, depth,
+        fmt::format("Resource Group: {}{}", group.id, flags({inactive, management_flag(group), disabled_flag(group)})));
+    if (options_.brief) return put_agent_counts(out_, tree.members, depth + 1, options_.inactive);
     for (const auto& member : tree.members) put(member, depth + 1);
   }
 
   void put_clone(const ResourceTree& tree, std::size_t depth) {
     const auto& clone = *tree.collection;
     put_heading(LineKind::clone, clone, depth,
-                fmt::format("Clone Set: {} [{}]{}:", clone.id, clone.cloned_id,
+                fmt::format("Clone Set: {} [{}]{}", clone.id, clone.cloned_id,
                             flags({clone.promotable ? "promotable" : "", clone.unique ? "unique" : "",
                                    management_flag(clone), disabled_flag(clone)})));
     std::map<std::string_view, std::vector<std::string>> nodes_by_role;
     std::size_t summarized = 0;
+    const bool lists_instances = clone.unique || options_.detail;
     for (const auto& member : tree.members) {
-      const auto* summary = clone.unique ? nullptr : summarize_instance(member);
-      if (summary == nullptr) {
+      const auto* summary = lists_instances ? nullptr : summarize_instance(member);
+      if (lists_instances && member.instance != nullptr) {
+        put_instance(*member.instance, depth + 1);
+      } else if (summary == nullptr) {
         put(member, depth + 1);
       } else if (!summary->nodes.empty()) {
         nodes_by_role[summary->role].push_back(summary->nodes.front());
@@ -144,7 +136,7 @@ class ResourceList {
     for (const std::string_view role : {"Promoted", "Unpromoted", "Started"})
       if (const auto nodes = nodes_by_role.find(role); nodes != nodes_by_role.end())
         out_.push_back(node_list_item(depth + 1, fmt::format("{}:", role), nodes->second, role_style(role)));
-    if (inactive_ && summarized < clone.members && !clone.unique) put_stopped(clone, depth + 1);
+    if (options_.inactive && summarized < clone.members && !lists_instances) put_stopped(clone, depth + 1);
   }
 
   /// Writes the `Stopped` lines of an anonymous clone, which list the nodes without an active instance.
@@ -165,32 +157,85 @@ class ResourceList {
     const auto& bundle = *tree.collection;
     if (!bundle.has_container) return;
     put_heading(LineKind::bundle, bundle, depth,
-                fmt::format("Container bundle{}: {} [{}]{}:", bundle.members > 1 ? " set" : "", bundle.id, bundle.image,
+                fmt::format("Container bundle{}: {} [{}]{}", bundle.members > 1 ? " set" : "", bundle.id, bundle.image,
                             flags({bundle.unique ? "unique" : "", management_flag(bundle), disabled_flag(bundle)})));
-    for (const auto& replica : replicas_of(tree))
-      if (replica.container != nullptr && (inactive_ || !replica.container->nodes.empty()))
-        out_.push_back(instance_line(replica_as_instance(bundle, replica), depth + 1));
+    for (const auto& replica : replicas_of(tree)) {
+      if (options_.detail || bundle.lists_parts)
+        put_replica_parts(replica, bundle.members > 1, depth + 1);
+      else if (replica.container != nullptr)
+        put_instance(replica_as_instance(bundle, replica), depth + 1);
+    }
+  }
+
+  void put_replica_parts(const Replica& replica, bool with_heading, std::size_t depth) {
+    if (with_heading) out_.push_back(list_item(depth, fmt::format("Replica[{}]", replica.number)));
+    for (const auto* part : {replica.address, replica.content, replica.container, replica.connection})
+      if (part != nullptr) put_instance(*part, depth + 1);
   }
 
   StatusLines& out_;
-  bool inactive_;
+  ResourceListOptions options_;
 };
 
 }  // namespace
+
+StatusLine instance_line(const ResourceLine& instance, std::size_t depth, bool with_description) {
+  auto state = instance.orphaned ? std::string("ORPHANED ") : std::string();
+  if (instance.failed)
+    state += instance.role == "Promoted" ? "FAILED Promoted" : "FAILED";
+  else
+    state += instance.role_or_pending();
+  const bool is_locked = instance.nodes.empty() && !instance.locked_to.empty();
+  if (instance.nodes.size() == 1) state += " " + instance.nodes.front();
+  if (is_locked) state += " " + instance.locked_to;
+  state += flags({instance.monitor_pending ? "Monitoring" : "", instance.problem, instance.unclean ? "UNCLEAN" : "",
+                  is_locked ? "LOCKED" : "", disabled_flag(instance),
+                  instance.blocked ? "blocked" : management_flag(instance),
+                  instance.failure_ignored ? "failure ignored" : ""});
+  if (with_description) state += flags({instance.description});
+  auto line =
+      list_item(depth, fmt::format("{}\t({}):\t {}", instance.id, instance.agent, state), instance_style(instance));
+  line.nodes = instance.nodes;
+  line.lists_nodes = line.nodes.size() > 1;
+  line.resources.push_back(instance.id);
+  return line;
+}
+
+void put_agent_counts(StatusLines& out, const std::vector<ResourceTree>& resources, std::size_t depth, bool inactive) {
+  struct AgentCount {
+    std::size_t all = 0;
+    std::map<std::string, std::size_t> active;  ///< by node
+  };
+  std::map<std::string, AgentCount> counts;
+  for (const auto& resource : resources) {
+    if (resource.instance == nullptr) continue;
+    auto& count = counts[resource.instance->agent];
+    ++count.all;
+    for (const auto& node : resource.instance->nodes) ++count.active[node];
+  }
+  for (const auto& [agent, count] : counts) {
+    const auto total = inactive ? fmt::format("/{}", count.all) : "";
+    for (const auto& [node, active] : count.active)
+      out.push_back(list_item(depth, fmt::format("{}{}\t({}):\tActive {}", active, total, agent, node)));
+    if (count.active.empty() && inactive)
+      out.push_back(list_item(depth, fmt::format("0{}\t({}):\tActive", total, agent)));
+  }
+}
 
 LineStyle role_style(std::string_view role) {
   return role == "Started" || role == "Promoted" ? LineStyle::good : LineStyle::plain;
 }
 
-void put_resource(StatusLines& out, const ResourceTree& resource, std::size_t depth, bool inactive) {
-  ResourceList(out, inactive).put(resource, depth);
+void put_resource(StatusLines& out, const ResourceTree& resource, std::size_t depth,
+                  const ResourceListOptions& options) {
+  ResourceList(out, options).put(resource, depth);
 }
 
 std::vector<std::string> resource_lines(const scheduler::ClusterState& cluster, scheduler::ResourceIndex resource,
                                         bool inactive) {
   const auto status = read_resource_status(cluster, resource);
   StatusLines lines;
-  for (const auto& tree : resource_trees(status)) put_resource(lines, tree, 1, inactive);
+  for (const auto& tree : resource_trees(status)) put_resource(lines, tree, 1, {.inactive = inactive});
   std::vector<std::string> texts;
   texts.reserve(lines.size());
   for (const auto& line : lines) texts.push_back(plain_text(line));

@@ -8,9 +8,7 @@
 #include "common/base/text.hpp"
 
 namespace relevo::status {
-namespace {
 
-/// Compares names in natural order, ignoring case: `n2` sorts before `n10`.
 bool natural_less(std::string_view a, std::string_view b) {
   const auto is_digit = [](char c) { return c >= '0' && c <= '9'; };
   std::size_t i = 0, j = 0;
@@ -33,8 +31,6 @@ bool natural_less(std::string_view a, std::string_view b) {
   }
   return a.size() - i < b.size() - j;
 }
-
-}  // namespace
 
 StatusLine list_item(std::size_t depth, std::string text, LineStyle style) {
   return {LineKind::item, depth, std::move(text), style};

@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace relevo::status {
@@ -25,6 +26,9 @@ struct StatusLine {
   bool operator==(const StatusLine&) const = default;
 };
 using StatusLines = std::vector<StatusLine>;
+
+/// Compares names in natural order, ignoring case: `n2` sorts before `n10`.
+[[nodiscard]] bool natural_less(std::string_view a, std::string_view b);
 
 /// Returns a list item.
 [[nodiscard]] StatusLine list_item(std::size_t depth, std::string text, LineStyle style = LineStyle::plain);

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "resmgr/model/score.hpp"
 #include "resmgr/status/pacemaker/resource_lines.hpp"
 
 namespace relevo::status::pacemaker {
@@ -22,7 +23,22 @@ std::string simulate_section(std::string_view title, const StatusLines& items) {
   return fmt::format("  * {}:\n{}", title, plain_text(items));
 }
 
+/// Returns the remark on a ping attribute that is lower than expected, and otherwise an empty string.
+std::string connectivity_text(const NodeLine& node, const std::string& attribute, const std::string& value) {
+  const auto expected = node.expected_ping_scores.find(attribute);
+  if (expected == node.expected_ping_scores.end()) return {};
+  const auto score = model::parse_score(value).value_or(model::Score(0)).value;
+  if (score <= 0) return "\t: Connectivity is lost";
+  return score < expected->second ? fmt::format("\t: Connectivity is degraded (Expected={})", expected->second) : "";
+}
+
 }  // namespace
+
+std::string node_title(const ClusterStatus& status, const std::string& name, bool detail) {
+  const auto* node = detail ? status.node_named(name) : nullptr;
+  if (node == nullptr) return name;
+  return name + (node->container.empty() ? "" : "@" + node->host) + (node->id == name ? "" : " (" + node->id + ")");
+}
 
 NodeState node_state(const NodeLine& node, NodeListForm form) {
   using scheduler::FenceCause;
@@ -83,15 +99,17 @@ StatusLines node_items(const ClusterStatus& status, std::size_t depth) {
   return lines;
 }
 
-StatusLines attribute_items(const ClusterStatus& status, std::size_t depth, OutputFormat format) {
+StatusLines attribute_items(const ClusterStatus& status, std::size_t depth, OutputFormat format, bool detail) {
   StatusLines lines;
   for (const auto& node : status.nodes) {
     if (format == OutputFormat::crm_simulate && !node.online) continue;
     bool has_heading = false;
     for (const auto& [name, value] : node.attributes) {
       if (!is_listed_attribute(name, format)) continue;
-      if (!std::exchange(has_heading, true)) lines.push_back(list_item(depth, fmt::format("Node: {}:", node.name)));
-      lines.push_back(list_item(depth + 1, fmt::format("{:<32}\t: {:<10}", name, value)));
+      if (!std::exchange(has_heading, true))
+        lines.push_back(list_item(depth, fmt::format("Node: {}:", node_title(status, node.name, detail))));
+      lines.push_back(
+          list_item(depth + 1, fmt::format("{:<32}\t: {:<10}{}", name, value, connectivity_text(node, name, value))));
     }
   }
   return lines;
@@ -117,7 +135,7 @@ std::string last_failure_text(std::int64_t seconds, DateFormatter format_date) {
 std::string status_text(const ClusterStatus& status, const StatusOptions& options) {
   constexpr std::size_t depth = 2;
   StatusLines resources;
-  for (const auto& tree : resource_trees(status)) put_resource(resources, tree, depth, true);
+  for (const auto& tree : resource_trees(status)) put_resource(resources, tree, depth, {.inactive = true});
   auto out = simulate_section("Node List", node_items(status, depth));
   out += "\n" + simulate_section("Full List of Resources", resources);
   if (options.attributes)

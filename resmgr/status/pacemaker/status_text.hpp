@@ -34,12 +34,16 @@ struct NodeState {
 /// Returns whether the text output lists this node attribute. Attributes that the node state reflects are omitted.
 [[nodiscard]] bool is_listed_attribute(std::string_view name, OutputFormat format);
 
+/// Returns the name of a node. `detail` (--show-detail) adds its host or ID, as in `guest@n1` and `n1 (1)`.
+[[nodiscard]] std::string node_title(const ClusterStatus& status, const std::string& name, bool detail);
+
 // The following functions return the items of one section, without its title. `depth` is their nesting level.
 
 /// Returns the node list. Nodes that are simply online or offline are summarized, as in `Online: [ n1 n2 ]`.
 [[nodiscard]] StatusLines node_items(const ClusterStatus& status, std::size_t depth);
 /// Returns the attributes of each node. crm_simulate omits offline nodes.
-[[nodiscard]] StatusLines attribute_items(const ClusterStatus& status, std::size_t depth, OutputFormat format);
+[[nodiscard]] StatusLines attribute_items(const ClusterStatus& status, std::size_t depth, OutputFormat format,
+                                          bool detail = false);
 /// Returns the fail counts, grouped by node. The times of the failures are omitted if `format_date` is null.
 [[nodiscard]] StatusLines fail_count_items(const std::vector<FailLine>& counts, std::size_t depth,
                                            DateFormatter format_date);

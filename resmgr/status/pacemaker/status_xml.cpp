@@ -8,7 +8,6 @@
 
 #include "common/base/text.hpp"
 #include "resmgr/model/agent_result.hpp"
-#include "resmgr/model/feature_set.hpp"
 #include "resmgr/status/pacemaker/status_text.hpp"
 
 namespace relevo::status::pacemaker {
@@ -34,20 +33,34 @@ class StatusXmlWriter {
       : out_(out), status_(status), options_(options), simulate_(options.format == OutputFormat::crm_simulate) {}
 
   void write() {
-    open_list("nodes");
-    for (const auto& node : status_.nodes) write_node(node);
-    out_.close();
-    open_list("resources");
-    for (const auto& tree : resource_trees(status_)) write_tree(tree);
-    out_.close();
+    if (options_.nodes) {
+      open_list("nodes");
+      for (const auto& node : status_.nodes) write_node(node);
+      out_.close();
+    }
+    if (options_.resources) {
+      open_list("resources");
+      for (const auto& tree : resource_trees(status_))
+        if (!options_.by_node || !tree.is_fully_active()) write_tree(tree);
+      out_.close();
+    }
     if (options_.attributes) write_node_attributes();
-    if (simulate_)
-      write_node_history(fail_counts_as_history());
-    else
+    if (!simulate_ && options_.operations)
       write_node_history(status_.history);
+    else if (options_.fail_counts)
+      write_node_history(fail_counts_as_history());
   }
 
  private:
+  void write_management(const ResourceCommon& resource) {
+    if (options_.release >= ApiRelease::v3_0_0) flag("maintenance", resource.maintenance);
+    flag("managed", resource.managed);
+  }
+
+  void write_description(const ResourceCommon& resource) {
+    if (options_.descriptions && !resource.description.empty()) out_.attribute("description", resource.description);
+  }
+
   void flag(std::string_view name, bool value) { out_.attribute(name, xml_bool(value)); }
 
   /// Opens an element without attributes. crm_mon writes a separate end tag even if the element stays empty.
@@ -56,7 +69,6 @@ class StatusXmlWriter {
     if (!simulate_) out_.end_start_tag();
   }
 
-  /// crm_mon writes constants for `standby_onfail`, `health` and `type`.
   void write_node(const NodeLine& node) {
     const bool is_cluster_node = node.kind == scheduler::NodeKind::cluster;
     out_.open("node");
@@ -64,18 +76,20 @@ class StatusXmlWriter {
     out_.attribute("id", node.id);
     flag("online", node.online);
     flag("standby", node.standby);
-    flag("standby_onfail", simulate_ && node.standby_by_failure);
+    flag("standby_onfail", node.standby_by_failure);
     flag("maintenance", node.maintenance);
     flag("pending", node.pending);
     flag("unclean", simulate_ ? node.may_run_resources : node.unclean);
-    out_.attribute("health", simulate_ && !node.health.empty() ? to_lower(node.health) : "green");
-    if (!simulate_ && node.online) out_.attribute("feature_set", model::feature_set);
+    out_.attribute("health", !node.health.empty() ? to_lower(node.health) : "green");
+    if (!simulate_ && !node.feature_set.empty()) out_.attribute("feature_set", node.feature_set);
     flag("shutdown", node.shutdown);
     flag("expected_up", simulate_ ? is_cluster_node && node.online : node.expected_up);
     flag("is_dc", node.is_dc);
     out_.attribute("resources_running", node.resources_running);
-    out_.attribute("type", simulate_ && !is_cluster_node ? "remote" : "member");
-    if (simulate_ && !node.container.empty()) out_.attribute("id_as_resource", node.container);
+    out_.attribute("type", !is_cluster_node ? "remote" : "member");
+    if (!node.container.empty()) out_.attribute("id_as_resource", node.container);
+    if (options_.by_node)
+      for (const auto* resource : status_.resources_on(node.name)) write_instance(*resource);
     out_.close();
   }
 
@@ -108,16 +122,16 @@ class StatusXmlWriter {
     write_target_role(resource);
     flag("active", !resource.nodes.empty());
     flag("orphaned", resource.orphaned);
+    if (options_.release >= ApiRelease::v3_0_2) flag("removed", resource.orphaned);
     flag("blocked", resource.blocked);
-    flag("managed", resource.managed);
+    write_management(resource);
     flag("failed", resource.failed);
-    flag("failure_ignored", simulate_ && resource.failure_ignored);
+    flag("failure_ignored", resource.failure_ignored);
     out_.attribute("nodes_running_on", resource.nodes.size());
-    if (simulate_) {
-      if (resource.monitor_pending) out_.attribute("pending", "Monitoring");
-      if (!resource.pending.empty()) out_.attribute("pending", resource.pending);
-      if (!resource.locked_to.empty() && resource.nodes.empty()) out_.attribute("locked_to", resource.locked_to);
-    }
+    if (resource.monitor_pending) out_.attribute("pending", "Monitoring");
+    if (!resource.pending.empty()) out_.attribute("pending", resource.pending);
+    if (!resource.locked_to.empty() && resource.nodes.empty()) out_.attribute("locked_to", resource.locked_to);
+    write_description(resource);
     for (const auto& node : resource.nodes) {
       out_.open("node");
       out_.attribute("name", node);
@@ -128,10 +142,9 @@ class StatusXmlWriter {
     out_.close();
   }
 
-  /// Returns the ID of a node, or an empty string if --node has removed the node.
   [[nodiscard]] std::string_view node_id(const std::string& name) const {
-    const auto node = std::ranges::find(status_.nodes, name, &NodeLine::name);
-    return node == status_.nodes.end() ? std::string_view() : std::string_view(node->id);
+    const auto* node = status_.node_named(name);
+    return node == nullptr ? std::string_view() : std::string_view(node->id);
   }
 
   void write_group(const ResourceTree& tree) {
@@ -139,8 +152,9 @@ class StatusXmlWriter {
     out_.open("group");
     out_.attribute("id", group.id);
     out_.attribute("number_resources", group.members);
-    flag("managed", group.managed);
+    write_management(group);
     flag("disabled", group.disabled);
+    write_description(group);
     for (const auto& member : tree.members) write_tree(member);
     out_.close();
   }
@@ -151,11 +165,12 @@ class StatusXmlWriter {
     out_.attribute("id", clone.id);
     flag("multi_state", clone.promotable);
     flag("unique", clone.unique);
-    flag("managed", clone.managed);
+    write_management(clone);
     flag("disabled", clone.disabled);
-    flag("failed", simulate_ && std::ranges::any_of(tree.members, has_clone_instance_failed));
+    flag("failed", std::ranges::any_of(tree.members, has_clone_instance_failed));
     flag("failure_ignored", false);
     write_target_role(clone);
+    write_description(clone);
     for (const auto& member : tree.members) write_tree(member);
     out_.close();
   }
@@ -164,17 +179,13 @@ class StatusXmlWriter {
     const auto& bundle = *tree.collection;
     out_.open("bundle");
     out_.attribute("id", bundle.id);
-    if (simulate_) {
-      out_.attribute("type", bundle.container_type);
-      out_.attribute("image", bundle.image);
-    }
+    out_.attribute("type", bundle.container_type);
+    out_.attribute("image", bundle.image);
     flag("unique", bundle.unique);
-    flag("managed", bundle.managed);
+    write_management(bundle);
     flag("failed", false);
-    if (simulate_)
-      for (const auto& replica : replicas_of(tree)) write_replica(replica);
-    else
-      for (const auto& member : tree.members) write_tree(member);
+    write_description(bundle);
+    for (const auto& replica : replicas_of(tree)) write_replica(replica);
     out_.close();
   }
 
@@ -206,6 +217,9 @@ class StatusXmlWriter {
         out_.open("attribute");
         out_.attribute("name", attribute.first);
         out_.attribute("value", attribute.second);
+        if (const auto expected = node.expected_ping_scores.find(attribute.first);
+            expected != node.expected_ping_scores.end())
+          out_.attribute("expected", expected->second);
         out_.close();
       }
       out_.close();
@@ -213,11 +227,11 @@ class StatusXmlWriter {
     out_.close();
   }
 
-  /// Returns the history that crm_simulate shows: one element for each fail count, without operations.
+  /// Returns a history with one element for each fail count, without operations.
   [[nodiscard]] std::vector<HistoryLine> fail_counts_as_history() const {
     std::vector<HistoryLine> histories;
     histories.reserve(status_.operation_fail_counts.size());
-    for (const auto& count : status_.operation_fail_counts)
+    for (const auto& count : simulate_ ? status_.operation_fail_counts : status_.fail_counts)
       histories.push_back(
           {count.node, count.resource, count.fail_count, count.threshold, count.last_failure, count.orphan, {}});
     return histories;
@@ -253,9 +267,11 @@ class StatusXmlWriter {
       out_.attribute("rc", operation.rc);
       out_.attribute("rc_text", model::agent_result(operation.rc));
       if (operation.interval_ms > 0) out_.attribute("interval", fmt::format("{}ms", operation.interval_ms));
-      out_.attribute("last-rc-change", options_.format_date(operation.at));
-      out_.attribute("exec-time", fmt::format("{}ms", operation.exec_ms));
-      out_.attribute("queue-time", fmt::format("{}ms", operation.queue_ms));
+      if (operation.at > 0) {
+        out_.attribute("last-rc-change", options_.format_date(operation.at));
+        out_.attribute("exec-time", fmt::format("{}ms", operation.exec_ms));
+        out_.attribute("queue-time", fmt::format("{}ms", operation.queue_ms));
+      }
       out_.close();
     }
     out_.close();

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "cli/compat/pacemaker/crm_mon/external_agent.hpp"
 #include "cli/compat/pacemaker/crm_mon/output.hpp"
 #include "cli/session/cib_source.hpp"
 #include "cli/terminal/wake.hpp"
@@ -24,7 +25,12 @@ Result<std::string> text_of_file(const Options& options) {
   return text_of(*cluster, options);
 }
 
-/// Keeps the output file up to date.
+/// A daemon that only runs an external agent has no output file.
+Status write_if_requested(const Options& options, const std::string& text) {
+  return options.output.empty() ? Status() : write_output_file(options.output, text);
+}
+
+/// Keeps the output file up to date, and runs the external agent.
 class StatusFileWriter {
  public:
   StatusFileWriter(const Options& options, const terminal::Wake& wake) : options_(options), wake_(wake) {}
@@ -43,7 +49,7 @@ class StatusFileWriter {
             },
             wake_.fd(), [this] { return on_wake(); });
       if (stopping_) return;
-      (void)write_output_file(options_.output, msg::pacemaker_tool::cluster_not_running().text() + "\n");
+      (void)write_if_requested(options_, msg::pacemaker_tool::cluster_not_running().text() + "\n");
       wake_.wait(reconnect_delay);
       bool resized = false;
       stopping_ = wake_.drain(resized);
@@ -55,7 +61,7 @@ class StatusFileWriter {
   void poll_cib_file() {
     while (!stopping_) {
       const auto text = text_of_file(options_);
-      (void)write_output_file(options_.output, text ? *text : text.error().message + "\n");
+      (void)write_if_requested(options_, text ? *text : text.error().message + "\n");
       wake_.wait(options_.interval);
       bool resized = false;
       stopping_ = wake_.drain(resized);
@@ -72,14 +78,16 @@ class StatusFileWriter {
   }
 
   /// Writes the output file. Errors are ignored, because a full disk may have space again at the next update.
-  void write() const {
+  void write() {
     const auto cluster = view_of(snapshot_, options_);
-    (void)write_output_file(options_.output, cluster ? text_of(*cluster, options_) : cluster.error().message + "\n");
+    (void)write_if_requested(options_, cluster ? text_of(*cluster, options_) : cluster.error().message + "\n");
+    if (cluster && snapshot_.synced) agent_.report_new_results(*cluster);
   }
 
   const Options& options_;
   const terminal::Wake& wake_;
   resmgr::Snapshot snapshot_;
+  ExternalAgent agent_{options_};
   bool stopping_ = false;
 };
 
@@ -103,7 +111,7 @@ int run_in_background(const Options& options) {
     fmt::print(stderr, "crm_mon: {}\n", first.error().message);
     return 66;
   }
-  if (auto ok = write_output_file(options.output, *first); !ok) {
+  if (auto ok = write_if_requested(options, *first); !ok) {
     fmt::print(stderr, "crm_mon: {}\n", ok.error().message);
     return 73;
   }

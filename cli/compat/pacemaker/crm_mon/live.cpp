@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "cli/compat/pacemaker/crm_mon/external_agent.hpp"
 #include "cli/compat/pacemaker/crm_mon/output.hpp"
 #include "cli/session/cib_source.hpp"
 #include "cli/terminal/screen.hpp"
@@ -105,6 +106,7 @@ class Live {
                     : msg::pacemaker_tool::cib_not_displayable(cluster.error().reason).text() + "\n";
     if (cluster && !snapshot_.synced) status_ = msg::status::node_joining();
     draw();
+    if (cluster && snapshot_.synced) agent_.report_new_results(*cluster);
   }
 
   void draw() { screen_.draw(text_, status_.empty() ? keys_line : fmt::format(" {}  (q quit)", status_)); }
@@ -113,6 +115,7 @@ class Live {
   terminal::Screen& screen_;
   const terminal::Wake& wake_;
   resmgr::Snapshot snapshot_;
+  ExternalAgent agent_{options_};
   std::string text_;
   UserMessage status_;
   bool quit_ = false, connected_ = false;

@@ -2,12 +2,14 @@
 #include "cli/compat/pacemaker/crm_mon/options.hpp"
 
 #include <algorithm>
+#include <cstdlib>
 #include <functional>
 #include <map>
 
 #include "common/args/parser.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/cli.hpp"
+#include "common/message/codes/crm_mon.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
 
@@ -26,15 +28,13 @@ Status read_interval(Options& options, const std::string& value) {
 }
 
 Status read_format(Options& options, const std::string& value) {
-  static const std::map<std::string, Format> formats{{"text", Format::text},
-                                                     {"xml", Format::xml},
-                                                     {"json", Format::json},
-                                                     {"html", Format::html},
-                                                     {"console", Format::console}};
+  static const std::map<std::string, Format> formats{{"text", Format::text}, {"xml", Format::xml},
+                                                     {"json", Format::json}, {"html", Format::html},
+                                                     {"none", Format::none}, {"console", Format::console}};
   const auto found = formats.find(value);
   if (found == formats.end())
     return fail(ErrorKind::invalid,
-                msg::pacemaker_tool::invalid_choice("--output-as", value, "text, xml, html, json, console"));
+                msg::pacemaker_tool::invalid_choice("--output-as", value, "text, xml, html, json, console, none"));
   options.format = found->second;
   if (found->second != Format::console) options.one_shot = true;
   return {};
@@ -55,25 +55,26 @@ using Section = std::pair<const char*, std::vector<bool status::TextOptions::*>>
 /// The words of --include and --exclude.
 const std::vector<Section>& sections() {
   using T = status::TextOptions;
-  static const std::vector<Section> table{{"attributes", {&T::attributes}},
-                                          {"bans", {&T::bans}},
-                                          {"counts", {&T::counts}},
-                                          {"dc", {&T::dc}},
-                                          {"failcounts", {&T::failcounts}},
-                                          {"failures", {&T::failures}},
-                                          {"fencing", {&T::fences_failed, &T::fences_pending, &T::fences_succeeded}},
-                                          {"fencing-failed", {&T::fences_failed}},
-                                          {"fencing-pending", {&T::fences_pending}},
-                                          {"fencing-succeeded", {&T::fences_succeeded}},
-                                          {"maint-mode", {}},
-                                          {"nodes", {&T::nodes}},
-                                          {"operations", {&T::operations}},
-                                          {"options", {}},
-                                          {"resources", {&T::resources}},
-                                          {"stack", {&T::stack}},
-                                          {"summary", {&T::stack, &T::dc, &T::times, &T::counts}},
-                                          {"tickets", {&T::tickets}},
-                                          {"times", {&T::times}}};
+  static const std::vector<Section> table{
+      {"attributes", {&T::attributes}},
+      {"bans", {&T::bans}},
+      {"counts", {&T::counts}},
+      {"dc", {&T::dc}},
+      {"failcounts", {&T::failcounts}},
+      {"failures", {&T::failures}},
+      {"fencing", {&T::fences_failed, &T::fences_pending, &T::fences_succeeded}},
+      {"fencing-failed", {&T::fences_failed}},
+      {"fencing-pending", {&T::fences_pending}},
+      {"fencing-succeeded", {&T::fences_succeeded}},
+      {"maint-mode", {&T::maintenance_notice}},
+      {"nodes", {&T::nodes}},
+      {"operations", {&T::operations}},
+      {"options", {&T::cluster_options}},
+      {"resources", {&T::resources}},
+      {"stack", {&T::stack}},
+      {"summary", {&T::stack, &T::dc, &T::times, &T::counts, &T::maintenance_notice}},
+      {"tickets", {&T::tickets}},
+      {"times", {&T::times}}};
   return table;
 }
 
@@ -82,19 +83,23 @@ void set_all(status::TextOptions& text, bool value) {
     for (const auto member : members) text.*member = value;
 }
 
-void set_default(status::TextOptions& text) {
-  const status::TextOptions fresh;
+void set_default(status::TextOptions& text, const status::TextOptions& fresh) {
   for (const auto& [name, members] : sections())
     for (const auto member : members) text.*member = fresh.*member;
 }
 
-Status choose_section(status::TextOptions& text, const std::string& word, bool include) {
+status::TextOptions default_sections(Format format) {
+  return format == Format::xml || format == Format::old_xml ? status::all_sections() : status::TextOptions();
+}
+
+Status choose_section(Options& options, const std::string& word, bool include) {
+  auto& text = options.text;
   if (word == "all" || word == "none") {
     set_all(text, include == (word == "all"));
     return {};
   }
   if (word == "default" && include) {
-    set_default(text);
+    set_default(text, default_sections(options.format));
     return {};
   }
   const auto colon = word.find(':');
@@ -114,7 +119,7 @@ Status choose_section(status::TextOptions& text, const std::string& word, bool i
 Read section_reader(bool include) {
   return [include](Options& options, const std::string& value) -> Status {
     for (const auto& word : split(value, ','))
-      if (auto ok = choose_section(options.text, word, include); !ok) return ok;
+      if (auto ok = choose_section(options, word, include); !ok) return ok;
     return {};
   };
 }
@@ -136,6 +141,13 @@ Status read_ban_prefix(Options& options, const std::string& prefix) {
   options.text.bans = true;
   options.text.ban_prefix = prefix;
   return {};
+}
+
+Read html_reader(std::string status::HtmlHead::* member) {
+  return [member](Options& options, const std::string& value) -> Status {
+    options.html.*member = value;
+    return {};
+  };
 }
 
 /// The option table, and the function that applies each of its rows.
@@ -170,6 +182,17 @@ Declarations declare_options() {
   value({"--root"}, text_reader(&Options::root));
   value({"-L", "--neg-locations"}, read_ban_prefix, args::Value::optional);
   value({"-m", "--fence-history"}, read_fence_level, args::Value::optional);
+  value({"--html-title"}, html_reader(&status::HtmlHead::title));
+  value({"--html-stylesheet"}, html_reader(&status::HtmlHead::stylesheet));
+  value({"-E", "--external-agent"}, text_reader(&Options::external_agent));
+  value({"-e", "--external-recipient"}, text_reader(&Options::external_recipient));
+  flag({"-W", "--watch-fencing"}, [](Options& o) { o.watch_fencing = true; });
+  flag({"--html-cgi"}, [](Options& o) { o.cgi_header = true; });
+  flag({"-w", "--web-cgi"}, [](Options& o) {
+    o.format = Format::html;
+    o.cgi_header = o.one_shot = true;
+  });
+  flag({"--show-description"}, [](Options& o) { o.text.descriptions = true; });
   flag({"-1", "--one-shot"}, [](Options& o) { o.one_shot = true; });
   flag({"-r", "--inactive"}, [](Options& o) { o.text.inactive = true; });
   flag({"-f", "--failcounts"}, [](Options& o) { o.text.failcounts = true; });
@@ -189,7 +212,8 @@ Declarations declare_options() {
     o.one_shot = true;
   });
   flag({"-h", "--help"}, [](Options& o) { o.help = true; });
-  flag({"-?", "--help-all"}, [](Options& o) { o.help = true; });
+  flag({"-?", "--help-all", "--help-output", "--help-display", "--help-additional", "--help-deprecated"},
+       [](Options& o) { o.help = true; });
   flag({"-$", "--version"}, [](Options& o) { o.version = true; });
   flag({"--json"}, [](Options& o) {
     o.format = Format::json;
@@ -250,16 +274,56 @@ Status apply_options(Options& options, std::span<const std::string>& arguments) 
   return has_html_file ? read_html_file(options, parsed.operands.front()) : Status();
 }
 
+/// Applies all arguments to the defaults of an output format.
+Result<Options> apply_arguments(const std::vector<std::string>& args, Format format) {
+  Options options;
+  options.format = format;
+  options.text = default_sections(format);
+  for (std::span<const std::string> rest(args); !rest.empty();)
+    if (auto applied = apply_options(options, rest); !applied) return pass(applied.error());
+  return options;
+}
+
+Status read_api_release(Options& options) {
+  using enum status::pacemaker::ApiRelease;
+  constexpr const char* variable = "RELEVO_CRM_MON_VERSION";
+  const char* value = std::getenv(variable);
+  if (value == nullptr || *value == '\0') return {};
+  for (const auto& [name, release] :
+       {std::pair("2.1.5", v2_1_5), std::pair("3.0.0", v3_0_0), std::pair("3.0.2", v3_0_2)})
+    if (std::string_view(name) == value) options.api_release = release;
+  if (options.api_release) return {};
+  return fail(ErrorKind::invalid, msg::pacemaker_tool::invalid_choice(variable, value, "2.1.5, 3.0.0, 3.0.2"));
+}
+
+void warn_about_unused_options(Options& options) {
+  const auto warn_if = [&](bool is_unused, const char* option, const char* other) {
+    if (is_unused) options.warnings.push_back(msg::crm_mon::option_needs_other(option, other));
+  };
+  const bool is_html = options.format == Format::html, has_agent = !options.external_agent.empty();
+  warn_if(!is_html && options.cgi_header, "--html-cgi", "--output-as=html");
+  warn_if(!is_html && options.html.title != status::HtmlHead().title, "--html-title", "--output-as=html");
+  warn_if(!is_html && !options.html.stylesheet.empty(), "--html-stylesheet", "--output-as=html");
+  warn_if(!has_agent && options.watch_fencing, "--watch-fencing", "--external-agent");
+  warn_if(!has_agent && !options.external_recipient.empty(), "--external-recipient", "--external-agent");
+  warn_if(!options.daemonize && !options.pid_file.empty(), "--pid-file", "--daemonize");
+}
+
 }  // namespace
 
 const args::Table& option_table() { return declarations().table; }
 
 Result<Options> parse_options(const std::vector<std::string>& args) {
-  Options options;
-  for (std::span<const std::string> rest(args); !rest.empty();)
-    if (auto applied = apply_options(options, rest); !applied) return pass(applied.error());
-  if (options.daemonize && options.output.empty())
-    return fail(ErrorKind::invalid, msg::pacemaker_tool::daemonize_needs_file());
+  // The format determines the default sections, but it may follow --include and --exclude. The first pass finds it.
+  auto parsed = apply_arguments(args, Format::console);
+  if (parsed) parsed = apply_arguments(args, parsed->format);
+  if (!parsed) return parsed;
+  auto& options = *parsed;
+  if (auto read = read_api_release(options); !read) return pass(read.error());
+  if (options.daemonize && options.output == "-") options.output.clear();
+  if (options.daemonize && options.output.empty() && options.external_agent.empty())
+    return fail(ErrorKind::invalid, msg::crm_mon::daemonize_needs_destination());
+  warn_about_unused_options(options);
   // A file is written, also from a terminal; the live view would leave it out.
   if (!options.output.empty()) options.one_shot = true;
   if (options.format == Format::console && !options.output.empty()) options.format = Format::text;
@@ -272,7 +336,7 @@ const char* help_text() {
          "Usage: crm_mon [OPTION...]\n\n"
          "  -1, --one-shot              Print the status once and exit\n"
          "  -i, --interval=TIME         Refresh at least this often (default: 5s); changes appear immediately\n"
-         "      --output-as=FORMAT      Set the output format: console, text, xml, html or json\n"
+         "      --output-as=FORMAT      Set the output format: console, text, xml, html, json or none\n"
          "      --output-to=FILE        Write the output to FILE\n"
          "  -X, --as-xml                Print XML with the legacy root element <crm_mon>\n"
          "  -s, --simple-status         Print a one-line status for monitoring systems\n"
@@ -280,6 +344,13 @@ const char* help_text() {
          "  -p, --pid-file=FILE         With -d, write the process ID to FILE\n"
          "  -x, --xml-file=FILE         Read a saved CIB instead of the running cluster\n"
          "      --root=DIR              Use DIR instead of / as the root directory\n"
+         "  -E, --external-agent=FILE   Run FILE for each new operation result, with CRM_notify_* variables\n"
+         "  -e, --external-recipient=TO Pass TO to the external agent in CRM_notify_recipient\n"
+         "  -W, --watch-fencing         Also run the external agent for each fencing result\n"
+         "      --html-title=TITLE      Set the title of the HTML page\n"
+         "      --html-stylesheet=URI   Link the HTML page to a style sheet\n"
+         "      --html-cgi              Print a CGI header before the HTML page\n"
+         "  -w, --web-cgi               Print an HTML page with a CGI header\n"
          "Display:\n"
          "  -r, --inactive              Show inactive resources\n"
          "  -f, --failcounts            Show the fail counts of resources\n"
@@ -294,12 +365,13 @@ const char* help_text() {
          "  -n, --group-by-node         Group the resources by node\n"
          "  -b, --brief                 Show only the number of resources for each agent\n"
          "  -R, --show-detail           Show node IDs, individual clone instances and failure details\n"
+         "      --show-description      Show the descriptions of resources\n"
          "  -D, --hide-headers          Hide the cluster summary\n"
          "  -I, --include=SECTIONS      Show these sections, separated by commas; for example:\n"
          "                              all, none, default, summary, nodes, resources, failures\n"
          "  -U, --exclude=SECTIONS      Hide these sections\n"
-         "      --node=NODE             Show only the information about this node\n"
-         "      --resource=ID           Show only the information about this resource\n\n"
+         "      --node=NODE             Show only the information about this node, or the nodes in this tag\n"
+         "      --resource=ID           Show only the information about this resource, or the resources in this tag\n\n"
          "In the live view, press q to quit. Press r, f, o, t, A, L, c, m, n, b, R or D to toggle that option.\n";
 }
 

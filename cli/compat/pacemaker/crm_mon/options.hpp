@@ -1,6 +1,7 @@
 // The options of crm_mon.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -8,10 +9,11 @@
 #include "common/base/result.hpp"
 #include "common/base/time.hpp"
 #include "resmgr/status/text.hpp"
+#include "resmgr/status/xml.hpp"
 
 namespace relevo::cli::crm_mon {
 
-enum class Format { console, text, xml, old_xml, json, html };  // old_xml: that of -X, with its own root
+enum class Format { console, text, xml, old_xml, json, html, none };  // old_xml: that of -X, with its own root
 
 struct Options {
   status::TextOptions text;
@@ -22,6 +24,12 @@ struct Options {
   std::string node, resource;                   ///< only what concerns these
   Duration interval = std::chrono::seconds(5);  ///< -i: the clock is redrawn at least this often; changes come at once
   std::string request;                          ///< as typed, for the XML
+  status::HtmlHead html;
+  bool cgi_header = false;
+  std::string external_agent, external_recipient;
+  bool watch_fencing = false;
+  std::optional<status::pacemaker::ApiRelease> api_release;  ///< from RELEVO_CRM_MON_VERSION
+  std::vector<UserMessage> warnings;                         ///< about options that have no effect in this combination
 };
 
 /// Errors: invalid, with the near option.

@@ -51,14 +51,18 @@ Result<status::ClusterView> view_of(const resmgr::Snapshot& snapshot, const Opti
 std::string text_of(const status::ClusterView& cluster, const Options& options) {
   switch (options.format) {
     case Format::xml:
-      return status::to_xml(cluster, options.request);
+      return status::to_xml(cluster, options.request, status::XmlRoot::pacemaker_result, options.text,
+                            options.api_release);
     case Format::old_xml:
-      return status::to_xml(cluster, options.request, status::XmlRoot::crm_mon);
+      return status::to_xml(cluster, options.request, status::XmlRoot::crm_mon, options.text, options.api_release);
+    case Format::none:
+      return {};
     case Format::json:
       return status::to_json(cluster) + "\n";
     case Format::html: {
       const auto seconds = std::chrono::duration_cast<std::chrono::seconds>(options.interval).count();
-      return status::render_html(cluster, options.text, options.daemonize ? seconds : 0);
+      return (options.cgi_header ? "Content-Type: text/html\n\n" : "") +
+             status::render_html(cluster, options.text, options.daemonize ? seconds : 0, options.html);
     }
     default:
       return status::render(cluster, options.text);

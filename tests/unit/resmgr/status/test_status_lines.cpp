@@ -34,7 +34,8 @@ status::ClusterView two_running_nodes() {
 TEST_CASE("view: --node reduces the node lists and drops the resources of other nodes", "[view]") {
   auto cluster = two_running_nodes();
   status::select_only(cluster, "n1", "");
-  CHECK(status::plain_text(cluster.node_texts) == "  * Online: [ n1 ]\n");
+  CHECK_THAT(status::render(cluster, {}),
+             Catch::Contains("  * Online: [ n1 ]\n") && Catch::Contains("2 nodes configured"));
   CHECK(status::render_resources(cluster, true) == "  * Clone Set: web-clone [web]:\n    * Started: [ n1 ]\n");
 }
 
