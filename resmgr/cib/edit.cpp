@@ -34,7 +34,7 @@ pugi::xml_node find_resource(const pugi::xml_node& top, std::string_view id) {
 /// An element of the configuration with this id, of whatever kind.
 bool is_taken(const pugi::xml_node& top, std::string_view id) {
   const std::string_view name = top.name();
-  const bool refers = name.ends_with("_ref") || name == "role" || name == "node";
+  const bool refers = name.ends_with("_ref") || name == "role" || name == "node" || name == "acl_target";
   if (!refers && xml::attribute(top, "id") == id) return true;
   for (auto inner = xml::first_element(top); inner; inner = xml::next_element(inner))
     if (is_taken(inner, id)) return true;

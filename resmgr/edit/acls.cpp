@@ -116,12 +116,25 @@ EditResult remove_permission(const EditContext& context, const std::string& id) 
   return change;
 }
 
+void remove_permissions_for_deleted(const EditContext& context, const Draft& draft) {
+  const auto is_dangling = [&](const pugi::xml_node& permission) {
+    const std::string id(xml::attribute_or(permission, "reference"));
+    return !id.empty() && id_exists(context.document, id) && !id_exists(draft.document(), id);
+  };
+  while (const auto permission = draft.document().section("acls").find_node(is_dangling))
+    permission.parent().remove_child(permission);
+}
+
 EditResult create_acl_subject(const EditContext& context, AclSubject subject, const std::string& name,
                               const std::vector<std::string>& roles) {
   EditResult change;
   Draft draft(context.document);
   auto acls = draft.section("acls");
-  if (xml::child(acls, tag_of(subject), name)) change.add_error(msg::edit::id_exists(name));
+  // In the schema, the name of a group is an XML ID, but the name of a user is any text.
+  if (subject == AclSubject::group)
+    check_new_id(draft, change, name);
+  else if (xml::child(acls, tag_of(subject), name))
+    change.add_error(msg::edit::id_exists(name));
   auto element = acls.append_child(tag_of(subject));
   xml::set_attribute(element, "id", name);
   for (const auto& role : roles) add_role_reference(change, acls, element, role);

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "resmgr/edit/change.hpp"
+#include "resmgr/edit/draft.hpp"
 
 namespace relevo::edit {
 
@@ -24,6 +25,8 @@ struct Permission {
 [[nodiscard]] EditResult add_permissions(const EditContext& context, const std::string& role,
                                          const std::vector<Permission>& permissions);
 [[nodiscard]] EditResult remove_permission(const EditContext& context, const std::string& id);
+/// Removes the permissions for elements that the draft has deleted. Pacemaker rejects a CIB that keeps them.
+void remove_permissions_for_deleted(const EditContext& context, const Draft& draft);
 
 /// The kind of ACL subject: a user (acl_target) or a group (acl_group).
 enum class AclSubject { user, group, either };

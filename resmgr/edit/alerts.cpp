@@ -7,6 +7,7 @@
 
 #include "common/base/text.hpp"
 #include "common/message/codes/edit.hpp"
+#include "common/message/codes/pcs_config.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/constraint_checks.hpp"
 #include "resmgr/edit/draft.hpp"
@@ -16,7 +17,7 @@ namespace {
 
 /// Applies the settings to an alert or recipient. `target` names the attribute for spec.target: path or value.
 void apply_alert_spec(const Draft& draft, pugi::xml_node node, const char* target, const AlertSpec& spec) {
-  if (spec.target) xml::set_attribute(node, target, *spec.target);
+  if (spec.target && !spec.target->empty()) xml::set_attribute(node, target, *spec.target);
   if (spec.description && spec.description->empty()) node.remove_attribute("description");
   if (spec.description && !spec.description->empty()) xml::set_attribute(node, "description", *spec.description);
   update_block(draft, node, "instance_attributes", spec.options);
@@ -81,7 +82,7 @@ EditResult update_alert(const EditContext& context, const AlertSpec& spec) {
     change.add_error(msg::edit::alert_missing(spec.id));
     return change;
   }
-  if (spec.target && spec.target->empty()) change.add_error(msg::edit::alert_path_empty());
+  if (spec.target && spec.target->empty()) change.warnings.push_back(msg::pcs_config::alert_path_kept(spec.id));
   apply_alert_spec(draft, alert, "path", spec);
   change.operations = draft.operations();
   return change;

@@ -9,6 +9,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
 #include "resmgr/edit/lookup.hpp"
+#include "resmgr/edit/resource_settings.hpp"
 
 namespace relevo::edit {
 std::optional<model::Score> parse_cli_score(std::string_view text) {
@@ -37,12 +38,8 @@ void check_options(EditResult& change, const Options& options, const std::vector
 void check_constrained(const EditContext& context, EditResult& change, const std::string& id) {
   const auto found = find_resource(context.document, id);
   if (!found) return change.add_error(found.error().reason);
-  for (auto outer = found->parent(); outer; outer = outer.parent()) {
-    const std::string_view name = outer.name();
-    if (name != "clone" && name != "master" && name != "bundle") continue;
-    return change.add_forceable_error(context,
-                                      msg::edit::constraint_on_inner_resource(id, xml::attribute_or(outer, "id")));
-  }
+  if (const auto outer = enclosing_clone_or_bundle(*found))
+    change.add_forceable_error(context, msg::edit::constraint_on_inner_resource(id, xml::attribute_or(outer, "id")));
 }
 
 void check_new_id(const Draft& draft, EditResult& change, const std::string& id) {
@@ -65,6 +62,19 @@ std::string canonical_role(std::string_view word) {
   for (const auto* role : {"Promoted", "Unpromoted", "Started", "Stopped"})
     if (equals_ignoring_case(word, role)) return role;
   return {};
+}
+
+std::string role_for_schema(const cib::Document& document, std::string_view word) {
+  auto role = canonical_role(word);
+  if (schema_version(document) >= SchemaVersion(3, 7)) return role;
+  return role == "Promoted" ? "Master" : role == "Unpromoted" ? "Slave" : role;
+}
+
+SchemaVersion schema_version(const cib::Document& document) {
+  const auto name = xml::attribute_or(document.root(), "validate-with");
+  const auto numbers = split(name.substr(name.find('-') + 1), '.');
+  if (numbers.size() != 2) return {3, 9};
+  return {parse_int(numbers[0]).value_or(0), parse_int(numbers[1]).value_or(0)};
 }
 
 }  // namespace relevo::edit

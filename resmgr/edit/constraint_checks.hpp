@@ -4,6 +4,7 @@
 
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "resmgr/edit/change.hpp"
@@ -37,5 +38,12 @@ void check_new_id(const Draft& draft, EditResult& change, const std::string& id)
 /// Returns the canonical name of a role, or an empty string if `word` is not a role.
 /// Ignores case and accepts the legacy names Master and Slave.
 [[nodiscard]] std::string canonical_role(std::string_view word);
+/// Like canonical_role(), but returns Master and Slave for a CIB whose schema has no other names for those roles.
+[[nodiscard]] std::string role_for_schema(const cib::Document& document, std::string_view word);
+
+/// The major and minor number of a CIB schema.
+using SchemaVersion = std::pair<std::int64_t, std::int64_t>;
+/// Returns the version in validate-with. A CIB that is not validated counts as version 3.9.
+[[nodiscard]] SchemaVersion schema_version(const cib::Document& document);
 
 }  // namespace relevo::edit

@@ -4,6 +4,7 @@
 
 #include "common/message/codes/edit.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/edit/acls.hpp"
 #include "resmgr/edit/constraints.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/references.hpp"
@@ -39,7 +40,7 @@ EditResult remove_from_constraints(const EditContext& context, const char* eleme
     if (std::none_of(all.begin(), all.end(), [&](const auto& c) {
           return is_selected(c) && (refers_to_any(c, {resource}) || xml::find(c, "resource_ref", resource));
         }))
-      change.add_error(msg::edit::no_matching_constraint(resource));
+      change.warnings.push_back(msg::edit::no_matching_constraint(resource));
     for (auto c = constraints.child(element); c;) {
       const auto next = c.next_sibling(element);
       if (is_selected(c)) {
@@ -50,6 +51,9 @@ EditResult remove_from_constraints(const EditContext& context, const char* eleme
       c = next;
     }
   }
+  // As in pcs, it is enough that one of the resources has a constraint.
+  if (change.warnings.size() == resources.size()) change.errors.swap(change.warnings);
+  remove_permissions_for_deleted(context, draft);
   change.operations = draft.operations();
   return change;
 }
@@ -87,6 +91,7 @@ EditResult remove_by_id(const EditContext& context, const std::vector<std::strin
     const auto missing = with_constraints ? msg::edit::constraint_missing : msg::edit::rule_missing;
     change.add_error(missing(id, suggestion_suffix(id, known)));
   }
+  remove_permissions_for_deleted(context, draft);
   change.operations = draft.operations();
   return change;
 }
@@ -99,6 +104,14 @@ EditResult remove_constraints(const EditContext& context, const std::vector<std:
 
 EditResult remove_rules(const EditContext& context, const std::vector<std::string>& ids) {
   return remove_by_id(context, ids, false);
+}
+
+EditResult remove_locations(const EditContext& context, const std::vector<std::string>& ids) {
+  EditResult change;
+  for (const auto& id : ids)
+    if (!xml::child(context.document.section("constraints"), "rsc_location", id))
+      change.add_error(msg::edit::location_constraint_missing(id));
+  return change.errors.empty() ? remove_constraints(context, ids) : change;
 }
 
 EditResult remove_colocation(const EditContext& context, const std::string& one, const std::string& other) {
@@ -116,6 +129,7 @@ EditResult remove_colocation(const EditContext& context, const std::string& one,
     c = next;
   }
   if (!found) change.add_error(msg::edit::colocation_missing(one, other));
+  remove_permissions_for_deleted(context, draft);
   change.operations = draft.operations();
   return change;
 }

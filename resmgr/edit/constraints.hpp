@@ -20,7 +20,7 @@ struct ConstraintSide {
                                   const std::string& score, const Options& options);
 /// Orders the action of `second` after the action of `first`. The default action is start.
 [[nodiscard]] EditResult add_ordering(const EditContext& context, const ConstraintSide& first,
-                                      const ConstraintSide& second, const Options& options);
+                                      const ConstraintSide& second, const Options& given);
 /// Creates a ticket constraint, which makes the resource depend on the ticket.
 [[nodiscard]] EditResult add_ticket_constraint(const EditContext& context, const std::string& ticket,
                                                const ConstraintSide& side, const Options& options);
@@ -32,14 +32,16 @@ struct ResourceSet {
 };
 /// The type of a constraint with resource sets.
 enum class SetKind { colocation, order, ticket };
-/// Creates a constraint with resource sets. `options` apply to the constraint (`setoptions` in pcs).
+/// Creates a constraint with resource sets. The `given` options apply to the constraint (`setoptions` in pcs).
 [[nodiscard]] EditResult add_set_constraint(const EditContext& context, SetKind kind,
-                                            const std::vector<ResourceSet>& sets, const Options& options);
+                                            const std::vector<ResourceSet>& sets, const Options& given);
 
 /// Deletes constraints and location rules by ID. Deleting the last rule of a constraint deletes the constraint.
 [[nodiscard]] EditResult remove_constraints(const EditContext& context, const std::vector<std::string>& ids);
 /// Like remove_constraints(), but accepts only the IDs of rules.
 [[nodiscard]] EditResult remove_rules(const EditContext& context, const std::vector<std::string>& ids);
+/// Like remove_constraints(), but accepts only the IDs of location constraints.
+[[nodiscard]] EditResult remove_locations(const EditContext& context, const std::vector<std::string>& ids);
 /// Deletes all colocations between the two resources, in either direction. Resource sets are not searched.
 [[nodiscard]] EditResult remove_colocation(const EditContext& context, const std::string& one,
                                            const std::string& other);

@@ -49,8 +49,7 @@ void set_values(const Draft& draft, pugi::xml_node set, const Pairs& values) {
       continue;
     }
     if (!pair) {
-      const auto id =
-          cib::edit::free_id(draft.document(), fmt::format("{}-{}", xml::attribute_or(set, "id"), name_for_id(name)));
+      const auto id = new_id(draft, fmt::format("{}-{}", xml::attribute_or(set, "id"), name_for_id(name)));
       pair = set.append_child("nvpair");
       xml::set_attribute(pair, "id", id);
       xml::set_attribute(pair, "name", name);
@@ -105,7 +104,15 @@ EditResult create_defaults(const EditContext& context, DefaultsKind kind, const 
   auto set = new_set(draft, kind, wanted.id);
   if (!wanted.score.empty()) xml::set_attribute(set, "score", wanted.score);
   const auto rule_context = kind == DefaultsKind::resources ? RuleContext::resources : RuleContext::operations;
-  if (!wanted.rule.empty()) append_rule(draft, change, set, {"", {}, wanted.rule, rule_context});
+  if (!wanted.rule.empty()) append_rule(draft, change, set, {"", {}, wanted.rule, rule_context, wanted.as_pcs_0_12});
+  // Pacemaker rejects these expressions under an older schema, so pcs upgrades the CIB.
+  const auto schema = schema_version(context.document);
+  const auto needs_upgrade = [&](const pugi::xml_node& part) {
+    const std::string_view tag = part.name();
+    if (tag == "rsc_expression" || tag == "op_expression") return schema < SchemaVersion(3, 4);
+    return xml::attribute_or(part, "type") == "integer" && schema < SchemaVersion(3, 5);
+  };
+  if (set.find_node(needs_upgrade)) xml::set_attribute(draft.document().root(), "validate-with", "pacemaker-3.9");
   set_values(draft, set, wanted.values);
   change.operations = draft.operations();
   return change;
@@ -129,7 +136,7 @@ EditResult update_defaults_set(const EditContext& context, DefaultsKind kind, co
 EditResult remove_defaults(const EditContext& context, DefaultsKind kind, const std::vector<std::string>& ids) {
   EditResult change;
   Draft draft(context.document);
-  auto section = draft.section(section_of(kind));
+  auto section = draft.document().section(section_of(kind));
   for (const auto& id : without_duplicates(ids))
     if (!section.remove_child(xml::child(section, "meta_attributes", id)))
       change.add_error(msg::edit::defaults_set_missing(id));

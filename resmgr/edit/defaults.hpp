@@ -18,6 +18,7 @@ struct DefaultsSet {
   std::string id{}, score{};
   Pairs values{};
   std::vector<std::string> rule{};  ///< the rule as arguments, such as `resource ocf::Dummy and op monitor`
+  bool as_pcs_0_12 = false;         ///< see RuleSpec
 };
 
 /// Updates the only set, or creates the first one. Fails if there are several sets. An empty value removes a default.

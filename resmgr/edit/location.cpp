@@ -1,12 +1,11 @@
-// Validates and writes rsc_location elements, and detects duplicate rules.
+// Validates and writes rsc_location elements.
 #include "resmgr/edit/location.hpp"
-
-#include <map>
 
 #include <fmt/format.h>
 
 #include "common/message/codes/edit.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/edit/constraint_conflicts.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/model/score.hpp"
 
@@ -43,22 +42,9 @@ bool applies_to(const pugi::xml_node& location, const LocationTarget& target) {
   return xml::attribute_or(location, target.is_pattern ? "rsc-pattern" : "rsc") == target.name;
 }
 
-/// Returns the XML attributes of a rule or expression, except `id` and `score`.
-std::map<std::string_view, std::string_view> condition_attributes(const pugi::xml_node& part) {
-  std::map<std::string_view, std::string_view> attributes;
-  for (const auto& attribute : part.attributes()) attributes.emplace(attribute.name(), attribute.value());
-  attributes.erase("id");
-  attributes.erase("score");
-  return attributes;
-}
-
-/// Returns whether two rules have the same conditions in the same order. IDs and scores are ignored.
-bool has_same_conditions(const pugi::xml_node& a, const pugi::xml_node& b) {
-  if (std::string_view(a.name()) != b.name() || condition_attributes(a) != condition_attributes(b)) return false;
-  auto other = xml::first_element(b);
-  for (auto inner = xml::first_element(a); inner; inner = xml::next_element(inner), other = xml::next_element(other))
-    if (!other || !has_same_conditions(inner, other)) return false;
-  return !other;
+/// Changes the sign and keeps the digits, because they become part of the ID.
+std::string negated_score(const std::string& score) {
+  return score.starts_with('-') ? score.substr(1) : "-" + score.substr(score.starts_with('+') ? 1 : 0);
 }
 
 }  // namespace
@@ -77,7 +63,7 @@ EditResult prefer(const EditContext& context, const LocationTarget& target, cons
       continue;
     }
     const auto node = checked_node(context, change, preference.node);
-    const auto text = avoids ? model::to_string(model::Score(-score->value)) : score_text;
+    const auto text = avoids ? negated_score(score_text) : score_text;
     for (auto old = constraints.child("rsc_location"); old;) {
       const auto next = old.next_sibling("rsc_location");
       if (applies_to(old, target) && xml::attribute_or(old, "node") == node) constraints.remove_child(old);
@@ -97,13 +83,20 @@ EditResult add_location(const EditContext& context, const std::string& id, const
   EditResult change;
   Draft draft(context.document);
   check_location_target(context, change, target);
-  check_options(change, options, {discovery});
+  check_options(change, options,
+                context.force ? std::vector<AllowedOption>{discovery, {"role", ""}} : std::vector{discovery});
   check_options(change, {{"score", preference.score}}, {{"score", ""}});
   auto constraints = draft.section("constraints");
   if (auto old = xml::child(constraints, "rsc_location", id)) constraints.remove_child(old);
+  const auto node = checked_node(context, change, preference.node);
+  const auto is_replaced = [&](const pugi::xml_node& old) {
+    return applies_to(old, target) && xml::attribute(old, "node") == node &&
+           xml::attribute_or(old, "role") == value_or(options, "role");
+  };
+  while (const auto old = constraints.find_child(is_replaced)) constraints.remove_child(old);
   check_new_id(draft, change, id);
   auto location = append_location(constraints, id, target);
-  xml::set_attribute(location, "node", checked_node(context, change, preference.node));
+  xml::set_attribute(location, "node", node);
   xml::set_attribute(location, "score", preference.score);
   for (const auto& [name, value] : options) xml::set_attribute(location, name, value);
   change.operations = draft.operations();
@@ -124,10 +117,7 @@ EditResult add_location_rule(const EditContext& context, const LocationTarget& t
   if (const auto value = value_or(options, discovery.name, ""); !value.empty())
     xml::set_attribute(location, discovery.name, value);
   append_rule(draft, change, location, rule);
-  for (const auto& other : constraints.children("rsc_location"))
-    if (other != location && applies_to(other, target) && other.child("rule") &&
-        has_same_conditions(location.child("rule"), other.child("rule")))
-      change.add_forceable_error(context, msg::edit::duplicate_constraint(xml::attribute_or(other, "id")));
+  if (change.errors.empty()) check_duplicate_constraints(context, change, location);
   change.operations = draft.operations();
   return change;
 }
@@ -144,6 +134,7 @@ EditResult add_rule(const EditContext& context, const std::string& constraint, c
   location.remove_attribute("node");
   location.remove_attribute("score");
   append_rule(draft, change, location, rule);
+  if (change.errors.empty()) check_duplicate_constraints(context, change, location);
   change.operations = draft.operations();
   return change;
 }

@@ -24,7 +24,8 @@ struct Preference {
 /// A new constraint replaces the existing ones for the same resource and node.
 [[nodiscard]] EditResult prefer(const EditContext& context, const LocationTarget& target,
                                 const std::vector<Preference>& preferences, bool avoids);
-/// Creates a constraint with the given ID. It replaces an existing location constraint with that ID.
+/// Creates a constraint with the given ID. It replaces the location constraint with that ID, and those for the same
+/// resource, node and role. The option `role` requires --force.
 [[nodiscard]] EditResult add_location(const EditContext& context, const std::string& id, const LocationTarget& target,
                                       const Preference& preference, const Options& options);
 /// Creates a constraint with a rule. `options` may contain constraint-id and resource-discovery.

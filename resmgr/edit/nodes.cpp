@@ -33,7 +33,7 @@ EditResult set_node_pairs(const EditContext& context, const std::string& node, N
       change.add(cib::edit::set_pair(context.document, owner, name, value));
     else if (cib::edit::pair_value(owner, name))
       change.add(cib::edit::unset_pair(owner, name));
-    else if (block == NodeBlock::attributes) {
+    else if (block == NodeBlock::attributes && !context.force) {
       change.add_error(msg::edit::node_attribute_missing(name, xml::attribute_or(*found, "uname")));
       change.not_found = true;
     }

@@ -7,6 +7,9 @@
 
 #include "common/base/text.hpp"
 #include "common/message/codes/edit.hpp"
+#include "common/message/codes/model.hpp"
+#include "common/message/codes/pcs_config.hpp"
+#include "common/xml/chars.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
 #include "resmgr/cib/watchdog.hpp"
@@ -18,15 +21,20 @@ namespace relevo::edit {
 namespace {
 
 /// Returns the operations that set one property. A new nvpair in a set without a rule gets the shortened ID that pcs
-/// generates (see name_for_id()).
+/// generates (see name_for_id()). `new_ids` collects these IDs, because two names can have the same short form.
 std::vector<cib::Operation> set_property(const cib::Document& document, const std::string& name,
-                                         const std::string& value) {
-  const auto owner = cib::edit::section_pairs(document, "crm_config");
-  const auto set = owner.node.child("cluster_property_set");
-  if (cib::edit::pair_value(owner, name) || set.child("rule"))
-    return cib::edit::set_cluster_property(document, name, value);
+                                         const std::string& value, std::set<std::string>& new_ids) {
+  auto owner = cib::edit::section_pairs(document, "crm_config");
+  const auto set = main_property_set(document);
+  // A value in cib-bootstrap-options overrides the other sets, so they stay unchanged.
+  if (xml::attribute(set, "id") == owner.new_block_id && !set.child("rule")) owner.set = owner.new_block_id;
+  if (cib::edit::pair_value(owner, name) || set.child("rule")) return cib::edit::set_pair(document, owner, name, value);
   const std::string block(xml::attribute_or(set, "id", owner.new_block_id));
-  const auto id = cib::edit::free_id(document, fmt::format("{}-{}", block, name_for_id(name)));
+  std::string suffix(name_for_id(name));
+  std::erase_if(suffix, [](char c) { return !xml::is_name_char(c) || c == ':'; });
+  auto id = cib::edit::free_id(document, fmt::format("{}-{}", block, suffix));
+  for (int n = 1; !new_ids.insert(id).second; ++n)
+    id = cib::edit::free_id(document, fmt::format("{}-{}-{}", block, suffix, n));
   return {{cib::Verb::modify, "crm_config",
            fmt::format("<crm_config><cluster_property_set id=\"{}\"><nvpair id=\"{}\" name=\"{}\" value=\"{}\"/>"
                        "</cluster_property_set></crm_config>",
@@ -48,6 +56,10 @@ void unset_property(const EditContext& context, const std::map<std::string, std:
   for (const auto& alias : aliases) change.add(cib::edit::unset_cluster_property(context.document, alias));
   change.add(cib::edit::unset_cluster_property(context.document, name));
   if (!values.contains(name) && aliases.empty()) change.add_forceable_error(context, msg::edit::property_not_set(name));
+  // pcs creates the main set even if it stays empty. A running cluster is spared that change.
+  if (!context.live && !main_property_set(context.document))
+    change.operations.push_back({cib::Verb::modify, "crm_config",
+                                 R"(<crm_config><cluster_property_set id="cib-bootstrap-options"/></crm_config>)"});
 }
 
 bool has_fence_device(const cib::Document& document) {
@@ -60,7 +72,10 @@ bool has_fence_device(const cib::Document& document) {
 EditResult set_properties(const EditContext& context, const Pairs& pairs) {
   EditResult change;
   const auto values = properties(context.document);
+  std::set<std::string> new_ids;
   for (const auto& [name, value] : pairs) {
+    if (const auto old_name = model::canonical_name(name); value_or(pairs, old_name, value) != value)
+      change.add_error(msg::pcs_config::aliases_conflict(name, old_name));
     if (value.empty()) {
       unset_property(context, values, name, change);
       continue;
@@ -74,9 +89,13 @@ EditResult set_properties(const EditContext& context, const Pairs& pairs) {
     if (name == "enable-acl" && parse_bool(value).value_or(false) && context.live)
       change.warnings.push_back(msg::edit::acls_not_enforced());
     check_watchdog_property(context, name, value, change);
+    if (const auto* option = model::find_option(model::cluster_options(), name);
+        option != nullptr && !option->has_effect && name != "enable-acl")
+      change.warnings.push_back(msg::model::option_has_no_effect(name));
     // An alias with another value could take precedence over the new one.
-    for (const auto& alias : aliases_in(values, name)) change.add(set_property(context.document, alias, value));
-    change.add(set_property(context.document, name, value));
+    for (const auto& alias : aliases_in(values, name))
+      change.add(set_property(context.document, alias, value, new_ids));
+    change.add(set_property(context.document, name, value, new_ids));
   }
   return change;
 }
@@ -86,6 +105,18 @@ EditResult unset_properties(const EditContext& context, const std::vector<std::s
   const auto values = properties(context.document);
   for (const auto& name : names) unset_property(context, values, name, change);
   return change;
+}
+
+const std::set<std::string>& cluster_maintained_properties() {
+  static const std::set<std::string> names{"cluster-infrastructure", "cluster-name", "dc-version", "have-watchdog",
+                                           "last-lrm-refresh"};
+  return names;
+}
+
+pugi::xml_node main_property_set(const cib::Document& document) {
+  const auto section = document.section("crm_config");
+  const auto bootstrap = xml::child(section, "cluster_property_set", "cib-bootstrap-options");
+  return bootstrap ? bootstrap : section.child("cluster_property_set");
 }
 
 std::map<std::string, std::string> properties(const cib::Document& document) {

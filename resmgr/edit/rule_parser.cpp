@@ -2,12 +2,15 @@
 #include "resmgr/edit/rule_parser.hpp"
 
 #include <algorithm>
+#include <charconv>
 
 #include <fmt/format.h>
 
 #include "common/base/text.hpp"
 #include "common/message/codes/edit.hpp"
+#include "common/message/codes/pcs_config.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/edit/rule_tokens.hpp"
 #include "resmgr/model/rule_limits.hpp"
 #include "resmgr/model/text_validation.hpp"
 #include "resmgr/rules/date.hpp"
@@ -35,42 +38,78 @@ bool contains(const std::vector<std::string>& words, const std::string& word) {
   return std::find(words.begin(), words.end(), word) != words.end();
 }
 
-/// Splits leading and trailing parentheses off the arguments, so that each is a token.
-std::vector<std::string> tokenize_rule(const std::vector<std::string>& input) {
-  std::vector<std::string> out;
-  for (std::string_view word : input) {
-    while (word.starts_with('(')) {
-      out.emplace_back("(");
-      word.remove_prefix(1);
-    }
-    std::size_t closing = 0;
-    while (word.ends_with(')')) {
-      ++closing;
-      word.remove_suffix(1);
-    }
-    if (!word.empty()) out.emplace_back(word);
-    out.insert(out.end(), closing, ")");
-  }
-  return out;
+bool has_value_type(const std::string& type, std::string_view value) {
+  if (type == "version")
+    return std::ranges::all_of(split(value, '.'), [](const auto& part) { return parse_uint(part).has_value(); });
+  if (value.starts_with('+')) value.remove_prefix(1);
+  if (type == "integer") return parse_int(value).has_value();
+  if (type != "number") return true;
+  double number = 0;
+  const auto* end = value.data() + value.size();
+  return !value.empty() && std::from_chars(value.data(), end, number).ptr == end;
 }
+
+/// A field of a date_spec or duration.
+struct DateField {
+  std::string_view name;
+  std::int64_t low, high;  ///< the range in a date_spec
+  bool is_duration_unit;
+};
+
+constexpr std::int64_t max_date_number = 1'000'000'000;
+constexpr DateField date_fields[] = {{"seconds", 0, 59, true},
+                                     {"minutes", 0, 59, true},
+                                     {"hours", 0, 23, true},
+                                     {"days", 0, 0, true},
+                                     {"weekdays", 1, 7, false},
+                                     {"monthdays", 1, 31, false},
+                                     {"yeardays", 1, 366, false},
+                                     {"weeks", 1, 53, true},
+                                     {"months", 1, 12, true},
+                                     {"years", 0, max_date_number, true},
+                                     {"weekyears", 0, max_date_number, false},
+                                     {"moon", 0, 7, false}};
+
+/// `element` is duration or date_spec. pcs 0.11 accepts the fields of a date_spec in a duration too.
+Result<DateField> find_date_field(const std::string& name, const std::string& element) {
+  std::vector<std::string> allowed;
+  for (const auto& field : date_fields) {
+    if (element == "date_spec" && field.name == "days") continue;
+    if (field.name == name) return field;
+    if (element == "date_spec" || field.is_duration_unit) allowed.emplace_back(field.name);
+  }
+  return fail(ErrorKind::invalid, msg::pcs_config::rule_unknown_field(name, element, join(allowed, ", ")));
+}
+
+struct ParsedRule {
+  Condition root;
+  std::vector<UserMessage> warnings;
+  bool needs_pcs_0_12 = false;
+};
 
 /// A recursive-descent parser. It enforces the CIB's limits on nesting and size, which also bound its recursion.
 class RuleParser {
  public:
-  RuleParser(const std::vector<std::string>& input, RuleContext context)
-      : tokens_(tokenize_rule(input)), context_(context) {}
+  RuleParser(std::vector<RuleToken> tokens, RuleContext context) : tokens_(std::move(tokens)), context_(context) {}
 
-  Result<Condition> read() {
+  Result<ParsedRule> read() {
     auto condition = read_chain();
-    if (condition && position_ < tokens_.size())
-      return fail(ErrorKind::invalid, msg::edit::rule_unexpected_token(tokens_[position_]));
-    return condition;
+    if (!condition) return pass(condition.error());
+    if (position_ < tokens_.size()) return fail(ErrorKind::invalid, msg::edit::rule_unexpected_token(next()));
+    return ParsedRule{std::move(*condition), warnings_, needs_pcs_0_12_};
   }
 
  private:
-  [[nodiscard]] std::string next() { return position_ < tokens_.size() ? tokens_[position_++] : std::string{}; }
-  [[nodiscard]] bool is_next(std::string_view word) const {
-    return position_ < tokens_.size() && tokens_[position_] == word;
+  [[nodiscard]] std::string next() { return position_ < tokens_.size() ? tokens_[position_++].text : std::string{}; }
+  /// Returns the token `ahead` places after the next one in lowercase. The result is empty for a quoted token.
+  [[nodiscard]] std::string keyword(std::size_t ahead = 0) const {
+    const auto at = position_ + ahead;
+    return at < tokens_.size() && !tokens_[at].is_quoted ? to_lower(tokens_[at].text) : std::string();
+  }
+  [[nodiscard]] bool is_next(std::string_view word) const { return keyword() == word; }
+  [[nodiscard]] bool is_value_next() const { return position_ < tokens_.size() && !is_next("(") && !is_next(")"); }
+  [[nodiscard]] bool is_type_at(std::size_t ahead) const {
+    return contains({"string", "integer", "number", "version"}, keyword(ahead));
   }
 
   static Result<Condition> too_deep() {
@@ -82,7 +121,7 @@ class RuleParser {
     auto left = read_operand();
     bool is_parenthesized = is_parenthesized_;
     while (left && (is_next("and") || is_next("or"))) {
-      const auto word = next();
+      const auto word = to_lower(next());
       auto right = read_operand();
       if (!right) return right;
       // A repeated operator extends the current rule. A different operator, or a left operand in parentheses, starts
@@ -101,8 +140,9 @@ class RuleParser {
   /// Parses one expression, or a chain in parentheses.
   Result<Condition> read_operand() {
     is_parenthesized_ = false;
-    const auto word = next();
-    if (word.empty()) return fail(ErrorKind::invalid, msg::edit::rule_condition_missing());
+    const auto word = keyword();
+    const auto text = next();
+    if (text.empty() || word == ")") return fail(ErrorKind::invalid, msg::edit::rule_condition_missing());
     if (word == "(") {
       if (++open_parentheses_ > model::max_rule_depth) return too_deep();
       auto inner = read_chain();
@@ -113,28 +153,33 @@ class RuleParser {
     }
     if (++conditions_ > model::max_rule_elements)
       return fail(ErrorKind::invalid, msg::edit::rule_too_large(model::max_rule_elements));
-    if (word == "date") return read_date();
+    // A keyword before a comparison is the name of a node attribute, except in `date gt|lt DATE`.
+    const bool is_attribute =
+        contains(comparisons(), keyword()) && (word != "date" || is_type_at(1) || (!is_next("gt") && !is_next("lt")));
+    if (word == "date" && !is_attribute) return read_date();
     if (word == "date-spec") return read_fields({"date_expression", {{"operation", "date_spec"}}, "date_spec", {}, {}});
-    if (context_ != RuleContext::nodes) return read_resource_or_op(word);
+    if (context_ == RuleContext::resources ||
+        (context_ == RuleContext::operations && !is_attribute && (word == "resource" || word == "op")))
+      return read_resource_or_op(word);
     if (word == "defined" || word == "not_defined") {
-      const auto name = next();
+      const auto name = is_value_next() ? next() : std::string();
       if (name.empty()) return fail(ErrorKind::invalid, msg::edit::rule_attribute_missing(word));
       return Condition{"expression", {{"operation", word}, {"attribute", name}}, "", {}, {}};
     }
-    return read_comparison(word);
+    return read_comparison(text);
   }
 
   /// Parses `resource ocf:pacemaker:Dummy`, in which any part may be empty, or `op monitor [interval=TIME]`.
   Result<Condition> read_resource_or_op(const std::string& word) {
     const bool is_known = word == "resource" || (word == "op" && context_ == RuleContext::operations);
-    const auto what = is_known ? next() : std::string();
+    const auto what = is_known && is_value_next() ? next() : std::string();
     if (what.empty())
       return fail(ErrorKind::invalid, context_ == RuleContext::operations
                                           ? msg::edit::rule_invalid_operation_condition(word)
                                           : msg::edit::rule_invalid_resource_condition(word));
     if (word == "op") {
       Condition out{"op_expression", {{"name", what}}, "", {}, {}, "-op-" + what};
-      if (position_ < tokens_.size() && tokens_[position_].starts_with("interval=")) {
+      if (keyword().starts_with("interval=")) {
         const auto interval = next().substr(9);
         if (!parse_duration(interval)) return fail(ErrorKind::invalid, msg::edit::rule_invalid_interval(interval));
         out.attributes.emplace_back("interval", interval);
@@ -150,27 +195,24 @@ class RuleParser {
       out.attributes.emplace_back(name, value);
       out.id_suffix += "-" + value;
     }
+    if (out.attributes.empty()) out.id_suffix += "-";
     return out;
   }
 
   /// Parses the rest of `ATTRIBUTE OPERATOR [TYPE] VALUE`.
   Result<Condition> read_comparison(const std::string& attribute) {
-    const auto operation = next();
+    const auto operation = to_lower(next());
     if (!contains(comparisons(), operation))
       return fail(ErrorKind::invalid,
                   msg::edit::rule_invalid_comparison(attribute, operation, join(comparisons(), "|")));
     Options attributes{{"operation", operation}, {"attribute", attribute}};
-    auto value = next();
-    // A type name is the value itself if no other value follows it.
-    const bool is_type = contains({"string", "integer", "number", "version"}, value);
-    if (is_type && position_ < tokens_.size() && !is_next("and") && !is_next("or") && !is_next(")")) {
-      attributes.emplace_back("type", value);
-      value = next();
-      if (attributes.back().second == "integer" && !parse_int(value))
-        return fail(ErrorKind::invalid, msg::edit::rule_invalid_integer(value));
-    }
-    if (value.empty() || value == ")")
-      return fail(ErrorKind::invalid, msg::edit::rule_value_missing(attribute, operation));
+    const auto type = is_type_at(0) ? to_lower(next()) : std::string();
+    if (!is_value_next()) return fail(ErrorKind::invalid, msg::edit::rule_value_missing(attribute, operation));
+    const auto value = next();
+    if (!has_value_type(type, value))
+      return fail(ErrorKind::invalid, type == "integer" ? msg::edit::rule_invalid_integer(value)
+                                                        : msg::pcs_config::rule_invalid_value(value, type));
+    if (!type.empty()) attributes.emplace_back("type", type);
     attributes.emplace_back("value", value);
     return Condition{"expression", std::move(attributes), "", {}, {}};
   }
@@ -183,49 +225,57 @@ class RuleParser {
 
   /// Parses the rest of `date gt|lt DATE`, or of `date in_range DATE to` with a date or a duration.
   Result<Condition> read_date() {
-    const auto operation = next();
+    const auto operation = to_lower(next());
     if (operation != "gt" && operation != "lt" && operation != "in_range")
       return fail(ErrorKind::invalid, msg::edit::rule_invalid_date_comparison(operation));
     Condition out{"date_expression", {{"operation", operation}}, "", {}, {}};
-    // Only rules in defaults may omit the start of a range.
-    const bool is_open = context_ != RuleContext::nodes && operation == "in_range" && is_next("to");
+    const bool is_open = operation == "in_range" && is_next("to");
+    if (is_open && context_ == RuleContext::nodes) needs_pcs_0_12_ = true;
     if (!is_open) {
       auto first = read_timestamp();
       if (!first) return pass(first.error());
       out.attributes.emplace_back(operation == "lt" ? "end" : "start", *first);
     }
     if (operation != "in_range") return out;
-    if (next() != "to") return fail(ErrorKind::invalid, msg::edit::rule_range_end_missing());
+    if (to_lower(next()) != "to") return fail(ErrorKind::invalid, msg::edit::rule_range_end_missing());
     if (is_next("duration")) {
+      if (is_open) return fail(ErrorKind::invalid, msg::pcs_config::rule_duration_needs_start());
       ++position_;
       out.inner = "duration";
       return read_fields(std::move(out));
     }
     auto last = read_timestamp();
     if (!last) return pass(last.error());
+    if (const auto start = value_or(out.attributes, "start");
+        !is_open && *rules::parse_date(start) >= *rules::parse_date(*last)) {
+      // pcs 0.11 accepts such a range in a constraint.
+      warnings_.push_back(msg::pcs_config::rule_range_reversed(start, *last));
+      if (context_ != RuleContext::nodes) return fail(ErrorKind::invalid, warnings_.back());
+    }
     out.attributes.emplace_back("end", *last);
     return out;
   }
 
-  /// Parses fields such as `hours=9-16 weekdays=1-5`. A duration accepts only positive numbers, not ranges.
+  /// Parses fields such as `hours=9-16 weekdays=1-5`. A duration accepts only numbers, not ranges.
   Result<Condition> read_fields(Condition out) {
-    struct Field {
-      std::string_view name;
-      std::int64_t low, high;
-    };
-    static constexpr Field fields[] = {{"hours", 0, 23},     {"monthdays", 1, 31},   {"weekdays", 1, 7},
-                                       {"yeardays", 1, 366}, {"months", 1, 12},      {"weeks", 1, 53},
-                                       {"years", 0, 9999},   {"weekyears", 0, 9999}, {"moon", 0, 7}};
-    while (position_ < tokens_.size() && tokens_[position_].find('=') != std::string::npos) {
+    while (keyword().find('=') != std::string::npos) {
       const auto word = next();
       const auto name = word.substr(0, word.find('=')), value = word.substr(name.size() + 1);
-      const auto known =
-          std::find_if(std::begin(fields), std::end(fields), [&](const auto& f) { return f.name == name; });
-      if (known == std::end(fields)) return fail(ErrorKind::invalid, msg::edit::rule_unknown_date_field(name));
+      const auto known = find_date_field(name, out.inner);
+      if (!known) return pass(known.error());
+      if (!value_or(out.fields, name).empty()) {
+        // In a constraint, pcs 0.11 uses the last value.
+        warnings_.push_back(msg::pcs_config::repeated(name));
+        if (context_ != RuleContext::nodes) return fail(ErrorKind::invalid, warnings_.back());
+      }
+      if (out.inner == "duration" && !known->is_duration_unit)
+        warnings_.push_back(msg::pcs_config::rule_field_ignored(name));
+      if (contains({"seconds", "minutes", "days"}, name)) needs_pcs_0_12_ = true;
       const auto dash = value.find('-');
       const auto low = parse_int(value.substr(0, dash));
       const auto high = dash == std::string::npos ? low : parse_int(value.substr(dash + 1));
-      const bool is_number = out.inner == "duration" && dash == std::string::npos && low && *low > 0;
+      const bool is_number = out.inner == "duration" && dash == std::string::npos && low && *low <= max_date_number &&
+                             (*low > 0 || context_ == RuleContext::nodes);
       const bool is_range =
           out.inner != "duration" && low && high && *low >= known->low && *high <= known->high && *low <= *high;
       if (!is_number && !is_range)
@@ -238,20 +288,46 @@ class RuleParser {
     return out;
   }
 
-  std::vector<std::string> tokens_;
+  std::vector<RuleToken> tokens_;
   RuleContext context_;
+  std::vector<UserMessage> warnings_;
+  bool needs_pcs_0_12_ = false;
   std::size_t position_ = 0, open_parentheses_ = 0, conditions_ = 0;
   bool is_parenthesized_ = false;  ///< the last operand was in parentheses, so it must not be extended
 };
 
+/// First reads each argument as one word, so that a value may contain spaces. If that fails, reads all as one text.
+Result<ParsedRule> parse_rule(const RuleSpec& spec) {
+  const auto text = join(spec.expression, " ");
+  if (text.size() > max_rule_bytes) return fail(ErrorKind::invalid, msg::pcs_config::rule_too_long(max_rule_bytes));
+  if (auto rule = RuleParser(tokenize_rule_arguments(spec.expression), spec.context).read()) return rule;
+  auto tokens = tokenize_rule_text(text);
+  if (!tokens) return pass(tokens.error());
+  return RuleParser(std::move(*tokens), spec.context).read();
+}
+
+/// Removes the parentheses in `a and (b and c)`, as pcs 0.11 does in a constraint.
+void merge_equal_operators(Condition& rule) {
+  std::vector<Condition> merged;
+  for (auto& operand : rule.operands) {
+    merge_equal_operators(operand);
+    if (operand.element == "rule" && operand.attributes == rule.attributes)
+      merged.insert(merged.end(), operand.operands.begin(), operand.operands.end());
+    else
+      merged.push_back(std::move(operand));
+  }
+  rule.operands = std::move(merged);
+}
+
 /// Appends the condition and its operands to `parent`. `base` is the prefix of the generated IDs.
-void write_condition(const Draft& draft, pugi::xml_node parent, const std::string& base, const Condition& condition) {
+void write_condition(const Draft& draft, pugi::xml_node parent, const std::string& base, const Condition& condition,
+                     bool with_scores) {
   auto node = parent.append_child(condition.element.c_str());
   const auto id = new_id(draft, base + (condition.element == "rule" ? "-rule" : condition.id_suffix));
   xml::set_attribute(node, "id", id);
   for (const auto& [name, value] : condition.attributes) xml::set_attribute(node, name, value);
-  if (condition.element == "rule") xml::set_attribute(node, "score", "0");
-  for (const auto& part : condition.operands) write_condition(draft, node, id, part);
+  if (condition.element == "rule" && with_scores) xml::set_attribute(node, "score", "0");
+  for (const auto& part : condition.operands) write_condition(draft, node, id, part, with_scores);
   if (condition.inner.empty()) return;
   auto inner = node.append_child(condition.inner.c_str());
   xml::set_attribute(inner, "id", new_id(draft, id + (condition.inner == "duration" ? "-duration" : "-datespec")));
@@ -265,32 +341,38 @@ void append_rule(const Draft& draft, EditResult& change, pugi::xml_node parent, 
   const auto score = value_or(spec.options, "score", ""), by_attribute = value_or(spec.options, "score-attribute", "");
   if (!score.empty() && !by_attribute.empty()) change.add_error(msg::edit::rule_score_with_attribute());
   const auto role = value_or(spec.options, "role", "");
-  if (!role.empty() && canonical_role(role) != "Promoted" && canonical_role(role) != "Unpromoted")
+  if (!role.empty() && !contains({"Promoted", "Unpromoted", "Started"}, canonical_role(role)))
     change.add_error(msg::edit::invalid_rule_role(role));
-  auto condition = RuleParser(spec.expression, spec.context).read();
-  if (!condition) {
+  auto parsed = parse_rule(spec);
+  if (!parsed) {
     constexpr std::size_t max_quote_length = 200;
     auto input = join(spec.expression, " ");
     if (input.size() > max_quote_length)
       input = model::replace_invalid_bytes(input.substr(0, max_quote_length)) + "...";
-    return change.add_error(msg::edit::invalid_rule(input, condition.error().reason));
+    return change.add_error(msg::edit::invalid_rule(input, parsed.error().reason));
   }
+  change.warnings.insert(change.warnings.end(), parsed->warnings.begin(), parsed->warnings.end());
+  const auto* condition = &parsed->root;
+  const bool as_pcs_0_12 =
+      spec.as_pcs_0_12 || parsed->needs_pcs_0_12 || schema_version(draft.document()) >= SchemaVersion(4, 0);
+  if (!as_pcs_0_12 && spec.context == RuleContext::nodes) merge_equal_operators(parsed->root);
+  const bool with_scores = !as_pcs_0_12 || schema_version(draft.document()) < SchemaVersion(3, 9);
   if (!spec.id.empty()) check_new_id(draft, change, spec.id);
   const auto id = spec.id.empty() ? new_id(draft, fmt::format("{}-rule", xml::attribute_or(parent, "id"))) : spec.id;
   auto rule = parent.append_child("rule");
   xml::set_attribute(rule, "id", id);
   if (condition->element == "rule")
     xml::set_attribute(rule, "boolean-op", condition->attributes.front().second);
-  else if (spec.context != RuleContext::nodes)
+  else if (spec.context != RuleContext::nodes || as_pcs_0_12)
     xml::set_attribute(rule, "boolean-op", "and");
-  if (!role.empty()) xml::set_attribute(rule, "role", canonical_role(role));
-  if (by_attribute.empty())
-    xml::set_attribute(rule, "score", score.empty() ? "INFINITY" : score);
-  else
+  if (!role.empty()) xml::set_attribute(rule, "role", role_for_schema(draft.document(), role));
+  if (!by_attribute.empty())
     xml::set_attribute(rule, "score-attribute", by_attribute);
+  else if (with_scores || spec.context == RuleContext::nodes)
+    xml::set_attribute(rule, "score", score.empty() ? "INFINITY" : score);
   // If the root of the tree is a rule, its operands go directly into the outer rule, which has its operator.
-  if (condition->element != "rule") return write_condition(draft, rule, id, *condition);
-  for (const auto& part : condition->operands) write_condition(draft, rule, id, part);
+  if (condition->element != "rule") return write_condition(draft, rule, id, *condition, with_scores);
+  for (const auto& part : condition->operands) write_condition(draft, rule, id, part, with_scores);
 }
 
 }  // namespace relevo::edit

@@ -6,6 +6,7 @@
 
 #include "common/base/text.hpp"
 #include "common/message/codes/edit.hpp"
+#include "common/message/codes/pcs_config.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/constraint_checks.hpp"
 #include "resmgr/edit/constraints.hpp"
@@ -49,6 +50,9 @@ EditResult remove_tags(const EditContext& context, const std::vector<std::string
     }
     if (const auto users = constraints_referring_to(context.document, id); !users.empty())
       change.add_error(msg::edit::tag_has_constraints(id, join(users, "', '")));
+    for (const auto& role : context.document.section("acls").children("acl_role"))
+      if (const auto permission = role.find_child_by_attribute("reference", id.c_str()))
+        change.add_error(msg::pcs_config::used_by_acl(id, xml::attribute_or(permission, "id")));
     tags.remove_child(tag);
   }
   change.operations = draft.operations();
@@ -77,12 +81,12 @@ EditResult update_tag(const EditContext& context, const std::string& id, const T
   if (!anchor_id.empty() && !position) change.add_error(msg::edit::not_in_tag(id, anchor_id));
   if (std::find(request.add.begin(), request.add.end(), anchor_id) != request.add.end())
     change.add_error(msg::edit::tag_position_is_self(anchor_id));
+  if (!anchor_id.empty() && request.add.empty()) change.add_error(msg::pcs_config::position_needs_members());
   if (!change.errors.empty()) return change;
   auto last = position;
   for (const auto& member : request.add) {
-    // Without --before or --after, an existing member keeps its position.
     const auto old = xml::child(tag, "obj_ref", member);
-    if (old && anchor_id.empty()) continue;
+    if (old && anchor_id.empty()) change.add_error(msg::pcs_config::already_in_tag(member, id));
     if (old) tag.remove_child(old);
     auto reference = anchor_id.empty()         ? tag.append_child("obj_ref")
                      : !request.before.empty() ? tag.insert_child_before("obj_ref", position)

@@ -38,7 +38,9 @@ bool is_valid_value(const ClusterOption& option, const std::string& value) {
     case boolean:
       return parse_bool(value).has_value();
     case integer:
-      return parse_int(value).has_value();
+      // The integers among the cluster options are read as scores.
+      return parse_int(value) || (value.ends_with("INFINITY") && parse_score(value) &&
+                                  find_option(cluster_options(), option.name) != nullptr);
     case score:
       return model::parse_score(value).has_value();
     case duration:
@@ -51,6 +53,16 @@ bool is_valid_value(const ClusterOption& option, const std::string& value) {
       break;
   }
   return true;
+}
+
+/// Adds the checks that apply only to a new value of a cluster option.
+Status check_property_value(const ClusterOption& option, const std::string& value) {
+  // A negative watchdog timeout asks the cluster to calculate one.
+  if (option.type == duration && value.starts_with('-') && canonical_name(option.name) != "stonith-watchdog-timeout")
+    return fail(ErrorKind::invalid, msg::model::invalid_value(value, option.name, allowed(option)));
+  if (option.default_value.ends_with('%') && !(value.ends_with('%') && parse_uint(value.substr(0, value.size() - 1))))
+    return fail(ErrorKind::invalid, msg::model::invalid_value(value, option.name, "0% ... 100%"));
+  return check_value(option, value);
 }
 
 const ClusterOption& option_named(std::string_view name) {
@@ -242,7 +254,7 @@ std::vector<std::string> names_of(const std::vector<ClusterOption>& table) {
 }
 
 Status check_option(const std::string& name, const std::string& value) {
-  if (const auto* option = find_option(cluster_options(), name)) return check_value(*option, value);
+  if (const auto* option = find_option(cluster_options(), name)) return check_property_value(*option, value);
   const auto names = names_of(cluster_options());
   const auto suggestion = did_you_mean(name, names);
   return fail(ErrorKind::invalid,

@@ -29,7 +29,7 @@ Result<std::vector<edit::Permission>> read_permissions(const std::vector<std::st
 /// Runs `acl role assign` if `assigns` is set, and otherwise `unassign`. Arguments: ROLE [to|from] [user|group] NAME.
 Status change_role_assignment(Arguments arguments, bool assigns) {
   const auto role = arguments.take();
-  if (!arguments.empty() && arguments.words.front() == (assigns ? "to" : "from")) arguments.take();
+  if (arguments.words.size() > 1 && arguments.words.front() == (assigns ? "to" : "from")) arguments.take();
   auto acl_subject = edit::AclSubject::either;
   if (arguments.words.size() == 2 && (arguments.words[0] == "user" || arguments.words[0] == "group"))
     acl_subject = arguments.take() == "user" ? edit::AclSubject::user : edit::AclSubject::group;
@@ -46,7 +46,7 @@ Status role(Arguments arguments) {
   if (verb == "assign" || verb == "unassign") return change_role_assignment(std::move(arguments), verb == "assign");
   if (verb != "create" && !is_delete(verb)) return unknown_subcommand("acl role", verb);
   const auto id = arguments.take();
-  if (id.empty()) return usage_error("acl role " + verb);
+  if (id.empty() || (is_delete(verb) && !arguments.empty())) return usage_error("acl role " + verb);
   if (is_delete(verb))
     return cib_admin::run_edit(
         arguments, [&](const auto& context) { return edit::remove_role(context, id, arguments.has("--autodelete")); });
@@ -91,6 +91,7 @@ Status permission(Arguments arguments) {
 Status acl_command(Arguments arguments) {
   const auto verb = arguments.take();
   if (verb.empty() || verb == "config" || verb == "show") {
+    if (!arguments.empty()) return usage_error("acl config");
     auto session = Session::open(arguments);
     if (!session) return pass(session.error());
     fmt::print("{}", acls_text(session->document()));
@@ -98,6 +99,7 @@ Status acl_command(Arguments arguments) {
       print_warning(msg::pcs::acls_not_enforced());
     return {};
   }
+  if ((verb == "enable" || verb == "disable") && !arguments.empty()) return usage_error("acl " + verb);
   if (verb == "enable" || verb == "disable")
     return cib_admin::run_edit(arguments, [&](const auto& context) {
       return edit::set_properties(context, {{"enable-acl", verb == "enable" ? "true" : "false"}});

@@ -3,6 +3,10 @@
 #include <fmt/format.h>
 
 #include "cli/cib_admin/run_edit.hpp"
+#include "cli/compat/pcs/config_commands.hpp"
+#include "cli/compat/pcs/config_json.hpp"
+#include "cli/compat/pcs/config_listing.hpp"
+#include "cli/compat/pcs/emulated_version.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/resource_arguments.hpp"
 #include "cli/compat/pcs/tag.hpp"
@@ -43,10 +47,6 @@ Result<edit::AlertSpec> parse_alert_spec(const std::vector<std::string>& words, 
                                              : msg::pcs::invalid_alert_option(name, target));
   }
   return spec;
-}
-
-bool has_no_settings(const edit::AlertSpec& spec) {
-  return !spec.target && !spec.description && spec.options.empty() && spec.meta.empty();
 }
 
 /// Adds a warning if this node cannot run the alert agent. Each node runs its own copy, and only this one is checked.
@@ -100,6 +100,13 @@ Status test_alert(Arguments arguments) {
   return outcome;
 }
 
+std::string alert_listing(const cib::Document& cib, ListingFormat format) {
+  if (format == ListingFormat::cmd) return alert_commands(cib.section("alerts"));
+  if (format != ListingFormat::text) return alerts_json(cib.section("alerts"));
+  if (const auto text = alerts_text(cib); !text.empty()) return "Alerts:\n" + text;
+  return emulates_pcs_0_12() ? "" : "Alerts:\n No alerts defined\n";
+}
+
 Status recipient(Arguments arguments) {
   const auto verb = arguments.take();
   if (verb == "delete" || verb == "remove") {
@@ -111,7 +118,7 @@ Status recipient(Arguments arguments) {
   const auto id = arguments.take();
   auto spec = parse_alert_spec(arguments.words, "value", verb == "add");
   if (!spec) return pass(spec.error());
-  if (id.empty() || has_no_settings(*spec)) return usage_error("alert recipient " + verb);
+  if (id.empty() || (verb == "add" && arguments.empty())) return usage_error("alert recipient " + verb);
   if (verb == "add")
     return cib_admin::run_edit(arguments, [&](const auto& context) { return edit::add_recipient(context, id, *spec); });
   spec->id = id;
@@ -123,11 +130,7 @@ Status recipient(Arguments arguments) {
 Status alert_command(Arguments arguments) {
   const auto verb = arguments.take();
   if (verb.empty() || verb == "config" || verb == "show") {
-    auto session = Session::open(arguments);
-    if (!session) return pass(session.error());
-    const auto text = alerts_text(session->document());
-    fmt::print("Alerts:\n{}", text.empty() ? " No alerts defined\n" : text);
-    return {};
+    return arguments.empty() ? show_section(arguments, false, alert_listing) : usage_error("alert config");
   }
   if (verb == "recipient") return recipient(std::move(arguments));
   if (verb == "test") return test_alert(std::move(arguments));
@@ -140,7 +143,7 @@ Status alert_command(Arguments arguments) {
   const auto id = verb == "update" ? arguments.take() : std::string{};
   auto spec = parse_alert_spec(arguments.words, "path", verb == "create");
   if (!spec) return pass(spec.error());
-  if (has_no_settings(*spec) && spec->id.empty()) return usage_error("alert " + verb);
+  if (id.empty() && arguments.empty()) return usage_error("alert " + verb);
   if (verb == "create")
     return cib_admin::run_edit(arguments, [&](const auto& context) {
       return with_agent_check(edit::create_alert(context, *spec), context, *spec);

@@ -6,9 +6,10 @@
 #include "cli/compat/pcs/checkpoint.hpp"
 #include "cli/compat/pcs/config_backup.hpp"
 #include "cli/compat/pcs/constraint_text.hpp"
+#include "cli/compat/pcs/emulated_version.hpp"
 #include "cli/compat/pcs/manual.hpp"
+#include "cli/compat/pcs/property.hpp"
 #include "cli/compat/pcs/resource_config.hpp"
-#include "cli/compat/pcs/resource_parts.hpp"
 #include "cli/compat/pcs/stonith.hpp"
 #include "cli/compat/pcs/tag_alert_acl_text.hpp"
 #include "cli/reports/quorum_config.hpp"
@@ -17,7 +18,6 @@
 #include "common/io/file.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
-#include "resmgr/edit/properties.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
@@ -43,17 +43,18 @@ std::string resources_text(const cib::Document& document, bool fence_devices) {
   return out;
 }
 
-std::string defaults_text(const cib::Document& document, const char* section) {
+std::string defaults_text(const pugi::xml_node& section, const RuleListing& listing) {
   std::string out;
-  const ConstraintListing listing{.ids = true};
-  for (const auto& set : document.section(section).children("meta_attributes")) {
-    const auto score = xml::attribute(set, "score");
-    out += fmt::format("  Meta Attrs: {}{}\n", xml::attribute_or(set, "id"),
-                       score ? fmt::format(" score={}", *score) : "");
-    for (const auto& [name, value] : sorted_pairs(set)) out += fmt::format("    {}={}\n", name, value);
-    if (const auto rule = set.child("rule")) out += rule_text(rule, listing, 4, true);
-  }
-  return out.empty() ? "  No defaults set\n" : out;
+  for (const auto& set : section.children("meta_attributes")) out += nvset_text("Meta Attrs", set, listing);
+  return indented(out, "  ");
+}
+
+/// pcs 0.11 prints every section, with `placeholder` if it is empty. pcs 0.12 omits empty sections.
+void print_config_section(const std::string& heading, const std::string& text, const char* placeholder = "",
+                          bool follows_directly = false) {
+  if (emulates_pcs_0_12() && text.empty()) return;
+  fmt::print("{}{}{}", follows_directly && !emulates_pcs_0_12() ? "" : "\n", heading,
+             text.empty() ? placeholder : text);
 }
 
 struct MembershipConfig {
@@ -80,22 +81,27 @@ MembershipConfig read_membership(const Arguments& arguments) {
 
 void print_config(const cib::Document& document, const Arguments& arguments) {
   const auto membership = read_membership(arguments);
-  std::string properties;
-  for (const auto& [name, value] : edit::properties(document)) properties += fmt::format(" {}: {}\n", name, value);
-  auto nodes = join(edit::node_names(document), " ");
-  const auto alerts = alerts_text(document), tags = tags_text(document);
-  fmt::print("Cluster Name: {}\nCorosync Nodes:\n{}\nPacemaker Nodes:\n{}{}\n\n", membership.name, membership.nodes,
+  const auto nodes = join(edit::node_names(document), " ");
+  ConstraintListing listing;
+  listing.ids = true;
+  listing.evaluates_dates = false;
+  fmt::print("Cluster Name: {}\nCorosync Nodes:\n{}\nPacemaker Nodes:\n{}{}\n", membership.name, membership.nodes,
              nodes.empty() ? "" : " ", nodes);
-  fmt::print("Resources:\n{}\n", resources_text(with_explicit_promotable(document), false));
-  fmt::print("Stonith Devices:\n{}Fencing Levels:\n{}\n", resources_text(document, true),
-             fencing_levels_text(document, "  "));
-  fmt::print("{}\n", constraints_text(document, {.ids = true}));
-  fmt::print("Alerts:\n{}\n", alerts.empty() ? " No alerts defined\n" : alerts);
-  fmt::print("Resources Defaults:\n{}", defaults_text(document, "rsc_defaults"));
-  fmt::print("Operations Defaults:\n{}\n", defaults_text(document, "op_defaults"));
-  fmt::print("Cluster Properties:\n{}\n", properties);
-  fmt::print("Tags:\n{}\n", tags.empty() ? " No tags defined\n" : indented(tags, " "));
-  fmt::print("Quorum:\n{}", indented(membership.quorum, "  "));
+  print_config_section("Resources:\n", resources_text(with_explicit_promotable(document), false));
+  print_config_section("Stonith Devices:\n", resources_text(document, true));
+  print_config_section("Fencing Levels:\n", fencing_levels_text(document, "  "), "", true);
+  print_config_section("", constraints_text(document, listing));
+  print_config_section("Alerts:\n", alerts_text(document), " No alerts defined\n");
+  print_config_section("Resources Defaults:\n", defaults_text(document.section("rsc_defaults"), listing),
+                       "  No defaults set\n");
+  print_config_section("Operations Defaults:\n", defaults_text(document.section("op_defaults"), listing),
+                       "  No defaults set\n", true);
+  print_config_section("", properties_text(document));
+  print_config_section("Tags:\n", indented(tags_text(listing.children(document.section("tags"), "tag")), " "),
+                       " No tags defined\n");
+  // Without any settings, the quorum text has only one line, which is a heading.
+  if (!emulates_pcs_0_12() || trim(membership.quorum).find('\n') != std::string_view::npos)
+    print_config_section("Quorum:\n", indented(membership.quorum, "  "));
 }
 
 Status config_command(Arguments arguments) {
@@ -104,6 +110,7 @@ Status config_command(Arguments arguments) {
   if (verb == "backup") return config_backup(arguments);
   if (verb == "restore") return config_restore(arguments);
   if (!verb.empty() && verb != "show") return unknown_subcommand("config", verb);
+  if (!arguments.empty()) return usage_error("config show");
   auto session = Session::open(arguments);
   if (!session) return pass(session.error());
   print_config(session->document(), arguments);

@@ -5,15 +5,12 @@
 
 #include <fmt/format.h>
 
+#include "cli/compat/pcs/emulated_version.hpp"
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
-
-std::string id_of(const pugi::xml_node& node, const ConstraintListing& listing) {
-  return listing.ids ? fmt::format(" (id:{})", xml::attribute_or(node, "id")) : std::string{};
-}
 
 /// Returns ` name=value` for each XML attribute that is not in `excluded`, in sorted order.
 std::string options_of(const pugi::xml_node& node, const std::vector<std::string_view>& excluded) {
@@ -40,7 +37,7 @@ std::string order_line(const pugi::xml_node& c, const ConstraintListing& listing
   return fmt::format("{}{} then {}{} ({}){}{}{}", attribute_prefix(c, "first-action"), xml::attribute_or(c, "first"),
                      attribute_prefix(c, "then-action"), xml::attribute_or(c, "then"), strength,
                      parse_bool(xml::attribute_or(c, "symmetrical", "true")).value_or(true) ? "" : " (non-symmetrical)",
-                     more.empty() ? "" : fmt::format(" (Options:{})", more), id_of(c, listing));
+                     more.empty() ? "" : fmt::format(" (Options:{})", more), listing.id_suffix(c));
 }
 
 std::string colocation_line(const pugi::xml_node& c, const ConstraintListing& listing) {
@@ -52,12 +49,12 @@ std::string colocation_line(const pugi::xml_node& c, const ConstraintListing& li
   }
   std::sort(more.begin(), more.end());
   return fmt::format("{} with {} (score:{}){}{}", xml::attribute_or(c, "rsc"), xml::attribute_or(c, "with-rsc"),
-                     xml::attribute_or(c, "score"), join(more, ""), id_of(c, listing));
+                     xml::attribute_or(c, "score"), join(more, ""), listing.id_suffix(c));
 }
 
 std::string ticket_line(const pugi::xml_node& c, const ConstraintListing& listing) {
   return fmt::format("{}{}{}{}", attribute_prefix(c, "rsc-role"), xml::attribute_or(c, "rsc"),
-                     options_of(c, {"id", "rsc", "rsc-role"}), id_of(c, listing));
+                     options_of(c, {"id", "rsc", "rsc-role"}), listing.id_suffix(c));
 }
 
 std::string sets_line(const pugi::xml_node& c, const ConstraintListing& listing) {
@@ -65,10 +62,10 @@ std::string sets_line(const pugi::xml_node& c, const ConstraintListing& listing)
   for (const auto& set : c.children("resource_set")) {
     line += line.empty() ? "set" : " set";
     for (const auto& ref : set.children("resource_ref")) line += fmt::format(" {}", xml::attribute_or(ref, "id"));
-    line += options_of(set, {"id"}) + id_of(set, listing);
+    line += options_of(set, {"id"}) + listing.id_suffix(set);
   }
   const auto options = options_of(c, {"id"});
-  return fmt::format("{}{}{}{}", line, options.empty() ? "" : " setoptions", options, id_of(c, listing));
+  return fmt::format("{}{}{}{}", line, options.empty() ? "" : " setoptions", options, listing.id_suffix(c));
 }
 
 using LineOf = std::string (*)(const pugi::xml_node&, const ConstraintListing&);
@@ -76,6 +73,7 @@ using LineOf = std::string (*)(const pugi::xml_node&, const ConstraintListing&);
 /// Formats the constraints with the tag `element`. Those with resource sets come last, under their own heading.
 std::string constraint_section_text(const char* title, const char* element, LineOf line_of,
                                     const cib::Document& document, const ConstraintListing& listing) {
+  if (!listing.tag.empty() && listing.tag != element) return {};
   std::string pairs, sets;
   for (const auto& c : document.section("constraints").children(element)) {
     if (c.child("resource_set"))
@@ -86,23 +84,35 @@ std::string constraint_section_text(const char* title, const char* element, Line
   return fmt::format("{}:\n{}{}{}", title, pairs, sets.empty() ? "" : "  Resource Sets:\n", sets);
 }
 
+bool passes_location_filter(const pugi::xml_node& constraint, const ConstraintListing& listing) {
+  return listing.only.empty() || std::any_of(listing.only.begin(), listing.only.end(), [&](const std::string& name) {
+           if (listing.grouping == LocationGrouping::by_node) return xml::attribute(constraint, "node") == name;
+           return xml::attribute(constraint, "rsc") == name || xml::attribute(constraint, "rsc-pattern") == name ||
+                  xml::find(constraint, "resource_ref", name);
+         });
+}
+
 }  // namespace
 
-std::string orders_text(const cib::Document& document, const ConstraintListing& listing) {
-  return constraint_section_text("Ordering Constraints", "rsc_order", order_line, document, listing);
-}
-
-std::string colocations_text(const cib::Document& document, const ConstraintListing& listing) {
-  return constraint_section_text("Colocation Constraints", "rsc_colocation", colocation_line, document, listing);
-}
-
-std::string tickets_text(const cib::Document& document, const ConstraintListing& listing) {
-  return constraint_section_text("Ticket Constraints", "rsc_ticket", ticket_line, document, listing);
+std::vector<pugi::xml_node> listed_constraints(const cib::Document& document, const ConstraintListing& listing) {
+  std::vector<pugi::xml_node> listed;
+  for (const auto* tag : {"rsc_location", "rsc_colocation", "rsc_order", "rsc_ticket"}) {
+    if (!listing.tag.empty() && listing.tag != tag) continue;
+    const auto constraints = listing.children(document.section("constraints"), tag);
+    for (const bool without_sets : {true, false})
+      for (const auto& constraint : constraints)
+        if (constraint.child("resource_set").empty() == without_sets && passes_location_filter(constraint, listing))
+          listed.push_back(constraint);
+  }
+  return listed;
 }
 
 std::string constraints_text(const cib::Document& document, const ConstraintListing& listing) {
-  return locations_text(document, listing) + orders_text(document, listing) + colocations_text(document, listing) +
-         tickets_text(document, listing);
+  if (emulates_pcs_0_12()) return constraints_text_0_12(listed_constraints(document, listing), listing);
+  return (listing.tag.empty() || listing.tag == "rsc_location" ? locations_text(document, listing) : "") +
+         constraint_section_text("Ordering Constraints", "rsc_order", order_line, document, listing) +
+         constraint_section_text("Colocation Constraints", "rsc_colocation", colocation_line, document, listing) +
+         constraint_section_text("Ticket Constraints", "rsc_ticket", ticket_line, document, listing);
 }
 
 }  // namespace relevo::cli::pcs

@@ -7,13 +7,21 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/cib_admin/run_edit.hpp"
+#include "cli/compat/pcs/config_commands.hpp"
+#include "cli/compat/pcs/config_json.hpp"
+#include "cli/compat/pcs/config_listing.hpp"
 #include "cli/compat/pcs/constraint_text.hpp"
+#include "cli/compat/pcs/emulated_version.hpp"
 #include "cli/compat/pcs/manual.hpp"
+#include "cli/support/output.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/pcs.hpp"
+#include "common/message/codes/pcs_config.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/constraints.hpp"
 #include "resmgr/edit/location.hpp"
+#include "resmgr/edit/lookup.hpp"
+#include "resmgr/edit/resource_settings.hpp"
 #include "resmgr/model/score.hpp"
 
 namespace relevo::cli::pcs {
@@ -59,41 +67,46 @@ nlohmann::json as_json(const pugi::xml_node& node) {
   return out;
 }
 
-using TextOf = std::string (*)(const cib::Document&, const ConstraintListing&);
-
-/// `element` chooses what --json prints; empty = all.
-Status print_listing(const Arguments& arguments, const std::string& element, TextOf text_of,
-                     ConstraintListing listing = {}) {
-  auto session = session::Session::open(arguments);
-  if (!session) return pass(session.error());
-  if (arguments.json) {
-    auto list = nlohmann::json::array();
-    const auto constraints = session->document().section("constraints");
-    for (auto c = xml::first_element(constraints); c; c = xml::next_element(c))
-      if (element.empty() || element == c.name()) list.push_back(as_json(c));
-    fmt::print("{}\n", list.dump(2));
-    return {};
-  }
+/// `tag` is the type of constraint, or empty for all types.
+Status print_listing(const Arguments& arguments, const std::string& tag, ConstraintListing listing = {}) {
+  if (!arguments.empty()) return usage_error("constraint config");
+  listing.tag = tag;
   listing.ids = arguments.full;
   listing.expired = arguments.all;
-  fmt::print("{}", text_of(session->document(), listing));
-  return {};
+  return show_section(arguments, false, [&](const cib::Document& cib, ListingFormat format) {
+    if (format == ListingFormat::cmd) return constraint_commands(listed_constraints(cib, listing));
+    if (format == ListingFormat::pcs_json) return constraints_json(listed_constraints(cib, listing), listing);
+    if (format == ListingFormat::text) {
+      if (emulates_pcs_0_12() && listing.grouping == LocationGrouping::by_node &&
+          xml::find(cib.section("constraints"), "rule"))
+        print_warning(msg::pcs_config::rules_not_listed());
+      return constraints_text(cib, listing);
+    }
+    auto list = nlohmann::json::array();
+    for (auto c = xml::first_element(cib.section("constraints")); c; c = xml::next_element(c))
+      if (tag.empty() || tag == c.name()) list.push_back(as_json(c));
+    return list.dump(2) + "\n";
+  });
 }
 
 Status list_locations(Arguments arguments) {
   ConstraintListing listing;
   const auto by = arguments.take();
   if (!by.empty() && by != "resources" && by != "nodes") return usage_error("constraint location config");
-  listing.by_node = by == "nodes";
-  for (const auto& word : arguments.words) listing.only.push_back(listing.by_node ? word : read_subject(word).name);
-  return print_listing(arguments, "rsc_location", locations_text, std::move(listing));
+  if (!by.empty()) listing.grouping = by == "nodes" ? LocationGrouping::by_node : LocationGrouping::by_resource;
+  for (const auto& word : arguments.words) listing.only.push_back(by == "nodes" ? word : read_subject(word).name);
+  arguments.words.clear();
+  return print_listing(arguments, "rsc_location", std::move(listing));
 }
 
 Status location_rule(const Arguments& arguments, const edit::LocationTarget& subject, bool is_new) {
   // Options come first: after them `=` belongs to the expression, as in hours=9-16.
   edit::RuleSpec rule;
+  rule.as_pcs_0_12 = emulates_pcs_0_12();
   const auto& words = arguments.words;
-  const auto end = std::find_if_not(words.begin(), words.end(), has_value);
+  const auto end = std::find_if_not(words.begin(), words.end(), [](const std::string& word) {
+    return word.find('=') < word.find_first_of(" \t\n(\"");
+  });
   auto pairs = parse_pairs({words.begin(), end});
   if (!pairs) return pass(pairs.error());
   rule.expression.assign(end, words.end());
@@ -104,7 +117,7 @@ Status location_rule(const Arguments& arguments, const edit::LocationTarget& sub
       rule.id = value;
     else if (is_new && (name == "constraint-id" || name == "resource-discovery"))
       options.emplace_back(name, value);
-    else
+    else if (name != "score" || !value.empty())
       rule.options.emplace_back(name, value);
   }
   return cib_admin::run_edit(arguments, [&](const edit::EditContext& asked) {
@@ -117,9 +130,12 @@ Status location_with_id(const Arguments& arguments) {
   auto read = read_options(arguments.words);
   if (!read) return pass(read.error());
   const auto& words = read->words;
-  if (words.size() != 4) return usage_error("constraint location add");
+  if (words.size() != 3 && words.size() != 4) return usage_error("constraint location add");
+  const auto score = edit::value_or(read->options, "score", words.size() == 4 ? words[3] : "INFINITY");
+  if (words.size() == 4 && words[3] != score) print_warning(msg::pcs_config::score_overridden(words[3], score));
+  std::erase_if(read->options, [](const auto& option) { return option.first == "score"; });
   return cib_admin::run_edit(arguments, [&](const edit::EditContext& asked) {
-    return edit::add_location(asked, words[0], read_subject(words[1]), {words[2], words[3]}, read->options);
+    return edit::add_location(asked, words[0], read_subject(words[1]), {words[2], score}, read->options);
   });
 }
 
@@ -133,7 +149,11 @@ Status location(Arguments arguments) {
   const auto first = arguments.take();
   warn_of_old_word(first, "constraint location");
   if (is_listing(first)) return list_locations(std::move(arguments));
-  if (is_removal(first)) return remove_by_ids(arguments);
+  if (is_removal(first)) {
+    if (arguments.empty()) return usage_error("constraint location delete");
+    return cib_admin::run_edit(arguments,
+                               [&](const auto& context) { return edit::remove_locations(context, arguments.words); });
+  }
   if (first == "add") return location_with_id(arguments);
   const auto verb = arguments.take();
   if (verb == "rule") return location_rule(arguments, read_subject(first), true);
@@ -150,32 +170,28 @@ Status location(Arguments arguments) {
 
 /// `A B sequential=false set C setoptions kind=Optional`.
 Status sets(const Arguments& arguments, edit::SetKind kind, const char* command) {
-  std::vector<edit::ResourceSet> sets(1);
-  edit::Options options;
-  bool is_end = false;
-  for (const auto& word : arguments.words) {
-    if (word == "setoptions")
-      is_end = true;
-    else if (word == "set" && !is_end)
-      sets.emplace_back();
-    else if (auto pair =
-                 has_value(word) || is_end ? parse_pairs({word}) : std::vector<std::pair<std::string, std::string>>{};
-             !pair)
-      return pass(pair.error());
-    else if (pair->empty())
-      sets.back().resources.push_back(word);
-    else
-      (is_end ? options : sets.back().options).push_back(pair->front());
+  const auto& all = arguments.words;
+  const auto end = std::find(all.begin(), all.end(), "setoptions");
+  const auto options = parse_pairs({end == all.end() ? end : end + 1, all.end()});
+  if (!options) return pass(options.error());
+  std::vector<edit::ResourceSet> sets;
+  for (auto first = all.begin();; ++first) {
+    Words resources, pairs;
+    for (; first != end && *first != "set"; ++first) (has_value(*first) ? pairs : resources).push_back(*first);
+    const auto set_options = parse_pairs(pairs);
+    if (!set_options) return pass(set_options.error());
+    sets.push_back({resources, *set_options});
+    if (first == end) break;
   }
   if (arguments.empty()) return usage_error(command);
   return cib_admin::run_edit(arguments,
-                             [&](const auto& asked) { return edit::add_set_constraint(asked, kind, sets, options); });
+                             [&](const auto& asked) { return edit::add_set_constraint(asked, kind, sets, *options); });
 }
 
 Status colocation(Arguments arguments) {
   const auto verb = arguments.take();
   warn_of_old_word(verb, "constraint colocation");
-  if (is_listing(verb)) return print_listing(arguments, "rsc_colocation", colocations_text);
+  if (is_listing(verb)) return print_listing(arguments, "rsc_colocation");
   if (verb == "set") return sets(arguments, edit::SetKind::colocation, "constraint colocation set");
   if (is_removal(verb)) {
     if (arguments.words.size() != 2) return usage_error("constraint colocation delete");
@@ -196,7 +212,11 @@ Status colocation(Arguments arguments) {
     return usage_error("constraint colocation add");
   const edit::ConstraintSide first{left.back(), left.size() == 2 ? left.front() : ""},
       second{right[0], has_role ? right[1] : ""};
-  const auto score = right.size() > score_at ? right[score_at] : std::string{};
+  auto score = right.size() > score_at ? right[score_at] : std::string{};
+  const auto named_score = edit::value_or(read->options, "score", score);
+  if (!score.empty() && score != named_score) print_warning(msg::pcs_config::score_overridden(score, named_score));
+  // The score is part of the generated ID, but pcs 0.11 does not take it from score=.
+  if (emulates_pcs_0_12()) score = named_score;
   return cib_admin::run_edit(
       arguments, [&](const auto& asked) { return edit::colocate(asked, first, second, score, read->options); });
 }
@@ -204,13 +224,18 @@ Status colocation(Arguments arguments) {
 Status order(Arguments arguments) {
   const auto verb = arguments.empty() ? std::string{} : arguments.words.front();
   warn_of_old_word(verb, "constraint order");
-  if (is_listing(verb)) return print_listing(arguments, "rsc_order", orders_text);
-  if (verb == "set" || is_removal(verb)) arguments.take();
+  if (verb == "set" || is_removal(verb) || is_listing(verb)) arguments.take();
+  if (is_listing(verb)) return print_listing(arguments, "rsc_order");
   if (verb == "set") return sets(arguments, edit::SetKind::order, "constraint order set");
   if (is_removal(verb)) {
     if (arguments.empty()) return usage_error("constraint order delete");
     return cib_admin::run_edit(arguments,
                                [&](const auto& asked) { return edit::remove_orders(asked, arguments.words); });
+  }
+  // These two words are short forms of the option. The first three arguments cannot be options.
+  for (std::size_t i = 3; i < arguments.words.size(); ++i) {
+    auto& word = arguments.words[i];
+    if (word == "symmetrical" || word == "nonsymmetrical") word = fmt::format("symmetrical={}", word == "symmetrical");
   }
   auto read = read_options(arguments.words);
   if (!read) return pass(read.error());
@@ -228,12 +253,12 @@ Status order(Arguments arguments) {
 Status ticket(Arguments arguments) {
   const auto verb = arguments.take();
   warn_of_old_word(verb, "constraint ticket");
-  if (is_listing(verb)) return print_listing(arguments, "rsc_ticket", tickets_text);
+  if (is_listing(verb)) return print_listing(arguments, "rsc_ticket");
   if (verb == "set") return sets(arguments, edit::SetKind::ticket, "constraint ticket set");
   auto read = read_options(arguments.words);
   if (!read) return pass(read.error());
   const auto& words = read->words;
-  if (is_removal(verb) && words.size() == 2)
+  if (is_removal(verb) && words.size() == 2 && read->options.empty())
     return cib_admin::run_edit(arguments,
                                [&](const auto& asked) { return edit::remove_ticket(asked, words[0], words[1]); });
   if (verb != "add" || words.size() < 2 || words.size() > 3) return usage_error("constraint ticket");
@@ -258,7 +283,12 @@ Status references(const Arguments& arguments) {
   if (!session) return pass(session.error());
   for (const auto& resource : arguments.words) {
     fmt::print("Resource: {}\n", resource);
-    const auto ids = edit::constraints_referring_to(session->document(), resource);
+    auto ids = edit::constraints_referring_to(session->document(), resource);
+    // The constraints of a clone or bundle also apply to the resource in it.
+    const auto element = edit::find_resource(session->document(), resource).value_or(pugi::xml_node());
+    if (const auto outer = edit::enclosing_clone_or_bundle(element); outer && outer == element.parent())
+      for (auto& id : edit::constraints_referring_to(session->document(), outer.attribute("id").value()))
+        ids.push_back(std::move(id));
     for (const auto& id : ids) fmt::print("  {}\n", id);
     if (ids.empty()) fmt::print("  No Matches.\n");
   }
@@ -270,7 +300,7 @@ Status references(const Arguments& arguments) {
 Status constraint_command(Arguments arguments) {
   const auto verb = arguments.take();
   warn_of_old_word(verb, "constraint");
-  if (is_listing(verb)) return print_listing(arguments, "", constraints_text);
+  if (is_listing(verb)) return print_listing(arguments, "");
   if (verb == "location") return location(std::move(arguments));
   if (verb == "colocation") return colocation(std::move(arguments));
   if (verb == "order") return order(std::move(arguments));

@@ -5,6 +5,9 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/cib_admin/run_edit.hpp"
+#include "cli/compat/pcs/config_commands.hpp"
+#include "cli/compat/pcs/config_json.hpp"
+#include "cli/compat/pcs/config_listing.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/node_admin/mode.hpp"
 #include "common/xml/tree.hpp"
@@ -14,35 +17,43 @@
 namespace relevo::cli::pcs {
 namespace {
 
-Status show_pairs(const Arguments& arguments, edit::NodeBlock block, std::string node) {
-  auto session = Session::open(arguments);
-  if (!session) return pass(session.error());
+Result<std::string> node_listing(const Arguments& arguments, const cib::Document& cib, ListingFormat format,
+                                 edit::NodeBlock block, std::string node) {
   const bool is_utilization = block == edit::NodeBlock::utilization;
+  if (format == ListingFormat::pcs_json) return nodes_json(cib.section("nodes"));
+  if (format == ListingFormat::cmd)
+    return node_commands(is_utilization ? "node utilization" : "node attribute", cib.section("nodes"),
+                         is_utilization ? "utilization" : "instance_attributes");
   if (!node.empty()) {
-    const auto found = edit::find_node(session->document(), node);
+    const auto found = edit::find_node(cib, node);
     if (found) node = std::string(xml::attribute_or(*found, "uname"));
     if (!found && is_utilization) return pass(found.error());
   }
-  const auto all = edit::node_pairs(session->document(), block, node, arguments.option("--name"));
-  if (arguments.json) {
+  const auto all = edit::node_pairs(cib, block, node, arguments.option("--name"));
+  if (format == ListingFormat::relevo_json) {
     auto out = nlohmann::json::object();
     for (const auto& one : all)
       for (const auto& [name, value] : one.pairs) out[one.node][name] = value;
-    fmt::print("{}\n", out.dump(2));
-    return {};
+    return out.dump(2) + "\n";
   }
-  fmt::print("{}:\n", is_utilization ? "Node Utilization" : "Node Attributes");
+  auto text = fmt::format("{}:\n", is_utilization ? "Node Utilization" : "Node Attributes");
   for (const auto& one : all) {
-    fmt::print(" {}:", one.node);
-    for (const auto& [name, value] : one.pairs) fmt::print(" {}={}", name, value);
-    fmt::print("\n");
+    text += fmt::format(" {}:", one.node);
+    for (const auto& [name, value] : one.pairs) text += fmt::format(" {}={}", name, value);
+    text += "\n";
   }
-  return {};
+  return text;
 }
 
 Status node_pairs(Arguments arguments, edit::NodeBlock block) {
   const auto node = arguments.take();
-  if (arguments.empty()) return show_pairs(arguments, block, node);
+  const bool has_name = arguments.options.contains("--name");
+  if (arguments.empty())
+    return show_section(arguments, has_name || !node.empty(), [&](const cib::Document& cib, ListingFormat format) {
+      return node_listing(arguments, cib, format, block, node);
+    });
+  if (has_name || arguments.options.contains("--output-format"))
+    return usage_error(block == edit::NodeBlock::attributes ? "node attribute" : "node utilization");
   auto pairs = parse_pairs(arguments.words);
   if (!pairs) return pass(pairs.error());
   auto session = Session::open(arguments);

@@ -1,9 +1,11 @@
 // Parses the `pcs tag` commands. resmgr/edit/tags implements the edits.
 #include "cli/compat/pcs/tag.hpp"
 
-#include <fmt/format.h>
-
 #include "cli/cib_admin/run_edit.hpp"
+#include "cli/compat/pcs/config_commands.hpp"
+#include "cli/compat/pcs/config_json.hpp"
+#include "cli/compat/pcs/config_listing.hpp"
+#include "cli/compat/pcs/emulated_version.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/resource_arguments.hpp"
 #include "cli/compat/pcs/tag_alert_acl_text.hpp"
@@ -16,14 +18,17 @@ namespace relevo::cli::pcs {
 namespace {
 
 Status show_tags(const Arguments& arguments) {
-  auto session = Session::open(arguments);
-  if (!session) return pass(session.error());
-  for (const auto& id : arguments.words)
-    if (!xml::child(session->document().section("tags"), "tag", id))
-      return fail(ErrorKind::not_found, msg::edit::tag_missing(id));
-  const auto text = tags_text(session->document(), arguments.words);
-  fmt::print("{}", text.empty() ? " No tags defined\n" : text);
-  return {};
+  return show_section(arguments, false, [&](const cib::Document& cib, ListingFormat format) -> Result<std::string> {
+    std::vector<pugi::xml_node> tags;
+    for (const auto& id : arguments.words) {
+      tags.push_back(xml::child(cib.section("tags"), "tag", id));
+      if (!tags.back()) return fail(ErrorKind::not_found, msg::edit::tag_missing(id));
+    }
+    if (arguments.empty()) tags = RuleListing().children(cib.section("tags"), "tag");
+    if (format == ListingFormat::cmd) return tag_commands(tags);
+    if (format != ListingFormat::text) return tags_json(tags);
+    return tags.empty() && !emulates_pcs_0_12() ? " No tags defined\n" : tags_text(tags);
+  });
 }
 
 Status change_tag(Arguments arguments) {
@@ -31,7 +36,8 @@ Status change_tag(Arguments arguments) {
   const Sections sections(arguments.words, {"add", "remove"});
   edit::TagUpdate wish{sections.words("add"), sections.words("remove"), arguments.option("--before"),
                        arguments.option("--after")};
-  if (id.empty() || !sections.words("").empty() || (wish.add.empty() && wish.remove.empty()))
+  if (id.empty() || !sections.words("").empty() || (wish.add.empty() && wish.remove.empty()) ||
+      sections.has("add") == wish.add.empty() || sections.has("remove") == wish.remove.empty())
     return usage_error("tag update");
   if (!wish.before.empty() && !wish.after.empty()) return fail(ErrorKind::invalid, msg::pcs::before_and_after());
   return cib_admin::run_edit(arguments, [&](const auto& context) { return edit::update_tag(context, id, wish); });

@@ -46,12 +46,10 @@ std::string permission_text(const pugi::xml_node& permission) {
 
 }  // namespace
 
-std::string tags_text(const cib::Document& document, const std::vector<std::string>& only) {
+std::string tags_text(const std::vector<pugi::xml_node>& tags) {
   std::string out;
-  for (const auto& tag : document.section("tags").children("tag")) {
-    const std::string id(xml::attribute_or(tag, "id"));
-    if (!only.empty() && std::find(only.begin(), only.end(), id) == only.end()) continue;
-    out += id + "\n";
+  for (const auto& tag : tags) {
+    out += fmt::format("{}\n", xml::attribute_or(tag, "id"));
     for (const auto& member : tag.children("obj_ref")) out += fmt::format("  {}\n", xml::attribute_or(member, "id"));
   }
   return out;

@@ -8,8 +8,8 @@
 
 namespace relevo::cli::pcs {
 
-/// Returns all tags, or those listed in `only`, with their members. The result is empty if there are none.
-[[nodiscard]] std::string tags_text(const cib::Document& document, const std::vector<std::string>& only = {});
+/// Returns the tags with their members. The result is empty if there are none.
+[[nodiscard]] std::string tags_text(const std::vector<pugi::xml_node>& tags);
 /// Returns the alerts and their recipients, without a heading. The result is empty if there are none.
 [[nodiscard]] std::string alerts_text(const cib::Document& document);
 /// Returns whether ACLs are enabled, followed by the users, groups and roles.

@@ -35,3 +35,8 @@ TEST_CASE("rule: nesting and size are limited", "[verbs]") {
   CHECK_THAT(rule_refusal(chain_of(34, true)), Catch::Contains("more than 32 levels"));
   CHECK_THAT(rule_refusal(chain_of(20000, false)), Catch::Contains("more than 1000 expressions"));
 }
+
+TEST_CASE("rule: the limits also apply to a rule in one argument", "[verbs]") {
+  CHECK_THAT(rule_refusal({"defined a and " + std::string(30000, '(')}), Catch::Contains("more than 32 levels"));
+  CHECK_THAT(rule_refusal({"a eq " + std::string(edit::max_rule_bytes, 'x')}), Catch::Contains("1000000 bytes"));
+}
