@@ -117,7 +117,7 @@ int run_as_pcs(const Args& args) {
 
 int run_as(const std::string& name, const Args& args) {
   if (name == "pcs") return run_as_pcs(args);
-  if (name == "crm") return crmsh::run(args);
+  if (name == "crm") return crmsh::run(args, run_cluster);
   if (name == "sbd") return sbd_tool::run(args);
   if (name == "crm_mon") return crm_mon::run(args);
   if (name == "crm_simulate") return crm_simulate::crm_simulate(args);

@@ -5,3 +5,4 @@ relevo_fuzz(agent_variables SOURCES fuzz_agent_variables.cpp DEPS relevo_resmgr_
 relevo_fuzz(args SOURCES fuzz_args.cpp DEPS relevo_common_args)
 relevo_fuzz(quorum_arguments SOURCES fuzz_quorum_arguments.cpp DEPS relevo_cli_commands_quorum)
 relevo_fuzz(message SOURCES fuzz_message.cpp DEPS relevo_common_base)
+relevo_fuzz(crm SOURCES fuzz_crm.cpp DEPS relevo_cli_compat_crmsh_language)

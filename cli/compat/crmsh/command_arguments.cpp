@@ -7,6 +7,7 @@
 #include "common/args/parser.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/cli.hpp"
+#include "common/message/codes/crm.hpp"
 #include "common/message/codes/pcs.hpp"
 #include "resmgr/edit/lookup.hpp"
 
@@ -47,10 +48,7 @@ Status store_command_option(CommandArguments& arguments, const std::string& name
     if (!limit) return fail(ErrorKind::invalid, msg::pcs::invalid_wait(value));
     arguments.wait = *limit;
   }
-  if (name == "--plan" || name == "--simulate") {
-    arguments.plan = true;
-    arguments.plan_option = name;
-  }
+  if (name == "--plan" || name == "--simulate") arguments.plan = true;
   if (name == "--force") arguments.force = true;
   if (name == "--json") arguments.json = true;
   if (name == "--all") arguments.all = true;
@@ -72,16 +70,24 @@ bool asks_for_usage(const std::vector<std::string>& words) {
          (!words.empty() && words.back() == "help" && session::selected_file().empty());
 }
 
-bool asks_for_version(const std::vector<std::string>& words) {
-  return std::find(words.begin(), words.end(), "--version") != words.end();
-}
+Words command_option_names() { return args::all_names(command_options()); }
 
-Result<CommandArguments> parse_command_arguments(const std::vector<std::string>& words) {
+Result<CommandArguments> parse_command_arguments(const Words& words, const Words& effective) {
   auto parsed = args::parse(words, command_options(), {.is_operand = is_negative_number});
   CommandArguments arguments;
-  for (const auto& match : parsed.options)
-    if (auto stored = store_command_option(arguments, match.name, match.value.value_or("")); !stored)
-      return pass(stored.error());
+  arguments.client = "crm";
+  for (const auto& match : parsed.options) {
+    if (has_word(effective, match.name)) {
+      if (auto stored = store_command_option(arguments, match.name, match.value.value_or("")); !stored)
+        return pass(stored.error());
+    } else if (is_one_of(match.name, {"--plan", "--simulate", "--safe", "--node", "--root", "-f", "--corosync_conf",
+                                      "--promoted", "--expired"})) {
+      return fail(ErrorKind::invalid, msg::crm::option_refused(match.name));
+    } else {
+      arguments.ignored.push_back(match.name);
+    }
+  }
+  if (!arguments.file.empty() && !session::selected_file().empty()) arguments.ignored.emplace_back("-f");
   if (parsed.error) {
     const auto& name = parsed.error->name;
     return fail(ErrorKind::invalid, parsed.error->kind == args::ParseError::Kind::missing_value

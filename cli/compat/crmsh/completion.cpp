@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "cli/compat/crmsh/configure.hpp"
 #include "cli/compat/crmsh/levels.hpp"
 #include "cli/support/usage_match.hpp"
 #include "common/base/text.hpp"
@@ -17,39 +18,11 @@ namespace relevo::cli::crmsh {
 namespace {
 
 std::vector<std::string> usages() {
-  static const std::string values =
-      "[params PARAMETER=VALUE...] [meta META=VALUE...] [utilization KEY=VALUE...] [op ACTION OPERATION=VALUE...]...";
-  std::vector<std::string> all{"status [full|xml]",
-                               "verify",
-                               "help",
-                               "quit",
-                               "configure show [xml] [ID...]",
-                               "configure edit [ID...]",
-                               "configure delete ID...",
-                               "configure rename ID NEW",
-                               "configure load [xml] replace|update FILE",
-                               "configure save [xml] FILE",
-                               "configure verify",
-                               "configure ptest",
-                               "configure commit",
-                               "configure refresh",
-                               "configure erase",
-                               "configure primitive NEW AGENT " + values,
-                               "configure rsc_template NEW AGENT " + values,
-                               "configure group NEW RESOURCE... [meta META=VALUE...]",
-                               "configure clone NEW RESOURCE [meta META=VALUE...]",
-                               "configure ms NEW RESOURCE [meta META=VALUE...]",
-                               "configure location NEW RESOURCE SCORE NODE",
-                               "configure colocation NEW SCORE RESOURCE...",
-                               "configure order NEW KIND RESOURCE...",
-                               "configure rsc_ticket NEW TICKET RESOURCE...",
-                               "configure tag NEW ID...",
-                               "configure node NODE [attributes KEY=VALUE...]",
-                               "configure property PROPERTY=VALUE...",
-                               "configure rsc_defaults META=VALUE...",
-                               "configure op_defaults OPERATION=VALUE..."};
+  Words all{"help", "quit"};
+  for (const auto& [verb, usage] : configure_usages()) all.push_back(fmt::format("configure {} {}", verb, usage));
   for (const auto& [name, level] : levels())
-    for (const auto& [verb, command] : level) all.push_back(fmt::format("{} {} {}", name, verb, command.usage));
+    for (const auto& [verb, command] : level)
+      all.emplace_back(trim(fmt::format("{} {} {}", name, verb, command.usage)));
   return all;
 }
 

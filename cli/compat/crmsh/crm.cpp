@@ -1,167 +1,62 @@
-// Parses the options of crm, reads commands from the arguments, a script or the prompt, and dispatches them by level.
+// Parses the options of crm, and reads commands from the arguments, a script or the prompt.
 #include "cli/compat/crmsh/crm.hpp"
 
 #include <fmt/format.h>
 #include <unistd.h>
 
-#include <algorithm>
+#include <cstdio>
 #include <cstdlib>
+#include <filesystem>
+#include <map>
 #include <optional>
+#include <utility>
 
-#include "cli/cib_admin/verify.hpp"
-#include "cli/compat/crmsh/completion.hpp"
-#include "cli/compat/crmsh/configure.hpp"
-#include "cli/compat/crmsh/levels.hpp"
+#include "cli/compat/crmsh/level_cluster.hpp"
+#include "cli/compat/crmsh/preferences.hpp"
 #include "cli/compat/crmsh/prompt.hpp"
+#include "cli/compat/crmsh/report.hpp"
 #include "cli/compat/crmsh/shadow.hpp"
-#include "cli/reports/cluster_status.hpp"
-#include "cli/session/cib_source.hpp"
-#include "cli/support/output.hpp"
+#include "cli/compat/crmsh/shell.hpp"
 #include "common/args/parser.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/cli.hpp"
 #include "common/message/codes/crm.hpp"
 #include "resmgr/edit/lookup.hpp"
-#include "resmgr/status/text.hpp"
-#include "resmgr/status/xml.hpp"
 
 namespace relevo::cli::crmsh {
 namespace {
 
-Words words_from(const Words& words, std::size_t first) {
-  return {words.begin() + static_cast<std::ptrdiff_t>(std::min(first, words.size())), words.end()};
-}
+/// The release of crmsh whose behavior crm follows where the releases differ.
+constexpr std::string_view reported_crmsh_version = "4.4.1";
 
-/// Runs `status [full|xml]`. The output and the exit codes are those of crm_mon.
-int show_status(const Words& words) {
-  const auto cluster = reports::read_status({session::selected_file(), ""});
-  if (!cluster) return cluster.error();
-  if (!words.empty() && words[0] == "xml") {
-    fmt::print("{}", status::to_xml(*cluster, "crm_mon -1 --output-as=xml"));
-    return 0;
-  }
-  status::TextOptions options;
-  options.inactive = true;
-  if (!words.empty() && words[0] == "full") options.by_node = options.failcounts = options.timing = true;
-  fmt::print("{}", status::render(*cluster, options));
-  return 0;
-}
-
-/// Runs `verify`, which checks the committed configuration and prints its errors.
-int verify_cib() {
-  const auto text = cib_admin::read_cib_to_verify("");
-  const auto verdict = text ? cib_admin::verify_live_text(*text, "") : text.error();
-  cib_admin::print_verdict(verdict, 1);
-  return crm_exit_code(verdict.code);
-}
-
-Words names_of(const CommandTable& level) {
-  Words names;
-  for (const auto& [name, verb] : level) names.push_back(name);
-  return names;
-}
-
-void print_help() {
-  fmt::print(
-      "Usage: crm [LEVEL] COMMAND ...\n"
-      "Run crm without arguments to open an interactive prompt.\n\n"
-      "  status [full|xml]\n  verify\n  configure {}\n",
-      join(Configure::commands(), "|"));
-  for (const auto& [name, level] : levels()) fmt::print("  {} {}\n", name, join(names_of(level), "|"));
-}
-
-int unknown_command(const std::string& word, const Words& known) {
-  return report_error(msg::crm::unknown_command(word, edit::suggestion_suffix(word, known)));
-}
-
-/// The command interpreter. It keeps the current level and the pending changes of `configure`.
-class Shell {
+/// Reads the lines of standard input. A line ends with LF, CR LF or CR.
+class InputLines {
  public:
-  Shell(bool is_forced, bool waits) : configure_(waits), is_forced_(is_forced), waits_(waits) {}
-
-  int run(const Words& words) {
-    if (words.empty()) return 0;
-    const auto& word = words.front();
-    if (word == "help" || word == "-h" || word == "--help") return print_help(), 0;
-    if (word == "quit" || word == "exit" || word == "bye") return ended_ = true, 0;
-    if (word == "up" || word == "cd" || word == "back" || word == "..") return leave();
-    if (level_ == "configure") return in_configure(words);
-    if (!level_.empty() && levels().at(level_).contains(word)) return run_in(level_, word, words_from(words, 1));
-    if (word == "status" || word == "st") return show_status(words_from(words, 1));
-    if (word == "verify") return verify_cib();
-    if (word == "configure" || word == "cfg")
-      return words.size() == 1 ? enter("configure") : configure_and_commit(words_from(words, 1));
-    const auto found = levels().find(word);
-    if (found == levels().end()) return unknown_command(word, names());
-    if (words.size() == 1) return enter(word);
-    if (found->second.contains(words[1])) return run_in(word, words[1], words_from(words, 2));
-    return unknown_command(words[1], names_of(found->second));
+  /// Returns the next line without its ending. Stops reading once the line exceeds the size of a statement.
+  std::optional<std::string> next() {
+    int c = std::getchar();
+    if (after_cr_ && c == '\n') c = std::getchar();
+    if (c == EOF) return std::nullopt;
+    std::string line;
+    for (; c != EOF && c != '\n' && c != '\r' && line.size() <= max_statement_bytes; c = std::getchar())
+      line += static_cast<char>(c);
+    after_cr_ = c == '\r';
+    return line;
   }
-
-  /// Commits the pending changes of `configure`. On a terminal it asks first, and discards them unless confirmed.
-  int finish() {
-    if (!configure_.has_changes()) return 0;
-    if (::isatty(STDIN_FILENO) == 1 && !says_yes(msg::crm::commit_prompt().text())) return configure_.run({"refresh"});
-    return configure_.commit();
-  }
-
-  [[nodiscard]] bool ended() const { return ended_; }
-  [[nodiscard]] bool has_entered_level() const { return !level_.empty(); }
-  [[nodiscard]] std::string prompt() const { return fmt::format("crm({}){}# ", active_shadow(), level_); }
-  [[nodiscard]] Words complete(const std::string& prefix) { return candidates(prefix, level_, configure_.document()); }
 
  private:
-  /// Runs a command of a level. `crm -F` skips the confirmation of `node fence`.
-  /// With `crm -w`, a command that can change the running cluster waits until the cluster is idle.
-  int run_in(const std::string& level, const std::string& verb, Words words) {
-    if (is_forced_ && level == "node" && verb == "fence" && !words.empty()) words.emplace_back("force");
-    if (const int code = run_command(level, verb, words); code != 0 || !waits_) return code;
-    const bool used_cluster = level == "cib"
-                                  ? verb == "commit" && live_is_cluster()
-                                  : (level == "resource" || level == "node") && session::selected_file().empty();
-    return used_cluster ? wait_for_idle_cluster() : 0;
-  }
-  static Words names() {
-    Words known{"status", "verify", "configure", "help", "quit"};
-    for (const auto& [name, level] : levels()) known.push_back(name);
-    return known;
-  }
-  int enter(const std::string& level) {
-    level_ = level;
-    return 0;
-  }
-  int leave() {
-    level_.clear();
-    return finish();
-  }
-  /// Runs `configure COMMAND` from outside that level, and commits immediately.
-  int configure_and_commit(const Words& words) {
-    const int code = in_configure(words);
-    return code == 0 ? configure_.commit() : code;
-  }
-  int in_configure(const Words& words) {
-    const auto known = Configure::commands();
-    if (std::find(known.begin(), known.end(), words.front()) != known.end() || words.front() == "remove" ||
-        words.front() == "master" || words.front() == "collocation")
-      return configure_.run(words);
-    return unknown_command(words.front(), known);
-  }
-
-  std::string level_;
-  Configure configure_;
-  bool ended_ = false, is_forced_ = false, waits_ = false;
+  bool after_cr_ = false;
 };
 
-/// Limits the memory that one statement can take, including its continuation lines.
-constexpr std::size_t max_statement_size = 1U << 20;
-
-/// Returns the next line of standard input without its line ending. Stops reading once it exceeds `max_statement_size`.
-std::optional<std::string> read_line() {
-  std::string line;
-  int c = std::getchar();
-  if (c == EOF) return std::nullopt;
-  for (; c != EOF && c != '\n' && line.size() <= max_statement_size; c = std::getchar()) line += static_cast<char>(c);
-  if (line.ends_with('\r')) line.pop_back();
-  return line;
+/// Runs the statements in a text, and adds their number to `count`. Returns the last nonzero exit code.
+int run_text(Shell& shell, const std::string& text, std::size_t& count) {
+  const auto statements = read_statements(text);
+  count += statements ? statements->size() : 1;
+  if (!statements) return report_error(statements.error().reason);
+  int failure = 0;
+  for (const auto& statement : *statements)
+    if (const int code = shell.run(statement); code != 0) failure = code;
+  return failure;
 }
 
 /// Runs commands from standard input. As in crmsh, a script continues after a failed command.
@@ -172,70 +67,118 @@ int read_commands(Shell& shell) {
   const bool has_editor =
       is_interactive && ::isatty(STDOUT_FILENO) == 1 && terminal != nullptr && terminal != std::string_view("dumb");
   Prompt editor([&](const std::string& prefix) { return shell.complete(prefix); });
+  InputLines input;
   std::string pending;
+  std::size_t bytes = 0, statements = 0;
   int failure = 0;
-  while (!shell.ended()) {
-    const auto prompt = pending.empty() ? shell.prompt() : "> ";
+  for (bool at_end = false; !at_end && !shell.ended();) {
+    const auto prompt =
+        is_interactive && pending.empty() ? fmt::format("crm({}){}# ", active_shadow(), shell.level()) : "> ";
     if (is_interactive && !has_editor) fmt::print("{}", prompt), std::fflush(stdout);
-    const auto line = has_editor ? editor.read(prompt) : read_line();
-    if (!line) break;
-    pending += *line;
-    if (pending.size() > max_statement_size) return report_error(msg::crm::statement_too_long());
-    if (pending.ends_with('\\')) {
-      pending += '\n';
-      continue;
-    }
-    const auto statements = read_statements(std::exchange(pending, {}));
-    if (!statements) {
-      failure = report_error(statements.error().reason);
-      continue;
-    }
-    for (const auto& statement : *statements)
-      if (const int code = shell.run(statement); code != 0) failure = code;
+    const auto read = has_editor ? editor.read(prompt) : input.next();
+    at_end = !read;
+    const auto line = read.value_or("");
+    pending += line + '\n';
+    bytes += line.size() + 1;
+    if (pending.size() > max_statement_bytes) return report_error(msg::crm::statement_too_long());
+    if (bytes > max_script_bytes || statements > max_statements)
+      return report_error(msg::crm::script_too_large(max_script_bytes >> 20, max_statements));
+    if (trim(line).ends_with('\\')) continue;
+    if (const int code = run_text(shell, std::exchange(pending, {}), statements); code != 0) failure = code;
   }
+  if (std::ferror(stdin) != 0) return report_error(msg::crm::script_unreadable("-"));
   const int code = shell.finish();
   return code == 0 && !is_interactive ? failure : code;
 }
 
-/// Returns the options that precede the level or command. -D is accepted for compatibility and ignored.
+/// Returns the options that precede the level or command.
 const args::Table& global_options() {
+  constexpr auto value = args::Value::required;
   static const args::Table table{{.names = {"-F", "--force"}},
+                                 {.names = {"-n", "--no"}},
                                  {.names = {"-w", "--wait"}},
-                                 {.names = {"-f"}, .value = args::Value::required},
-                                 {.names = {"-c"}, .value = args::Value::required},
-                                 {.names = {"-D"}, .value = args::Value::required}};
+                                 {.names = {"-d", "--debug"}},
+                                 {.names = {"-R", "--regression-tests"}},
+                                 {.names = {"-h", "--help"}},
+                                 {.names = {"--version"}},
+                                 {.names = {"-f", "--file"}, .value = value},
+                                 {.names = {"-c", "--cib"}, .value = value},
+                                 {.names = {"-D", "--display"}, .value = value},
+                                 {.names = {"-o", "--opt"}, .value = value},
+                                 {.names = {"-H", "--history"}, .value = value},
+                                 {.names = {"--scriptdir"}, .value = value},
+                                 {.names = {"-X"}, .value = value}};
   return table;
 }
 
-/// Returns whether an argument ends the global options. The interpreter handles --help and reports unknown options.
-bool starts_command(std::string_view argument) {
-  const auto names = args::all_names(global_options());
-  return std::find(names.begin(), names.end(), argument) == names.end();
+/// Applies an option other than --help and --version. Returns the exit code.
+int apply_global_option(const std::string& name, const std::string& value) {
+  static const std::map<std::string, std::string> flags{{"-F", "force"}, {"-n", "answer_no"}, {"-w", "wait"}};
+  if (flags.contains(name)) return report_status(set_preference(flags.at(name), "yes"));
+  if (name == "-c") return use_shadow(value);
+  if (name == "-f")
+    return value == "-" ||
+                   (!std::filesystem::is_directory(value) && std::freopen(value.c_str(), "re", stdin) != nullptr)
+               ? 0
+               : report_error(msg::crm::script_unreadable(value));
+  if (name == "-o") {
+    const auto pair = pair_of(value);
+    return pair ? report_status(set_preference(pair->first, pair->second))
+                : report_error(msg::crm::wrong_word("NAME=VALUE", value));
+  }
+  if (!is_one_of(name, {"-D", "-d", "-R"})) return report_error(msg::crm::option_refused(name));
+  if (name != "-D" || !is_one_of(value, {"", "plain"})) report_warning(msg::crm::option_without_effect(name));
+  return 0;
+}
+
+/// Removes the quotes from an argument such as `name="a b"`. crmsh parses its arguments again, so scripts add them.
+std::string without_inner_quotes(const std::string& argument) {
+  const auto pair = pair_of(argument);
+  const auto value = pair && !argument.starts_with('"') ? pair->second : argument;
+  if (value.size() < 2 || !value.starts_with('"') || !value.ends_with('"')) return argument;
+  const auto parsed = read_statements(argument);
+  return parsed && parsed->size() == 1 && parsed->front().size() == 1 ? parsed->front().front() : argument;
+}
+
+/// Runs the command on the command line.
+int run_arguments(Shell& shell, Words words) {
+  std::size_t count = 0;
+  // A whole command may be a single argument, as in `crm configure "primitive web Dummy"`.
+  if (!is_enabled("add_quotes") || (words.size() <= 2 && words.back().find(' ') != std::string::npos))
+    return run_text(shell, join(words, " "), count);
+  if (!has_word(words, "xml"))
+    for (auto& word : words) word = without_inner_quotes(word);
+  return shell.run(words);
 }
 
 }  // namespace
 
-int run(const Words& arguments) {
-  auto parsed =
-      args::parse(arguments, global_options(),
-                  {.double_dash_ends_options = false, .stop_after_operands = 1, .is_operand = starts_command});
-  // The only possible error is a missing value at the end of the command line. That value counts as empty.
+int run(const Words& arguments, const ClusterCommand& cluster_command) {
+  relevo_cluster() = cluster_command;
+  auto parsed = args::parse(arguments, global_options(),
+                            {.short_options = args::ShortOptions::bundled, .stop_after_operands = 1});
+  if (parsed.error && parsed.error->kind != args::ParseError::Kind::missing_value)
+    return report_error(msg::cli::unknown_option(
+        parsed.error->name, edit::suggestion_suffix(parsed.error->name, args::all_names(global_options()))));
+  // A missing value at the end of the command line counts as empty.
   if (parsed.error) parsed.options.push_back({.option = parsed.error->option, .name = parsed.error->name});
-  bool is_forced = false, waits = false;
+  load_preferences();
+  Shell shell;
+  bool has_script = false;
   for (const auto& match : parsed.options) {
     const auto& name = global_options()[match.option].names.front();
-    const auto value = match.value.value_or("");
-    if (name == "-F") is_forced = true;
-    if (name == "-w") waits = true;
-    if (name == "-c" && use_shadow(value) != 0) return 1;
-    if (name == "-f" && value != "-" && std::freopen(value.c_str(), "re", stdin) == nullptr)
-      return report_error(msg::crm::script_unreadable(value));
+    if (name == "-h") return shell.run({"help"});
+    if (name == "--version") return fmt::print("crm {}\n", reported_crmsh_version), 0;
+    if (apply_global_option(name, match.value.value_or("")) != 0) return 1;
+    has_script = has_script || name == "-f";
   }
-  const auto& words = parsed.operands;
-  Shell shell(is_forced, waits);
-  const int code = words.empty() ? 0 : shell.run(words);
+  int code = parsed.operands.empty() ? 0 : run_arguments(shell, parsed.operands);
   // A level without a command, as in `crm configure < FILE`, reads its commands from standard input.
-  return words.empty() || shell.has_entered_level() ? read_commands(shell) : code;
+  const bool reads_input = parsed.operands.empty() || !shell.level().empty();
+  if (has_script && !reads_input) report_warning(msg::crm::option_without_effect("-f"));
+  if (code == 0) code = reads_input ? read_commands(shell) : report_status(save_preferences());
+  delete_temporary_shadow();
+  return code;
 }
 
 }  // namespace relevo::cli::crmsh

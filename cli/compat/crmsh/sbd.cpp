@@ -2,11 +2,11 @@
 #include "cli/compat/crmsh/sbd.hpp"
 
 #include "cli/compat/crmsh/command_arguments.hpp"
-#include "cli/compat/crmsh/configure.hpp"
 #include "cli/sbd_admin/enable.hpp"
 #include "cli/sbd_admin/reconfigure.hpp"
 #include "cli/sbd_admin/report.hpp"
 #include "cli/sbd_admin/settings.hpp"
+#include "cli/session/session.hpp"
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/command.hpp"
@@ -98,22 +98,19 @@ Status show_sbd_status(const io::Root& root, const CommandArguments& arguments) 
 }
 
 Command sbd_command(const char* usage, Status (*run)(const io::Root&, const CommandArguments&)) {
-  return {usage, [run](const Words& words) {
-            const auto arguments = parse_command_arguments(words);
-            if (!arguments) return report_error(arguments.error().reason);
-            if (arguments->plan) return report_error(msg::sbd_command::plan_unsupported());
-            auto done = session::need_live(*arguments);
-            if (done) done = run(io::find_root(arguments->root), *arguments);
-            return done ? 0 : report_error(done.error().reason);
-          }};
+  return {
+      usage, {}, {"--root", run == show_sbd_status ? "--json" : "--force"}, [run](const CommandArguments& arguments) {
+        const auto live = session::need_live(arguments);
+        return live ? run(io::find_root(arguments.root), arguments) : live;
+      }};
 }
 
 }  // namespace
 
 CommandTable sbd_commands() {
   return {{"configure", sbd_command("[show [disk_metadata|sysconfig|property]] [NAME=VALUE...]", configure_sbd)},
-          {"device", sbd_command("add|remove PATH... [--force]", change_sbd_devices)},
-          {"purge", sbd_command("[crashdump] [--force]", purge_sbd)},
+          {"device", sbd_command("add|remove PATH...", change_sbd_devices)},
+          {"purge", sbd_command("[crashdump]", purge_sbd)},
           {"status", sbd_command("", show_sbd_status)}};
 }
 

@@ -2,11 +2,13 @@
 #include "cli/compat/crmsh/shadow.hpp"
 
 #include <fmt/format.h>
+#include <unistd.h>
 
 #include <filesystem>
 
 #include "cli/cib_admin/shadow.hpp"
-#include "cli/compat/crmsh/configure.hpp"
+#include "cli/compat/crmsh/preferences.hpp"
+#include "cli/compat/crmsh/report.hpp"
 #include "cli/session/cib_source.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/crm.hpp"
@@ -36,16 +38,44 @@ int with_live_cib(const std::function<int()>& command) {
   return code;
 }
 
+std::string temporary_shadow() { return fmt::format("temporary-{}", ::getpid()); }
+
 int new_shadow(const Words& words) {
+  auto names = words;
+  const bool overwrite = std::erase(names, "force") > 0 || is_enabled("force"), empty = std::erase(names, "empty") > 0;
+  std::erase(names, "withstatus");  // a shadow CIB always has the status section
+  if (names.size() > 1 || has_word(names, live)) return report_error(msg::crm::unexpected_word(names.back()));
+  const auto name = names.empty() ? temporary_shadow() : names[0];
   const int code =
-      with_live_cib([&] { return cib_admin::create_shadow({words[0]}, {.overwrite = words.back() == "force"}); });
-  return code == 0 ? use_shadow(words[0]) : code;
+      with_live_cib([&] { return cib_admin::create_shadow({name}, {.overwrite = overwrite, .empty = empty}); });
+  return code == 0 ? use_shadow(name) : code;
+}
+
+int import_shadow(const Words& words) {
+  const auto name = words.size() > 1 ? words[1] : std::filesystem::path(words[0]).stem().string();
+  if (name == live) return report_error(msg::crm::unexpected_word(name));
+  if (const auto valid = cib_admin::check_shadow_name(name); !valid) return report_status(valid);
+  const auto snapshot = session::read_snapshot({words[0], ""});
+  if (!snapshot) return report_error(snapshot.error().reason);
+  const auto document = cib::Document::parse(snapshot->cib);
+  if (!document) return report_error(document.error().reason);
+  const std::filesystem::path path = session::shadow_file(name);
+  auto written = io::make_directories(path.parent_path(), 0700);
+  if (written) written = io::write_file_durably(path, document->text(), 0600);
+  return written ? use_shadow(name) : report_status(written);
+}
+
+int select_cib(const Words& words) {
+  if (words.size() > 1 && words[1] != "withstatus") return report_error(msg::crm::unexpected_word(words[1]));
+  return use_shadow(words.empty() ? live : words[0]);
 }
 
 int commit_shadow(const Words& words) {
   const auto name = words.empty() ? active_shadow() : words[0];
   if (name == live) return report_error(msg::crm::usage("cib commit NAME"));
-  return with_live_cib([&] { return cib_admin::commit_shadow({name}); });
+  const int code = with_live_cib([&] { return cib_admin::commit_shadow({name}); });
+  if (code == 0 && name == temporary_shadow()) delete_temporary_shadow();
+  return code;
 }
 
 int delete_shadow(const Words& words) {
@@ -88,11 +118,16 @@ std::string active_shadow() {
   return name.empty() ? live : name;
 }
 
+void delete_temporary_shadow() {
+  if (io::file_exists(session::shadow_file(temporary_shadow()))) (void)delete_shadow({temporary_shadow()});
+}
+
 bool live_is_cluster() { return live_cib_file().empty(); }
 
 CommandTable cib_commands() {
-  return {{"new", {"NAME [force]", new_shadow}},
-          {"use", {"[NAME]", [](const Words& w) { return use_shadow(w.empty() ? live : w[0]); }}},
+  return {{"new", {"[NAME] [withstatus] [force] [empty]", new_shadow}},
+          {"use", {"[NAME] [withstatus]", select_cib}},
+          {"import", {"FILE [NAME]", import_shadow}},
           {"list", {"", [](const Words&) { return list_shadows(); }}},
           {"diff", {"", [](const Words&) { return show_difference(); }}},
           {"commit", {"[NAME]", commit_shadow}},
