@@ -270,7 +270,8 @@ void write_operation(const Draft& draft, pugi::xml_node primitive, const Operati
   xml::set_attribute(op, "name", operation.action);
   xml::set_attribute(op, "interval", interval);
   for (const auto& [name, value] : operation.options)
-    if (name != "OCF_CHECK_LEVEL" && name != "name" && name != "id") xml::set_attribute(op, name, value);
+    if (name != "OCF_CHECK_LEVEL" && name != "name" && name != "id")
+      xml::set_attribute(op, name, name == "role" ? role_for_schema(draft.document(), value) : value);
   xml::set_attribute(op, "id", id);
   const auto level = value_or(operation.options, "OCF_CHECK_LEVEL");
   if (level.empty()) return;

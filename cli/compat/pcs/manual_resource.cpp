@@ -108,8 +108,9 @@ resource relocate clear
   Remove the constraints that an interrupted 'resource relocate run' left behind.
 resource relations RESOURCE [--full]
   Show a tree of the resources that are related to RESOURCE through constraints or groups.
-resource debug-start|debug-stop|debug-monitor|debug-promote|debug-demote RESOURCE [--full]
+resource debug-start|debug-stop|debug-monitor|debug-promote|debug-demote RESOURCE [--full] [--force]
   Run a resource's agent directly on this node and show its output. --full traces a shell agent.
+  --force runs the agent of a clone even if the clone is active.
   Warning: this bypasses the cluster. Starting a resource that is running on another node can corrupt data.
 resource list [FILTER] [--nodesc]
   List the resource agents that are installed on this node. --nodesc omits their descriptions.

@@ -1,6 +1,7 @@
 // Formats resources in the JSON format of pcs (--output-format json). resource_config.hpp is the header.
 #include <nlohmann/json.hpp>
 
+#include "cli/compat/pcs/config_json.hpp"
 #include "cli/compat/pcs/resource_config.hpp"
 #include "cli/compat/pcs/resource_parts.hpp"
 #include "common/base/text.hpp"
@@ -27,33 +28,10 @@ Json bool_or_null(const pugi::xml_node& node, const char* name) {
   return value ? Json(*value) : Json(nullptr);
 }
 
-Json rule_json(const pugi::xml_node& rule) {
-  if (!rule) return nullptr;
-  Json out = Json::object();
-  out["type"] = rule.name();
-  for (const auto& attribute : rule.attributes()) out[attribute.name()] = attribute.value();
-  out["expressions"] = Json::array();
-  for (auto inner = xml::first_element(rule); inner; inner = xml::next_element(inner))
-    out["expressions"].push_back(rule_json(inner));
-  return out;
-}
-
 /// Returns the owner's nvpair sets with this tag, such as meta_attributes.
 Json blocks(const pugi::xml_node& owner, const char* tag) {
   auto list = Json::array();
-  for (const auto& block : owner.children(tag)) {
-    Json options = Json::object();
-    if (const auto score = xml::attribute(block, "score")) options["score"] = std::string(*score);
-    auto pairs = Json::array();
-    for (const auto& pair : block.children("nvpair"))
-      pairs.push_back({{"id", text_or_null(pair, "id")},
-                       {"name", text_or_null(pair, "name")},
-                       {"value", text_or_null(pair, "value")}});
-    list.push_back({{"id", text_or_null(block, "id")},
-                    {"options", std::move(options)},
-                    {"rule", rule_json(block.child("rule"))},
-                    {"nvpairs", std::move(pairs)}});
-  }
+  for (const auto& block : owner.children(tag)) list.push_back(nvset_json(block, {.evaluates_dates = false}));
   return list;
 }
 

@@ -189,8 +189,10 @@ int resource_debug(Arguments arguments) {
   if (ok && action == actions.end()) ok = unknown_subcommand("resource", verb);
   if (ok && arguments.words.size() != 1) ok = usage_error("resource " + verb);
   if (ok)
-    return resource_admin::run_agent(
-        {.target = {.resource = arguments.words.front(), .root = arguments.root}, .action = action->second});
+    return resource_admin::run_agent({.target = {.resource = arguments.words.front(), .root = arguments.root},
+                                      .action = action->second,
+                                      .trace = arguments.full,
+                                      .force = arguments.force});
   fmt::print(stderr, "Error: {}\n", ok.error().message);
   return 1;
 }
