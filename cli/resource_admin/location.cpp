@@ -10,13 +10,13 @@
 #include "cli/support/pacemaker_exit.hpp"
 #include "cli/support/tool_output.hpp"
 #include "common/base/local_time.hpp"
-#include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
 #include "common/message/codes/tool_option.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/move_constraints.hpp"
+#include "resmgr/rules/iso8601.hpp"
 #include "resmgr/status/pacemaker/instance_state.hpp"
 
 namespace relevo::cli::resource_admin {
@@ -51,13 +51,14 @@ std::optional<int> read_move_request(const session::Session& session, const Loca
   if (!node) return report_not_found("Node", request.node);
   constraint = {id, *node, request.promoted};
   if (!request.lifetime) return std::nullopt;
-  const auto lifetime = parse_duration(*request.lifetime);
-  if (!request.lifetime->starts_with('P') || !lifetime) {
+  const auto span = rules::parse_span(*request.lifetime);
+  const auto end = span ? rules::add_span(io::local_now(), *span) : pass(span.error());
+  if (!end) {
     pacemaker::write_error(fmt::format("Invalid duration specified: {}\n{}", *request.lifetime,
                                        msg::pacemaker_tool::duration_format_hint()));
     return pacemaker::exit_usage;
   }
-  constraint.until = edit::expiry_time(wall_clock(), *lifetime);
+  constraint.until = edit::expiry_time(end->at, {});
   return std::nullopt;
 }
 

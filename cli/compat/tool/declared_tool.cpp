@@ -25,7 +25,8 @@ constexpr ToolOption general_options[] = {
     {"--text-fancy", ""},
     {"-$, --version", "Show the version and exit"},
     {"-?, --help", "Show this help and exit",
-     "-h --help-all --help-output --help-data --help-additional --help-commands --help-queries"}};
+     "-h --help-all --help-output --help-data --help-additional --help-commands --help-queries --help-modes "
+     "--help-modifiers"}};
 
 std::vector<ToolOption> all_options(const Tool& tool) {
   std::vector<ToolOption> options;
