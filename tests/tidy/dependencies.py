@@ -15,11 +15,13 @@ TOP_DIRECTORIES = ("agents", "cli", "common", "membership", "resmgr")
 INCLUDE = re.compile(r'\s*#\s*include\s*"([^"]+)"')
 
 MESSAGES = ["common/message", "common/message/codes"]  # every module may include these; the second is generated
-PURE_COMMON = ["common/base", "common/args", "common/xml", "common/config", "common/config/edit", "common/ipc"]
-COMMON = [*PURE_COMMON, "common/io", "common/io/http", "common/io/tls", "common/log", "common/net", "common/systemd"]
+PURE_COMMON = ["common/base", "common/args", "common/xml", "common/config", "common/config/edit", "common/ipc",
+               "common/sbd", "common/watchdog"]
+COMMON = [*PURE_COMMON, "common/io", "common/io/http", "common/io/tls", "common/log", "common/net", "common/systemd",
+          "common/sbd/io", "common/watchdog/io"]
 GROUP_TYPES = "membership/groups/types.hpp"  # plain values that the clients of a process group also use
 MEMBERSHIP_CORES = [f"membership/{name}" for name in
-                    ("wire", "seal", "links", "totem", "groups", "quorum", "keys", "reload", "arbiter")]
+                    ("wire", "seal", "links", "totem", "groups", "quorum", "keys", "reload", "arbiter", "watchdog")]
 MODEL = [*PURE_COMMON, "resmgr/model", "resmgr/rules", "resmgr/cib", "resmgr/history"]
 PLAN = "resmgr/scheduler/plan.hpp"
 SCHEDULER_INTERFACE = [PLAN, "resmgr/scheduler/scheduler.hpp"]
@@ -34,10 +36,10 @@ CONTROLLER_PARTS = [f"resmgr/controller/{name}" for name in ("replica", "sync", 
 SERVICES = [*COMMON, *SCHEDULER, "membership/client", GROUP_TYPES, "resmgr/client", "resmgr/cib/attributes",
             "resmgr/planner", "resmgr/fencer", "resmgr/events/log", "resmgr/events/log/file", "resmgr/events/alerts",
             "resmgr/events/alerts/run", "resmgr/explain", "resmgr/edit", "resmgr/edit/vip", "resmgr/metadata",
-            "resmgr/status", "resmgr/status/pacemaker"]
+            "resmgr/status", "resmgr/status/pacemaker", "resmgr/cib/acl", "resmgr/cib/offline"]
 SHARED = [*SERVICES, "cli/support", "cli/terminal", "cli/supervisor", "cli/session", "cli/hostd/protocol",
           "cli/hostd/settings", "cli/hostd/client", "cli/cluster_admin", "cli/reports", "cli/cib_admin",
-          "cli/node_admin", "cli/resource_admin", "cli/simulation"]
+          "cli/node_admin", "cli/resource_admin", "cli/simulation", "cli/sbd_admin"]
 LEVEL = "membership/stack/level.hpp"  # a cluster setup checks that the releases of its hosts are compatible
 AGENT = [*COMMON, "resmgr/model", "agents/lib"]
 
@@ -56,6 +58,10 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "common/log": ["common/base", "common/io"],
     "common/net": ["common/base"],
     "common/systemd": ["common/base", "common/io"],
+    "common/sbd": ["common/base"],
+    "common/sbd/io": ["common/base", "common/io", "common/sbd"],
+    "common/watchdog": ["common/base", "common/config"],
+    "common/watchdog/io": ["common/base", "common/io", "common/watchdog"],
     "membership/wire": [*PURE_COMMON, GROUP_TYPES],
     "membership/seal": PURE_COMMON,
     "membership/links": [*PURE_COMMON, "membership/wire", "membership/seal"],
@@ -65,15 +71,19 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "membership/keys": [*PURE_COMMON, "membership/seal"],
     "membership/reload": PURE_COMMON,
     "membership/arbiter": PURE_COMMON,
+    "membership/watchdog": [*PURE_COMMON, "membership/quorum"],
+    "membership/watchdog/host": [*COMMON, "membership/watchdog"],
     "membership/stack": [*PURE_COMMON, *MEMBERSHIP_CORES],
     "membership/client": [*COMMON, GROUP_TYPES],
-    "membership/daemon": [*COMMON, *MEMBERSHIP_CORES, "membership/stack", "membership/client"],
+    "membership/daemon": [*COMMON, *MEMBERSHIP_CORES, "membership/stack", "membership/client", "membership/watchdog/host"],
     "membership/arbiterd": [*COMMON, "membership/arbiter"],
     # Model
     "resmgr/model": PURE_COMMON,
     "resmgr/rules": [*PURE_COMMON, "resmgr/model"],
     "resmgr/cib": [*PURE_COMMON, "resmgr/model", "resmgr/rules"],
     "resmgr/cib/attributes": MODEL,
+    "resmgr/cib/acl": MODEL,
+    "resmgr/cib/offline": [*MODEL, "resmgr/cib/acl"],
     "resmgr/history": [*PURE_COMMON, "resmgr/model"],
     "resmgr/client": [*COMMON, *MODEL],
     # Engine. A stage of the scheduler may include the stages before it.
@@ -116,10 +126,13 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "cli/node_admin": [*SERVICES, "cli/support", "cli/supervisor", "cli/session", "cli/cib_admin"],
     "cli/resource_admin": [*SERVICES, "cli/support", "cli/session", "cli/cib_admin"],
     "cli/simulation": [*SERVICES, "cli/support", "cli/session"],
+    "cli/sbd_admin": [*SERVICES, "cli/support", "cli/supervisor", "cli/session", "cli/hostd/protocol", "cli/hostd/client",
+                      "cli/cluster_admin", "cli/cib_admin"],
     "cli/compat/tool": SHARED,
     # Front ends
     "cli/commands/cluster": [*SHARED, "membership/seal"],  # writes key files
     "cli/commands/explain": SHARED,
+    "cli/commands/fencing": SHARED,
     "cli/commands/history": SHARED,
     "cli/commands/hosts": SHARED,
     "cli/commands/membership": SHARED,
@@ -127,11 +140,13 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "cli/commands/quorum": SHARED,
     "cli/commands/vip": SHARED,
     "cli/compat/corosync": [*SHARED, "cli/compat/tool"],
-    "cli/compat/crmsh": SHARED,
+    "cli/compat/crmsh/language": [*MODEL, "resmgr/edit"],
+    "cli/compat/crmsh": [*SHARED, "cli/compat/crmsh/language"],
     "cli/compat/pacemaker": [*SHARED, "cli/compat/tool"],
     "cli/compat/pacemaker/crm_mon": SHARED,
     "cli/compat/pacemaker/crm_simulate": SHARED,
     "cli/compat/pcs": SHARED,
+    "cli/compat/sbd": SHARED,
     "cli/import/keepalived": SHARED,
     "cli/import/pacemaker": SHARED,
     "cli/lab": [*COMMON, "resmgr/model", "cli/support"],
