@@ -46,7 +46,9 @@ std::vector<UserMessage> watchdog_state_warnings(const Document& document) {
 }
 
 std::optional<Duration> watchdog_timeout_property(const Document& document) {
-  const auto text = trim(property(document, "stonith-watchdog-timeout").value_or(""));
+  const auto configured = property(document, "stonith-watchdog-timeout");
+  if (!configured) return std::nullopt;
+  const auto text = trim(*configured);
   const bool is_negative = text.starts_with('-');
   const auto time = parse_duration(text.substr(is_negative ? 1 : 0));
   if (!time) return std::nullopt;
