@@ -86,6 +86,8 @@ void World::begin_operation(Host& host, RunId id) {
   auto time = host.agent_time ? *host.agent_time + between(0ms, 3ms)
                               : draw_duration(behavior.slow, scenario_.has_fencing() ? 100s : 3s);
   if (!succeeds && scenario_.has_fencing() && rng_.chance(1, 4)) time = hang_time;
+  // This bug shows only if an isolated node stops more slowly than the others take over.
+  if (planted(PlantedBug::holdings_ignored) && deactivates && !bus_.at(host.id).quorum.quorate) time = 100s;
   on_agent(host, id, time, [this, &host, id, succeeds] { end_operation(host, id, succeeds); });
 }
 
