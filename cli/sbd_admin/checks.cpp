@@ -101,7 +101,8 @@ Messages warnings_about(const config::ClusterConfig& config, const cib::Document
   if (config.nodes.size() == 2 && config.quorum.auto_tie_breaker)
     warnings.push_back(msg::sbd_command::tie_breaker_risk());
   if (!cib::bool_option(cib, "stonith-enabled")) warnings.push_back(msg::sbd_command::fencing_disabled());
-  if (!has_disks && !cib::assumes_self_reset(cib)) warnings.push_back(msg::sbd_command::property_zero());
+  if (!has_disks && cib::watchdog_timeout_property(cib) == Duration{})
+    warnings.push_back(msg::sbd_command::property_zero());
   return warnings;
 }
 

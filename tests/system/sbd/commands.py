@@ -68,10 +68,9 @@ def unsafe_settings_are_refused(lab: Lab) -> None:
     enable = "pcs stonith sbd enable"
     expect_refusal(lab, f"{enable} watchdog=/dev/zero@nodo2", "nodo2: ")
     expect_refusal(lab, f"{enable} device=/a device=/b device=/c device=/d", "at most 3")
-    for name, value in (("no-quorum-policy", "ignore"), ("stonith-watchdog-timeout", "3s")):
-        shell(lab, f"pcs property set {name}={value} --force")
-        expect_refusal(lab, enable, name)
-        shell(lab, f"pcs property unset {name}")
+    shell(lab, "pcs property set no-quorum-policy=ignore")
+    expect_refusal(lab, enable, "no-quorum-policy")
+    shell(lab, "pcs property unset no-quorum-policy")
     shell(lab, "mount --bind -o ro /etc/default /etc/default", "nodo3")
     expect_refusal(lab, f"{enable} SBD_WATCHDOG_TIMEOUT=8", "nodo3: ")
     shell(lab, "umount /etc/default; pcs cluster stop", "nodo3")
@@ -80,6 +79,9 @@ def unsafe_settings_are_refused(lab: Lab) -> None:
     wait_until("nodo3 joins", lambda: lab.votes("nodo1") == 3)
     shell(lab, f"{enable} SBD_WATCHDOG_TIMEOUT=8; pcs stonith sbd config")
     expect(column(lab, "timeout_ms") == [8000] * 3, "a running cluster is armed without a restart")
+    expect_refusal(lab, "pcs property set stonith-watchdog-timeout=8s", "stonith-watchdog-timeout")
+    shell(lab, "pcs property set stonith-watchdog-timeout=9s")
+    expect_refusal(lab, f"{enable} SBD_WATCHDOG_TIMEOUT=9", "stonith-watchdog-timeout")
 
 
 def two_nodes_need_a_disk(lab: Lab) -> None:

@@ -56,6 +56,10 @@ TEST_CASE("two nodes with auto_tie_breaker are accepted with a warning") {
         1);
 }
 
+TEST_CASE("a new cluster with hardware watchdogs gets no warning") {
+  CHECK(warnings_about(cluster_of(3), cib::Document(), {{"n1", {.grade = watchdog::Grade::hardware}}}).empty());
+}
+
 TEST_CASE("stonith-watchdog-timeout must exceed the longest timeout that a driver granted") {
   auto reports = without_disks();
   reports["n2"].granted = watchdog::Granted{8s, 8s};

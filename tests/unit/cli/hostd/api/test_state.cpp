@@ -350,6 +350,7 @@ TEST_CASE("state: a node shows its watchdog grade only while the watchdog protec
     auto text = test::cluster_text();
     const std::string property = R"("stonith-enabled" value="false")";
     text.replace(text.find(property), property.size(), fmt::format(R"("stonith-enabled" value="{}")", fencing));
+    text.insert(text.find("</cluster_property_set>"), R"(<nvpair id="hw" name="have-watchdog" value="true"/>)");
     text.insert(text.find("</node_state>"),
                 fmt::format(R"(<transient_attributes id="1"><instance_attributes id="status-1">)"
                             R"(<nvpair id="ws" name="#watchdog-state" value="{}"/>)"
