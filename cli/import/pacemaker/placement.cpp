@@ -23,6 +23,16 @@ std::set<std::string> locations_in(const std::string& state) {
   return out;
 }
 
+/// A fence device is active only within its stack, so the other stack always finds it stopped.
+cib::Document without_fence_device_history(const cib::Document& document) {
+  auto copy = document.clone();
+  for (const auto& node : copy.section("status").children("node_state")) {
+    auto resources = node.child("lrm").child("lrm_resources");
+    while (const auto device = resources.find_child_by_attribute("class", "stonith")) resources.remove_child(device);
+  }
+  return copy;
+}
+
 }  // namespace
 
 std::set<std::string> online_nodes(const cib::Document& document, LocalTime time) {
@@ -36,7 +46,7 @@ std::set<std::string> online_nodes(const cib::Document& document, LocalTime time
 std::vector<UserMessage> location_changes(const cib::Document& before, const cib::Document& now, LocalTime time) {
   const auto found = relevo::explain::positions(now, time);
   std::vector<UserMessage> out;
-  for (const auto& previous : relevo::explain::positions(before, time)) {
+  for (const auto& previous : relevo::explain::positions(without_fence_device_history(before), time)) {
     const auto current =
         std::find_if(found.begin(), found.end(), [&](const auto& one) { return one.resource == previous.resource; });
     // Additional nodes are acceptable, because a node may already have left when the earlier CIB was saved.

@@ -128,6 +128,17 @@ TEST_CASE("migrate: a node whose controller is offline does not count as online"
   CHECK(online_nodes(document, now) == std::set<std::string>{"nodo2"});
 }
 
+TEST_CASE("migrate: a fence device that the new stack finds stopped does not block the migration", "[migrate]") {
+  const auto with_device_on = [](const std::string& node) {
+    auto text = cluster(no_fencing, {}, node).text();
+    const std::string agent = R"(class="ocf" provider="heartbeat" type="Dummy")";
+    for (auto at = text.find(agent); at != std::string::npos; at = text.find(agent))
+      text.replace(at, agent.size(), R"(class="stonith" type="fence_sbd")");
+    return cib::Document::parse(text).value();
+  };
+  CHECK(location_changes(with_device_on("nodo1"), with_device_on(""), now).empty());
+}
+
 TEST_CASE("migrate: actual and planned stops and moves of a resource are reported, but starts are not", "[migrate]") {
   const auto before = cluster(no_fencing);
   CHECK(location_changes(before, cluster(no_fencing), now).empty());
