@@ -77,10 +77,11 @@ pcmk.stonith.update pcmk.tag pcmk.tag.output-formats pcmk.tag.resources pcs.auth
 pcs.auth.deauth-client pcs.auth.deauth-server pcs.auth.separated-name-and-address pcs.cfg-in-file.cib
 pcs.daemon-ssl-cert.set pcs.daemon-ssl-cert.sync-to-local-cluster pcs.yes-to-confirm-commands resource-agents.describe
 resource-agents.list resource-agents.list.detailed resource-agents.ocf.version-1-0 resource-agents.ocf.version-1-1
-resource-agents.self-validation status.corosync.membership status.pcmk.query.resource
-status.pcmk.resources.hide-inactive status.pcmk.resources.id status.pcmk.resources.node status.pcmk.resources.orphaned
-status.pcmk.wait status.pcmk.xml stonith-agents.describe stonith-agents.list stonith-agents.list.detailed
-stonith-agents.ocf.version-1-0 stonith-agents.ocf.version-1-1 stonith-agents.self-validation
+resource-agents.self-validation sbd sbd.option-timeout-action sbd.shared-block-device status.corosync.membership
+status.pcmk.query.resource status.pcmk.resources.hide-inactive status.pcmk.resources.id status.pcmk.resources.node
+status.pcmk.resources.orphaned status.pcmk.wait status.pcmk.xml stonith-agents.describe stonith-agents.list
+stonith-agents.list.detailed stonith-agents.ocf.version-1-0 stonith-agents.ocf.version-1-1
+stonith-agents.self-validation
 )";
   return join(words(names), " ");
 }

@@ -59,6 +59,7 @@ bool is_invocation_of(const std::vector<std::string>& typed, std::string_view co
 }  // namespace
 
 bool acts_outside_cib(const std::vector<std::string>& typed) {
+  if (is_invocation_of(typed, "stonith sbd", false)) return true;  // these commands refuse --plan themselves
   for (const auto& entry : commands_without_preview())
     for (const auto command : entry.commands)
       if (is_invocation_of(typed, command, false)) return true;
