@@ -136,8 +136,11 @@ class Loader {
     const bool overwrites =
         is_first && (request_.method == LoadMethod::replace || (request_.method == LoadMethod::edit && is_selected));
     const bool pushes_levels = is_first && is_selected && has_tag(definition, {"fencing-topology"});
-    const bool merges =
-        old && !overwrites && !pushes_levels && is_mergeable(definition) && type_of(old) == type_of(definition);
+    // As in crmsh, an update replaces a node only if the statement has its ID, which defaults to the name.
+    const bool updates_node = is_first && request_.method == LoadMethod::update && has_tag(old, {"node"}) &&
+                              attr(definition, definition.attribute("id") ? "id" : "uname") == attr(old, "id");
+    const bool merges = old && !overwrites && !pushes_levels && !updates_node && is_mergeable(definition) &&
+                        type_of(old) == type_of(definition);
     const bool updates = request_.method == LoadMethod::update && old &&
                          std::string_view(type_of(old)->section) == type_of(definition)->section;
     if (old && !merges && !overwrites && !updates)

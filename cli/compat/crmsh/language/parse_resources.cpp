@@ -48,6 +48,8 @@ void parse_operation(TokenCursor& words, Element op) {
     xml::set_attribute(nvpair, "name", pair->first);
     xml::set_attribute(nvpair, "value", pair->second);
   }
+  if (op.first_child() && !op.attribute("interval") && attr(op, "name") == "monitor")
+    return words.expected("interval=INTERVAL");
   if (!op.attribute("interval")) xml::set_attribute(op, "interval", "0");
   if (words.at({"rule"}) || words.peek().ends_with(':') || words.peek().starts_with('@'))
     parse_attribute_set(words, op.append_child("instance_attributes"));
