@@ -18,13 +18,18 @@ namespace {
 
 constexpr int exit_rule_expired = 110, exit_rule_not_yet_in_effect = 111;
 
+int report_invalid_rule_input(const Error& error) {
+  report("crm_rule", error);
+  return exit_data;
+}
+
 /// Writes the state of one rule as text, and returns the exit code for it.
 int check_rule(const pugi::xml_node& top, const std::string& id, LocalTime now) {
   const auto rule = xml::find(top, "rule", id);
   const auto state = rule ? rules::rule_state(rule, now) : fail(ErrorKind::not_found, msg::rules::rule_not_found());
   if (!state) {
     write_error(msg::rules::state_unknown(id, state.error().reason).text());
-    return exit_code_of(state.error());
+    return state.error().kind == ErrorKind::invalid ? exit_data : exit_code_of(state.error());
   }
   if (*state == rules::RuleState::in_effect) {
     write_line("Rule {} {}", id, xml::find(rule, "date_spec") ? "satisfies conditions" : "is still in effect");
@@ -40,7 +45,7 @@ int check_rules_in(const pugi::xml_node& top, const tool::Arguments& arguments) 
   auto now = io::local_now();
   if (arguments.has("date")) {
     const auto at = rules::parse_date(arguments.value("date"), now.utc_offset);
-    if (!at) return report("crm_rule", at.error());
+    if (!at) return report_invalid_rule_input(at.error());
     now.at = *at;
   }
   int code = exit_ok;
@@ -62,7 +67,7 @@ int check_rules(const tool::Arguments& arguments) {
                                                        : Result<std::string>(arguments.value("xml-text"));
   if (!text) return report("crm_rule", text.error());
   const auto tree = xml::parse(*text);
-  return tree ? check_rules_in((*tree)->document_element(), arguments) : report("crm_rule", tree.error());
+  return tree ? check_rules_in((*tree)->document_element(), arguments) : report_invalid_rule_input(tree.error());
 }
 
 constexpr tool::ToolCommand rule_commands[] = {{{"-c, --check", "Check the rules"}, "rule xml-text date", check_rules}};

@@ -123,14 +123,19 @@ constexpr tool::ToolOption time_options[] = {
 }  // namespace
 
 int iso8601(const std::vector<std::string>& args) {
-  return tool::run({"iso8601",
-                    "Usage: iso8601 [-n|-d DATE] [-D DURATION] [-p PERIOD] [OPTION...]\n"
-                    "Parse and convert ISO 8601 times in the years 1 to 9999. The exit status is 2 for invalid input.",
-                    time_commands,
-                    time_options,
-                    {},
-                    tool::CommandConflict::first_in_table},
-                   args);
+  const tool::Tool declaration{
+      "iso8601",
+      "Usage: iso8601 [-n|-d DATE] [-D DURATION] [-p PERIOD] [OPTION...]\n"
+      "Parse and convert ISO 8601 times in the years 1 to 9999. The exit status is 2 for invalid input.",
+      time_commands,
+      time_options,
+      {},
+      tool::CommandConflict::first_in_table};
+  // As in Pacemaker, a call without a command shows the help.
+  const auto parsed = tool::parse(declaration, args);
+  if (parsed && parsed->last_of({"now", "date", "period", "duration", "version"}).empty())
+    return tool::run(declaration, {"--help"});
+  return tool::run(declaration, args);
 }
 
 }  // namespace relevo::cli::pacemaker

@@ -102,7 +102,7 @@ Status choose_section(Options& options, const std::string& word, bool include) {
     set_default(text, default_sections(options.format));
     return {};
   }
-  const auto colon = word.find(':');
+  const auto colon = include && word.starts_with("bans:") ? word.find(':') : std::string::npos;
   const auto name = word.substr(0, colon);
   std::vector<std::string> known{"all", "default", "none"};
   for (const auto& [section, members] : sections()) {
