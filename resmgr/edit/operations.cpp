@@ -289,10 +289,16 @@ void replace_operations(const Draft& draft, pugi::xml_node primitive, const Oper
   const auto children = list.children("op");
   std::vector<pugi::xml_node> old(children.begin(), children.end());
   for (const auto& operation : operations) {
-    auto found = std::ranges::find_if(
-        old, [&](const auto& op) { return is_same_operation(op, operation) && has_same_purpose(op, operation); });
+    // Several clauses for one action replace the operations of that action, whatever their roles are.
+    const bool is_one_of_several = std::ranges::count(operations, operation.action, &OperationSpec::action) > 1;
+    auto found = std::ranges::find_if(old, [&](const auto& op) {
+      return is_same_operation(op, operation) && (is_one_of_several || has_same_purpose(op, operation));
+    });
     if (found == old.end())
       found = std::ranges::find_if(old, [&](const auto& op) { return has_action_and_role(op, operation); });
+    if (found == old.end() && is_one_of_several && value_or(operation.options, "role").empty())
+      found =
+          std::ranges::find_if(old, [&](const auto& op) { return xml::attribute_or(op, "name") == operation.action; });
     pugi::xml_node next;
     if (found != old.end()) {
       next = found->next_sibling();
