@@ -129,7 +129,7 @@ class StatusXmlWriter {
     flag("failure_ignored", resource.failure_ignored);
     out_.attribute("nodes_running_on", resource.nodes.size());
     if (resource.monitor_pending) out_.attribute("pending", "Monitoring");
-    if (!resource.pending.empty()) out_.attribute("pending", resource.pending);
+    if (simulate_ && !resource.pending.empty()) out_.attribute("pending", resource.pending);
     if (!resource.locked_to.empty() && resource.nodes.empty()) out_.attribute("locked_to", resource.locked_to);
     write_description(resource);
     for (const auto& node : resource.nodes) {
