@@ -20,6 +20,15 @@ cib::Change change_of(std::vector<cib::Operation> operations) {
 }  // namespace
 
 void World::run_episode() {
+  // Random faults rarely cut off a running node for long enough, although that is the main case for a watchdog.
+  if (scenario_.has_watchdog() && rng_.chance(1, 2)) {
+    auto& host = random_host();
+    record_fault("long isolation", &host);
+    host.side = 1;
+    network_changed();
+    advance(between(5s, 40s));
+    return settle();
+  }
   const auto choice = rng_.below(100);
   if (choice < 10)
     failover_episode();
