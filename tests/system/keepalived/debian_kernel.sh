@@ -2,7 +2,7 @@
 # Runs a system test on a Debian kernel of its own, in an emulator: this machine's may lack ip_vs, and then no keepalived balances load.
 #   tests/system/keepalived/debian_kernel.sh build/release tests/system/keepalived/balancing.py
 # The guest sees this machine's files and changes none. Needs root and the packages qemu-system-x86 and busybox-static. Not part of `make test`: it takes minutes.
-# KERNEL_FLAVOR selects another Debian kernel, and QEMU_DEVICE adds an emulated device.
+# KERNEL_FLAVOR selects another Debian kernel, GUEST_MODULES lists the modules to load, and QEMU_DEVICE adds an emulated device.
 set -eu
 build=$(realpath "$1") test=$(realpath "$2") source=$(realpath "$(dirname "$0")/../../..")
 flavor=${KERNEL_FLAVOR:-cloud-amd64}
@@ -41,7 +41,7 @@ mkdir /root/run/lock
 busybox cat > /root/run/main << 'MAIN'
 export PATH=/usr/sbin:/usr/bin:/sbin:/bin HOME=/root PYTHONDONTWRITEBYTECODE=1 RELEVO_BIN=$build/bin PYTHONPATH=$source/tests/support
 ln -sfn $kernel/lib/modules/$version /lib/modules/$version
-for module in ip_vs ip_vs_rr ip_vs_wrr bridge veth nf_tables nft_ct nft_limit nft_reject_inet nft_log; do busybox modprobe \$module; done
+for module in ${GUEST_MODULES:-ip_vs ip_vs_rr ip_vs_wrr bridge veth nf_tables nft_ct nft_limit nft_reject_inet nft_log}; do busybox modprobe \$module; done
 ip link set lo up
 cd $source && python3 $test
 echo "ended with \$?"

@@ -6,7 +6,7 @@ set -eu
 here=$(dirname "$0") output=$(mktemp)
 trap 'rm -f "$output"' EXIT
 # Debian's cloud kernel lacks the driver. QEMU exits when the watchdog resets the guest, so the test must not finish.
-KERNEL_FLAVOR=amd64 QEMU_DEVICE=i6300esb "$here/debian_kernel.sh" "$1" "$here/../sbd/in_guest.py" | tee "$output"
+KERNEL_FLAVOR=amd64 GUEST_MODULES=veth QEMU_DEVICE=i6300esb "$here/debian_kernel.sh" "$1" "$here/../sbd/in_guest.py" | tee "$output"
 if ! grep -q '^waiting for the reset' "$output" || grep -q '^ended with' "$output"; then
   echo "FAILED: the test did not end with a reset by the watchdog"
   exit 1
