@@ -128,11 +128,4 @@ std::vector<std::string> constraints_of(const cib::Document& document, const Ids
   return found;
 }
 
-std::vector<std::string> tags_of(const cib::Document& document, const std::string& id) {
-  std::vector<std::string> found;
-  for (const auto& tag : document.section("tags").children("tag"))
-    if (xml::child(tag, "obj_ref", id)) found.push_back(own_id(tag));
-  return found;
-}
-
 }  // namespace relevo::edit

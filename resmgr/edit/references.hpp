@@ -22,7 +22,5 @@ void rename_in_constraints(Draft& draft, const std::string& from, const std::str
 [[nodiscard]] bool refers_to_any(const pugi::xml_node& constraint, const Ids& ids);
 /// Returns the IDs of the constraints that refer to one of `ids`, directly or in a resource set.
 [[nodiscard]] std::vector<std::string> constraints_of(const cib::Document& document, const Ids& ids);
-/// Returns the IDs of the tags that contain `id`.
-[[nodiscard]] std::vector<std::string> tags_of(const cib::Document& document, const std::string& id);
 
 }  // namespace relevo::edit

@@ -21,7 +21,7 @@ SELECTION = {
     "controller": "* !connected !invalid_ancestry_* !leases_resumed !node_list_changed",
     "edit": """id_exists id_missing invalid_id name_empty invalid_name_* kind_* unknown_option invalid_choice invalid_score
                allowed_host_* allowed_delay node_missing resource_missing update_resource_missing use_resource_meta_hint
-               resource_in_tag* parameter_* unknown_parameter* required_parameter* address_* invalid_address
+               parameter_* unknown_parameter* required_parameter* address_* invalid_address
                unknown_operation_option invalid_operation_name interval_origin_with_start_delay deprecated_role
                duplicate_operations monitor_interval_changed operations_* not_a_group group_member_not_primitive
                group_member_has_parent already_in_group constraint_missing duplicate_constraint constraint_on_inner_resource
