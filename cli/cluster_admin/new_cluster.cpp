@@ -2,14 +2,17 @@
 #include "cli/cluster_admin/new_cluster.hpp"
 
 #include <fmt/format.h>
+#include <sodium.h>
 
 #include <algorithm>
+#include <array>
+#include <cstdint>
 #include <map>
-#include <random>
 #include <set>
 #include <string_view>
 
 #include "cli/cluster_admin/config_options.hpp"
+#include "common/base/bytes.hpp"
 #include "common/base/text.hpp"
 
 namespace relevo::cli::cluster_admin {
@@ -50,8 +53,9 @@ std::string interface_sections(const NewCluster& cluster) {
 std::string link_option(const std::string& name) { return name_in_file(OptionGroup::knet_link, name); }
 
 std::string generate_cluster_uuid() {
-  std::random_device random;
-  return fmt::format("{:08x}{:08x}{:08x}{:08x}", random(), random(), random(), random());
+  std::array<std::uint8_t, 16> bytes{};
+  randombytes_buf(bytes.data(), bytes.size());
+  return to_hex(bytes.data(), bytes.size());
 }
 
 std::vector<std::uint64_t> link_numbers(const NewCluster& cluster) {

@@ -7,11 +7,11 @@
 #include <future>
 #include <map>
 #include <set>
-#include <thread>
 
 #include "cli/support/output.hpp"
 #include "cli/support/process.hpp"
 #include "common/base/text.hpp"
+#include "common/io/blocking_wait.hpp"
 #include "common/message/codes/sbd.hpp"
 #include "common/message/codes/sbd_command.hpp"
 #include "common/sbd/io/disk.hpp"
@@ -141,7 +141,7 @@ Status send_message(const std::vector<std::string>& paths, const std::string& no
   for (const auto& error : errors) print_warning(error);
   if (const auto required = sbd::required_devices(paths.size()); written.size() < required)
     return fail(msg::sbd_command::message_not_delivered(node, written.size(), required));
-  if (message.type != sbd::MessageType::exit) std::this_thread::sleep_for(msgwait);
+  if (message.type != sbd::MessageType::exit) io::blocking_wait(msgwait);
   return {};
 }
 

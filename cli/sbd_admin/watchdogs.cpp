@@ -6,11 +6,11 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <thread>
 
 #include "cli/support/output.hpp"
 #include "cli/support/process.hpp"
 #include "common/base/text.hpp"
+#include "common/io/blocking_wait.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/sbd_command.hpp"
 
@@ -107,7 +107,7 @@ Error let_watchdog_expire(const io::Root& root, const std::string& path) {
   const auto granted = device->negotiate(timeout);
   if (granted) {
     say("The watchdog {} should reset this host in {} s.", path, granted->timeout.count());
-    std::this_thread::sleep_for(2 * granted->timeout);
+    io::blocking_wait(2 * granted->timeout);
   }
   if (const auto stopped = device->disarm(); !stopped) print_warning(stopped.error().reason);
   return granted ? Error(msg::sbd_command::watchdog_test_failed(path)) : granted.error();

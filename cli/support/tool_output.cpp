@@ -21,7 +21,7 @@ struct OutputChannels {
   std::vector<std::string> errors{};
 };
 
-thread_local OutputChannels channels;
+OutputChannels channels;  // Like the standard streams that they replace, these belong to the process.
 
 /// Arguments and the output of agents can contain bytes that XML does not allow.
 std::string valid_xml_text(std::string_view text) {

@@ -69,7 +69,8 @@ void put_root(ClusterView& cluster, const cib::Document& document) {
   const auto root = document.root();
   cluster.cib_schema = xml::attribute_or(root, "validate-with");
   cluster.cib_feature_set = xml::attribute_or(root, "crm_feature_set");
-  if (!cluster.has_cluster) cluster.stack = cib::property(document, "cluster-infrastructure").value_or("unknown");
+  const auto stack = cib::property(document, "cluster-infrastructure");  // not an option, so it has no default
+  if (!cluster.has_cluster) cluster.stack = stack.value_or("unknown");
   cluster.last_change = xml::attribute_or(root, "cib-last-written");
   cluster.change_user = xml::attribute_or(root, "update-user");
   cluster.change_client = cib::parse_client_name(xml::attribute_or(root, "update-client")).tool;

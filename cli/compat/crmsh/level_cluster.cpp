@@ -2,13 +2,13 @@
 #include "cli/compat/crmsh/level_cluster.hpp"
 
 #include <chrono>
-#include <thread>
 
 #include "cli/cluster_admin/local_status.hpp"
 #include "cli/compat/crmsh/report.hpp"
 #include "cli/session/cib_source.hpp"
 #include "cli/session/session.hpp"
 #include "common/base/text.hpp"
+#include "common/io/blocking_wait.hpp"
 #include "common/message/codes/crm.hpp"
 
 namespace relevo::cli::crmsh {
@@ -47,7 +47,7 @@ int wait_for_startup(const Words& words) {
     if (session) return 0;
     if (std::chrono::duration_cast<std::chrono::milliseconds>(std::chrono::steady_clock::now() - start) >= *limit)
       return report_error(session.error().reason);
-    std::this_thread::sleep_for(std::chrono::milliseconds(250));
+    io::blocking_wait(std::chrono::milliseconds(250));
   }
 }
 

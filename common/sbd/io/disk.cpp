@@ -12,8 +12,8 @@
 #include <cerrno>
 #include <memory>
 #include <span>
-#include <thread>
 
+#include "common/io/blocking_wait.hpp"
 #include "common/message/codes/sbd.hpp"
 
 namespace relevo::sbd {
@@ -112,7 +112,7 @@ Result<std::size_t> Disk::allocate(std::string_view node) const {
     if (index >= header->slot_count) break;
     if (const auto written = write_sectors(name_sector(index), encode_slot_name(node, sector_size_)); !written)
       return pass(written.error());
-    std::this_thread::sleep_for(header->timeouts.allocate);
+    io::blocking_wait(header->timeouts.allocate);
   }
   return fail(msg::sbd::no_free_slot(path_, node));
 }
