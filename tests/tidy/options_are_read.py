@@ -7,7 +7,7 @@ import sys
 from pathlib import Path
 
 TABLES = ("cluster_options.cpp", "meta_attributes.cpp", "fence_options.cpp")
-READERS = ("controller", "daemon", "executor", "fencer", "planner", "scheduler", "transition", "model")
+READERS = ("cib", "controller", "daemon", "executor", "fencer", "planner", "scheduler", "transition", "model")
 ENTRY = re.compile(r'(without_effect\(\s*)?\{"([a-z_-]+)",\s+[a-z]+,(.*?)"\}', re.DOTALL)
 ALIAS = re.compile(r'"",\s+"[a-z-]+$')
 
@@ -15,7 +15,7 @@ ALIAS = re.compile(r'"",\s+"[a-z-]+$')
 def main() -> int:
     resmgr = Path(sys.argv[1], "resmgr")
     code = "".join(path.read_text(encoding="utf-8") for reader in READERS for path in (resmgr / reader).rglob("*.[ch]pp")
-                   if path.name not in TABLES)
+                   if path.name not in TABLES and path.parent.name != "acl")  # ACLs apply only to commands on CIB files
     findings = []
     for table in TABLES:
         entries = ENTRY.findall((resmgr / "model" / table).read_text(encoding="utf-8"))
