@@ -43,7 +43,7 @@ is_installed() {
 
 # Prints the links that make systemd or SysV init start a service at boot.
 boot_links() {
-  find /etc/systemd/system/*.wants /etc/rc[2-5S].d -type l ! -name 'K*' 2>/dev/null || true
+  find /etc/systemd/system/*.wants /etc/systemd/system/*.requires /etc/rc[2-5S].d -type l ! -name 'K*' 2>/dev/null || true
 }
 
 # Debian packages enable their services. Disable those that this installation added.
