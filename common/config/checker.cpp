@@ -42,7 +42,8 @@ class Checker {
     const bool asks_for_encryption =
         (entry.key == "crypto_cipher" || entry.key == "crypto_hash") && entry.value != "none";
     const bool asks_for_timestamps = entry.key == "timestamp" && entry.value != "off";
-    if (row->use == Use::accepted && !asks_for_encryption && !asks_for_timestamps)
+    const bool is_for_tools = entry.key == "cluster_uuid";  // `pcs cluster config` shows it
+    if (row->use == Use::accepted && !asks_for_encryption && !asks_for_timestamps && !is_for_tools)
       out_.notes.push_back({Level::info, msg::config::key_ignored(file_, entry.line, entry.key, row->why)});
     if (path == "uidgid") return add_access_entry(entry);
     if (path != "nodelist.node") out_.raw[raw_prefix(section, path) + entry.key] = entry.value;

@@ -15,7 +15,6 @@ import shutil
 import signal
 import subprocess
 import sys
-import traceback
 import xml.etree.ElementTree as ElementTree
 from collections.abc import Callable
 from pathlib import Path
@@ -55,7 +54,7 @@ def run_peer(words: list[str], directory: Path, environment: dict[str, str]) -> 
     except SystemExit as stop:
         code = stop.code if isinstance(stop.code, int) else int(stop.code is not None)
     except Exception as error:
-        print(*traceback.format_exception_only(error))
+        print(repr(error))
         code = 1
     atexit._run_exitfuncs()
     sys.stdout.flush()
