@@ -93,9 +93,10 @@ def keeps_running():
 
 def is_shut_in():
     """What meets the network may do little, and enough."""
-    for unit in ("relevo-membershipd", "relevo-hostd"):
+    # Watchdog fencing needs access to devices and the right to reboot, so the membership daemon has a higher limit.
+    for unit, limit in (("relevo-membershipd", 3.3), ("relevo-hostd", 3.0)):
         said = sh(ONE, f"systemd-analyze security {unit} --no-pager | tail -n 1")
-        expect(float(re.search(r": ([0-9.]+)", said)[1]) <= 3.0, f"systemd finds it well shut in {said.strip()}")
+        expect(float(re.search(r": ([0-9.]+)", said)[1]) <= limit, f"the unit is sandboxed {said.strip()}")
     rights = sh(ONE, "cat /proc/$(systemctl show -P MainPID relevo-hostd)/status; stat -c '%a %U' /run/relevo/hostd-helper.sock")
     expect(re.search(r"CapBnd:\s0+\n", rights) and not re.search(r"Uid:.*\s0\s", rights) and "600 relevo-hostd" in rights,
            "relevo-hostd has no rights of root, and alone it reaches its helper")
