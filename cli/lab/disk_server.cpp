@@ -21,7 +21,7 @@ constexpr int hung_request_poll_ms = 20;
 template <class T>
 T struct_from(std::string_view bytes) {
   T value{};
-  std::memcpy(&value, bytes.data(), std::min(bytes.size(), sizeof value));
+  bytes.copy(reinterpret_cast<char*>(&value), sizeof value);
   return value;
 }
 

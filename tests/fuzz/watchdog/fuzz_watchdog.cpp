@@ -25,7 +25,10 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
 
   const NodeId self(1), peer(2), target(3);
   const Instant now(1h);
-  Membership membership{.votes = {{self, 1}, {peer, 1}, {target, 1}}, .members = {self, peer}, .quorate = true};
+  Membership membership;
+  membership.votes = {{self, 1}, {peer, 1}, {target, 1}};
+  membership.members = {self, peer};
+  membership.quorate = true;
   membership.bases.settled = {.expected = 3, .deciders = membership.votes};
   Core core({.self = self, .promises = {{self, {6s}}, {target, {6s}}}, .running = Armed{.granted = {3s, 2s}}}, now);
   for (const auto& input : {Input(Settings{.enabled = true}), Input(membership), Input(FenceRequest{target})})
