@@ -46,7 +46,7 @@ bool has_value_type(const std::string& type, std::string_view value) {
   if (type != "number") return true;
   double number = 0;
   const auto* end = value.data() + value.size();
-  return !value.empty() && std::from_chars(value.data(), end, number).ptr == end;
+  return !value.empty() && std::from_chars(value.data(), value.data() + value.size(), number).ptr == end;
 }
 
 /// A field of a date_spec or duration.

@@ -33,7 +33,7 @@ std::string read_trimmed(const std::string& path) { return std::string(trim(io::
 /// Returns the sysfs directory of a watchdog, or nothing if the file is no watchdog.
 std::optional<std::string> sysfs_directory(const io::Root& root, const struct stat& file) {
   const auto watchdogs = root.prefix + "/sys/class/watchdog";
-  const auto first = watchdogs + "/watchdog0";
+  auto first = watchdogs + "/watchdog0";
   if (S_ISSOCK(file.st_mode) && io::file_exists(first + "/identity")) return first;
   if (!S_ISCHR(file.st_mode)) return std::nullopt;
   const auto number = fmt::format("{}:{}", major(file.st_rdev), minor(file.st_rdev));
