@@ -15,7 +15,7 @@ TEST_CASE("a header is accepted only as a whole sector of its own size") {
 }
 
 TEST_CASE("random data is neither a header nor a fence request") {
-  std::mt19937 random(1);
+  std::mt19937 random(1);  // NOLINT(bugprone-random-generator-seed): the test must be repeatable
   for (int round = 0; round < 200; ++round) {
     Bytes sector(512);
     for (auto& byte : sector) byte = static_cast<std::uint8_t>(random());

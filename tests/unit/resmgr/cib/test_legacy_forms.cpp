@@ -9,8 +9,8 @@
 namespace {
 
 relevo::cib::Document cib_with(const std::string& configuration, const std::string& status = "") {
-  return sample::document("<cib><configuration>" + configuration + "</configuration><status>" + status +
-                          "</status></cib>");
+  return relevo::cib::sample::document("<cib><configuration>" + configuration + "</configuration><status>" + status +
+                                       "</status></cib>");
 }
 
 template <class Code>
@@ -54,7 +54,7 @@ TEST_CASE("a tag may name a node, and an unknown member is reported", "[cib]") {
 
 TEST_CASE("a newer schema and a property without effect are reported", "[cib]") {
   const auto is_too_new = [](const std::string& attributes) {
-    return verify_reports(sample::document("<cib " + attributes + "><configuration/></cib>"),
+    return verify_reports(relevo::cib::sample::document("<cib " + attributes + "><configuration/></cib>"),
                           relevo::msg::cib::newer_format);
   };
   CHECK_FALSE(is_too_new("validate-with='pacemaker-4.0' crm_feature_set='3.20.5'"));
@@ -74,7 +74,7 @@ TEST_CASE("a CIB in ISO-8859-1 or UTF-16 is read", "[cib]") {
     big_endian += {'\0', byte};
   }
   for (const auto& text : {"<?xml version=\"1.0\" encoding=\"ISO-8859-1\"?>" + latin1, little_endian, big_endian}) {
-    CHECK(std::string(sample::document(text).root().attribute("update-user").value()) == "niño");
-    CHECK(relevo::cib::Document::take(text).value().text() == sample::document(text).text());
+    CHECK(std::string(relevo::cib::sample::document(text).root().attribute("update-user").value()) == "niño");
+    CHECK(relevo::cib::Document::take(text).value().text() == relevo::cib::sample::document(text).text());
   }
 }
