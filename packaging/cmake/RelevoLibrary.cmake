@@ -21,6 +21,9 @@ if(RELEVO_SANITIZE AND RELEVO_TESTS AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   endforeach()
   target_link_libraries(relevo_test_headers PRIVATE Catch2::Catch2)
   target_precompile_headers(relevo_test_headers PRIVATE <catch2/catch.hpp>)
+  # UBSan is slow to compile into the code that Catch2's macros generate. The libraries keep it, and the tests keep ASan.
+  set(RELEVO_TEST_SANITIZER_OPTIONS -fno-sanitize=undefined)
+  target_compile_options(relevo_test_headers PRIVATE ${RELEVO_TEST_SANITIZER_OPTIONS})
 endif()
 
 function(relevo_reuse_headers target provider)
@@ -74,7 +77,7 @@ function(relevo_test name)
   target_link_libraries(test_${name} PRIVATE ${ARG_DEPS} Catch2::Catch2WithMain)
   relevo_reuse_headers(test_${name} relevo_test_headers)
   # A third of a full build was the optimizer, at work on code that runs once.
-  target_compile_options(test_${name} PRIVATE $<$<CONFIG:Release>:-Og>)
+  target_compile_options(test_${name} PRIVATE $<$<CONFIG:Release>:-Og> ${RELEVO_TEST_SANITIZER_OPTIONS})
   set_target_properties(test_${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
   if(ARG_ALONE)
     set_target_properties(test_${name} PROPERTIES UNITY_BUILD OFF)
