@@ -30,7 +30,7 @@ constexpr seconds longest_minimum{120};
 
 std::string read_trimmed(const std::string& path) { return std::string(trim(io::read_file(path).value_or(""))); }
 
-/// Returns the sysfs directory of a watchdog, or nothing if the file is no watchdog.
+/// Returns the sysfs directory of a watchdog, or nothing if the file is not a watchdog.
 std::optional<std::string> sysfs_directory(const io::Root& root, const struct stat& file) {
   const auto watchdogs = root.prefix + "/sys/class/watchdog";
   auto first = watchdogs + "/watchdog0";

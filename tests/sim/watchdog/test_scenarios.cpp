@@ -155,7 +155,7 @@ TEST_CASE("the wait ends early if the target holds nothing or has rebooted") {
   CHECK(world.resets() == 0);
 }
 
-TEST_CASE("a member that is told to reset does so even if it holds nothing, and the least wait applies") {
+TEST_CASE("a reset request also resets a member without resources, and the minimum wait applies") {
   World world({});
   const auto began = world.now();
   world.hold(3, Holdings::nothing);

@@ -116,7 +116,7 @@ TEST_CASE_METHOD(WatchdogCluster, "a live migration waits until its target is gu
   CHECK(last<Holdings>(3) == Holdings::nothing);
 }
 
-TEST_CASE_METHOD(WatchdogCluster, "a resource that requires nothing is no reason for a reset") {
+TEST_CASE_METHOD(WatchdogCluster, "a resource with requires=nothing does not cause a reset") {
   set_meta_of_s3("requires", "nothing");
   CHECK(holders("S3") == "n3");
   CHECK(last<Holdings>(3) == Holdings::nothing);
@@ -184,7 +184,7 @@ TEST_CASE_METHOD(WatchdogCluster, "a node that cannot arm keeps its resources, g
 }
 
 TEST_CASE_METHOD(WatchdogCluster,
-                 "the third reset within an hour puts a node in standby, until an administrator ends it") {
+                 "the third reset within an hour puts a node in standby, until it is cleared manually") {
   auto after_reset = state;
   after_reset.last_reset = watchdog::SelfReset{{}, verbatim("no quorum")};
   after_reset.recent_resets = 2;
