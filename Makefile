@@ -6,6 +6,7 @@ JOBS ?= $(shell nproc)
 export CCACHE_BASEDIR := $(CURDIR)
 export CCACHE_NOHASHDIR ?= 1
 export CCACHE_SLOPPINESS ?= locale,pch_defines,time_macros
+export CCACHE_IGNOREOPTIONS ?= --param=ggc-*
 
 PREFIX ?= /usr/local
 override PREFIX := $(abspath $(PREFIX))

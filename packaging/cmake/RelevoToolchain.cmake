@@ -14,6 +14,13 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # GCC 12 reports these inside its own library's inlined code.
   add_compile_options(-Wno-error=maybe-uninitialized -Wno-error=restrict -Wno-error=array-bounds
     -Wno-error=stringop-overflow -Wno-error=dangling-pointer -Wno-error=free-nonheap-object)
+  # GCC spends about a fifth of its parsing time collecting garbage. With enough memory, it can wait until it uses 1 GiB.
+  cmake_host_system_information(RESULT memory_mib QUERY TOTAL_PHYSICAL_MEMORY)
+  cmake_host_system_information(RESULT cores QUERY NUMBER_OF_LOGICAL_CORES)
+  math(EXPR memory_per_core "${memory_mib} / ${cores}")
+  if(memory_per_core GREATER 3000)
+    add_compile_options(--param=ggc-min-heapsize=1048576)
+  endif()
   if(CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
     # This warning guesses from a function's signature, and reports lookups that take a temporary key.
     add_compile_options(-Wno-dangling-reference)
