@@ -35,7 +35,9 @@ Status apply_ports(const Lab& lab, const Faults& faults) {
     if (!netns_exists(namespace_of(lab, host))) continue;
     for (std::uint32_t link = 0; link < lab.links; ++link) {
       const auto port = port_of(host, link);
-      if (auto done = set_interface(switch_namespace(lab), port, faults.down.count(port) == 0); !done) return done;
+      // A host that is resetting itself has no port for a moment. The faults are applied again when it boots.
+      const auto done = set_interface(switch_namespace(lab), port, faults.down.count(port) == 0);
+      if (!done && done.error().kind != ErrorKind::not_found) return done;
     }
   }
   return {};

@@ -92,7 +92,8 @@ Status set_interface(const std::string& netns, const std::string& interface, boo
     const auto flags = static_cast<unsigned>(static_cast<unsigned short>(request.ifr_flags));
     request.ifr_flags = static_cast<short>(up ? flags | IFF_UP : flags & ~static_cast<unsigned>(IFF_UP));
     if (::ioctl(socket.get(), SIOCSIFFLAGS, &request) != 0)
-      return fail(msg::lab::interface_change_failed(interface, netns, io::errno_text(errno)));
+      return fail(errno == ENODEV ? ErrorKind::not_found : ErrorKind::failed,
+                  msg::lab::interface_change_failed(interface, netns, io::errno_text(errno)));
     return {};
   });
 }
