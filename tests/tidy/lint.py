@@ -112,7 +112,7 @@ def translation_units(build: Path) -> Iterator[tuple[list[str], list[str]]]:
         file = Path(entry["directory"], entry["file"])
         sources = INCLUDE.findall(file.read_text(encoding="utf-8")) if file.parent.name == "Unity" else [str(file)]
         words = shlex.split(entry["command"])
-        flags = [word for word in words[1:words.index("-o")] if not word.startswith(("-W", "-O", "-g", "-f"))]
+        flags = [word for word in words[1:words.index("-o")] if not word.startswith(("-W", "-O", "-g", "-f", "--param"))]
         yield [os.path.relpath(source) for source in sources], [flag for flag in flags if "_FORTIFY_SOURCE" not in flag]
 
 
