@@ -59,31 +59,34 @@ std::string key_of(const Firing& firing) {
          std::to_string(firing.action.expected_rc) + ":";
 }
 
-void Engine::set_plan(const planner::Plan& plan, const Limits& limits, bool nothing_happened) {
-  std::vector<Action> done;
-  for (const Step& step : steps_) {
-    const bool has_succeeded = step.progress == Progress::done || step.progress == Progress::ahead;
-    if (nothing_happened && has_succeeded && !is_pseudo(step.action)) done.push_back(step.action);
-  }
+void Engine::set_plan(planner::Plan plan, const Limits& limits, bool nothing_happened) {
   keep_tail();
+  const auto previous = std::exchange(steps_, {});
+  std::multimap<std::string_view, const Action*> done;
+  for (const Step& step : previous) {
+    const bool has_succeeded = step.progress == Progress::done || step.progress == Progress::ahead;
+    if (nothing_happened && has_succeeded && !is_pseudo(step.action)) done.emplace(step.action.resource, &step.action);
+  }
   limits_ = limits;
   ++plan_number_;
-  steps_.clear();
-  for (const Action& action : plan.actions) {
+  steps_.reserve(plan.actions.size());
+  for (Action& action : plan.actions) {
     // The dependents of a withheld action never fire, because one of their inputs is dropped. They still count as
     // waiting: such a start paces the stop before it, and an earlier success of such an action is remembered.
     const bool waits = action.runnable || action.hold == scheduler::HoldKind::waiting;
-    steps_.push_back({action, waits ? Progress::waiting : Progress::dropped});
+    steps_.push_back({std::move(action), waits ? Progress::waiting : Progress::dropped});
   }
   for (Step& step : steps_) {
-    const auto is_it = [&](const Action& action) { return is_same_work(step.action, action); };
-    if (step.progress == Progress::waiting && std::any_of(done.begin(), done.end(), is_it))
+    const auto is_it = [&](const auto& entry) { return is_same_work(step.action, *entry.second); };
+    const auto [first, last] = done.equal_range(step.action.resource);
+    if (step.progress == Progress::waiting && std::any_of(first, last, is_it))
       step.progress = inputs_done(step) ? Progress::done : Progress::ahead;
   }
   link_moves();
   for (auto& [serial, flight] : flights_) flight.step.reset();
   std::vector<bool> reached(steps_.size(), false);
   for (std::size_t i = 0; i < steps_.size(); ++i) adopt(i, reached);
+  build_queues();
 }
 
 /// What is stopped and started again: each stop knows where it goes on.
@@ -125,12 +128,12 @@ void Engine::clear() {
   steps_.clear();
   tail_.clear();
   flights_.clear();
+  build_queues();
 }
 
 bool Engine::inputs_done(const Step& step) const {
   return std::all_of(step.action.after.begin(), step.action.after.end(), [&](planner::ActionId id) {
-    if (id >= steps_.size() || steps_[id].progress == Progress::done) return true;
-    return steps_[id].progress == Progress::failed && is_urgent(step.action);
+    return id >= steps_.size() || satisfies(steps_[id].progress, step);
   });
 }
 
@@ -164,22 +167,9 @@ bool Engine::within_limits(const Action& action) const {
   return limits_.node_limit == 0 || there < limits_.node_limit;
 }
 
-/// Pseudo-actions, and steps that succeeded ahead of their inputs, are done as soon as their inputs are.
-bool Engine::pass_pseudo() {
-  bool passed = false;
-  for (Step& step : steps_) {
-    const bool needs_no_work =
-        step.progress == Progress::ahead || (step.progress == Progress::waiting && is_pseudo(step.action));
-    if (!needs_no_work || !inputs_done(step)) continue;
-    step.progress = Progress::done;
-    passed = true;
-  }
-  return passed;
-}
-
 Firing Engine::launch(std::size_t i, Instant now) {
-  Step& step = steps_[i];
-  step.progress = Progress::in_flight;
+  const Step& step = steps_[i];
+  set_progress(i, Progress::in_flight);
   Firing firing{++last_serial_, plan_number_, step.action};
   // Whoever fences has times of his own, and always comes to an end.
   const bool ends_by_itself = step.action.kind == ActionKind::fence;
@@ -188,37 +178,11 @@ Firing Engine::launch(std::size_t i, Instant now) {
   return firing;
 }
 
-/// What each node does, is ready to start, and will get from stops on their way.
-std::map<std::string, std::size_t> Engine::work_ahead() const {
-  std::map<std::string, std::size_t> ahead;
-  for (const auto& [serial, flight] : flights_) {
-    ++ahead[flight.firing.action.node];
-    if (flight.step && !steps_[*flight.step].next_node.empty()) ++ahead[steps_[*flight.step].next_node];
-  }
-  for (const Step& step : steps_)
-    if (step.progress == Progress::waiting && step.action.task == "start" && !is_pseudo(step.action) &&
-        inputs_done(step))
-      ++ahead[step.action.node];
-  return ahead;
-}
-
 std::vector<Firing> Engine::fire(Instant now) {
-  while (pass_pseudo()) {
-  }
+  pass_pseudo();
   std::vector<Firing> fired;
   fire_tail(now, fired);
-  // Stops are quicker than starts: without a brake everything that moves would be down before much of it is up again.
-  // Half as many as a node can start at once may be on their way to it, so that it never waits for them.
-  auto ahead = limits_.node_limit > 0 ? work_ahead() : std::map<std::string, std::size_t>{};
-  const auto enough = limits_.node_limit + limits_.node_limit / 2;
-  for (std::size_t i = 0; i < steps_.size(); ++i) {
-    const Step& step = steps_[i];
-    if (step.progress != Progress::waiting || is_pseudo(step.action) || !inputs_done(step)) continue;
-    const bool moves = !step.next_node.empty() && limits_.node_limit > 0;
-    if ((moves && ahead[step.next_node] >= enough) || is_held(step.action) || !within_limits(step.action)) continue;
-    if (moves) ++ahead[step.next_node];
-    fired.push_back(launch(i, now));
-  }
+  fire_ready(now, fired);
   return fired;
 }
 
@@ -239,8 +203,7 @@ Verdict Engine::finish(std::map<std::uint64_t, Flight>::iterator flight, bool su
   }
   if (tail != 0) return Verdict::expected;
   if (!step) return Verdict::foreign;
-  Step& ended = steps_[*step];
-  ended.progress = !success ? Progress::failed : inputs_done(ended) ? Progress::done : Progress::ahead;
+  set_progress(*step, !success ? Progress::failed : steps_[*step].open_inputs == 0 ? Progress::done : Progress::ahead);
   return success ? Verdict::expected : Verdict::failed;
 }
 
@@ -329,13 +292,8 @@ std::vector<Firing> Engine::expire(Instant now) {
 
 State Engine::state() const {
   if (!flights_.empty() || std::any_of(tail_.begin(), tail_.end(), is_ready)) return State::running;
-  bool waiting = false;
-  for (const Step& step : steps_) {
-    const bool is_open = step.progress == Progress::waiting || step.progress == Progress::ahead;
-    if (is_open && inputs_done(step)) return State::running;
-    waiting |= step.progress == Progress::waiting || step.progress == Progress::failed;
-  }
-  return waiting ? State::stuck : State::idle;
+  if (!ready_.empty() || !passable_.empty()) return State::running;
+  return unfinished_ > 0 ? State::stuck : State::idle;
 }
 
 std::optional<Instant> Engine::next_deadline() const {
@@ -349,6 +307,15 @@ std::vector<Firing> Engine::in_flight() const {
   std::vector<Firing> all;
   for (const auto& [serial, flight] : flights_) all.push_back(flight.firing);
   return all;
+}
+
+std::vector<Firing> Engine::recurring_in_flight(const std::string& resource, const std::string& node) const {
+  std::vector<Firing> found;
+  for (const auto& [serial, flight] : flights_)
+    if (const Action& action = flight.firing.action;
+        action.interval.count() > 0 && action.resource == resource && action.node == node)
+      found.push_back(flight.firing);
+  return found;
 }
 
 std::vector<UserMessage> Engine::waiting() const {

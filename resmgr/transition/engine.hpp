@@ -9,6 +9,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "common/base/time.hpp"
@@ -61,7 +62,7 @@ class Engine {
   /// waited for before anything else of the same resource is fired. Nothing unrelated waits.
   /// `nothing_happened`: this is one more look after a complete plan. What that plan did is not done a second time: some
   /// work is planned for ever, such as the cancel of an operation whose failure stays in the history.
-  void set_plan(const planner::Plan& plan, const Limits& limits, bool nothing_happened = false);
+  void set_plan(planner::Plan plan, const Limits& limits, bool nothing_happened = false);
   /// Forgets the plan (no longer the leader). What is in flight is forgotten too.
   void clear();
 
@@ -87,6 +88,8 @@ class Engine {
   [[nodiscard]] State state() const;
   [[nodiscard]] std::optional<Instant> next_deadline() const;
   [[nodiscard]] std::vector<Firing> in_flight() const;
+  /// Returns the recurring operations of a resource that are in flight on a node.
+  [[nodiscard]] std::vector<Firing> recurring_in_flight(const std::string& resource, const std::string& node) const;
   /// Returns the names of the actions that are in flight or still waiting.
   [[nodiscard]] std::vector<UserMessage> waiting() const;
 
@@ -98,7 +101,11 @@ class Engine {
     planner::Action action;
     Progress progress = Progress::waiting;
     std::string next_node{};  ///< of a stop: where the resource is started again by this plan
+    std::size_t open_inputs = 0;  ///< the number of steps that it still waits for
+    std::vector<std::size_t> dependents{};
   };
+  /// The node of a step and its `next_node`. A limit that blocks one step blocks all steps with the same key.
+  using QueueKey = std::pair<std::string, std::string>;
   struct Flight {
     Firing firing;
     Instant deadline;
@@ -114,11 +121,18 @@ class Engine {
   };
 
   void link_moves();
+  // ---- the queues of steps whose inputs are done (ready_steps.cpp)
+  void build_queues();
+  void enqueue(std::size_t step);
+  void set_progress(std::size_t step, Progress progress);
+  [[nodiscard]] static bool satisfies(Progress input, const Step& dependent);
+
   void adopt(std::size_t step, std::vector<bool>& reached);
   [[nodiscard]] bool inputs_done(const Step& step) const;
   [[nodiscard]] bool is_held(const planner::Action& action) const;
   [[nodiscard]] bool within_limits(const planner::Action& action) const;
-  bool pass_pseudo();
+  void pass_pseudo();
+  void fire_ready(Instant now, std::vector<Firing>& fired);
   Firing launch(std::size_t step, Instant now);
   [[nodiscard]] std::map<std::string, std::size_t> work_ahead() const;
   void keep_tail();
@@ -131,6 +145,10 @@ class Engine {
   Verdict finish(std::map<std::uint64_t, Flight>::iterator flight, bool success);
 
   std::vector<Step> steps_;
+  std::map<QueueKey, std::set<std::size_t>> ready_;  ///< waiting actions whose inputs are done; no queue is empty
+  std::map<std::string, std::size_t> ready_starts_;  ///< the number of starts among them, by node
+  std::vector<std::size_t> passable_;                ///< steps that need no work, and whose inputs are done
+  std::size_t unfinished_ = 0;                       ///< the number of waiting and failed steps
   std::map<std::uint64_t, Flight> flights_;  ///< by serial
   std::vector<TailStep> tail_;
   std::uint64_t last_tail_ = 0;
