@@ -2,13 +2,18 @@
 #include "common/xml/tree.hpp"
 
 #include <algorithm>
+#include <cstring>
 #include <vector>
 
 namespace relevo::xml {
 namespace {
 
-/// Most names differ in their first letter.
-bool is_called(const char* own, std::string_view name) { return (name.empty() || *own == name.front()) && own == name; }
+/// Compares without measuring `own` first, because most names differ in their first letters.
+bool is_called(const char* own, std::string_view name) {
+  for (const char letter : name)
+    if (*own == '\0' || *own++ != letter) return false;
+  return *own == '\0';
+}
 
 pugi::xml_attribute find_attribute(const pugi::xml_node& node, std::string_view name) {
   for (auto a = node.first_attribute(); a; a = a.next_attribute())
@@ -17,7 +22,7 @@ pugi::xml_attribute find_attribute(const pugi::xml_node& node, std::string_view 
 }
 
 bool matches(const pugi::xml_node& node, std::string_view name, std::optional<std::string_view> id) {
-  return node.type() == pugi::node_element && is_called(node.name(), name) && (!id || attribute(node, "id") == id);
+  return is_called(node.name(), name) && node.type() == pugi::node_element && (!id || attribute(node, "id") == id);
 }
 
 pugi::xml_node skip_to_content(pugi::xml_node node) {
@@ -27,6 +32,13 @@ pugi::xml_node skip_to_content(pugi::xml_node node) {
 }
 
 bool same_attributes(const pugi::xml_node& a, const pugi::xml_node& b) {
+  // The attributes are nearly always in the same order.
+  auto left = a.first_attribute(), right = b.first_attribute();
+  while (left && right && std::strcmp(left.name(), right.name()) == 0 && std::strcmp(left.value(), right.value()) == 0) {
+    left = left.next_attribute();
+    right = right.next_attribute();
+  }
+  if (!left && !right) return true;
   std::size_t count = 0;
   for (auto x = a.first_attribute(); x; x = x.next_attribute(), ++count)
     if (attribute(b, x.name()) != std::string_view(x.value())) return false;

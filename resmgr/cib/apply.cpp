@@ -91,9 +91,13 @@ Status check_age(const Version& now, const Version& before) {
 }  // namespace
 
 Result<Applied> apply(const Document& document, const Change& change, std::string_view feature_set) {
+  return apply_to_copy(document.clone(), change, feature_set);
+}
+
+Result<Applied> apply_to_copy(Document copy, const Change& change, std::string_view feature_set) {
   if (auto ok = check_names(change); !ok) return pass(ok.error());
-  Applied result{document.clone()};
-  const auto before = document.version();
+  Applied result{std::move(copy)};
+  const auto before = result.document.version();
   Work work{result.document.root()};
   for (std::size_t i = 0; i < change.operations.size(); ++i)
     if (auto ok = perform(work, change.operations[i]); !ok)

@@ -70,7 +70,7 @@ class Comparison {
       current.insert(current.begin() + static_cast<std::ptrdiff_t>(std::min(at, current.size())), matched[at]);
     }
     for (std::size_t at = 0; at < wanted.size(); ++at)
-      if (matched[at]) compare(matched[at], wanted[at]);
+      if (matched[at] && !xml::equal(matched[at], wanted[at])) compare(matched[at], wanted[at]);
   }
 
   /// Returns the patch. Deletions come first, or an element that has moved to another parent would exist twice.

@@ -13,6 +13,7 @@
 #include "common/xml/encoding.hpp"
 #include "common/xml/parse.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/configuration_only.hpp"
 #include "resmgr/cib/legacy_forms.hpp"
 #include "resmgr/cib/sections.hpp"
 #include "resmgr/cib/validate.hpp"
@@ -87,7 +88,7 @@ Document Document::clone() const {
 std::string Document::text() const { return xml::print(root()); }
 
 std::string Document::disk_text() const {
-  auto copy = clone();
+  auto copy = without_status(*this);
   copy.root().remove_child("status");
   xml::set_attribute(copy.root(), "num_updates", "0");
   return copy.text();

@@ -8,6 +8,7 @@
 #include "common/message/codes/cib.hpp"
 #include "common/xml/parse.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/configuration_only.hpp"
 #include "resmgr/model/pattern.hpp"
 #include "resmgr/model/rule_limits.hpp"
 #include "resmgr/rules/unreadable.hpp"
@@ -145,7 +146,7 @@ Status check_limits(const Document& document, const Change& change) {
   const bool may_add_attributes =
       std::any_of(operations.begin(), operations.end(), [](const auto& one) { return one.verb == Verb::modify; });
   if (!needs_check && !may_add_attributes) return {};
-  const auto applied = apply(document, change);
+  const auto applied = try_change(document, change);
   if (applied) return check_no_new_violation(document, applied->document);
   // A change that fails here could succeed after another change that is still in flight, and would be unchecked.
   return needs_check ? pass(applied.error()) : Status{};

@@ -140,6 +140,8 @@ Status replace(Work& work, const Operation& operation) {
     return fail(ErrorKind::not_found,
                 msg::cib::id_not_found(part->name(), xml::attribute_or(*part, "id"), xml::path_of(*target)));
   if (xml::equal(old, *part)) return {};
+  // Whatever replaces a part of the configuration, the whole document must be validated afterward.
+  if (!is_in_status(old)) work.configuration_changed = true;
   auto parent = old.parent();
   const auto fresh = parent.insert_copy_before(*part, old);
   parent.remove_child(old);

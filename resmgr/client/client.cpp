@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "common/message/codes/client.hpp"
+#include "resmgr/client/differences.hpp"
 #include "resmgr/client/line.hpp"
 #include "resmgr/client/protocol.hpp"
 
@@ -110,8 +111,9 @@ Status Client::wait_idle(Duration limit) {
 
 Status Client::watch(const std::function<bool(const Snapshot&)>& on_change, int wake_fd,
                      const std::function<bool()>& on_wake) {
-  const auto answer = impl_->call({{"op", "subscribe"}}, impl_->timeout);
+  const auto answer = impl_->call({{"op", "subscribe"}, {"differences", true}}, impl_->timeout);
   if (!answer) return pass(answer.error());
+  std::string previous_cib;
   for (;;) {
     auto frame = impl_->line.receive_or(wake_fd);
     if (!frame) return pass(frame.error());
@@ -122,7 +124,10 @@ Status Client::watch(const std::function<bool(const Snapshot&)>& on_change, int 
     if ((*frame)->type != frame_event) continue;
     const auto event = read_json((*frame)->payload);
     if (!event) return in_context(event.error(), msg::client::daemon_event());
-    if (!on_change(snapshot_from(*event))) return {};
+    auto snapshot = snapshot_from_event(*event, previous_cib);
+    if (!snapshot) return pass(snapshot.error());
+    if (!on_change(*snapshot)) return {};
+    previous_cib = std::move(snapshot->cib);
   }
 }
 

@@ -57,6 +57,8 @@ void Controller::Impl::heard(const groups::Member& from, Command&& m, Turn& turn
   if (!is_write || replica.cib().version() != version) {
     if (attribute != nullptr && attribute->delay.count() > 0)
       leader.on_change(turn.now, attribute->delay);
+    else if (outcome.configuration_changed)
+      leader.on_configuration_change(turn.now);
     else
       leader.on_change();
   }
@@ -91,7 +93,7 @@ void Controller::Impl::heard(const groups::Member& from, OpRequest&& m, Turn& tu
   if (executor::is_fence_call(m.operation)) return on_fence_call(std::move(m), turn);
   if (!sync.is_synced() || !replica.follows(from)) return;  // the DC plans again after the sync
   if (const auto violation =
-          replica.level() >= safe_fencing_level ? find_limit_violation(replica.cib(), m) : std::nullopt) {
+          replica.level() >= safe_fencing_level ? find_limit_violation(replica.history(), m) : std::nullopt) {
     const auto& op = m.operation;
     if (violation->found_by_probe)
       turn.say(Level::warning, msg::event::operation_refused_found(op.task, op.resource, m.node, violation->nodes));
@@ -153,12 +155,12 @@ void Controller::Impl::heard(const groups::Member& from, NodeShutdown&& m, Turn&
 void Controller::Impl::heard(const groups::Member& from, Idle&& m, Turn& turn) {
   if (!sync.is_synced() || !replica.follows(from)) return;
   replica.apply(m);
-  divergence.on_idle();
+  divergence.on_idle(turn.now);
   // The resources are claimed only when the DC is idle. Before that, its plan may be about to move them.
   if (replica.is_idle() && replica.may_act() && !std::exchange(has_claimed, true))
     for (const auto& operation : local.actives()) claim(operation.resource, false, turn);
   // OnDisk compares only the configuration. The whole state is compared when the cluster is idle.
-  if (is_dc() && replica.is_idle()) send(Checksum{replica.position(), replica.digest()}, turn);
+  if (is_dc()) divergence.send_checksum(leader.batching_time(), node_view(), turn);
 }
 
 void Controller::Impl::heard(const groups::Member& from, Checksum&& m, Turn& turn) {

@@ -60,9 +60,8 @@ void Controller::Impl::update_safe_mode(Turn& turn) {
 }
 
 void Controller::Impl::update_local_state(Turn& turn) {
-  const bool changed = local.take_changed();
-  if (changed) turn.out.remember = local.actives();
-  unmanaged.update(changed, node_view(), turn);
+  turn.out.remember = local.take_changes();
+  unmanaged.update(turn.out.remember, node_view(), turn);
 }
 
 void Controller::Impl::clean_up_link_failures(Turn& turn) {
@@ -82,6 +81,7 @@ void Controller::Impl::send_commands(Turn& turn) {
 
 void Controller::Impl::lead(Turn& turn) {
   if (!is_dc() || safe_mode.is_active() || cut_off.waits_for_others(node_view(), turn.now)) return;
+  divergence.send_checksum(leader.batching_time(), node_view(), turn);
   auto duties = leader.perform(replica, turn.now, turn.wall);
   // A plan can precede the change that sets have-watchdog. Its advice to disable fencing would be wrong.
   if (watchdog_daemon.is_enabled())

@@ -45,6 +45,9 @@ struct RestartState {
   std::set<std::string> unmanaged;             ///< active resources that the cluster must not stop
 };
 
+/// Changes to the list of resources that may be active: the new entry of each resource, or nothing if it is inactive.
+using ActiveChanges = std::map<std::string, std::optional<executor::Operation>>;
+
 /// Earlier processes have crashed repeatedly on one configuration.
 struct CrashLoop {
   cib::Version configuration;  ///< num_updates is 0
@@ -266,7 +269,8 @@ struct Output {
   std::optional<Persist> persist;
   std::uint64_t change_number = 0;  ///< the Persist::change_number of the current configuration, written or not
   /// The list of perhaps running resources changed: to be saved before the commands below are performed.
-  std::optional<std::vector<executor::Operation>> remember;
+  /// The list of a new process starts empty.
+  ActiveChanges remember;
   /// To be saved before the commands and replies below are performed.
   std::optional<RestartState> restart_state;
   bool left_safe_mode = false;  ///< the crashes that caused it no longer count

@@ -8,6 +8,7 @@
 #include "common/base/bytes.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/resmgrd.hpp"
+#include "resmgr/daemon/actives_journal.hpp"
 
 namespace relevo::resmgr {
 namespace {
@@ -15,13 +16,13 @@ constexpr std::uint64_t magic = 0x3156544341564c52ULL;  // "RLVACTV1"
 constexpr auto owner_only = std::filesystem::perms::owner_read | std::filesystem::perms::owner_write;
 }  // namespace
 
-Status save_actives(const std::string& path, const Actives& actives) {
+Bytes encode(const Actives& actives) {
   Writer out;
   out.u64(magic);
   out.text(actives.node);
   out.u32(static_cast<std::uint32_t>(actives.operations.size()));
   for (const auto& operation : actives.operations) out.bytes(executor::encode(operation));
-  return replace_private_file(path, as_text(out.view()));
+  return out.take();
 }
 
 Status replace_private_file(const std::string& path, std::string_view text) {
@@ -54,6 +55,11 @@ Result<Actives> load_actives(const std::string& path) {
     actives.operations.push_back(std::move(*operation));
   }
   if (!known || !in.done()) return fail(ErrorKind::invalid, msg::resmgrd::active_list_damaged(path));
+  if (const auto journal_path = actives_journal_path(path); io::file_exists(journal_path)) {
+    const auto journal = io::read_file(journal_path);
+    if (!journal) return pass(journal.error());
+    replay_actives_journal(as_bytes(*journal), *text, actives);
+  }
   return actives;
 }
 

@@ -18,8 +18,8 @@ struct Actives {
 };
 
 [[nodiscard]] inline std::string actives_path(const io::Root& root) { return root.state_dir() + "/executor-state"; }
-/// Replaces the file at once. Errors: I/O, naming the path.
-Status save_actives(const std::string& path, const Actives& actives);
+/// Returns the content of the file. ActivesJournal writes it.
+[[nodiscard]] Bytes encode(const Actives& actives);
 /// Replaces a file atomically, readable only by its owner and without fsync. Errors: I/O, naming the path.
 Status replace_private_file(const std::string& path, std::string_view text);
 /// No file gives an empty list. Errors: unreadable content.

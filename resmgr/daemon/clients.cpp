@@ -4,10 +4,12 @@
 #include <pwd.h>
 
 #include <array>
+#include <ctime>
 #include <nlohmann/json.hpp>
 
 #include "common/io/file.hpp"
 #include "common/message/codes/resmgrd.hpp"
+#include "resmgr/client/differences.hpp"
 #include "resmgr/client/protocol.hpp"
 
 namespace relevo::resmgr {
@@ -19,6 +21,21 @@ using nlohmann::json;
 constexpr auto late_after = std::chrono::milliseconds(50);
 /// Nobody feels that a move takes so much longer.
 constexpr auto longest_warning = std::chrono::milliseconds(50);
+
+/// After sending events, the daemon does other work for this many times as long.
+constexpr int rest_factor = 9;
+/// A shorter rest is skipped, so that the subscribers of a small cluster are never delayed.
+constexpr auto shortest_rest = std::chrono::milliseconds(30);
+constexpr auto longest_rest = std::chrono::seconds(1);
+/// A client with this many unanswered requests is not read until one of them is answered.
+constexpr std::size_t max_open_requests = 64;
+
+/// Returns the processor time that this thread has used.
+Duration thread_time() {
+  timespec used{};
+  ::clock_gettime(CLOCK_THREAD_CPUTIME_ID, &used);
+  return std::chrono::seconds(used.tv_sec) + std::chrono::nanoseconds(used.tv_nsec);
+}
 
 std::string user_name(uid_t uid) {
   passwd entry{};
@@ -109,6 +126,8 @@ void Clients::accept(std::unique_ptr<io::Connection> connection) {
               [this, id](const UserMessage&) {
                 connections_.erase(id);
                 late_.erase(id);
+                sent_cibs_.erase(id);
+                open_requests_.erase(id);
                 watchful_.erase(id);
                 has_told(id);
                 on_input_(controller::ClientGone{id});
@@ -119,8 +138,10 @@ void Clients::take(ConnectionId id, const io::Frame& frame) {
   const auto found = connections_.find(id);
   if (found == connections_.end() || frame.type != frame_request) return;
   const auto value = read_json(as_text(frame.payload));
+  if (value && text_of(*value, "op") == "told") return has_told(id);
+  if (++open_requests_[id] == max_open_requests) found->second->pause_reading(true);
   if (!value) return answer({id, 0, value.error()});
-  if (text_of(*value, "op") == "told") return has_told(id);
+  if (flag_of(*value, "differences")) sent_cibs_[id] = nullptr;
   if (flag_of(*value, "before_stops")) watchful_.insert(id);
   const auto number = number_of(*value, "id");
   auto request = request_from(*value, found->second->peer().uid);
@@ -131,6 +152,7 @@ void Clients::take(ConnectionId id, const io::Frame& frame) {
 void Clients::answer(const controller::Reply& reply) {
   const auto found = connections_.find(reply.connection);
   if (found == connections_.end()) return;
+  if (auto& open = open_requests_[reply.connection]; open > 0 && open-- == max_open_requests) found->second->pause_reading(false);
   json out{{"id", reply.id}};
   std::visit(AnswerWriter{out}, reply.answer);
   found->second->send(frame_reply, as_bytes(write_json(out)));
@@ -138,32 +160,50 @@ void Clients::answer(const controller::Reply& reply) {
 
 void Clients::push(const std::vector<ConnectionId>& to) {
   if (to.empty()) return;
-  const auto text = write_json(snapshot_json(take_snapshot_()));
-  for (const auto id : to) {
-    const auto found = connections_.find(id);
-    if (found == connections_.end()) continue;
-    if (found->second->queued() > 0)
-      late_.insert(id);
-    else
-      found->second->send(frame_event, as_bytes(text));
-  }
-  if (!late_.empty()) late_timer_.after(late_after, [this] { push_late(); });
+  late_.insert(to.begin(), to.end());
+  push_late();
 }
 
 void Clients::push_late() {
-  const std::vector<ConnectionId> to(late_.begin(), late_.end());
-  late_.clear();
-  push(to);
+  if (loop_.now() < next_push_) return late_timer_.at(next_push_, [this] { push_late(); });
+  std::set<ConnectionId> ready;
+  std::erase_if(late_, [&](ConnectionId id) {
+    const auto found = connections_.find(id);
+    return found == connections_.end() || (found->second->queued() == 0 && ready.insert(id).second);
+  });
+  if (!ready.empty()) next_push_ = send_event(ready, /*asks=*/false);
+  if (!late_.empty()) late_timer_.after(late_after, [this] { push_late(); });
+}
+
+Instant Clients::send_event(const std::set<ConnectionId>& to, bool asks) {
+  const auto began = thread_time();
+  auto snapshot = take_snapshot_();
+  const auto cib = std::make_shared<const std::string>(std::exchange(snapshot.cib, {}));
+  auto common = snapshot_json(std::move(snapshot));
+  common.erase("cib");
+  if (asks) common["asks"] = true;
+  std::map<SharedText, std::string> events;  // by the CIB that the subscriber already has
+  for (const auto id : to) {
+    const auto sent = sent_cibs_.find(id);
+    const auto previous = sent == sent_cibs_.end() ? nullptr : std::exchange(sent->second, cib);
+    auto& text = events[previous];
+    if (text.empty()) {
+      auto event = common;
+      event[previous ? "cib_changes" : "cib"] = previous ? cib_changes(*previous, *cib) : json(*cib);
+      text = write_json(event);
+    }
+    connections_.at(id)->send(frame_event, as_bytes(text));
+  }
+  const auto rest = std::min<Duration>(rest_factor * (thread_time() - began), longest_rest);
+  return rest < shortest_rest ? Instant() : loop_.now() + rest;
 }
 
 bool Clients::warn(std::function<void()> go) {
-  if (watchful_.empty()) return false;
-  auto event = snapshot_json(take_snapshot_());
-  event["asks"] = true;
-  const auto text = write_json(event);
+  // A recent warning has announced all moves of the plan.
+  if (watchful_.empty() || loop_.now() < next_warning_) return false;
   asked_ = watchful_;
   go_ = std::move(go);
-  for (const auto id : asked_) connections_.at(id)->send(frame_event, as_bytes(text));
+  next_warning_ = send_event(asked_, /*asks=*/true);
   patience_.after(longest_warning, [this] {
     asked_.clear();
     has_told({});

@@ -35,6 +35,8 @@ class Clients {
   void accept(std::unique_ptr<io::Connection> connection);
   void take(controller::ConnectionId id, const io::Frame& frame);
   void push_late();
+  /// Sends the current state. Returns the earliest time for the next event, which bounds the cost of subscribers.
+  Instant send_event(const std::set<controller::ConnectionId>& to, bool asks);
   void has_told(controller::ConnectionId id);
 
   io::Loop& loop_;
@@ -43,6 +45,11 @@ class Clients {
   std::unique_ptr<io::UnixServer> server_;
   std::map<controller::ConnectionId, std::unique_ptr<io::Connection>> connections_;
   std::set<controller::ConnectionId> late_, watchful_, asked_;
+  using SharedText = std::shared_ptr<const std::string>;
+  /// The last CIB of each subscriber that receives differences; null before its first event.
+  std::map<controller::ConnectionId, SharedText> sent_cibs_;
+  std::map<controller::ConnectionId, std::size_t> open_requests_;
+  Instant next_push_, next_warning_;
   std::function<void()> go_;
   io::Timer late_timer_, patience_;
   std::uint64_t last_id_ = 0;

@@ -40,7 +40,7 @@ Daemon::Daemon(io::Loop& loop, io::Root root)
     : loop_(loop),
       root_(std::move(root)),
       store_(root_.cib_file()),
-      journal_(std::make_shared<EventLogWriter>(fmt::format("{}/{}", root_.state_dir(), events::file_name))),
+      event_log_(loop, fmt::format("{}/{}", root_.state_dir(), events::file_name)),
       clients_(
           loop, [this](controller::Input input) { feed(std::move(input)); }, [this] { return controller_.snapshot(); }),
       alerts_(loop, root_),
@@ -63,7 +63,7 @@ void Daemon::start() {
     log::write(Level::warning, msg::resmgrd::native_ipaddr2_missing(native));
   auto stored = store_.load();
   log::write(stored.notes);
-  if (auto text = io::read_file(root_.cib_file())) journal_->record_configuration(std::move(*text), {});
+  if (auto text = io::read_file(root_.cib_file())) event_log_.set_baseline(std::move(*text));
   controller::Started started;
   started.cib = std::move(stored.cib);
   started.lineage = stored.lineage;
@@ -176,7 +176,7 @@ void Daemon::perform(controller::Output& output) {
     log::write(Level::error, msg::resmgrd::panic_failed(io::errno_text(errno)));
   write_down(output.told, output.change_number);
   if (output.persist) persist(std::move(*output.persist));
-  if (output.remember) remember(*output.remember);
+  if (!output.remember.empty()) remember(output.remember);
   if (output.restart_state)
     if (auto saved = restart_files_.save(*output.restart_state); !saved) log::write(Level::error, saved.error().reason);
   if (output.left_safe_mode) crashes_->reset_count();
@@ -268,23 +268,13 @@ void Daemon::persist(controller::Persist what) {
       [this, job, at = loop_.wall()] {
         auto& write = job->what;
         if (job->error.empty()) {
-          for (auto& earlier : write.superseded) record_configuration(std::move(earlier), at);
-          record_configuration({std::move(write.cib), write.is_single_change, write.change_number}, at);
+          for (auto& earlier : write.superseded) event_log_.add_configuration(std::move(earlier), at);
+          event_log_.add_configuration({std::move(write.cib), write.is_single_change, write.change_number}, at);
         }
-        append_events(write.change_number);
-        feed(controller::Stored{write.ticket, job->error});
+        event_log_.release_events(write.change_number);
+        // Clients that change the configuration faster than the history can record it have to wait.
+        event_log_.when_ready([this, stored = controller::Stored{write.ticket, job->error}] { feed(stored); });
       });
-}
-
-void Daemon::record_configuration(controller::SupersededCib configuration, WallTime at) {
-  append_events(configuration.change_number - 1);
-  // The history is sorted by time when it is merged, so a change must not be dated later than its effects.
-  if (!held_events_.empty()) at.seconds = std::min(at.seconds, held_events_.front().second.at.seconds);
-  loop_.offload(
-      [journal = journal_, configuration = std::move(configuration), at]() mutable {
-        journal->record_configuration(std::move(configuration.cib), at, configuration.is_single_change);
-      },
-      [] {}, io::Loop::Helping::configuration);
 }
 
 /// What an administrator will ask for later: `relevo history`.
@@ -292,37 +282,28 @@ void Daemon::write_down(const std::vector<controller::Told>& told, std::uint64_t
   if (told.empty()) return;
   const auto now_ms = to_ms(std::chrono::system_clock::now().time_since_epoch());
   for (const auto& one : told) {
-    auto& entry = held_events_.emplace_back(change_number, events::event_entry({now_ms / 1000}, {one.message})).second;
+    auto entry = events::event_entry({now_ms / 1000}, {one.message});
     entry.ms = now_ms % 1000;
     entry.event_id = one.mark;
     entry.duration_ms = one.took.count();
     entry.placement_reason = one.choice;
     if (!one.by_all) entry.origin = node_name_.empty() ? host_name() : node_name_;
+    event_log_.add_event(std::move(entry), change_number);
   }
-  append_events(recorded_change_);
+  event_log_.release_events();
 }
 
-/// Appends the events that happened up to that configuration. A change enters the history only when it is on disk, so
-/// later events are held: they must not overtake their cause.
-void Daemon::append_events(std::uint64_t change_number) {
-  recorded_change_ = std::max(recorded_change_, change_number);
-  std::vector<events::Entry> entries;
-  for (; !held_events_.empty() && held_events_.front().first <= recorded_change_; held_events_.pop_front())
-    entries.push_back(std::move(held_events_.front().second));
-  if (entries.empty()) return;
-  loop_.offload(
-      [journal = journal_, entries = std::move(entries)] {
-        for (const auto& entry : entries) journal->add(entry);
-      },
-      [] {}, io::Loop::Helping::configuration);
+void Daemon::merge_actives() {
+  if (auto merged = actives_.merge(); !merged) log::write(Level::error, merged.error().reason);
 }
 
-void Daemon::remember(const std::vector<executor::Operation>& actives) {
-  if (auto saved = save_actives(actives_path(root_), {node_name_, actives}); !saved)
-    log::write(Level::error, saved.error().reason);
+void Daemon::remember(const controller::ActiveChanges& changes) {
+  constexpr auto merge_delay = std::chrono::milliseconds(500);
+  const bool is_merge_scheduled = actives_.needs_merge();
+  if (auto saved = actives_.save(node_name_, changes); !saved) log::write(Level::error, saved.error().reason);
+  if (!is_merge_scheduled && actives_.needs_merge()) merge_timer_.after(merge_delay, [this] { merge_actives(); });
   if (!leases_) return;
-  std::vector<std::string> resources;
-  for (const auto& operation : actives) resources.push_back(operation.resource);
+  auto resources = actives_.resources();
   lease_backup_->set_resources(resources);
   route_watch_->set_resources(resources);
   leases_->set_resources(std::move(resources));
@@ -330,7 +311,8 @@ void Daemon::remember(const std::vector<executor::Operation>& actives) {
 
 void Daemon::finish() {
   ending_ = true;
-  if (!held_events_.empty()) append_events(held_events_.back().first);
+  event_log_.release_events(UINT64_MAX);
+  merge_actives();
   restart_files_.clear();
   clients_.close();
   // What was handed to the membership daemon and to clients still has to leave this process.

@@ -14,6 +14,7 @@
 #include "common/io/root.hpp"
 #include "membership/client/client.hpp"
 #include "resmgr/controller/controller.hpp"
+#include "resmgr/daemon/actives_journal.hpp"
 #include "resmgr/daemon/address_announcer.hpp"
 #include "resmgr/daemon/agent_records.hpp"
 #include "resmgr/daemon/agent_runner.hpp"
@@ -21,7 +22,7 @@
 #include "resmgr/daemon/cib_store.hpp"
 #include "resmgr/daemon/clients.hpp"
 #include "resmgr/daemon/crash_recorder.hpp"
-#include "resmgr/daemon/event_log_writer.hpp"
+#include "resmgr/daemon/event_log_queue.hpp"
 #include "resmgr/daemon/lease_backup.hpp"
 #include "resmgr/daemon/lease_keeper.hpp"
 #include "resmgr/daemon/link_watch.hpp"
@@ -72,9 +73,8 @@ class Daemon {
   void perform_watchdog(const controller::Output& output);
   void persist(controller::Persist what);
   void write_down(const std::vector<controller::Told>& told, std::uint64_t change_number);
-  void record_configuration(controller::SupersededCib configuration, WallTime at);
-  void append_events(std::uint64_t change_number);
-  void remember(const std::vector<executor::Operation>& actives);
+  void remember(const controller::ActiveChanges& changes);
+  void merge_actives();
   void make_executor(const std::string& node_name, const std::string& node_id);
   void finish();
   void on_links(const controller::LinksUp& up);
@@ -84,13 +84,12 @@ class Daemon {
   io::Root root_;
   std::function<void(const std::string&)> on_state_ = [](const std::string&) {};
   CibStore store_;
-  std::shared_ptr<EventLogWriter> journal_;
-  /// Events for the history, each with the number of the configuration that must be recorded first.
-  std::deque<std::pair<std::uint64_t, events::Entry>> held_events_;
-  std::uint64_t recorded_change_ = 0;
+  EventLogQueue event_log_;
   controller::Controller controller_;
   Clients clients_;
   std::unique_ptr<membership::Client> membership_;
+  ActivesJournal actives_{actives_path(root_)};
+  io::Timer merge_timer_{loop_};
   RestartFiles restart_files_{root_};
   AgentRecords agent_records_{restart_files_.agents_directory()};
   std::unique_ptr<OrphanedAgents> orphans_;

@@ -13,6 +13,12 @@ namespace {
 /// Trimming reads the whole file. It is first tried at 4 MiB, and then after each further 512 KiB.
 constexpr std::size_t first_trim_size = 4U << 20, trim_size_step = 512U << 10;
 
+std::optional<events::ConfigurationSummary> summarize(const std::string& cib) {
+  auto document = cib::Document::parse(cib);
+  if (!document) return std::nullopt;
+  return events::ConfigurationSummary(std::move(*document));
+}
+
 }  // namespace
 
 EventLogWriter::EventLogWriter(std::string path) : path_(std::move(path)), next_trim_size_(first_trim_size) {}
@@ -20,9 +26,10 @@ EventLogWriter::EventLogWriter(std::string path) : path_(std::move(path)), next_
 void EventLogWriter::record_configuration(std::string cib, WallTime at, bool is_single_change) {
   const auto before = std::exchange(last_, std::move(cib));
   if (before.empty() || before == last_) return;
-  const auto old_document = cib::Document::parse(before), new_document = cib::Document::parse(last_);
-  if (!old_document || !new_document) return;
-  auto entry = events::change_entry(*old_document, *new_document, is_single_change);
+  const auto old_summary = last_summary_ ? std::move(last_summary_) : summarize(before);
+  last_summary_ = summarize(last_);
+  if (!old_summary || !last_summary_) return;
+  auto entry = events::change_entry(*old_summary, *last_summary_, is_single_change);
   entry.at = at;
   if (entry.from_version != entry.version || entry.digest_before != entry.digest_after) add(entry);
 }

@@ -3,9 +3,10 @@
 #pragma once
 
 #include <cstddef>
+#include <optional>
 #include <string>
 
-#include "resmgr/events/log/event_log.hpp"
+#include "resmgr/events/log/configuration_summary.hpp"
 
 namespace relevo::resmgr {
 
@@ -22,8 +23,9 @@ class EventLogWriter {
 
  private:
   std::string path_;
-  std::string last_;            ///< the previous configuration; empty if it is not known yet
-  std::size_t next_trim_size_;  ///< the file size at which old entries are next removed
+  std::string last_;  ///< the previous configuration; empty if it is not known yet
+  std::optional<events::ConfigurationSummary> last_summary_;  ///< of `last_`, once a change has needed it
+  std::size_t next_trim_size_;                                ///< the file size at which old entries are next removed
 };
 
 }  // namespace relevo::resmgr

@@ -238,9 +238,8 @@ void LeaseKeeper::set_extension(Duration extension) {
 }
 
 void LeaseKeeper::set_resources(std::vector<std::string> resources) {
-  const auto gone = [&](const std::string& name) {
-    return std::find(resources.begin(), resources.end(), name) == resources.end();
-  };
+  if (!std::ranges::is_sorted(resources)) std::ranges::sort(resources);
+  const auto gone = [&](const std::string& name) { return !std::ranges::binary_search(resources, name); };
   std::erase_if(impl_->lost, gone);
   std::erase_if(impl_->renewed, [&](const auto& entry) { return gone(entry.first); });
   std::erase_if(impl_->seen, [&](const auto& entry) { return gone(entry.first); });

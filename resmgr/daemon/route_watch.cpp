@@ -2,6 +2,7 @@
 #include "resmgr/daemon/route_watch.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "common/log/log.hpp"
@@ -21,9 +22,11 @@ RouteWatch::RouteWatch(io::Loop& loop, std::string agent, std::string record_dir
 
 void RouteWatch::set_resources(const std::vector<std::string>& resources) {
   auto sorted = resources;
-  std::ranges::sort(sorted);
-  for (const auto& resource : sorted) {
-    if (std::ranges::binary_search(resources_, resource) || !net::read_lease(record_dir_, resource)) continue;
+  if (!std::ranges::is_sorted(sorted)) std::ranges::sort(sorted);
+  std::vector<std::string> added;
+  std::ranges::set_difference(sorted, resources_, std::back_inserter(added));
+  for (const auto& resource : added) {
+    if (!net::read_lease(record_dir_, resource)) continue;
     must_check_all_ = true;
     schedule_check();
   }

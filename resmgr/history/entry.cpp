@@ -67,8 +67,15 @@ bool Entry::is_unexpected_result() const {
 }
 
 void Entry::write(const EntryValues& values) {
-  const auto set = [this](std::string_view name, std::string_view value) { xml::set_attribute(element_, name, value); };
-  const auto set_number = [&set](std::string_view name, std::int64_t value) { set(name, std::to_string(value)); };
+  // A new entry has only its ID, so its attributes need not be searched. A sync writes thousands of new entries.
+  const bool is_new = element_.first_attribute() == element_.last_attribute() && element_.attribute("id");
+  const auto set = [this, is_new](const char* name, std::string_view value) {
+    if (is_new)
+      element_.append_attribute(name).set_value(std::string(value).c_str());
+    else
+      xml::set_attribute(element_, name, value);
+  };
+  const auto set_number = [&set](const char* name, std::int64_t value) { set(name, std::to_string(value)); };
   const auto status_number = static_cast<int>(values.status);
   set("operation_key", operation_key(values.resource, values.task, values.interval));
   set("operation", values.task);
@@ -88,7 +95,7 @@ void Entry::write(const EntryValues& values) {
   if (values.migrate_source) set("migrate_source", *values.migrate_source);
   if (values.migrate_target) set("migrate_target", *values.migrate_target);
   for (const auto* name : {"op-force-restart", "op-restart-digest", "op-secure-params", "op-secure-digest"})
-    element_.remove_attribute(name);
+    if (!is_new) element_.remove_attribute(name);
   if (values.digest) set("op-digest", *values.digest);
 }
 

@@ -81,33 +81,30 @@ void ChangeHandler::offload(std::function<T()> work, std::function<void(T)> done
                          planning_worker);
 }
 
-void ChangeHandler::fetch_snapshot(std::function<void(Result<std::string>)> done) {
-  cluster_.request({{"op", "snapshot"}}, request_timeout, [done = std::move(done)](Result<json> answer) {
-    if (!answer) return done(pass(answer.error()));
-    done(resmgr::write_json(answer->value("snapshot", json::object())));
-  });
+void ChangeHandler::fetch_snapshot(std::function<void(Result<resmgr::Snapshot>)> done) {
+  cluster_.snapshot(request_timeout, std::move(done));
 }
 
 void ChangeHandler::prepare(ChangeRequest request, const std::string& address, OnPlanned done) {
   fetch_snapshot(
-      [=, this, request = std::move(request), done = std::move(done)](const Result<std::string>& snapshot_json) {
-        if (!snapshot_json) return done(pass(snapshot_json.error()));
+      [=, this, request = std::move(request), done = std::move(done)](const Result<resmgr::Snapshot>& snapshot) {
+        if (!snapshot) return done(pass(snapshot.error()));
         // Only an undo needs the newest history entries. Other changes use the cached history.
-        if (request.action != "undo") return plan_with(request, *snapshot_json, publisher_.journal(), address, done);
+        if (request.action != "undo") return plan_with(request, *snapshot, publisher_.journal(), address, done);
         services_.history([=, this, alive = std::weak_ptr(alive_)](std::string journal) {
           if (alive.expired()) return;
-          plan_with(request, *snapshot_json, std::make_shared<const std::string>(std::move(journal)), address, done);
+          plan_with(request, *snapshot, std::make_shared<const std::string>(std::move(journal)), address, done);
         });
       });
 }
 
-void ChangeHandler::plan_with(const ChangeRequest& request, const std::string& snapshot_json, const SharedText& journal,
+void ChangeHandler::plan_with(const ChangeRequest& request, const resmgr::Snapshot& snapshot, const SharedText& journal,
                               const std::string& address, const OnPlanned& done) {
   const auto& certificate = services_.shared_store().get("web/certificate");
   const auto certificate_names =
       certificate.is_object() ? texts_of(certificate.value("names", json())) : std::vector<std::string>();
   const auto work = [=, load_metadata = agents_, root = services_.root, now = services_.loop.wall()]() -> JobResult {
-    auto parsed = parse_snapshot(snapshot_json);
+    auto parsed = parse_snapshot(snapshot);
     if (!parsed) return pass(parsed.error());
     const auto local = io::local_time(now);
     const auto history = journal ? events::decode(*journal) : std::vector<events::Entry>();
@@ -240,9 +237,8 @@ void ChangeHandler::apply_second_step(const std::string& user, const ChangeReque
     // Removing the constraint too early would cancel the move. For a deletion, second_step() checks the resource state.
     if (!idle && request.action == "move")
       return log_unfinished(request, msg::api::log_wait_failed(idle.error().reason));
-    fetch_snapshot([=, this](const Result<std::string>& snapshot_json) {
-      auto parsed =
-          snapshot_json ? parse_snapshot(*snapshot_json) : Result<ParsedSnapshot>(pass(snapshot_json.error()));
+    fetch_snapshot([=, this](const Result<resmgr::Snapshot>& snapshot) {
+      auto parsed = snapshot ? parse_snapshot(*snapshot) : Result<ParsedSnapshot>(pass(snapshot.error()));
       if (!parsed) return log_unfinished(request, parsed.error().reason);
       const auto read = std::make_shared<const cib::Document>(std::move(parsed->document));
       auto operations = second_step(request, *read, io::local_time(services_.loop.wall()));
@@ -280,8 +276,8 @@ void ChangeHandler::send(const std::string& user, const cib::ClientName& client,
     };
     // Only a refusal can be a conflict. After a timeout, for example, the change may have been applied.
     if (!guarded->may_be_conflict(answer.error())) return report_refusal();
-    fetch_snapshot([=](const Result<std::string>& snapshot_json) {
-      const auto current = snapshot_json.and_then(parse_snapshot);
+    fetch_snapshot([=](const Result<resmgr::Snapshot>& snapshot) {
+      const auto current = snapshot.and_then(parse_snapshot);
       if (current && guarded->conflicts_with(current->document)) return on_conflict();
       report_refusal();
     });
@@ -290,10 +286,10 @@ void ChangeHandler::send(const std::string& user, const cib::ClientName& client,
 }
 
 void ChangeHandler::respond_with_query(const ResponseChannel& channel, Query query) {
-  fetch_snapshot([=, this, query = std::move(query)](const Result<std::string>& snapshot_json) {
-    if (!snapshot_json) return channel.answer(error_response(snapshot_json.error()));
-    answer_without_cluster(channel, [snapshot_json = *snapshot_json, query]() -> Result<json> {
-      const auto parsed = parse_snapshot(snapshot_json);
+  fetch_snapshot([=, this, query = std::move(query)](const Result<resmgr::Snapshot>& snapshot) {
+    if (!snapshot) return channel.answer(error_response(snapshot.error()));
+    answer_without_cluster(channel, [snapshot = *snapshot, query]() -> Result<json> {
+      const auto parsed = parse_snapshot(snapshot);
       return parsed ? query(*parsed) : pass(parsed.error());
     });
   });
@@ -307,22 +303,26 @@ void ChangeHandler::answer_without_cluster(const ResponseChannel& channel, std::
 
 void ChangeHandler::build_events(std::shared_ptr<const std::string> journal, const EventRange& range,
                                  std::function<void(const json&)> done) {
-  const auto work = [journal = std::move(journal), range, load_metadata = agents_, snapshot_json = cluster_.latest(),
-                     root = services_.root] {
-    const auto parsed =
-        snapshot_json ? parse_snapshot(*snapshot_json) : Result<ParsedSnapshot>(fail(msg::api::cluster_not_running()));
-    const auto history = events::decode(*journal);
-    return events_of(history, range, detection_time(root),
-                     session::secrets_in(load_metadata, parsed ? &parsed->document : nullptr, history));
+  const auto build = [this, journal = std::move(journal), range,
+                      done = std::move(done)](const Result<resmgr::Snapshot>& snapshot) {
+    const auto work = [journal, range, load_metadata = agents_, snapshot, root = services_.root] {
+      const auto parsed = snapshot.and_then(parse_snapshot);
+      const auto history = events::decode(*journal);
+      return events_of(history, range, detection_time(root),
+                       session::secrets_in(load_metadata, parsed ? &parsed->document : nullptr, history));
+    };
+    offload<json>(work, [done](const json& events) { done(events); });
   };
-  offload<json>(work, [done = std::move(done)](const json& events) { done(events); });
+  // The configuration tells which parameters are secret.
+  if (const auto latest = publisher_.latest_snapshot()) return build(*latest);
+  fetch_snapshot(build);
 }
 
 void ChangeHandler::respond_with_status_text(const ResponseChannel& channel) {
-  fetch_snapshot([=, this](const Result<std::string>& snapshot_json) {
-    if (!snapshot_json) return channel.answer(error_response(snapshot_json.error()));
-    const auto work = [snapshot_json = *snapshot_json, now = services_.loop.wall()]() -> Result<std::string> {
-      const auto parsed = parse_snapshot(snapshot_json);
+  fetch_snapshot([=, this](const Result<resmgr::Snapshot>& snapshot) {
+    if (!snapshot) return channel.answer(error_response(snapshot.error()));
+    const auto work = [snapshot = *snapshot, now = services_.loop.wall()]() -> Result<std::string> {
+      const auto parsed = parse_snapshot(snapshot);
       if (!parsed) return pass(parsed.error());
       const auto cluster = status::build(parsed->document, parsed->snapshot, io::local_time(now));
       return cluster ? Result<std::string>(status::render(*cluster, {})) : pass(cluster.error());

@@ -55,7 +55,7 @@ class ChangeHandler {
 
  private:
   /// Requests a new snapshot from the resource manager.
-  void fetch_snapshot(std::function<void(Result<std::string>)> done);
+  void fetch_snapshot(std::function<void(Result<resmgr::Snapshot>)> done);
   template <class T>
   void offload(std::function<T()> work, std::function<void(T)> done);
   struct Job;
@@ -63,7 +63,7 @@ class ChangeHandler {
   using OnPlanned = std::function<void(JobResult)>;
   /// Plans a change against a new snapshot.
   void prepare(ChangeRequest request, const std::string& address, OnPlanned done);
-  void plan_with(const ChangeRequest& request, const std::string& snapshot_json, const SharedText& journal,
+  void plan_with(const ChangeRequest& request, const resmgr::Snapshot& snapshot, const SharedText& journal,
                  const std::string& address, const OnPlanned& done);
   /// Returns whether the caller may see and apply a planned change. If not, it also sends the error response.
   bool check_planned(const AuthenticatedUser& caller, const ResponseChannel& channel, const JobResult& job);

@@ -31,6 +31,7 @@ StatePublisher::StatePublisher(const DaemonServices& services, Authenticator& au
       authenticator_(authenticator),
       build_events_(std::move(build_events)),
       serializer_(std::make_shared<StateSerializer>(services.root, services.host)),
+      requests_(services.loop, services.root.resmgr_socket()),
       resmgr_(services.loop, services.root.resmgr_socket(), [this] { on_change(); }),
       rebuild_timer_(services.loop),
       heartbeat_timer_(services.loop),
@@ -96,9 +97,9 @@ void StatePublisher::rebuild() {
   const auto new_state = std::make_shared<json>();
   const auto is_idle = std::make_shared<bool>();
   services_.loop.offload(
-      [new_state, is_idle, serializer = serializer_, snapshot_json = resmgr_.latest(), journal = journal_,
+      [new_state, is_idle, serializer = serializer_, snapshot = resmgr_.latest(), journal = journal_,
        now = services_.loop.wall()] {
-        *new_state = serializer->serialize(snapshot_json, journal, now);
+        *new_state = serializer->serialize(snapshot, journal, now);
         *is_idle = serializer->is_idle();
       },
       [this, new_state, is_idle, alive = std::weak_ptr(alive_)] {
@@ -113,9 +114,9 @@ void StatePublisher::rebuild() {
 void StatePublisher::update_forecast() {
   const auto new_state = std::make_shared<json>();
   services_.loop.offload(
-      [new_state, serializer = serializer_, snapshot_json = resmgr_.latest(), journal = journal_,
+      [new_state, serializer = serializer_, snapshot = resmgr_.latest(), journal = journal_,
        now = services_.loop.wall()] {
-        if (serializer->update_forecast(now)) *new_state = serializer->serialize(snapshot_json, journal, now);
+        if (serializer->update_forecast(now)) *new_state = serializer->serialize(snapshot, journal, now);
       },
       [this, new_state, alive = std::weak_ptr(alive_)] {
         if (alive.expired()) return;
@@ -172,7 +173,7 @@ json StatePublisher::state_without_events() const {
 }
 
 void StatePublisher::get_state(Done done) {
-  resmgr_.reconnect_now();
+  resmgr_.renew();
   if (!has_changed_ && !is_busy_ && resmgr_.latest()) return done(state_without_events());
   has_changed_ = true;
   pending_requests_.push_back(std::move(done));
@@ -198,7 +199,7 @@ void StatePublisher::stream(const AuthenticatedUser& caller, const ResponseChann
   if (std::count_if(streams_.begin(), streams_.end(), is_same_user) >=
       static_cast<std::ptrdiff_t>(max_streams_per_user))
     return channel.answer(error_response(429, "too_many_pages", msg::api::too_many_streams(max_streams_per_user)));
-  resmgr_.reconnect_now();
+  resmgr_.renew();
   channel.begin({200, common_headers("text/event-stream"), ""});
   if (streams_.empty()) {
     heartbeat_timer_.after(heartbeat_interval, [this] { send_heartbeat(); });
@@ -221,6 +222,7 @@ void StatePublisher::send_heartbeat() {
     if (!streams_.empty()) read_links();
   }
   if (streams_.empty()) return;
+  resmgr_.renew();
   heartbeat_timer_.after(heartbeat_interval, [this] { send_heartbeat(); });
 }
 

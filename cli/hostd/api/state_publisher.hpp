@@ -13,6 +13,7 @@
 
 #include "cli/hostd/api/authenticator.hpp"
 #include "cli/hostd/api/resmgr_connection.hpp"
+#include "cli/hostd/api/resmgr_subscription.hpp"
 #include "cli/hostd/api/response_channel.hpp"
 #include "cli/hostd/api/state_serializer.hpp"
 
@@ -26,7 +27,9 @@ class StatePublisher {
   StatePublisher(const DaemonServices& services, Authenticator& authenticator,
                  std::function<void(SharedText journal, Done done)> build_events);
 
-  [[nodiscard]] ResmgrConnection& cluster() { return resmgr_; }
+  [[nodiscard]] ResmgrConnection& cluster() { return requests_; }
+  /// Returns the latest snapshot, or null if no client is watching or the cluster is not running.
+  [[nodiscard]] std::shared_ptr<const resmgr::Snapshot> latest_snapshot() const { return resmgr_.latest(); }
   /// Returns the event history as it was last read, or null if no client has needed it yet.
   [[nodiscard]] const SharedText& journal() const { return journal_; }
   /// Calls `done` with the current state, including the failover forecast but not the events.
@@ -74,7 +77,8 @@ class StatePublisher {
   Authenticator& authenticator_;
   const std::function<void(SharedText journal, Done done)> build_events_;
   std::shared_ptr<StateSerializer> serializer_;
-  ResmgrConnection resmgr_;
+  ResmgrConnection requests_;
+  ResmgrSubscription resmgr_;
   io::Timer rebuild_timer_, heartbeat_timer_, journal_timer_;
   SharedText journal_;
   std::size_t journal_reads_ = 0;  ///< the number of reads since the last snapshot

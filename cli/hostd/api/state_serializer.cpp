@@ -43,19 +43,18 @@ Duration detection_time(const io::Root& root) {
   return config ? config->totem.link_timeout - config->totem.heartbeat / 2 : Duration{};
 }
 
-Result<ParsedSnapshot> parse_snapshot(const std::string& snapshot_json) {
-  const auto json = resmgr::read_json(snapshot_json);
-  if (!json) return pass(json.error());
-  ParsedSnapshot parsed{resmgr::snapshot_from(*json), {}};
+Result<ParsedSnapshot> parse_snapshot(const resmgr::Snapshot& snapshot) {
+  ParsedSnapshot parsed{snapshot, {}};
   auto document = cib::Document::parse(parsed.snapshot.cib);
   if (!document) return in_context(document.error(), msg::api::cluster_cib());
   parsed.document = std::move(*document);
   return parsed;
 }
 
-nlohmann::json StateSerializer::serialize(const SharedText& snapshot_json, const SharedText& journal, WallTime now) {
-  auto parsed = snapshot_json ? parse_snapshot(*snapshot_json)
-                              : Result<ParsedSnapshot>(fail(ErrorKind::not_connected, msg::api::cluster_not_running()));
+nlohmann::json StateSerializer::serialize(const std::shared_ptr<const resmgr::Snapshot>& snapshot,
+                                          const SharedText& journal, WallTime now) {
+  auto parsed = snapshot ? parse_snapshot(*snapshot)
+                         : Result<ParsedSnapshot>(fail(ErrorKind::not_connected, msg::api::cluster_not_running()));
   if (!parsed) {
     parsed_.reset();
     return state_without_cluster(host_, now, has_cluster());

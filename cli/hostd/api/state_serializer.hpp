@@ -23,8 +23,8 @@ struct ParsedSnapshot {
   resmgr::Snapshot snapshot;
   cib::Document document;
 };
-/// Parses a snapshot from its JSON text.
-Result<ParsedSnapshot> parse_snapshot(const std::string& snapshot_json);
+/// Parses the CIB of a snapshot.
+Result<ParsedSnapshot> parse_snapshot(const resmgr::Snapshot& snapshot);
 
 /// Returns the average time from a node failure to its detection, based on the timers in the local configuration.
 [[nodiscard]] Duration detection_time(const io::Root& root);
@@ -34,9 +34,10 @@ class StateSerializer {
  public:
   StateSerializer(io::Root root, std::string host) : root_(std::move(root)), host_(std::move(host)) {}
 
-  /// Returns the state. `snapshot_json` is the snapshot, or null while the cluster is not running on this host.
+  /// Returns the state. `snapshot` is null while the cluster is not running on this host.
   /// `journal` is the event history, or null if it has not been read yet.
-  [[nodiscard]] nlohmann::json serialize(const SharedText& snapshot_json, const SharedText& journal, WallTime now);
+  [[nodiscard]] nlohmann::json serialize(const std::shared_ptr<const resmgr::Snapshot>& snapshot,
+                                         const SharedText& journal, WallTime now);
   /// Updates the failover forecast from the snapshot of the last serialize(). Does nothing during a transition, because
   /// the result would soon be outdated. Returns true if the forecast changed, so that serialize() must run again.
   [[nodiscard]] bool update_forecast(WallTime now);

@@ -297,23 +297,23 @@ void PcsdHandler::remove_nodes(const std::vector<std::string>& names, const Resp
 }
 
 void PcsdHandler::get_node_status(const Respond& respond) {
-  if (!resmgr_)
-    resmgr_ = std::make_unique<api::ResmgrConnection>(services_.loop, services_.root.resmgr_socket(), [] {});
-  const auto snapshot_json = resmgr_->latest();
-  const auto flags = std::make_shared<json>(node_flags(nullptr));
-  if (!snapshot_json) return respond(json_response(*flags));
-  services_.loop.offload(
-      [snapshot_json, flags, now = services_.loop.wall()] {
-        const auto parsed = api::parse_snapshot(*snapshot_json);
-        const auto cluster =
-            parsed ? status::build(parsed->document, parsed->snapshot, io::local_time(now)) : pass(parsed.error());
-        if (!cluster) return;
-        const auto local_node = std::find_if(cluster->nodes.begin(), cluster->nodes.end(), [&](const auto& node) {
-          return node.name == parsed->snapshot.local_node;
-        });
-        if (local_node != cluster->nodes.end()) *flags = node_flags(&*local_node);
-      },
-      [flags, respond] { respond(json_response(*flags)); }, io::Loop::Helping::configuration);
+  if (!resmgr_) resmgr_ = std::make_unique<api::ResmgrConnection>(services_.loop, services_.root.resmgr_socket());
+  resmgr_->snapshot(5s, [this, respond](Result<resmgr::Snapshot> snapshot) {
+    const auto flags = std::make_shared<json>(node_flags(nullptr));
+    if (!snapshot) return respond(json_response(*flags));
+    services_.loop.offload(
+        [current = std::move(*snapshot), flags, now = services_.loop.wall()] {
+          const auto parsed = api::parse_snapshot(current);
+          const auto cluster =
+              parsed ? status::build(parsed->document, parsed->snapshot, io::local_time(now)) : pass(parsed.error());
+          if (!cluster) return;
+          const auto local_node = std::find_if(cluster->nodes.begin(), cluster->nodes.end(), [&](const auto& node) {
+            return node.name == parsed->snapshot.local_node;
+          });
+          if (local_node != cluster->nodes.end()) *flags = node_flags(&*local_node);
+        },
+        [flags, respond] { respond(json_response(*flags)); }, io::Loop::Helping::configuration);
+  });
 }
 
 }  // namespace relevo::cli::hostd::pcsd

@@ -156,6 +156,20 @@ void Leader::on_pause(const Replica& replica, Instant last_step, Instant now) {
   }
 }
 
+Duration Leader::batching_time() const {
+  constexpr std::size_t large_cluster = 200;
+  constexpr auto per_resource = std::chrono::microseconds(75);
+  if (planned_resources_ < large_cluster) return Duration::zero();
+  return per_resource * static_cast<std::int64_t>(planned_resources_);
+}
+
+void Leader::on_configuration_change(Instant now) {
+  if (batching_time() == Duration::zero())
+    dirty_ = true;
+  else if (!changes_due_)
+    changes_due_ = now + batching_time();
+}
+
 void Leader::on_declared_lost(NodeId node) {
   absent_.erase(node);
   dirty_ = true;
@@ -202,9 +216,8 @@ bool Leader::is_unordered(const executor::Operation& operation, const std::strin
 /// A stop or a change of role ends recurring operations without a word: one that was still on its way gives no result
 /// any more.
 void Leader::drop_recurring(const std::string& resource, const std::string& node) {
-  for (const auto& firing : engine_.in_flight()) {
+  for (const auto& firing : engine_.recurring_in_flight(resource, node)) {
     const auto& action = firing.action;
-    if (action.resource != resource || action.node != node || action.interval.count() == 0) continue;
     engine_.on_result(resource, node, action.task, action.interval, 1, false);
     dirty_ = true;
   }
@@ -283,15 +296,20 @@ Leader::Duties Leader::perform(const Replica& replica, Instant now, WallTime wal
   // A plan for a lost node stops whatever depends on its resources, so none is made while that node may still return.
   // Nor is one made from a CIB that lacks requests under way: it could promote a second instance.
   const bool is_waiting = !suspects(replica, now).empty();
+  if (changes_due_ && now >= *changes_due_) {
+    dirty_ = true;
+    changes_due_.reset();
+  }
   if (acting && !is_waiting && unordered_.empty() && (dirty_ || finished)) plan(replica, now, wall, duties);
-  if (acting && !is_waiting && !dirty_) fire(replica, now, wall, duties);
+  // The running plan does not know the changes that are being collected, so it fires nothing more.
+  if (acting && !is_waiting && !dirty_ && !changes_due_) fire(replica, now, wall, duties);
   if (!acting) engine_.clear();
   tell_idle(replica, acting, duties);
   return duties;
 }
 
 void Leader::tell_idle(const Replica& replica, bool acting, Duties& duties) {
-  const bool settled = acting ? !dirty_ && !later_ && !fired_ : !replica.quorum().quorate;
+  const bool settled = acting ? !dirty_ && !changes_due_ && !later_ && !fired_ : !replica.quorum().quorate;
   if (!settled || !guarded_before_.empty() || replica.is_idle() || idle_told_ == replica.position()) return;
   if (engine_.state() == transition::State::running || replica.has_pending()) return;
   idle_told_ = replica.position();
@@ -300,7 +318,8 @@ void Leader::tell_idle(const Replica& replica, bool acting, Duties& duties) {
 }
 
 void Leader::plan(const Replica& replica, Instant now, WallTime wall, Duties& duties) {
-  const bool nothing_happened = !std::exchange(dirty_, false);
+  const bool nothing_happened = !std::exchange(dirty_, false) && !changes_due_;
+  changes_due_.reset();
   later_.reset();
   fired_ = false;
   if (!nothing_happened)
@@ -309,7 +328,7 @@ void Leader::plan(const Replica& replica, Instant now, WallTime wall, Duties& du
   planner::PlanOptions options;
   options.holds = holds(replica, true, now);
   options.utc_offset = utc_offset_;
-  const auto plan = planner::plan(replica.cib(), wall, options);
+  auto plan = planner::plan(replica.cib(), wall, options);
   if (!plan) {
     duties.notes.push_back(Note{Level::error, msg::event::plan_failed(plan.error().reason)});
     return;
@@ -317,7 +336,7 @@ void Leader::plan(const Replica& replica, Instant now, WallTime wall, Duties& du
   for (const auto& [resource, until] : refused_) on_change(now, until - now);
   replan_after_fence_delays(*plan, delayed_fences(replica, true, now), now);
   duties.planned = activations_of(*plan);
-  engine_.set_plan(*plan, limits_of(plan->limits), nothing_happened);
+  planned_resources_ = plan->placements.size();
   tell_plan(*plan, duties);
   auto next_look = plan->limits.recheck_interval;
   if (plan->recheck_at) {
@@ -326,6 +345,8 @@ void Leader::plan(const Replica& replica, Instant now, WallTime wall, Duties& du
   }
   constexpr std::chrono::milliseconds longest = std::chrono::days(365);  // an Instant ends after 292
   recheck_ = next_look.count() > 0 ? std::optional(now + std::min(next_look, longest)) : std::nullopt;
+  const auto limits = limits_of(plan->limits);
+  engine_.set_plan(std::move(*plan), limits, nothing_happened);
 }
 
 model::Holds Leader::holds(const Replica& replica, bool is_dc, Instant now) const {
@@ -414,6 +435,7 @@ std::optional<Instant> Leader::next_deadline() const {
   };
   earlier(recheck_);
   earlier(later_);
+  earlier(changes_due_);
   earlier(engine_.next_deadline());
   return next;
 }

@@ -41,6 +41,11 @@ class Leader {
   void on_change() { dirty_ = true; }
   /// The same, but it waits for what else changes within `delay`.
   void on_change(Instant now, Duration delay) { later_ = std::min(later_.value_or(now + delay), now + delay); }
+  /// The configuration has changed. The next plan waits for batching_time(), unless a failure needs one earlier.
+  void on_configuration_change(Instant now);
+  /// Returns how long the DC collects configuration changes for one plan. It is zero for a small cluster. In a large
+  /// one, planning at once would delay the acknowledgment of each change.
+  [[nodiscard]] Duration batching_time() const;
   /// Rules with hours may say something else then.
   void set_utc_offset(std::chrono::seconds offset) {
     if (std::exchange(utc_offset_, offset) != offset) dirty_ = true;
@@ -134,6 +139,8 @@ class Leader {
   std::optional<Instant> timer_;    ///< a guard or a grace runs out
   std::optional<Instant> recheck_;  ///< the plan's own
   std::optional<Instant> later_;    ///< a change that can wait is planned for
+  std::optional<Instant> changes_due_;  ///< the collected configuration changes are planned for
+  std::size_t planned_resources_ = 0;   ///< the size of the last plan
   std::optional<std::uint64_t> idle_told_;
   std::set<UserMessage> told_;  ///< what the last plan said
 };

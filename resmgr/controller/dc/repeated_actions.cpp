@@ -15,22 +15,31 @@ void RepeatedActions::on_fired(const planner::Action& action) {
   } else if (action.task != "monitor") {
     // In a large clone, an instance is legitimately notified once for each of the others. Any real action on the clone
     // is progress, so it resets the notification counts.
-    std::erase_if(counts_, [&](const auto& entry) {
-      return entry.first.resource == action.resource && entry.first.task == "notify";
-    });
+    forget(action.resource, /*only_notifications=*/true);
   }
   auto& count = counts_[key];
   count = std::min(count + 1, limit);
+  if (count == limit) at_limit_.insert(std::move(key));
 }
 
-void RepeatedActions::on_failure(const std::string& resource) {
-  std::erase_if(counts_, [&](const auto& entry) { return entry.first.resource == resource; });
+void RepeatedActions::on_failure(const std::string& resource) { forget(resource, /*only_notifications=*/false); }
+
+void RepeatedActions::forget(const std::string& resource, bool only_notifications) {
+  auto entry = counts_.lower_bound({resource, {}, {}, {}, 0});
+  while (entry != counts_.end() && entry->first.resource == resource) {
+    if (only_notifications && entry->first.task != "notify") {
+      ++entry;
+      continue;
+    }
+    at_limit_.erase(entry->first);
+    entry = counts_.erase(entry);
+  }
 }
 
 std::optional<UserMessage> RepeatedActions::repeating() const {
-  const auto found = std::ranges::find_if(counts_, [](const auto& entry) { return entry.second == limit; });
-  if (found == counts_.end()) return std::nullopt;
-  return msg::controller::repeated_action(found->first.task, found->first.resource, found->first.node);
+  if (at_limit_.empty()) return std::nullopt;
+  const Key& first = *at_limit_.begin();
+  return msg::controller::repeated_action(first.task, first.resource, first.node);
 }
 
 }  // namespace relevo::controller

@@ -8,6 +8,7 @@
 #include <compare>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "resmgr/planner/plan.hpp"
@@ -25,7 +26,7 @@ class RepeatedActions {
   /// Forgets a resource's actions. Recovery repeats them, and the status shows the failure.
   void on_failure(const std::string& resource);
   /// Forgets everything, because the cluster is idle or has a new state.
-  void clear() { counts_.clear(); }
+  void clear() { *this = {}; }
   /// Returns one action that has reached the limit, such as "notify of db on node1".
   [[nodiscard]] std::optional<UserMessage> repeating() const;
 
@@ -35,7 +36,10 @@ class RepeatedActions {
     std::chrono::milliseconds::rep interval = 0;
     auto operator<=>(const Key&) const = default;
   };
+  void forget(const std::string& resource, bool only_notifications);
+
   std::map<Key, int> counts_;
+  std::set<Key> at_limit_;
 };
 
 }  // namespace relevo::controller

@@ -30,7 +30,8 @@ struct OtherInstance {
 std::string_view primitive_id(std::string_view instance) { return instance.substr(0, instance.find(':')); }
 
 /// Returns the instances of the requested resource on all other nodes.
-std::vector<OtherInstance> other_instances(const cib::Document& cib, const OpRequest& request) {
+std::vector<OtherInstance> other_instances(HistoryView history, const OpRequest& request) {
+  const auto& cib = history.cib();
   const auto& instance = request.operation.resource;
   const bool fencing = cib::bool_option(cib, "stonith-enabled");
   std::vector<OtherInstance> copies;
@@ -41,9 +42,8 @@ std::vector<OtherInstance> other_instances(const cib::Document& cib, const OpReq
     // Without fencing, the cluster assumes that an absent node runs nothing.
     const auto node_status = standing(cib, uuid);
     if (node_status == Standing::left || (node_status != Standing::member && !fencing)) continue;
-    for (const auto resource : op_history::NodeHistory(state).resources()) {
+    for (const auto resource : history.instances(op_history::NodeHistory(state), primitive_id(instance))) {
       const auto id = resource.id();
-      if (primitive_id(id) != primitive_id(instance)) continue;
       const auto active = op_history::certainly_active(resource);
       if (!active) continue;
       copies.push_back({.node = std::string(node),
@@ -97,12 +97,13 @@ class ResourceSettings {
 
 }  // namespace
 
-std::optional<LimitViolation> find_limit_violation(const cib::Document& cib, const OpRequest& request) {
+std::optional<LimitViolation> find_limit_violation(HistoryView history, const OpRequest& request) {
+  const auto& cib = history.cib();
   const auto& operation = request.operation;
   const bool promotes = operation.task == "promote";
   // Starting a fence device only monitors it, so a second instance is harmless.
   if ((!promotes && operation.task != "start") || operation.klass == "stonith") return std::nullopt;
-  auto copies = other_instances(cib, request);
+  auto copies = other_instances(history, request);
   if (promotes) std::erase_if(copies, [](const OtherInstance& copy) { return !copy.state.promoted; });
   if (copies.empty()) return std::nullopt;
 

@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-#include "resmgr/cib/document.hpp"
+#include "resmgr/controller/replica/history_index.hpp"
 #include "resmgr/controller/replica/messages.hpp"
 
 namespace relevo::controller {
@@ -20,6 +20,6 @@ struct LimitViolation {
 };
 
 /// Returns what the request would conflict with: another instance of a primitive, `clone-max` or `promoted-max`.
-[[nodiscard]] std::optional<LimitViolation> find_limit_violation(const cib::Document& cib, const OpRequest& request);
+[[nodiscard]] std::optional<LimitViolation> find_limit_violation(HistoryView history, const OpRequest& request);
 
 }  // namespace relevo::controller

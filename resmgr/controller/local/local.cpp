@@ -29,7 +29,7 @@ void LocalHistory::began(const executor::Operation& operation, WallTime at) {
     auto& longest = monitor_timeouts_[operation.resource];
     const auto active = actives_.find(operation.resource);
     if (active != actives_.end() && operation.timeout > std::max(longest, active->second.operation.timeout))
-      changed_ = true;
+      changed_.insert(operation.resource);
     longest = std::max(longest, operation.timeout);
   }
   const auto& task = operation.task;
@@ -91,7 +91,7 @@ void LocalHistory::assume_active(const executor::Operation& operation) {
     // actives() marks a promoted resource by this task, so it must not outlast a demotion.
     if (promotes) active.operation.task = "start";
     actives_.insert_or_assign(operation.resource, std::move(active));
-    changed_ = true;
+    changed_.insert(operation.resource);
   } else if (promotes) {
     set_promoted(operation.resource, true);
   }
@@ -99,7 +99,7 @@ void LocalHistory::assume_active(const executor::Operation& operation) {
 
 void LocalHistory::set_promoted(const std::string& resource, bool promoted) {
   const auto found = actives_.find(resource);
-  if (found != actives_.end() && std::exchange(found->second.promoted, promoted) != promoted) changed_ = true;
+  if (found != actives_.end() && std::exchange(found->second.promoted, promoted) != promoted) changed_.insert(resource);
 }
 
 void LocalHistory::write(const executor::OperationResult& result) {
@@ -132,7 +132,7 @@ void LocalHistory::learn(const executor::OperationResult& result) {
   } else if (op.task == "demote" && result.rc == model::ocf_ok && result.status == model::OpStatus::done) {
     set_promoted(op.resource, false);
   } else if ((stopped || seen_down) && !is_starting(op.resource)) {
-    changed_ = actives_.erase(op.resource) > 0 || changed_;
+    if (actives_.erase(op.resource) > 0) changed_.insert(op.resource);
   }
 }
 
@@ -184,15 +184,27 @@ bool LocalHistory::may_have_active(const std::function<bool(const executor::Oper
          std::ranges::any_of(unsettled_.operations(), matches);
 }
 
+executor::Operation LocalHistory::saved_form(const Active& active) const {
+  auto operation = active.operation;
+  if (active.promoted) operation.task = "promote";
+  if (const auto monitor = monitor_timeouts_.find(operation.resource); monitor != monitor_timeouts_.end())
+    operation.timeout = std::max(operation.timeout, monitor->second);
+  return operation;
+}
+
 std::vector<executor::Operation> LocalHistory::actives() const {
   std::vector<executor::Operation> all;
-  for (const auto& [resource, active] : actives_) {
-    all.push_back(active.operation);
-    if (active.promoted) all.back().task = "promote";
-    if (const auto monitor = monitor_timeouts_.find(resource); monitor != monitor_timeouts_.end())
-      all.back().timeout = std::max(all.back().timeout, monitor->second);
-  }
+  for (const auto& [resource, active] : actives_) all.push_back(saved_form(active));
   return all;
+}
+
+ActiveChanges LocalHistory::take_changes() {
+  ActiveChanges changes;
+  for (const auto& resource : std::exchange(changed_, {})) {
+    auto& entry = changes[resource];
+    if (const auto active = actives_.find(resource); active != actives_.end()) entry = saved_form(active->second);
+  }
+  return changes;
 }
 
 }  // namespace relevo::controller

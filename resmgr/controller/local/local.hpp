@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "resmgr/controller/local/unsettled_operations.hpp"
+#include "resmgr/controller/types.hpp"
 #include "resmgr/executor/operation.hpp"
 
 namespace relevo::controller {
@@ -52,8 +53,8 @@ class LocalHistory {
   [[nodiscard]] bool has_actives_besides(const std::set<std::string>& others) const;
   /// Returns whether `matches` accepts the operation of a resource that is active, or whose state is unsettled.
   [[nodiscard]] bool may_have_active(const std::function<bool(const executor::Operation&)>& matches) const;
-  /// actives() changed since the last call.
-  [[nodiscard]] bool take_changed() { return std::exchange(changed_, false); }
+  /// Returns how actives() has changed since the last call.
+  [[nodiscard]] ActiveChanges take_changes();
 
  private:
   void write(const executor::OperationResult& result);
@@ -65,13 +66,14 @@ class LocalHistory {
     executor::Operation operation;
     bool promoted = false;
   };
+  [[nodiscard]] executor::Operation saved_form(const Active& active) const;
   using Key = std::pair<std::string, std::string>;  // resource, operation_name
   std::map<std::string, std::map<std::string, executor::OperationResult>> entries_;
   std::map<Key, int> in_flight_;  ///< one-shot operations only
   std::map<std::string, Active> actives_;
   std::map<std::string, std::chrono::milliseconds> monitor_timeouts_;  ///< the longest of each resource
   UnsettledOperations unsettled_;
-  bool changed_ = false;
+  std::set<std::string> changed_;  ///< the resources for take_changes()
 };
 
 }  // namespace relevo::controller

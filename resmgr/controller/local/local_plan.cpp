@@ -74,13 +74,11 @@ Result<planner::Plan> plan_for(const LocalView& view, const std::string& name, b
   return planner::plan(single_node_cib(view, name, demote), view.now, options);
 }
 
-bool stops(const Action& action, const std::string& resource) {
-  return action.kind == ActionKind::resource && action.task == "stop" && action.resource == resource;
-}
-
-bool has_stop(const planner::Plan& plan, const std::string& resource) {
-  return std::any_of(plan.actions.begin(), plan.actions.end(),
-                     [&](const Action& action) { return stops(action, resource); });
+std::set<std::string> stopped_resources(const planner::Plan& plan) {
+  std::set<std::string> stopped;
+  for (const Action& action : plan.actions)
+    if (action.kind == ActionKind::resource && action.task == "stop") stopped.insert(action.resource);
+  return stopped;
 }
 
 /// Turns every action other than a stop, demote or notify into a pseudo-action, which preserves the ordering.
@@ -107,8 +105,8 @@ Action unordered_stop(const executor::Operation& active, const std::string& node
   return stop;
 }
 
-/// Returns whether any setting in the CIB could make a resource unmanaged. This quick test is almost always false, and
-/// then saves evaluating the configuration.
+}  // namespace
+
 bool may_be_unmanaged(const cib::Document& cib) {
   static constexpr std::array<std::string_view, 4> unmanaged_if_false{
       "is-managed", "is-managed-default", "stop-orphan-resources", "stop-removed-resources"};
@@ -120,30 +118,22 @@ bool may_be_unmanaged(const cib::Document& cib) {
     return !value.value_or(true) &&
            std::find(unmanaged_if_false.begin(), unmanaged_if_false.end(), name) != unmanaged_if_false.end();
   };
-  return !cib.root().find_node(disables_management).empty();
+  for (const auto& state : cib.section("status").children("node_state"))
+    if (state.child("transient_attributes").find_node(disables_management)) return true;
+  return !cib.configuration().find_node(disables_management).empty();
 }
 
-}  // namespace
-
-std::set<std::string> unmanaged_resources(const LocalView& view) {
-  std::set<std::string> names;
-  if (view.actives.empty() || !may_be_unmanaged(view.cib)) return names;
+Management read_management(const LocalView& view) {
   const auto cluster = scheduler::read_cluster_state(view.cib, view.now, view.utc_offset);
   const auto node = scheduler::find_node(cluster, name_of(view));
-  const bool all = node && cluster.nodes[*node].maintenance;
-  std::set<std::string_view> managed;
+  if (node && cluster.nodes[*node].maintenance) return {{}, false};
+  Management management{{}, cluster.options.stop_orphans};
   for (const auto& instance : cluster.instances) {
     const auto& resource = cluster.resources[instance.resource];
-    if (!resource.orphan && resource.options.managed) managed.insert(instance.history_name);
-    if (resource.orphan && cluster.options.stop_orphans) managed.insert(instance.history_name);
+    auto& is_managed = management.configured[std::string(instance.history_name)];
+    is_managed = is_managed || (resource.orphan ? cluster.options.stop_orphans : resource.options.managed);
   }
-  for (const auto& active : view.actives) {
-    const bool configured = std::any_of(cluster.instances.begin(), cluster.instances.end(),
-                                        [&](const auto& one) { return one.history_name == active.resource; });
-    const bool is_managed = configured ? managed.contains(active.resource) : cluster.options.stop_orphans;
-    if (all || !is_managed) names.insert(active.resource);
-  }
-  return names;
+  return management;
 }
 
 planner::Plan plan_local_stop(const LocalView& view, const std::set<std::string>& unmanaged, bool demote) {
@@ -152,9 +142,10 @@ planner::Plan plan_local_stop(const LocalView& view, const std::set<std::string>
   if (view.may_plan)
     if (auto planned = plan_for(view, name, demote)) plan = std::move(*planned);
   keep_stops_only(plan);
+  const auto stopped = stopped_resources(plan);
   // A resource that the plan omits must not keep running on a node that is cut off.
   for (const auto& active : view.actives) {
-    if (unmanaged.contains(active.resource) || has_stop(plan, active.resource)) continue;
+    if (unmanaged.contains(active.resource) || stopped.contains(active.resource)) continue;
     plan.actions.push_back(unordered_stop(active, name));
     plan.actions.back().id = static_cast<planner::ActionId>(plan.actions.size() - 1);
   }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <chrono>
+#include <map>
 #include <set>
 #include <string>
 #include <vector>
@@ -23,8 +24,22 @@ struct LocalView {
   bool may_plan = true;  ///< false in safe mode: resources are stopped without the scheduler, in no order
 };
 
-/// Returns the active resources that are unmanaged or in maintenance mode. A local stop or a shutdown skips them.
-[[nodiscard]] std::set<std::string> unmanaged_resources(const LocalView& view);
+/// Says which resources are unmanaged or in maintenance mode on this node. A local stop or a shutdown skips them.
+struct Management {
+  std::map<std::string, bool> configured;  ///< whether each known instance is managed
+  bool manages_others = true;
+
+  [[nodiscard]] bool is_managed(const std::string& resource) const {
+    const auto found = configured.find(resource);
+    return found == configured.end() ? manages_others : found->second;
+  }
+};
+
+/// Returns whether any setting in the CIB could make a resource unmanaged. This quick test is almost always false, and
+/// then saves evaluating the configuration.
+[[nodiscard]] bool may_be_unmanaged(const cib::Document& cib);
+/// Evaluates the configuration.
+[[nodiscard]] Management read_management(const LocalView& view);
 
 /// Returns a plan that stops every active resource except those in `unmanaged`.
 ///

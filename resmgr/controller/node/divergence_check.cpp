@@ -9,6 +9,15 @@ namespace {
 constexpr auto resync_spacing = std::chrono::seconds(5);
 }  // namespace
 
+void DivergenceCheck::send_checksum(Duration batching_time, const NodeView& node, Turn& turn) {
+  constexpr int idle_factor = 20;
+  const auto& replica = node.replica;
+  if (!is_comparable_ || !replica.is_idle() || !idle_since_ || turn.now < *idle_since_ + idle_factor * batching_time)
+    return;
+  idle_since_.reset();
+  node.send(Checksum{replica.position(), replica.digest()}, turn);
+}
+
 void DivergenceCheck::on_checksum(const groups::Member& from, const Checksum& checksum, const NodeView& node,
                                   Turn& turn) {
   const auto& replica = node.replica;

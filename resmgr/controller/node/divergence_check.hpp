@@ -11,7 +11,13 @@ namespace relevo::controller {
 class DivergenceCheck {
  public:
   /// Allows comparisons, because the DC has reported that it is idle.
-  void on_idle() { is_comparable_ = true; }
+  void on_idle(Instant now) {
+    is_comparable_ = true;
+    idle_since_ = now;
+  }
+  /// Sends the DC's checksum once for each idle period. Every member then reads its whole CIB, so a large cluster must
+  /// first have been idle for a multiple of Leader::batching_time().
+  void send_checksum(Duration batching_time, const NodeView& node, Turn& turn);
   /// Suspends comparisons after a change of the Totem ring, the quorum or the group view.
   /// Such a change alters the state without a message, and the DC may have computed its checksum before it.
   void on_membership_change() { is_comparable_ = false; }
@@ -22,6 +28,7 @@ class DivergenceCheck {
 
  private:
   bool is_comparable_ = false;
+  std::optional<Instant> idle_since_;  ///< set until the checksum is sent
   std::optional<Instant> last_resync_;
 };
 

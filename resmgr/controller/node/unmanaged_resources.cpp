@@ -5,13 +5,30 @@
 
 namespace relevo::controller {
 
-void UnmanagedResources::update(bool actives_changed, const NodeView& node, Turn& turn) {
-  const std::pair configuration(node.replica.lineage(), on_disk(node.replica.cib().version()));
+void UnmanagedResources::search(const NodeView& node, WallTime now) {
+  const bool has_actives = node.local.has_actives();
+  evaluated_at_ = has_actives ? std::optional(now) : std::nullopt;
+  management_ = {};
+  std::set<std::string> found;
+  if (has_actives && may_be_unmanaged(node.replica.cib())) {
+    const auto view = node.local_view(now);
+    management_ = read_management(view);
+    for (const auto& active : view.actives)
+      if (!management_.is_managed(active.resource)) found.insert(active.resource);
+  }
+  if (std::exchange(names_, found) != found) is_reported_ = false;
+}
+
+void UnmanagedResources::update(const ActiveChanges& changes, const NodeView& node, Turn& turn) {
   // Finding the unmanaged resources evaluates the configuration, so safe mode keeps the previous process's result.
-  if (!node.in_safe_mode && (actives_changed || searched_in_ != configuration)) {
-    searched_in_ = configuration;
-    auto found = unmanaged_resources(node.local_view(turn.wall));
-    if (std::exchange(names_, found) != found) is_reported_ = false;
+  if (!node.in_safe_mode) {
+    const std::pair configuration(node.replica.lineage(), on_disk(node.replica.cib().version()));
+    if (std::exchange(searched_in_, configuration) != configuration || (!changes.empty() && evaluated_at_ != turn.wall))
+      search(node, turn.wall);
+    for (const auto& [resource, operation] : changes) {
+      const bool is_unmanaged = operation && !management_.is_managed(resource);
+      if (is_unmanaged ? names_.insert(resource).second : names_.erase(resource) > 0) is_reported_ = false;
+    }
   }
   if (node.sync.is_synced() && !std::exchange(is_reported_, true)) turn.out.unmanaged = names_;
 }

@@ -13,8 +13,8 @@ namespace relevo::controller {
 
 /// The resources that a local stop and a shutdown leave running.
 ///
-/// The search evaluates the configuration, so it is repeated only when the configuration or the active resources
-/// change.
+/// The search evaluates the configuration, so it is repeated only when the configuration changes, and once per second
+/// while the active resources change.
 class UnmanagedResources {
  public:
   /// Takes the list that the previous process saved.
@@ -22,11 +22,15 @@ class UnmanagedResources {
   /// Makes the next update() repeat the search.
   void invalidate() { searched_in_.reset(); }
   /// Repeats the search if necessary. While this node is in sync, it passes a changed list to the daemon.
-  void update(bool actives_changed, const NodeView& node, Turn& turn);
+  void update(const ActiveChanges& changes, const NodeView& node, Turn& turn);
   /// Returns the IDs of the resources.
   [[nodiscard]] const std::set<std::string>& names() const { return names_; }
 
  private:
+  void search(const NodeView& node, WallTime now);
+
+  Management management_;
+  std::optional<WallTime> evaluated_at_;  ///< the time for which `management_` is valid
   std::set<std::string> names_;
   bool is_reported_ = false;
   std::optional<std::pair<std::uint64_t, cib::Version>> searched_in_;  ///< the lineage and version of the configuration

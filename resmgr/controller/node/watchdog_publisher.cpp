@@ -11,6 +11,7 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/self_fencing.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/configuration_only.hpp"
 #include "resmgr/cib/edit.hpp"
 #include "resmgr/model/text_validation.hpp"
 
@@ -99,7 +100,7 @@ std::optional<cib::Change> WatchdogPublisher::take_change(const WatchdogConnecti
   if (!daemon.state() || !node.sync.is_synced()) return std::nullopt;
   const auto& document = node.replica.cib();
   cib::Change change{{}, node.name(), "relevo-resmgrd", "root", turn.wall};
-  if (is_dc && cib::bool_option(document, "have-watchdog") != daemon.is_enabled())
+  if (is_dc && node.replica.has_watchdog() != daemon.is_enabled())
     change.operations =
         cib::edit::set_cluster_property(document, "have-watchdog", daemon.is_enabled() ? "true" : "false");
   else if (needs_standby_)
@@ -113,7 +114,7 @@ std::optional<cib::Change> WatchdogPublisher::take_change(const WatchdogConnecti
 
 Status check_watchdog_change(const cib::Change& change, const WatchdogConnection& daemon, const NodeView& node) {
   if (!daemon.is_enabled()) return {};
-  const auto applied = cib::apply(node.replica.cib(), change);
+  const auto applied = cib::try_change(node.replica.cib(), change);
   if (!applied) return {};  // the error is reported when the change has been ordered
   std::chrono::seconds timeout{0};
   for (const auto& one : daemon.state()->nodes) timeout = std::max(timeout, one.timeout);

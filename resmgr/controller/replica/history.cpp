@@ -19,17 +19,10 @@ namespace {
 using executor::OperationResult;
 using model::OpStatus;
 
-op_history::NodeHistory node_history(const cib::Document& cib, std::string_view uuid) {
-  return op_history::NodeHistory(attributes::node_state(cib, uuid));
-}
-
-op_history::ResourceEntries make_resource(op_history::NodeHistory history, const executor::Operation& operation) {
-  auto resource = history.find(operation.resource);
-  if (!resource) resource = history.append(operation.resource);
+void set_agent(op_history::ResourceEntries resource, const executor::Operation& operation) {
   xml::set_attribute(resource.element(), "type", operation.type);
   xml::set_attribute(resource.element(), "class", operation.klass);
   if (!operation.provider.empty()) xml::set_attribute(resource.element(), "provider", operation.provider);
-  return resource;
 }
 
 void remove_recurring(op_history::ResourceEntries resource) {
@@ -43,10 +36,10 @@ void remove_pending(op_history::ResourceEntries resource, const executor::Operat
 }
 
 /// A one-shot operation that was dropped before it ran leaves nothing; a recurring one leaves with its entry.
-void forget_cancelled(cib::Document& cib, std::string_view uuid, const executor::Operation& operation) {
+void forget_cancelled(HistoryView view, std::string_view uuid, const executor::Operation& operation) {
   if (operation.interval.count() > 0)
-    return forget_recurring(cib, uuid, operation.resource, operation.task, operation.interval);
-  auto entries = node_history(cib, uuid).find(operation.resource);
+    return forget_recurring(view, uuid, operation.resource, operation.task, operation.interval);
+  auto entries = view.find(uuid, operation.resource);
   const auto entry = entries.last();
   if (entry.task() == operation.task && entry.is_pending()) entries.remove(entry);
 }
@@ -106,14 +99,14 @@ OperationResult pending(const executor::Operation& operation, WallTime at) {
   return result;
 }
 
-void record(cib::Document& cib, std::string_view uuid, std::string_view node, const OperationResult& result,
+void record(HistoryView view, std::string_view uuid, std::string_view node, const OperationResult& result,
             std::string_view feature_set, KeepPending rule) {
   const auto& op = result.operation;
   if (!is_recorded(op.task)) return;
-  if (result.status == OpStatus::cancelled) return forget_cancelled(cib, uuid, op);
-  auto history = node_history(cib, uuid);
-  if (!history.create()) return;
-  auto resource = make_resource(history, op);
+  if (result.status == OpStatus::cancelled) return forget_cancelled(view, uuid, op);
+  auto resource = view.find_or_create(uuid, op.resource);
+  if (!resource) return;
+  set_agent(resource, op);
   if (op.task == "stop") remove_recurring(resource);
   if (is_failure(result)) remove_pending(resource, op);
   for (const auto& id : entry_ids(result)) {
@@ -124,50 +117,49 @@ void record(cib::Document& cib, std::string_view uuid, std::string_view node, co
   }
 }
 
-void replace_history(cib::Document& cib, std::string_view uuid, std::string_view node,
+void replace_history(HistoryView view, std::string_view uuid, std::string_view node,
                      const std::vector<OperationResult>& history, std::string_view feature_set) {
-  auto recorded = node_history(cib, uuid);
-  recorded.erase();
-  if (!recorded.create()) return;
-  for (const auto& result : history) record(cib, uuid, node, result, feature_set);
+  view.erase(uuid);
+  if (!view.node(uuid).create()) return;
+  HistoryIndex index;
+  for (const auto& result : history) record({view.cib(), &index}, uuid, node, result, feature_set);
 }
 
-void forget_recurring(cib::Document& cib, std::string_view uuid, std::string_view resource, std::string_view task,
+void forget_recurring(HistoryView view, std::string_view uuid, std::string_view resource, std::string_view task,
                       std::chrono::milliseconds interval) {
-  auto entries = node_history(cib, uuid).find(resource);
+  auto entries = view.find(uuid, resource);
   entries.remove(entries.find(op_history::operation_key(resource, task, interval)));
 }
 
-void forget_all_recurring(cib::Document& cib, std::string_view uuid, std::string_view resource) {
-  remove_recurring(node_history(cib, uuid).find(resource));
+void forget_all_recurring(HistoryView view, std::string_view uuid, std::string_view resource) {
+  remove_recurring(view.find(uuid, resource));
 }
 
-bool forget_last_failure(cib::Document& cib, std::string_view uuid, std::string_view resource) {
-  auto entries = node_history(cib, uuid).find(resource);
+bool forget_last_failure(HistoryView view, std::string_view uuid, std::string_view resource) {
+  auto entries = view.find(uuid, resource);
   return entries.remove(entries.last_failure());
 }
 
-bool forget_resource(cib::Document& cib, std::string_view uuid, std::string_view resource) {
-  auto history = node_history(cib, uuid);
-  return history.remove(history.find(resource));
+bool forget_resource(HistoryView view, std::string_view uuid, std::string_view resource) {
+  return view.remove(uuid, resource);
 }
 
-bool has_pending(const cib::Document& cib, std::string_view uuid) { return node_history(cib, uuid).has_pending(); }
+bool has_pending(const cib::Document& cib, std::string_view uuid) { return HistoryView(cib).node(uuid).has_pending(); }
 
 bool is_known(const cib::Document& cib, std::string_view uuid, std::string_view resource) {
-  return op_history::has_known_state(node_history(cib, uuid).find(resource));
+  return op_history::has_known_state(HistoryView(cib).node(uuid).find(resource));
 }
 
 std::vector<std::string> recorded_resources(const cib::Document& cib, std::string_view uuid) {
   std::vector<std::string> names;
-  for (const auto resource : node_history(cib, uuid).resources()) names.emplace_back(resource.id());
+  for (const auto resource : HistoryView(cib).node(uuid).resources()) names.emplace_back(resource.id());
   return names;
 }
 
 std::vector<LinkFailure> link_failures(const cib::Document& cib, std::string_view uuid,
                                        const std::map<std::string, UserMessage>& own_reasons) {
   std::vector<LinkFailure> found;
-  for (const auto resource : node_history(cib, uuid).resources()) {
+  for (const auto resource : HistoryView(cib).node(uuid).resources()) {
     const auto id = resource.id();
     const auto text = resource.last_failure().exit_reason();
     const auto own = own_reasons.find(std::string(id));
@@ -178,9 +170,9 @@ std::vector<LinkFailure> link_failures(const cib::Document& cib, std::string_vie
   return found;
 }
 
-bool has_failure(const cib::Document& cib, std::string_view uuid, std::string_view resource) {
-  return node_history(cib, uuid).find(resource).last_failure() ||
-         !attributes::transient_names(cib, uuid, fmt::format("fail-count-{}#", resource)).empty();
+bool has_failure(HistoryView view, std::string_view uuid, std::string_view resource) {
+  return view.find(uuid, resource).last_failure() ||
+         !attributes::transient_names(view.cib(), uuid, fmt::format("fail-count-{}#", resource)).empty();
 }
 
 }  // namespace relevo::controller

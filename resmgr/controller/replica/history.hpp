@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "resmgr/cib/document.hpp"
+#include "resmgr/controller/replica/history_index.hpp"
 #include "resmgr/executor/operation.hpp"
 #include "resmgr/model/feature_set.hpp"
 
@@ -41,21 +42,21 @@ enum class KeepPending {
 
 /// Writes a result (or a pending operation) into the node's history. A stop ends the recurring entries.
 /// `feature_set` is written into the entry.
-void record(cib::Document& cib, std::string_view uuid, std::string_view node, const executor::OperationResult& result,
+void record(HistoryView view, std::string_view uuid, std::string_view node, const executor::OperationResult& result,
             std::string_view feature_set = model::feature_set, KeepPending rule = KeepPending::after_any_operation);
 /// Puts `history` in place of all that the node's history said.
-void replace_history(cib::Document& cib, std::string_view uuid, std::string_view node,
+void replace_history(HistoryView view, std::string_view uuid, std::string_view node,
                      const std::vector<executor::OperationResult>& history,
                      std::string_view feature_set = model::feature_set);
 /// Removes the entry of a recurring operation.
-void forget_recurring(cib::Document& cib, std::string_view uuid, std::string_view resource, std::string_view task,
+void forget_recurring(HistoryView view, std::string_view uuid, std::string_view resource, std::string_view task,
                       std::chrono::milliseconds interval);
 /// Removes the entries of all recurring operations of a resource.
-void forget_all_recurring(cib::Document& cib, std::string_view uuid, std::string_view resource);
+void forget_all_recurring(HistoryView view, std::string_view uuid, std::string_view resource);
 /// Removes the entry of its last failure; true when there was one.
-bool forget_last_failure(cib::Document& cib, std::string_view uuid, std::string_view resource);
+bool forget_last_failure(HistoryView view, std::string_view uuid, std::string_view resource);
 /// Removes all entries of a resource; true when there were any.
-bool forget_resource(cib::Document& cib, std::string_view uuid, std::string_view resource);
+bool forget_resource(HistoryView view, std::string_view uuid, std::string_view resource);
 /// Whether any operation on the node is recorded as pending.
 [[nodiscard]] bool has_pending(const cib::Document& cib, std::string_view uuid);
 /// The history tells whether the resource runs on the node: a probe that has not ended tells nothing.
@@ -77,7 +78,7 @@ struct LinkFailure {
 [[nodiscard]] std::vector<LinkFailure> link_failures(const cib::Document& cib, std::string_view uuid,
                                                      const std::map<std::string, UserMessage>& own_reasons);
 /// The history holds a failure of the resource.
-[[nodiscard]] bool has_failure(const cib::Document& cib, std::string_view uuid, std::string_view resource);
+[[nodiscard]] bool has_failure(HistoryView view, std::string_view uuid, std::string_view resource);
 
 /// Fail count and last failure of an unexpected result: `fail-count-R#monitor_10000`, `last-failure-R#...`.
 /// True when the status changed.

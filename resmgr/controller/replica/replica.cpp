@@ -30,6 +30,13 @@ void Replica::start(cib::Document cib, std::uint64_t lineage, ConfigAncestry tra
 
 void Replica::set_cib(cib::Document cib) {
   cib_ = std::move(cib);
+  history_index_.clear();
+  read_properties();
+}
+
+void Replica::read_properties() {
+  has_watchdog_ = cib::bool_option(cib_, "have-watchdog");
+  no_quorum_policy_ = cib::text_option(cib_, "no-quorum-policy");
   fencing_enabled_ = cib::bool_option(cib_, "stonith-enabled");
 }
 
@@ -206,11 +213,10 @@ bool Replica::refresh_rights() {
   return before != may_act();
 }
 
-bool Replica::ignores_quorum() const { return cib::text_option(cib_, "no-quorum-policy") == "ignore"; }
+bool Replica::ignores_quorum() const { return no_quorum_policy_ == "ignore"; }
 
 bool Replica::policy_stops_resources() const {
-  const auto policy = cib::text_option(cib_, "no-quorum-policy");
-  return policy != "ignore" && policy != "freeze";
+  return no_quorum_policy_ != "ignore" && no_quorum_policy_ != "freeze";
 }
 
 std::set<std::string> Replica::exempt_resources() const {

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "resmgr/cib/properties.hpp"
+#include "resmgr/controller/replica/history_index.hpp"
 #include "resmgr/controller/replica/messages.hpp"
 #include "resmgr/controller/replica/status.hpp"
 #include "resmgr/controller/replica/ticket_revocations.hpp"
@@ -90,6 +91,8 @@ class Replica {
 
   [[nodiscard]] Image image(std::uint8_t level) const;
   [[nodiscard]] const cib::Document& cib() const { return cib_; }
+  /// Returns the operation histories of the CIB, with fast lookups.
+  [[nodiscard]] HistoryView history() const { return {cib_, &history_index_}; }
   /// A cluster option that is a time.
   [[nodiscard]] Duration option(std::string_view name) const { return cib::duration_option(cib_, name); }
   /// Each node of a partition without quorum stops all its resources by itself. Otherwise the DC still plans.
@@ -169,6 +172,8 @@ class Replica {
 
   [[nodiscard]] const Fences& fences() const { return fences_; }
   [[nodiscard]] bool is_fencing_enabled() const { return fencing_enabled_; }
+  /// Returns the property `have-watchdog`.
+  [[nodiscard]] bool has_watchdog() const { return has_watchdog_; }
   [[nodiscard]] bool may_fence() const;
   /// The node has a synced resource manager.
   [[nodiscard]] bool is_member(NodeId node) const;
@@ -190,6 +195,7 @@ class Replica {
  private:
   void touch();
   void set_cib(cib::Document cib);
+  void read_properties();
   [[nodiscard]] bool has_votes() const { return is_enough(seniority_); }
   [[nodiscard]] std::uint32_t votes_of(const std::vector<groups::Member>& members) const;
   [[nodiscard]] std::uint32_t votes_of_nodes() const;
@@ -233,7 +239,10 @@ class Replica {
   void clean(NodeId node, const NamedResource& named, bool refresh, Cleaned& cleaned);
 
   cib::Document cib_;
-  bool fencing_enabled_ = true;  ///< read from the CIB once, because every step asks for it
+  mutable HistoryIndex history_index_;
+  // These properties are read from the CIB once, because every step asks for them.
+  bool fencing_enabled_ = true, has_watchdog_ = false;
+  std::string no_quorum_policy_ = "stop";
   std::uint64_t lineage_ = 0;
   ConfigAncestry trail_;
   bool established_ = false;

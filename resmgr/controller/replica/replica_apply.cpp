@@ -8,6 +8,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/attributes/private.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
+#include "resmgr/cib/configuration_only.hpp"
 #include "resmgr/cib/tag_references.hpp"
 #include "resmgr/controller/replica/attribute_changes.hpp"
 #include "resmgr/controller/replica/history.hpp"
@@ -19,6 +20,8 @@ namespace relevo::controller {
 namespace {
 
 constexpr std::size_t remembered_refusals = 32;
+/// pugixml frees a memory page only when all its elements are gone. An occasional copy compacts the document.
+constexpr std::uint64_t changes_between_copies = 64;
 
 bool is_number(std::string_view text) {
   return !text.empty() && std::all_of(text.begin(), text.end(), [](char c) { return c >= '0' && c <= '9'; });
@@ -100,13 +103,19 @@ Answer Replica::run(const cib::Change& change, bool& configuration_changed) {
                                    : msg::controller::no_quorum(quorum_reason()),
                  ErrorKind::no_quorum};
   }
-  auto applied = cib::apply(cib_, change, feature_set());
+  auto applied = cib::try_change(cib_, change, feature_set());
   if (!applied) return applied.error();
   // Earlier releases refuse a tag that names a node or an unknown ID, and all replicas must decide alike.
   if (level() < any_tag_reference_level && applied->configuration_changed)
     if (auto ok = cib::check_tag_references(applied->document); !ok) return ok.error();
   const auto before = cib_.version();
-  set_cib(std::move(applied->document));
+  if (cib::ignores_status(change)) {
+    cib::commit_in_place(cib_, change, *applied);
+    read_properties();
+    if (applied->changed && cib_.version().epoch % changes_between_copies == 0) set_cib(cib_.clone());
+  } else {
+    set_cib(std::move(applied->document));
+  }
   configuration_changed = applied->configuration_changed;
   if (configuration_changed) trail_.record_change(partition_hash(ring_.ring, together_), before, cib_.version());
   if (applied->changed) {
@@ -139,8 +148,8 @@ void Replica::clean(NodeId node, const NamedResource& named, bool refresh, Clean
   const auto uuid = uuid_of(node);
   for (const auto& resource : recorded_resources(cib_, uuid)) {
     if (!named.has(resource)) continue;
-    if (!refresh && !has_failure(cib_, uuid, resource)) continue;
-    forget_resource(cib_, uuid, resource);
+    if (!refresh && !has_failure(history(), uuid, resource)) continue;
+    forget_resource(history(), uuid, resource);
     forget_failures(cib_, uuid, resource);
     cleaned.items.push_back({resource, name_of(node)});
   }
@@ -177,17 +186,17 @@ bool Replica::apply(const OpRequest& request) {
 void Replica::write_down(const OpRequest& request, const std::string& uuid) {
   const auto& op = request.operation;
   if (op.task == "cancel") {
-    forget_recurring(cib_, uuid, op.resource, cancelled_task(op), op.interval);
+    forget_recurring(history(), uuid, op.resource, cancelled_task(op), op.interval);
   } else if (op.task == clear_failures_task) {
     forget_failures(cib_, uuid, op.resource);
-    forget_last_failure(cib_, uuid, op.resource);
+    forget_last_failure(history(), uuid, op.resource);
   } else if (op.task == forget_task) {
-    forget_resource(cib_, uuid, op.resource);
+    forget_resource(history(), uuid, op.resource);
   } else {
     // The executor ends them without a result. The next plan must see that they have to be started again.
     if (level() >= safe_fencing_level && executor::ends_recurring(op.task))
-      forget_all_recurring(cib_, uuid, op.resource);
-    record(cib_, uuid, request.node, pending(op, request.at), feature_set());
+      forget_all_recurring(history(), uuid, op.resource);
+    record(history(), uuid, request.node, pending(op, request.at), feature_set());
   }
 }
 
@@ -197,7 +206,7 @@ bool Replica::apply(const OpResult& message) {
   const auto uuid = uuid_of(*node);
   // A fenced node may still be reporting. Its history must stay empty, or its resources would not be recovered.
   if (level() >= safe_fencing_level && !is_member(*node) && standing(cib_, uuid) == Standing::left) return false;
-  record(cib_, uuid, message.node, message.result, feature_set(),
+  record(history(), uuid, message.node, message.result, feature_set(),
          level() >= safe_fencing_level ? KeepPending::after_any_operation : KeepPending::after_probe);
   const bool counted = count_failure(cib_, uuid, message.result);
   touch();

@@ -404,7 +404,7 @@ void Replica::mark_fenced(NodeId node) {
     lineage_ = std::max(lineage_, ring_.ring.seq);
   // The scheduler recovers the node's resources once the node is cleanly down and has no operation history.
   mark(node, Standing::left);
-  op_history::NodeHistory(attributes::node_state(cib_, uuid_of(node))).erase();
+  history().erase(uuid_of(node));
   orphaned_.erase(node);
 }
 

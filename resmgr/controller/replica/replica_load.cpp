@@ -83,7 +83,7 @@ void Replica::take_in(const groups::Member& member, const Hello& hello, bool joi
   orphaned_.erase(member.node);
   incarnations_[member.node] = {hello.details.boot, hello.instance};
   set_standing(cib_, uuid, hello.name, Standing::member);
-  replace_history(cib_, uuid, hello.name, hello.history, feature_set());
+  replace_history(history(), uuid, hello.name, hello.history, feature_set());
   // Of its own node each knows best: the others may have taken it for lost and forgotten what it had.
   if (level() >= 1 && hello.details.attributes) {
     attributes::clear_transient(cib_, uuid);

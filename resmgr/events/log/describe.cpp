@@ -9,21 +9,13 @@
 
 #include "common/message/codes/change.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/events/log/configuration_summary.hpp"
 #include "resmgr/events/log/event_log.hpp"
 #include "resmgr/events/log/legacy_text.hpp"
 #include "resmgr/model/digest.hpp"
 
 namespace relevo::events {
 namespace {
-
-/// A named object, such as a resource, a constraint or a node, with all its settings as a flat list.
-/// fingerprint() hashes the kind and the names of the settings, so their wording is a protocol constant.
-struct NamedObject {
-  std::string kind;
-  std::map<std::string, std::string> values;
-  std::string references;  ///< the members of a tag or of resource sets; not part of the fingerprint
-};
-using NamedObjects = std::map<std::string, NamedObject>;
 
 /// The name of the pseudo-object that holds the cluster options and the defaults.
 constexpr std::string_view cluster_options_key = "";
@@ -87,14 +79,19 @@ class Reader {
     } else if (name.ends_with("_attributes") || name == "utilization" || name == "cluster_property_set" || id.empty()) {
       read(element, owner, label);
     } else {
-      add_attributes(element, owner, label + label_of(element));
-      read(element, owner, label + label_of(element));
+      const auto nested_label = label + label_of(element);
+      add_attributes(element, owner, nested_label);
+      read(element, owner, nested_label);
     }
   }
 
   void add_attributes(const pugi::xml_node& element, const std::string& owner, const std::string& label) {
-    for (const auto& a : element.attributes())
-      if (const std::string_view name = a.name(); name != "id") objects[owner].values[label + a.name()] = a.value();
+    NamedObject* object = nullptr;  // an element that has only an ID creates no object
+    for (auto a = element.first_attribute(); a; a = a.next_attribute()) {
+      if (std::string_view(a.name()) == "id") continue;
+      if (object == nullptr) object = &objects[owner];
+      object->values[label + a.name()] = a.value();
+    }
   }
 };
 
@@ -106,6 +103,7 @@ NamedObjects read_objects(const cib::Document& document) {
 
 void compare(const std::string& id, const NamedObject& before, const NamedObject& after,
              std::vector<UserMessage>& out) {
+  if (before.values == after.values && before.references == after.references) return;
   const auto object = id == cluster_options_key ? msg::change::cluster() : verbatim(id);
   const auto add = [&](const UserMessage& change) { out.push_back(without_secrets(change)); };
   for (const auto& [key, value] : after.values) {
@@ -128,10 +126,22 @@ void add_only_in(const NamedObjects& objects, const NamedObjects& others, Messag
     if (!others.contains(name) && name != cluster_options_key) out.push_back(code(name, read_object_kind(object.kind)));
 }
 
+std::string fingerprint_of(const NamedObjects& objects) {
+  std::string text;
+  for (const auto& [name, object] : objects) {
+    text.append(name).append("\n").append(object.kind).append("\n");
+    for (const auto& [key, value] : object.values) text.append(" ").append(key).append("=").append(value).append("\n");
+  }
+  return model::md5_hex(text);
+}
+
 }  // namespace
 
 std::vector<UserMessage> describe(const cib::Document& before, const cib::Document& after) {
-  const auto old_objects = read_objects(before), new_objects = read_objects(after);
+  return describe(read_objects(before), read_objects(after));
+}
+
+std::vector<UserMessage> describe(const NamedObjects& old_objects, const NamedObjects& new_objects) {
   std::vector<UserMessage> out;
   add_only_in(new_objects, old_objects, msg::change::created, out);
   add_only_in(old_objects, new_objects, msg::change::deleted, out);
@@ -153,13 +163,12 @@ std::vector<UserMessage> deleted_objects(const cib::Document& before, const cib:
   return out;
 }
 
-std::string fingerprint(const cib::Document& document) {
-  std::string text;
-  for (const auto& [name, object] : read_objects(document)) {
-    text += fmt::format("{}\n{}\n", name, object.kind);
-    for (const auto& [key, value] : object.values) text += fmt::format(" {}={}\n", key, value);
-  }
-  return model::md5_hex(text);
-}
+std::string fingerprint(const cib::Document& document) { return fingerprint_of(read_objects(document)); }
+
+ConfigurationSummary::ConfigurationSummary(cib::Document configuration)
+    : document(std::move(configuration)),
+      objects(read_objects(document)),
+      fingerprint(fingerprint_of(objects)),
+      digest(configuration_digest(document)) {}
 
 }  // namespace relevo::events

@@ -9,6 +9,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/client_name.hpp"
 #include "resmgr/cib/patch.hpp"
+#include "resmgr/events/log/configuration_summary.hpp"
 #include "resmgr/events/log/inverse_patch.hpp"
 #include "resmgr/events/log/legacy_text.hpp"
 
@@ -22,6 +23,8 @@ constexpr std::uint64_t longest_operation_ms = to_ms(std::chrono::days(365));
 bool is_made_by_cluster(const cib::Document& before, const cib::Document& after) {
   for (const auto* name : {"cib-last-written", "update-origin", "update-client", "update-user"})
     if (xml::attribute(before.root(), name) != xml::attribute(after.root(), name)) return false;
+  if (xml::equal(before.section("nodes"), after.section("nodes")))
+    return xml::equal(before.configuration(), after.configuration());
   auto expected = before.clone();
   auto nodes = expected.section("nodes");
   for (const auto& node : after.section("nodes").children("node")) {
@@ -70,6 +73,12 @@ void read_description(const nlohmann::json& sentences, const nlohmann::json* cod
 }  // namespace
 
 Entry change_entry(const cib::Document& before, const cib::Document& after, bool is_single_change) {
+  return change_entry(ConfigurationSummary(before.clone()), ConfigurationSummary(after.clone()), is_single_change);
+}
+
+Entry change_entry(const ConfigurationSummary& from, const ConfigurationSummary& to, bool is_single_change) {
+  const auto& before = from.document;
+  const auto& after = to.document;
   Entry entry;
   const auto root = after.root();
   entry.version = cib::configuration_version(after.version());
@@ -79,11 +88,11 @@ Entry change_entry(const cib::Document& before, const cib::Document& after, bool
     entry.origin = xml::attribute_or(root, "update-origin");
     set_client(entry, xml::attribute_or(root, "update-client"));
   }
-  entry.fingerprint_before = fingerprint(before);
-  entry.fingerprint_after = fingerprint(after);
-  entry.digest_before = configuration_digest(before);
-  entry.digest_after = configuration_digest(after);
-  entry.description = describe(before, after);
+  entry.fingerprint_before = from.fingerprint;
+  entry.fingerprint_after = to.fingerprint;
+  entry.digest_before = from.digest;
+  entry.digest_after = to.digest;
+  entry.description = describe(from.objects, to.objects);
   if (entry.description.empty())
     entry.description = {entry.digest_before == entry.digest_after ? msg::change::version_only()
                                                                    : msg::change::structure_only()};

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "tests/sim/cluster/world.hpp"
+#include "tests/support/active_changes.hpp"
 
 namespace relevo::sim {
 namespace {
@@ -50,7 +51,7 @@ void World::perform(Host& host, controller::Output& output) {
     check_note(host, note);
   }
   if (output.persist) store(host, std::move(*output.persist));
-  if (output.remember) host.remembered = std::move(*output.remember);
+  controller::apply_active_changes(host.remembered, output.remember);
   if (output.restart_state) host.restart_state = std::move(output.restart_state);
   if (output.drop_addresses && !scenario_.has_fencing()) host.services.clear();
   send_to_membership(host, output);

@@ -116,7 +116,9 @@ bool write_all(const io::Fd& file, std::string_view text) {
 bool is_recorded_in(const std::string& path, const Entry& change) {
   if (change.version.empty()) return false;
   const auto newest = read_range(path, initial_read_size);
-  const auto entries = newest ? decode(newest->text) : std::vector<Entry>();
+  // Decoding is slow, and the version is nearly always new.
+  if (!newest || newest->text.find(fmt::format("\"{}\"", change.version)) == std::string::npos) return false;
+  const auto entries = decode(newest->text);
   return std::any_of(entries.begin(), entries.end(), [&](const Entry& one) {
     return one.version == change.version && one.fingerprint_after == change.fingerprint_after;
   });

@@ -10,6 +10,7 @@
 
 #include "resmgr/controller/controller.hpp"
 #include "resmgr/model/ocf.hpp"
+#include "tests/support/active_changes.hpp"
 
 namespace relevo::controller::testing {
 
@@ -39,7 +40,7 @@ struct Alone {
     for (auto& command : out.commands) commands.push_back(command);
     if (out.persist) persist = out.persist;
     if (out.restart_state) saved = *out.restart_state;
-    if (out.remember) actives = *out.remember;
+    apply_active_changes(actives, out.remember);
     for (const auto& line : out.notes) log += line.message.text() + "\n";
     joined = joined || out.join;
     exited = exited || out.exit;

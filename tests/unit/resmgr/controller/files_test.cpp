@@ -8,6 +8,7 @@
 
 #include "resmgr/controller/replica/digest.hpp"
 #include "resmgr/daemon/actives_file.hpp"
+#include "resmgr/daemon/actives_journal.hpp"
 #include "resmgr/daemon/cib_store.hpp"
 
 using namespace relevo;
@@ -187,7 +188,7 @@ TEST_CASE("actives: the list comes back, no file is an empty list, garbage is an
   op.resource = "VIP";
   op.task = "start";
   op.parameters = {{"ip", "172.31.0.100"}};
-  REQUIRE(save_actives(path, {"nodo1", {op}}).has_value());
+  REQUIRE(ActivesJournal(path).save("nodo1", {{"VIP", op}}).has_value());
   const auto back = load_actives(path);
   REQUIRE(back.has_value());
   CHECK(back->node == "nodo1");

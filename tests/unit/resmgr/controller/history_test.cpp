@@ -309,7 +309,7 @@ TEST_CASE("local history: a resource may be active from the moment its start is 
   local.began(operation("start"), {});
   CHECK(local.has_actives());
   CHECK_FALSE(local.is_quiet());
-  CHECK(local.take_changed());
+  CHECK_FALSE(local.take_changes().empty());
   local.ended(ended(operation("start"), 1));
   CHECK(local.has_actives());  // a failed start may have done half of it
   local.began(operation("stop"), {});
