@@ -4,12 +4,14 @@
 #include <map>
 #include <utility>
 
+#include "common/io/alarm.hpp"
 #include "common/io/child.hpp"
 #include "common/io/file.hpp"
 #include "common/io/installation.hpp"
 #include "common/message/codes/resmgrd.hpp"
 #include "common/message/codes/self_fencing.hpp"
 #include "resmgr/daemon/agent_process.hpp"
+#include "resmgr/daemon/descriptor_budget.hpp"
 #include "resmgr/daemon/unit_runner.hpp"
 #include "resmgr/executor/agent_output.hpp"
 #include "resmgr/executor/core.hpp"
@@ -25,6 +27,7 @@ using executor::RunToken;
 
 executor::CoreOptions core_options(const AgentRunnerOptions& options, const std::string& state_folder) {
   executor::CoreOptions core{options.node_name, options.node_id, options.environment};
+  core.limits = {.runs = descriptor_budget().agents, .starts_per_tick = 8};
   core.environment["HA_RSCTMP"] = state_folder;
   // The cluster's own tools first: agents call them by name or in HA_SBIN_DIR, and another stack's would find no
   // cluster.
@@ -64,7 +67,7 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
         options(std::move(o)),
         state_folder(options.root.prefix + "/run/resource-agents"),
         core(core_options(options, state_folder)),
-        timer(l),
+        alarm(l, [this] { step(executor::Tick{}); }),
         environment(options.root, [this](Note note) { say(std::move(note)); }),
         units(l, [this](Note note) { say(std::move(note)); }) {
     if (options.ocf_folders.empty()) options.ocf_folders = default_ocf_folders();
@@ -77,7 +80,7 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
   std::string state_folder;
   executor::Core core;
   executor::AgentOutputFilter words;
-  io::Timer timer;
+  io::Alarm alarm;
   AgentEnvironment environment;
   UnitRunner units;
   std::map<RunToken, std::unique_ptr<io::Child>> children;
@@ -89,11 +92,11 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
     auto out = core.step(input, loop.now(), loop.wall());
     for (auto& effect : out.effects) std::visit([this](auto& e) { perform(e); }, effect);
     for (auto& note : out.notes) say(std::move(note));
-    if (out.actives_changed)
+    if (out.actives_changed && on_actives_changed)
       deliver([](Impl& self) {
         if (self.on_actives_changed) self.on_actives_changed();
       });
-    arm();
+    if (const auto next = core.next_deadline()) alarm.set(*next);
   }
 
   /// On a later turn: whoever hears it may call into this object again.
@@ -107,14 +110,6 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
     deliver([note = std::move(note)](Impl& self) {
       if (self.on_note) self.on_note(note);
     });
-  }
-
-  void arm() {
-    if (const auto next = core.next_deadline()) {
-      timer.at(*next, [this] { step(executor::Tick{}); });
-    } else {
-      timer.cancel();
-    }
   }
 
   void perform(executor::Spawn& spawn) {
@@ -221,6 +216,9 @@ void AgentRunner::observe(const std::string& resource, int rc, const UserMessage
 
 std::vector<executor::Operation> AgentRunner::actives() const { return impl_->core.actives(); }
 std::vector<executor::Operation> AgentRunner::recurring() const { return impl_->core.recurring(); }
+std::vector<executor::Operation> AgentRunner::recurring(const std::string& resource) const {
+  return impl_->core.recurring(resource);
+}
 
 void AgentRunner::restore(const std::vector<executor::Operation>& actives,
                           const std::vector<executor::Operation>& recurring) {

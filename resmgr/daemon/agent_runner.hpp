@@ -66,6 +66,8 @@ class AgentRunner {
   [[nodiscard]] std::vector<executor::Operation> actives() const;
   /// The recurring operations at work.
   [[nodiscard]] std::vector<executor::Operation> recurring() const;
+  /// Returns the recurring operations of one resource.
+  [[nodiscard]] std::vector<executor::Operation> recurring(const std::string& resource) const;
   /// After a restart of the daemon: what an earlier run had. Recurring operations run again at once.
   void restore(const std::vector<executor::Operation>& actives, const std::vector<executor::Operation>& recurring);
   /// Operations queued or running, recurring ones that only wait for their time not counted.

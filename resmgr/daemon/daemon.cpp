@@ -123,8 +123,7 @@ void Daemon::on_links(const controller::LinksUp& up) {
 /// An address on an interface without a carrier is of no use to anybody. Its agent says so when it is asked, and that
 /// is now, not at the next monitor.
 void Daemon::ask_agent(const std::string& resource) {
-  for (auto& monitor : runner_->recurring()) {
-    if (monitor.resource != resource) continue;
+  for (auto& monitor : runner_->recurring(resource)) {
     monitor.start_delay = {};
     runner_->execute(std::move(monitor));
   }

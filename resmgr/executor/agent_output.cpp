@@ -67,8 +67,9 @@ Notes AgentOutputFilter::filter(const std::string& resource, const std::string& 
     output.push_back(notes.back().message);
   }
   if (omitted > 0) notes.push_back({Level::info, msg::executor::agent_output_omitted(resource, task, omitted)});
+  if (task == "stop") last_output_.erase(resource);
   if (!recurring) return notes;
-  auto& before = last_output_[{resource, task}];
+  auto& before = last_output_[resource][task];
   if (before == output) return {};
   before = std::move(output);
   return notes;

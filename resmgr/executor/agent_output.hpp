@@ -24,8 +24,8 @@ class AgentOutputFilter {
                              std::string_view err);
 
  private:
-  /// The last output, by resource and task.
-  std::map<std::pair<std::string, std::string>, std::vector<UserMessage>> last_output_;
+  /// The last output, by resource and task. A stop removes the resource.
+  std::map<std::string, std::map<std::string, std::vector<UserMessage>>> last_output_;
 };
 
 }  // namespace relevo::executor

@@ -6,6 +6,7 @@
 
 #include "common/message/codes/executor.hpp"
 #include "common/message/codes/general.hpp"
+#include "common/message/codes/monitoring.hpp"
 #include "resmgr/executor/environment.hpp"
 #include "resmgr/executor/fence_agent.hpp"
 #include "resmgr/executor/outcome.hpp"
@@ -42,11 +43,6 @@ UserMessage missing_secret(const Operation& op) {
   return {};
 }
 
-std::optional<Instant> earlier(std::optional<Instant> a, std::optional<Instant> b) {
-  if (!a || !b) return a ? a : b;
-  return std::min(*a, *b);
-}
-
 }  // namespace
 
 bool ends_recurring(std::string_view task) {
@@ -60,20 +56,6 @@ Output Core::step(const Input& input, Instant now, WallTime wall) {
   std::visit([&](const auto& in) { on(in, turn); }, input);
   pump(turn);
   return out;
-}
-
-std::optional<Instant> Core::next_deadline() const {
-  std::optional<Instant> next;
-  for (const auto& [name, resource] : resources_) {
-    for (const auto& [key, recurring] : resource.recurring) next = earlier(next, recurring.due);
-    if (resource.run) continue;  // the queue moves when the run ends
-    for (const auto& job : resource.queue) next = earlier(next, job.ready_at);
-  }
-  // A fence call that was ready at the last step waits for a running call to end.
-  for (const auto& [device, calls] : fence_calls_)
-    for (const auto& job : calls.queue)
-      if (job.ready_at > last_step_) next = earlier(next, job.ready_at);
-  return next;
 }
 
 std::vector<Operation> Core::actives() const {
@@ -91,6 +73,14 @@ std::vector<Operation> Core::recurring() const {
       if (!recurring.cancelled) list.push_back(recurring.operation);
     }
   }
+  return list;
+}
+
+std::vector<Operation> Core::recurring(const std::string& resource) const {
+  std::vector<Operation> list;
+  if (const auto found = resources_.find(resource); found != resources_.end())
+    for (const auto& [key, entry] : found->second.recurring)
+      if (!entry.cancelled) list.push_back(entry.operation);
   return list;
 }
 
@@ -116,8 +106,8 @@ void Core::on(const Execute& in, Turn& turn) {
       return answer(job, model::ocf_not_configured, model::OpStatus::done, std::move(reason), turn);
     turn.out.notes.push_back({Level::warning, msg::general::context(in.operation.resource, reason)});
   }
-  if (is_fence_call(in.operation)) return fence_calls_[in.operation.resource].queue.push_back(std::move(job));
-  auto& resource = resources_[in.operation.resource];
+  if (is_fence_call(in.operation)) return enqueue(fence_calls_[in.operation.resource].queue, std::move(job), turn);
+  auto& resource = touch(in.operation.resource);
   if (in.operation.task == "cancel") return execute_cancel(resource, std::move(job), turn);
   if (!is_supported(in.operation)) return refuse(job, turn);
   if (in.operation.interval.count() > 0) return add_recurring(resource, std::move(job), turn);
@@ -127,7 +117,16 @@ void Core::on(const Execute& in, Turn& turn) {
   }
   // A monitor that ran after the change would report the new state as a failure.
   if (ends_recurring(in.operation.task)) cancel_all_recurring(resource, turn);
-  resource.queue.push_back(std::move(job));
+  enqueue(resource.queue, std::move(job), turn);
+}
+
+void Core::enqueue(std::deque<Job>& queue, Job job, Turn& turn) {
+  // A resource can always be stopped: a stop is dropped only if the queue already ends with one.
+  if (queue.size() < max_queued || (job.operation.task == "stop" && queue.back().operation.task != "stop"))
+    return queue.push_back(std::move(job));
+  const auto reason = msg::monitoring::queue_full(job.operation.resource, max_queued);
+  turn.out.notes.push_back({Level::warning, reason});
+  answer(job, model::ocf_unknown, model::OpStatus::cancelled, reason, turn);
 }
 
 /// What nobody can start is surely not active: only what would make it so fails.
@@ -139,15 +138,14 @@ void Core::refuse(const Job& job, Turn& turn) {
 }
 
 void Core::on(const Cancel& in, Turn& turn) {
-  const auto it = resources_.find(in.resource);
-  if (it != resources_.end()) end_recurring(it->second, Key{in.task, in.interval}, {}, turn);
+  end_recurring(touch(in.resource), Key{in.task, in.interval}, {}, turn);
 }
 
 void Core::on(const Restore& in, Turn& turn) {
   for (const auto& op : in.actives) resources_[op.resource].active = op;
   for (const auto& op : in.recurring) {
     if (op.interval.count() <= 0 || !is_supported(op)) continue;
-    add_recurring(resources_[op.resource], Job{op, ++call_id_, {}, turn.now}, turn);
+    add_recurring(touch(op.resource), Job{op, ++call_id_, {}, turn.now}, turn);
   }
   turn.out.actives_changed = true;
 }
@@ -199,39 +197,6 @@ void Core::cancel_all_recurring(Resource& resource, Turn& turn) {
   std::vector<Key> keys;
   for (const auto& [key, entry] : resource.recurring) keys.push_back(key);
   for (const auto& key : keys) end_recurring(resource, key, {}, turn);
-}
-
-void Core::pump(Turn& turn) {
-  for (auto& [device, calls] : fence_calls_) pump(calls, turn);
-  std::erase_if(fence_calls_,
-                [](const auto& entry) { return entry.second.queue.empty() && entry.second.runs.empty(); });
-  for (auto it = resources_.begin(); it != resources_.end();) {
-    auto& resource = it->second;
-    pump(resource, turn);
-    const bool idle = !resource.run && resource.queue.empty() && resource.recurring.empty() && !resource.active;
-    it = idle ? resources_.erase(it) : std::next(it);
-  }
-}
-
-void Core::pump(Resource& resource, Turn& turn) {
-  for (auto& [key, entry] : resource.recurring) {
-    if (!entry.due || *entry.due > turn.now) continue;
-    // Many fence devices accept one session. A repeat of the monitor, which nobody waits for, yields to fence calls.
-    if (!entry.report && fence_calls_.contains(entry.operation.resource)) {
-      entry.due = turn.now + key.interval;
-      continue;
-    }
-    resource.queue.push_back(Job{entry.operation, entry.call_id, key, *entry.due});
-    entry.due.reset();
-  }
-  while (!resource.run) {  // some need no run
-    const auto ready = std::find_if(resource.queue.begin(), resource.queue.end(),
-                                    [&](const Job& job) { return job.ready_at <= turn.now; });
-    if (ready == resource.queue.end()) return;
-    auto job = std::move(*ready);
-    resource.queue.erase(ready);
-    start(resource, std::move(job), turn);
-  }
 }
 
 void Core::start(Resource& resource, Job job, Turn& turn) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <deque>
+#include <limits>
 #include <map>
 #include <optional>
 #include <set>
@@ -97,9 +98,17 @@ struct Output {
   bool actives_changed = false;  ///< actives() or recurring() answers otherwise than before
 };
 
+/// Limits on the operations of all resources together. Fence calls are exempt.
+struct RunLimits {
+  std::size_t runs = std::numeric_limits<std::size_t>::max();  ///< operations that run at the same time
+  /// Each spawn blocks the shell briefly. After this many, the core asks for a Tick, so that the loop gets a turn.
+  std::size_t starts_per_tick = std::numeric_limits<std::size_t>::max();
+};
+
 struct CoreOptions {
   std::string node_name, node_id;
   std::map<std::string, std::string> environment;  ///< given to every agent
+  RunLimits limits{};
 };
 
 /// What a fence agent says of itself. As it stands here it is one that said nothing, and may know everything.
@@ -124,6 +133,9 @@ struct Outcome;
 
 class Core {
  public:
+  /// The most operations that wait for one resource or fence device.
+  static constexpr std::size_t max_queued = 256;
+
   explicit Core(CoreOptions options) : options_(std::move(options)) {}
 
   [[nodiscard]] Output step(const Input& input, Instant now, WallTime wall);
@@ -135,6 +147,8 @@ class Core {
   /// Resources that are or may be active: the operation that said so, by resource name.
   [[nodiscard]] std::vector<Operation> actives() const;
   [[nodiscard]] std::vector<Operation> recurring() const;
+  /// Returns the recurring operations of one resource.
+  [[nodiscard]] std::vector<Operation> recurring(const std::string& resource) const;
   /// Queued and running operations.
   [[nodiscard]] std::size_t busy() const;
 
@@ -172,11 +186,22 @@ class Core {
     std::optional<FenceAgent> agent{};  ///< none: this run asks it what it can do
     int attempt = 0;
   };
+  /// The order in which resources get a slot. The DC waits for the result of all operations except repeats.
+  enum class Priority : std::uint8_t { stop, awaited, repeat };
+  /// A resource that waits only for a slot.
+  struct Ready {
+    Priority priority;
+    Instant since;
+    std::string resource;
+    auto operator<=>(const Ready&) const = default;
+  };
   struct Resource {
     std::deque<Job> queue;
     std::optional<Run> run;
     std::map<Key, Recurring> recurring;
     std::optional<Operation> active;
+    Instant deadline = Instant::max();  ///< its key in `deadlines_`
+    std::optional<Ready> ready;         ///< its key in `ready_`
   };
   /// The fence calls of one device. Up to `pcmk_action_limit` of them run at the same time.
   struct FenceCalls {
@@ -195,7 +220,7 @@ class Core {
     Output& out;
   };
 
-  void on(const Tick&, Turn&) {}
+  void on(const Tick&, Turn&) { starts_since_tick_ = 0; }
   void on(const Execute&, Turn&);
   void on(const Cancel&, Turn&);
   void on(const CancelFenceCalls&, Turn&);
@@ -211,7 +236,16 @@ class Core {
   void drop_queue(Resource& resource, Turn& turn);
   void make_way(Resource& resource, const std::string& task, Turn& turn);
   void pump(Turn& turn);
-  void pump(Resource& resource, Turn& turn);
+  /// Returns a resource for changing it, and creates it if necessary. pump() then reschedules it.
+  Resource& touch(const std::string& name);
+  /// Updates the resource's entries in `deadlines_` and `ready_`, and forgets the resource if it is idle.
+  void reschedule(const std::string& name, Turn& turn);
+  void queue_due_recurring(Resource& resource, Turn& turn);
+  /// Appends the job, or cancels it if the queue is full.
+  void enqueue(std::deque<Job>& queue, Job job, Turn& turn);
+  /// Returns whether the first resource of `ready_` may run.
+  [[nodiscard]] bool has_free_slot() const;
+  static Priority priority_of(const Resource& resource, const Job& job);
   void start(Resource& resource, Job job, Turn& turn);
   void start_device(Resource& resource, Job job, Turn& turn);
   void run_device(Resource& resource, Turn& turn);
@@ -241,6 +275,10 @@ class Core {
   std::map<RunToken, std::string> runs_;  ///< whose run it is
   std::map<std::string, FenceAgent> fence_agents_;  ///< what they said of themselves, by type
   std::map<std::string, FenceCalls> fence_calls_;   ///< by device
+  std::set<std::string> touched_;                   ///< the resources that this step has changed
+  std::set<std::pair<Instant, std::string>> deadlines_;
+  std::set<Ready> ready_;
+  std::size_t starts_since_tick_ = 0;
   Instant last_step_;
   std::uint64_t next_token_ = 1;
   int call_id_ = 0;

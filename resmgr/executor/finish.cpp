@@ -35,7 +35,7 @@ void Core::on(const ChildDone& in, Turn& turn) {
     turn.out.notes.push_back({Level::warning, msg::executor::unknown_agent_run()});
     return;
   }
-  auto& resource = resources_.at(owner->second);
+  auto& resource = touch(owner->second);
   runs_.erase(owner);
   auto run = std::move(*resource.run);
   resource.run.reset();

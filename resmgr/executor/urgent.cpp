@@ -35,7 +35,7 @@ void Core::drop_queue(Resource& resource, Turn& turn) {
 void Core::on(const Observe& in, Turn& turn) {
   const auto it = resources_.find(in.resource);
   if (it == resources_.end() || !it->second.active || has(it->second, "stop")) return;
-  auto& resource = it->second;
+  auto& resource = touch(in.resource);
   OperationResult result;
   result.rc = in.rc;
   result.status = model::OpStatus::done;
