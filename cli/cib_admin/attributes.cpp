@@ -167,7 +167,8 @@ Status change_transient(session::Session& session, AttributeRequest request, con
 
 int run_attribute_change(const AttributeRequest& request, const std::optional<std::string>& value) {
   // An empty selection matches every attribute, so a deletion would remove them all.
-  if (request.name.empty() && request.id.value_or("").empty() && !request.pattern)
+  // As in Pacemaker 2, an ID alone is enough only for an update.
+  if (request.name.empty() && !request.pattern && (!value || request.id.value_or("").empty()))
     return pacemaker::report_usage_error("crm_attribute", msg::pacemaker_tool::attribute_name_missing());
   auto session = session::Session::open_for_tool(request.root);
   const auto done = session ? change_attribute(*session, request, value) : pass(session.error());
@@ -188,7 +189,11 @@ int show_attribute(const AttributeRequest& request, const std::optional<std::str
   auto query = request;
   if (is_managed_by_cluster(*session, request)) query.set.clear();
   auto selection = select_attributes(*session, query, false);
-  if (!selection) return pacemaker::report("crm_attribute", selection.error());
+  if (!selection) {
+    const int code = pacemaker::report("crm_attribute", selection.error());
+    // As in Pacemaker, a query with an invalid pattern counts as one that matches nothing.
+    return request.pattern && code == pacemaker::exit_config ? pacemaker::exit_no_such_object : code;
+  }
   auto& nvpairs = selection->nvpairs;
   if (nvpairs.empty()) add_property_aliases(*selection, request);
   if (nvpairs.empty() && !fallback) {

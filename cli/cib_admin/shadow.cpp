@@ -56,8 +56,7 @@ int create_shadow(const Shadow& shadow, const CreateShadowOptions& options) {
     return pacemaker::report("crm_shadow", {msg::pacemaker_tool::shadow_not_found(name), ErrorKind::not_found});
   const cib::Document empty;
   if (!options.schema.empty()) xml::set_attribute(empty.root(), "validate-with", options.schema);
-  if (const auto known = cib::offline::schema_version(empty); !known)
-    return pacemaker::report("crm_shadow", known.error());
+  if (const auto known = cib::offline::schema_version(empty); !known) print_warning(known.error().reason);
   std::string text = empty.text();
   if (!options.empty) {
     const auto cluster = open_cluster(shadow.root);
@@ -86,14 +85,16 @@ int commit_shadow(const Shadow& shadow, bool all) {
   return done ? pacemaker::exit_ok : pacemaker::report("crm_shadow", done.error());
 }
 
-int show_shadow_difference(const Shadow& shadow) {
+int show_shadow_difference(const Shadow& shadow, bool all) {
   const auto text = io::read_file(session::shadow_file(shadow.name));
   if (!text) return pacemaker::report("crm_shadow", text.error());
   const auto document = cib::Document::parse(*text);
   if (!document) return pacemaker::report("crm_shadow", document.error());
   const auto cluster = open_cluster(shadow.root);
   if (!cluster) return pacemaker::report("crm_shadow", cluster.error());
-  const auto difference = cib::difference(cluster->document().configuration(), document->configuration(), false);
+  const auto difference = all && !cluster->live()
+                              ? cib::difference(cluster->document().root(), document->root(), true)
+                              : cib::difference(cluster->document().configuration(), document->configuration(), false);
   if (!difference) return pacemaker::report("crm_shadow", difference.error());
   pacemaker::write_text(*difference);
   const auto element = pacemaker::add_element(pacemaker::xml_result(), "shadow", {{"instance", shadow.name}});

@@ -31,7 +31,8 @@ int create_shadow(const Shadow& shadow, const CreateShadowOptions& options);
 /// Replaces the live configuration by that of the shadow CIB. With `all`, a CIB file is replaced completely.
 int commit_shadow(const Shadow& shadow, bool all = false);
 /// Prints the difference between the live configuration and the shadow CIB. Returns 1 if there is a difference.
-int show_shadow_difference(const Shadow& shadow);
+/// With `all`, a CIB file is compared completely, including its version and its status section.
+int show_shadow_difference(const Shadow& shadow, bool all = false);
 /// Deletes the file of a shadow CIB.
 int delete_shadow(const std::string& name);
 

@@ -1,12 +1,12 @@
 // Converts the findings of resmgr/explain to the messages and exit codes of crm_verify.
 #include "cli/cib_admin/verify.hpp"
 
-#include <optional>
-
+#include "cli/session/file_access.hpp"
 #include "cli/session/session.hpp"
 #include "cli/support/pacemaker_exit.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
+#include "resmgr/cib/offline/file_change.hpp"
 #include "resmgr/explain/verify.hpp"
 #include "resmgr/status/membership_settings.hpp"
 
@@ -29,15 +29,24 @@ Verdict verdict_of(const std::vector<relevo::explain::Finding>& found) {
 
 tl::expected<std::string, Verdict> read_cib_to_verify(const std::string& root) {
   const auto session = session::Session::open_for_tool(root);
+  // The session has converted old syntax, which would make a file invalid for its own schema.
+  if (session && !session->live() && !session::file_policy(session->snapshot().cib)) return session->snapshot().cib;
   if (session) return session->document().text();
   return tl::unexpected(Verdict{pacemaker::exit_no_input, "CIB query failed: " + session.error().message});
 }
 
-Verdict verify_text(const std::string& text) { return verdict_of(relevo::explain::verify(text, io::local_now())); }
+Verdict verify_text(const std::string& text) {
+  auto findings = relevo::explain::verify(text, io::local_now());
+  if (relevo::explain::exit_code(findings) == pacemaker::exit_ok)
+    if (const auto valid = cib::offline::check_file_schema(text); !valid)
+      findings.insert(findings.begin(), relevo::explain::Finding{Level::error, relevo::explain::FindingCode::not_valid,
+                                                                 "", valid.error().reason});
+  return verdict_of(findings);
+}
 
 Verdict verify_live_text(const std::string& text, const std::string& root) {
-  const auto membership =
-      session::selected_file().empty() ? status::read_membership_settings(io::find_root(root)) : std::nullopt;
+  if (!session::selected_file().empty()) return verify_text(text);
+  const auto membership = status::read_membership_settings(io::find_root(root));
   return verdict_of(relevo::explain::verify(text, io::local_now(), membership));
 }
 

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "cli/resource_admin/lookup.hpp"
+#include "cli/support/output.hpp"
 #include "cli/support/pacemaker_exit.hpp"
 #include "cli/support/tool_output.hpp"
 #include "common/base/local_time.hpp"
@@ -179,7 +180,8 @@ int locate(const Target& target, bool quiet) {
       pacemaker::write_line("resource {} is running on: {}{}", target.resource, at.node,
                             at.promoted ? " Promoted" : "");
   }
-  if (locations.empty() && !quiet) pacemaker::write_error(fmt::format("resource {} is NOT running", target.resource));
+  if (locations.empty() && !quiet && !list)
+    pacemaker::write_error(fmt::format("resource {} is NOT running", target.resource));
   return pacemaker::exit_ok;
 }
 
@@ -220,6 +222,11 @@ int move(const LocationRequest& request) {
 int clear(const LocationRequest& request) {
   auto session = open_cib(request.target, request.only_expired ? Needs::optional_resource : Needs::resource);
   if (!session) return session.error();
+  if (const auto& id = request.target.resource;
+      !id.empty() && id.find(':') == std::string::npos && !edit::find_resource(session->document(), id)) {
+    print_warning(msg::tool_option::nothing_to_clear(id));
+    return pacemaker::exit_ok;
+  }
   edit::MoveRequest constraint;
   if (const auto ended = read_move_request(*session, request, constraint)) return *ended;
   constraint.promoted = is_for_promoted_role(*session, request);

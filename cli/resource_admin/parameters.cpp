@@ -13,6 +13,7 @@
 #include "common/xml/chars.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
+#include "resmgr/edit/lookup.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
 
 namespace relevo::cli::resource_admin {
@@ -108,6 +109,10 @@ std::optional<std::string> value_to_show(const session::Session& session, const 
     return std::optional<std::string>(xml::attribute(owner.node, request.name));
   auto value = request.set ? std::nullopt : effective_value(session, request);
   if (!value) value = cib::edit::pair_value(owner, request.name);
+  // The scheduler evaluates parameters for a node, so it has no inherited values for a CIB without nodes.
+  if (request.kind == ParameterKind::instance && !request.set && !session.document().section("nodes").first_child())
+    for (auto parent = edit::parent_resource(owner.node); parent && !value; parent = edit::parent_resource(parent))
+      value = cib::edit::pair_value(owner_of(session, request, xml::attribute_or(parent, "id")), request.name);
   return value;
 }
 
@@ -126,8 +131,9 @@ Status add_nvpair_change(ParameterChange& change, const cib::Document& document,
     auto update = cib_admin::set_nvpair(document, owner, *existing, key, *value);
     if (!update) return pass(update.error());
     change.operations.push_back(std::move(update->operation));
-    change.lines.push_back(fmt::format("Set '{}' option: id={} set={} name={} value={}", owner.id, update->id,
-                                       update->set_id, key.name, *value));
+    change.lines.push_back(fmt::format("Set '{}' option: id={}{} name={} value={}", owner.id, update->id,
+                                       *existing && owner.set.empty() ? "" : " set=" + update->set_id, key.name,
+                                       *value));
   } else if (*existing) {
     change.operations.push_back(cib_admin::remove_nvpair(owner, *existing));
     change.lines.push_back(

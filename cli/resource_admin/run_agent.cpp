@@ -68,7 +68,8 @@ void add_agent_result(const AgentRequest& request, const metadata::Run& run, con
   pacemaker::add_optional_attribute(action, "provider", run.agent.provider);
   const auto overrides = action.append_child("overrides");
   for (const auto& [name, value] : request.overrides)
-    pacemaker::add_element(overrides, "override", {{"name", name}, {"value", value}});
+    pacemaker::add_optional_attribute(pacemaker::add_element(overrides, "override", {{"name", name}, {"value", value}}),
+                                      "rsc", request.target.resource);
   const auto code = std::to_string(result.exit_code);
   pacemaker::add_element(action, "agent-status",
                          {{"code", code},

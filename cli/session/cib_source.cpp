@@ -14,6 +14,9 @@
 namespace relevo::cli::session {
 namespace {
 
+/// The value of CIB_file that select_shadow_file() has replaced. Like the environment, it belongs to the process.
+std::string file_behind_shadow;
+
 std::string read_variable(const char* name) {
   const char* value = std::getenv(name);
   return value == nullptr ? "" : value;
@@ -32,7 +35,7 @@ std::string selected_file(const std::string& given) { return given.empty() ? rea
 
 std::string selected_file_without_shadow() {
   auto file = selected_file();
-  if (file == shadow_file(selected_shadow())) file.clear();
+  if (file == shadow_file(selected_shadow())) file = file_behind_shadow;
   return file;
 }
 
@@ -48,7 +51,9 @@ std::string shadow_file(const std::string& name) {
 }
 
 void select_shadow_file() {
-  if (const auto name = selected_shadow(); !name.empty() && selected_file().empty()) select_file(shadow_file(name));
+  if (selected_shadow().empty()) return;
+  file_behind_shadow = selected_file_without_shadow();
+  select_file(shadow_file(selected_shadow()));
 }
 
 std::string calling_user() {

@@ -17,7 +17,7 @@ struct CibSource {
 
 /// Returns `given` if it is not empty, and otherwise the value of CIB_file. An empty result means the running cluster.
 [[nodiscard]] std::string selected_file(const std::string& given = {});
-/// Like selected_file(), but returns an empty string if the file is the active shadow CIB.
+/// Like selected_file(), but ignores the active shadow CIB.
 [[nodiscard]] std::string selected_file_without_shadow();
 /// Sets CIB_file for this process and its children. An empty `file` selects the running cluster.
 void select_file(const std::string& file);
@@ -28,7 +28,7 @@ void select_file(const std::string& file);
 void select_shadow(const std::string& name);
 /// Returns the path of the shadow CIB with this name.
 [[nodiscard]] std::string shadow_file(const std::string& name);
-/// Points CIB_file at the active shadow CIB, unless CIB_file is already set. Call it before any command runs.
+/// Points CIB_file at the active shadow CIB, if there is one. Call it before any command runs.
 void select_shadow_file();
 
 /// Returns the user to record as the author of a change: the value of CIB_user, or else the effective user.

@@ -8,6 +8,16 @@
 #include <vector>
 
 namespace relevo::cli::session {
+namespace {
+
+/// As in Pacemaker, a primary group counts for ACLs only if it lists the user as a member.
+bool lists_member(const ::group& entry, const std::string& name) {
+  for (char* const* member = entry.gr_mem; *member != nullptr; ++member)
+    if (name == *member) return true;
+  return false;
+}
+
+}  // namespace
 
 cib::acl::User look_up_user(const std::string& name) {
   cib::acl::User user{name};
@@ -20,7 +30,8 @@ cib::acl::User look_up_user(const std::string& name) {
   ids.resize(static_cast<std::size_t>(count), primary);
   (void)::getgrouplist(name.c_str(), primary, ids.data(), &count);
   for (const auto id : ids)
-    if (const auto* const entry = ::getgrgid(id)) user.groups.emplace_back(entry->gr_name);
+    if (const auto* const entry = ::getgrgid(id); entry != nullptr && (id != primary || lists_member(*entry, name)))
+      user.groups.emplace_back(entry->gr_name);
   return user;
 }
 

@@ -79,7 +79,8 @@ Result<Session> Session::open(const CibSource& source, FileConvention convention
 
 Status Session::refresh() {
   if (auto read = client_ ? read_cluster() : read_file(); !read) return read;
-  auto document = cib::Document::parse(snapshot_.cib);
+  auto document = convention_ == FileConvention::pacemaker ? cib::offline::parse_for_display(snapshot_.cib)
+                                                           : cib::Document::parse(snapshot_.cib);
   if (!document) return in_context(document.error(), file_.empty() ? msg::session::live_cib() : verbatim(file_));
   document_ = std::move(*document);
   const auto policy = client_ ? std::nullopt : file_policy(snapshot_.cib);

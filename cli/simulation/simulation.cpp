@@ -24,6 +24,7 @@
 #include "common/xml/parse.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
+#include "resmgr/cib/offline/file_change.hpp"
 #include "resmgr/cib/offline/schema_version.hpp"
 #include "resmgr/explain/inject.hpp"
 #include "resmgr/explain/simulate_plan.hpp"
@@ -123,12 +124,10 @@ class Simulation {
     const auto tree = xml::parse(session::read_input(input_file()).value_or(""));
     const auto root = tree ? (*tree)->child("cib") : pugi::xml_node();
     if (!root) return report_error(exit_data, problem);
-    if (!root.attribute("validate-with")) xml::set_attribute(root, "validate-with", "none");
-    auto document = cib::Document::parse(xml::print(root));
+    auto document = cib::offline::parse_for_display(xml::print(root));
     if (!document) return report_error(exit_config, problem);
     fmt::print(stderr, "warning: {}\n", problem);
     document_ = std::move(*document);
-    document_.root().remove_attribute("validate-with");
     return {};
   }
 

@@ -75,6 +75,7 @@ int exit_code_of(const Error& error) {
       !reason.find(msg::cib_access::upgrade_needs_force).empty())
     return exit_unsafe;
   if (!reason.find(msg::tool_option::ambiguous_attribute).empty()) return exit_multiple;
+  if (reason.is(msg::pacemaker_tool::unknown_attribute_type)) return exit_protocol;
   switch (error.kind) {
     case ErrorKind::invalid:
       return exit_config;

@@ -22,6 +22,7 @@ enum Exit : int {
   exit_software = 70,
   exit_io = 74,
   exit_try_again = 75,
+  exit_protocol = 76,
   exit_config = 78,
   exit_disconnected = 102,
   exit_too_old = 103,

@@ -33,11 +33,31 @@ std::string valid_xml_text(std::string_view text) {
   return valid.append(text);
 }
 
+/// Formats an element. Text with line breaks becomes a CDATA section, so that scripts can search it line by line.
+std::string format_element(const pugi::xml_node& element, const std::string& indent) {
+  auto text = fmt::format("{}<{}", indent, element.name());
+  for (const auto& attribute : element.attributes())
+    text += fmt::format(" {}=\"{}\"", attribute.name(), xml::escape(attribute.value()));
+  if (!element.first_child()) return text + "/>\n";
+  text += '>';
+  if (element.text()) {
+    const std::string_view value = element.text().get();
+    const auto has = [value](std::string_view part) { return value.find(part) != std::string_view::npos; };
+    text += has("\n") && !has("]]>") && !has("\r") ? fmt::format("<![CDATA[{}]]>", value) : xml::escape(value);
+  } else {
+    text += '\n';
+    for (const auto& child : element.children())
+      if (child.type() == pugi::node_element) text += format_element(child, indent + "  ");
+    text += indent;
+  }
+  return fmt::format("{}</{}>\n", text, element.name());
+}
+
 void write_xml_result(std::FILE* file, int code) {
   auto status = add_element(channels.result, "status", {{"code", std::to_string(code)}, {"message", exit_text(code)}});
   const auto errors = channels.errors.empty() ? pugi::xml_node() : status.append_child("errors");
   for (const auto& line : channels.errors) add_text_element(errors, "error", line);
-  std::fputs(xml::print(channels.result).c_str(), file);
+  std::fputs(format_element(channels.result, "").c_str(), file);
 }
 
 int report_write_error(const OutputRequest& request) {

@@ -17,6 +17,7 @@
 #include "common/message/codes/cib_access.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
 #include "common/message/codes/tool_option.hpp"
+#include "common/message/codes/xml.hpp"
 #include "common/xml/parse.hpp"
 #include "common/xml/tree.hpp"
 #include "common/xml/xpath.hpp"
@@ -74,11 +75,20 @@ Result<std::unique_ptr<pugi::xml_document>> read_xml_input(const Arguments& argu
   return xml::parse(*text);
 }
 
+bool is_malformed_xpath(const UserMessage& reason) {
+  const auto has = [&](auto... codes) { return (!reason.find(codes).empty() || ...); };
+  return has(msg::xml::xpath_syntax_error, msg::xml::xpath_bracket_not_closed, msg::xml::xpath_bracket_unmatched,
+             msg::xml::xpath_string_unterminated);
+}
+
 /// Returns the elements that --scope or --xpath selects. Errors: not_found, if there is none.
 Result<std::vector<pugi::xml_node>> select_elements(const cib::Document& document, const Arguments& arguments) {
   const auto target = target_of(arguments);
   if (arguments.has("xpath")) {
     auto matches = xml::select(document.root().root(), target);
+    // As in Pacemaker, a malformed expression matches nothing. One that only Relevo does not support stays invalid.
+    if (!matches && is_malformed_xpath(matches.error().reason))
+      return fail(ErrorKind::not_found, matches.error().reason);
     if (matches && matches->empty()) return fail(ErrorKind::not_found, msg::pacemaker_tool::no_such_object());
     return matches;
   }
@@ -142,6 +152,8 @@ int show_access(const Arguments& arguments) {
 int query(const Arguments& arguments) {
   const auto session = open_session(arguments);
   if (!session) return call_failed("cib_query", session.error());
+  if (const auto schema = cib::offline::schema_version(session->document()); !schema && !session->live())
+    return call_failed("cib_query", schema.error());
   if (session->live() || !cib::offline::has_legacy_schema(session->document()))
     return write_query(session->document(), arguments);
   // The session has converted old syntax, which would make the output invalid for its own schema.
@@ -172,7 +184,11 @@ int change_elements(const Arguments& arguments, cib::Verb verb, const std::strin
                          .all_matches = arguments.has("delete-all") && arguments.has("xpath"),
                          .score = arguments.has("score")};
   const auto done = session->update("cibadmin", [&] { return xml_edit(session->document(), change); });
-  return done ? exit_ok : call_failed(call.c_str(), done.error());
+  if (done) return exit_ok;
+  const int code = call_failed(call.c_str(), done.error());
+  // An unknown section cannot contain the element to replace.
+  const bool is_missing = verb == cib::Verb::replace && !done.error().reason.find(msg::cib::unknown_section).empty();
+  return is_missing ? exit_no_such_object : code;
 }
 
 int delete_elements(const Arguments& arguments) { return change_elements(arguments, cib::Verb::remove, "delete"); }

@@ -41,8 +41,10 @@ cib::Operation operation_for(const XmlChange& change, const pugi::xml_node& inpu
 void add_deletion(cib::Edit& edit, const XmlChange& change, const pugi::xml_node& scope,
                   const pugi::xml_node& pattern) {
   auto deletion = operation_for(change, pattern);
-  // The operation compares only the ID of a pattern that has one.
-  if (scope && pattern.attribute("id") && pattern.first_attribute().next_attribute()) {
+  // The operation compares only the ID of a pattern that has one. That is enough after an XPath has selected it.
+  const bool is_selected =
+      change.target.starts_with('/') && xml::attribute(scope, "id") == xml::attribute(pattern, "id");
+  if (scope && !is_selected && pattern.attribute("id") && pattern.first_attribute().next_attribute()) {
     const auto matches = [&](const pugi::xml_node& element) { return matches_pattern(element, pattern); };
     const auto match = matches(scope) ? scope : scope.find_node(matches);
     if (!match) return;
@@ -66,9 +68,20 @@ void add_modification(cib::Edit& edit, const XmlChange& change, const pugi::xml_
   edit.operations.push_back(operation_for(change, input));
 }
 
+/// Returns whether --create merges its input into the CIB. Without a target, Pacemaker merges any existing element.
+/// Relevo does so only for a whole CIB and for an identical element, so that a reused ID does not overwrite anything.
+bool creates_by_merging(const cib::Document& document, const XmlChange& change) {
+  if (change.verb != cib::Verb::create || !change.target.empty()) return false;
+  const std::string_view name = change.input.name();
+  if (name == "cib" || name == "configuration") return true;
+  const auto existing = xml::find(document.root(), name, xml::attribute(change.input, "id"));
+  return existing && xml::equal(existing, change.input);
+}
+
 }  // namespace
 
 Result<cib::Edit> xml_edit(const cib::Document& document, XmlChange change) {
+  if (creates_by_merging(document, change)) change.verb = cib::Verb::modify;
   auto scope = change.target.empty() ? document.root() : document.section(change.target);
   if (change.target.starts_with('/')) {
     const auto matches = xml::select(document.root().root(), change.target);

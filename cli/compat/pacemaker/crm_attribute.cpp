@@ -56,6 +56,10 @@ UserMessage usage_error(const tool::Arguments& arguments) {
 int run_attribute_command(const tool::Arguments& arguments) {
   if (const auto error = usage_error(arguments); !error.empty()) return report_usage_error("crm_attribute", error);
   const auto request = attribute_request(arguments);
+  if (request.section == "tickets") {
+    report("crm_attribute", Error(msg::tool_option::tickets_have_no_sets()));
+    return exit_no_such_object;
+  }
   if (request.section != "nodes" && request.section != "status" && !request.quiet)
     for (const std::string option : {"node", "utilization"})
       if (arguments.has(option))

@@ -1,5 +1,5 @@
 // crm_error: describes the exit statuses and error codes that appear in the output and the logs of Pacemaker.
-// Source of the tables: the output of `crm_error --list --name` in version 2.1.5.
+// Source of the tables: the output of `crm_error --list --name` in versions 2.1.5 and 3.0.0.
 #include <cstdint>
 #include <cstdlib>
 #include <cstring>
@@ -16,6 +16,12 @@ namespace relevo::cli::pacemaker {
 namespace {
 
 constexpr ExitText return_codes[] = {
+    {-1039, "pcmk_rc_compression", "Compression/decompression error"},
+    {-1038, "pcmk_rc_ns_resolution", "Nameserver resolution error"},
+    {-1037, "pcmk_rc_no_transaction", "No active transaction found"},
+    {-1036, "pcmk_rc_bad_xml_patch", "Bad XML patch format"},
+    {-1035, "pcmk_rc_bad_input", "Bad input value provided"},
+    {-1034, "pcmk_rc_disabled", "Disabled"},
     {-1033, "pcmk_rc_duplicate_id", "Two or more XML elements have the same ID"},
     {-1032, "pcmk_rc_unpack_error", "Unable to parse CIB XML"},
     {-1031, "pcmk_rc_invalid_transition", "Cluster simulation produced invalid transition"},

@@ -204,7 +204,7 @@ constexpr tool::ToolCommand resource_commands[] = {
      with_cib<resource::refresh, Needs::optional_history>},
     {{"-D, --delete", "Delete the resource, whose XML element type is given by -t"},
      "resource resource-type",
-     with_cib<resource::remove, Needs::resource>},
+     with_cib<resource::remove>},
     {{"--restart", "Restart the resource; with -N, restart only the clone instance there"},
      "resource node timeout",
      with_cib<resource::restart, Needs::resource>},

@@ -29,7 +29,7 @@ int check_rule(const pugi::xml_node& top, const std::string& id, LocalTime now) 
   const auto state = rule ? rules::rule_state(rule, now) : fail(ErrorKind::not_found, msg::rules::rule_not_found());
   if (!state) {
     write_error(msg::rules::state_unknown(id, state.error().reason).text());
-    return state.error().kind == ErrorKind::invalid ? exit_data : exit_code_of(state.error());
+    return exit_code_of(state.error());
   }
   if (*state == rules::RuleState::in_effect) {
     write_line("Rule {} {}", id, xml::find(rule, "date_spec") ? "satisfies conditions" : "is still in effect");

@@ -51,6 +51,10 @@ int show_shadow_content(const cib_admin::Shadow& shadow) {
   return exit_ok;
 }
 
+int show_shadow_changes(const cib_admin::Shadow& shadow) {
+  return cib_admin::show_shadow_difference(shadow, /*all=*/true);
+}
+
 Status check_shadow_exists(const std::string& name) {
   if (auto valid = cib_admin::check_shadow_name(name); !valid) return valid;
   if (io::file_exists(session::shadow_file(name))) return {};
@@ -71,8 +75,11 @@ int edit_shadow(const cib_admin::Shadow& shadow) {
 
 /// Implements --create, --create-empty and --reset.
 int write_shadow(const tool::Arguments& arguments, const std::string& command) {
+  const auto name = arguments.value(command), active = session::selected_shadow();
+  if (command == "reset" && !active.empty() && name != active && !arguments.has("force"))
+    return report_usage_error("crm_shadow", msg::tool_option::reset_of_inactive_shadow(name, active));
   const bool is_empty = command == "create-empty";
-  return cib_admin::create_shadow({arguments.value(command), arguments.value("root")},
+  return cib_admin::create_shadow({name, arguments.value("root")},
                                   {.reset = command == "reset",
                                    .overwrite = arguments.has("force"),
                                    .empty = is_empty,
@@ -113,7 +120,7 @@ constexpr tool::ToolCommand shadow_commands[] = {
     {{"-F, --file", "Print the path of the active shadow CIB"}, "batch", with_active_shadow<show_shadow_path>},
     {{"-d, --diff", "Show the differences between the active shadow CIB and the cluster"},
      "batch",
-     with_active_shadow<cib_admin::show_shadow_difference>},
+     with_active_shadow<show_shadow_changes>},
     {{"-p, --display", "Print the contents of the active shadow CIB"},
      "batch",
      with_active_shadow<show_shadow_content>},

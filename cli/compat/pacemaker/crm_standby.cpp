@@ -48,7 +48,8 @@ int run_standby_command(const tool::Arguments& arguments) {
   if (!session) return report("crm_standby", session.error());
   const auto node = cib_admin::node_element(*session, option_value(arguments, "node"));
   if (!node) return report("crm_standby", node.error());
-  if (arguments.has("query")) return query_standby(*session, *node, lifetime, arguments.has("quiet"));
+  if (!arguments.has("update") && !arguments.has("delete"))
+    return query_standby(*session, *node, lifetime, arguments.has("quiet"));
   const auto value = option_value(arguments, "update");
   cib_admin::AttributeRequest request{.section = lifetime.empty() ? "nodes" : lifetime,
                                       .node = node->attribute("uname").value(),
@@ -79,7 +80,9 @@ constexpr tool::ToolOption node_option{"-N, --node NODE", "Select the node (defa
 constexpr tool::ToolOption value_only_option{"-q, --quiet", "With -G, print only the value", "-Q"};
 
 constexpr tool::ToolCommand standby_commands[] = {
-    {{"-G, --query", "Show whether the node is in standby mode", "--get-value"}, "node lifetime", run_standby_command},
+    {{"-G, --query", "Show whether the node is in standby mode (default)", "--get-value"},
+     "node lifetime",
+     run_standby_command},
     {{"-v, --update on|off", "Turn standby mode on or off", "--attr-value"}, "node lifetime id", run_standby_command},
     {{"-D, --delete", "Delete the standby attribute", "--delete-attr"}, "node lifetime id", run_standby_command}};
 constexpr tool::ToolOption standby_options[] = {
@@ -105,10 +108,11 @@ constexpr tool::ToolOption failcount_options[] = {
 const tool::Tool crm_standby_tool{
     .name = "crm_standby",
     .introduction =
-        "Usage: crm_standby COMMAND [options]\n"
+        "Usage: crm_standby [COMMAND] [options]\n"
         "Show or change the standby mode of a node. A node in standby mode runs no resources.",
     .commands = standby_commands,
-    .options = standby_options};
+    .options = standby_options,
+    .default_command = "query"};
 
 int crm_standby(const std::vector<std::string>& args) { return tool::run(crm_standby_tool, args); }
 

@@ -225,7 +225,7 @@ int with_ticket(const tool::Arguments& arguments) {
   const auto id = arguments.value("ticket");
   if (needs_id && id.empty()) {
     write_error("crm_ticket: Must supply ticket ID with -t");
-    return exit_usage;
+    return arguments.has("get-attr") ? exit_no_such_object : exit_usage;
   }
   auto session = session::Session::open_for_tool(arguments.value("root"));
   return session ? command(*session, arguments, id) : report("crm_ticket", session.error());

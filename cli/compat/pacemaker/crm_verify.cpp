@@ -14,8 +14,6 @@
 namespace relevo::cli::pacemaker {
 namespace {
 
-constexpr int exit_protocol = 76;  ///< what the field's program gives for a document that is no CIB
-
 using cib_admin::Verdict;
 
 /// What could not be read or is no document: the field's sentence, and why as what was found.
@@ -65,7 +63,7 @@ int verify(const tool::Arguments& arguments) {
   const auto verdict = text ? check(*text, arguments) : text.error();
   if (!arguments.has("quiet")) cib_admin::print_verdict(verdict, arguments.count("verbose"));
   if (arguments.value("output-as") == "json") write_text(as_data(verdict));
-  if (xml_result() && verdict.code == exit_config) {
+  if (xml_result() && verdict.code != exit_ok) {
     for (const auto& note : verdict.notes)
       write_error(fmt::format("{}: {}", note.level == Level::error ? "error" : "warning", note.message));
     write_error(verdict.complaint);

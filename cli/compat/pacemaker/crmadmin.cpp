@@ -39,6 +39,7 @@ int print_nodes(const session::Session& session, const tool::Arguments& argument
   const auto cluster = scheduler::read_cluster_state(session.document(), now.at, now.utc_offset);
   const auto list = xml_result().append_child("nodes");
   for (const auto& node : cluster.nodes) {
+    if (node.kind == scheduler::NodeKind::bundle) continue;
     const std::string type = node.kind == scheduler::NodeKind::cluster  ? "cluster"
                              : node.kind == scheduler::NodeKind::remote ? "remote"
                                                                         : "guest";

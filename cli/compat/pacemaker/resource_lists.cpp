@@ -97,7 +97,7 @@ int list_raw(Call& call) {
   for (const auto& instance : cluster.instances) {
     if (cluster.resources[instance.resource].orphan) continue;
     write_line("{}", instance.name);
-    add_text_element(list, "item", instance.name);
+    add_optional_attribute(add_text_element(list, "item", instance.name), "name", "resource");
     ++count;
   }
   add_optional_attribute(list, "count", std::to_string(count));

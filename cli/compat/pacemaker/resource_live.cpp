@@ -1,18 +1,23 @@
 // The crm_resource commands that need a running cluster (--wait, --cleanup, --refresh and --restart), and --delete.
+#include <algorithm>
 #include <vector>
 
 #include "cli/compat/pacemaker/crm_resource.hpp"
 #include "cli/compat/pacemaker/option_value.hpp"
 #include "cli/resource_admin/location.hpp"
+#include "cli/resource_admin/lookup.hpp"
 #include "cli/resource_admin/target.hpp"
+#include "cli/support/output.hpp"
 #include "cli/support/pacemaker_exit.hpp"
 #include "cli/support/tool_output.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
+#include "common/message/codes/tool_option.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/move_constraints.hpp"
+#include "resmgr/scheduler/scheduler.hpp"
 
 namespace relevo::cli::pacemaker::resource {
 namespace {
@@ -38,6 +43,10 @@ std::string cleanup_scope(const Call& call) {
 /// Implements --cleanup, or with `whole_history` --refresh.
 int clean_up_history(Call& call, bool whole_history) {
   if (call.arguments.has("operation")) return refuse_one_operation("crm_resource");
+  if (!call.session.live() && whole_history && call.id.empty()) {
+    print_warning(msg::tool_option::refresh_skipped());
+    return exit_ok;
+  }
   auto* client = require_client(call, whole_history ? "--refresh" : "--cleanup");
   if (client == nullptr) return exit_usage;
   const auto& document = call.session.document();
@@ -103,13 +112,23 @@ std::vector<resource_admin::ActiveAt> active_on(const Call& call, const std::str
   return locations;
 }
 
+/// Waits until no action is pending. Nothing runs the actions of a CIB file, so a file with any times out at once.
+Status wait_until_idle(session::Session& session, Duration limit) {
+  if (session.live()) return session.client().wait_idle(limit);
+  const auto cluster = resource_admin::cluster_state_of(session);
+  const auto plan = scheduler::plan(session.document(), cluster);
+  const auto is_pending = [](const auto& action) {
+    return action.runnable && action.task != scheduler::Task::milestone;
+  };
+  if (std::none_of(plan.actions.begin(), plan.actions.end(), is_pending)) return {};
+  return fail(ErrorKind::timeout, msg::tool_option::file_has_pending_actions());
+}
+
 }  // namespace
 
 int wait(Call& call) {
-  auto* client = require_client(call, "--wait");
-  if (client == nullptr) return exit_usage;
   const auto limit = resource_admin::time_limit(option_value(call.arguments, "timeout"), default_wait_timeout);
-  const auto done = limit ? client->wait_idle(*limit) : Status(pass(limit.error()));
+  const auto done = limit ? wait_until_idle(call.session, *limit) : Status(pass(limit.error()));
   return done ? exit_ok : report("crm_resource", done.error());
 }
 
@@ -157,9 +176,20 @@ int restart(Call& call) {
 int remove(Call& call) {
   const auto element = edit::find_resource(call.session.document(), call.id);
   const auto type = call.arguments.value("resource-type");
-  if (type.empty() || !element || type != element->name())
-    return report_usage_error(
-        "crm_resource", msg::pacemaker_tool::resource_type_mismatch(call.id, element ? element->name() : "primitive"));
+  if (call.id.empty() || type.empty())
+    return report_usage_error("crm_resource", msg::tool_option::requires_option(
+                                                  "--delete", call.id.empty() ? "--resource" : "--resource-type"));
+  if (!element) {
+    const auto cluster = resource_admin::cluster_state_of(call.session);
+    if (const auto at = resource_admin::find_named_resource(cluster, call.id); at && !cluster.resources[*at].orphan)
+      return report_usage_error("crm_resource", msg::tool_option::instance_not_deletable(
+                                                    call.id, cluster.resources[scheduler::top_of(cluster, *at)].id));
+    // As in Pacemaker 3, a script can repeat a deletion.
+    print_warning(msg::tool_option::nothing_to_delete(call.id));
+    return exit_ok;
+  }
+  if (type != element->name())
+    return report_usage_error("crm_resource", msg::pacemaker_tool::resource_type_mismatch(call.id, element->name()));
   return resource_admin::update_configuration(call.session, call.id, [&] {
     // A concurrent change can move the resource into a group or a clone, so each attempt looks up its path.
     std::vector<cib::Operation> operations;

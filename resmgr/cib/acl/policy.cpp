@@ -86,8 +86,12 @@ class ChangeChecker {
     return {element.name(), xml::attribute_or(element, "id", xml::attribute_or(element, "id-ref"))};
   }
 
-  [[nodiscard]] bool is_writable(const pugi::xml_node& element) const {
-    return access_to(selected_, element) == Access::write;
+  /// As in Pacemaker, only `deny` ends an inherited right to write. A `read` permission does not.
+  [[nodiscard]] bool is_writable(pugi::xml_node element) const {
+    for (; element; element = element.parent())
+      if (const auto found = selected_.find(element); found != selected_.end() && found->second != Access::read)
+        return found->second == Access::write;
+    return false;
   }
 
   [[nodiscard]] pugi::xml_node compare_children(const pugi::xml_node& before, const pugi::xml_node& after) const {

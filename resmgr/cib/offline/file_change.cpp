@@ -83,6 +83,28 @@ Result<Document> parse_unconverted(std::string_view text) {
   return document;
 }
 
+Result<Document> parse_for_display(std::string_view text) {
+  auto strict = Document::parse(text);
+  if (strict) return strict;
+  const auto tree = xml::parse(text);
+  const auto root = tree ? (*tree)->child("cib") : pugi::xml_node();
+  if (!root || root.attribute("validate-with")) return strict;
+  xml::set_attribute(root, "validate-with", "none");
+  auto lenient = Document::parse(xml::print(root));
+  if (!lenient) return strict;
+  lenient->root().remove_attribute("validate-with");
+  return lenient;
+}
+
+Status check_file_schema(std::string_view text) {
+  const auto document = parse_unconverted(text);
+  if (!document) return pass(document.error());
+  if (xml::attribute_or(document->root(), "validate-with") != "none") return check_schema_features({}, *document);
+  document->root().remove_attribute("validate-with");
+  const auto checked = Document::parse(document->text());
+  return checked ? Status() : pass(checked.error());
+}
+
 Result<std::optional<std::string>> change_file_text(std::string_view text, const Change& change,
                                                     const std::optional<acl::Policy>& policy) {
   const auto before = parse_unconverted(text);

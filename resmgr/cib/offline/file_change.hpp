@@ -16,7 +16,13 @@ namespace relevo::cib::offline {
 /// Parses a CIB without validating it and without converting old syntax. Errors: invalid.
 Result<Document> parse_unconverted(std::string_view text);
 
-/// Returns the new text of the file, or nothing if the change has no effect. Document::parse() must accept `text`.
+/// Parses a CIB for display. As in Pacemaker 2, a CIB that names no schema may have unknown values. Errors: invalid.
+Result<Document> parse_for_display(std::string_view text);
+
+/// Checks a CIB file against the schema that it names, or against the current one if it names `none`. Errors: invalid.
+Status check_file_schema(std::string_view text);
+
+/// Returns the new text of the file, or nothing if the change has no effect. parse_for_display() must accept `text`.
 /// Errors: as for apply_within_limits(); permission, if `policy` forbids the change.
 Result<std::optional<std::string>> change_file_text(std::string_view text, const Change& change,
                                                     const std::optional<acl::Policy>& policy);

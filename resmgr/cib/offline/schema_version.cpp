@@ -48,17 +48,28 @@ constexpr std::pair<const char*, MessageCode<1>> forbidden_forms[] = {
     {"acls/acl_role/*[@reference and not(@reference = /cib/configuration//@id)]",
      msg::cib_access::acl_reference_missing}};
 
-}  // namespace
-
-Result<SchemaVersion> schema_version(const Document& document) {
+std::optional<SchemaVersion> parse_schema_name(std::string_view name) {
   constexpr std::string_view prefix = "pacemaker-";
-  const auto name = xml::attribute_or(document.root(), "validate-with", "none");
-  if (name == "none" || name == "pacemaker-next") return newest_schema;
   auto parts = split(name.starts_with(prefix) ? name.substr(prefix.size()) : "", '.');
   parts.resize(2);
   const auto first = parse_uint(parts[0]), second = parse_uint(parts[1]);
-  if (first && second && *first < std::size(last_minor_numbers) && *second <= last_minor_numbers[*first])
-    return SchemaVersion{*first, *second};
+  if (!first || !second) return std::nullopt;
+  return SchemaVersion{*first, *second};
+}
+
+}  // namespace
+
+SchemaVersion schema_version_for_edits(const Document& document) {
+  return parse_schema_name(xml::attribute_or(document.root(), "validate-with")).value_or(SchemaVersion{3, 9});
+}
+
+Result<SchemaVersion> schema_version(const Document& document) {
+  const auto name = xml::attribute_or(document.root(), "validate-with", "none");
+  if (name == "none" || name == "pacemaker-next") return newest_schema;
+  const auto version = parse_schema_name(name);
+  if (version && version->major_number < std::size(last_minor_numbers) &&
+      version->minor_number <= last_minor_numbers[version->major_number])
+    return *version;
   return fail(ErrorKind::invalid, msg::cib_access::unknown_schema(name));
 }
 

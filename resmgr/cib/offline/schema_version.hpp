@@ -22,6 +22,8 @@ struct SchemaVersion {
 /// Returns the version of the CIB's schema. `none` and `pacemaker-next` count as the newest version.
 /// Errors: invalid, if no supported Pacemaker release has that schema.
 Result<SchemaVersion> schema_version(const Document& document);
+/// Returns the version whose syntax new elements must use. It is 3.9 if `validate-with` has no version number.
+[[nodiscard]] SchemaVersion schema_version_for_edits(const Document& document);
 /// Returns whether the schema is older than 3.0, which removed several forms.
 [[nodiscard]] bool has_legacy_schema(const Document& document);
 /// Checks that the schema of `after` exists, and that a change adds no syntax that this schema lacks. Errors: invalid.

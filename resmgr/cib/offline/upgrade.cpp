@@ -49,6 +49,19 @@ void move_properties(const Document& document) {
     }
 }
 
+/// Renames the sets that Document::parse() has created for the `requires` attribute of an operation.
+void rename_converted_requires(const Document& document) {
+  for (const auto& match : document.configuration().select_nodes("resources//op")) {
+    const auto resource = match.parent().parent();
+    const auto id = xml::attribute_or(match.node(), "id");
+    const auto set = xml::child(resource, "meta_attributes", fmt::format("{}-requires-meta_attributes", id));
+    const auto nvpair = xml::child(set, "nvpair", fmt::format("{}-requires", id));
+    if (!nvpair) continue;
+    xml::set_attribute(nvpair, "id", fmt::format("_2TO3_{}-meta-requires", id));
+    move_to_meta_attributes(nvpair, resource, fmt::format("_2TO3_{}-meta", xml::attribute_or(resource, "id")));
+  }
+}
+
 void move_operation_settings(const Document& document) {
   constexpr const char* sets = "resources//op/instance_attributes";
   const auto move = [](const pugi::xml_node& nvpair, const pugi::xml_node& owner) {
@@ -75,6 +88,7 @@ Result<std::vector<Operation>> upgrade_operations(const Document& document) {
   const auto upgraded = document.clone();
   if (has_legacy_schema(document)) {
     move_properties(upgraded);
+    rename_converted_requires(upgraded);
     move_operation_settings(upgraded);
   }
   return std::vector<Operation>{

@@ -65,7 +65,12 @@ TEST_CASE("the deepest permission applies, and on one element deny precedes writ
   CHECK(change_group(permission("deny", "/cib") + permission("write", "//group"), change_first_member));
   CHECK(change_group(permission("write", "/cib") + permission("read", "/cib"), change_first_member));
   CHECK_FALSE(change_group(permission("deny", "/cib") + permission("write", "/cib"), change_first_member));
-  CHECK_FALSE(change_group(permission("write", "/cib") + permission("read", "//group"), change_first_member));
+}
+
+TEST_CASE("an inherited right to write ends at a deny permission, but not at a read permission", "[acl]") {
+  const auto permissions = permission("write", "/cib") + permission("read", "//group");
+  CHECK(change_group(permissions, change_first_member));
+  CHECK_FALSE(change_group(permissions + permission("deny", "//resources"), change_first_member));
 }
 
 TEST_CASE("a change must not move an element into or out of a permission", "[acl]") {
