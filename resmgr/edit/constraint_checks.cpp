@@ -8,6 +8,7 @@
 #include "common/xml/chars.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
+#include "resmgr/cib/offline/schema_version.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/resource_settings.hpp"
 
@@ -66,15 +67,8 @@ std::string canonical_role(std::string_view word) {
 
 std::string role_for_schema(const cib::Document& document, std::string_view word) {
   auto role = canonical_role(word);
-  if (schema_version(document) >= SchemaVersion(3, 7)) return role;
+  if (cib::offline::schema_version_for_edits(document) >= cib::offline::SchemaVersion{3, 7}) return role;
   return role == "Promoted" ? "Master" : role == "Unpromoted" ? "Slave" : role;
-}
-
-SchemaVersion schema_version(const cib::Document& document) {
-  const auto name = xml::attribute_or(document.root(), "validate-with");
-  const auto numbers = split(name.substr(name.find('-') + 1), '.');
-  if (numbers.size() != 2) return {3, 9};
-  return {parse_int(numbers[0]).value_or(0), parse_int(numbers[1]).value_or(0)};
 }
 
 }  // namespace relevo::edit

@@ -41,9 +41,4 @@ void check_new_id(const Draft& draft, EditResult& change, const std::string& id)
 /// Like canonical_role(), but returns Master and Slave for a CIB whose schema has no other names for those roles.
 [[nodiscard]] std::string role_for_schema(const cib::Document& document, std::string_view word);
 
-/// The major and minor number of a CIB schema.
-using SchemaVersion = std::pair<std::int64_t, std::int64_t>;
-/// Returns the version in validate-with. A CIB that is not validated counts as version 3.9.
-[[nodiscard]] SchemaVersion schema_version(const cib::Document& document);
-
 }  // namespace relevo::edit

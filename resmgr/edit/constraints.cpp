@@ -8,6 +8,7 @@
 #include "common/message/codes/pcs_config.hpp"
 #include "common/xml/chars.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/offline/schema_version.hpp"
 #include "resmgr/edit/constraint_conflicts.hpp"
 
 namespace relevo::edit {
@@ -34,6 +35,10 @@ class ConstraintBuilder {
     for (const auto& [name, value] : options)
       if (value.empty() && (name == "id" || name == "node-attribute"))
         change_.add_error(msg::pcs_config::option_empty(name));
+    // Pacemaker rejects the whole CIB if an attribute is not in its schema.
+    if (!value_or(options, influence.name).empty() &&
+        cib::offline::schema_version_for_edits(context_.document) < cib::offline::SchemaVersion{3, 6})
+      change_.add_forceable_error(context_, msg::pcs_config::influence_needs_schema());
     const auto given_id = value_or(options, "id", "");
     if (!given_id.empty()) check_new_id(draft_, change_, given_id);
     constraint_ = draft_.section("constraints").append_child(element_);

@@ -9,10 +9,11 @@
 #include "common/message/codes/edit.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
+#include "resmgr/cib/offline/schema_version.hpp"
+#include "resmgr/edit/constraint_checks.hpp"
 #include "resmgr/edit/draft.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/rule_parser.hpp"
-#include "resmgr/model/score.hpp"
 
 namespace relevo::edit {
 namespace {
@@ -96,8 +97,7 @@ EditResult create_defaults(const EditContext& context, DefaultsKind kind, const 
   if (!wanted.id.empty() && id_exists(context.document, wanted.id)) change.add_error(msg::edit::id_exists(wanted.id));
   if (const auto bad = invalid_name_message(msg::edit::kind_set(), wanted.id); !wanted.id.empty() && !bad.empty())
     change.add_error(bad);
-  if (!wanted.score.empty() && !model::parse_score(wanted.score))
-    change.add_error(msg::edit::invalid_score(wanted.score));
+  if (!wanted.score.empty() && !parse_cli_score(wanted.score)) change.add_error(msg::edit::invalid_score(wanted.score));
   if (!change.errors.empty()) return change;
   check_defaults(kind, wanted.values, change);
   Draft draft(context.document);
@@ -106,11 +106,11 @@ EditResult create_defaults(const EditContext& context, DefaultsKind kind, const 
   const auto rule_context = kind == DefaultsKind::resources ? RuleContext::resources : RuleContext::operations;
   if (!wanted.rule.empty()) append_rule(draft, change, set, {"", {}, wanted.rule, rule_context, wanted.as_pcs_0_12});
   // Pacemaker rejects these expressions under an older schema, so pcs upgrades the CIB.
-  const auto schema = schema_version(context.document);
+  const auto schema = cib::offline::schema_version_for_edits(context.document);
   const auto needs_upgrade = [&](const pugi::xml_node& part) {
     const std::string_view tag = part.name();
-    if (tag == "rsc_expression" || tag == "op_expression") return schema < SchemaVersion(3, 4);
-    return xml::attribute_or(part, "type") == "integer" && schema < SchemaVersion(3, 5);
+    if (tag == "rsc_expression" || tag == "op_expression") return schema < cib::offline::SchemaVersion{3, 4};
+    return xml::attribute_or(part, "type") == "integer" && schema < cib::offline::SchemaVersion{3, 5};
   };
   if (set.find_node(needs_upgrade)) xml::set_attribute(draft.document().root(), "validate-with", "pacemaker-3.9");
   set_values(draft, set, wanted.values);

@@ -188,6 +188,22 @@ UserMessage interval_conflict(const pugi::xml_node& op, const OperationSpec& ope
       msg::edit::operation_interval_exists(operation.action, interval_of(operation), resource), describe(op));
 }
 
+std::string new_operation_id(const Draft& draft, const pugi::xml_node& primitive, const OperationSpec& operation) {
+  const auto resource = xml::attribute_or(primitive, "id");
+  return new_id(draft, fmt::format("{}-{}-interval-{}", resource, operation.action, interval_of(operation)));
+}
+
+/// In `pcs resource op add`, the option `name` overrides the action. The generated ID still has the original action.
+void apply_name_option(const Draft& draft, const pugi::xml_node& primitive, OperationSpec& operation,
+                       EditResult& change) {
+  const auto name = value_or(operation.options, "name");
+  if (name.empty() || name == operation.action) return;
+  change.warnings.push_back(msg::resource_edit::operation_name_overrides(operation.action, name));
+  if (value_or(operation.options, "id").empty())
+    operation.options.emplace_back("id", new_operation_id(draft, primitive, operation));
+  operation.action = name;
+}
+
 Result<pugi::xml_node> find_primitive(const cib::Document& document, const std::string& id) {
   auto found = find_resource(document, id);
   if (!found) return found;
@@ -263,9 +279,7 @@ void write_operation(const Draft& draft, pugi::xml_node primitive, const Operati
   if (!list) list = primitive.append_child("operations");
   const auto interval = interval_of(operation);
   auto id = value_or(operation.options, "id");
-  if (id.empty())
-    id =
-        new_id(draft, fmt::format("{}-{}-interval-{}", xml::attribute_or(primitive, "id"), operation.action, interval));
+  if (id.empty()) id = new_operation_id(draft, primitive, operation);
   auto op = list.append_child("op");
   xml::set_attribute(op, "name", operation.action);
   xml::set_attribute(op, "interval", interval);
@@ -325,6 +339,8 @@ EditResult add_operation(const EditContext& context, const std::string& resource
     return change;
   }
   const auto agent = load_metadata(agent_of(*found));
+  Draft draft(context.document);
+  apply_name_option(draft, *found, operation, change);
   OperationSpecs one{std::move(operation)};
   check_operations(context, nullptr, one, change);
   if (agent && !agent->has_action(one.front().action))
@@ -335,7 +351,6 @@ EditResult add_operation(const EditContext& context, const std::string& resource
     else if (has_same_purpose(op, one.front()) && !context.force)
       change.add_error(msg::edit::conflicting_operation(
           msg::edit::forceable(msg::edit::operation_exists(one.front().action, resource)), describe(op)));
-  Draft draft(context.document);
   write_operation(draft, *find_resource(draft.document(), resource), one.front(), false);
   change.add(draft.operations());
   return change;

@@ -65,7 +65,8 @@ std::vector<std::string> remote_node_resources(const EditContext& context, const
     if (node.is_guest == is_guest && !identifier.empty() &&
         (node.resource == identifier || node.name == identifier || node.address == identifier))
       resources.push_back(node.resource);
-  if (resources.empty()) change.add_error(msg::pcs_cluster::remote_node_unknown(identifier));
+  const auto unknown = is_guest ? msg::pcs_cluster::guest_node_unknown : msg::pcs_cluster::remote_node_unknown;
+  if (resources.empty()) change.add_error(unknown(identifier));
   if (resources.size() > 1)
     change.add_forceable_error(context, msg::pcs_cluster::remote_node_ambiguous(identifier, join(resources, "', '")));
   return resources;

@@ -10,6 +10,7 @@
 #include "common/message/codes/edit.hpp"
 #include "common/message/codes/pcs_config.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/offline/schema_version.hpp"
 #include "resmgr/edit/rule_tokens.hpp"
 #include "resmgr/model/rule_limits.hpp"
 #include "resmgr/model/text_validation.hpp"
@@ -186,8 +187,10 @@ class RuleParser {
       }
       return out;
     }
+    // In `ocf:NAME`, the name could be a provider or a type. Other classes have no provider.
     const auto parts = split(what, ':');
-    if (parts.size() != 2 && parts.size() != 3) return fail(ErrorKind::invalid, msg::edit::rule_invalid_agent(what));
+    if (parts.size() != 3 && (parts.size() != 2 || parts.front() == "ocf"))
+      return fail(ErrorKind::invalid, msg::edit::rule_invalid_agent(what));
     Condition out{"rsc_expression", {}, "", {}, {}, "-rsc"};
     for (const auto& [name, value] :
          Options{{"class", parts.front()}, {"provider", parts.size() == 3 ? parts[1] : ""}, {"type", parts.back()}}) {
@@ -212,6 +215,7 @@ class RuleParser {
     if (!has_value_type(type, value))
       return fail(ErrorKind::invalid, type == "integer" ? msg::edit::rule_invalid_integer(value)
                                                         : msg::pcs_config::rule_invalid_value(value, type));
+    if (context_ == RuleContext::nodes && (value == "and" || value == "or")) needs_pcs_0_12_ = true;
     if (!type.empty()) attributes.emplace_back("type", type);
     attributes.emplace_back("value", value);
     return Condition{"expression", std::move(attributes), "", {}, {}};
@@ -353,10 +357,10 @@ void append_rule(const Draft& draft, EditResult& change, pugi::xml_node parent, 
   }
   change.warnings.insert(change.warnings.end(), parsed->warnings.begin(), parsed->warnings.end());
   const auto* condition = &parsed->root;
-  const bool as_pcs_0_12 =
-      spec.as_pcs_0_12 || parsed->needs_pcs_0_12 || schema_version(draft.document()) >= SchemaVersion(4, 0);
+  const auto schema = cib::offline::schema_version_for_edits(draft.document());
+  const bool as_pcs_0_12 = spec.as_pcs_0_12 || parsed->needs_pcs_0_12 || schema >= cib::offline::SchemaVersion{4, 0};
   if (!as_pcs_0_12 && spec.context == RuleContext::nodes) merge_equal_operators(parsed->root);
-  const bool with_scores = !as_pcs_0_12 || schema_version(draft.document()) < SchemaVersion(3, 9);
+  const bool with_scores = !as_pcs_0_12 || schema < cib::offline::SchemaVersion{3, 9};
   if (!spec.id.empty()) check_new_id(draft, change, spec.id);
   const auto id = spec.id.empty() ? new_id(draft, fmt::format("{}-rule", xml::attribute_or(parent, "id"))) : spec.id;
   auto rule = parent.append_child("rule");

@@ -3,6 +3,7 @@
 
 #include "common/base/text.hpp"
 #include "common/message/codes/edit.hpp"
+#include "common/message/codes/resource_edit.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/clones.hpp"
 #include "resmgr/edit/draft.hpp"
@@ -13,6 +14,14 @@
 namespace relevo::edit {
 namespace {
 
+/// Refuses to set a meta attribute with white space in its name. Such an attribute can still be removed.
+void check_meta_update(const EditContext& context, const Pairs& meta, EditResult& change) {
+  for (const auto& [name, value] : meta)
+    if (!value.empty() && name.find_first_of(" \t\n") != std::string::npos)
+      change.add_forceable_error(context, msg::resource_edit::meta_name_has_space(name));
+  warn_about_meta(meta, change);
+}
+
 /// Updates the meta attributes of a clone. As in pcs, a legacy `master` element becomes a promotable clone.
 EditResult update_clone(const EditContext& context, const std::string& id, const Update& wanted,
                         const MetadataLoader& load_metadata) {
@@ -22,7 +31,7 @@ EditResult update_clone(const EditContext& context, const std::string& id, const
   meta.insert(meta.end(), wanted.meta.begin(), wanted.meta.end());
   const Draft draft(context.document);
   auto clone = *find_resource(draft.document(), id);
-  warn_about_meta(meta, change);
+  check_meta_update(context, meta, change);
   check_clone_options(context, clone, meta, load_metadata, change);
   if (std::string_view(clone.name()) == "master") {
     clone.set_name("clone");
@@ -66,7 +75,7 @@ EditResult update(const EditContext& context, const std::string& id, const Updat
   Draft draft(context.document);
   auto primitive = *find_resource(draft.document(), id);
   update_block(draft, primitive, "instance_attributes", wanted.parameters);
-  warn_about_meta(wanted.meta, change);
+  check_meta_update(context, wanted.meta, change);
   update_block(draft, primitive, "meta_attributes", wanted.meta);
   replace_operations(draft, primitive, operations, change);
   change.add(draft.operations());
@@ -80,7 +89,7 @@ EditResult update_meta(const EditContext& context, const std::string& id, const 
     return change;
   }
   Draft draft(context.document);
-  warn_about_meta(meta, change);
+  check_meta_update(context, meta, change);
   update_block(draft, *find_resource(draft.document(), id), "meta_attributes", meta);
   change.add(draft.operations());
   return change;

@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <optional>
 #include <set>
+#include <tuple>
 
 #include "common/base/text.hpp"
 #include "common/io/child.hpp"
@@ -233,12 +234,15 @@ Result<RunResult> run(const Run& run) {
     return fail(ErrorKind::unsupported, msg::metadata::manual_run_needs_ocf(to_string(run.agent)));
   auto spec = ocf_program(run.agent, run.resource, run.action);
   if (!spec) return pass(spec.error());
+  // The directory does not exist until the cluster has started. If it cannot be created, the agent reports that.
+  const auto state_directory = io::find_root(run.root).prefix + "/run/resource-agents";
+  std::ignore = io::make_directories(state_directory);
   const auto& links = io::installation().links;
   spec->environment.insert({{"LC_ALL", "C"},
                             {"PATH", links + ":" + agent_search_path},
                             {"HA_SBIN_DIR", links},
                             {"HA_LOGFACILITY", "none"},
-                            {"HA_RSCTMP", io::find_root(run.root).prefix + "/run/resource-agents"},
+                            {"HA_RSCTMP", state_directory},
                             {"OCF_RESKEY_CRM_meta_timeout", std::to_string(to_ms(run.timeout))}});
   for (const auto& [name, value] : run.parameters)
     spec->environment[name == "OCF_CHECK_LEVEL" ? name : "OCF_RESKEY_" + name] = value;

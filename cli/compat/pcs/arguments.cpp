@@ -123,6 +123,10 @@ Result<Arguments> parse_arguments(const std::vector<std::string>& args) {
     if (auto stored = store_option(arguments, match); !stored) return pass(stored.error());
   if (parsed.error) return fail(ErrorKind::invalid, describe_parse_error(*parsed.error));
   arguments.words = std::move(parsed.operands);
+  const bool has_master =
+      std::ranges::any_of(parsed.options, [](const auto& match) { return match.name == old_promoted_option; });
+  if (has_master && join(arguments.words, " ").starts_with("resource create "))
+    return fail(ErrorKind::invalid, msg::pcs_options::master_option_replaced());
   // --simulate is the pcs name of --plan. It is parsed for every command, so it must apply to every command.
   if (arguments.has("--simulate")) arguments.plan = true;
   // Every program of the cluster works on the file that CIB_file names.

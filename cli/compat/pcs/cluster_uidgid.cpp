@@ -88,8 +88,9 @@ Status cluster_uidgid_command(Arguments arguments) {
   std::erase_if(entries, [&](const auto& entry) { return entry.uid != wanted->uid || entry.gid != wanted->gid; });
   if (verb == "add" && entries.empty()) return write_access_entry(root, *wanted);
   if (verb == "add") return fail(ErrorKind::exists, msg::pcs_cluster::uidgid_exists(wanted->uid, wanted->gid));
-  if (entries.empty() || !std::ranges::all_of(entries, &AccessEntry::is_whole_file))
-    return fail(ErrorKind::not_found, msg::pcs_cluster::uidgid_missing(wanted->uid, wanted->gid));
+  if (entries.empty()) return fail(ErrorKind::not_found, msg::pcs_cluster::uidgid_missing(wanted->uid, wanted->gid));
+  if (const auto shared = std::ranges::find(entries, false, &AccessEntry::is_whole_file); shared != entries.end())
+    return fail(ErrorKind::invalid, msg::pcs_cluster::uidgid_shares_file(shared->path));
   for (const auto& entry : entries)
     if (std::error_code error; !std::filesystem::remove(entry.path, error))
       return fail(msg::general::context(entry.path, error.message()));

@@ -108,7 +108,7 @@ const char* const introduction =
     "  quorum      Manage quorum and the quorum device\n"
     "  alert       Manage alerts and their recipients\n"
     "  tag         Manage resource tags\n"
-    "  cib         Set the descriptions of configuration elements\n"
+    "  cib         Show or set the description of a CIB element\n"
     "  acl         Edit access control lists (not enforced)\n\n"
     "Common options: -f FILE (use a CIB file), --force, --wait[=SECONDS], --json, --root DIR.\n"
     "Add --plan to preview a change. A command that cannot be previewed refuses --plan.\n"
@@ -130,6 +130,9 @@ tl::unexpected<Error> usage_error(std::string_view command) {
   for (const auto& entry : manual_entries())
     for (const auto& usage : entry.usages)
       if (usage_matches(usage, words(command))) usages.push_back(usage);
+  // An optional keyword, such as `config`, selects no usage line.
+  if (const auto last = command.rfind(' '); usages.empty() && last != std::string_view::npos)
+    return usage_error(command.substr(0, last));
   return fail(ErrorKind::invalid, msg::pcs::invalid_arguments(join(usages, "\n  ")));
 }
 
@@ -164,7 +167,7 @@ std::vector<std::string> all_usages() {
 }
 
 bool is_read_only_usage(const std::string& usage) {
-  static const std::vector<std::string> verbs{"Check", "Compare", "List", "Print", "Show"};
+  static const std::vector<std::string> verbs{"Check", "Compare", "List", "Print", "Show", "Wait"};
   return std::ranges::any_of(manual_entries(), [&usage](const auto& entry) {
     if (std::ranges::count(entry.usages, usage) == 0) return false;
     const auto start = words(entry.description);

@@ -26,7 +26,7 @@ resource defaults set remove|delete ID...
   Delete sets of default meta attributes.
 resource op defaults set create|update|delete|remove ...
   Manage sets of default operation options. The syntax is the same as for 'resource defaults set'.
-  A rule can also contain the expression 'op ACTION [interval=TIME]', and tests of node attributes.
+  A rule can also contain the expression 'op ACTION [interval=TIME]' and node attribute expressions.
 constraint [config] [--full] [--all] [--output-format text|cmd|json]
   List all constraints. --full shows their IDs, and --all includes expired rules.
 constraint location RESOURCE prefers|avoids NODE[=SCORE]... [--force]
@@ -50,7 +50,7 @@ constraint rule add CONSTRAINT [id=ID] [score=SCORE|score-attribute=NAME] [role=
   Example: relevo constraint location web rule score=-INFINITY not_defined pingd
 constraint location add ID RESOURCE NODE [SCORE|score=SCORE] [resource-discovery=always|never|exclusive] [--force]
   Create a location constraint with the given ID. The default score is INFINITY.
-  It replaces existing constraints for the same resource and node.
+  The new constraint replaces existing constraints for the same resource and node.
 constraint location delete|remove ID...
   Delete location constraints by ID.
 constraint location [config [resources [RESOURCE...]|nodes [NODE...]]] [--full] [--all] [--output-format text|cmd|json]
@@ -164,6 +164,7 @@ acl permission delete|remove PERMISSION
   Warning: Relevo stores ACLs but does not enforce them.
 config [show] [--corosync_conf FILE] [--show-secrets]
   Show the whole configuration as text.
+  --show-secrets warns about cibsecret values, which Relevo cannot read.
   Warning: the output contains passwords, with or without --show-secrets.
 config backup [FILE]
   Write the configuration and the cluster key to an archive, or to standard output.

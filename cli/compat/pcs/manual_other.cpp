@@ -31,7 +31,7 @@ cluster config update [transport OPTION=VALUE...] [compression OPTION=VALUE...] 
   If the cluster is stopped, --force changes only the file of this node.
   Example: relevo cluster config update totem token=5000
 cluster config uuid generate [--corosync_conf FILE] [--force]
-  Give the cluster a UUID. --force replaces an existing one.
+  Generate a UUID for the cluster. --force replaces an existing UUID.
 cluster rename NAME [--corosync_conf FILE] [--force]
 cluster node rename-corosync NODE NAME [--corosync_conf FILE] [--force]
   Rename the cluster or a node in this node's cluster.conf, or in FILE.
@@ -41,18 +41,18 @@ cluster node rename-cib NODE NAME [--force]
   Replace the old name of a renamed node in constraints, rules, fencing levels and fence devices.
 cluster node clear NODE [--force]
   Delete a removed node from the CIB. --force also deletes an offline node that is still in cluster.conf.
-  Warning: power that node off first. The cluster forgets which resources are running on it.
+  Warning: power that node off first. Otherwise, its resources can become active on two nodes.
 cluster node add-remote NAME [ADDRESS] [OPTION=VALUE...] [op ACTION OPTION=VALUE...]... [meta OPTION=VALUE...] [--no-default-ops] [--force]
 cluster node add-guest NAME RESOURCE [OPTION=VALUE...]
   Add a remote node or a guest node to a CIB file (-f) for Pacemaker. Relevo cannot run such nodes.
 cluster node delete-remote|remove-remote|delete-guest|remove-guest NAME [--force]
   Remove a remote node or a guest node from the CIB. --force removes all nodes with that name or address.
 cluster standby|unstandby [NODE...|--all] [--wait[=SECONDS]]
-  Run 'node standby' or 'node unstandby'.
+  Put nodes into standby mode, or take them out of it. These are aliases of 'node standby' and 'node unstandby'.
 cluster uidgid
-  List the users and groups in uidgid.d, which may use the membership socket of this node.
+  List the users and groups that may connect to the membership daemon on this node (the entries in uidgid.d).
 cluster uidgid add|delete|remove [uid=USER] [gid=NAME]
-  Grant or revoke access to the membership socket of this node. Run 'cluster reload' to apply the change.
+  Grant or revoke access to the membership daemon on this node. Run 'cluster reload' to apply the change.
   Warning: these users can change the cluster key and force nodes to leave the cluster.
 cluster reload|sync [corosync]
   Apply this node's cluster.conf to all nodes. If any node rejects the file, no node applies it.
@@ -90,7 +90,8 @@ host tokens [end NAME|all]
   List the login tokens of external pcs clients, or revoke them with 'end'.
 qdevice destroy net
 qdevice net-client destroy
-  Check that this host has no quorum device server or client certificates. Use relevo-arbiter to manage a quorum device.
+  Check that no quorum device is set up on this host. These commands exist for pcs scripts, and delete nothing.
+  Use relevo-arbiter to manage a quorum device.
 status [status] [--full] [--hide-inactive] [--json] [--corosync_conf FILE]
   Show the status of the cluster. With --json, print it as JSON.
   --full adds node attributes, fail counts and the fencing history. --hide-inactive omits stopped resources.
@@ -104,13 +105,13 @@ status pcsd [NODE...]
   Show one section of the status: the summary (cluster), membership (corosync), quorum votes (quorum),
   or host reachability (pcsd). 'xml' prints the whole status as XML.
 status wait [TIMEOUT]
-  Check that the cluster has no pending actions, and wait for that if necessary. The default timeout is 60 minutes.
+  Wait until the cluster has no pending actions. The default timeout is 60 minutes.
   Example: relevo status wait 30s
 status query resource RESOURCE exists|is-stonith [--quiet]
 status query resource RESOURCE is-type primitive|group|clone|bundle [unique] [promotable] [--quiet]
 status query resource RESOURCE is-in-group|is-in-clone|is-in-bundle [ID] [--quiet]
 status query resource RESOURCE is-state STATE [on-node NODE] [members all|any|none] [instances all|any|none] [--quiet]
-  Print True (exit status 0) or False (exit status 2). --quiet prints nothing.
+  Check a condition on a resource, and print True (exit status 0) or False (exit status 2). --quiet prints nothing.
   STATE is started, stopped, promoted, unpromoted, starting, stopping, promoting, demoting, migrating, monitoring,
   pending, active, enabled, disabled, managed, unmanaged, maintenance, failed, failure_ignored, blocked, orphaned,
   or 'locked_to [NODE]'. By default, all members of a group and any instance of a clone must be in the state.

@@ -9,6 +9,7 @@ resource [status [RESOURCE|TAG] [node=NODE]] [--hide-inactive] [--node NODE] [--
   Show which resources run on which nodes. --hide-inactive omits stopped resources.
 resource config [RESOURCE...] [--output-format text|cmd|json] [--show-secrets]
   Show the resource configuration as text, as commands, or as JSON.
+  Passwords are always shown. --show-secrets warns about cibsecret values, which Relevo cannot read.
 resource create NAME [CLASS:[PROVIDER:]]AGENT [OPTION=VALUE...] [op ACTION OPTION=VALUE...]... [meta OPTION=VALUE...] [clone|promotable [ID] [meta] [OPTION=VALUE...] | group ID [before RESOURCE | after RESOURCE] | --group ID [--before RESOURCE | --after RESOURCE] | bundle ID] [--with RESOURCE] [--disabled] [--no-default-ops] [--wait[=SECONDS]] [--future] [--agent-validation] [--force]
   Create a resource and start it.
     --with RESOURCE     Colocate the new resource with RESOURCE, and start it after RESOURCE
@@ -23,8 +24,8 @@ resource create NAME [CLASS:[PROVIDER:]]AGENT [OPTION=VALUE...] [op ACTION OPTIO
   Example: relevo resource create web systemd:nginx --with VIP
 resource delete|remove RESOURCE... [--force] [--no-stop]
   Stop resources and delete them, together with the constraints that refer to them.
-  Tags, ACLs and fencing levels lose their references to the resources.
-  --no-stop or --force deletes them without waiting for them to stop.
+  The resources are also removed from tags, ACLs and fencing levels.
+  --no-stop or --force deletes the resources without waiting for them to stop.
 resource update RESOURCE [OPTION=VALUE...] [op ACTION OPTION=VALUE...]... [meta OPTION=VALUE...] [--wait[=SECONDS]] [--agent-validation] [--force]
   Change the parameters of a resource. An empty value removes a parameter.
   An 'op' clause replaces the first existing operation that has the same action and role.
@@ -88,11 +89,11 @@ resource clear RESOURCE [NODE] [--promoted] [--expired] [--wait[=SECONDS]] [--no
   Remove the constraints that 'ban' and 'move-with-constraint' created. --expired removes only the expired ones.
 resource cleanup [RESOURCE] [node=NODE] [operation=ACTION [interval=TIME]] [--strict] [--node NODE] [--wait[=SECONDS]]
   Clear resource failures, so that the cluster tries to start the failed resources again.
-  A member of a group stands for the whole group, unless you pass --strict.
+  If RESOURCE is in a group, the command affects the whole group. --strict limits the command to RESOURCE.
   Example: relevo resource cleanup web node=node1
 resource refresh [RESOURCE] [node=NODE] [--strict] [--node NODE] [--wait[=SECONDS]]
   Discard the operation history of resources and probe their state again.
-  A member of a group stands for the whole group, unless you pass --strict.
+  If RESOURCE is in a group, the command affects the whole group. --strict limits the command to RESOURCE.
 resource failcount [show [RESOURCE] [node=NODE] [operation=ACTION [interval=TIME]]] [--full] [--node NODE]
   Show resource fail counts. --full lists each operation separately.
 resource failcount reset|delete [RESOURCE] [node=NODE] [--node NODE] [--wait[=SECONDS]]

@@ -30,20 +30,22 @@ stonith sbd enable [watchdog=PATH[@NODE]]... [device=PATH[@NODE]]... [SBD_NAME=V
   Enable watchdog fencing on all nodes, with up to three shared disks. No restart is required.
   The command starts each watchdog briefly to check it. --no-watchdog-validation skips that check.
 stonith sbd disable [--force]
-  Disable watchdog fencing. --force proceeds if no other fencing remains, and deletes the fence devices that need SBD.
+  Disable watchdog fencing.
+  --force proceeds even if the cluster has no other fencing method, and deletes the fence devices that need SBD.
 stonith sbd status [--full]
   Show whether SBD runs on each node, and the messages on the disks. --full adds the disk headers.
 stonith sbd config
   Show the SBD settings, and the watchdog and disks of each node.
 stonith sbd device setup device=PATH... [NAME=SECONDS]... [--yes] [--force]
-  Initialize shared disks. Warning: this destroys their data. --yes or --force skips the confirmation.
+  Initialize shared disks for SBD. Warning: this destroys their data. --yes or --force skips the confirmation.
   The timeouts are watchdog-timeout (default 5), allocate-timeout (2), loop-timeout (1) and msgwait-timeout (10).
 stonith sbd device message PATH NODE TYPE
-  Write a message to the slot of a node. TYPE is test, reset, off, crashdump, exit or clear.
+  Send an SBD message to a node through the shared disk PATH. TYPE is test, reset, off, crashdump, exit or clear.
 stonith sbd watchdog list
-  List the watchdogs of this node without starting them.
+  List the watchdog devices of this node without activating them.
 stonith sbd watchdog test [PATH] [--yes] [--force]
-  Let a watchdog expire. Warning: this resets the host without a shutdown. --yes or --force skips the confirmation.
+  Test a watchdog device by letting its timer expire.
+  Warning: this resets the host without a shutdown. --yes or --force skips the confirmation.
 stonith list [FILTER] [--nodesc]
   List the fence agents that are installed on this node. --nodesc omits their descriptions.
 stonith describe AGENT [--full]
@@ -53,7 +55,7 @@ stonith delete|remove DEVICE... [--no-stop] [--force]
 stonith enable DEVICE... [--wait[=SECONDS]]
   Allow the cluster to use fence devices.
 stonith disable DEVICE... [--safe [--no-strict]] [--simulate] [--brief] [--wait[=SECONDS]] [--force]
-  Prevent the cluster from using fence devices. The options are those of 'resource disable'.
+  Prevent the cluster from using fence devices. The options are the same as for 'resource disable'.
 stonith description DEVICE [TEXT]
   Set the description of a fence device, or print it if TEXT is omitted. An empty TEXT removes it.
 stonith update DEVICE [OPTION=VALUE...] [op ACTION OPTION=VALUE...]... [meta OPTION=VALUE...] [--agent-validation] [--wait[=SECONDS]] [--force]

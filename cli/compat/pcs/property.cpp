@@ -14,6 +14,7 @@
 #include "cli/compat/pcs/emulated_version.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/output_format.hpp"
+#include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/pcs_config.hpp"
@@ -93,6 +94,7 @@ std::string exported_properties(const cib::Document& cib, ListingFormat format) 
 
 /// Returns the named options, or all. Without --full, pcs 0.12 omits advanced options: here, those without effect.
 Result<std::vector<model::ClusterOption>> chosen_options(const Arguments& arguments, bool full) {
+  if (arguments.full && !arguments.empty()) warn_no_effect("--full");
   std::vector<model::ClusterOption> chosen;
   for (const auto& name : arguments.words) {
     const auto* option = model::find_option(model::cluster_options(), name);
