@@ -6,6 +6,7 @@ foreach(transcript IN LISTS transcripts)
 endforeach()
 
 add_test(NAME cli.pcs_options COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/pcs_options.py ${CMAKE_BINARY_DIR}/bin)
+add_test(NAME cli.native_options COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/native_options.py ${CMAKE_BINARY_DIR}/bin)
 
 # Exit codes, resulting CIBs and lists as pcs has them; its answers are recorded.
 set(families resource constraint node property config tag acl alert defaults)

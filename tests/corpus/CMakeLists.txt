@@ -6,3 +6,6 @@ foreach(case IN ITEMS "tier1 100" "tier2 98" "tier3 95" "3.0 93" "reasons")
   add_test(NAME corpus.${name} COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/corpus.py ${CMAKE_BINARY_DIR} ${words})
   set_tests_properties(corpus.${name} PROPERTIES SKIP_RETURN_CODE 77 ENVIRONMENT "PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")
 endforeach()
+
+add_test(NAME corpus.property_aliases COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/property_aliases.py ${CMAKE_BINARY_DIR}/bin 10)
+set_tests_properties(corpus.property_aliases PROPERTIES SKIP_RETURN_CODE 77 ENVIRONMENT "PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")
