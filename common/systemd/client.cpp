@@ -25,6 +25,7 @@ constexpr const char* socket_address = "unix:path=/run/systemd/private";
 constexpr const char* service_name = "org.freedesktop.systemd1";
 constexpr const char* manager_path = "/org/freedesktop/systemd1";
 constexpr const char* manager_interface = "org.freedesktop.systemd1.Manager";
+constexpr std::string_view unit_interface = "org.freedesktop.systemd1.Unit";
 constexpr const char* properties_interface = "org.freedesktop.DBus.Properties";
 constexpr const char* unit_path_prefix = "/org/freedesktop/systemd1/unit";
 
@@ -113,8 +114,8 @@ bool read_property(sd_bus_message* message, std::string_view name, UnitState& un
   return false;
 }
 
-tl::expected<UnitState, CallError> read_unit_state(sd_bus_message* message) {
-  UnitState unit;
+/// Reads a dictionary of properties. Returns false if it is malformed.
+bool read_properties(sd_bus_message* message, UnitState& unit) {
   int status = sd_bus_message_enter_container(message, 'a', "{sv}");
   while (status > 0 && (status = sd_bus_message_enter_container(message, 'e', "sv")) > 0) {
     const char* name = nullptr;
@@ -122,7 +123,20 @@ tl::expected<UnitState, CallError> read_unit_state(sd_bus_message* message) {
       sd_bus_message_skip(message, "v");
     status = sd_bus_message_exit_container(message);
   }
-  if (status < 0 || unit.id.empty() || unit.active_state.empty())
+  return status >= 0;
+}
+
+/// Returns the ActiveState in a PropertiesChanged signal, or an empty string.
+std::string read_signaled_state(sd_bus_message* message) {
+  UnitState unit;
+  const char* interface = nullptr;
+  if (sd_bus_message_read(message, "s", &interface) > 0 && interface == unit_interface) read_properties(message, unit);
+  return unit.active_state;
+}
+
+tl::expected<UnitState, CallError> read_unit_state(sd_bus_message* message) {
+  UnitState unit;
+  if (!read_properties(message, unit) || unit.id.empty() || unit.active_state.empty())
     return tl::unexpected(CallError{CallError::Kind::refused, msg::io::systemd_incomplete_state()});
   return unit;
 }
@@ -249,8 +263,11 @@ class Client::Impl : public std::enable_shared_from_this<Impl> {
     } else if (sd_bus_message_is_signal(message, properties_interface, "PropertiesChanged") > 0) {
       char* decoded = nullptr;
       sd_bus_path_decode(sd_bus_message_get_path(message), unit_path_prefix, &decoded);
-      if (const auto unit = take_string(decoded); !unit.empty() && signals_.on_unit_changed)
-        signals_.on_unit_changed(unit);
+      const auto unit = take_string(decoded);
+      if (unit.empty()) return;
+      if (signals_.on_unit_changed) signals_.on_unit_changed(unit);
+      if (!signals_.on_active_state) return;
+      if (const auto state = read_signaled_state(message); !state.empty()) signals_.on_active_state(unit, state);
     }
   }
 
@@ -284,9 +301,13 @@ void Client::query(const std::string& unit, Callback<UnitState> done) {
               [done = std::move(done)](const Reply& reply) { done(reply.and_then(read_unit_state)); });
 }
 
-void Client::start(const std::string& unit, Callback<std::string> done) {
+void Client::reset_failed(const std::string& unit) {
   // This fails for a unit that is not loaded, which has nothing to reset.
   impl_->call(manager_path, manager_interface, "ResetFailedUnit", {unit}, [](const Reply&) {});
+}
+
+void Client::start(const std::string& unit, Callback<std::string> done) {
+  reset_failed(unit);
   impl_->queue_job("StartUnit", unit, "replace", std::move(done));
 }
 

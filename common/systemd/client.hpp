@@ -33,6 +33,8 @@ class Client {
     std::function<void(const std::string& unit)> on_unit_changed;
     /// The connection was lost, as it is at `systemctl daemon-reexec`. Signals are missed until the next call.
     std::function<void()> on_disconnected;
+    /// A signal has carried the ActiveState of a unit. The state may be the same as before.
+    std::function<void(const std::string& unit, const std::string& active_state)> on_active_state{};
   };
 
   Client(io::Loop& loop, Signals signals);
@@ -42,6 +44,8 @@ class Client {
 
   /// Reads the state of a unit. systemd loads the unit if necessary.
   void query(const std::string& unit, Callback<UnitState> done);
+  /// Clears the unit's failed state and start rate limit.
+  void reset_failed(const std::string& unit);
   /// Clears the unit's failed state and start rate limit, and queues a start job. `done` gets the job's object path.
   void start(const std::string& unit, Callback<std::string> done);
   /// Queues a stop job. `done` gets the job's object path.

@@ -12,6 +12,7 @@
 #include "common/message/codes/self_fencing.hpp"
 #include "resmgr/daemon/agent_process.hpp"
 #include "resmgr/daemon/descriptor_budget.hpp"
+#include "resmgr/daemon/service_watcher.hpp"
 #include "resmgr/daemon/unit_runner.hpp"
 #include "resmgr/executor/agent_output.hpp"
 #include "resmgr/executor/core.hpp"
@@ -69,7 +70,13 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
         core(core_options(options, state_folder)),
         alarm(l, [this] { step(executor::Tick{}); }),
         environment(options.root, [this](Note note) { say(std::move(note)); }),
-        units(l, [this](Note note) { say(std::move(note)); }) {
+        services(std::make_shared<ServiceWatcher>(
+            l, ServiceWatcher::Options{options.root.prefix + "/run", options.watch_directory,
+                                       [this](const executor::TriggerMonitor& trigger) { step(trigger); },
+                                       [this](Note note) { say(std::move(note)); }})),
+        units(
+            l, [this](Note note) { say(std::move(note)); },
+            [this](const executor::ServiceWatch::Input& signal) { services->step(signal); }) {
     if (options.ocf_folders.empty()) options.ocf_folders = default_ocf_folders();
     if (options.fence_folders.empty())
       options.fence_folders.assign(model::fence_agent_dirs.begin(), model::fence_agent_dirs.end());
@@ -82,6 +89,7 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
   executor::AgentOutputFilter words;
   io::Alarm alarm;
   AgentEnvironment environment;
+  std::shared_ptr<ServiceWatcher> services;
   UnitRunner units;
   std::map<RunToken, std::unique_ptr<io::Child>> children;
   OnResult on_result;
@@ -92,6 +100,7 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
     auto out = core.step(input, loop.now(), loop.wall());
     for (auto& effect : out.effects) std::visit([this](auto& e) { perform(e); }, effect);
     for (auto& note : out.notes) say(std::move(note));
+    if (out.ended) services->step(std::move(*out.ended));
     if (out.actives_changed && on_actives_changed)
       deliver([](Impl& self) {
         if (self.on_actives_changed) self.on_actives_changed();
@@ -185,6 +194,7 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
 
 AgentRunner::AgentRunner(io::Loop& loop, AgentRunnerOptions options)
     : impl_(std::make_shared<Impl>(loop, std::move(options))) {
+  impl_->services->restore();
   if (const auto made = io::make_directories(impl_->state_folder); !made) {
     impl_->deliver([why = made.error().reason](Impl& self) {
       if (self.on_note) self.on_note(Note{Level::error, msg::resmgrd::agent_state_directory_failed(why)});
@@ -212,6 +222,10 @@ void AgentRunner::cancel_fence_calls(const std::string& transition_key, bool kil
 
 void AgentRunner::observe(const std::string& resource, int rc, const UserMessage& reason) {
   impl_->step(executor::Observe{resource, rc, reason});
+}
+
+void AgentRunner::set_unmanaged(std::set<std::string> resources) {
+  impl_->step(executor::SetUnmanaged{std::move(resources)});
 }
 
 std::vector<executor::Operation> AgentRunner::actives() const { return impl_->core.actives(); }

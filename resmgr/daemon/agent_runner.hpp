@@ -6,6 +6,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -32,6 +33,8 @@ struct AgentRunnerOptions {
   std::chrono::seconds lease{2};
   /// Starts each agent process. The daemon replaces it to record the process for its successor.
   std::function<decltype(io::Child::run)> run_child = io::Child::run;
+  /// Holds the records of watched service processes for the next resource manager. Empty: they are not saved.
+  std::string watch_directory{};
 };
 
 /// The local executor. All callbacks run on the loop, never from inside a call into this object.
@@ -61,6 +64,8 @@ class AgentRunner {
   /// Something seen from outside, such as a lost address: the resource's recurring monitor reports `rc` at once
   /// (or a one-shot monitor result when it has none).
   void observe(const std::string& resource, int rc, const UserMessage& reason);
+  /// Sets the unmanaged resources, for which events trigger no monitor.
+  void set_unmanaged(std::set<std::string> resources);
 
   /// What was started or seen running and was not stopped since: the operation that said so, with its parameters.
   [[nodiscard]] std::vector<executor::Operation> actives() const;

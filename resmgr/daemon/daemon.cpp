@@ -192,6 +192,7 @@ void Daemon::perform(controller::Output& output) {
   alerts_.run(std::move(output.alerts));
   for (const auto& reply : output.replies) clients_.answer(reply);
   clients_.push(output.pushes);
+  if (output.unmanaged && runner_) runner_->set_unmanaged(*output.unmanaged);
   if (output.unmanaged && leases_) leases_->set_unmanaged(std::move(*output.unmanaged));
   if (leases_) leases_->set_extension(output.lease_extension);
   if (leases_) leases_->allow(output.may_renew_leases);
@@ -236,6 +237,7 @@ void Daemon::make_executor(const std::string& node_name, const std::string& node
   options.root = root_;
   options.node_name = node_name;
   options.node_id = node_id;
+  options.watch_directory = restart_files_.services_directory();
   options.run_child = [this](io::Loop& loop, io::ChildSpec spec, std::function<void(io::ChildResult)> on_done) {
     return agent_records_.run(loop, std::move(spec), std::move(on_done));
   };

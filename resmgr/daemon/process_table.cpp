@@ -17,12 +17,21 @@ std::optional<ProcessInfo> read_process(pid_t pid) {
   const auto name_end = stat ? stat->rfind(')') : std::string::npos;
   if (name_end == std::string::npos) return std::nullopt;
   const auto fields = words(std::string_view(*stat).substr(name_end + 1));
-  constexpr std::size_t state = 0, parent = 1, group = 2, session = 3, threads = 17, start = 19;
+  constexpr std::size_t state = 0, parent = 1, group = 2, session = 3, flags = 6, threads = 17, start = 19;
   if (fields.size() <= start) return std::nullopt;
   const auto number = [&](std::size_t index) { return parse_uint(fields[index]).value_or(0); };
   const auto id = [&](std::size_t index) { return static_cast<pid_t>(number(index)); };
   const bool has_exited = (fields[state] == "Z" || fields[state] == "X") && number(threads) <= 1;
-  return ProcessInfo{pid, id(parent), id(group), id(session), number(start), has_exited};
+  constexpr std::uint64_t kernel_thread_flag = 0x200000;  // PF_KTHREAD
+  const auto name_begin = stat->find('(') + 1;
+  return ProcessInfo{pid,
+                     id(parent),
+                     id(group),
+                     id(session),
+                     number(start),
+                     has_exited,
+                     (number(flags) & kernel_thread_flag) != 0,
+                     stat->substr(name_begin, name_end - name_begin)};
 }
 
 std::vector<ProcessInfo> read_processes() {

@@ -1,10 +1,11 @@
-// Reads processes from /proc, for finding the agents of an earlier resource manager.
+// Reads processes from /proc, for finding the agents of an earlier resource manager and the processes of services.
 #pragma once
 
 #include <sys/types.h>
 
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <vector>
 
 namespace relevo::resmgr {
@@ -14,6 +15,8 @@ struct ProcessInfo {
   pid_t pid = 0, parent = 0, group = 0, session = 0;
   std::uint64_t start = 0;  ///< clock ticks after boot; tells two processes with the same pid apart
   bool has_exited = false;  ///< a zombie without any running thread
+  bool is_kernel_thread = false;
+  std::string name{};  ///< the command name, at most 15 bytes
 };
 
 /// Reads one process. Returns nothing if it does not exist.

@@ -33,6 +33,7 @@ class RestartFiles {
   void clear() const;
 
   [[nodiscard]] std::string agents_directory() const { return directory_ + "/agents"; }
+  [[nodiscard]] std::string services_directory() const { return directory_ + "/services"; }
   [[nodiscard]] std::string crashes_path() const { return directory_ + "/crashes"; }
 
  private:

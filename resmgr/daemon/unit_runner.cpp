@@ -15,6 +15,8 @@
 namespace relevo::resmgr {
 namespace {
 
+constexpr Duration later_reload_delay = std::chrono::milliseconds(500);
+
 executor::UnitOperation::Task unit_task_of(const executor::Spawn& spawn) {
   using Task = executor::UnitOperation::Task;
   if (spawn.task == "start") return Task::start;
@@ -31,14 +33,21 @@ struct UnitRunner::Run {
   io::Timer wake_timer, end_timer;
 };
 
-UnitRunner::UnitRunner(io::Loop& loop, std::function<void(Note)> on_note)
+UnitRunner::UnitRunner(io::Loop& loop, std::function<void(Note)> on_note, const OnSignal& on_signal)
     : loop_(loop),
       on_note_(std::move(on_note)),
       client_(loop, {[this](const std::string& job, const std::string& result) {
                        step_all(Operation::JobRemoved{job, result});
                      },
                      [this](const std::string& unit) { step_all(Operation::UnitChanged{unit}); },
-                     [this] { step_all(Operation::Disconnected{}); }}) {}
+                     [this, on_signal] {
+                       step_all(Operation::Disconnected{});
+                       on_signal(executor::ServiceWatch::SignalsLost{});
+                     },
+                     [on_signal](const std::string& unit, const std::string& state) {
+                       on_signal(executor::ServiceWatch::UnitSignal{unit, state});
+                     }}),
+      reload_timer_(loop) {}
 
 UnitRunner::~UnitRunner() = default;
 
@@ -99,6 +108,9 @@ void UnitRunner::call(executor::RunToken token, Operation::Call call, const std:
   switch (call) {
     case Operation::Call::none:
       return;
+    case Operation::Call::reset_and_query:
+      client_.reset_failed(unit);
+      [[fallthrough]];
     case Operation::Call::query:
       return client_.query(
           unit, [this, token](const auto& state) { step(token, state ? Input(*state) : Input(state.error())); });
@@ -108,7 +120,10 @@ void UnitRunner::call(executor::RunToken token, Operation::Call call, const std:
       return client_.stop(unit, on_job);
     case Operation::Call::stop_unordered_at_shutdown:
       return client_.stop_unordered_at_shutdown(unit, on_job);
+    case Operation::Call::reload_later:
+      return reload_timer_.after(later_reload_delay, [this] { client_.reload([](const auto&) {}); });
     case Operation::Call::reload:
+      reload_timer_.cancel();
       return client_.reload(
           [this, token](const auto& done) { step(token, done ? Input(Operation::Reloaded{}) : Input(done.error())); });
   }
@@ -135,6 +150,7 @@ void UnitRunner::finish(executor::RunToken token, const Operation::Verdict& verd
   executor::ChildDone done;
   done.token = token;
   done.is_unit_result = true;
+  if (!verdict.is_unit_missing) done.unit = run->operation.unit();
   done.timed_out = timed_out;
   done.exit_code = verdict.rc;
   done.exit_reason = verdict.reason;

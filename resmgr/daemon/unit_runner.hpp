@@ -9,6 +9,7 @@
 
 #include "common/systemd/client.hpp"
 #include "resmgr/executor/core.hpp"
+#include "resmgr/executor/service_watch.hpp"
 #include "resmgr/executor/unit_operation.hpp"
 
 namespace relevo::resmgr {
@@ -18,8 +19,10 @@ class UnitRunner {
  public:
   /// `is_unit_missing` is true if this host has no such unit, or no systemd.
   using OnDone = std::function<void(executor::ChildDone done, bool is_unit_missing)>;
+  /// Gets the state signals of all units, and the loss of the connection.
+  using OnSignal = std::function<void(const executor::ServiceWatch::Input&)>;
 
-  UnitRunner(io::Loop& loop, std::function<void(Note)> on_note);
+  UnitRunner(io::Loop& loop, std::function<void(Note)> on_note, const OnSignal& on_signal);
   ~UnitRunner();
   UnitRunner(const UnitRunner&) = delete;
   UnitRunner& operator=(const UnitRunner&) = delete;
@@ -43,6 +46,7 @@ class UnitRunner {
   io::Loop& loop_;
   std::function<void(Note)> on_note_;
   systemd::Client client_;
+  io::Timer reload_timer_;
   std::map<executor::RunToken, std::unique_ptr<Run>> runs_;
   UserMessage last_drop_in_error_;
 };

@@ -227,6 +227,7 @@ void Core::start(Resource& resource, Job job, Turn& turn) {
   }
   turn.out.effects.emplace_back(std::move(spawn));
   resource.run = Run{token, std::move(job), turn.now, turn.wall};
+  begin_trigger(resource, *resource.run, turn);
 }
 
 }  // namespace relevo::executor

@@ -15,6 +15,7 @@
 #include "common/base/ids.hpp"
 #include "common/base/note.hpp"
 #include "common/base/time.hpp"
+#include "resmgr/executor/monitor_trigger.hpp"
 #include "resmgr/executor/operation.hpp"
 #include "resmgr/model/ocf.hpp"
 
@@ -56,6 +57,7 @@ struct ChildDone {
   Duration run_time{0};
   bool is_unit_result = false;  ///< of a UnitOperation: `exit_code` is an OCF code already
   UserMessage exit_reason{};    ///< a reason that the executor determined itself; `err` is then not searched for one
+  std::string unit{};           ///< the primary name of the systemd unit, if the run has found one
 };
 /// A state seen from outside, to be reported as if a monitor had found it.
 struct Observe {
@@ -67,9 +69,19 @@ struct Observe {
 struct Restore {
   std::vector<Operation> actives, recurring;
 };
+/// An event suggests that the state of a resource has changed. Its recurring monitor runs early, if it has one.
+struct TriggerMonitor {
+  std::string resource;
+  UserMessage event;
+};
+/// Replaces the set of unmanaged resources, for which events trigger no monitor.
+struct SetUnmanaged {
+  std::set<std::string> resources;
+};
 /// Only the time has moved.
 struct Tick {};
-using Input = std::variant<Tick, Execute, Cancel, CancelFenceCalls, ChildDone, Observe, Restore>;
+using Input =
+    std::variant<Tick, Execute, Cancel, CancelFenceCalls, ChildDone, Observe, Restore, TriggerMonitor, SetUnmanaged>;
 
 // ---- what goes out, performed in order
 
@@ -92,9 +104,18 @@ struct Kill {
 };
 using Effect = std::variant<Spawn, Kill, OperationResult>;
 
+/// A run of a resource's operation has ended, whether or not its result is reported. ServiceWatch needs this.
+struct RunEnded {
+  Operation operation;
+  int rc = model::ocf_unknown;
+  Instant started;
+  std::string unit;  ///< see ChildDone
+};
+
 struct Output {
   std::vector<Effect> effects;
   std::vector<Note> notes;
+  std::optional<RunEnded> ended;
   bool actives_changed = false;  ///< actives() or recurring() answers otherwise than before
 };
 
@@ -130,6 +151,8 @@ struct Outcome;
 /// Returns whether the executor ends a resource's recurring operations, without a result, before it runs this task.
 /// These tasks take the resource out of the state that its monitors expect.
 [[nodiscard]] bool ends_recurring(std::string_view task);
+/// Returns whether the task only queries the state of a resource.
+[[nodiscard]] inline bool is_monitor(std::string_view task) { return task == "monitor" || task == "status"; }
 
 class Core {
  public:
@@ -182,6 +205,7 @@ class Core {
     Instant started;
     WallTime wall;
     bool killed = false;
+    UserMessage event{};  ///< the event that has triggered this monitor, if any
     // Of fence devices, where one operation may take several runs.
     std::optional<FenceAgent> agent{};  ///< none: this run asks it what it can do
     int attempt = 0;
@@ -200,6 +224,7 @@ class Core {
     std::optional<Run> run;
     std::map<Key, Recurring> recurring;
     std::optional<Operation> active;
+    MonitorTrigger trigger;
     Instant deadline = Instant::max();  ///< its key in `deadlines_`
     std::optional<Ready> ready;         ///< its key in `ready_`
   };
@@ -227,6 +252,16 @@ class Core {
   void on(const ChildDone&, Turn&);
   void on(const Observe&, Turn&);
   void on(const Restore&, Turn&);
+  void on(const TriggerMonitor&, Turn&);
+  void on(const SetUnmanaged&, Turn&);
+
+  /// Returns the monitor that an event should run, or null if the event is to be dropped.
+  static Recurring* monitor_to_trigger(Resource& resource);
+  /// Makes that monitor due if the resource's trigger is due.
+  void apply_trigger(const std::string& name, Resource& resource, Turn& turn);
+  void begin_trigger(Resource& resource, Run& run, Turn& turn) const;
+  /// Schedules a recheck, or adds the event to the exit reason of a failure.
+  static void finish_trigger(Resource& resource, const Run& run, OperationResult& result, Turn& turn);
 
   void refuse(const Job& job, Turn& turn);
   void execute_cancel(Resource& resource, Job job, Turn& turn);
@@ -278,6 +313,7 @@ class Core {
   std::set<std::string> touched_;                   ///< the resources that this step has changed
   std::set<std::pair<Instant, std::string>> deadlines_;
   std::set<Ready> ready_;
+  std::set<std::string> unmanaged_;
   std::size_t starts_since_tick_ = 0;
   Instant last_step_;
   std::uint64_t next_token_ = 1;

@@ -71,7 +71,7 @@ Core::Priority Core::priority_of(const Resource& resource, const Job& job) {
   if (job.operation.task == "stop" || job.operation.task == "demote") return Priority::stop;
   if (!job.recurring) return Priority::awaited;
   const auto& entry = resource.recurring.at(*job.recurring);
-  return entry.report ? Priority::awaited : Priority::repeat;
+  return entry.report || resource.trigger.is_pending() ? Priority::awaited : Priority::repeat;
 }
 
 void Core::reschedule(const std::string& name, Turn& turn) {
@@ -80,7 +80,17 @@ void Core::reschedule(const std::string& name, Turn& turn) {
   if (resource.ready) ready_.erase(*resource.ready);
   resource.deadline = Instant::max();
   resource.ready.reset();
+  apply_trigger(name, resource, turn);
   queue_due_recurring(resource, turn);
+  if (!resource.run && resource.queue.empty() && resource.recurring.empty() && !resource.active) {
+    // The rate limit must outlast a stop, because it also slows down a service that crashes after each start.
+    resource.deadline = resource.trigger.refilled_at();
+    if (resource.deadline <= turn.now) {
+      resources_.erase(name);
+      return;
+    }
+  }
+  if (const auto due = resource.trigger.due(); due && *due > turn.now) resource.deadline = *due;
   for (const auto& [key, entry] : resource.recurring)
     if (entry.due) resource.deadline = std::min(resource.deadline, *entry.due);
   for (const auto& job : resource.queue) {
@@ -94,7 +104,6 @@ void Core::reschedule(const std::string& name, Turn& turn) {
   }
   if (resource.deadline != Instant::max()) deadlines_.emplace(resource.deadline, name);
   if (resource.ready) ready_.insert(*resource.ready);
-  if (!resource.run && resource.queue.empty() && resource.recurring.empty() && !resource.active) resources_.erase(name);
 }
 
 }  // namespace relevo::executor

@@ -47,12 +47,14 @@ void Core::on(const ChildDone& in, Turn& turn) {
                                                   : in,
                             op);
   if (run.killed) outcome = {model::ocf_unknown, model::OpStatus::cancelled, msg::executor::killed_for_urgent_stop()};
+  if (!is_fence_device(op)) turn.out.ended = RunEnded{op, outcome.rc, run.started, in.unit};
   finish(resource, run, result_of(run, in, std::move(outcome)), turn);
 }
 
 void Core::finish(Resource& resource, const Run& run, OperationResult result, Turn& turn) {
   learn(resource, result, turn);
   note_automatic_unfencing(result);
+  finish_trigger(resource, run, result, turn);
   if (run.job.recurring) return finish_recurring(resource, *run.job.recurring, std::move(result), turn);
   turn.out.effects.emplace_back(std::move(result));
 }
@@ -87,7 +89,7 @@ void Core::learn(Resource& resource, const OperationResult& result, Turn& turn) 
   const bool nothing_there = result.status == model::OpStatus::not_installed || result.rc == model::ocf_not_installed;
   if (op.task == "stop" || op.task == "migrate_to") {
     if (result.status == model::OpStatus::done && result.rc == model::ocf_ok) resource.active.reset();
-  } else if (op.task == "monitor" || op.task == "status") {
+  } else if (is_monitor(op.task)) {
     if (result.status == model::OpStatus::done && result.rc == model::ocf_not_running) {
       resource.active.reset();
     } else if (model::means_running(result.rc) || result.rc == model::ocf_error || result.rc == model::ocf_failed_promoted) {

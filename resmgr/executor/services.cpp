@@ -9,9 +9,6 @@
 namespace relevo::executor {
 namespace {
 
-/// Returns whether the operation queries the state of the service.
-bool is_status_query(const Operation& op) { return op.task == "monitor" || op.task == "status"; }
-
 /// Translates the exit code of `status`. LSB defines 1 to 3 as kinds of "not running", and 4 as "unknown".
 /// service(8) returns 4 for a unit that does not exist.
 int lsb_status_to_ocf(int exit_code, bool is_script) {
@@ -23,7 +20,7 @@ int lsb_status_to_ocf(int exit_code, bool is_script) {
 bool is_not_installed(const ChildDone& done, const Operation& op) {
   constexpr int no_such_program = 5;  // the LSB code of a start or stop, from scripts and from service(8)
   const auto stderr_has = [&](std::string_view text) { return done.err.find(text) != std::string::npos; };
-  return (!is_status_query(op) && done.exit_code == no_such_program) ||
+  return (!is_monitor(op.task) && done.exit_code == no_such_program) ||
          (op.klass == "service" && stderr_has("unrecognized service"));
 }
 
@@ -40,14 +37,14 @@ bool is_service(const Operation& op) { return op.klass == "systemd" || op.klass 
 
 bool is_service_task(const Operation& op) {
   // service(8) would take a leading dash for an option.
-  return (op.task == "start" || op.task == "stop" || is_status_query(op)) && op.type.find('/') == std::string::npos &&
+  return (op.task == "start" || op.task == "stop" || is_monitor(op.task)) && op.type.find('/') == std::string::npos &&
          (op.klass == "systemd" || !op.type.starts_with('-'));
 }
 
 Command command_of(const Operation& op) {
   if (!is_service_task(op) || op.klass == "systemd") return {};
-  if (op.klass == "lsb") return {"/etc/init.d/" + op.type, {is_status_query(op) ? "status" : op.task}};
-  return {"/usr/sbin/service", {op.type, is_status_query(op) ? "status" : op.task}};
+  if (op.klass == "lsb") return {"/etc/init.d/" + op.type, {is_monitor(op.task) ? "status" : op.task}};
+  return {"/usr/sbin/service", {op.type, is_monitor(op.task) ? "status" : op.task}};
 }
 
 ChildDone to_ocf_result(ChildDone done, const Operation& op) {
@@ -55,7 +52,7 @@ ChildDone to_ocf_result(ChildDone done, const Operation& op) {
   if (is_not_installed(done, op)) {
     // A service that is not installed is not running, so its stop succeeds. A failed stop would get the node fenced.
     done.exit_code = op.task == "stop" ? model::ocf_ok : model::ocf_not_installed;
-  } else if (is_status_query(op)) {
+  } else if (is_monitor(op.task)) {
     done.exit_code = lsb_status_to_ocf(done.exit_code, op.klass == "lsb");
   }
   // Other exit codes are passed on unchanged. OCF adopted them from LSB, and 5 and 7 have the same meaning in both.

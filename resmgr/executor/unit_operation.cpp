@@ -219,7 +219,8 @@ void UnitOperation::begin_start(const UnitState& state, Output& out) {
     was_running_ = is_up(state);
     out.drop_in = drop_in_text(state, false);
     // systemd unloads an inactive unit that nothing refers to. The next query then reads the drop-in without a reload.
-    out.call = Call::query;
+    // A failed unit stays loaded until its state is cleared.
+    out.call = state.active_state == "failed" ? Call::reset_and_query : Call::query;
   } else if (!has_reloaded_ &&
              (restarts_itself(state) || (has_drop_in(state) && list_contains(state.before, manager_unit)))) {
     // systemd still has the old settings: the unit's own Restart=, or the ordering from an earlier start.
@@ -295,7 +296,8 @@ void UnitOperation::check_stop(const UnitState& state, Instant now, Output& out)
   const bool needs_reload = has_drop_in(state) && !has_reloaded_;
   if (is_down(state)) {
     out.verdict = Verdict{};
-    if (needs_reload) out.call = Call::reload;
+    // A reload blocks systemd. After a crash, it would delay the start that usually follows.
+    if (needs_reload) out.call = state.active_state == "failed" ? Call::reload_later : Call::reload;
   } else if (job_.empty()) {
     request_job(out);
   } else if (state.has_job && job_result_.empty() && needs_reload) {

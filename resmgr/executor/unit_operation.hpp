@@ -50,7 +50,16 @@ class UnitOperation {
                              Disconnected>;
 
   /// A request to systemd. `reload` is a daemon-reload, not a reload of the unit.
-  enum class Call : std::uint8_t { none, query, start, stop, reload, stop_unordered_at_shutdown };
+  enum class Call : std::uint8_t {
+    none,
+    query,
+    start,
+    stop,
+    reload,
+    stop_unordered_at_shutdown,
+    reset_and_query,  ///< clears the failed state before the query
+    reload_later,     ///< only with a verdict; any reload in the meantime replaces it
+  };
   /// The result of the operation.
   struct Verdict {
     int rc = model::ocf_ok;  ///< an OCF exit code

@@ -5,8 +5,10 @@
 
 #include "common/base/text.hpp"
 #include "common/message/codes/explain.hpp"
+#include "common/message/codes/monitoring.hpp"
 #include "common/message/codes/scheduler.hpp"
 #include "resmgr/explain/text.hpp"
+#include "resmgr/history/parsed_entry.hpp"
 #include "resmgr/model/agent_result.hpp"
 #include "resmgr/model/ocf.hpp"
 #include "resmgr/scheduler/scheduler.hpp"
@@ -297,18 +299,29 @@ class ExplanationBuilder {
     const auto& resource = cluster_.resources[cluster_.instances[at].resource];
     for (const auto index : resource.histories) {
       const auto& record = cluster_.histories[index];
-      if (!record.failure || (record.instance && *record.instance != at)) continue;
-      const auto& event = cluster_.entries[*record.failure];
-      const auto reason = event.text("exit-reason");
-      constexpr int timeout_command_rc = 124;  // An agent that uses timeout(1) can pass on this exit code.
-      const bool timed_out = event.status == model::OpStatus::timeout || event.result == timeout_command_rc;
-      const auto result = timed_out ? msg::explain::timed_out() : verbatim(model::agent_result(event.result));
-      all.push_back(reason.empty()
-                        ? msg::explain::operation_failed(event.operation, name(record.node), result, event.result)
-                        : msg::explain::operation_failed_with_reason(event.operation, name(record.node), result,
-                                                                     event.result, reason));
+      if (record.instance && *record.instance != at) continue;
+      if (record.failure) {
+        all.push_back(describe_failure(cluster_.entries[*record.failure], record.node));
+        continue;
+      }
+      // A crash is usually recovered before anyone asks. The failed monitor shows how it was noticed, until cleanup.
+      for (const auto entry : record.entries)
+        if (const auto& event = cluster_.entries[entry]; event.interval.count() > 0 && event.has_failure_id() &&
+                                                         !event.is_cancelled() &&
+                                                         !op_history::outcome_of(event, true).success)
+          all.push_back(msg::monitoring::earlier_failure(describe_failure(event, record.node)));
     }
     return all;
+  }
+
+  [[nodiscard]] UserMessage describe_failure(const op_history::ParsedEntry& event, NodeIndex on) const {
+    const auto reason = event.text("exit-reason");
+    constexpr int timeout_command_rc = 124;  // An agent that uses timeout(1) can pass on this exit code.
+    const bool timed_out = event.status == model::OpStatus::timeout || event.result == timeout_command_rc;
+    const auto result = timed_out ? msg::explain::timed_out() : verbatim(model::agent_result(event.result));
+    return reason.empty()
+               ? msg::explain::operation_failed(event.operation, name(on), result, event.result)
+               : msg::explain::operation_failed_with_reason(event.operation, name(on), result, event.result, reason);
   }
 
   const ClusterState& cluster_;

@@ -7,6 +7,8 @@ say what a cluster without fencing cannot prevent while the fault lasts:
 """
 import signal
 
+from service_crash import crash_service
+
 FAULTS = []
 MEMBERSHIP, MANAGER, SUPERVISOR = "relevo-membershipd", "relevo-resmgrd", "supervise"
 
@@ -191,6 +193,11 @@ def services_are_taken_away(c):
     for _ in range(c.rng.randint(1, 3)):
         c.take_away(c.rng.choice(c.things))
         c.wait(0, 2)
+
+
+@fault
+def a_service_process_is_killed(c):
+    crash_service(c.cluster, c.rng)
 
 
 # ---- disks

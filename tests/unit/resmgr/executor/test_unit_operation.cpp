@@ -49,7 +49,8 @@ class Driver {
       text = last_.drop_in->empty()                                ? "remove "
              : last_.drop_in->find("Before=") != std::string::npos ? "order "
                                                                    : "write ";
-    text += std::array{"", "query", "start", "stop", "reload", "unorder"}.at(static_cast<std::size_t>(last_.call));
+    text += std::array{"", "query", "start", "stop", "reload", "unorder", "reset", "reload later"}.at(
+        static_cast<std::size_t>(last_.call));
     if (last_.verdict) text += "=" + std::to_string(last_.verdict->rc);
     return text;
   }
@@ -75,6 +76,14 @@ class Driver {
 };
 
 }  // namespace
+
+TEST_CASE("the recovery of a failed unit waits for no daemon-reload") {
+  const auto crashed = with_drop_in(web_unit("failed"));
+  CHECK(Driver(Task::stop).feed(crashed) == "remove reload later=0");
+  Driver start(Task::start);
+  CHECK(start.feed(crashed) == "write reset");
+  CHECK(start.feed(web_unit("inactive")) == "start");
+}
 
 TEST_CASE("units: names are completed and escaped as by systemctl", "[executor]") {
   using relevo::model::full_unit_name;
