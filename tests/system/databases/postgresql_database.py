@@ -43,6 +43,8 @@ class Paf(Postgresql):
 
     files = {"usr/lib/postgresql/*/bin/postgres": "postgresql", "usr/lib/ocf/resource.d/heartbeat/pgsqlms": "resource-agents-paf"}
     configuration = f"/etc/postgresql/{VERSION}/main"
+    monitor_seconds = (4, 10)
+    """The monitor intervals of the primary and of a standby."""
 
     def create_data(self) -> None:
         self.on_each(self.nodes, f"""rm -rf {self.configuration} {self.data}; {RUN_DIRECTORY}
@@ -77,7 +79,8 @@ END""")
         return f"""pcs -f cib.xml resource defaults update migration-threshold=5
             pcs -f cib.xml resource create db ocf:heartbeat:pgsqlms bindir={BIN} pgdata={self.configuration} datadir={self.data} \\
                 pghost=/var/run/postgresql op start timeout=60s op stop timeout=60s op promote timeout=60s op demote timeout=120s \\
-                op monitor interval=4s timeout=60s role=Promoted op monitor interval=10s timeout=60s role=Unpromoted \\
+                op monitor interval={self.monitor_seconds[0]}s timeout=60s role=Promoted \
+                op monitor interval={self.monitor_seconds[1]}s timeout=60s role=Unpromoted \\
                 op notify timeout=60s promotable notify=true
             pcs -f cib.xml constraint colocation add vip with Promoted db-clone INFINITY
             pcs -f cib.xml constraint order promote db-clone then start vip symmetrical=false kind=Mandatory
