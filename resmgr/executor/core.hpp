@@ -3,6 +3,7 @@
 #pragma once
 
 #include <deque>
+#include <limits>
 #include <map>
 #include <optional>
 #include <set>
@@ -14,6 +15,7 @@
 #include "common/base/ids.hpp"
 #include "common/base/note.hpp"
 #include "common/base/time.hpp"
+#include "resmgr/executor/monitor_trigger.hpp"
 #include "resmgr/executor/operation.hpp"
 #include "resmgr/model/ocf.hpp"
 
@@ -55,6 +57,7 @@ struct ChildDone {
   Duration run_time{0};
   bool is_unit_result = false;  ///< of a UnitOperation: `exit_code` is an OCF code already
   UserMessage exit_reason{};    ///< a reason that the executor determined itself; `err` is then not searched for one
+  std::string unit{};           ///< the primary name of the systemd unit, if the run has found one
 };
 /// A state seen from outside, to be reported as if a monitor had found it.
 struct Observe {
@@ -66,9 +69,19 @@ struct Observe {
 struct Restore {
   std::vector<Operation> actives, recurring;
 };
+/// An event suggests that the state of a resource has changed. Its recurring monitor runs early, if it has one.
+struct TriggerMonitor {
+  std::string resource;
+  UserMessage event;
+};
+/// Replaces the set of unmanaged resources, for which events trigger no monitor.
+struct SetUnmanaged {
+  std::set<std::string> resources;
+};
 /// Only the time has moved.
 struct Tick {};
-using Input = std::variant<Tick, Execute, Cancel, CancelFenceCalls, ChildDone, Observe, Restore>;
+using Input =
+    std::variant<Tick, Execute, Cancel, CancelFenceCalls, ChildDone, Observe, Restore, TriggerMonitor, SetUnmanaged>;
 
 // ---- what goes out, performed in order
 
@@ -91,15 +104,32 @@ struct Kill {
 };
 using Effect = std::variant<Spawn, Kill, OperationResult>;
 
+/// A run of a resource's operation has ended, whether or not its result is reported. ServiceWatch needs this.
+struct RunEnded {
+  Operation operation;
+  int rc = model::ocf_unknown;
+  Instant started;
+  std::string unit;  ///< see ChildDone
+};
+
 struct Output {
   std::vector<Effect> effects;
   std::vector<Note> notes;
+  std::optional<RunEnded> ended;
   bool actives_changed = false;  ///< actives() or recurring() answers otherwise than before
+};
+
+/// Limits on the operations of all resources together. Fence calls are exempt.
+struct RunLimits {
+  std::size_t runs = std::numeric_limits<std::size_t>::max();  ///< operations that run at the same time
+  /// Each spawn blocks the shell briefly. After this many, the core asks for a Tick, so that the loop gets a turn.
+  std::size_t starts_per_tick = std::numeric_limits<std::size_t>::max();
 };
 
 struct CoreOptions {
   std::string node_name, node_id;
   std::map<std::string, std::string> environment;  ///< given to every agent
+  RunLimits limits{};
 };
 
 /// What a fence agent says of itself. As it stands here it is one that said nothing, and may know everything.
@@ -121,9 +151,14 @@ struct Outcome;
 /// Returns whether the executor ends a resource's recurring operations, without a result, before it runs this task.
 /// These tasks take the resource out of the state that its monitors expect.
 [[nodiscard]] bool ends_recurring(std::string_view task);
+/// Returns whether the task only queries the state of a resource.
+[[nodiscard]] inline bool is_monitor(std::string_view task) { return task == "monitor" || task == "status"; }
 
 class Core {
  public:
+  /// The most operations that wait for one resource or fence device.
+  static constexpr std::size_t max_queued = 256;
+
   explicit Core(CoreOptions options) : options_(std::move(options)) {}
 
   [[nodiscard]] Output step(const Input& input, Instant now, WallTime wall);
@@ -135,6 +170,8 @@ class Core {
   /// Resources that are or may be active: the operation that said so, by resource name.
   [[nodiscard]] std::vector<Operation> actives() const;
   [[nodiscard]] std::vector<Operation> recurring() const;
+  /// Returns the recurring operations of one resource.
+  [[nodiscard]] std::vector<Operation> recurring(const std::string& resource) const;
   /// Queued and running operations.
   [[nodiscard]] std::size_t busy() const;
 
@@ -168,15 +205,28 @@ class Core {
     Instant started;
     WallTime wall;
     bool killed = false;
+    UserMessage event{};  ///< the event that has triggered this monitor, if any
     // Of fence devices, where one operation may take several runs.
     std::optional<FenceAgent> agent{};  ///< none: this run asks it what it can do
     int attempt = 0;
+  };
+  /// The order in which resources get a slot. The DC waits for the result of all operations except repeats.
+  enum class Priority : std::uint8_t { stop, awaited, repeat };
+  /// A resource that waits only for a slot.
+  struct Ready {
+    Priority priority;
+    Instant since;
+    std::string resource;
+    auto operator<=>(const Ready&) const = default;
   };
   struct Resource {
     std::deque<Job> queue;
     std::optional<Run> run;
     std::map<Key, Recurring> recurring;
     std::optional<Operation> active;
+    MonitorTrigger trigger;
+    Instant deadline = Instant::max();  ///< its key in `deadlines_`
+    std::optional<Ready> ready;         ///< its key in `ready_`
   };
   /// The fence calls of one device. Up to `pcmk_action_limit` of them run at the same time.
   struct FenceCalls {
@@ -195,13 +245,23 @@ class Core {
     Output& out;
   };
 
-  void on(const Tick&, Turn&) {}
+  void on(const Tick&, Turn&) { starts_since_tick_ = 0; }
   void on(const Execute&, Turn&);
   void on(const Cancel&, Turn&);
   void on(const CancelFenceCalls&, Turn&);
   void on(const ChildDone&, Turn&);
   void on(const Observe&, Turn&);
   void on(const Restore&, Turn&);
+  void on(const TriggerMonitor&, Turn&);
+  void on(const SetUnmanaged&, Turn&);
+
+  /// Returns the monitor that an event should run, or null if the event is to be dropped.
+  static Recurring* monitor_to_trigger(Resource& resource);
+  /// Makes that monitor due if the resource's trigger is due.
+  void apply_trigger(const std::string& name, Resource& resource, Turn& turn);
+  void begin_trigger(Resource& resource, Run& run, Turn& turn) const;
+  /// Schedules a recheck, or adds the event to the exit reason of a failure.
+  static void finish_trigger(Resource& resource, const Run& run, OperationResult& result, Turn& turn);
 
   void refuse(const Job& job, Turn& turn);
   void execute_cancel(Resource& resource, Job job, Turn& turn);
@@ -211,7 +271,16 @@ class Core {
   void drop_queue(Resource& resource, Turn& turn);
   void make_way(Resource& resource, const std::string& task, Turn& turn);
   void pump(Turn& turn);
-  void pump(Resource& resource, Turn& turn);
+  /// Returns a resource for changing it, and creates it if necessary. pump() then reschedules it.
+  Resource& touch(const std::string& name);
+  /// Updates the resource's entries in `deadlines_` and `ready_`, and forgets the resource if it is idle.
+  void reschedule(const std::string& name, Turn& turn);
+  void queue_due_recurring(Resource& resource, Turn& turn);
+  /// Appends the job, or cancels it if the queue is full.
+  void enqueue(std::deque<Job>& queue, Job job, Turn& turn);
+  /// Returns whether the first resource of `ready_` may run.
+  [[nodiscard]] bool has_free_slot() const;
+  static Priority priority_of(const Resource& resource, const Job& job);
   void start(Resource& resource, Job job, Turn& turn);
   void start_device(Resource& resource, Job job, Turn& turn);
   void run_device(Resource& resource, Turn& turn);
@@ -241,6 +310,11 @@ class Core {
   std::map<RunToken, std::string> runs_;  ///< whose run it is
   std::map<std::string, FenceAgent> fence_agents_;  ///< what they said of themselves, by type
   std::map<std::string, FenceCalls> fence_calls_;   ///< by device
+  std::set<std::string> touched_;                   ///< the resources that this step has changed
+  std::set<std::pair<Instant, std::string>> deadlines_;
+  std::set<Ready> ready_;
+  std::set<std::string> unmanaged_;
+  std::size_t starts_since_tick_ = 0;
   Instant last_step_;
   std::uint64_t next_token_ = 1;
   int call_id_ = 0;
