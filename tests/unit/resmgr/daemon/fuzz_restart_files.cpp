@@ -1,7 +1,8 @@
-// Fuzz target: any bytes as the restart state and as an agent record.
+// Fuzz target: any bytes as the restart state, as an agent record and as the journal of active resources.
 #include <cstdint>
 #include <cstdlib>
 
+#include "resmgr/daemon/actives_journal.hpp"
 #include "resmgr/daemon/agent_records.hpp"
 #include "resmgr/daemon/restart_files.hpp"
 
@@ -9,6 +10,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   using namespace relevo;
   const BytesView bytes(data, size);
   (void)resmgr::parse_agent_record(as_text(bytes));
+  resmgr::Actives actives;
+  resmgr::replay_actives_journal(bytes, "", actives);
   if (const auto state = resmgr::decode_restart_state(bytes)) {
     const auto encoded = resmgr::encode(*state);
     const auto again = resmgr::decode_restart_state(encoded);
