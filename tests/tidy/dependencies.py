@@ -105,7 +105,7 @@ MAY_INCLUDE: dict[str, list[str]] = {
                       "resmgr/events/alerts/run", "resmgr/events/log", "resmgr/events/log/file"],
     # Services
     "resmgr/explain": SCHEDULER,
-    "resmgr/edit": MODEL,
+    "resmgr/edit": [*MODEL, "resmgr/cib/offline/schema_version.hpp"],
     "resmgr/edit/vip": [*MODEL, "resmgr/edit", "resmgr/explain"],
     "resmgr/metadata": [*COMMON, *MODEL, "resmgr/edit"],
     "resmgr/status/pacemaker": [*SCHEDULER, "resmgr/explain"],
