@@ -10,10 +10,10 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
 #include "resmgr/cib/offline/schema_version.hpp"
-#include "resmgr/edit/constraint_checks.hpp"
 #include "resmgr/edit/draft.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/rule_parser.hpp"
+#include "resmgr/model/score.hpp"
 
 namespace relevo::edit {
 namespace {
@@ -97,7 +97,8 @@ EditResult create_defaults(const EditContext& context, DefaultsKind kind, const 
   if (!wanted.id.empty() && id_exists(context.document, wanted.id)) change.add_error(msg::edit::id_exists(wanted.id));
   if (const auto bad = invalid_name_message(msg::edit::kind_set(), wanted.id); !wanted.id.empty() && !bad.empty())
     change.add_error(bad);
-  if (!wanted.score.empty() && !parse_cli_score(wanted.score)) change.add_error(msg::edit::invalid_score(wanted.score));
+  if (!wanted.score.empty() && !model::parse_score(wanted.score))
+    change.add_error(msg::edit::invalid_score(wanted.score));
   if (!change.errors.empty()) return change;
   check_defaults(kind, wanted.values, change);
   Draft draft(context.document);

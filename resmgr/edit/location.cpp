@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include "common/message/codes/edit.hpp"
-#include "common/message/codes/pcs_config.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/constraint_conflicts.hpp"
 #include "resmgr/edit/lookup.hpp"
@@ -44,7 +43,9 @@ bool applies_to(const pugi::xml_node& location, const LocationTarget& target) {
 }
 
 /// Changes the sign and keeps the digits, because they become part of the ID.
-std::string negated_score(const std::string& score) { return score.starts_with('-') ? score.substr(1) : "-" + score; }
+std::string negated_score(const std::string& score) {
+  return score.starts_with('-') ? score.substr(1) : "-" + score.substr(score.starts_with('+') ? 1 : 0);
+}
 
 }  // namespace
 
@@ -61,7 +62,6 @@ EditResult prefer(const EditContext& context, const LocationTarget& target, cons
       change.add_error(msg::edit::invalid_score(score_text), "score");
       continue;
     }
-    if (avoids && score_text.starts_with('+')) change.add_error(msg::pcs_config::avoids_with_plus(score_text), "score");
     const auto node = checked_node(context, change, preference.node);
     const auto text = avoids ? negated_score(score_text) : score_text;
     for (auto old = constraints.child("rsc_location"); old;) {

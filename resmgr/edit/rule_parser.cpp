@@ -187,10 +187,8 @@ class RuleParser {
       }
       return out;
     }
-    // In `ocf:NAME`, the name could be a provider or a type. Other classes have no provider.
     const auto parts = split(what, ':');
-    if (parts.size() != 3 && (parts.size() != 2 || parts.front() == "ocf"))
-      return fail(ErrorKind::invalid, msg::edit::rule_invalid_agent(what));
+    if (parts.size() != 2 && parts.size() != 3) return fail(ErrorKind::invalid, msg::edit::rule_invalid_agent(what));
     Condition out{"rsc_expression", {}, "", {}, {}, "-rsc"};
     for (const auto& [name, value] :
          Options{{"class", parts.front()}, {"provider", parts.size() == 3 ? parts[1] : ""}, {"type", parts.back()}}) {

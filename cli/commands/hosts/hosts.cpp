@@ -149,8 +149,8 @@ int auth(const Args& args) {
                   "Examples:\n"
                   "  pcs host auth node1 node2 -u hacluster\n"
                   "  pcs host auth node1 addr=192.168.1.11 node2 addr=192.168.1.12");
-  options.value("-u", "NAME", "Log in as this user (prompted for if omitted)", user);
-  options.value("-p", "PASSWORD", "Log in with this password (prompted for if omitted)", password);
+  options.value("-u", "NAME", "Log in as this user (default: prompt for the name)", user);
+  options.value("-p", "PASSWORD", "Log in with this password (default: prompt for it)", password);
   options.value("--fingerprint", "KEY", "Require the host key to have this fingerprint", expected);
   options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);
   Args words;

@@ -99,6 +99,7 @@ int add(const Args& args) {
   options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);
   Args words, addresses, sbd_words;
   if (const auto ended = options.words(1, 99).parse_or_end(args, words)) return *ended;
+  if (wait && !start) warn_no_effect("--wait");
   auto name = words[0];
   for (std::size_t i = 1; i < words.size(); ++i) {
     if (words[i].starts_with("addr="))

@@ -141,8 +141,6 @@ Status location_with_id(const Arguments& arguments) {
 
 Status remove_by_ids(const Arguments& arguments) {
   if (arguments.empty()) return usage_error("constraint delete");
-  for (const auto& id : arguments.words)
-    if (std::ranges::count(arguments.words, id) > 1) return fail(ErrorKind::invalid, msg::pcs_config::repeated(id));
   return cib_admin::run_edit(arguments,
                              [&](const auto& asked) { return edit::remove_constraints(asked, arguments.words); });
 }

@@ -1,7 +1,6 @@
 // Defaults of resources and operations; see defaults.hpp.
 #include "cli/compat/pcs/defaults.hpp"
 
-#include <algorithm>
 #include <map>
 
 #include <nlohmann/json.hpp>
@@ -49,9 +48,6 @@ Status show_defaults(const Arguments& arguments, edit::DefaultsKind kind) {
 }
 
 Status create_set(const Arguments& arguments, edit::DefaultsKind whose) {
-  const auto rule = std::ranges::find(arguments.words, "rule");
-  if (std::count(arguments.words.begin(), rule, "meta") > 1)
-    return fail(ErrorKind::invalid, msg::pcs_config::repeated("meta"));
   const Sections sections(arguments.words, {"meta", "rule"});
   const auto options = parse_pairs(sections.words(""));
   const auto values = parse_pairs(sections.words("meta"));

@@ -125,7 +125,6 @@ Status remove_levels(Arguments arguments, bool needs_index) {
   }
   if ((sections.has("target") && targets.size() != 1) || (sections.has("stonith") && devices.empty()))
     return usage_error(command);
-  if (!needs_index && !targets.empty() && !devices.empty()) return usage_error(command);
   const auto target = edit::read_fence_target(targets.empty() ? "" : targets.front());
   if (!target) return pass(target.error());
   return cib_admin::run_edit(arguments, [&](const auto& context) {
