@@ -45,7 +45,7 @@ constraint rule add CONSTRAINT [id=ID] [score=SCORE|score-attribute=NAME] [role=
     EXPRESSION and|or EXPRESSION
     ( EXPRESSION )
   The attribute '#uname' contains the node name.
-  Give the expression as one argument or as separate words. In one argument, put a value with spaces in double quotes.
+  Pass the expression as separate words or as one quoted string. In a string, double-quote values that contain spaces.
   A rule can have up to 1000 expressions, 32 levels of nesting and 1000000 bytes.
   Example: relevo constraint location web rule score=-INFINITY not_defined pingd
 constraint location add ID RESOURCE NODE [SCORE|score=SCORE] [resource-discovery=always|never|exclusive] [--force]
@@ -141,7 +141,7 @@ alert recipient delete|remove RECIPIENT...
   Delete recipients.
 alert test ALERT
   Run an alert agent on this node with a test event.
-  The test event is a node alert for this node, with the state 'member'.
+  The test event reports that this node is a cluster member.
 acl [config]
   Show the access control lists (ACLs).
   Warning: Relevo stores ACLs but does not enforce them.
@@ -164,7 +164,7 @@ acl permission delete|remove PERMISSION
   Warning: Relevo stores ACLs but does not enforce them.
 config [show] [--corosync_conf FILE] [--show-secrets]
   Show the whole configuration as text.
-  --show-secrets warns about cibsecret values, which Relevo cannot read.
+  Relevo cannot read values stored with cibsecret, so --show-secrets only prints a warning for them.
   Warning: the output contains passwords, with or without --show-secrets.
 config backup [FILE]
   Write the configuration and the cluster key to an archive, or to standard output.

@@ -28,7 +28,7 @@ cluster config [show] [--output-format text|cmd|json] [--corosync_conf FILE]
   Show the nodes, links and options in cluster.conf, or in FILE.
 cluster config update [transport OPTION=VALUE...] [compression OPTION=VALUE...] [crypto OPTION=VALUE...] [totem OPTION=VALUE...] [--corosync_conf FILE] [--force]
   Change options in cluster.conf on all nodes, or in FILE. An empty value removes an option.
-  If the cluster is stopped, --force changes only the file of this node.
+  If the cluster is stopped, --force changes only the local cluster.conf.
   Example: relevo cluster config update totem token=5000
 cluster config uuid generate [--corosync_conf FILE] [--force]
   Generate a UUID for the cluster. --force replaces an existing UUID.
@@ -38,13 +38,13 @@ cluster node rename-corosync NODE NAME [--corosync_conf FILE] [--force]
   Stop the cluster on all nodes first. Then run the command with --force on every node.
   Warning: nodes with different cluster names form separate clusters, and can run the same resources.
 cluster node rename-cib NODE NAME [--force]
-  Replace the old name of a renamed node in constraints, rules, fencing levels and fence devices.
+  Update constraints, rules, fencing levels and fence devices after NODE has been renamed to NAME.
 cluster node clear NODE [--force]
   Delete a removed node from the CIB. --force also deletes an offline node that is still in cluster.conf.
   Warning: power that node off first. Otherwise, its resources can become active on two nodes.
 cluster node add-remote NAME [ADDRESS] [OPTION=VALUE...] [op ACTION OPTION=VALUE...]... [meta OPTION=VALUE...] [--no-default-ops] [--force]
 cluster node add-guest NAME RESOURCE [OPTION=VALUE...]
-  Add a remote node or a guest node to a CIB file (-f) for Pacemaker. Relevo cannot run such nodes.
+  Add a remote or guest node to a CIB file (-f) for use with Pacemaker. Relevo does not support these nodes.
 cluster node delete-remote|remove-remote|delete-guest|remove-guest NAME [--force]
   Remove a remote node or a guest node from the CIB. --force removes all nodes with that name or address.
 cluster standby|unstandby [NODE...|--all] [--wait[=SECONDS]]
@@ -82,7 +82,7 @@ host auth (HOST [addr=ADDRESS[:PORT]])... [-u USER] [-p PASSWORD]
 host deauth [HOST]...
   Deauthenticate the named hosts, or all hosts.
 host invite [addr=ADDRESS]
-  Print a command to run on another host, to authenticate that host without a password.
+  Print a command that authenticates another host without a password. Run the printed command on that host.
   The command is single-use and expires in 10 minutes.
 host join INVITATION
   Accept an invitation from 'host invite'. Run this command on the invited host.
@@ -90,7 +90,7 @@ host tokens [end NAME|all]
   List the login tokens of external pcs clients, or revoke them with 'end'.
 qdevice destroy net
 qdevice net-client destroy
-  Check that no quorum device is set up on this host. These commands exist for pcs scripts, and delete nothing.
+  Check that no quorum device is set up on this host. Nothing is deleted (for compatibility with pcs scripts).
   Use relevo-arbiter to manage a quorum device.
 status [status] [--full] [--hide-inactive] [--json] [--corosync_conf FILE]
   Show the status of the cluster. With --json, print it as JSON.
@@ -114,7 +114,7 @@ status query resource RESOURCE is-state STATE [on-node NODE] [members all|any|no
   Check a condition on a resource, and print True (exit status 0) or False (exit status 2). --quiet prints nothing.
   STATE is started, stopped, promoted, unpromoted, starting, stopping, promoting, demoting, migrating, monitoring,
   pending, active, enabled, disabled, managed, unmanaged, maintenance, failed, failure_ignored, blocked, orphaned,
-  or 'locked_to [NODE]'. By default, all members of a group and any instance of a clone must be in the state.
+  or 'locked_to [NODE]'. By default, a group matches if all members match, and a clone if any instance matches.
   Example: relevo status query resource web is-state started on-node node1
 status query resource RESOURCE get-type|get-nodes|get-members|get-index-in-group
   Print the type of a resource, its current nodes, its members, or its position in its group (starting at 0).

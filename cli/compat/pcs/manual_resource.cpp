@@ -9,7 +9,7 @@ resource [status [RESOURCE|TAG] [node=NODE]] [--hide-inactive] [--node NODE] [--
   Show which resources run on which nodes. --hide-inactive omits stopped resources.
 resource config [RESOURCE...] [--output-format text|cmd|json] [--show-secrets]
   Show the resource configuration as text, as commands, or as JSON.
-  Passwords are always shown. --show-secrets warns about cibsecret values, which Relevo cannot read.
+  Passwords are always shown. For values stored with cibsecret, --show-secrets only prints a warning.
 resource create NAME [CLASS:[PROVIDER:]]AGENT [OPTION=VALUE...] [op ACTION OPTION=VALUE...]... [meta OPTION=VALUE...] [clone|promotable [ID] [meta] [OPTION=VALUE...] | group ID [before RESOURCE | after RESOURCE] | --group ID [--before RESOURCE | --after RESOURCE] | bundle ID] [--with RESOURCE] [--disabled] [--no-default-ops] [--wait[=SECONDS]] [--future] [--agent-validation] [--force]
   Create a resource and start it.
     --with RESOURCE     Colocate the new resource with RESOURCE, and start it after RESOURCE
@@ -18,8 +18,8 @@ resource create NAME [CLASS:[PROVIDER:]]AGENT [OPTION=VALUE...] [op ACTION OPTIO
     promotable          Create a clone whose instances can be promoted
     --disabled          Do not start the resource
     --no-default-ops    Do not add the agent's default operations, except monitor
-    --future            Apply a 'meta' clause after 'clone' or 'promotable' to the clone
-    --agent-validation  Refuse the resource if the agent's validate-all action fails
+    --future            Treat 'meta' options after 'clone' or 'promotable' as clone meta attributes
+    --agent-validation  Do not create the resource if the agent's validate-all action fails
   Example: relevo resource create VIP IPaddr2 ip=10.0.0.100
   Example: relevo resource create web systemd:nginx --with VIP
 resource delete|remove RESOURCE... [--force] [--no-stop]
@@ -56,7 +56,7 @@ resource promotable RESOURCE|GROUP [ID] [meta] [OPTION=VALUE...] [--wait[=SECOND
   Create a promotable clone, for example for a database with a primary and replicas.
 resource unclone CLONE|RESOURCE|GROUP [--wait[=SECONDS]]
   Convert a clone back into a single resource or group.
-  If you name a member of a cloned group, only that member leaves the clone.
+  If you name a member of a cloned group, only that member is removed from the clone.
 resource bundle create BUNDLE container docker|podman image=IMAGE [OPTION=VALUE...] [network OPTION=VALUE...] [port-map OPTION=VALUE...]... [storage-map OPTION=VALUE...]... [meta OPTION=VALUE...] [--disabled] [--wait[=SECONDS]] [--force]
 resource bundle reset BUNDLE container image=IMAGE [OPTION=VALUE...] [network OPTION=VALUE...] [port-map OPTION=VALUE...]... [storage-map OPTION=VALUE...]... [meta OPTION=VALUE...] [--disabled] [--wait[=SECONDS]] [--force]
 resource bundle update BUNDLE [container OPTION=VALUE...] [network OPTION=VALUE...] [port-map|storage-map add OPTION=VALUE...|remove ID...]... [meta OPTION=VALUE...] [--wait[=SECONDS]] [--force]

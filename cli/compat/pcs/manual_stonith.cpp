@@ -33,12 +33,12 @@ stonith sbd disable [--force]
   Disable watchdog fencing.
   --force proceeds even if the cluster has no other fencing method, and deletes the fence devices that need SBD.
 stonith sbd status [--full]
-  Show whether SBD runs on each node, and the messages on the disks. --full adds the disk headers.
+  Show the SBD status of each node and the messages on the SBD disks. --full adds the disk headers.
 stonith sbd config
   Show the SBD settings, and the watchdog and disks of each node.
 stonith sbd device setup device=PATH... [NAME=SECONDS]... [--yes] [--force]
   Initialize shared disks for SBD. Warning: this destroys their data. --yes or --force skips the confirmation.
-  The timeouts are watchdog-timeout (default 5), allocate-timeout (2), loop-timeout (1) and msgwait-timeout (10).
+  NAME is one of watchdog-timeout (default 5), allocate-timeout (2), loop-timeout (1) and msgwait-timeout (10).
 stonith sbd device message PATH NODE TYPE
   Send an SBD message to a node through the shared disk PATH. TYPE is test, reset, off, crashdump, exit or clear.
 stonith sbd watchdog list
