@@ -21,14 +21,16 @@ Fencing::Task& Fencing::begin(const Replica& replica, const FenceEntry& entry, I
   fencer::JobRequest job_request{entry.record.target, entry.record.action, entry.delay, entry.timeout, wall};
   job_request.self_fencing_timeout = self_fencing_timeout_;
   FenceJob job(replica, std::move(job_request), fence_key(entry.number, instance_), instance_ ^ entry.number, now);
-  return tasks_.emplace(entry.number, Task{std::move(job)}).first->second;
+  return tasks_.emplace(entry.number, Task{std::move(job), entry.record.target, entry.record.action}).first->second;
 }
 
 std::vector<Message> Fencing::perform(const Replica& replica, Instant now, WallTime wall) {
   // A job ends when its entry has ended or another node has become responsible. Two nodes must not drive one fence.
   std::erase_if(tasks_, [&](const auto& task) {
     const auto* entry = replica.fences().find(task.first);
-    return entry == nullptr || !is_responsible(replica, *entry);
+    // After a merge, the number can belong to another fence. The outcome of this job would prove nothing about that.
+    return entry == nullptr || entry->record.target != task.second.target ||
+           entry->record.action != task.second.action || !is_responsible(replica, *entry);
   });
   if (!replica.may_fence()) {
     // A partition without the right to fence sends nothing, or a minority could power off the majority.

@@ -55,6 +55,7 @@ class Fencing {
  private:
   struct Task {
     FenceJob job;
+    std::string target, action;
     bool reported = false;   ///< its outcome was sent
     bool suspended = false;  ///< the partition lost the right to fence while the job ran
   };

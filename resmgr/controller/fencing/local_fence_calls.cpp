@@ -25,7 +25,8 @@ std::vector<CancelFenceCalls> LocalFenceCalls::take_unwanted(const Replica& repl
   for (auto it = calls_.begin(); it != calls_.end();) {
     auto& [key, calls] = *it;
     const auto* entry = replica.fences().find(fence_number(key).value_or(0));
-    const bool is_pending = entry != nullptr && entry->is_pending_fence();
+    // After a merge, the number can belong to a fence of the other partition.
+    const bool is_pending = entry != nullptr && entry->record.target == calls.target && entry->is_pending_fence();
     // A fence can end without this call's answer, if this node was cut off meanwhile. Once the target is a member and
     // gets resources again, the agent must not go on to power it off. Until then the agent keeps running, because one
     // that is killed in the middle of a reboot leaves its target off.

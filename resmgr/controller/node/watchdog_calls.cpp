@@ -7,6 +7,7 @@
 #include "common/message/codes/fencing.hpp"
 #include "common/message/codes/self_fencing.hpp"
 #include "resmgr/cib/watchdog.hpp"
+#include "resmgr/controller/replica/fence_rules.hpp"
 #include "resmgr/model/watchdog_agents.hpp"
 
 namespace relevo::controller {
@@ -16,7 +17,8 @@ namespace {
 constexpr auto sync_after_rejoin = std::chrono::seconds(1);
 
 const FenceEntry* fence_of_call(const executor::Operation& call, const Replica& replica) {
-  return replica.fences().find(fence_number(call.transition_key).value_or(0));
+  const auto* entry = replica.fences().find(fence_number(call.transition_key).value_or(0));
+  return entry != nullptr && has_other_target(call, *entry) ? nullptr : entry;
 }
 
 /// Returns why a call cannot be executed, or an empty message.

@@ -10,6 +10,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/watchdog.hpp"
+#include "resmgr/controller/replica/fence_rules.hpp"
 #include "resmgr/controller/replica/replica.hpp"
 #include "resmgr/executor/fence_agent.hpp"
 #include "resmgr/history/node_history.hpp"
@@ -219,6 +220,7 @@ bool Replica::begin_fence_call(const executor::Operation& call) {
   auto* entry = fences_.find(*number);
   // The target of a fence that was canceled or has ended may be running resources again.
   if (entry == nullptr || entry->record.state != model::FenceState::pending) return false;
+  if (level() >= safe_fencing_level && has_other_target(call, *entry)) return false;
   if (level() < safe_fencing_level || !executor::is_off_or_reboot(call) || std::exchange(entry->dispatched, true))
     return true;
   // This is the dispatch: the first `off` or `reboot`. From now on `returned` means that the target joined after the
@@ -324,6 +326,8 @@ FenceEffect Replica::apply(const Fenced& fenced) {
     record.typed_reason = fenced.reason;
   }
   const auto node = node_of(record.target);
+  if (node && entry->returned && may_have_cut_storage(*entry) && level() >= safe_fencing_level)
+    attributes::remove_transient(cib_, uuid_of(*node), "#node-unfenced");
   if (fenced.success && node && record.action != "on")
     still_fencing_peer_ = can_still_fence(*node, fenced) ? node : std::nullopt;
   const auto effect = fenced.success && node ? complete_fence(*entry, *node, fenced.self_fenced) : FenceEffect::failed;

@@ -8,6 +8,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/notices.hpp"
+#include "resmgr/controller/replica/fence_rules.hpp"
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/controller/replica/replica.hpp"
 #include "resmgr/model/text_validation.hpp"
@@ -92,6 +93,9 @@ void Replica::take_in(const groups::Member& member, const Hello& hello, bool joi
   if (level() >= 1 && !trail_.contains(hello.details.trail))
     attributes::set_transient(cib_, uuid, cib::discarded_configuration_notice, apart_file(hello.version));
   if (joined && !hello.shutting_down) attributes::remove_transient(cib_, uuid, "shutdown");
+  if (const auto* fence = fences_.newest(hello.name);
+      joined && fence != nullptr && may_have_cut_storage(*fence) && level() >= safe_fencing_level)
+    attributes::remove_transient(cib_, uuid, "#node-unfenced");
   if (joined) fences_.on_joined(hello.name);
 }
 

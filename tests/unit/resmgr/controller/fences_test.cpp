@@ -210,6 +210,40 @@ TEST_CASE("fences: unfencing sets the #node-unfenced attribute, and the node rem
   CHECK(standing_of(replica, "2") == Standing::member);
 }
 
+TEST_CASE("fences: a node that rejoins is unfenced again, because a failed call may have taken effect",
+          "[controller]") {
+  auto replica = three_nodes();
+  lose(replica, two);
+  const auto number = replica.begin_fence(request("n2"), /*planned=*/true).value();
+  executor::Operation call;
+  call.task = "off";
+  call.transition_key = fence_key(number, 1);
+  REQUIRE(replica.begin_fence_call(call));
+  auto hello = hello_of(two);
+  hello.details.attributes.emplace().push_back({"#node-unfenced", "1700000000"});
+  const auto rejoin = [&](std::uint32_t client) {
+    REQUIRE(replica.load(replica.image(own_level), {one, 1},
+                         {{{one, 1}, hello_of(one)}, {{two, client}, hello}, {{three, 1}, hello_of(three)}}));
+  };
+  const bool rejoins_first = GENERATE(true, false);
+  if (rejoins_first) rejoin(2);
+  replica.apply(Fenced{number, false, "n1", "disk", {}, {1700000009}});
+  if (!rejoins_first) rejoin(2);
+  CHECK_FALSE(attributes::transient(replica.cib(), "2", "#node-unfenced").has_value());
+  replica.apply(success(begin(replica, request("n2", "on"))));
+  rejoin(3);
+  CHECK(attributes::transient(replica.cib(), "2", "#node-unfenced").has_value());
+}
+
+TEST_CASE("fences: a call is refused if its number belongs to the fence of another node", "[controller]") {
+  auto replica = three_nodes();
+  executor::Operation call;
+  call.task = "off";
+  call.transition_key = fence_key(begin(replica, request("n2")), 1);
+  call.meta["target"] = "n3";
+  CHECK_FALSE(replica.begin_fence_call(call));
+}
+
 TEST_CASE("fences: the history is limited to 500 entries, and pending entries survive trimming and cleanup",
           "[controller]") {
   Fences fences;

@@ -236,6 +236,16 @@ TEST_CASE("an agent whose fence has ended without it is killed when its target i
   CHECK(cluster.count("kill the fence agent") == 1);
 }
 
+TEST_CASE("two halves give their fences the same number, and the agent of the discarded fence is killed") {
+  TestCluster cluster(2);
+  cluster.status_works = false;
+  cluster.connect({{1}, {2}});
+  cluster.pass(15s);
+  REQUIRE(cluster.fence_calls.size() == 2);
+  cluster.connect({{1, 2}});
+  CHECK(cluster.count("kill the fence agent") == 1);
+}
+
 TEST_CASE("a node does not shut down before the fence device that it has called answers") {
   TestCluster cluster(5);
   cluster.connect({{1, 2, 3, 4}, {5}});
