@@ -68,6 +68,7 @@ class TestCluster {
   /// Forms these rings. A node that is in none hears nothing.
   void connect(const std::vector<Partition>& partitions) {
     partitions_ = partitions;
+    ring_sequence_ += 4;  // as in Totem, the parts of a split ring get the same sequence number
     for (const auto& partition : partitions) form_ring(partition);
     deliver();
   }
@@ -170,7 +171,7 @@ class TestCluster {
   }
 
   void form_ring(const Partition& partition) {
-    const RingId ring{NodeId(partition.front()), ring_sequence_ += 4};
+    const RingId ring{NodeId(partition.front()), ring_sequence_};
     QuorumView quorum;
     quorum.ring = ring;
     for (const auto id : partition) quorum.members.emplace_back(id);
