@@ -57,7 +57,7 @@ void Core::pump(Turn& turn) {
 void Core::queue_due_recurring(Resource& resource, Turn& turn) {
   for (auto& [key, entry] : resource.recurring) {
     if (!entry.due || *entry.due > turn.now) continue;
-    // Many fence devices accept one session. A repeat of the monitor, which nobody waits for, yields to fence calls.
+    // Many fence devices accept only one session, so a periodic monitor is postponed while a fence call is pending.
     if (!entry.report && fence_calls_.contains(entry.operation.resource)) {
       entry.due = turn.now + key.interval;
       continue;

@@ -6,7 +6,7 @@
 
 namespace relevo::controller {
 
-/// Returns whether the call names another target than the entry.
+/// Returns whether the call and the fence entry have different target nodes.
 ///
 /// Each partition numbers its own fences. After a merge, the number of a call can belong to another node's fence.
 [[nodiscard]] inline bool has_other_target(const executor::Operation& call, const FenceEntry& entry) {
