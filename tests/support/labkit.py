@@ -212,11 +212,16 @@ class Lab:
         return found
 
     def kill_supervisors(self, node):
-        """For good: one may start another before it dies."""
+        """Kills the supervisor and its standby process.
+
+        Both are stopped first. Otherwise the standby process could take over and start a successor, which has no command line
+        during exec() and would be missed.
+        """
         def none_left():
-            for pid in self.supervisors(node):
-                with contextlib.suppress(ProcessLookupError):
-                    os.kill(pid, signal.SIGKILL)
+            for number in (signal.SIGSTOP, signal.SIGKILL):
+                for pid in self.supervisors(node):
+                    with contextlib.suppress(ProcessLookupError):
+                        os.kill(pid, number)
             return not self.supervisors(node)
         wait_until(f"no supervisor on {node}", none_left)
 
