@@ -14,4 +14,8 @@ constexpr Number scaled(Number count) {
 #endif
 }
 
+/// The step of a loop over all cases. Under AddressSanitizer, the loop visits every seventh case. The step is odd, so
+/// that each bit of the case number still takes both values.
+inline constexpr unsigned case_step = scaled(10) == 10 ? 1 : 7;
+
 }  // namespace relevo::test

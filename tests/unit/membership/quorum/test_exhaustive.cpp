@@ -215,6 +215,14 @@ void play(const Options& o, const std::vector<const Cut*>& story, std::size_t de
   }
 }
 
+/// Returns all combinations, or a sample of them in the sanitizer build.
+std::vector<Options> scaled_combinations(std::uint32_t n) {
+  const auto all = combinations(n);
+  std::vector<Options> sample;
+  for (std::size_t i = 0; i < all.size(); i += relevo::test::case_step) sample.push_back(all[i]);
+  return sample;
+}
+
 bool deep() { return std::getenv("RELEVO_EXHAUSTIVE") != nullptr; }  // NOLINT: one thread
 
 }  // namespace
@@ -224,7 +232,7 @@ TEST_CASE("quorum: every two cuts of up to five nodes after a full start, all op
     const auto all = cuts(n);
     const auto& whole = all.front();
     REQUIRE(whole.size() == 1);
-    for (const auto& o : combinations(n)) {
+    for (const auto& o : scaled_combinations(n)) {
       for (const auto& a : all) {
         for (const auto& b : all) {
           if (n == 5 && !deep() && (a.size() > 3 || b.size() > 3)) continue;
@@ -240,7 +248,7 @@ TEST_CASE("quorum: every two cuts of up to five nodes after a full start, all op
 TEST_CASE("quorum: every cut of six nodes, with and without a full start before, all options, as the twin says", "[quorum]") {
   const auto all = cuts(6);
   REQUIRE(all.size() == 203);
-  for (const auto& o : combinations(6)) {
+  for (const auto& o : scaled_combinations(6)) {
     for (const auto& cut : all) {
       for (std::size_t device = 0; device <= (o.device ? cut.size() : 0); ++device) {
         play(o, {&cut}, device, false);

@@ -5,6 +5,7 @@
 
 #include "common/base/rng.hpp"
 #include "common/message/codes/quorum.hpp"
+#include "tests/support/scaled.hpp"
 #include "tests/unit/membership/quorum/cluster.hpp"
 
 using namespace relevo;
@@ -236,7 +237,7 @@ TEST_CASE("quorum: every sequence of three partitions of up to five nodes agrees
       o.wait_for_all = (flags & 1) != 0;
       o.two_node = (flags & 2) != 0 && n == 2;
       const std::uint32_t sets = 1U << n;
-      for (std::uint32_t a = 1; a < sets; ++a)
+      for (std::uint32_t a = 1; a < sets; a += test::case_step)
         for (std::uint32_t b = 1; b < sets; ++b)
           for (std::uint32_t d = 1; d < sets; ++d) {
             Cluster c(o);
