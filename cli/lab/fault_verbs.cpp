@@ -148,7 +148,7 @@ int delay_main(const std::vector<std::string>& args) {
 
 int heal_main(const std::vector<std::string>& args) {
   return run_verb({"relevo lab heal",
-                   "Remove all network faults: partitions, packet loss, delays and disconnected links.\n\n"
+                   "Remove all simulated network faults: partitions, packet loss, delays and disconnected links.\n\n"
                    "Example:\n"
                    "  relevo lab heal"},
                   0, 0, args, [](const Lab& lab, const std::vector<std::string>&) -> Status {

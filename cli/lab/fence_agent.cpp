@@ -69,7 +69,7 @@ int fence_agent_main(const std::vector<std::string>& args) {
                   "  fence_relevo_lab -o status -n nodo2");
   options.value("-o,--action", "ACTION", "Perform this action: on, off, reboot, status, list, monitor or metadata",
                 action);
-  options.value("-n,--plug", "NODE", "Act on this node", node);
+  options.value("-n,--plug", "NODE", "Specify the node to fence or query", node);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended == exit_ok ? exit_ok : exit_failed;
   if (args.empty()) read_stdin_parameters(action, node);
   if (action == "metadata") {

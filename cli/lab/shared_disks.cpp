@@ -196,7 +196,7 @@ std::vector<std::string> describe_disk_faults(const Lab& lab) {
 
 int disk_fail_main(const std::vector<std::string>& args) {
   return set_disk_fault({"relevo lab disk-fail NODE DISK",
-                         "Make all reads and writes of one node on a shared disk fail. Disks are numbered from 1.\n\n"
+                         "Simulate I/O errors between one node and a shared disk. Disks are numbered from 1.\n\n"
                          "Example:\n"
                          "  relevo lab disk-fail nodo1 1"},
                         args, failed_word);
@@ -204,7 +204,7 @@ int disk_fail_main(const std::vector<std::string>& args) {
 
 int disk_hang_main(const std::vector<std::string>& args) {
   return set_disk_fault({"relevo lab disk-hang NODE DISK",
-                         "Block all reads and writes of one node on a shared disk. Disks are numbered from 1.\n\n"
+                         "Simulate hung I/O between one node and a shared disk. Disks are numbered from 1.\n\n"
                          "Example:\n"
                          "  relevo lab disk-hang nodo1 1"},
                         args, hung_word);

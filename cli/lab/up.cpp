@@ -95,13 +95,15 @@ int up_main(const std::vector<std::string>& args) {
   options.number("--links", "Connect the hosts with N separate networks (default: 1)", lab.links, 1, max_lab_links);
   options.value("--vip", "ADDR/PREFIX", "Create a virtual IP resource named VIP", lab.vip);
   options.flag("--bare", "Create only the hosts, without configuring or starting a cluster", lab.bare);
-  options.flag("--systemd", "Boot systemd on each node, with the cluster units installed", lab.systemd);
+  options.flag("--systemd", "Use systemd as the init system of each lab node, and install Relevo's unit files",
+               lab.systemd);
   options.flag("--dns", "Add a name server that resolves www.example.com to the virtual IP", lab.dns);
   bool has_watchdog = false;
   std::uint32_t shortest_timeout = 1;
-  options.flag("--watchdog", "Give each node a simulated watchdog with this minimum timeout in seconds (default: 1)",
+  options.flag("--watchdog", "Add simulated watchdogs; --watchdog=MIN sets their minimum timeout (default: 1 second)",
                has_watchdog, shortest_timeout, 1, max_lab_watchdog_timeout);
-  options.number("--disk", "Give the nodes N shared disks, starting with /dev/lab-disk1", lab.disks, 1, max_lab_disks);
+  options.number("--disk", "Attach N shared disks to the nodes (/dev/lab-disk1, /dev/lab-disk2, and so on)", lab.disks,
+                 1, max_lab_disks);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   if (has_watchdog) lab.watchdog = shortest_timeout;
   if (lab.bare && !lab.vip.empty()) return print_usage_error(msg::lab::vip_needs_cluster());

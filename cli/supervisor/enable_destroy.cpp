@@ -33,7 +33,7 @@ int enable_disable_main(const std::vector<std::string>& args, bool enabled) {
                             "To do this on other nodes, pass their names or --all.\n\n"
                             "Example:\n"
                             "  relevo cluster disable node2");
-  options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);
+  options.value("--root", "DIR", "Use DIR instead of / as the root directory", prefix);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   const auto done = ServiceManager::select(io::find_root(prefix))->set_enabled(enabled);
   return done ? exit_ok : print_error(done.error());
@@ -116,7 +116,7 @@ int destroy_main(const std::vector<std::string>& args) {
       "  relevo cluster destroy\n"
       "  relevo cluster destroy --all");
   options.ignored("--yes,--force", "this command does not ask for confirmation");
-  options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);
+  options.value("--root", "DIR", "Use DIR instead of / as the root directory", prefix);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   const auto root = io::find_root(prefix);
   const auto destroy_lock = acquire_destroy_lock(root);

@@ -51,7 +51,7 @@ int stop_main(const std::vector<std::string>& args) {
                   "  relevo cluster stop\n"
                   "  relevo cluster stop node2\n"
                   "  relevo cluster stop --all");
-  options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);
+  options.value("--root", "DIR", "Use DIR instead of / as the root directory", prefix);
   options.flag("--if-running", "Do not fail if the cluster is already stopped on this node", if_running);
   options.ignored("--force", "this node stops even if the cluster loses quorum");
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;

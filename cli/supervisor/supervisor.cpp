@@ -362,8 +362,8 @@ int supervise_main(const std::vector<std::string>& args) {
   bool stand_in = false, stop = false;
   Options options("relevo cluster supervise [--root DIR]",
                   "Run the cluster daemons of this node, and restart them if they fail.");
-  options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);
-  options.flag("--stand-in", "Run as a standby supervisor that takes over if the active one fails", stand_in);
+  options.value("--root", "DIR", "Use DIR instead of / as the root directory", prefix);
+  options.flag("--stand-in", "Run as a backup process that takes over if the main supervisor fails", stand_in);
   options.flag("--stop", "Stop the daemons that a previous supervisor left running", stop);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   const auto root = io::find_root(prefix);

@@ -94,7 +94,7 @@ int main(int argc, char** argv) {
     group->port("--port", fmt::format("Listen on this TCP port (default: {})", port), port);
     group->number(
         "--lease", "MS",
-        fmt::format("Keep a vote valid for this many milliseconds, from 200 to 60000 (default: {})", lease_ms), 200,
+        fmt::format("Set how long a granted vote remains valid, from 200 to 60000 ms (default: {})", lease_ms), 200,
         60000, lease_ms);
     group->flag("--debug", "Log debug messages", debug);
   }

@@ -101,9 +101,8 @@ const std::vector<ClusterOption>& cluster_options() {
       {"enable-startup-probes", boolean, "true", "",
        "Whether the cluster probes a joining node for resources that are already active."},
       {"fence-reaction", choice, "stop", "stop|panic",
-       "What a node does when it is notified that it has been fenced. With 'stop', it stops its resources and its "
-       "resource "
-       "manager. 'panic' reboots the node immediately."},
+       "What a node does when it is notified that it has been fenced. With 'stop', the node stops its resources and "
+       "its resource manager. With 'panic', the node reboots immediately."},
       {"fence-remote-without-quorum", boolean, "true", "",
        "Accepted for compatibility with Pacemaker. Relevo does not support remote nodes."},
       {"fencing-action", choice, "reboot", "reboot|off|poweroff", "", "stonith-action"},
@@ -168,12 +167,14 @@ const std::vector<ClusterOption>& cluster_options() {
       {"stonith-enabled", boolean, "true", "",
        "Whether the cluster fences a failed node before it recovers the resources of that node."},
       {"stonith-max-attempts", score, "10", "",
-       "The maximum number of consecutive fencing attempts. Later retries wait for the next cluster event."},
+       "The maximum number of consecutive fencing attempts. After that many failures, the cluster does not retry "
+       "until the next cluster event."},
       {"stonith-timeout", duration, "60s", "",
        "How long a fencing action may take, unless the device sets its own timeout."},
       {"stonith-watchdog-timeout", duration, "0", "",
-       "The minimum time to wait for a node to be reset by its watchdog. If it is unset or negative, Relevo calculates "
-       "the time. If it is explicitly set to 0, the cluster never assumes that a node has reset itself."},
+       "The minimum time that the cluster waits for a lost node to be reset by its watchdog. If this property is "
+       "unset or negative, Relevo calculates the time. Setting it to 0 differs from leaving it unset: the cluster "
+       "then recovers a lost node's resources only after a fence device or an administrator confirms the fencing."},
       {"stop-all-resources", boolean, "false", "", "If true, the cluster stops all resources."},
       {"stop-orphan-actions", boolean, "true", "",
        "Whether the cluster cancels recurring operations that you delete from the configuration."},

@@ -19,11 +19,12 @@ const std::vector<ClusterOption>& meta_attributes() {
        "The number of instances that must be running before resources ordered after the clone can start."},
       {"clone-node-max", integer, "1", "", "The maximum number of instances of a globally unique clone on one node."},
       {"container-attribute-target", text, "", "",
-       "The node whose attributes apply to a resource inside a bundle. Relevo cannot yet run such resources."},
+       "The node whose attributes apply to a resource inside a bundle. Relevo does not support resources inside "
+       "bundles."},
       {"critical", boolean, "true", "",
-       "If this resource is colocated with another one and reaches its 'migration-threshold', 'true' moves both "
-       "resources and 'false' stops only this one. This attribute is the default for 'influence' in colocation "
-       "constraints."},
+       "The default for the 'influence' option of this resource's colocation constraints. If true, both colocated "
+       "resources move when this resource reaches its 'migration-threshold'. If false, this resource stops and the "
+       "other resource stays on its node."},
       {"failure-timeout", duration, "0", "",
        "The time after which a failure expires. 0 means that failures never expire."},
       {"globally-unique", boolean, "false", "",
@@ -50,8 +51,8 @@ const std::vector<ClusterOption>& meta_attributes() {
       {"promoted-max", integer, "1", "", "The maximum number of promoted instances."},
       {"promoted-node-max", integer, "1", "", "The maximum number of promoted instances on one node."},
       {"relevo-start-alone", boolean, "false", "",
-       "Whether the resource may start without quorum in a cluster of at most two nodes that has no fencing and no "
-       "quorum device."},
+       "Whether the resource may start without quorum. This attribute applies only to one-node and two-node clusters "
+       "that have neither fencing nor a quorum device."},
       without_effect({"remote-addr", text, "", "",
                       "Accepted for compatibility with Pacemaker. Relevo does not support remote or guest nodes."}),
       {"remote-allow-migrate", boolean, "false", "",
@@ -63,8 +64,8 @@ const std::vector<ClusterOption>& meta_attributes() {
       without_effect({"remote-port", integer, "3121", "",
                       "Accepted for compatibility with Pacemaker. Relevo does not support remote or guest nodes."}),
       {"requires", choice, "", "nothing|quorum|fencing|unfencing",
-       "What the resource requires before it can start. The default depends on the fencing configuration. With "
-       "'nothing', the resource also runs without quorum."},
+       "What the resource requires before it can start. The default depends on the fencing configuration. If the "
+       "value is 'nothing', the resource can start and keep running even if the cluster has no quorum."},
       {"resource-stickiness", score, "", "",
        "How strongly the resource prefers to stay on its current node. 'pcs cluster setup' sets a default of 1."},
       {"target-role", choice, "Started", "Started|Stopped|Promoted|Unpromoted|Master|Slave",

@@ -72,7 +72,7 @@ int list_keys(const std::vector<std::string>& args) {
       "Key secrets are not shown.\n\n"
       "Example:\n"
       "  relevo cluster key list");
-  options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);
+  options.value("--root", "DIR", "Use DIR instead of / as the root directory", prefix);
   options.flag("--json", "Print the result as JSON", as_json);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   const auto report = ask_keys(io::find_root(prefix));
@@ -128,9 +128,9 @@ int rotate_key(const std::vector<std::string>& args) {
                   "See \"Rotate the cluster key\" in the manual.\n\n"
                   "Example:\n"
                   "  relevo cluster key rotate --wait");
-  options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);
-  options.flag("--wait", "Wait until the old key is retired", wait);
-  options.flag("--force", "Rotate even if nodes are offline; they receive the new key when they return", force);
+  options.value("--root", "DIR", "Use DIR instead of / as the root directory", prefix);
+  options.flag("--wait", "Wait until the cluster no longer accepts the old key", wait);
+  options.flag("--force", "Rotate the key even if nodes are offline; they receive it when they rejoin", force);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   const auto root = io::find_root(prefix);
   if (const auto done = tell(root, force ? "key-rotate force" : "key-rotate"); !done) return print_error(done.error());
@@ -142,11 +142,11 @@ int retire_key(const std::vector<std::string>& args) {
   std::string prefix;
   bool force = false;
   Options options("relevo cluster key retire [--force] ID",
-                  "Stop accepting an old key, and erase its secret on all nodes.\n"
+                  "Stop accepting an old cluster key, and erase it on all nodes.\n"
                   "Warning: an offline node that has only this key cannot rejoin until you copy the key file to it.\n\n"
                   "Example:\n"
                   "  relevo cluster key retire 7");
-  options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);
+  options.value("--root", "DIR", "Use DIR instead of / as the root directory", prefix);
   options.flag("--force", "Retire the key even if offline nodes might still need it", force);
   std::vector<std::string> words;
   if (const auto ended = options.words(1, 1).parse_or_end(args, words)) return *ended;

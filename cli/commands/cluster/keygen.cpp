@@ -114,7 +114,7 @@ int keygen(const std::vector<std::string>& args) {
                   "Examples:\n"
                   "  relevo keygen\n"
                   "  relevo keygen --size 256 cluster.key");
-  options.value("--root", "DIR", "Use the files under DIR instead of /", root);
+  options.value("--root", "DIR", "Use DIR instead of / as the root directory", root);
   options.value("-k,--key-file", "FILE", "Write the key to FILE (default: authkey in the configuration directory)",
                 file);
   options.number("-s,--size", "Create a raw N-byte key in Corosync's format instead of Relevo's", size, 128, 4096);
@@ -140,7 +140,7 @@ int corosync_keygen(const std::vector<std::string>& args) {
                   "Create a raw cluster key in Corosync's format. All nodes of a cluster need the same file.\n\n"
                   "Example:\n"
                   "  corosync-keygen -k cluster.key");
-  options.value("--root", "DIR", "Use the files under DIR instead of /", root);
+  options.value("--root", "DIR", "Use DIR instead of / as the root directory", root);
   options.value("-k,--key-file", "FILE", "Write the key to FILE (default: authkey in the configuration directory)",
                 file);
   options.number("-s,--size", "Set the key size in bytes (default: 256)", size, 128, 4096);

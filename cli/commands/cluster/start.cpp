@@ -16,7 +16,7 @@ int start_main(const std::vector<std::string>& args) {
                   "  relevo cluster start\n"
                   "  relevo cluster start node1 node2\n"
                   "  relevo cluster start --all");
-  options.value("--root", "DIR", "Use the files under DIR instead of /", wanted.root);
+  options.value("--root", "DIR", "Use DIR instead of / as the root directory", wanted.root);
   options.flag("--wait", "Wait until the daemons are ready (default); --wait=N waits at most N seconds", wait,
                wanted.wait_s, 1, cluster_admin::longest_start_wait_s);
   options.flag("--no-wait", "Do not wait for the daemons to become ready", wanted.no_wait);

@@ -14,7 +14,7 @@ int status_main(const std::vector<std::string>& args) {
                   "To see which nodes the cluster is running on, use --all.\n\n"
                   "Example:\n"
                   "  relevo cluster status");
-  options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);
+  options.value("--root", "DIR", "Use DIR instead of / as the root directory", prefix);
   options.flag("--json", "Print the result as JSON", as_json);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   return cluster_admin::print_local_status(io::find_root(prefix), as_json);

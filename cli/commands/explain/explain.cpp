@@ -124,7 +124,7 @@ int explain(const std::vector<std::string>& args) {
                   "  relevo explain web\n"
                   "  relevo explain web --node node2\n"
                   "  relevo explain --action web_start@node1");
-  options.value("--node,-n", "NODE", "Show only NODE, and suggest changes that would move the resource there", node)
+  options.value("--node,-n", "NODE", "Limit the output to NODE, and suggest how to move the resource there", node)
       .value("--action,-a", "KEY[@NODE]", "Explain this action, for example web_start_0@node1", action)
       .words(0, 1);
   input.declare(options);

@@ -20,7 +20,7 @@ struct InputOptions {
     options
         .value("--file,-f", "FILE", "Read a CIB or saved scheduler input instead of the live cluster ('-' for stdin)",
                file)
-        .value("--root", "DIR", "Use the files under DIR instead of /", root)
+        .value("--root", "DIR", "Use DIR instead of / as the root directory", root)
         .value("--at", "TIME", "Evaluate date rules at this time (ISO 8601, UTC)", at)
         .flag("--json", "Print the result as JSON", json);
   }

@@ -20,11 +20,11 @@ int show_status(const Args& args) {
   std::string root;
   bool as_json = false;
   Options options("relevo fencing status [--json]",
-                  "Show the fencing method, the watchdog and the takeover time of each node.\n\n"
+                  "Show each node's fencing method and watchdog, and how long failover waits for a watchdog reset.\n\n"
                   "Example:\n"
                   "  relevo fencing status");
   options.flag("--json", "Print the status as JSON", as_json);
-  options.value("--root", "DIR", "Use the files under DIR instead of /", root);
+  options.value("--root", "DIR", "Use DIR instead of / as the root directory", root);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   const auto shown = sbd_admin::print_fencing(io::find_root(root), as_json);
   return shown ? exit_ok : print_error(shown.error());
@@ -38,8 +38,8 @@ int start_pause(const Args& args) {
       "Warning: during the pause, the resources of a failed node are recovered only if a fence device can fence it.\n\n"
       "Example:\n"
       "  relevo fencing pause --for 30m");
-  options.value("--for", "DURATION", "Resume automatically after DURATION, such as 30m (at most 24h)", text);
-  options.value("--root", "DIR", "Use the files under DIR instead of /", root);
+  options.value("--for", "DURATION", "Resume watchdog fencing after DURATION, such as 30m (at most 24h)", text);
+  options.value("--root", "DIR", "Use DIR instead of / as the root directory", root);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   const auto duration = parse_duration(text);
   if (!duration || *duration < 1s || *duration > sbd_admin::max_pause)
@@ -54,10 +54,10 @@ int start_pause(const Args& args) {
 int end_pause(const Args& args) {
   std::string root;
   Options options("relevo fencing resume",
-                  "End a pause, and arm the watchdogs of all nodes again.\n\n"
+                  "Resume watchdog fencing on all nodes after 'relevo fencing pause'.\n\n"
                   "Example:\n"
                   "  relevo fencing resume");
-  options.value("--root", "DIR", "Use the files under DIR instead of /", root);
+  options.value("--root", "DIR", "Use DIR instead of / as the root directory", root);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   if (const auto resumed = sbd_admin::resume_fencing(io::find_root(root)); !resumed)
     return print_error(resumed.error());
@@ -80,8 +80,8 @@ int run(const Args& args) {
   if (args.empty() || (args[0].starts_with("--") && args[0] != "--help")) return show_status(args);
   return run_command("relevo fencing",
                      {{"status", "Show how each node is fenced (default)", show_status},
-                      {"pause", "Disarm the watchdogs of all nodes for a limited time", start_pause},
-                      {"resume", "Arm the watchdogs of all nodes again", end_pause},
+                      {"pause", "Pause watchdog fencing on all nodes for a limited time", start_pause},
+                      {"resume", "Resume watchdog fencing on all nodes", end_pause},
                       {"node-request", "", serve_request}},
                      args);
 }

@@ -129,7 +129,7 @@ int show(const std::vector<std::string>& args) {
   options.number("-n,--lines", "Show only the last N entries (default: 20)", max_entries, 1, 100000);
   options.flag("--changes", "Show only configuration changes", only_changes);
   options.flag("--json", "Print the entries as JSON", as_json);
-  options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);
+  options.value("--root", "DIR", "Use DIR instead of / as the root directory", prefix);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   auto entries = read_history(io::find_root(prefix), [&](std::string_view text) {
     auto part = events::decode(text);
@@ -161,9 +161,9 @@ int undo(const std::vector<std::string>& args) {
                   "Examples:\n"
                   "  relevo undo --plan\n"
                   "  relevo undo --yes");
-  options.flag("--plan", "Show the effect without changing anything", plan);
+  options.flag("--plan", "Preview the change without applying it", plan);
   options.flag("-y,--yes,--force", "Do not ask for confirmation", force);
-  options.value("--root", "DIR", "Use the files under DIR instead of /", source.root);
+  options.value("--root", "DIR", "Use DIR instead of / as the root directory", source.root);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
 
   auto session = session::Session::open(source);

@@ -22,7 +22,7 @@ constexpr std::int64_t day = std::int64_t{24} * 3600;
 
 int invite_main(const std::vector<std::string>& args) {
   Options options("relevo host invite [addr=ADDRESS]",
-                  "Print a command to run on another host, to authenticate that host without a password.\n"
+                  "Print an invitation command. Run it on another host to authenticate that host without a password.\n"
                   "The command is single-use and expires in 10 minutes.\n"
                   "Use addr= to set the address that the other host connects to.\n\n"
                   "Examples:\n"

@@ -152,7 +152,7 @@ int auth(const Args& args) {
   options.value("-u", "NAME", "Log in as this user (default: prompt for the name)", user);
   options.value("-p", "PASSWORD", "Log in with this password (default: prompt for it)", password);
   options.value("--fingerprint", "KEY", "Require the host key to have this fingerprint", expected);
-  options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);
+  options.value("--root", "DIR", "Use DIR instead of / as the root directory", prefix);
   Args words;
   if (const auto ended = options.parse_or_end(args, words)) return *ended;
   auto hosts = read_hosts(words);
@@ -256,22 +256,22 @@ std::optional<SetupOptions> parse_setup_options(const Args& args, int& code) {
       "pcs cluster setup <cluster name> (<node name> [addr=<address>]...)... [transport ...] [totem ...] [quorum ...]",
       "Create a cluster on authenticated hosts. Run 'pcs host auth' first.\n"
       "If setup fails on any host, no hosts are changed.\n"
+      "By default, watchdog fencing is enabled if there are at least three nodes and each has a watchdog.\n"
       "Warning: --force destroys any existing cluster on these hosts.\n\n"
       "Examples:\n"
       "  pcs cluster setup mycluster node1 node2 --start --enable");
   options.flag("--force", "Destroy any existing cluster on these hosts first", out.force);
   options.flag("--start", "Start the cluster after creating it", out.start);
   options.flag("--enable", "Enable the cluster to start at boot", out.enable);
-  options.value("--fencing", "METHOD",
-                "Use none, watchdog, softdog, or auto (default): watchdogs, if each of 3 or more nodes has one",
+  options.value("--fencing", "METHOD", "Set the fencing method: auto (default), watchdog, softdog or none",
                 out.fencing);
   options.flag("--wait", "Wait for the cluster to start (default); --wait=N waits up to N seconds", out.wait,
                out.seconds, 1, 3600);
   options.ignored("--no-keys-sync", "all nodes always receive the cluster key");
-  options.flag("--no-cluster-uuid", "Do not give the cluster a UUID", out.no_uuid);
-  options.flag("--overwrite", "Replace the file of --corosync_conf if it exists", out.overwrite);
+  options.flag("--no-cluster-uuid", "Do not generate a cluster UUID", out.no_uuid);
+  options.flag("--overwrite", "With --corosync_conf, overwrite the file if it exists", out.overwrite);
   options.value("--corosync_conf", "FILE", "Write the configuration to FILE instead of creating the cluster", out.file);
-  options.value("--root", "DIR", "Use the files under DIR instead of /", out.prefix);
+  options.value("--root", "DIR", "Use DIR instead of / as the root directory", out.prefix);
   if (const auto ended = options.parse_or_end(args, out.words)) {
     code = *ended;
     return std::nullopt;
@@ -509,9 +509,9 @@ int cluster_main(const Args& args) {
     options.flag("--force", "Stop the nodes even if the remaining nodes lose quorum", force);
   else
     options.ignored(args[0] == "destroy" ? "--yes,--force" : "--force", "this command does not ask for confirmation");
-  options.flag("--wait", "Wait for the result (default); for 'start', --wait=N waits up to N seconds", wait, seconds, 1,
+  options.flag("--wait", "Wait for completion (default); for 'start', --wait=N waits up to N seconds", wait, seconds, 1,
                3600);
-  options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);
+  options.value("--root", "DIR", "Use DIR instead of / as the root directory", prefix);
   Args names;
   if (const auto ended = options.parse_or_end(rest, names)) return *ended;
   const auto root = io::find_root(prefix);

@@ -137,7 +137,7 @@ int change_links(const LinkHelp& help, const Args& args) {
   std::string prefix;
   Options options(fmt::format("pcs cluster link {} {}", help.verb, help.operands), help.about);
   options.ignored("--force,--skip-offline", "accepted for compatibility with pcs");
-  options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);
+  options.value("--root", "DIR", "Use DIR instead of / as the root directory", prefix);
   Args words;
   if (const auto ended = options.words(verb == "update" ? 2 : 1, 99).parse_or_end(args, words)) return *ended;
   const auto file = session::read_config_file(io::find_root(prefix));

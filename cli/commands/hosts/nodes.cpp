@@ -86,7 +86,7 @@ int add(const Args& args) {
       "pcs cluster node add <node name> [addr=<node address>]... [watchdog=<path>] [device=<path>]... [--start] "
       "[--enable]",
       "Add a node to the running cluster. Authenticate the host with 'pcs host auth' first.\n"
-      "With watchdog fencing, the node uses /dev/watchdog and this node's SBD devices by default.\n"
+      "If watchdog fencing is enabled, the new node defaults to /dev/watchdog and the existing SBD devices.\n"
       "Warning: --force destroys any existing cluster on that host.\n\n"
       "Examples:\n"
       "  pcs cluster node add node3 --start --enable");
@@ -95,8 +95,8 @@ int add(const Args& args) {
   options.flag("--force", "Destroy any existing cluster on the host first", force);
   options.flag("--wait", "Wait for the cluster to start (default); --wait=N waits up to N seconds", wait, seconds, 1,
                3600);
-  options.flag("--no-watchdog-validation", "Do not start the node's watchdog to check it", skips_probe);
-  options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);
+  options.flag("--no-watchdog-validation", "Skip the test of the new node's watchdog device", skips_probe);
+  options.value("--root", "DIR", "Use DIR instead of / as the root directory", prefix);
   Args words, addresses, sbd_words;
   if (const auto ended = options.words(1, 99).parse_or_end(args, words)) return *ended;
   if (wait && !start) warn_no_effect("--wait");
@@ -150,7 +150,7 @@ int remove(const Args& args) {
                   "  pcs cluster node remove node3");
   options.flag("--skip-offline", "Remove a node even if it is unreachable", skip);
   options.flag("--force", "Same as --skip-offline", force);
-  options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);
+  options.value("--root", "DIR", "Use DIR instead of / as the root directory", prefix);
   Args names;
   if (const auto ended = options.words(1, 99).parse_or_end(args, names)) return *ended;
   const auto root = io::find_root(prefix);

@@ -25,7 +25,7 @@ struct Common {
 
 /// Parses the options. Returns an exit code if the command must exit immediately.
 std::optional<int> parse(Options& options, Common& common, const Args& args) {
-  options.value("--root", "DIR", "Use the files under DIR instead of /", common.root);
+  options.value("--root", "DIR", "Use DIR instead of / as the root directory", common.root);
   options.flag("--json", "Print the result as JSON", common.json);
   return options.words(0, 0).parse_or_end(args);
 }

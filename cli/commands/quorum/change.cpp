@@ -22,8 +22,8 @@ void warn_if_both_nodes_are_needed(const std::string& path, const std::string& t
 }  // namespace
 
 void declare_target(Options& options, cluster_admin::ConfigTarget& target, const char* force_help) {
-  options.value("--root", "DIR", "Use the files under DIR instead of /", target.root);
-  options.value("--corosync_conf", "FILE", "Change FILE instead of the cluster", target.file);
+  options.value("--root", "DIR", "Use DIR instead of / as the root directory", target.root);
+  options.value("--corosync_conf", "FILE", "Edit FILE instead of the live cluster configuration", target.file);
   options.flag("--force", force_help, target.force);
   options.ignored("--skip-offline", "offline nodes do not prevent the change");
 }

@@ -38,7 +38,7 @@ int device_add(const std::vector<std::string>& args) {
       "Example:\n"
       "  relevo quorum device add model net host=192.0.2.7 algorithm=ffsplit");
   declare_target(options, target,
-                 "Skip the arbiter.token check; if the cluster is stopped, update only this node's configuration");
+                 "Proceed without a valid arbiter.token file. If the cluster is stopped, change only this node");
   std::vector<std::string> words;
   if (const auto ended = options.parse_or_end(args, words)) return *ended;
   if (!target.file.empty())
@@ -77,7 +77,8 @@ int device_remove(const std::vector<std::string>& args) {
 int device_update(const std::vector<std::string>& args) {
   cluster_admin::ConfigTarget target;
   Options options("relevo quorum device update [OPTION...] [model OPTION...] [heuristics OPTION...] --corosync_conf FILE",
-                  "Change the quorum device in a file. Each option is NAME=VALUE, and an empty value removes it.\n\n"
+                  "Change the quorum device settings in a configuration file.\n"
+                  "Specify each option as NAME=VALUE. An empty value removes the option.\n\n"
                   "Example:\n"
                   "  relevo quorum device update model algorithm=lms --corosync_conf corosync.conf");
   declare_target(options, target, "Accept unknown options and invalid values");
@@ -90,7 +91,7 @@ int device_update(const std::vector<std::string>& args) {
 int device_heuristics(const std::vector<std::string>& args) {
   cluster_admin::ConfigTarget target;
   Options options("relevo quorum device heuristics delete|remove",
-                  "Remove the heuristics of the quorum device. Relevo does not support heuristics.\n\n"
+                  "Remove quorum device heuristics from the configuration. Relevo does not support heuristics.\n\n"
                   "Example:\n"
                   "  relevo quorum device heuristics remove --corosync_conf corosync.conf");
   declare_target(options, target);

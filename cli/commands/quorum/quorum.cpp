@@ -47,7 +47,7 @@ int config(const Args& args) {
                   "Show the quorum options in the configuration file of this node.\n\n"
                   "Example:\n"
                   "  relevo quorum config");
-  options.value("--root", "DIR", "Use the files under DIR instead of /", target.root);
+  options.value("--root", "DIR", "Use DIR instead of / as the root directory", target.root);
   options.value("--corosync_conf", "FILE", "Read FILE instead of the configuration of this node", target.file);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   const auto file = cluster_admin::read_config(target);

@@ -38,7 +38,7 @@ int device_status(const std::vector<std::string>& args) {
                   "the device's vote.\n\n"
                   "Example:\n"
                   "  relevo quorum device status");
-  options.value("--root", "DIR", "Use the files under DIR instead of /", root);
+  options.value("--root", "DIR", "Use DIR instead of / as the root directory", root);
   options.flag("--json", "Print the result as JSON", as_json);
   options.ignored("--full", "accepted for compatibility with pcs");
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;

@@ -69,7 +69,7 @@ int expected_votes(const std::vector<std::string>& args) {
       "See \"Recover from quorum loss\" in the manual.\n\n"
       "Example:\n"
       "  relevo quorum expected-votes 1");
-  options.value("--root", "DIR", "Use the files under DIR instead of /", root);
+  options.value("--root", "DIR", "Use DIR instead of / as the root directory", root);
   if (const auto ended = options.words(1, 1).parse_or_end(args, words)) return *ended;
   if (const auto votes = parse_uint(words[0]); !votes || *votes == 0)
     return print_error({msg::quorum_command::expected_votes_invalid(words[0]), ErrorKind::invalid});
@@ -89,7 +89,7 @@ int unblock(const std::vector<std::string>& args) {
       "Warning: power off the missing nodes first. Otherwise a resource can run on two nodes and corrupt data.\n\n"
       "Example:\n"
       "  relevo quorum unblock");
-  options.value("--root", "DIR", "Use the files under DIR instead of /", root);
+  options.value("--root", "DIR", "Use DIR instead of / as the root directory", root);
   options.flag("--force,--yes", "Do not ask for confirmation", force);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   const auto daemon = RingDaemon::connect(root);

@@ -188,7 +188,7 @@ int mark_complete(session::Session& session, const std::string& id) {
 int plan_first_address(const Address& address) {
   const auto own = cluster_admin::node_address_for(address);
   if (!own) return print_error(own.error());
-  say("Would create a one-node cluster of {} ({}) with fencing disabled, and start it now and at boot.",
+  say("Would create a one-node cluster on {} ({}) with fencing disabled, and start it now and at boot.",
       cluster_admin::host_name(), *own);
   say("Would start {} on {}.\nNothing was changed.", ip_text(address), cluster_admin::host_name());
   return exit_ok;
@@ -223,7 +223,7 @@ int add(const Words& args) {
       "Examples:\n"
       "  relevo vip add 192.168.1.20\n"
       "  relevo vip add 192.168.1.21/24 --prefer node1,node2 --check 'process nginx'");
-  options.flag("--plan", "Show the effect without changing anything", plan);
+  options.flag("--plan", "Preview the change without applying it", plan);
   options.flag("--force", "Add the address even if another host is already using it", force);
   options.value("--prefer", "NODE,NODE", "Set the preferred nodes, highest priority first", node_list);
   options.flag("--stay", "Do not fail back when a preferred node returns", no_failback);

@@ -100,7 +100,7 @@ const char* const introduction =
     "  status      Show the status of the cluster\n"
     "  resource    Manage resources\n"
     "  constraint  Manage location, colocation, ordering and ticket constraints\n"
-    "  stonith     Manage fence devices and fence nodes\n"
+    "  stonith     Configure fence devices, or fence a node\n"
     "  node        Manage standby mode, maintenance mode and node attributes\n"
     "  property    Manage cluster properties\n"
     "  cluster     Create, start and stop the cluster, and edit the CIB\n"

@@ -45,7 +45,8 @@ constraint rule add CONSTRAINT [id=ID] [score=SCORE|score-attribute=NAME] [role=
     EXPRESSION and|or EXPRESSION
     ( EXPRESSION )
   The attribute '#uname' contains the node name.
-  Pass the expression as separate words or as one quoted string. In a string, double-quote values that contain spaces.
+  Pass the expression as separate words or as one quoted string.
+  Inside a quoted expression, put double quotes around values that contain spaces.
   A rule can have up to 1000 expressions, 32 levels of nesting and 1000000 bytes.
   Example: relevo constraint location web rule score=-INFINITY not_defined pingd
 constraint location add ID RESOURCE NODE [SCORE|score=SCORE] [resource-discovery=always|never|exclusive] [--force]
@@ -112,7 +113,7 @@ node attribute NODE NAME=VALUE... [--force]
 node utilization [NODE] [--name NAME] [--output-format text|cmd|json]
   Show node utilization attributes (the capacity that each node provides).
 node utilization NODE NAME=NUMBER...
-  Set the utilization attributes of a node. They take effect only if the placement-strategy property is set.
+  Set the utilization attributes of a node. Utilization is ignored unless the placement-strategy property is set.
   Example: relevo node utilization node1 cpu=8 ram=32000
 tag [config [TAG...]] [--output-format text|cmd|json]
   List tags and their resources.
@@ -164,7 +165,7 @@ acl permission delete|remove PERMISSION
   Warning: Relevo stores ACLs but does not enforce them.
 config [show] [--corosync_conf FILE] [--show-secrets]
   Show the whole configuration as text.
-  Relevo cannot read values stored with cibsecret, so --show-secrets only prints a warning for them.
+  Values stored with cibsecret cannot be shown, even with --show-secrets.
   Warning: the output contains passwords, with or without --show-secrets.
 config backup [FILE]
   Write the configuration and the cluster key to an archive, or to standard output.

@@ -34,17 +34,18 @@ cluster config uuid generate [--corosync_conf FILE] [--force]
   Generate a UUID for the cluster. --force replaces an existing UUID.
 cluster rename NAME [--corosync_conf FILE] [--force]
 cluster node rename-corosync NODE NAME [--corosync_conf FILE] [--force]
-  Rename the cluster or a node in this node's cluster.conf, or in FILE.
+  Change the cluster name or a node name in the local cluster.conf, or in FILE.
   Stop the cluster on all nodes first. Then run the command with --force on every node.
   Warning: nodes with different cluster names form separate clusters, and can run the same resources.
 cluster node rename-cib NODE NAME [--force]
   Update constraints, rules, fencing levels and fence devices after NODE has been renamed to NAME.
 cluster node clear NODE [--force]
   Delete a removed node from the CIB. --force also deletes an offline node that is still in cluster.conf.
-  Warning: power that node off first. Otherwise, its resources can become active on two nodes.
+  Warning: power off the node before you delete it. Otherwise, its resources can become active on two nodes.
 cluster node add-remote NAME [ADDRESS] [OPTION=VALUE...] [op ACTION OPTION=VALUE...]... [meta OPTION=VALUE...] [--no-default-ops] [--force]
 cluster node add-guest NAME RESOURCE [OPTION=VALUE...]
-  Add a remote or guest node to a CIB file (-f) for use with Pacemaker. Relevo does not support these nodes.
+  Add a remote or guest node to a CIB file (-f) for use with Pacemaker.
+  Relevo itself does not support remote or guest nodes.
 cluster node delete-remote|remove-remote|delete-guest|remove-guest NAME [--force]
   Remove a remote node or a guest node from the CIB. --force removes all nodes with that name or address.
 cluster standby|unstandby [NODE...|--all] [--wait[=SECONDS]]
@@ -53,7 +54,7 @@ cluster uidgid
   List the users and groups that may connect to the membership daemon on this node (the entries in uidgid.d).
 cluster uidgid add|delete|remove [uid=USER] [gid=NAME]
   Grant or revoke access to the membership daemon on this node. Run 'cluster reload' to apply the change.
-  Warning: these users can change the cluster key and force nodes to leave the cluster.
+  Warning: users with this access can change the cluster key and force nodes to leave the cluster.
 cluster reload|sync [corosync]
   Apply this node's cluster.conf to all nodes. If any node rejects the file, no node applies it.
 cluster setup NAME (NODE [addr=ADDRESS]...)... [transport udp|udpu|knet [OPTIONS]] [totem OPTIONS] [quorum OPTIONS] [--corosync_conf FILE [--overwrite]] [--no-cluster-uuid] [--force] [--start] [--enable]
@@ -114,7 +115,7 @@ status query resource RESOURCE is-state STATE [on-node NODE] [members all|any|no
   Check a condition on a resource, and print True (exit status 0) or False (exit status 2). --quiet prints nothing.
   STATE is started, stopped, promoted, unpromoted, starting, stopping, promoting, demoting, migrating, monitoring,
   pending, active, enabled, disabled, managed, unmanaged, maintenance, failed, failure_ignored, blocked, orphaned,
-  or 'locked_to [NODE]'. By default, a group matches if all members match, and a clone if any instance matches.
+  or 'locked_to [NODE]'. By default, all members of a group, or at least one instance of a clone, must be in STATE.
   Example: relevo status query resource web is-state started on-node node1
 status query resource RESOURCE get-type|get-nodes|get-members|get-index-in-group
   Print the type of a resource, its current nodes, its members, or its position in its group (starting at 0).

@@ -9,7 +9,7 @@ resource [status [RESOURCE|TAG] [node=NODE]] [--hide-inactive] [--node NODE] [--
   Show which resources run on which nodes. --hide-inactive omits stopped resources.
 resource config [RESOURCE...] [--output-format text|cmd|json] [--show-secrets]
   Show the resource configuration as text, as commands, or as JSON.
-  Passwords are always shown. For values stored with cibsecret, --show-secrets only prints a warning.
+  Passwords are shown in plain text. Values stored with cibsecret cannot be shown, even with --show-secrets.
 resource create NAME [CLASS:[PROVIDER:]]AGENT [OPTION=VALUE...] [op ACTION OPTION=VALUE...]... [meta OPTION=VALUE...] [clone|promotable [ID] [meta] [OPTION=VALUE...] | group ID [before RESOURCE | after RESOURCE] | --group ID [--before RESOURCE | --after RESOURCE] | bundle ID] [--with RESOURCE] [--disabled] [--no-default-ops] [--wait[=SECONDS]] [--future] [--agent-validation] [--force]
   Create a resource and start it.
     --with RESOURCE     Colocate the new resource with RESOURCE, and start it after RESOURCE
@@ -34,7 +34,7 @@ resource meta RESOURCE OPTION=VALUE... [--wait[=SECONDS]] [--force]
   Set meta attributes of a resource, such as resource-stickiness or migration-threshold.
   Example: relevo resource meta web resource-stickiness=100
 resource description RESOURCE [TEXT]
-  Set the description of a resource, or print it if TEXT is omitted. An empty TEXT removes it.
+  Set the description of a resource, or print it if TEXT is omitted. An empty TEXT removes the description.
 resource op add RESOURCE ACTION [OPTION=VALUE...] [--force]
   Add an operation to a resource. To add a second operation with the same action and role, use --force.
   Example: relevo resource op add web monitor interval=30s
@@ -86,7 +86,7 @@ resource ban RESOURCE [NODE] [lifetime=PT10M] [--promoted] [--wait[=SECONDS]] [-
   The ban remains until its lifetime expires or you run 'resource clear'.
   Example: relevo resource ban web node1 lifetime=PT1H
 resource clear RESOURCE [NODE] [--promoted] [--expired] [--wait[=SECONDS]] [--node NODE]
-  Remove the constraints that 'ban' and 'move-with-constraint' created. --expired removes only the expired ones.
+  Remove the constraints that 'ban' and 'move-with-constraint' created. --expired removes only expired constraints.
 resource cleanup [RESOURCE] [node=NODE] [operation=ACTION [interval=TIME]] [--strict] [--node NODE] [--wait[=SECONDS]]
   Clear resource failures, so that the cluster tries to start the failed resources again.
   If RESOURCE is in a group, the command affects the whole group. --strict limits the command to RESOURCE.
@@ -102,7 +102,7 @@ resource utilization [RESOURCE]
   Show the utilization attributes of one resource or of all resources.
 resource utilization RESOURCE NAME=NUMBER...
   Set the utilization attributes of a resource (the capacity that it requires).
-  They take effect only if the placement-strategy property is set.
+  Utilization is ignored unless the placement-strategy property is set.
 resource relocate show|dry-run|run [RESOURCE...] [--wait[=SECONDS]]
   Move resources to their preferred nodes, ignoring stickiness. 'show' and 'dry-run' only preview the moves.
 resource relocate clear

@@ -27,8 +27,8 @@ stonith history cleanup [NODE]
 stonith history update
   Do nothing (accepted for compatibility with pcs). The fencing history is synchronized automatically.
 stonith sbd enable [watchdog=PATH[@NODE]]... [device=PATH[@NODE]]... [SBD_NAME=VALUE]... [--no-watchdog-validation]
-  Enable watchdog fencing on all nodes, with up to three shared disks. No restart is required.
-  The command starts each watchdog briefly to check it. --no-watchdog-validation skips that check.
+  Enable watchdog fencing (SBD) on all nodes, optionally with up to three shared disks. No restart is required.
+  The command briefly activates each watchdog device as a test. --no-watchdog-validation skips the test.
 stonith sbd disable [--force]
   Disable watchdog fencing.
   --force proceeds even if the cluster has no other fencing method, and deletes the fence devices that need SBD.
@@ -37,7 +37,8 @@ stonith sbd status [--full]
 stonith sbd config
   Show the SBD settings, and the watchdog and disks of each node.
 stonith sbd device setup device=PATH... [NAME=SECONDS]... [--yes] [--force]
-  Initialize shared disks for SBD. Warning: this destroys their data. --yes or --force skips the confirmation.
+  Initialize shared disks for SBD. Warning: this destroys the data on the disks.
+  --yes or --force skips the confirmation.
   NAME is one of watchdog-timeout (default 5), allocate-timeout (2), loop-timeout (1) and msgwait-timeout (10).
 stonith sbd device message PATH NODE TYPE
   Send an SBD message to a node through the shared disk PATH. TYPE is test, reset, off, crashdump, exit or clear.
@@ -51,13 +52,15 @@ stonith list [FILTER] [--nodesc]
 stonith describe AGENT [--full]
   Show the parameters of a fence agent. --full includes the options that all fence devices accept.
 stonith delete|remove DEVICE... [--no-stop] [--force]
-  Stop and delete fence devices, and remove them from the fencing levels. --no-stop or --force skips the stop.
+  Stop and delete fence devices, and remove them from the fencing levels.
+  With --no-stop or --force, the devices are deleted without being stopped first.
 stonith enable DEVICE... [--wait[=SECONDS]]
-  Allow the cluster to use fence devices.
+  Enable the named fence devices, so that the cluster can use them.
 stonith disable DEVICE... [--safe [--no-strict]] [--simulate] [--brief] [--wait[=SECONDS]] [--force]
-  Prevent the cluster from using fence devices. The options are the same as for 'resource disable'.
+  Disable the named fence devices, so that the cluster does not use them.
+  The options are the same as for 'resource disable'.
 stonith description DEVICE [TEXT]
-  Set the description of a fence device, or print it if TEXT is omitted. An empty TEXT removes it.
+  Set the description of a fence device, or print it if TEXT is omitted. An empty TEXT removes the description.
 stonith update DEVICE [OPTION=VALUE...] [op ACTION OPTION=VALUE...]... [meta OPTION=VALUE...] [--agent-validation] [--wait[=SECONDS]] [--force]
   Change the parameters of a fence device.
 stonith meta DEVICE OPTION=VALUE... [--wait[=SECONDS]] [--force]

@@ -115,12 +115,12 @@ int run(const std::vector<std::string>& args) {
                   "Warning: 'create' overwrites the start of each device, and does not ask for confirmation.\n\n"
                   "Example:\n"
                   "  sbd -d /dev/disk/by-id/wwn-0x5000 list");
-  options.values("-d", "DEVICE", "Use this block device; repeat for up to three (default: $SBD_DEVICE)",
+  options.values("-d", "DEVICE", "Use this SBD device; may be given up to three times (default: $SBD_DEVICE)",
                  request.devices);
   options.value("-n", "NAME", "Use NAME as the name of this host", request.local_name);
   options.value("-1", "SECONDS", "Set the watchdog timeout for 'create' (default: 5)",
                 request.timeouts["watchdog-timeout"]);
-  options.value("-2", "SECONDS", "Set the allocate timeout for 'create' (default: 2)",
+  options.value("-2", "SECONDS", "Set the slot allocation timeout for 'create' (default: 2)",
                 request.timeouts["allocate-timeout"]);
   options.value("-3", "SECONDS", "Set the loop timeout for 'create' (default: 1)", request.timeouts["loop-timeout"]);
   options.value("-4", "SECONDS", "Set the msgwait timeout for 'create' (default: 10)",

@@ -228,7 +228,7 @@ int import_keepalived(const std::vector<std::string>& args) {
                   "Examples:\n"
                   "  relevo import keepalived node1=a.conf node2=b.conf --plan\n"
                   "  relevo import keepalived node1=a.conf node2=b.conf --take-over");
-  options.flag("--plan", "Show the result without changing anything (does not require a cluster)", settings.dry_run);
+  options.flag("--plan", "Preview the import without applying it (does not require a cluster)", settings.dry_run);
   options.flag("--json", "Print the result as JSON", settings.as_json);
   options.flag("--checks-decide", "Fail over to a healthy node when a check fails, regardless of priorities",
                settings.checks_decide);

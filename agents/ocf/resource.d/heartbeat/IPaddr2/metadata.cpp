@@ -38,8 +38,8 @@ std::vector<ParameterInfo> parameters() {
       {"arp_interval", "integer", "200", "Milliseconds between announcements",
        "The interval between gratuitous ARP packets or neighbor advertisements, in milliseconds."},
       {"arp_count", "integer", "5", "Number of announcements after a start",
-       "The number of gratuitous ARP packets or neighbor advertisements to send when the resource starts. The first is "
-       "sent before the start action completes."},
+       "The number of gratuitous ARP packets or neighbor advertisements to send when the resource starts. The first "
+       "packet is sent before the start action completes."},
       {"arp_count_refresh", "integer", "0", "Number of announcements per monitor operation",
        "The number of gratuitous ARP packets or neighbor advertisements to send during each monitor operation. 0 sends "
        "none."},
@@ -61,8 +61,8 @@ std::vector<ParameterInfo> parameters() {
        "The preferred lifetime in seconds, or 'forever'. With 0, the kernel does not choose the address as a source "
        "address."},
       {"network_namespace", "string", "", "Network namespace",
-       "The network namespace in which to create the address, as listed by 'ip netns'. An address in a namespace has "
-       "no lease, so it does not expire."},
+       "The network namespace in which to create the address, as listed by 'ip netns'. An address in a namespace is "
+       "not removed automatically if the cluster daemons fail."},
       {"check_link_status", "boolean", "true", "Check the link status",
        "If true, the resource is reported as stopped while its interface has no carrier."},
   };

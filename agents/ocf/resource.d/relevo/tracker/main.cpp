@@ -36,8 +36,8 @@ Metadata metadata() {
   Metadata m{"tracker",
              "1.0",
              "Runs health checks for virtual IPs",
-             "Runs health checks on each node and publishes the node's priority for each virtual IP. The check results "
-             "raise or lower the priority. "
+             "Runs health checks on each node and publishes the node's priority for each virtual IP. The results of "
+             "the health checks raise or lower the node's priority."
              "'relevo import keepalived' and 'relevo vip' configure this agent through the parameters check-NAME, "
              "script-NAME, instance-NAME and related ones.",
              {},
