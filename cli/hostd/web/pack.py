@@ -29,13 +29,13 @@ def compact_json(value):
     return json.dumps(value, ensure_ascii=False, separators=(",", ":"))
 
 
-def by_area(patterns: dict[str, str]) -> dict[str, dict[str, str]]:
-    """Groups the patterns by the first part of their code, which makes the file smaller."""
-    areas: dict[str, dict[str, str]] = {}
-    for code, pattern in patterns.items():
+def names_and_patterns(patterns: dict[str, str]) -> tuple[dict[str, list[str]], list[str]]:
+    """Returns the entry names by area, and the patterns in the same order. Names and patterns compress better apart."""
+    areas: dict[str, list[str]] = {}
+    for code in patterns:
         area, name = code.split(".", 1)
-        areas.setdefault(area, {})[name] = pattern
-    return areas
+        areas.setdefault(area, []).append(name)
+    return areas, [patterns[f"{area}.{name}"] for area, names in areas.items() for name in names]
 
 
 def smallest_gzip(data: bytes) -> bytes:
@@ -48,7 +48,7 @@ def main():
     out, licence, folder = sys.argv[1:]
     patterns = patterns_by_language()
     with open(os.path.join(folder, "sentences.es.json"), "w", encoding="utf-8") as file:
-        file.write(compact_json(by_area(patterns["es"])))
+        file.write(compact_json(names_and_patterns(patterns["es"])))
     # words.ts declares this constant. The directive must be the first statement of the script.
     english = f'"use strict";const ENGLISH_PATTERNS={compact_json(patterns["en"])};\n'.encode()
     arrays, entries, total = [], [], 0

@@ -68,8 +68,8 @@ export async function loadSentences() {
     try {
       const answer = await fetch("/manage/sentences.es.json");
       if (!answer.ok) return;
-      const areas: Record<string, Record<string, string>> = await answer.json();
-      for (const area in areas) for (const name in areas[area]) sentences.es[`${area}.${name}`] = areas[area]![name]!;
+      const [areas, patterns]: [Record<string, string[]>, string[]] = await answer.json();
+      for (const area in areas) for (const name of areas[area]!) sentences.es[`${area}.${name}`] = patterns.shift()!;
       redraw();
     } catch {
       await new Promise((done) => setTimeout(done, 1000));

@@ -67,7 +67,7 @@ TEST_CASE("IPaddr2: an IPv6 address that another host has is not taken", "[agent
   hosts.settle();
   const auto result = run_agent(agent, "start", state, {{"ip", "fd00:9::2"}});
   CHECK(result.exit_code == 1);
-  CHECK(result.err == "ocf-exit-reason:another host on the va network already uses fd00:9::2\n");
+  CHECK(result.err == "ocf-exit-reason:another host on the va network already uses fd00:9::2. Remove the address from that host, or choose another address\n");
   CHECK_FALSE(has(hosts.here("ip -o -6 addr show va"), "fd00:9::2/"));
 }
 
@@ -91,7 +91,7 @@ TEST_CASE("IPaddr2: interface, prefix, label, route and lifetime parameters reac
   other["iflabel"] = "db";
   const auto unlabelled = run_agent(agent, "monitor", state, other);
   CHECK(unlabelled.exit_code == 1);
-  CHECK(unlabelled.err == "ocf-exit-reason:10.77.0.1 on va does not have the label db\n");
+  CHECK(unlabelled.err == "ocf-exit-reason:10.77.0.1 on va does not have the label db, which the iflabel parameter requires\n");
   CHECK(run_agent(agent, "start", state, other).exit_code == 0);
   CHECK(run_agent(agent, "monitor", state, other).exit_code == 0);
   CHECK(run_agent(agent, "stop", state, other).exit_code == 0);
@@ -128,7 +128,7 @@ TEST_CASE("IPaddr2: a wrong parameter is named, and a stop with wrong parameters
     std::string reason;
   };
   const std::vector<Wrong> cases{
-      {{}, 6, "parameter ip is required"},
+      {{}, 6, "parameter ip is required. Set it to the virtual IP address"},
       {{{"ip", "10.9.0"}}, 6, "parameter ip: '10.9.0' is not an IPv4 or IPv6 address"},
       {{{"ip", "10.9.0.9"}, {"cidr_netmask", "33"}},
        6,
@@ -153,10 +153,10 @@ TEST_CASE("IPaddr2: a wrong parameter is named, and a stop with wrong parameters
        "parameter nodad: 'maybe' is not a valid boolean. Use true or false"},
       {{{"ip", "10.9.0.9"}, {"nic", "va"}, {"iflabel", "a-label-too-long"}},
        2,
-       "label va:a-label-too-long is longer than 15 characters"},
+       "label va:a-label-too-long is longer than 15 characters. Use a shorter iflabel"},
       {{{"ip", "10.9.0.9"}, {"iflabel", "a-label-too-long"}},
        2,
-       "label va:a-label-too-long is longer than 15 characters"},
+       "label va:a-label-too-long is longer than 15 characters. Use a shorter iflabel"},
       {{{"ip", "10.9.0.9"}, {"network_namespace", "nowhere"}},
        5,
        "cannot enter the network namespace nowhere: No such file or directory"},

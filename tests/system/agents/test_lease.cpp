@@ -154,7 +154,7 @@ TEST_CASE("lease: a lost address is told once, a stopped one never", "[agents]")
   run_for(loop, 150ms);
   hosts.here("ip addr del 10.9.0.100/24 dev va");
   run_for(loop, 300ms);
-  CHECK(told == "vip: 10.9.0.100 is no longer on va\n");
+  CHECK(told == "vip: the virtual IP 10.9.0.100 is no longer on va\n");
   CHECK_FALSE(is_there(hosts));  // it renews, it never adds
 }
 

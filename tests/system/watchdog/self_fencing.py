@@ -117,7 +117,7 @@ def switch_outage(options: Options) -> None:
         outage()
         expect(cluster.reset_nodes() == [node], "only the node with a slow stop is reset")
         cluster.recover("outage with a slow stop", [node])
-        expect("ended in a self-reset" in cluster.lab.sh(node, "cat", "/var/log/relevo/membershipd.log"),
+        expect("restarted because it fenced itself" in cluster.lab.sh(node, "cat", "/var/log/relevo/membershipd.log"),
                "the next boot reports the reset")
 
         node, since = cluster.owner(), time.time()

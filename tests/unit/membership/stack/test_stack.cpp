@@ -190,7 +190,7 @@ TEST_CASE("stack: clients in one group see the same views and messages; stranger
                                    "g [2:1] +[] -[1:1=leave]"});
   CHECK(s.scribe.of(2, b) == Lines{"g [1:1 2:1] +[2:1] -[]", "g 1:1: one", "g 2:1: two", "g [2:1] +[] -[1:1=leave]"});
   CHECK(s.scribe.of(2, other) ==
-        Lines{"else [2:2] +[2:2] -[]", "rejected g 7: not in group 'g': join the group before sending messages to it"});
+        Lines{"else [2:2] +[2:2] -[]", "rejected g 7: the client is not in group 'g': join the group before sending messages to it"});
 }
 
 TEST_CASE("stack: what is sent while the ring re-forms is delivered in the new ring, after its view", "[stack]") {

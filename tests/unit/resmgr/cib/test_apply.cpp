@@ -153,7 +153,7 @@ TEST_CASE("cib: replacing the whole cib keeps the status and refuses what is old
   CHECK(section_text(end, "status") == status);
   CHECK(end.version() == Version{0, 8, 0});
   CHECK(error_of(start, {{Verb::replace, "", "<cib epoch=\"6\" admin_epoch=\"0\"><configuration/></cib>"}}) ==
-        "configuration version 0.6 is older than the cluster's current version 0.7");
+        "configuration version 0.6 is older than the cluster's current version 0.7. Apply the change to a current copy of the CIB");
 }
 
 TEST_CASE("cib: a replaced configuration is complete again", "[cib]") {
@@ -167,7 +167,7 @@ TEST_CASE("cib: remove by xml, by path, one or all", "[cib]") {
   CHECK(section_text(after(start, {{Verb::remove, "", "<primitive id=\"WEB\"/>"}}), "resources") == "<resources>" + primitive + "</resources>");
   CHECK(section_text(after(start, {{Verb::remove, "", "<primitive type=\"nginx\"/>"}}), "resources") == "<resources>" + primitive + "</resources>");
   CHECK(section_text(after(start, {{Verb::remove, "//primitive[@id='VIP']", ""}}), "resources") == "<resources>" + other + "</resources>");
-  CHECK(error_of(start, {{Verb::remove, "//primitive", ""}}) == "remove in '//primitive': 2 elements match //primitive, but exactly one is required");
+  CHECK(error_of(start, {{Verb::remove, "//primitive", ""}}) == "remove in '//primitive': 2 elements match //primitive, but exactly one is required. Use a more specific XPath expression");
   CHECK(section_text(after(start, {{Verb::remove, "//primitive", "", false, false, true}}), "resources") == "<resources/>");
 }
 
@@ -177,7 +177,7 @@ TEST_CASE("cib: all matches also when one stands inside another", "[cib]") {
 }
 
 TEST_CASE("cib: removing what is not there is an error unless it was allowed", "[cib]") {
-  CHECK(error_of(document(), {{Verb::remove, "//clone", ""}}) == "remove in '//clone': nothing matches //clone");
+  CHECK(error_of(document(), {{Verb::remove, "//clone", ""}}) == "remove in '//clone': nothing matches //clone in the CIB");
   const auto applied = run(document(), {{Verb::remove, "//clone", "", false, true}, {Verb::remove, "tags", "<tag id=\"t\"/>", false, true}});
   REQUIRE(applied);
   CHECK_FALSE(applied->changed);
@@ -203,7 +203,7 @@ TEST_CASE("cib: bad XML, bad paths and bad sections are refused", "[cib]") {
   CHECK(error_of(document(), {{Verb::modify, "resources", "<primitive"}}) ==
         "modify in 'resources': the XML input: line 1: the start tag of <primitive> is not terminated");
   CHECK(error_of(document(), {{Verb::modify, "rescources", primitive}}).find("unknown section 'rescources'. The sections are: cib,") != std::string::npos);
-  CHECK(error_of(document(), {{Verb::create, "//x", primitive}}) == "create in '//x': nothing matches //x");
+  CHECK(error_of(document(), {{Verb::create, "//x", primitive}}) == "create in '//x': nothing matches //x in the CIB");
   CHECK(error_of(document(), {{Verb::modify, "resources", "<primitive id=\"VIP\">words</primitive>"}}).ends_with("this element must not contain text"));
   CHECK(error_of(document(), {{Verb::modify, "status", "<node_stat id=\"1\"/>", true}}) ==
         "modify in 'status': /cib/status/node_stat[@id='1']: this element is not allowed here");

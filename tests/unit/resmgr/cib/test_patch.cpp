@@ -147,7 +147,7 @@ TEST_CASE("patch: a missing delete target is accepted, but a missing parent, roo
   const std::string path = "path=\"/cib/configuration/resources/group[@id='g']\"";
   CHECK(error_of_patch("<change operation=\"delete\" " + path + "/>").empty());
   CHECK(error_of_patch("<change operation=\"create\" position=\"0\" " + path + ">" + dummy("x") + "</change>") ==
-        "/cib/configuration/resources/group[@id='g'] does not exist");
+        "/cib/configuration/resources/group[@id='g'] does not exist in the document that is being patched");
   CHECK(error_of_patch("<change operation=\"delete\" path=\"/cib\"/>") ==
         "a patch cannot delete or move the root element /cib");
   CHECK(error_of_patch("<version><source admin_epoch=\"0\" epoch=\"6\" num_updates=\"0\"/></version>") ==

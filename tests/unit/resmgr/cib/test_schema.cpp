@@ -48,10 +48,10 @@ TEST_CASE("cib: text between elements is refused", "[cib]") {
 TEST_CASE("cib: required attributes and children must be there", "[cib]") {
   CHECK(fault("<primitive class=\"lsb\" type=\"x\"/>") == resources_path + "/primitive: attribute 'id' is missing");
   CHECK(fault("<group id=\"g\"/>") == resources_path + "/group[@id='g']: the child element <primitive> is missing");
-  CHECK(fault("<clone id=\"c\"/>") == resources_path + "/clone[@id='c']: exactly one <primitive> or <group> is required");
+  CHECK(fault("<clone id=\"c\"/>") == resources_path + "/clone[@id='c']: a clone must contain exactly one <primitive> or <group>");
   CHECK(fault("<primitive id=\"a\" class=\"ocf\" type=\"x\"/>") ==
         resources_path + "/primitive[@id='a']: class 'ocf' requires a 'provider' attribute, such as 'heartbeat'");
-  CHECK(fault("<primitive id=\"a\"/>") == resources_path + "/primitive[@id='a']: either 'class' and 'type', or 'template', is required");
+  CHECK(fault("<primitive id=\"a\"/>") == resources_path + "/primitive[@id='a']: a resource requires either 'class' and 'type', or 'template'");
 }
 
 TEST_CASE("cib: an id stands once, and is a name", "[cib]") {
@@ -93,13 +93,13 @@ TEST_CASE("cib: scores, numbers, booleans and words are checked", "[cib]") {
 
 TEST_CASE("cib: choices between attributes are checked", "[cib]") {
   CHECK(constraint_fault("<rsc_location id=\"l\" rsc=\"VIP\" node=\"n1\"/>").ends_with("attribute 'score' is missing"));
-  CHECK(constraint_fault("<rsc_location id=\"l\" rsc=\"VIP\"/>").ends_with("either 'node' and 'score', or a <rule>, is required"));
+  CHECK(constraint_fault("<rsc_location id=\"l\" rsc=\"VIP\"/>").ends_with("a location constraint requires either 'node' and 'score', or a <rule>"));
   CHECK(constraint_fault("<rsc_location id=\"l\" rsc=\"VIP\" rsc-pattern=\"V.*\" node=\"n1\" score=\"1\"/>")
-            .ends_with("exactly one of 'rsc', 'rsc-pattern' and <resource_set> is required"));
-  CHECK(constraint_fault("<rsc_colocation id=\"c\" rsc=\"VIP\"/>").ends_with("either 'rsc' and 'with-rsc', or <resource_set>, is required"));
+            .ends_with("a location constraint requires exactly one of 'rsc', 'rsc-pattern' and <resource_set>"));
+  CHECK(constraint_fault("<rsc_colocation id=\"c\" rsc=\"VIP\"/>").ends_with("the constraint requires either 'rsc' and 'with-rsc', or <resource_set>"));
   CHECK(constraint_fault("<rsc_order id=\"o\" first=\"VIP\" then=\"VIP\" kind=\"Optional\" score=\"1\"/>").ends_with("'kind' cannot be used together with 'score'"));
   CHECK(constraint_fault("<rsc_location id=\"l\" rsc=\"VIP\"><rule id=\"r\" score=\"1\"/></rsc_location>")
-            .ends_with("an expression or a nested <rule> is required"));
+            .ends_with("a rule must contain an expression or a nested <rule>"));
 }
 
 TEST_CASE("cib: with validate-with none, unknown words pass but unknown elements do not", "[cib]") {

@@ -185,7 +185,7 @@ TEST_CASE("safe mode: crashes count only on one configuration and close together
   const auto twice = CrashCount{}.after_crash(version, SIGSEGV, 100).after_crash(version, SIGABRT, 101);
   CHECK_FALSE(twice.crash_loop());
   CHECK(twice.after_crash(version, SIGSEGV, 102).crash_loop().value().cause.text() ==
-        "it crashed 3 times on configuration version 0.5 (signal 11)");
+        "the daemon crashed 3 times on configuration version 0.5 (signal 11)");
   CHECK(twice.after_crash(older, SIGSEGV, 102).crash_loop().value().configuration == version);
   CHECK_FALSE(twice.after_crash(newer, SIGSEGV, 102).crash_loop());
   CHECK_FALSE(twice.after_crash(version, SIGSEGV, 1000).crash_loop());

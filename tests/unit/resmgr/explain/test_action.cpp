@@ -84,7 +84,7 @@ TEST_CASE("action: a group key selects its members, and an unknown key or a wron
   CHECK(both->size() == 2);
   const auto wrong = ask(document, "a_strt_0");
   REQUIRE_FALSE(wrong.has_value());
-  CHECK(wrong.error().message == "the plan has no action 'a_strt_0'; did you mean 'a_start_0'?");
+  CHECK(wrong.error().message == "the scheduler has not planned the action 'a_strt_0'; did you mean 'a_start_0'?");
   const auto elsewhere = ask(document, "a_start@n2");
   REQUIRE_FALSE(elsewhere.has_value());
   CHECK(elsewhere.error().message == "action 'a_start' is not scheduled on n2. It applies to a different node");

@@ -73,7 +73,7 @@ TEST_CASE("keepalived: sequences and lists repeat a line", "[keepalived]") {
   CHECK(outline(read("~SEQ(S, 0, 2) ip 10.${S}").statements) == "ip 10.0;ip 10.1;ip 10.2");
   CHECK(outline(read("~SEQx(S, 0x90, 0x10, 0xa0) ip ${S}").statements) == "ip 90;ip a0");
   CHECK(outline(read("~LST({A, B}, {1,2}, {3,4}) ip ${A}.${B}").statements) == "ip 1.2;ip 3.4");
-  CHECK(first_error(read("~SEQ(S, 1, 0, 5) x")) == "dir/main.conf:1 the step of a sequence cannot be 0");
+  CHECK(first_error(read("~SEQ(S, 1, 0, 5) x")) == "dir/main.conf:1 the step of a ~SEQ sequence cannot be 0");
   // The parser must stop early when a short line expands to a huge number of lines.
   CHECK(first_error(read("~SEQ(A,1,65000) ~SEQ(B,1,65000) ~SEQ(C,1,65000) x"))
             .find("The rest of the file was not read") != std::string::npos);
@@ -104,7 +104,7 @@ TEST_CASE("keepalived: a template placeholder or merge conflict marker is an err
 TEST_CASE("keepalived: oversized files, deep nesting, unclosed blocks and CR line endings are errors", "[keepalived]") {
   CHECK(first_error(read(std::string(max_file_size + 1, 'a'))).find("exceeds the size limit of 1 MiB") !=
         std::string::npos);
-  CHECK(first_error(read("a\nb {\nc")) == "dir/main.conf:2 the block that begins here is not closed");
+  CHECK(first_error(read("a\nb {\nc")) == "dir/main.conf:2 the block that begins here is not closed. Add the missing '}'");
   CHECK(first_error(read("# one comment\ra {\r}\r")).find("CR line endings") != std::string::npos);
   std::string deep;
   for (int i = 0; i < 100'000; ++i) deep += "a{";
