@@ -12,7 +12,7 @@ import time
 from kit import VIP, Client, Login, changes, cluster, routes_of_the_guide
 from labkit import Lab, expect, main, wait_until
 
-ROLES = ["nobody", "viewer", "operating", "admin"]
+ROLES = ["none", "viewer", "operating", "admin"]
 ROUTES = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../../cli/hostd/api/routes.cpp")
 ONE = "172.31.0.11"  # nodo1's own address
 POLICY = ("default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; form-action 'none'; "
@@ -86,12 +86,11 @@ def check_text(lab, client, login):
 
 
 def check_roles(lab, client, admin, routes):
-    source = {(method, path.replace("explain/", "explain/ID").replace("resource/", "resource/ID").replace("agents/", "agents/NAME")):
-              "nobody" if role == "none" else role  # the API's name for Role::none
+    source = {(method, path.replace("explain/", "explain/ID").replace("resource/", "resource/ID").replace("agents/", "agents/NAME")): role
               for method, path, role in re.findall(r'\{Endpoint::\w+, "(\w+)", "([^"]+)", Role::(\w+)', open(ROUTES, encoding="utf-8").read())}
     expect(source == routes, f"11: the guide has each address with its role {sorted(set(source.items()) ^ set(routes.items())) or ''}")
     expect(client.api("roles", {"user": "vera", "role": "viewer"}, admin).status == 200, "an admin lets somebody look")
-    logins = {"nobody": None, "viewer": client.log_in("vera", "veravera"), "operating": client.log_in("olga", "olgaolga"), "admin": admin}
+    logins = {"none": None, "viewer": client.log_in("vera", "veravera"), "operating": client.log_in("olga", "olgaolga"), "admin": admin}
     before, wrong = changes(lab), []
     bodies = {"apply": {"do": "standby", "node": "nodo1", "digest": "none"}, "cluster/start": {"nodes": ["nowhere"]}, "cluster/stop": {"nodes": ["nowhere"]}}
     for (method, path), least in routes.items():
@@ -100,8 +99,8 @@ def check_roles(lab, client, admin, routes):
                 continue
             body = bodies.get(path, {}) if method == "POST" else None
             answer = client.api(path.replace("ID", "VIP").replace("NAME", "ocf:heartbeat:IPaddr2"), body, login)
-            about = "no_session" if role == "nobody" else "role"
-            is_refused = f'"id":"{about}"' in answer.body and answer.status == (401 if role == "nobody" else 403)
+            about = "no_session" if role == "none" else "role"
+            is_refused = f'"id":"{about}"' in answer.body and answer.status == (401 if role == "none" else 403)
             if is_refused != (ROLES.index(role) < ROLES.index(least)):
                 wrong.append(f"{method} {path} as {role}: {answer.status} {answer.body[:200]}")
     expect(not wrong and changes(lab) == before, f"11: {len(routes)} addresses as each of {len(ROLES)} roles {wrong or ''}")
