@@ -11,6 +11,7 @@
 #include "resmgr/history/parsed_entry.hpp"
 #include "resmgr/model/agent_result.hpp"
 #include "resmgr/model/ocf.hpp"
+#include "resmgr/model/secret.hpp"
 #include "resmgr/scheduler/scheduler.hpp"
 
 namespace relevo::explain {
@@ -304,6 +305,7 @@ class ExplanationBuilder {
         all.push_back(describe_failure(cluster_.entries[*record.failure], record.node));
         continue;
       }
+      if (const auto* probe = find_refused_probe(record)) all.push_back(describe_failure(*probe, record.node));
       // A crash is usually recovered before anyone asks. The failed monitor shows how it was noticed, until cleanup.
       for (const auto entry : record.entries)
         if (const auto& event = cluster_.entries[entry]; event.interval.count() > 0 && event.has_failure_id() &&
@@ -314,8 +316,20 @@ class ExplanationBuilder {
     return all;
   }
 
+  /// Returns the probe that bans the resource from the node, or null. Such a probe needs no recovery, so the scheduler
+  /// does not record it as a failure.
+  [[nodiscard]] const op_history::ParsedEntry* find_refused_probe(const ResourceHistory& record) const {
+    if (!record.banned_here) return nullptr;
+    for (const auto index : record.entries) {
+      const auto& entry = cluster_.entries[index];
+      if (entry.operation != "monitor" || entry.interval.count() > 0 || entry.expired) continue;
+      if (entry.result == model::ocf_not_installed || entry.result == model::ocf_invalid_parameter) return &entry;
+    }
+    return nullptr;
+  }
+
   [[nodiscard]] UserMessage describe_failure(const op_history::ParsedEntry& event, NodeIndex on) const {
-    const auto reason = event.text("exit-reason");
+    const auto reason = model::without_embedded_secrets(event.text("exit-reason"));
     constexpr int timeout_command_rc = 124;  // An agent that uses timeout(1) can pass on this exit code.
     const bool timed_out = event.status == model::OpStatus::timeout || event.result == timeout_command_rc;
     const auto result = timed_out ? msg::explain::timed_out() : verbatim(model::agent_result(event.result));
