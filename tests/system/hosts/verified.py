@@ -89,6 +89,13 @@ def blocked_join_fails(lab: Lab, joined: "subprocess.CompletedProcess[str]") -> 
     expect("1 of 1 nodes" in lab.sh("nodo3", "relevo", "cluster", "status"), "the node that could not join is removed again")
 
 
+def join_names_blocked_hostd_port(lab: Lab) -> None:
+    line = lab.sh("nodo3", "relevo", "vip", "invite").splitlines()[-1]
+    block(lab, "nodo3", "tcp dport 2224")
+    joined = shell(lab, "nodo4", line)
+    expect(joined.returncode != 0 and "TCP port 2224" in joined.stderr, f"vip join names the blocked port of relevo-hostd: {joined.stderr}")
+
+
 def loopback_name_is_replaced(lab: Lab) -> None:
     lab.sh("nodo2", "sh", "-c", "{ echo '127.0.1.1 nodo2.example.com'; grep -v nodo2 /etc/hosts; } > /tmp/hosts; cat /tmp/hosts > /etc/hosts")
     refused = shell(lab, "nodo1", "pcs cluster setup c2 nodo1.example.com nodo2.example.com addr=nodo2.example.com --force")
@@ -108,6 +115,13 @@ def renew_reports_outdated_hostd(lab: Lab) -> None:
     lab.sh("nodo1", "sh", "-c", f"umount --lazy {path}; rm /tmp/old-hostd")
     renewed = shell(lab, "nodo1", "pcs cluster renew")
     expect(renewed.returncode == 1 and "Restart relevo-hostd" in renewed.stderr, f"without systemd, renew reports an outdated relevo-hostd: {renewed.stderr}")
+
+
+def node_removal_uses_root_option(lab: Lab) -> None:
+    # A step that ignores --root uses RELEVO_ROOT, and finds no cluster there.
+    removed = shell(lab, "nodo1", "ln -s / /run/host-root; RELEVO_ROOT=/run/no-cluster pcs cluster node remove nodo2 --root /run/host-root")
+    expect(removed.returncode == 0 and "nodo2" not in lab.sh("nodo1", "cibadmin", "-Q", "-o", "nodes"),
+           f"'cluster node remove --root' also removes the node from the CIB {removed.stderr}")
 
 
 def plan_changes_nothing(lab: Lab) -> None:
@@ -140,7 +154,9 @@ def test() -> None:
         plan_changes_nothing(lab)
         loopback_name_is_replaced(lab)
         renew_reports_outdated_hostd(lab)
+        node_removal_uses_root_option(lab)
         blocked_join_fails(lab, blocked_join.result())
+        join_names_blocked_hostd_port(lab)
 
 
 main(test)

@@ -48,8 +48,28 @@ def both_generations_damaged(lab):
     expect(on_disk(lab, "nodo3", "read-only"), "a node whose files are all damaged takes the copy of the others")
 
 
+def change_on_one_disk_is_saved(lab: Lab) -> None:
+    """Recreates the state after all nodes have lost power during a change that only nodo3 has stored."""
+    majority = ["nodo1", "nodo2"]
+    change(lab, "nodo3", "stored")
+    for node in majority:
+        lab.sh(node, "cp", "-a", FOLDER, "/run/previous")
+    change(lab, "nodo3", "interrupted")
+    for node in reversed(lab.nodes()):
+        lab.sh(node, "relevo", "cluster", "stop")
+    for node in majority:
+        lab.sh(node, "sh", "-ec", f"rm {FOLDER}/*; cp -a /run/previous/. {FOLDER}; relevo cluster start --no-wait")
+    settle(lab, majority)
+    lab.sh("nodo3", "relevo", "cluster", "start")
+    settle(lab, lab.nodes())
+    sentence = "a change that only one node has stored is saved in a file on that node"
+    expect(wait_until(sentence, lambda: 'name="interrupted"' in lab.sh("nodo3", "sh", "-c", f"cat {FOLDER}/cib.xml.apart-*", check=False)), sentence)
+    expect("power failure" in lab.sh("nodo1", "pcs", "status"), "the status names a power failure as a possible cause")
+
+
 def test():
     with Lab(nodes=3) as lab:
+        change_on_one_disk_is_saved(lab)
         full_disk(lab)
         read_only_disk(lab)
         both_generations_damaged(lab)

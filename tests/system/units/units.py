@@ -157,6 +157,21 @@ def check_broken_configuration(lab: Lab) -> None:
     expect(True, "'cluster start' starts a node whose unit has failed")
 
 
+def check_start_after_killed_stop(lab: Lab) -> None:
+    write_file(lab, NODE, "/etc/systemd/system/slow.service",
+               SLEEP + "ExecStop=/bin/sh -c 'while [ -e /run/hold-stop ]; do sleep 0.1; done'\n")
+    shell(lab, NODE, "systemctl daemon-reload; pcs resource create slow systemd:slow --wait=60; touch /run/hold-stop;"
+                     "systemctl --no-block stop relevo-resmgrd relevo-membershipd")
+    wait_until("the resource is stopping", lambda: unit_property(lab, NODE, "slow", "ActiveState") == "deactivating")
+    shell(lab, NODE, "systemctl kill --kill-who=main -s KILL relevo-resmgrd; rm /run/hold-stop")
+    wait_until("the membership daemon stops", lambda: unit_property(lab, NODE, "relevo-membershipd", "ActiveState") == "inactive")
+    expect(unit_property(lab, NODE, "relevo-resmgrd", "ActiveState") == "failed", "the unit of the killed resource manager has failed")
+    shell(lab, NODE, "relevo cluster start")
+    sentence = "'cluster start' starts a node whose resource manager was killed during a stop"
+    expect(wait_until(sentence, lambda: is_active(lab, NODE, "slow"), 60), sentence)
+    shell(lab, NODE, "pcs resource delete slow")
+
+
 def check_rhel_log_directory(lab: Lab) -> None:
     shell(lab, NODE, "relevo cluster stop; mkdir -p /var/log/cluster;"
                      "sed -i 's|logfile: /.*|logfile: /var/log/cluster/corosync.log|' /etc/relevo/cluster.conf; relevo cluster start")
@@ -168,6 +183,7 @@ def test() -> None:
     need_program("systemctl", "systemd")
     with Lab(nodes=1, systemd=True) as lab:
         check_rhel_log_directory(lab)
+        check_start_after_killed_stop(lab)
         check_hostd_restart(lab)
         check_renew_restarts_hostd(lab)
         prepare_host(lab)

@@ -1,17 +1,21 @@
 """A cluster from the quick start stays safe when it gets a service and a third node.
 
 Also checks, on the same cluster: an interrupted `vip add`, `vip repair`, the back-off of failed starts, the limits on
-patterns, undo, the error for moving a colocated resource, the warning about ACLs, and that the history and the cluster
-report hide passwords.
+patterns, undo, the error for moving a colocated resource, the warning about ACLs, the routes of an isolated node,
+and that the history and the cluster report hide passwords.
 """
+import os
 import re
 import subprocess
 import time
 
 from labkit import RELEVO, Lab, expect, main, run, wait_until
+from skips import skip_part
 
 NEEDS_QUORUM = "172.31.0.20"
 LAST_NODE_STANDING = "172.31.0.21"
+SOURCE_ADDRESS = "172.31.0.22"
+IPSRCADDR = "/usr/lib/ocf/resource.d/heartbeat/IPsrcaddr"
 LEGACY_PROPERTIES = ("no-quorum-policy=ignore", "start-failure-is-fatal=false", "dc-deadtime=4s")
 AGENT_WITH_PRIVATE_PARAMETER = """#!/bin/sh
 test "$1" = meta-data || exit 7
@@ -64,6 +68,33 @@ def check_isolated_node(lab: Lab) -> None:
     lab.lab("heal")
     lab.wait_owner("nodo1", address=NEEDS_QUORUM)
     lab.wait_owner("nodo1", address=LAST_NODE_STANDING)
+
+
+def check_isolated_node_keeps_routes(lab: Lab) -> None:
+    """Linux deletes a route when its source address is removed. An isolated node removes the address before IPsrcaddr has stopped."""
+    if not os.path.exists(IPSRCADDR):
+        skip_part(f"{IPSRCADDR} is missing (package resource-agents)")
+        return
+
+    def routes() -> list[str]:
+        return str(lab.sh("nodo1", "ip", "route")).splitlines()
+
+    for node in lab.nodes():
+        lab.sh(node, "ip", "route", "replace", "default", "via", "172.31.0.1")
+    destinations = [route.split()[0] for route in routes()]
+    shell(lab, "nodo1", f"""set -e
+        pcs resource create ip ocf:heartbeat:IPaddr2 ip={SOURCE_ADDRESS} cidr_netmask=16 --group routed
+        pcs constraint location routed prefers nodo1
+        pcs resource create source ocf:heartbeat:IPsrcaddr ipaddress={SOURCE_ADDRESS} cidr_netmask=16 --group routed
+        pcs resource create slow ocf:heartbeat:Delay startdelay=0 mondelay=0 stopdelay=2 --group routed --wait=60""")
+    expect(all(f"src {SOURCE_ADDRESS}" in route for route in routes()), "IPsrcaddr makes the virtual IP the source address of each route")
+    lab.lab("partition", "1:2,3")
+    wait_until("the address fails over", lambda: lab.owners(SOURCE_ADDRESS) in (["nodo2"], ["nodo3"]))
+    sentence = "an isolated node that ran IPsrcaddr keeps its routes"
+    expect(wait_until(sentence, lambda: [route.split()[0] for route in routes()] == destinations), sentence)
+    lab.lab("heal")
+    sentence = "the node rejoins the cluster and runs the group again"
+    expect(wait_until(sentence, lambda: sum(f"src {SOURCE_ADDRESS}" in route for route in routes()) == len(destinations), 60, 0.2), sentence)
 
 
 def check_backoff(lab: Lab) -> None:
@@ -147,6 +178,7 @@ def test() -> None:
         check_private_parameter(lab)
         check_backoff(lab)
         check_isolated_node(lab)
+        check_isolated_node_keeps_routes(lab)
 
 
 main(test)
