@@ -90,7 +90,16 @@ Result<std::string> redacted_cib(const Arguments& arguments) {
                       session::secrets_in(session::with_metadata_cache(metadata::ask_agent), &*document, no_history));
   for (const auto& found : document->root().select_nodes("//nvpair/@value"))
     if (found.attribute().value() == model::hidden_secret) found.attribute().set_value("(not in this report)");
+  for (const auto& found : document->root().select_nodes("//lrm_rsc_op/@exit-reason"))
+    found.attribute().set_value(model::without_embedded_secrets(found.attribute().value()).c_str());
   return document->text();
+}
+
+/// Returns a log without the passwords that agents have printed. An unclosed quote affects only its own line.
+std::string redacted_log(const std::string& log) {
+  auto lines = split(log, '\n');
+  for (auto& line : lines) line = model::without_embedded_secrets(line);
+  return join(lines, "\n");
 }
 
 Status collect_report(const Arguments& arguments, const std::string& dir, const std::string& from,
@@ -109,12 +118,12 @@ Status collect_report(const Arguments& arguments, const std::string& dir, const 
   std::error_code ignored;
   for (const auto& entry : fs::directory_iterator(root.log_dir(), ignored)) {
     const auto log = io::read_file(entry.path(), max_log_size);
-    if (auto ok = put(entry.path().filename(), log ? lines_between(*log, from, to) : log.error().message); !ok)
-      return ok;
+    const auto text = log ? redacted_log(lines_between(*log, from, to)) : log.error().message;
+    if (auto ok = put(entry.path().filename(), text); !ok) return ok;
   }
   // The systemd journal is optional, because some hosts do not run systemd.
   const auto journal = run_tool("journalctl", {"--no-pager", "--unit", "relevo-*", "--since", from, "--until", to});
-  return journal ? put("journal.txt", *journal) : Status();
+  return journal ? put("journal.txt", redacted_log(*journal)) : Status();
 }
 
 }  // namespace

@@ -10,6 +10,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/history/node_history.hpp"
 #include "resmgr/model/ocf.hpp"
+#include "resmgr/model/secret.hpp"
 #include "resmgr/status/pacemaker/instance_state.hpp"
 
 namespace relevo::status {
@@ -115,7 +116,7 @@ class OperationLister {
     failed.rc = entry.result;
     failed.status = static_cast<int>(entry.status);
     failed.call = static_cast<int>(entry.call_id);
-    failed.exit_reason = entry.text("exit-reason");
+    failed.exit_reason = model::without_embedded_secrets(entry.text("exit-reason"));
     status_.failed.push_back(std::move(failed));
   }
 

@@ -122,6 +122,22 @@ def check_guessed_secret(lab: Lab, client: Client, admin: Login) -> None:
     expect(plan(viewer, "op_sleep", "1")[0] == 200, "a viewer can preview a change of another parameter")
 
 
+def check_password_in_exit_reason(lab: Lab, client: Client, login: Login) -> None:
+    script = '#!/bin/sh\ncase $1 in start) echo "cannot mount with password=sesame" >&2; exit 1 ;; status) exit 3 ;; esac'
+    for node in lab.nodes():
+        lab.sh(node, "sh", "-ec", 'echo "$0" > /etc/init.d/share; chmod +x /etc/init.d/share', script)
+    lab.sh("nodo1", "sh", "-ec", "pcs resource create share lsb:share; crm_resource --wait")
+    wait_until("the web UI shows the failed start", lambda: "cannot mount" in client.api("state", login=login).body)
+    views = {"the state": client.api("state", login=login).body,
+             "the state as text": client.api("state", login=login, Accept="text/plain").body,
+             "the explanation": client.api("explain/share", login=login).body,
+             "the cluster report": lab.sh("nodo1", "sh", "-ec", "cd /tmp; pcs cluster report share; tar -xjOf share.tar.bz2")}
+    for name, text in views.items():
+        leaks = re.findall(".{0,80}sesame", text)
+        expect("share" in text and not leaks, f"{name} hides a password in an agent's exit reason {leaks or ''}")
+    lab.sh("nodo1", "pcs", "resource", "delete", "share")
+
+
 def warnings_of(client: Client, login: Login, order: dict[str, str]) -> str:
     return json.dumps(json.loads(client.api("plan", order, login).body).get("warnings"))
 
@@ -243,6 +259,7 @@ def guards():
         check_text(lab, client, login)
         check_keys(lab, client, login, routes)
         check_accounts(lab, client, check_roles(lab, client, login, routes))
+        check_password_in_exit_reason(lab, client, login)
         check_guessed_secret(lab, client, login)
         check_undo_warning(lab, client, login)
         check_enabled_unit_warning(lab, client, login)
