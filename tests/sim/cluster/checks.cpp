@@ -94,6 +94,9 @@ void World::check_digest(const Host& host, const Handed& message) {
 void World::check_changes_after_sync(const Host& host) {
   // Half of the nodes may have to continue with an old copy. check_changes_kept() covers them.
   if (nodes_.size() == 2 || scenario_.arbiter) return;
+  // A process that has just resumed can complete a synchronization that the others completed during its pause. The
+  // later changes are still in its queue.
+  if (now_ - host.process->resumed_at < 10ms) return;
   const auto snapshot = host.process->controller.snapshot();
   if (snapshot.quorate && snapshot.cib.find("have-quorum=\"1\"") != std::string::npos) check_changes_kept(snapshot.cib);
 }

@@ -251,6 +251,7 @@ void World::settle() {
   auto next_cleanup = now_;
   wait_for([this, &next_cleanup]() -> std::string {
     repair_hosts();
+    for (auto* host : nodes_) clear_reported_slots(*host);
     if (auto obstacle = cluster_obstacle(); !obstacle.empty()) return obstacle;
     repair_configuration();
     auto reason = unsettled_reason();

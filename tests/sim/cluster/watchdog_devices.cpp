@@ -1,6 +1,7 @@
 // The watchdog devices and SBD disks, their faults, and the check that no healthy host is reset.
 #include <algorithm>
 
+#include "common/message/codes/watchdog.hpp"
 #include "tests/sim/cluster/world.hpp"
 
 namespace relevo::sim {
@@ -98,6 +99,23 @@ void World::repair_watchdogs() {
     host->watchdog.stall_next_feed.reset();
   }
   bus_.note_change();
+}
+
+void World::clear_reported_slots(Host& host) {
+  // A manual clear could overwrite a new request, so the administrator waits until no node is being fenced.
+  const auto may_be_fencing = [](const Host* node) {
+    return !node->watchdog.daemon || !node->watchdog.daemon->fences.empty();
+  };
+  if (std::ranges::any_of(nodes_, may_be_fencing)) return;
+  // A node that holds nothing must clear its slot without help.
+  const auto runs_resources = !host.services.empty();
+  const auto reports_request = [&](const watchdog::NodeState& node) {
+    return node.node == host.id && node.problem.is(msg::watchdog::slot_not_clear);
+  };
+  if (!runs_resources || std::ranges::none_of(host.watchdog.daemon->core.state().nodes, reports_request)) return;
+  log("the administrator clears the SBD slots of {}", host.name);
+  count("SBD slots cleared by the administrator");
+  std::ranges::fill(host.watchdog.mailboxes, sbd::Mailbox{});
 }
 
 std::string World::watchdog_obstacle(const Host& host) const {

@@ -132,6 +132,8 @@ class World {
   void break_sbd_disk(Host& host);
   void set_watchdogs_paused(bool paused);
   void repair_watchdogs();
+  /// Clears the host's SBD slots if its status asks the administrator to do so.
+  void clear_reported_slots(Host& host);
   /// Why watchdog fencing is not settled on the host; empty if it is.
   [[nodiscard]] std::string watchdog_obstacle(const Host& host) const;
   [[nodiscard]] bool can_get_proof(const Host& host);
