@@ -100,7 +100,8 @@ int up_main(const std::vector<std::string>& args) {
   options.flag("--dns", "Add a name server that resolves www.example.com to the virtual IP", lab.dns);
   bool has_watchdog = false;
   std::uint32_t shortest_timeout = 1;
-  options.flag("--watchdog", "Add simulated watchdogs; --watchdog=MIN sets their minimum timeout (default: 1 second)",
+  options.flag("--watchdog",
+               "Add simulated watchdogs; --watchdog=N sets their minimum timeout to N seconds (default: 1)",
                has_watchdog, shortest_timeout, 1, max_lab_watchdog_timeout);
   options.number("--disk", "Attach N shared disks to the nodes (/dev/lab-disk1, /dev/lab-disk2, and so on)", lab.disks,
                  1, max_lab_disks);

@@ -363,8 +363,8 @@ int supervise_main(const std::vector<std::string>& args) {
   Options options("relevo cluster supervise [--root DIR]",
                   "Run the cluster daemons of this node, and restart them if they fail.");
   options.value("--root", "DIR", "Use DIR instead of / as the root directory", prefix);
-  options.flag("--stand-in", "Run as a backup process that takes over if the main supervisor fails", stand_in);
-  options.flag("--stop", "Stop the daemons that a previous supervisor left running", stop);
+  options.flag("--stand-in", "Wait, and supervise the daemons if the running supervisor process fails", stand_in);
+  options.flag("--stop", "Stop cluster daemons that are running without a supervisor process", stop);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   const auto root = io::find_root(prefix);
   ::prctl(PR_SET_NAME, stand_in ? "relevo-standin" : "relevo-super");

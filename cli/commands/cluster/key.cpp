@@ -130,7 +130,7 @@ int rotate_key(const std::vector<std::string>& args) {
                   "  relevo cluster key rotate --wait");
   options.value("--root", "DIR", "Use DIR instead of / as the root directory", prefix);
   options.flag("--wait", "Wait until the cluster no longer accepts the old key", wait);
-  options.flag("--force", "Rotate the key even if nodes are offline; they receive it when they rejoin", force);
+  options.flag("--force", "Rotate the key even if nodes are offline; they get the new key when they rejoin", force);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   const auto root = io::find_root(prefix);
   if (const auto done = tell(root, force ? "key-rotate force" : "key-rotate"); !done) return print_error(done.error());
@@ -143,7 +143,8 @@ int retire_key(const std::vector<std::string>& args) {
   bool force = false;
   Options options("relevo cluster key retire [--force] ID",
                   "Stop accepting an old cluster key, and erase it on all nodes.\n"
-                  "Warning: an offline node that has only this key cannot rejoin until you copy the key file to it.\n\n"
+                  "Warning: an offline node that has only the retired key cannot rejoin.\n"
+                  "To recover that node, copy the key file to it from an online node.\n\n"
                   "Example:\n"
                   "  relevo cluster key retire 7");
   options.value("--root", "DIR", "Use DIR instead of / as the root directory", prefix);

@@ -145,13 +145,14 @@ Status show_keys(const nlohmann::json& found, nlohmann::json& hosts, const std::
 int auth(const Args& args) {
   std::string user, password, prefix, expected;
   Options options("pcs host auth (<host name> [addr=<address>[:<port>]])... [-u <username>] [-p <password>]",
-                  "Authenticate this host and the named hosts to each other with a password.\n\n"
+                  "Authenticate the named hosts, so that they and this host can manage each other.\n"
+                  "The command logs in to each named host with a user name and password.\n\n"
                   "Examples:\n"
                   "  pcs host auth node1 node2 -u hacluster\n"
                   "  pcs host auth node1 addr=192.168.1.11 node2 addr=192.168.1.12");
   options.value("-u", "NAME", "Log in as this user (default: prompt for the name)", user);
   options.value("-p", "PASSWORD", "Log in with this password (default: prompt for it)", password);
-  options.value("--fingerprint", "KEY", "Require the host key to have this fingerprint", expected);
+  options.value("--fingerprint", "KEY", "Require this key fingerprint from the remote relevo-hostd", expected);
   options.value("--root", "DIR", "Use DIR instead of / as the root directory", prefix);
   Args words;
   if (const auto ended = options.parse_or_end(args, words)) return *ended;

@@ -85,7 +85,7 @@ int unblock(const std::vector<std::string>& args) {
   bool force = false;
   Options options(
       "relevo quorum unblock [--force]",
-      "Stop waiting for nodes that have not joined since the cluster started.\n"
+      "Cancel wait_for_all, so that the cluster can gain quorum before all nodes have joined.\n"
       "Warning: power off the missing nodes first. Otherwise a resource can run on two nodes and corrupt data.\n\n"
       "Example:\n"
       "  relevo quorum unblock");

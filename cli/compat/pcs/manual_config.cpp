@@ -7,13 +7,13 @@ namespace relevo::cli::pcs {
 std::string_view manual_of_configuration() {
   return R"(
 resource defaults [config] [--full] [--all] [--no-expire-check] [--output-format text|cmd|json]
-  Show the resource defaults (default meta attributes). --all includes sets whose rules have expired.
+  Show the resource defaults (default meta attributes). --all includes defaults whose rules have expired.
   --no-expire-check lists all sets without evaluating their dates.
 resource defaults [update] OPTION=VALUE...
   Set default meta attributes for all resources that do not set their own.
   Example: relevo resource defaults update resource-stickiness=100
 resource op defaults [config] [--full] [--all] [--no-expire-check] [--output-format text|cmd|json]
-  Show the operation defaults. --all includes sets whose rules have expired.
+  Show the operation defaults. --all includes defaults whose rules have expired.
   --no-expire-check lists all sets without evaluating their dates.
 resource op defaults [update] OPTION=VALUE...
   Set default options, such as timeout, for all operations that do not set their own.
@@ -65,7 +65,7 @@ constraint colocation set RESOURCE... [sequential=true|false] [role=ROLE] [set R
 constraint colocation delete|remove RESOURCE RESOURCE
   Delete the colocation constraints between two resources.
 constraint order [ACTION] RESOURCE then [ACTION] RESOURCE [kind=Mandatory|Optional|Serialize] [symmetrical=true|false] [require-all=true|false] [id=ID] [--force]
-  Start the second resource after the first, and stop them in reverse order.
+  Create an ordering constraint. By default, the second resource starts after the first and stops before it.
   ACTION is start, stop, promote or demote.
   Example: relevo constraint order VIP then web
 constraint order set RESOURCE... [sequential=true|false] [require-all=true|false] [action=ACTION] [set RESOURCE... ]... [setoptions [id=ID] [kind=KIND] [symmetrical=true|false]] [--force]

@@ -40,7 +40,7 @@ cluster node rename-corosync NODE NAME [--corosync_conf FILE] [--force]
 cluster node rename-cib NODE NAME [--force]
   Update constraints, rules, fencing levels and fence devices after NODE has been renamed to NAME.
 cluster node clear NODE [--force]
-  Delete a removed node from the CIB. --force also deletes an offline node that is still in cluster.conf.
+  Delete a former cluster node from the CIB. With --force, NODE can be an offline node that is still in cluster.conf.
   Warning: power off the node before you delete it. Otherwise, its resources can become active on two nodes.
 cluster node add-remote NAME [ADDRESS] [OPTION=VALUE...] [op ACTION OPTION=VALUE...]... [meta OPTION=VALUE...] [--no-default-ops] [--force]
 cluster node add-guest NAME RESOURCE [OPTION=VALUE...]
@@ -78,7 +78,8 @@ cluster renew [--all|NODE...]
 cluster status|key
   Show this node's daemon, membership and quorum status (status), or manage the cluster keys (key).
 host auth (HOST [addr=ADDRESS[:PORT]])... [-u USER] [-p PASSWORD]
-  Authenticate this host and the named hosts to each other with a password.
+  Authenticate the named hosts, so that they and this host can manage each other.
+  The command logs in to each named host with a user name and password.
   Example: relevo host auth node1 node2
 host deauth [HOST]...
   Deauthenticate the named hosts, or all hosts.
@@ -91,7 +92,7 @@ host tokens [end NAME|all]
   List the login tokens of external pcs clients, or revoke them with 'end'.
 qdevice destroy net
 qdevice net-client destroy
-  Check that no quorum device is set up on this host. Nothing is deleted (for compatibility with pcs scripts).
+  Check that no quorum device is set up on this host. This command exists for pcs scripts, and deletes nothing.
   Use relevo-arbiter to manage a quorum device.
 status [status] [--full] [--hide-inactive] [--json] [--corosync_conf FILE]
   Show the status of the cluster. With --json, print it as JSON.

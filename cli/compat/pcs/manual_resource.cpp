@@ -51,7 +51,7 @@ resource ungroup GROUP [RESOURCE...] [--wait[=SECONDS]]
 resource group list
   List the groups and their members.
 resource clone RESOURCE|GROUP [ID] [meta] [OPTION=VALUE...] [--wait[=SECONDS]] [--force]
-  Run a resource or group on several nodes. By default, one instance runs on every node.
+  Clone a resource or group, so that it runs on several nodes. By default, one instance runs on every node.
 resource promotable RESOURCE|GROUP [ID] [meta] [OPTION=VALUE...] [--wait[=SECONDS]] [--force]
   Create a promotable clone, for example for a database with a primary and replicas.
 resource unclone CLONE|RESOURCE|GROUP [--wait[=SECONDS]]

@@ -40,6 +40,7 @@ stonith sbd device setup device=PATH... [NAME=SECONDS]... [--yes] [--force]
   Initialize shared disks for SBD. Warning: this destroys the data on the disks.
   --yes or --force skips the confirmation.
   NAME is one of watchdog-timeout (default 5), allocate-timeout (2), loop-timeout (1) and msgwait-timeout (10).
+  The timeouts are in seconds.
 stonith sbd device message PATH NODE TYPE
   Send an SBD message to a node through the shared disk PATH. TYPE is test, reset, off, crashdump, exit or clear.
 stonith sbd watchdog list

@@ -33,7 +33,7 @@ int check(const Words& args) {
   bool as_json = false;
   Options options("relevo migrate check [--json]",
                   "Check whether this Pacemaker cluster can be migrated to Relevo. Nothing is changed.\n"
-                  "The exit status is 0 if it can be migrated, 1 if there are warnings, and 2 if a problem\n"
+                  "The exit status is 0 if there are no problems, 1 if there are warnings, and 2 if a problem\n"
                   "blocks the migration.\n\n"
                   "Example:\n"
                   "  relevo migrate check");
