@@ -1,4 +1,5 @@
 // Runs the scans on a worker thread, and saves each watch in the format of an agent record.
+// A third line, which parse_agent_record() ignores, has the name of the process.
 #include "resmgr/daemon/service_watcher.hpp"
 
 #include <fmt/format.h>
@@ -7,6 +8,7 @@
 #include <filesystem>
 #include <utility>
 
+#include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/monitoring.hpp"
 #include "resmgr/daemon/actives_file.hpp"
@@ -43,19 +45,23 @@ ServiceWatcher::ServiceWatcher(io::Loop& loop, Options options)
 
 void ServiceWatcher::restore() {
   if (options_.record_directory.empty()) return;
-  std::vector<Watch> watches;
+  std::vector<ServiceWatch::Restored> watches;
   std::error_code error;
   std::filesystem::create_directories(options_.record_directory, error);
   for (std::filesystem::directory_iterator entry(options_.record_directory, error), end; !error && entry != end;
        entry.increment(error)) {
-    const auto record = parse_agent_record(io::read_file(entry->path().string()).value_or(""));
+    const auto text = io::read_file(entry->path().string()).value_or("");
+    const auto record = parse_agent_record(text);
+    const auto lines = split(text, '\n');
     const auto process = record ? read_process(record->pid) : std::nullopt;
     if (process && process->start == record->start)
-      watches.push_back({record->resource, {{process->pid, process->start}, process->name}});
+      watches.push_back({{record->resource, {{process->pid, process->start}, process->name}}});
+    else if (record && lines.size() > 2 && !lines[2].empty())
+      watches.push_back({{record->resource, {{record->pid, record->start}, lines[2]}}, /*has_exited=*/true});
     else
       ::unlink(entry->path().c_str());
   }
-  for (auto& watch : watches) step(ServiceWatch::Restored{std::move(watch)});
+  for (auto& watch : watches) step(std::move(watch));
 }
 
 void ServiceWatcher::step(const ServiceWatch::Input& input) {
@@ -73,7 +79,7 @@ void ServiceWatcher::add(const Watch& watch) {
   if (!exits_.add(id) && !std::exchange(has_logged_polling_, true))
     options_.on_note({Level::warning, msg::monitoring::polling(exits_.pidfd_count())});
   if (options_.record_directory.empty()) return;
-  const auto record = fmt::format("0 0 {}\n{} {}\n", watch.resource, id.pid, id.start);
+  const auto record = fmt::format("0 0 {}\n{} {}\n{}\n", watch.resource, id.pid, id.start, watch.process.name);
   if (const auto saved = replace_private_file(record_path(watch), record); !saved)
     options_.on_note({Level::warning, saved.error().reason});
 }

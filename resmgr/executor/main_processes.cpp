@@ -2,6 +2,7 @@
 #include "resmgr/executor/main_processes.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <optional>
 #include <string_view>
 #include <utility>
@@ -12,7 +13,15 @@ namespace relevo::executor {
 namespace {
 
 /// From the strongest to the weakest.
-enum class Evidence : std::uint8_t { configured_pid_file, environment, named_pid_file, path, start_time, program };
+enum class Evidence : std::uint8_t {
+  configured_pid_file,
+  environment,
+  named_pid_file,
+  path,
+  successor,
+  start_time,
+  program
+};
 
 constexpr Duration clock_tick = std::chrono::milliseconds(10);
 /// A daemon may fork for the last time after its agent has returned.
@@ -54,8 +63,11 @@ bool started_during_operation(const ServiceClues& service, const HostProcess& pr
 /// Returns whether a daemon may be the successor of a main process that has exited.
 bool is_successor(const ServiceClues& service, const HostProcess& process) {
   return std::ranges::any_of(service.exited, [&](const NamedProcess& former) {
-    return process.id.start >= former.id.start &&
-           (process.name == former.name || started_during_operation(service, process, late_fork_time));
+    if (process.id.start < former.id.start) return false;
+    // A daemon that an operation has started is no successor. Otherwise the exit of one wrong guess would rank the
+    // other wrong guesses higher.
+    if (started_during_operation(service, process)) return false;
+    return process.name == former.name || started_during_operation(service, process, late_fork_time);
   });
 }
 
@@ -87,7 +99,8 @@ std::optional<Evidence> evidence_of(const ServiceClues& service, std::string_vie
   const bool is_new = is_in_new_tree(service, process, host);
   const bool is_program = is_program_of(type, process.name);
   if ((is_daemon || is_new || is_program) && uses_path(service, process)) return Evidence::path;
-  if (is_new || (is_daemon && is_successor(service, process))) return Evidence::start_time;
+  if (is_daemon && is_successor(service, process)) return Evidence::successor;
+  if (is_new) return Evidence::start_time;
   return is_program ? std::optional(Evidence::program) : std::nullopt;
 }
 
@@ -117,6 +130,9 @@ std::vector<NamedProcess> find_main_processes(const ServiceClues& service, const
   for (const auto& [pid, process] : host.processes)
     if (const auto evidence = evidence_of(service, type, process, host)) ranked.emplace_back(*evidence, pid);
   std::ranges::sort(ranked);
+  // Many daemons can have the same name. The one that was just restarted is the newest of them.
+  std::ranges::stable_sort(std::ranges::equal_range(ranked, Evidence::successor, {}, &std::pair<Evidence, int>::first),
+                           std::greater(), [&](const auto& entry) { return host.processes.at(entry.second).id.start; });
 
   std::vector<NamedProcess> found;
   for (const auto& [evidence, pid] : ranked) {
@@ -124,7 +140,7 @@ std::vector<NamedProcess> find_main_processes(const ServiceClues& service, const
     if (ranked.front().first == Evidence::configured_pid_file && evidence > Evidence::environment) break;
     const auto& process = host.processes.at(pid);
     if (std::ranges::find(found, process.id, &NamedProcess::id) == found.end())
-      found.push_back({process.id, process.name});
+      found.push_back({process.id, process.name, evidence <= Evidence::environment});
     if (found.size() == max_main_processes) break;
   }
   return found;

@@ -25,6 +25,8 @@ struct ProcessId {
 struct NamedProcess {
   ProcessId id;
   std::string name;
+  bool is_certain = false;  ///< a configured PID file or the agent's variables prove that it belongs to the resource
+  bool operator==(const NamedProcess&) const = default;
 };
 
 /// A running user process of the host.
@@ -54,7 +56,7 @@ struct ServiceClues {
   std::string resource, type;
   std::map<std::string, std::string> paths{};  ///< the parameters whose value is an absolute path
   std::vector<Period> operations{};            ///< the operations that may have started a process
-  std::vector<NamedProcess> exited{};          ///< former main processes
+  std::vector<NamedProcess> exited{};          ///< the oldest former main process of each name
 };
 
 /// The most processes that are watched for one resource.

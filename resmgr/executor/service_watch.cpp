@@ -43,14 +43,15 @@ ServiceWatch::Output ServiceWatch::step(const Input& input, Instant now) {
   std::visit([&](const auto& in) { on(in, now, out); }, input);
   if (next_deadline().value_or(Instant::max()) <= now) {
     is_scanning_ = true;
+    if (now >= repeat_at_) to_search_.merge(std::exchange(to_repeat_, {}));
     for (const auto& resource : std::exchange(to_search_, {})) out.search.push_back(services_.at(resource).clues);
   }
   return out;
 }
 
 std::optional<Instant> ServiceWatch::next_deadline() const {
-  if (is_scanning_ || to_search_.empty()) return std::nullopt;
-  return next_scan_;
+  if (is_scanning_ || (to_search_.empty() && to_repeat_.empty())) return std::nullopt;
+  return to_search_.empty() ? std::max(next_scan_, repeat_at_) : next_scan_;
 }
 
 void ServiceWatch::on(const RunEnded& run, Instant now, Output& out) {
@@ -87,6 +88,8 @@ void ServiceWatch::request_search(const RunEnded& run, Instant now) {
   service.clues.type = op.type;
   service.clues.paths = path_parameters(op);
   to_search_.insert(op.resource);
+  to_repeat_.insert(op.resource);
+  repeat_at_ = now + repeat_delay;
 }
 
 void ServiceWatch::on(const Found& found, Instant now, Output& out) {
@@ -97,13 +100,40 @@ void ServiceWatch::on(const Found& found, Instant now, Output& out) {
     if (services_.contains(watch.resource)) add(watch, out);
 }
 
-void ServiceWatch::on(const Restored& restored, Instant, Output& out) { add(restored.watch, out); }
+void ServiceWatch::on(const Restored& restored, Instant, Output& out) {
+  if (restored.has_exited)
+    remember_exit(restored.watch, out);
+  else
+    add(restored.watch, out);
+}
+
+void ServiceWatch::remember_exit(const Watch& watch, Output& out) {
+  // One entry for each name keeps repeated exits of wrong guesses from displacing the name of the real daemon.
+  auto& exited = services_[watch.resource].clues.exited;
+  auto process = watch.process;
+  if (const auto known = std::ranges::find(exited, process.name, &NamedProcess::name); known != exited.end()) {
+    if (known->id.start <= process.id.start) std::swap(*known, process);
+    if (known->id != process.id) out.removed.push_back({watch.resource, *known});
+    exited.erase(known);
+  } else if (exited.size() == max_main_processes) {
+    out.removed.push_back({watch.resource, exited.front()});
+    exited.erase(exited.begin());
+  }
+  exited.push_back(std::move(process));
+}
 
 void ServiceWatch::add(Watch watch, Output& out) {
   auto& processes = services_[watch.resource].processes;
   // A process chooses its own name, which ends up in the CIB.
   watch.process.name = fit_for_document(watch.process.name);
-  if (processes.size() >= max_main_processes || !processes.emplace(watch.process.id, watch.process.name).second) return;
+  if (const auto known = processes.find(watch.process.id); known != processes.end()) {
+    // A daemon may overwrite its environment, which does not change its owner.
+    watch.process.is_certain = watch.process.is_certain || known->second.is_certain;
+    if (known->second == watch.process) return;
+  } else if (processes.size() >= max_main_processes) {
+    return;
+  }
+  processes.insert_or_assign(watch.process.id, watch.process);
   owners_[watch.process.id].insert(watch.resource);
   out.added.push_back(std::move(watch));
 }
@@ -113,15 +143,16 @@ void ServiceWatch::on(const Exited& exited, Instant, Output& out) {
   if (owners == owners_.end()) return;
   for (const auto& resource : owners->second) {
     auto& service = services_.at(resource);
-    const NamedProcess process{exited.process, service.processes.at(exited.process)};
-    out.triggers.push_back({resource, msg::monitoring::process_exited(process.name, process.id.pid)});
+    const auto process = service.processes.at(exited.process);
+    // The event becomes part of the exit reason, which must not name an unrelated process.
+    out.triggers.push_back({resource, process.is_certain ? msg::monitoring::process_exited(process.name, process.id.pid)
+                                                         : msg::monitoring::possible_process_exited()});
     // If the monitor passes, the service may have a new main process.
     service.searches_left = 1 + MonitorTrigger::rechecks;
-    append_keeping_latest(service.clues.exited, process);
     // `kill -0` succeeds for a zombie, so many agents see the failure only after the parent has reaped it.
     if (exited.is_zombie) continue;
     service.processes.erase(process.id);
-    out.removed.push_back({resource, process});
+    remember_exit({resource, process}, out);
   }
   if (!exited.is_zombie) owners_.erase(owners);
 }
@@ -148,11 +179,13 @@ void ServiceWatch::forget(const std::string& resource, Output& out) {
   const auto service = services_.extract(resource);
   if (service.empty()) return;
   to_search_.erase(resource);
-  for (const auto& [id, name] : service.mapped().processes) {
+  to_repeat_.erase(resource);
+  for (const auto& process : service.mapped().clues.exited) out.removed.push_back({resource, process});
+  for (const auto& [id, process] : service.mapped().processes) {
     auto& owners = owners_.at(id);
     owners.erase(resource);
     if (owners.empty()) owners_.erase(id);
-    out.removed.push_back({resource, {id, name}});
+    out.removed.push_back({resource, process});
   }
   if (const auto unit = units_.find(service.mapped().unit); unit != units_.end()) {
     unit->second.resources.erase(resource);

@@ -20,6 +20,8 @@ class ServiceWatch {
  public:
   /// The shortest pause between two scans. All resources that need a search by then share the next scan.
   static constexpr Duration scan_pause = std::chrono::milliseconds(100);
+  /// A search is repeated once after this time. The first scan may have seen a wrapper before it executed the daemon.
+  static constexpr Duration repeat_delay = std::chrono::seconds(2);
 
   /// A process that is watched for a resource.
   struct Watch {
@@ -34,6 +36,7 @@ class ServiceWatch {
   /// A watch of the previous resource manager.
   struct Restored {
     Watch watch;
+    bool has_exited = false;
   };
   /// A watched process has exited. A zombie is reported again when it is gone.
   struct Exited {
@@ -50,7 +53,8 @@ class ServiceWatch {
 
   /// The shell performs the members from top to bottom.
   struct Output {
-    std::vector<Watch> added, removed;
+    std::vector<Watch> added;    ///< also a known watch whose name or certainty has changed
+    std::vector<Watch> removed;  ///< a process that has exited is removed only when it is no longer needed as a clue
     std::vector<ServiceClues> search;  ///< if not empty, the shell scans the host once and answers with Found
     std::vector<TriggerMonitor> triggers;
   };
@@ -65,9 +69,9 @@ class ServiceWatch {
  private:
   struct Service {
     ServiceClues clues;
-    std::string unit;                            ///< empty unless systemd runs the service
-    std::map<ProcessId, std::string> processes;  ///< with their names
-    std::size_t searches_left = 1;               ///< this many successful monitors are followed by a search
+    std::string unit;  ///< empty unless systemd runs the service
+    std::map<ProcessId, NamedProcess> processes;
+    std::size_t searches_left = 1;  ///< this many successful monitors are followed by a search
   };
   struct Unit {
     std::string active_state;  ///< empty if it is unknown
@@ -84,14 +88,15 @@ class ServiceWatch {
   void watch_unit(const RunEnded& run, Output& out);
   void request_search(const RunEnded& run, Instant now);
   void add(Watch watch, Output& out);
+  void remember_exit(const Watch& watch, Output& out);
   void forget(const std::string& resource, Output& out);
 
   std::map<std::string, Service> services_;
   std::map<std::string, Unit> units_;
   std::map<ProcessId, std::set<std::string>> owners_;
-  std::set<std::string> to_search_;
+  std::set<std::string> to_search_, to_repeat_;
   bool is_scanning_ = false;
-  Instant next_scan_;
+  Instant next_scan_, repeat_at_;
 };
 
 }  // namespace relevo::executor

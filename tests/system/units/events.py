@@ -48,28 +48,36 @@ def create_resources(lab: Lab) -> None:
     wait_idle(lab, NODE)
 
 
+def wait_until_watched(lab: Lab, name: str) -> None:
+    pid = shell(lab, NODE, PID_COMMANDS[name])
+    wait_until(f"process {pid} of {name} is watched", lambda: re.search(
+        rf"0 0 {name}\n{pid} \d+\n(sleep|server)", shell(lab, NODE, "cat /run/relevo/resmgr-state/services/*", check=False)))
+
+
 def kill_each_service(lab: Lab, count: int, when: str) -> None:
     for name, command in PID_COMMANDS.items():
         pid = shell(lab, NODE, command)
         if name != "unit":
-            wait_until(f"process {pid} of {name} is watched",
-                       lambda: f"0 0 {name}\n{pid} " in shell(lab, NODE, "cat /run/relevo/resmgr-state/services/*", check=False))
+            wait_until_watched(lab, name)
         shell(lab, NODE, f"kill -9 {pid}")
         wait_until(f"the crash of {name} is noticed {when}", lambda: fail_counts(lab).get(name) == count)
     wait_idle(lab, NODE)
     expect(fail_counts(lab) == dict.fromkeys(PID_COMMANDS, count), f"each crash is counted once {when}")
 
 
-def check_reports(lab: Lab) -> None:
-    # The name of the process can vary, because an unrelated process that started at the same time is also watched.
-    for name, event in (("plain", "process "), ("unit", "systemd reported a state change of idle.service")):
+def check_reports(lab: Lab, plain_pid: str) -> None:
+    # The daemon of "plain" is named only if a scan saw it before it cleared its environment. No other process may be named.
+    for name, event in (("plain", rf"(a process that may belong to the resource|process sleep \(PID {plain_pid}\)) exited"),
+                        ("unit", "systemd reported a state change of idle.service")):
         for command in (f"relevo explain {name}", "relevo history -n 200"):
-            wait_until(f"'{command}' names the event", lambda: f"noticed when {event}" in shell(lab, OTHER, command))
+            wait_until(f"'{command}' names the event", lambda: re.search(f"noticed when {event}", shell(lab, OTHER, command)))
     expect(True, "another node shows how the failures were noticed")
 
 
 def check_planned_restarts(lab: Lab) -> None:
     before = fail_counts(lab)
+    for name in ("plain", "script"):
+        wait_until_watched(lab, name)
     shell(lab, NODE, """pcs resource restart db-clone; systemctl restart idle
         pcs resource unmanage plain; pcs resource meta script maintenance=true; crm_resource --wait
         for action in stop start; do
@@ -94,12 +102,12 @@ def test() -> None:
     need_program("systemctl", "systemd")
     with Lab(nodes=2, systemd=True) as lab:
         create_resources(lab)
+        plain_pid = shell(lab, NODE, PID_COMMANDS["plain"])
         kill_each_service(lab, 1, "after a start, a promotion or a probe")
-        check_reports(lab)
-        restart_daemons(lab)
-        kill_each_service(lab, 2, "after a restart of the resource manager and of systemd")
-        # This comes last, because the daemons of this agent are not always found again after a manual restart.
+        check_reports(lab, plain_pid)
         check_planned_restarts(lab)
+        restart_daemons(lab)
+        kill_each_service(lab, 2, "after restarts of the services, the resource manager and systemd")
 
 
 main(test)

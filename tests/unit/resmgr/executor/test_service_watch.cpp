@@ -1,6 +1,7 @@
 // Tests which processes and units are watched for a resource, and how often the host is scanned.
 #include <catch2/catch.hpp>
 
+#include "common/message/codes/monitoring.hpp"
 #include "resmgr/executor/service_watch.hpp"
 #include "tests/unit/resmgr/executor/script.hpp"
 
@@ -86,6 +87,58 @@ TEST_CASE_METHOD(SearchedHost, "a process that a monitor has left behind is not 
   process.resource = "db";
   process.agent_task = "monitor";
   CHECK(found().empty());
+}
+
+TEST_CASE_METHOD(SearchedHost, "a restarted daemon is preferred to older daemons with the same name") {
+  for (int pid = 10; pid < 30; ++pid) add(pid, 1, "server", pid < 20 ? 100s : 150s);
+  add(40, 1, "server", 200s);
+  service.exited = {{{9, 100}, "server"}};
+  CHECK(found().at(0) == 40);
+}
+
+TEST_CASE_METHOD(SearchedHost, "only a configured PID file or the agent's variables make a process certain") {
+  auto& process = add(10, 1, "custom", 100s);
+  CHECK_FALSE(find_main_processes(service, host).at(0).is_certain);
+  SECTION("variables") { process.resource = "db"; }
+  SECTION("PID file") {
+    service.paths["pidfile"] = "/srv/lock";
+    host.pid_files["/srv/lock"] = 10;
+  }
+  CHECK(find_main_processes(service, host).at(0).is_certain);
+}
+
+TEST_CASE_METHOD(Watching, "an event names the process only if it certainly belongs to the resource") {
+  process.is_certain = GENERATE(false, true);
+  ran("a", "start");
+  finish_scan();
+  const auto event = feed(ServiceWatch::Exited{process.id}).triggers.at(0).event;
+  CHECK(event.is(msg::monitoring::process_exited) == process.is_certain);
+  CHECK(event.is(msg::monitoring::possible_process_exited) != process.is_certain);
+}
+
+TEST_CASE_METHOD(Watching, "the search for a successor uses the name that the daemon had after its exec") {
+  ran("a", "start");
+  feed(ServiceWatch::Found{{{"a", {process.id, "sh"}}}});
+  now += ServiceWatch::repeat_delay;
+  REQUIRE(feed(Tick{}).search.size() == 1);
+  finish_scan();
+  CHECK_FALSE(watch.next_deadline());
+  feed(ServiceWatch::Exited{process.id});
+  CHECK(ran("a", "monitor").search.at(0).exited.at(0).name == "server");
+}
+
+TEST_CASE_METHOD(Watching, "the name of an exited daemon is kept until the resource stops") {
+  SECTION("after a restart of the resource manager") { feed(ServiceWatch::Restored{{"a", process}, true}); }
+  SECTION("after an exit") {
+    feed(ServiceWatch::Restored{{"a", process}});
+    CHECK(feed(ServiceWatch::Exited{process.id}).removed.empty());
+  }
+  for (int pid = 20; pid < 40; ++pid) {
+    feed(ServiceWatch::Restored{{"a", {{pid, 2}, "unrelated"}}});
+    feed(ServiceWatch::Exited{{pid, 2}});
+  }
+  CHECK(ran("a", "monitor").search.at(0).exited.at(0).name == "server");
+  CHECK(ran("a", "stop").removed.size() == 2);
 }
 
 TEST_CASE_METHOD(Watching, "many starts share one scan, and Dummy needs none") {
