@@ -6,6 +6,7 @@
 #include <memory>
 #include <utility>
 
+#include "cli/hostd/daemon/fan_out.hpp"
 #include "common/message/codes/hostd.hpp"
 #include "resmgr/client/protocol.hpp"
 
@@ -39,6 +40,7 @@ void ClusterKeyAuth::authenticate_cluster_nodes() {
                      helper_.request("vouch", {{"key", shared_data_.own_key()}},
                                      {{}, [this, nodes](const Reply& reply) {
                                         if (!reply.ok()) return;
+                                        std::vector<std::pair<std::string, std::string>> unknown;
                                         for (const auto& node : nodes) {
                                           const auto name = resmgr::text_of(node, "name"),
                                                      address = resmgr::text_of(node, "address");
@@ -49,8 +51,10 @@ void ClusterKeyAuth::authenticate_cluster_nodes() {
                                                                                 {"address", address},
                                                                                 {"port", shared_data_.own_port()}});
                                           else
-                                            authenticate_node(name, address, resmgr::text_of(reply.body, "word"));
+                                            unknown.emplace_back(name, address);
                                         }
+                                        for (const auto& [name, address] : limit_fan_out(std::move(unknown)))
+                                          authenticate_node(name, address, resmgr::text_of(reply.body, "word"));
                                       }});
                    }});
 }
@@ -69,23 +73,24 @@ void ClusterKeyAuth::publish_own_address(const std::string& address) {
 void ClusterKeyAuth::authenticate_node(const std::string& name, const std::string& address, const std::string& proof) {
   const auto key = std::make_shared<std::string>();
   // The port of the other node is unknown, but the nodes of a cluster usually use the same one.
-  peers_.request(
-      {name, address, shared_data_.own_port(), ""}, "meet",
-      {{"word", proof}, {"name", shared_data_.system_name()}, {"port", shared_data_.own_port()}}, node_auth_timeout,
-      {{},
-       [this, name, address, key](const Reply& reply) {
-         if (!reply.ok()) return;
-         verify_key_proof(
-             *key, resmgr::text_of(reply.body, "word"),
-             [this, name, address, key, text = resmgr::text_of(reply.body, "text")] {
-               if (!shared_data_.store().contains_or_removed("host/" + name))
-                 shared_data_.write("host/" + name,
-                                    {{"key", *key}, {"address", address}, {"port", shared_data_.own_port()}});
-               shared_data_.merge(text);
-             },
-             [] {});
-       }},
-      [key](const std::string& found) { *key = found; });
+  peers_.request({name, address, shared_data_.own_port(), ""}, "meet",
+                 {{"word", proof}, {"name", shared_data_.system_name()}, {"port", shared_data_.own_port()}},
+                 node_auth_timeout,
+                 {{},
+                  [this, name, address, key](const Reply& reply) {
+                    if (!reply.ok()) return;
+                    verify_key_proof(
+                        *key, resmgr::text_of(reply.body, "word"),
+                        [this, name, address, key, text = resmgr::text_of(reply.body, "text")] {
+                          if (!shared_data_.store().contains_or_removed("host/" + name))
+                            shared_data_.write("host/" + name,
+                                               {{"key", *key}, {"address", address}, {"port", shared_data_.own_port()}},
+                                               SharedData::Change::discovered);
+                          shared_data_.merge(text);
+                        },
+                        [] {});
+                  }},
+                 [key](const std::string& found) { *key = found; });
 }
 
 /// Calls `on_valid` if `proof` is the proof for the public key `key`, which shows that the peer has the cluster key.
@@ -106,7 +111,8 @@ void ClusterKeyAuth::handle_request(const Peers::Peer& from, const nlohmann::jso
       from.key, resmgr::text_of(args, "word"),
       [this, from, name = resmgr::text_of(args, "name"), port = destination_of("", args).port, responder] {
         if (!name.empty() && !shared_data_.store().contains_or_removed("host/" + name))
-          shared_data_.write("host/" + name, {{"key", from.key}, {"address", from.address}, {"port", port}});
+          shared_data_.write("host/" + name, {{"key", from.key}, {"address", from.address}, {"port", port}},
+                             SharedData::Change::discovered);
         if (shared_data_.name_of(from.key).empty())
           return responder.end(error_reply(403, msg::hostd::requester_deauthenticated()));
         helper_.request(

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "cli/hostd/daemon/fan_out.hpp"
 #include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hostd {
@@ -24,7 +25,7 @@ void HistorySync::sync() {
                        return name == shared_data_.own_name() || shared_data_.store().get("host/" + name).is_null() ||
                               retry_at_[name] > loop_.now();
                      });
-                     fetch(names, summary.body);
+                     fetch(limit_fan_out(std::move(names)), summary.body);
                    }});
 }
 

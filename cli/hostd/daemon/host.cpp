@@ -54,7 +54,7 @@ Result<std::unique_ptr<Host>> Host::make(io::Loop& loop, HostSettings settings) 
 void Host::on_shared_data_change(SharedData::Change change) {
   // A merge can bring a new certificate. WebCertificate itself activates a certificate that it writes.
   if (change == SharedData::Change::merged) certificate_.load();
-  replicator_.schedule_sync();
+  replicator_.schedule_sync(change);
 }
 
 Status Host::listen() {

@@ -3,6 +3,7 @@
 
 #include <utility>
 
+#include "cli/hostd/daemon/fan_out.hpp"
 #include "cli/hostd/daemon/host_client.hpp"
 #include "resmgr/client/protocol.hpp"
 
@@ -10,7 +11,7 @@ namespace relevo::cli::hostd {
 namespace {
 
 constexpr Duration sync_delay = std::chrono::milliseconds(20), sync_interval = 60s, initial_sync_timeout = 2s,
-                   sync_timeout = 5s;
+                   sync_timeout = 5s, relay_delay = 2s;
 
 }  // namespace
 
@@ -23,7 +24,7 @@ Replicator::Replicator(io::Loop& loop, SharedData& shared_data, Peers& peers, st
       initial_sync_timer_(loop) {}
 
 void Replicator::start() {
-  periodic_sync_timer_.after(sync_interval, [this] { sync_with_all(); });
+  periodic_sync_timer_.after(sync_interval, [this] { sync_with_some(); });
   // Publish the current port, in case it changed in hostd.conf.
   if (auto own = shared_data_.store().get("host/" + shared_data_.own_name());
       own.is_object() && own.value("port", 0) != shared_data_.own_port()) {
@@ -45,14 +46,23 @@ void Replicator::after_initial_sync(std::function<void()> callback) {
   after_sync_callbacks_.push_back(std::move(callback));
 }
 
-void Replicator::schedule_sync() {
-  sync_delay_timer_.after(sync_delay, [this] { sync_with_all(); });
+void Replicator::schedule_sync(SharedData::Change cause) {
+  // The author of a change sends it to all hosts. A relay only serves the hosts that the author has not reached.
+  if (cause == SharedData::Change::written || shared_data_.other_hosts().size() <= max_fan_out)
+    sync_delay_timer_.after(sync_delay, [this] { sync_with_all(); });
+  else if (!std::exchange(is_relay_scheduled_, true))
+    periodic_sync_timer_.after(relay_delay, [this] { sync_with_some(); });
 }
 
-void Replicator::sync_with_all() {
-  periodic_sync_timer_.after(sync_interval, [this] { sync_with_all(); });
+void Replicator::sync_with_all() { start_round(shared_data_.other_hosts()); }
+
+void Replicator::sync_with_some() { start_round(limit_fan_out(shared_data_.other_hosts())); }
+
+void Replicator::start_round(const std::vector<std::string>& names) {
+  is_relay_scheduled_ = false;
+  periodic_sync_timer_.after(sync_interval, [this] { sync_with_some(); });
   if (initial_sync_done_) on_sync_();
-  for (const auto& name : shared_data_.other_hosts()) sync_with(name, [](const Reply&) {});
+  for (const auto& name : names) sync_with(name, [](const Reply&) {});
 }
 
 void Replicator::sync_once(std::function<void(std::map<std::string, Reply>)> done) {

@@ -1,4 +1,5 @@
-// Replicates the shared data. A host synchronizes with all other hosts after each change, and also once a minute.
+// Replicates the shared data. A host sends its own changes to all other hosts. It synchronizes with a few of them
+// (fan_out.hpp) after it has learned something new, and once a minute.
 #pragma once
 
 #include <functional>
@@ -16,7 +17,7 @@ namespace relevo::cli::hostd {
 /// Exchanges the shared data with the other hosts.
 class Replicator {
  public:
-  /// `on_sync` is called when the initial synchronization ends, and then at the start of each sync_with_all(). It is
+  /// `on_sync` is called when the initial synchronization ends, and then at the start of each later round. It is
   /// never called earlier, because the local copy can be out of date until then.
   Replicator(io::Loop& loop, SharedData& shared_data, Peers& peers, std::function<void()> on_sync);
   Replicator(const Replicator&) = delete;
@@ -27,14 +28,17 @@ class Replicator {
   /// Calls `callback` after the first synchronization with the other hosts, which takes at most 2 s. Logins and
   /// sessions wait for it, because a session or a role may have been revoked while this host was down.
   void after_initial_sync(std::function<void()> callback);
-  /// Calls sync_with_all() after a short delay, which combines consecutive changes into one synchronization.
-  void schedule_sync();
-  /// Synchronizes with all other hosts, and repeats that every minute.
+  /// Synchronizes after a short delay, which combines consecutive changes into one synchronization.
+  void schedule_sync(SharedData::Change cause);
+  /// Synchronizes with all other hosts.
   void sync_with_all();
   /// Synchronizes with all other hosts once, and calls `done` with their replies.
   void sync_once(std::function<void(std::map<std::string, Reply>)> done);
 
  private:
+  void sync_with_some();
+  /// Synchronizes with the named hosts, and schedules the periodic round.
+  void start_round(const std::vector<std::string>& names);
   /// Sends the shared data to one host, and merges the copy that the host returns.
   void sync_with(const std::string& name, std::function<void(Reply)> done);
 
@@ -43,6 +47,7 @@ class Replicator {
   std::function<void()> on_sync_;
   io::Timer sync_delay_timer_, periodic_sync_timer_, initial_sync_timer_;
   bool initial_sync_done_ = false;
+  bool is_relay_scheduled_ = false;                          ///< the periodic round has been brought forward
   std::vector<std::function<void()>> after_sync_callbacks_;  ///< the pending callbacks of after_initial_sync()
 };
 

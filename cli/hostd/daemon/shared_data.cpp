@@ -41,13 +41,13 @@ void SharedData::save() const {
     log::write(Level::error, written.error().reason);
 }
 
-void SharedData::write(const std::string& name, nlohmann::json value) {
+void SharedData::write(const std::string& name, nlohmann::json value, Change cause) {
   if (is_locally_generated(name) && !store_.contains_or_removed(name) && other_hosts().empty())
     store_.put_provisional(name, std::move(value), local_.key);
   else
     store_.put(name, std::move(value), own_name());
   save();
-  on_change_(Change::written);
+  on_change_(cause);
 }
 
 void SharedData::merge(const std::string& text) {

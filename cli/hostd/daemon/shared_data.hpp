@@ -27,8 +27,8 @@ class SharedData {
     std::string key;          ///< the public host key
     std::uint16_t port = 0;   ///< the TLS port
   };
-  /// The cause of a change.
-  enum class Change : std::uint8_t { written, merged };
+  /// The cause of a change. `discovered` is the entry of a node, which each other node can also obtain by itself.
+  enum class Change : std::uint8_t { written, discovered, merged };
 
   /// `on_change` is called after each change has been saved to `file`.
   SharedData(std::string file, SharedStore store, LocalHost local, std::function<void(Change)> on_change);
@@ -38,7 +38,7 @@ class SharedData {
   /// Returns the current entries.
   [[nodiscard]] const SharedStore& store() const { return store_; }
   /// Sets an entry. A null value removes it.
-  void write(const std::string& name, nlohmann::json value);
+  void write(const std::string& name, nlohmann::json value, Change cause = Change::written);
   /// Merges the copy of another host, in the format of SharedStore::text(). Ignores invalid text.
   void merge(const std::string& text);
 

@@ -4,6 +4,9 @@
 
 #include <sys/socket.h>
 
+#include <algorithm>
+#include <list>
+
 #include "common/io/fd.hpp"
 #include "common/io/sockaddr.hpp"
 
@@ -67,4 +70,35 @@ TEST_CASE("replication: hosts reconnect and update their entries after all of th
     return host.host->shared_data().store().get(std::string("host/") + name)["port"] == one.port();
   };
   run_until(loop, [&] { return knows(one, "nodo2") && knows(two, "nodo1"); });
+}
+
+TEST_CASE("replication: a host sends its own change to all of many hosts, and relays a merged change to some",
+          "[hostd]") {
+  io::Loop loop;
+  Neighbour sender(loop, "sender");
+  std::list<Neighbour> others;
+  for (int i = 0; i < 7; ++i) {
+    const auto name = "other" + std::to_string(i);
+    auto& other = others.emplace_back(loop, name);
+    other.book.put("host/sender", {{"key", sender.key}, {"address", ""}}, "sender");
+    other.start();
+    sender.book.put("host/" + name, other.entry(other.port()), "sender");
+  }
+  sender.start();
+  bool has_started = false;
+  sender.host->replicator().after_initial_sync([&] { has_started = true; });
+  run_until(loop, [&] { return has_started; });
+  const auto hosts_with = [&](const std::string& name) {
+    return std::ranges::count_if(
+        others, [&](const Neighbour& other) { return other.host->shared_data().store().get(name).is_object(); });
+  };
+
+  sender.host->shared_data().write("session/ended/ana", {{"0123", 44200}});
+  run_until(loop, [&] { return hosts_with("session/ended/ana") == 7; });
+  CHECK(hosts_with("session/ended/ana") == 7);
+
+  sender.book.put("session/ended/eva", {{"4567", 44200}}, "absent");
+  sender.host->shared_data().merge(sender.book.text());
+  run_until(loop, [&] { return hosts_with("session/ended/eva") >= 4; });
+  CHECK(hosts_with("session/ended/eva") >= 4);
 }
