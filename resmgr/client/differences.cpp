@@ -57,6 +57,7 @@ Result<Snapshot> snapshot_from_event(const nlohmann::json& event, std::string_vi
   auto snapshot = snapshot_from(event);
   const auto changes = event.find("cib_changes");
   if (changes == event.end()) return snapshot;
+  if (!changes->is_array()) return fail(ErrorKind::invalid, msg::client::update_invalid());
   snapshot.cib.clear();
   for (const auto& part : *changes) {
     const auto text = text_of_part(part, previous_cib);
