@@ -41,14 +41,18 @@ class Pacemaker(Relevo):
     """Debian's programs, which come after Relevo's in the PATH of a lab host."""
     bare = True
 
+    def __init__(self, variables: str = "") -> None:
+        """`variables` is a list of NAME=VALUE for the daemons and the tools."""
+        self.variables = variables
+
     def node_name(self, host: str) -> str:
         return host
 
     def sh(self, lab: "Lab", host: str, script: str, check: bool = True) -> str:
-        return super().sh(lab, host, f"PATH=/usr/sbin:/usr/bin:/sbin:/bin; cd /tmp; {script}", check)
+        return super().sh(lab, host, f"export PATH=/usr/sbin:/usr/bin:/sbin:/bin {self.variables}; cd /tmp; {script}", check)
 
     def start(self, lab: "Lab", host: str) -> None:
-        nodes = "".join(f"node {{\nname: {name}\nnodeid: {number}\nring0_addr: 172.31.0.1{number}\n}}\n"
+        nodes = "".join(f"node {{\nname: {name}\nnodeid: {number}\nring0_addr: 172.31.0.{10 + number}\n}}\n"
                         for number, name in enumerate(lab.nodes(), 1))
         conf = (f"totem {{\nversion: 2\ncluster_name: bench\ntransport: knet\n}}\nnodelist {{\n{nodes}}}\n"
                 "quorum {\nprovider: corosync_votequorum\n}\nlogging {\nto_syslog: no\n}\n")

@@ -1,6 +1,6 @@
 """A running cluster beside Pacemaker: recovery from a crashed service (crashes.py), and large clusters (scale.py).
 
-RELEVO_BENCH_PEER=0 measures the large clusters without Pacemaker, which takes most of the time.
+RELEVO_BENCH_PEER=0 skips Pacemaker, which takes most of the time.
 """
 import os
 import shutil
@@ -37,7 +37,7 @@ def measure(build: str, names: list[str]) -> bool:
 
     sides = {"ours": Relevo()}
     if os.environ.get("RELEVO_BENCH_PEER") != "0" and shutil.which("pacemakerd", path="/usr/sbin"):
-        sides["peer"] = Pacemaker()
+        sides["peer"] = Pacemaker("PCMK_ipc_buffer=4194304")  # the default is too small for the CIB of 2,000 resources
     figures = {name: Series(name, unit, more_is_better=False) for name, unit in UNITS.items()}
     for group in ("resources", "memory", "nodes"):
         wanted = [name for name in names if name.startswith(f"live.{group}.")]

@@ -133,7 +133,9 @@ def measure(build: str = "build/release", names: list[str] | None = None) -> boo
     """Prints the figures of NAMES that are in `names`, or all. Returns False if an installed product could not be measured."""
     os.environ["RELEVO_BIN"] = os.path.abspath(f"{build}/bin")
     sides = {"ours": Relevo()}
-    if all(shutil.which(program, path="/usr/sbin") for program in ("pacemakerd", "corosync", "pcs")):
+    if os.environ.get("RELEVO_BENCH_PEER") == "0":
+        print("no peer: RELEVO_BENCH_PEER is 0", file=sys.stderr)
+    elif all(shutil.which(program, path="/usr/sbin") for program in ("pacemakerd", "corosync", "pcs")):
         sides["peer"] = Pacemaker()
     else:
         print("no peer: Pacemaker is not installed; 'make deps-peers' installs it", file=sys.stderr)

@@ -3,10 +3,12 @@
 Each product runs its own ocf:pacemaker:Dummy with a monitor every 60 s, without fencing and with its default limits.
 A resource counts as running when its state file exists. Relevo's hosts also run relevo-hostd.
 RELEVO_BENCH_LIMIT sets the seconds after which a measurement is given up (default 300).
+If Pacemaker exceeds that limit, its figure is a lower bound. Its changes and failover are measured only after a complete start.
 """
 import contextlib
 import os
 import statistics
+import sys
 import threading
 import time
 from collections.abc import Callable, Iterator
@@ -15,6 +17,7 @@ from pathlib import Path
 from lab_hosts import Hosts
 from labkit import Lab, wait_until
 from fencing.bench import Pacemaker, Relevo
+from support.figures import LowerBound
 from support.processes import cpu_seconds, resident_mb
 
 LIMIT = float(os.environ.get("RELEVO_BENCH_LIMIT", "300"))
@@ -43,6 +46,8 @@ class Cluster:
             product.start(lab, node)
         wait_until("all nodes are online", lambda: self.sh("crm_mon -1 --output-as=xml || true").count(' online="true"') == lab.count, 120, 1)
         self.sh("crm_attribute -n stonith-enabled -v false; crm_attribute -t rsc_defaults -n resource-stickiness -v 100")
+        if not self.is_ours:
+            self.sh("crm_attribute -n cluster-ipc-limit -v 10000")  # or Pacemaker disconnects its own busy daemons
         self.settle()
         self.dc = self.sh("crmadmin --dc_lookup --quiet").split()[-1].split(".")[0]
 
@@ -53,7 +58,7 @@ class Cluster:
         if self.is_ours:
             wait_until("the cluster is idle", lambda: "error" not in self.hosts.ask("nodo1", LIMIT, op="wait_idle"), LIMIT)
         else:
-            self.sh("crm_resource --wait --timeout 110s")
+            wait_until("the cluster is idle", lambda: self.sh("crm_resource --wait --timeout 60s >&2 && echo idle || true"), LIMIT, 1)
 
     def daemons(self) -> list[int]:
         return [pid for node in self.lab.nodes() for pid in self.hosts.pids(node, "relevo-resmgrd" if self.is_ours else "pacemaker-")]
@@ -66,15 +71,25 @@ class Cluster:
                 names.update(name for name in os.listdir(f"{self.hosts.root(node)}/{directory}") if name.startswith("Dummy-"))
         return len(names)
 
-    def wait_until_running(self, count: int) -> None:
-        wait_until(f"{count} resources run", lambda: self.running() == count, LIMIT, 0.1)
+    def seconds_until_running(self, count: int, began: float) -> float:
+        try:
+            wait_until(f"{count} resources run", lambda: self.running() == count, LIMIT, 0.1)
+        except AssertionError:
+            if self.is_ours:
+                raise
+            print(f"Pacemaker runs {self.running()} of {count} resources after {LIMIT:.0f} s. "
+                  "Increase RELEVO_BENCH_LIMIT to get the complete figures.", file=sys.stderr)
+            return LowerBound(LIMIT)
+        return time.monotonic() - began
 
-    def start_resources(self, count: int) -> None:
+    def start_resources(self, count: int) -> float:
+        """Returns the seconds until all resources run."""
+        began = time.monotonic()
         Path(self.hosts.root("nodo1"), "run/resources.xml").write_text("<resources>" + "".join(
             f'<primitive id="D{i}" class="ocf" provider="pacemaker" type="Dummy"><operations>'
             f'<op id="D{i}-monitor" name="monitor" interval="60s"/></operations></primitive>' for i in range(count)) + "</resources>")
         self.sh("cibadmin --replace --scope resources --xml-file /run/resources.xml")
-        self.wait_until_running(count)
+        return self.seconds_until_running(count, began)
 
     def change_with_cibadmin(self) -> None:
         self.changes += 1
@@ -124,9 +139,13 @@ def measure_start(cluster: Cluster, count: int, report: Report) -> float:
     """Returns the processor time that the resource managers of all nodes have used."""
     daemons = cluster.daemons()
     before = sum(map(cpu_seconds, daemons))
-    report(f"live.resources.{count}.start", seconds_for(lambda: cluster.start_resources(count)))
-    cluster.settle()
+    seconds = cluster.start_resources(count)
+    report(f"live.resources.{count}.start", seconds)
+    if not isinstance(seconds, LowerBound):
+        cluster.settle()
     used = float(sum(map(cpu_seconds, daemons)) - before)
+    if isinstance(seconds, LowerBound):
+        used = LowerBound(used)
     report(f"live.resources.{count}.processor", used)
     return used
 
@@ -136,7 +155,11 @@ def resources(product: Relevo, report: Report) -> None:
     with started(product) as cluster, cluster.pinging([]):  # the pings cost processor time at both sizes
         used = measure_start(cluster, 500, report)
     with started(product) as cluster, cluster.pinging(delays):
-        report("live.resources.processor_growth", measure_start(cluster, 2000, report) / used)
+        used_for_more = measure_start(cluster, 2000, report)
+        if isinstance(used_for_more, LowerBound):
+            return
+        if not isinstance(used, LowerBound):
+            report("live.resources.processor_growth", used_for_more / used)
         report("live.resources.2000.change.cibadmin", cluster.median_change_ms(cluster.change_with_cibadmin, 5, 1))
         if cluster.is_ours:
             report("live.resources.2000.change.single", cluster.median_change_ms(cluster.change_on_socket, 9, 1))
@@ -144,8 +167,7 @@ def resources(product: Relevo, report: Report) -> None:
         cluster.settle()
         began = time.monotonic()
         cluster.hosts.power_off(cluster.dc)
-        cluster.wait_until_running(2000)
-        report("live.resources.2000.failover", time.monotonic() - began)
+        report("live.resources.2000.failover", cluster.seconds_until_running(2000, began))
         if cluster.is_ours:
             cluster.hosts.power_on(cluster.dc)
             wait_until("the node has rejoined", lambda: cluster.hosts.snapshot(cluster.dc).get("quorate"), LIMIT, 1)
@@ -167,4 +189,4 @@ def memory(product: Relevo, report: Report) -> None:
 
 def nodes(product: Relevo, report: Report) -> None:
     with started(product, nodes=32) as cluster:
-        report("live.nodes.32.start", seconds_for(lambda: cluster.start_resources(32)))
+        report("live.nodes.32.start", cluster.start_resources(32))

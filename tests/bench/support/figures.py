@@ -14,6 +14,10 @@ def ratio(ours, peer, more_is_better):
     return ours / peer if more_is_better else peer / ours
 
 
+class LowerBound(float):
+    """The time after which a measurement was given up."""
+
+
 class Series:
     """Several measurements of one figure on both sides, taken in turns. The medians count."""
 
@@ -30,4 +34,5 @@ class Series:
     def line(self):
         ours, peer = self.median("ours"), self.median("peer")
         r = ratio(ours, peer, self.more_is_better)
-        return f"{self.name} ours {digits(ours)} peer {digits(peer)} {self.unit} ratio {'-' if r is None else f'{r:.2f}'}"
+        above = ">" if isinstance(peer, LowerBound) else ""
+        return f"{self.name} ours {digits(ours)} peer {above}{digits(peer)} {self.unit} ratio {'-' if r is None else f'{above}{r:.2f}'}"
