@@ -146,6 +146,9 @@ Status check_limits(const Document& document, const Change& change) {
   const bool may_add_attributes =
       std::any_of(operations.begin(), operations.end(), [](const auto& one) { return one.verb == Verb::modify; });
   if (!needs_check && !may_add_attributes) return {};
+  // The schema bounds the attributes in the configuration, and `modify` removes no rule to which another one refers.
+  const bool only_modifies = std::ranges::all_of(operations, [](const auto& one) { return one.verb == Verb::modify; });
+  if (!needs_check && only_modifies && ignores_status(change)) return {};
   const auto applied = try_change(document, change);
   if (applied) return check_no_new_violation(document, applied->document);
   // A change that fails here could succeed after another change that is still in flight, and would be unchecked.

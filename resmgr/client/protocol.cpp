@@ -149,8 +149,6 @@ Status check_readable(const json& value, const std::string& name) {
   return {};
 }
 
-std::string write_json(const json& value) { return value.dump(-1, ' ', false, json::error_handler_t::replace); }
-
 std::string text_of(const json& object, const char* name, std::string_view fallback) {
   const auto* value = member(object, name);
   return value != nullptr && value->is_string() ? value->get_ref<const std::string&>() : std::string(fallback);

@@ -5,6 +5,7 @@
 #include <fcntl.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <utility>
 
 #include "resmgr/controller/replica/digest.hpp"
@@ -19,10 +20,9 @@ std::string actives_journal_path(const std::string& path) { return path + ".chan
 
 Status ActivesJournal::save(const std::string& node, const controller::ActiveChanges& changes) {
   for (const auto& [resource, operation] : changes) {
-    if (operation)
-      operations_.insert_or_assign(resource, *operation);
-    else
-      operations_.erase(resource);
+    const auto position = std::ranges::lower_bound(resources_, resource);
+    if (operation && operations_.insert_or_assign(resource, *operation).second) resources_.insert(position, resource);
+    if (!operation && operations_.erase(resource) > 0) resources_.erase(position);
   }
   needs_merge_ = true;
   const bool may_append =
@@ -59,13 +59,6 @@ Status ActivesJournal::merge() {
   base_digest_ = controller::text_digest(as_text(content));
   needs_merge_ = false;
   return {};
-}
-
-std::vector<std::string> ActivesJournal::resources() const {
-  std::vector<std::string> ids;
-  ids.reserve(operations_.size());
-  for (const auto& [resource, operation] : operations_) ids.push_back(resource);
-  return ids;
 }
 
 void replay_actives_journal(BytesView journal, std::string_view base, Actives& actives) {

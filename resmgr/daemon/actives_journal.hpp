@@ -27,14 +27,15 @@ class ActivesJournal {
   /// Rewrites the main file if it lacks any changes, and removes the journal. Errors: I/O.
   Status merge();
   /// Returns the IDs of the resources, sorted.
-  [[nodiscard]] std::vector<std::string> resources() const;
+  [[nodiscard]] const std::vector<std::string>& resources() const { return resources_; }
 
  private:
   [[nodiscard]] bool append(const controller::ActiveChanges& changes);
 
   std::string path_, node_;
   std::map<std::string, executor::Operation> operations_;
-  std::string base_digest_;  ///< of the main file; empty if nothing may be appended
+  std::vector<std::string> resources_;  ///< the sorted keys of `operations_`, which are needed after each change
+  std::string base_digest_;             ///< of the main file; empty if nothing may be appended
   io::Fd journal_;
   bool needs_merge_ = false;
 };

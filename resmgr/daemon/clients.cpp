@@ -79,8 +79,9 @@ Result<controller::Request> request_from(const json& value, uid_t uid) {
 }
 
 json snapshot_json(controller::Snapshot s) {
-  auto out = to_json(Snapshot{std::move(s.cib), std::move(s.local_node), std::move(s.dc), s.quorate,
+  auto out = to_json(Snapshot{{}, std::move(s.local_node), std::move(s.dc), s.quorate,
                               std::move(s.quorum_reason), s.synced, s.idle, std::move(s.fences), std::move(s.holds)});
+  out["cib"] = std::move(s.cib);  // to_json() would copy it
   for (const auto& [node, name, value] : s.private_attributes)
     out["private_attributes"].push_back({{"node", node}, {"name", name}, {"value", value}});
   return out;
@@ -89,7 +90,7 @@ json snapshot_json(controller::Snapshot s) {
 struct AnswerWriter {
   json& out;
   void operator()(const controller::Done&) const { out["done"] = true; }
-  void operator()(const controller::Snapshot& s) const { out["snapshot"] = snapshot_json(s); }
+  void operator()(controller::Snapshot& s) const { out["snapshot"] = snapshot_json(std::move(s)); }
   void operator()(const model::Fence& fence) const { out["fence"] = to_typed_json(fence); }
   void operator()(const cib::Version& version) const { out["version"] = to_json(version); }
   void operator()(const controller::Cleaned& cleaned) const {
@@ -149,7 +150,7 @@ void Clients::take(ConnectionId id, const io::Frame& frame) {
   on_input_(controller::ClientRequest{id, number, std::move(*request)});
 }
 
-void Clients::answer(const controller::Reply& reply) {
+void Clients::answer(controller::Reply reply) {
   const auto found = connections_.find(reply.connection);
   if (found == connections_.end()) return;
   if (auto& open = open_requests_[reply.connection]; open > 0 && open-- == max_open_requests) found->second->pause_reading(false);

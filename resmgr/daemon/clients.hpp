@@ -21,7 +21,7 @@ class Clients {
   Clients(io::Loop& loop, OnInput on_input, TakeSnapshot take_snapshot);
   /// Errors: another daemon listens there, or the folder is not usable.
   Status listen(const std::string& path);
-  void answer(const controller::Reply& reply);
+  void answer(controller::Reply reply);
   /// A fresh snapshot to each of them; to one that has not read the last yet, when it has.
   void push(const std::vector<controller::ConnectionId>& to);
   /// Who looks over an address that goes can only hear it before. Those who subscribed for that get a snapshot, and

@@ -190,7 +190,7 @@ void Daemon::perform(controller::Output& output) {
     for (const auto& claim : output.claims) claims_->announce_claim(claim);
   if (output.alert_programs) alerts_.set_agents(std::move(*output.alert_programs));
   alerts_.run(std::move(output.alerts));
-  for (const auto& reply : output.replies) clients_.answer(reply);
+  for (auto& reply : output.replies) clients_.answer(std::move(reply));
   clients_.push(output.pushes);
   if (output.unmanaged && runner_) runner_->set_unmanaged(*output.unmanaged);
   if (output.unmanaged && leases_) leases_->set_unmanaged(std::move(*output.unmanaged));
@@ -304,10 +304,10 @@ void Daemon::remember(const controller::ActiveChanges& changes) {
   if (auto saved = actives_.save(node_name_, changes); !saved) log::write(Level::error, saved.error().reason);
   if (!is_merge_scheduled && actives_.needs_merge()) merge_timer_.after(merge_delay, [this] { merge_actives(); });
   if (!leases_) return;
-  auto resources = actives_.resources();
+  const auto& resources = actives_.resources();
   lease_backup_->set_resources(resources);
   route_watch_->set_resources(resources);
-  leases_->set_resources(std::move(resources));
+  leases_->set_resources(resources);
 }
 
 void Daemon::finish() {

@@ -37,6 +37,12 @@ void EventLogWriter::record_configuration(std::string cib, WallTime at, bool is_
 void EventLogWriter::add(const events::Entry& entry) {
   const auto size = events::append_entry(path_, entry);
   if (size < next_trim_size_) return;
+  // A rewrite holds two copies of the file, and the allocator keeps that memory. It runs only if it can remove entries.
+  const auto expired = events::read_range(path_, 1, 0, entry.at.seconds - events::kept_seconds);
+  if (size <= events::max_log_size && expired && expired->text.empty()) {
+    next_trim_size_ = size + trim_size_step;
+    return;
+  }
   (void)events::rewrite(path_, 0, [&](const std::string& text) {
     auto kept = std::string(events::apply_retention(text, entry.at));
     next_trim_size_ = std::max(kept.size() + trim_size_step, first_trim_size);

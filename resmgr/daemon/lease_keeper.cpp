@@ -99,20 +99,33 @@ struct LeaseKeeper::Impl : std::enable_shared_from_this<LeaseKeeper::Impl> {
   void round() {
     last_round = loop.now();
     timer.set(last_round + options.period * 5 / 4);
-    for (std::size_t first = 0; first < resources.size(); first += held_together) {
-      look_after(first, std::min(first + held_together, resources.size()));
+    const auto names = possibly_leased();
+    for (std::size_t first = 0; first < names.size(); first += held_together) {
+      look_after(names, first, std::min(first + held_together, names.size()));
     }
+  }
+
+  /// With many resources, one listing of the directory is much cheaper than a failed open for each of them.
+  [[nodiscard]] std::vector<std::string> possibly_leased() const {
+    if (resources.size() <= held_together) return resources;
+    auto listed = net::leased_resources(options.record_folder);
+    std::ranges::sort(listed);
+    auto names = resources;
+    // A listing can miss a record that is being replaced, so a known lease is always included.
+    std::erase_if(names,
+                  [&](const auto& name) { return !seen.contains(name) && !std::ranges::binary_search(listed, name); });
+    return names;
   }
 
   using Held = std::vector<std::pair<std::string, net::HeldLease>>;
 
   /// Held from before the look until after the renewal: a stop in between waits, so nothing that it removes comes back.
-  void look_after(std::size_t first, std::size_t end) {
+  void look_after(const std::vector<std::string>& names, std::size_t first, std::size_t end) {
     Held held;
     for (auto i = first; i < end; ++i) {
-      if (auto lease = net::try_hold_lease(options.record_folder, resources[i])) {
-        seen.insert_or_assign(resources[i], lease->record());
-        held.emplace_back(resources[i], std::move(*lease));
+      if (auto lease = net::try_hold_lease(options.record_folder, names[i])) {
+        seen.insert_or_assign(names[i], lease->record());
+        held.emplace_back(names[i], std::move(*lease));
       }
     }
     if (held.empty()) return;

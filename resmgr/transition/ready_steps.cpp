@@ -1,5 +1,8 @@
 // Keeps the steps whose inputs are done in queues, and fires them in the order of the plan.
 // A result updates only the dependents of its step, so its cost does not depend on the size of the plan.
+#include <algorithm>
+#include <unordered_map>
+
 #include "resmgr/transition/engine.hpp"
 
 namespace relevo::transition {
@@ -76,9 +79,10 @@ void Engine::fire_ready(Instant now, std::vector<Firing>& fired) {
   if (ready_.empty()) return;
   // Stops are quicker than starts. Without a limit, most resources of a large move would be down at the same time.
   // A node may have half as many starts coming as it can run at once, so that it never waits for a stop.
-  auto ahead = work_ahead();
+  const bool has_moves = std::ranges::any_of(ready_, [](const auto& queue) { return !queue.first.second.empty(); });
+  auto ahead = has_moves ? work_ahead() : std::map<std::string, std::size_t>();
   const auto enough = limits_.node_limit + (limits_.node_limit / 2);
-  std::map<std::string_view, std::size_t> running;
+  std::unordered_map<std::string_view, std::size_t> running;
   for (const auto& [serial, flight] : flights_) ++running[flight.firing.action.node];
 
   std::set<std::size_t> heads;  // the next step of each queue that is not blocked

@@ -33,6 +33,12 @@ constexpr Duration found_again_within = std::chrono::seconds(1);
 
 constexpr Duration retry_refused_after = std::chrono::seconds(5);
 
+Duration batching_time_for(std::size_t resources) {
+  constexpr std::size_t large_cluster = 200;
+  constexpr auto per_resource = std::chrono::microseconds(75);
+  return resources < large_cluster ? Duration::zero() : Duration(per_resource * static_cast<std::int64_t>(resources));
+}
+
 /// Returns the starts and promotions that the DC will execute.
 std::vector<Activation> activations_of(const planner::Plan& plan) {
   std::vector<Activation> all;
@@ -94,7 +100,7 @@ void Leader::reset(const Replica& replica, bool newcomer, Instant now) {
   engine_.clear();
   repeated_.clear();
   unordered_.clear();
-  dirty_ = true;
+  dirty_ = membership_changed_ = true;
   idle_told_.reset();
   // Who joins knows nothing of when the others were lost: it waits anew.
   if (newcomer) absent_.clear(), arrived_ = now;
@@ -117,7 +123,7 @@ void Leader::reset(const Replica& replica, bool newcomer, Instant now) {
 }
 
 void Leader::on_departure(const Replica& replica, NodeId node, Standing standing, Instant now) {
-  dirty_ = true;
+  dirty_ = membership_changed_ = true;
   // No result of it can come any more: what it was doing has ended with it, and is no failure of the resource.
   engine_.on_node_lost(replica.name_of(node));
   if (standing == Standing::left) {
@@ -156,11 +162,20 @@ void Leader::on_pause(const Replica& replica, Instant last_step, Instant now) {
   }
 }
 
-Duration Leader::batching_time() const {
-  constexpr std::size_t large_cluster = 200;
-  constexpr auto per_resource = std::chrono::microseconds(75);
-  if (planned_resources_ < large_cluster) return Duration::zero();
-  return per_resource * static_cast<std::int64_t>(planned_resources_);
+Duration Leader::batching_time() const { return batching_time_for(planned_resources_); }
+
+bool Leader::collects_membership_change(const Replica& replica, Instant now) {
+  // A lost node causes several inputs, and a sync is a long step already. One plan in a step of its own follows them.
+  // A further change does not extend the wait.
+  if (std::exchange(membership_changed_, false) && !membership_due_) {
+    // A new DC has made no plan yet.
+    const auto configured = replica.cib().section("resources").children();
+    const auto count = static_cast<std::size_t>(std::distance(configured.begin(), configured.end()));
+    membership_due_ = now + batching_time_for(std::max(planned_resources_, count));
+  }
+  // A partition without quorum must stop its resources before the guard time ends, so it never waits.
+  if (membership_due_ && (now >= *membership_due_ || !replica.may_act())) membership_due_.reset();
+  return membership_due_.has_value();
 }
 
 void Leader::on_configuration_change(Instant now) {
@@ -191,7 +206,7 @@ void Leader::on_limit_violation(const OpRequest& request, Instant now) {
   refused_[request.operation.resource] = now + retry_refused_after;
 }
 
-void Leader::on_result(const OpResult& message, bool unexpected, Instant) {
+void Leader::on_result(const OpResult& message, bool unexpected, Instant now) {
   const auto& result = message.result;
   const auto& op = result.operation;
   const bool executed = result.status != model::OpStatus::cancelled;
@@ -200,9 +215,19 @@ void Leader::on_result(const OpResult& message, bool unexpected, Instant) {
                            ? transition::Verdict::foreign
                            : engine_.on_result(op.resource, message.node, op.task, op.interval, result.rc, executed,
                                                op.transition_key);
-  if (unexpected || verdict != transition::Verdict::expected) dirty_ = true;
+  if (unexpected || verdict != transition::Verdict::expected) on_unplanned_result(now);
   if (is_failure(result)) repeated_.on_failure(op.resource);
   if (executor::ends_recurring(op.task)) drop_recurring(op.resource, message.node);
+}
+
+void Leader::on_unplanned_result(Instant now) {
+  // A node that returns reports a probe for each resource that it had, and one fault can make many monitors fail.
+  // A plan for each result would keep the main loop of a large cluster busy, so only the first one is planned at once.
+  constexpr int series_factor = 4;
+  if (now < std::exchange(result_series_end_, now + series_factor * batching_time()))
+    on_configuration_change(now);
+  else
+    dirty_ = true;
 }
 
 bool Leader::is_unordered(const executor::Operation& operation, const std::string& node) const {
@@ -295,7 +320,7 @@ Leader::Duties Leader::perform(const Replica& replica, Instant now, WallTime wal
   const bool finished = fired_ && engine_.state() != transition::State::running;
   // A plan for a lost node stops whatever depends on its resources, so none is made while that node may still return.
   // Nor is one made from a CIB that lacks requests under way: it could promote a second instance.
-  const bool is_waiting = !suspects(replica, now).empty();
+  const bool is_waiting = collects_membership_change(replica, now) || !suspects(replica, now).empty();
   if (changes_due_ && now >= *changes_due_) {
     dirty_ = true;
     changes_due_.reset();
@@ -436,6 +461,7 @@ std::optional<Instant> Leader::next_deadline() const {
   earlier(recheck_);
   earlier(later_);
   earlier(changes_due_);
+  earlier(membership_due_);
   earlier(engine_.next_deadline());
   return next;
 }

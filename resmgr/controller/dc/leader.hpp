@@ -111,12 +111,15 @@ class Leader {
   void replan_after_fence_delays(const planner::Plan& plan, const Delays& delays, Instant now);
   [[nodiscard]] bool may_plan(const Replica& replica) const;
   [[nodiscard]] std::set<std::string> guarded(const Replica& replica, Instant now) const;
+  /// Returns whether a large cluster still collects the inputs of a membership change before it plans.
+  [[nodiscard]] bool collects_membership_change(const Replica& replica, Instant now);
   void set_timers(const Replica& replica, Instant now);
   void declare_lost(const Replica& replica, Instant now, Duties& duties);
   void expire(Instant now, WallTime wall, Duties& duties);
   void plan(const Replica& replica, Instant now, WallTime wall, Duties& duties);
   /// Returns whether the same operation on that node has been requested, and the request has not been ordered yet.
   [[nodiscard]] bool is_unordered(const executor::Operation& operation, const std::string& node) const;
+  void on_unplanned_result(Instant now);
   void drop_recurring(const std::string& resource, const std::string& node);
   void fire(const Replica& replica, Instant now, WallTime wall, Duties& duties);
   void tell_idle(const Replica& replica, bool acting, Duties& duties);
@@ -141,6 +144,9 @@ class Leader {
   std::optional<Instant> later_;    ///< a change that can wait is planned for
   std::optional<Instant> changes_due_;  ///< the collected configuration changes are planned for
   std::size_t planned_resources_ = 0;   ///< the size of the last plan
+  bool membership_changed_ = false;        ///< since the last call of perform()
+  std::optional<Instant> membership_due_;  ///< the collected membership changes are planned for
+  Instant result_series_end_;              ///< until then, unplanned results are collected like configuration changes
   std::optional<std::uint64_t> idle_told_;
   std::set<UserMessage> told_;  ///< what the last plan said
 };

@@ -35,6 +35,7 @@ void Replica::set_cib(cib::Document cib) {
 }
 
 void Replica::read_properties() {
+  exemptions_.reset();
   has_watchdog_ = cib::bool_option(cib_, "have-watchdog");
   no_quorum_policy_ = cib::text_option(cib_, "no-quorum-policy");
   fencing_enabled_ = cib::bool_option(cib_, "stonith-enabled");
@@ -219,11 +220,22 @@ bool Replica::policy_stops_resources() const {
   return no_quorum_policy_ != "ignore" && no_quorum_policy_ != "freeze";
 }
 
-std::set<std::string> Replica::exempt_resources() const {
+const Replica::Exemptions& Replica::exemptions() const {
+  // read_properties() clears the cache after a change or a sync. The epoch covers the nodes that ensure_nodes() adds.
+  const auto epoch = cib_.version().epoch;
+  const bool two_node = has_no_tie_breaker(quorum_);
+  if (!exemptions_ || exemptions_->epoch != epoch || exemptions_->two_node != two_node)
+    exemptions_ = Exemptions{epoch, two_node, cib::are_all_exempt_from_quorum(cib_, two_node),
+                             cib::resources_exempt_from_quorum(cib_, two_node)};
+  return *exemptions_;
+}
+
+const std::set<std::string>& Replica::exempt_resources() const {
+  static const std::set<std::string> none;
   // Earlier releases know no exemptions, and all replicas must accept the same starts. While the vote of a
   // quorum device is in doubt, nothing is planned and nothing stops.
-  if (quorum_.quorate || quorum_.in_doubt || level() < safe_fencing_level) return {};
-  return cib::resources_exempt_from_quorum(cib_, has_no_tie_breaker(quorum_));
+  if (quorum_.quorate || quorum_.in_doubt || level() < safe_fencing_level) return none;
+  return exemptions().resources;
 }
 
 bool Replica::runs_exempt_resources() const { return policy_stops_resources() && !exempt_resources().empty(); }
@@ -236,8 +248,7 @@ bool Replica::may_start_without_quorum(const std::string& resource) const {
 
 Duration Replica::guard_time() const {
   // The guard time lets a node that is only cut off stop its resources. There is no point if it stops none.
-  const bool stops_nothing = ignores_quorum() || (level() >= safe_fencing_level &&
-                                                  cib::are_all_exempt_from_quorum(cib_, has_no_tie_breaker(quorum_)));
+  const bool stops_nothing = ignores_quorum() || (level() >= safe_fencing_level && exemptions().covers_all);
   return stops_nothing ? Duration::zero() : option("relevo-guard-time");
 }
 

@@ -203,7 +203,15 @@ class Replica {
   [[nodiscard]] bool is_majority() const;
   [[nodiscard]] bool policy_stops_resources() const;
   /// The resources that may run although this partition has no quorum. Empty while it has quorum.
-  [[nodiscard]] std::set<std::string> exempt_resources() const;
+  [[nodiscard]] const std::set<std::string>& exempt_resources() const;
+  /// The resources that need no quorum. Every step asks for them while a node is absent, so they are cached.
+  struct Exemptions {
+    std::uint64_t epoch = 0;
+    bool two_node = false;
+    bool covers_all = false;
+    std::set<std::string> resources;
+  };
+  [[nodiscard]] const Exemptions& exemptions() const;
   [[nodiscard]] bool may_start_without_quorum(const std::string& resource) const;
   /// One of two nodes, which acts by the vote of a quorum device, with fencing on.
   [[nodiscard]] bool is_alone_with_arbiter() const;
@@ -240,6 +248,7 @@ class Replica {
 
   cib::Document cib_;
   mutable HistoryIndex history_index_;
+  mutable std::optional<Exemptions> exemptions_;
   // These properties are read from the CIB once, because every step asks for them.
   bool fencing_enabled_ = true, has_watchdog_ = false;
   std::string no_quorum_policy_ = "stop";

@@ -190,7 +190,9 @@ std::string legacy_text(const UserMessage& message) {
       text += (i > 1 ? arguments.front().text() : "") + legacy_text(arguments[i]);
     return text;
   }
-  const auto* wording = std::ranges::find_if(wordings, [&](const Wording& one) { return message.is(one.id); });
+  const auto code = message.code();
+  if (code.empty()) return message.text();
+  const auto* wording = std::ranges::find_if(wordings, [code](const Wording& one) { return code == one.id.name; });
   if (wording == std::end(wordings)) return message.text();
   auto rest = wording->pattern;
   for (const auto& argument : arguments) {

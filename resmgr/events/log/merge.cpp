@@ -23,8 +23,8 @@
 namespace relevo::events {
 namespace {
 
-constexpr std::size_t max_log_size = 20U << 20, trimmed_log_size = 15U << 20, min_kept_size = 4U << 20;
-constexpr std::int64_t kept_seconds = std::int64_t{30} * 24 * 3600, hour_seconds = 3600, match_seconds = 60;
+constexpr std::size_t trimmed_log_size = 15U << 20, min_kept_size = 4U << 20;
+constexpr std::int64_t hour_seconds = 3600, match_seconds = 60;
 
 std::size_t next_line(std::string_view text, std::size_t from) {
   const auto end = text.find('\n', from);

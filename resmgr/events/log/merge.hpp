@@ -35,6 +35,10 @@ struct LogDelta {
 /// If only one copy of an entry has codes, the merged line has them.
 [[nodiscard]] std::string merge(std::string_view own, std::string_view theirs);
 
+/// apply_retention() removes no entry from a history that is within this size and this age.
+inline constexpr std::size_t max_log_size = 20U << 20;
+inline constexpr std::int64_t kept_seconds = std::int64_t{30} * 24 * 3600;
+
 /// Applies the retention limits and returns the part to keep. A history above 20 MiB is cut to 15 MiB. Entries older
 /// than 30 days are removed, except that the last 4 MiB are always kept.
 [[nodiscard]] std::string_view apply_retention(std::string_view text, WallTime now);

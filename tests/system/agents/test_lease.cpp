@@ -78,7 +78,10 @@ TEST_CASE("lease: the keeper holds the address while it is allowed to, and lets 
   resmgr::LeaseKeeper keeper(loop, {state.path(), 100ms});
   int lost = 0;
   keeper.on_lost([&](const std::string&, const UserMessage&) { ++lost; });
-  keeper.set_resources({"other", "vip"});
+  // With many resources, the keeper finds the leases in a listing of the directory.
+  std::vector<std::string> resources{"vip"};
+  for (int others = GENERATE(1, 100); others > 0; --others) resources.push_back("other" + std::to_string(others));
+  keeper.set_resources(resources);
   CHECK(run_agent(agent, "start", state, {{"ip", "10.9.0.100"}}, with_lease).exit_code == 0);
   keeper.allow(true);
   run_for(loop, 2500ms);

@@ -10,6 +10,7 @@
 #include "resmgr/cib/configuration_only.hpp"
 #include "resmgr/cib/patch.hpp"
 #include "resmgr/client/differences.hpp"
+#include "resmgr/client/protocol.hpp"
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/daemon/actives_journal.hpp"
 #include "resmgr/daemon/event_log_queue.hpp"
@@ -138,6 +139,55 @@ TEST_CASE("a large cluster acknowledges a change before it plans, and sends no a
   CHECK_FALSE(node.commands.empty());
 }
 
+TEST_CASE("a large cluster plans at once for the first of many failures, and once for the others") {
+  auto node = probing_many_resources();
+  const auto probes = std::exchange(node.commands, {});
+  const auto fail_probe = [&](std::size_t i) { node.feed(done(std::get<Execute>(probes.at(i)).operation, 1)); };
+  fail_probe(0);
+  CHECK_FALSE(std::exchange(node.commands, {}).empty());
+  for (std::size_t i = 1; i < 4; ++i) fail_probe(i);
+  CHECK(node.commands.empty());
+  node.pass(std::chrono::milliseconds(20));
+  CHECK(node.commands.size() == 3);
+}
+
+TEST_CASE("a large cluster plans in a step of its own after a sync") {
+  auto node = probing_many_resources();
+  node.commands.clear();
+  node.view();
+  REQUIRE(node.core.is_synced());
+  CHECK_FALSE(node.feed(Tick{}).planned);
+  CHECK(node.commands.empty());
+  node.now += std::chrono::milliseconds(15);
+  CHECK(node.core.next_deadline() == node.now);
+  CHECK(node.feed(Tick{}).planned);
+}
+
+TEST_CASE("a large history is trimmed only if it has expired entries") {
+  const ScratchDirectory directory;
+  const auto path = directory.path + "/history";
+  resmgr::EventLogWriter writer(path);
+  const auto write_megabytes = [&](int count, std::int64_t day) {
+    for (int i = 0; i < 10 * count; ++i)
+      writer.add(events::event_entry({1700000000 + day * 86400}, {verbatim(std::string(100'000, 'x'))}));
+    return events::decode(io::read_file(path).value()).size();
+  };
+  CHECK(write_megabytes(5, 0) == 50);
+  CHECK(write_megabytes(1, 29) == 60);
+  CHECK(write_megabytes(1, 31) < 50);
+}
+
+TEST_CASE("write_json gives the same text as the JSON library, also for invalid UTF-8") {
+  Rng rng(5);
+  constexpr std::string_view bytes = "a \"\\\n\t\x01\x7f\x80\x9f\xa9\xc3\xe2\xf0\xff";
+  for (int round = 0; round < 5000; ++round) {
+    std::string text(rng.below(12), ' ');
+    for (char& byte : text) byte = bytes[rng.below(bytes.size())];
+    const nlohmann::json value{{text, {{"cib", text}}}, {"list", {1, text}}, {"empty", nlohmann::json::object()}};
+    REQUIRE(resmgr::write_json(value) == value.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
+  }
+}
+
 TEST_CASE("every change of the active resources can be read back at once") {
   const ScratchDirectory directory;
   const auto path = directory.path + "/executor-state", journal_path = resmgr::actives_journal_path(path);
@@ -149,7 +199,7 @@ TEST_CASE("every change of the active resources can be read back at once") {
     if (round % 100 == 0) REQUIRE(journal.merge());
     REQUIRE(saved_resources(path) == journal.resources());
   }
-  const auto before = journal.resources();
+  const std::vector before(journal.resources().begin(), journal.resources().end());
   REQUIRE(journal.save("n1", {{"last", running("last")}}));
   SECTION("an incomplete last record is ignored") {
     std::filesystem::resize_file(journal_path, std::filesystem::file_size(journal_path) - 1);
@@ -199,6 +249,7 @@ TEST_CASE("a subscriber rebuilds each CIB from the differences") {
   }
   CHECK(resmgr::cib_changes("a\nb\nc\nd\n", "a\nb\nx\nd\n").dump() == R"([[0,4],"x\n",[6,2]])");
   CHECK_FALSE(resmgr::snapshot_from_event({{"cib_changes", resmgr::cib_changes("long\n", "long\n")}}, "a").has_value());
+  CHECK_FALSE(resmgr::snapshot_from_event({{"cib_changes", nullptr}}, "a").has_value());
 }
 
 }  // namespace relevo::controller::testing
