@@ -16,7 +16,7 @@ from labkit import RELEVO, Lab, undisturbed
 AGENTS = os.path.join(os.path.dirname(os.path.abspath(__file__)), "agents")
 DATABASE = "db"  # the primitive of the promotable clone
 LOGS = ("membershipd", "resmgrd", "supervisor")
-BAD_LOG_LINE = re.compile(r"\bbug\b|assert|terminate called|Sanitizer|signal (4|6|7|8|11)\b|the status on this node differs")
+BAD_LOG_LINE = re.compile(r"\bbug\b|assert|terminate called|Sanitizer|signal (4|6|7|8|11)\b|state differs between this node")
 
 
 class TraceEntry(NamedTuple):

@@ -40,7 +40,8 @@ TEST_CASE("verify: options, operations, rules and nodes that make no sense are n
   CHECK(notes_of(sample::primitive, "", "maintenance-mode", "perhaps").size() == 1);
   CHECK(notes_of(sample::primitive, "", "dc-deadtime", "soon").size() == 1);
   CHECK(notes_of(sample::primitive, "<rsc_location id=\"l\" rsc=\"VIP\" node=\"n9\" score=\"1\"/>") ==
-        std::vector<std::string>{"/cib/configuration/constraints/rsc_location[@id='l']: there is no node 'n9'"});
+        std::vector<std::string>{"/cib/configuration/constraints/rsc_location[@id='l']: there is no node 'n9' in the cluster. "
+                                 "Correct or remove this location constraint"});
   CHECK(notes_of("<primitive id=\"VIP\" class=\"lsb\" type=\"x\"><operations><op id=\"a\" name=\"monitor\" interval=\"60s\"/>"
                  "<op id=\"b\" name=\"monitor\" interval=\"1min\"/><op id=\"c\" name=\"start\" interval=\"0\" timeout=\"long\"/></operations></primitive>")
             .size() == 2);

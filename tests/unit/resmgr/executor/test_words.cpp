@@ -38,5 +38,5 @@ TEST_CASE("agent output: excess lines are dropped, and their number is logged", 
   for (int i = 0; i < 1000; ++i) flood += "line\n";
   const auto notes = words.filter("web", "start", false, flood);
   REQUIRE(notes.size() == 41);
-  CHECK(notes.back().message.text() == "web (start): 960 more lines of output were not logged");
+  CHECK(notes.back().message.text() == "web (start): 960 more lines of agent output were not logged");
 }
