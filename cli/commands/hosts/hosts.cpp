@@ -152,7 +152,7 @@ int auth(const Args& args) {
                   "  pcs host auth node1 addr=192.168.1.11 node2 addr=192.168.1.12");
   options.value("-u", "NAME", "Log in as this user (default: prompt for the name)", user);
   options.value("-p", "PASSWORD", "Log in with this password (default: prompt for it)", password);
-  options.value("--fingerprint", "KEY", "Require this key fingerprint from the remote relevo-hostd", expected);
+  options.value("--fingerprint", "KEY", "Require the relevo-hostd host key to have this fingerprint", expected);
   options.value("--root", "DIR", "Use DIR instead of / as the root directory", prefix);
   Args words;
   if (const auto ended = options.parse_or_end(args, words)) return *ended;

@@ -63,7 +63,7 @@ CommandTable commands() {
       {"config", "Show the quorum options in the configuration file of this node", config},
       {"update", "Change the quorum options", update},
       {"expected-votes", "Set the number of expected votes in the running cluster", expected_votes},
-      {"unblock", "Stop waiting for nodes that have not joined since the cluster started", unblock},
+      {"unblock", "Cancel wait_for_all, so that the cluster can gain quorum before all nodes have joined", unblock},
       {"device", "Add or remove the quorum device (arbiter), or show its status", device},
   };
 }
