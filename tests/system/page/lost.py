@@ -38,7 +38,7 @@ def fences_what_hangs(lab, browser):
     browser.wait("a way to fence it", f"document.querySelector(`{head} [aria-label^='Fence']`)")
     reading.picture(browser, "fence")
     browser.click(f"{head} [aria-label^='Fence']")
-    confirm(browser, "nodo3", "will be powered off immediately")
+    confirm(browser, "nodo3", "will be reset or powered off immediately")
     browser.run("location.hash = '#/timeline'")
     browser.wait_text("nodo3 was fenced", ".timeline")
     browser.wait_text("hacluster (web UI)", ".timeline")

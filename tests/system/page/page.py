@@ -158,7 +158,7 @@ def counts_failures(lab, browser):
         for node in lab.nodes():
             lab.sh(node, "rm", "-f", "/run/shaky")
         browser.wait(f"the failures {numbers}", f"""/^{numbers}$/.test([...document.querySelector('.timeline').innerText
-          .matchAll(/shaky on \\S+ failed: .* \\(failure (\\d) of 3\\)/g)].map((one) => one[1]).join(' '))""")
+          .matchAll(/shaky on \\S+ failed: .* \\(failure (\\d), migration-threshold 3\\)/g)].map((one) => one[1]).join(' '))""")
     expect(True, "each failure says which one it is, and how many make the resource leave")
     lab.sh("nodo1", "pcs", "resource", "delete", "shaky")
 
