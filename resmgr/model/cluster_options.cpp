@@ -85,7 +85,7 @@ const std::vector<ClusterOption>& cluster_options() {
        "The maximum number of actions that can run in parallel across the cluster. 0 means no fixed limit."},
       {"cancel-removed-actions", boolean, "true", "", "", "stop-orphan-actions"},
       {"cluster-delay", duration, "60s", "",
-       "How long the cluster waits after an action's timeout before it considers the result lost."},
+       "How long the cluster waits after an action's timeout for the node to report the result."},
       without_effect(
           {"cluster-ipc-limit", integer, "500", "", "Accepted for compatibility with Pacemaker. It has no effect."}),
       {"cluster-name", text, "", "", "The cluster name shown in status output."},
@@ -173,8 +173,8 @@ const std::vector<ClusterOption>& cluster_options() {
        "How long a fencing action may take, unless the device sets its own timeout."},
       {"stonith-watchdog-timeout", duration, "0", "",
        "The minimum time that the cluster waits for a lost node to be reset by its watchdog. If this property is "
-       "unset or negative, Relevo calculates the time. Setting it to 0 differs from leaving it unset: the cluster "
-       "then recovers a lost node's resources only after a fence device or an administrator confirms the fencing."},
+       "unset or negative, Relevo calculates the time. If you explicitly set it to 0, the watchdog alone does "
+       "not count as fencing, so the cluster needs an SBD disk or a fence device."},
       {"stop-all-resources", boolean, "false", "", "If true, the cluster stops all resources."},
       {"stop-orphan-actions", boolean, "true", "",
        "Whether the cluster cancels recurring operations that you delete from the configuration."},
