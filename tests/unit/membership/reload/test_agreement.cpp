@@ -84,7 +84,7 @@ TEST_CASE("agreement: who does not answer in time is named, and nobody changes",
   REQUIRE(gave_up.size() == 1);
   const auto events = p.deliver(NodeId(1), gave_up[0]);
   REQUIRE(events.size() == 1);
-  CHECK_THAT(std::get<Aborted>(events[0]).words.text(), Catch::Contains("from node 2"));
+  CHECK_THAT(std::get<Aborted>(events[0]).words.text(), Catch::Contains("from these nodes: 2"));
   CHECK(p.two.checked(id, {}).sends.empty());
 }
 
