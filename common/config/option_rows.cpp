@@ -161,7 +161,8 @@ void quorum_sections(std::vector<OptionRow>& table) {
   Rows device("quorum.device");
   device.choice("model", "net", msg::config::why_only_net_model());
   device.number("votes", 0, 65'535);
-  device.milliseconds("timeout sync_timeout", 100, longest_ms);
+  device.milliseconds("timeout", 100, longest_ms);
+  device.accept("sync_timeout", Kind::milliseconds, msg::config::why_setting_not_needed(), 100, longest_ms);
   device.choice("master_wins", "0|no|off", msg::config::why_no_master_wins());
   device.move_to(table);
 

@@ -117,6 +117,7 @@ TEST_CASE("options: the device section is read, defaults included", "[config]") 
   CHECK(d.votes == 3);
   CHECK(d.timeout == 10s);
   CHECK(d.sync_timeout == 60s);
+  CHECK_THAT(config->notes.at(0).message.text(), Catch::Contains("sync_timeout"));
   const auto plain = parse("", 2, 1, quorum(device));
   REQUIRE(plain);
   CHECK(plain->quorum.device.algorithm == "ffsplit");
