@@ -16,6 +16,7 @@
 #include "cli/support/output.hpp"
 #include "cli/support/pacemaker_exit.hpp"
 #include "cli/support/tool_output.hpp"
+#include "common/message/codes/compat.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
 #include "common/message/codes/tool_option.hpp"
 
@@ -118,11 +119,8 @@ int run_agent(const tool::Arguments& arguments, AgentAction action) {
                                     .agent = *agent});
 }
 
-int refuse_fail(const tool::Arguments& arguments) {
-  for (const std::string option : {"resource", "node"})
-    if (!arguments.has(option))
-      return report_usage_error("crm_resource", msg::tool_option::requires_option("--fail", "--" + option));
-  return report("crm_resource", {msg::pacemaker_tool::fail_unsupported(), ErrorKind::unsupported});
+int refuse_list_cts(const tool::Arguments& /*arguments*/) {
+  return report_usage_error("crm_resource", msg::compat::list_cts_unsupported());
 }
 
 /// Opens the CIB, validates --resource and --node, and runs a command of crm_resource.hpp. Returns the exit code.
@@ -134,6 +132,13 @@ int with_cib(const tool::Arguments& arguments) {
   if (!node) return resource_admin::report_not_found("Node", arguments.value("node"));
   resource::Call call{*session, arguments, arguments.value("resource"), *node};
   return command(call);
+}
+
+int fail_resource(const tool::Arguments& arguments) {
+  for (const std::string option : {"resource", "node"})
+    if (!arguments.has(option))
+      return report_usage_error("crm_resource", msg::tool_option::requires_option("--fail", "--" + option));
+  return with_cib<resource::mark_failed, Needs::resource>(arguments);
 }
 
 constexpr std::string_view agent_options = "resource class provider agent option timeout force verbose OPERANDS";
@@ -186,7 +191,8 @@ constexpr tool::ToolCommand resource_commands[] = {
     {{"--digests", "Show the hashes of the resource's parameters on the node given by -N"},
      "resource node OPERANDS",
      with_cib<resource::show_digests, Needs::resource>},
-    {{"-F, --fail", "Report that marking a resource as failed is not supported"}, "resource node", refuse_fail},
+    {{"-F, --fail", "Mark the resource as failed on the node given by -N"}, "resource node", fail_resource},
+    {{"-c, --list-cts", "Report that the list for Pacemaker's test suite is not supported"}, "", refuse_list_cts},
     {{"-M, --move", "Move the resource to the node given by -N, or off its current node"},
      "resource node lifetime promoted force",
      [](const tool::Arguments& a) { return resource_admin::move(location_request(a)); }},

@@ -53,6 +53,8 @@ int refresh(Call& call);
 /// Stops the resource by setting its target-role, and then restores the previous target-role.
 /// With --node, a clone or bundle is stopped only on that node, by a temporary ban.
 int restart(Call& call);
+/// Records a failure of a running primitive on one node, and raises its fail count.
+int mark_failed(Call& call);
 
 /// Deletes the resource from the configuration. --resource-type must name its element type.
 int remove(Call& call);
