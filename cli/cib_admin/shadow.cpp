@@ -61,6 +61,9 @@ int create_shadow(const Shadow& shadow, const CreateShadowOptions& options) {
   if (!options.empty) {
     const auto cluster = open_cluster(shadow.root);
     if (!cluster) return pacemaker::report("crm_shadow", cluster.error());
+    // A copy of a file that can only be displayed would lack its unknown elements.
+    if (const auto whole = cib::Document::parse(cluster->snapshot().cib); !whole)
+      return pacemaker::report("crm_shadow", whole.error());
     text = cluster->document().text();
   }
   if (auto made = io::make_directories(path.substr(0, path.rfind('/')), 0750); !made)

@@ -77,6 +77,9 @@ void convert_legacy_forms(pugi::xml_node root) {
     xml::set_attribute(node.node(), "type", "member");
   // The schemas allow this misspelling of `yeardays`, which has no effect in Pacemaker.
   for (const auto& date : configuration.select_nodes(".//*[@yearsdays]")) date.node().remove_attribute("yearsdays");
+  // Pacemaker stores an attribute with an empty name, for example if a script passes an unset variable.
+  for (const auto& nvpair : configuration.select_nodes(".//nvpair[@name='' and not(@id-ref) and not(*)]"))
+    nvpair.parent().remove_child(nvpair.node());
   remove_unknown_status(root.child("status"), type_named("status"));
 }
 

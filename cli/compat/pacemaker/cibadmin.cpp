@@ -15,6 +15,7 @@
 #include "cli/support/tool_output.hpp"
 #include "common/message/codes/cib.hpp"
 #include "common/message/codes/cib_access.hpp"
+#include "common/message/codes/compat.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
 #include "common/message/codes/tool_option.hpp"
 #include "common/message/codes/xml.hpp"
@@ -24,6 +25,7 @@
 #include "resmgr/cib/acl/access_text.hpp"
 #include "resmgr/cib/legacy_forms.hpp"
 #include "resmgr/cib/offline/file_change.hpp"
+#include "resmgr/cib/offline/patch_comments.hpp"
 #include "resmgr/cib/offline/schema_version.hpp"
 #include "resmgr/cib/offline/upgrade.hpp"
 #include "resmgr/cib/patch.hpp"
@@ -66,13 +68,16 @@ bool has_input(const Arguments& arguments) {
 }
 
 /// Parses the XML that comes with the command. Without input, the document is empty. Errors: invalid.
-Result<std::unique_ptr<pugi::xml_document>> read_xml_input(const Arguments& arguments) {
+Result<std::unique_ptr<pugi::xml_document>> read_xml_input(const Arguments& arguments, bool keeps_comments = false) {
   if (!has_input(arguments)) return std::make_unique<pugi::xml_document>();
-  if (arguments.has("xml-text")) return xml::parse(arguments.value("xml-text"));
+  const auto parse = [&](std::string_view text) {
+    return keeps_comments ? cib::offline::parse_with_comments(text) : xml::parse(text);
+  };
+  if (arguments.has("xml-text")) return parse(arguments.value("xml-text"));
   const auto text =
       arguments.has("xml-file") ? session::read_input(arguments.value("xml-file")) : session::read_xml_argument();
   if (!text) return fail(ErrorKind::invalid, text.error().reason);
-  return xml::parse(*text);
+  return parse(*text);
 }
 
 bool is_malformed_xpath(const UserMessage& reason) {
@@ -81,12 +86,30 @@ bool is_malformed_xpath(const UserMessage& reason) {
              msg::xml::xpath_string_unterminated);
 }
 
+/// Evaluates any XPath 1.0 expression. xml::select() limits the syntax to protect the daemon, but a query runs here.
+Result<std::vector<pugi::xml_node>> query_xpath(const cib::Document& document, const std::string& expression) {
+  auto matches = xml::select(document.root().root(), expression == "/" ? "/cib" : expression);
+  if (matches || matches.error().reason.find(msg::xml::xpath_not_allowed).empty()) return matches;
+  try {
+    auto found = document.root().root().select_nodes(expression.c_str());
+    found.sort();
+    std::vector<pugi::xml_node> elements;
+    for (const auto& match : found)
+      if (const auto node = match.node() ? match.node() : match.parent(); node.type() == pugi::node_element)
+        elements.push_back(node);
+    elements.erase(std::unique(elements.begin(), elements.end()), elements.end());
+    return elements;
+  } catch (const pugi::xpath_exception&) {
+    return matches;
+  }
+}
+
 /// Returns the elements that --scope or --xpath selects. Errors: not_found, if there is none.
 Result<std::vector<pugi::xml_node>> select_elements(const cib::Document& document, const Arguments& arguments) {
   const auto target = target_of(arguments);
   if (arguments.has("xpath")) {
-    auto matches = xml::select(document.root().root(), target);
-    // As in Pacemaker, a malformed expression matches nothing. One that only Relevo does not support stays invalid.
+    auto matches = query_xpath(document, target);
+    // As in Pacemaker, a malformed expression matches nothing.
     if (!matches && is_malformed_xpath(matches.error().reason))
       return fail(ErrorKind::not_found, matches.error().reason);
     if (matches && matches->empty()) return fail(ErrorKind::not_found, msg::pacemaker_tool::no_such_object());
@@ -154,9 +177,11 @@ int query(const Arguments& arguments) {
   if (!session) return call_failed("cib_query", session.error());
   if (const auto schema = cib::offline::schema_version(session->document()); !schema && !session->live())
     return call_failed("cib_query", schema.error());
-  if (session->live() || !cib::offline::has_legacy_schema(session->document()))
+  const bool has_schema = xml::attribute_or(session->document().root(), "validate-with") != "none";
+  if (session->live() || (has_schema && !cib::offline::has_legacy_schema(session->document())))
     return write_query(session->document(), arguments);
   // The session has converted old syntax, which would make the output invalid for its own schema.
+  // Without a schema, it has also left out the elements and attributes that it does not know.
   const auto stored = cib::offline::parse_unconverted(session->snapshot().cib);
   if (!stored) return call_failed("cib_query", stored.error());
   if (const auto policy = session::file_policy(session->snapshot().cib))
@@ -204,12 +229,27 @@ int erase(const Arguments& arguments) {
   return change_whole_cib(arguments, cib::Verb::erase, "cib_erase");
 }
 
+/// Makes the positions in the patch count only elements. Returns false if comments make the positions ambiguous.
+bool resolve_comments(const session::Session& session, pugi::xml_node patch) {
+  const bool counts_comments = cib::offline::counts_comments(patch);
+  if (!counts_comments) cib::offline::remove_comments(patch);
+  if (!counts_comments && session.live()) return true;
+  const auto stored = cib::offline::parse_with_comments(session.snapshot().cib);
+  // A query omits the comments of a file, so a patch that was made from a query does not count them.
+  pugi::xml_document copy;
+  const auto converted = counts_comments ? patch : copy.append_copy(patch);
+  cib::offline::convert_to_element_positions(converted,
+                                             stored ? (*stored)->document_element() : session.document().root());
+  return xml::equal(converted, patch);
+}
+
 /// Silent when it is done. What it would delete may be gone.
 int apply_given_patch(const Arguments& arguments) {
-  const auto patch = read_xml_input(arguments);
+  const auto patch = read_xml_input(arguments, /*keeps_comments=*/true);
   if (!patch) return call_failed("cib_apply_diff", patch.error());
   auto session = open_session(arguments);
   if (!session) return call_failed("cib_apply_diff", session.error());
+  const bool is_ambiguous = !resolve_comments(*session, (*patch)->document_element());
   bool is_applicable = true;
   const auto ok = session->update("cibadmin", [&]() -> Result<cib::Edit> {
     auto operations = cib::patch_operations(session->document(), (*patch)->document_element());
@@ -221,6 +261,7 @@ int apply_given_patch(const Arguments& arguments) {
         *operations, [](const cib::Operation& operation) { return operation.target.starts_with("/cib/status"); });
     return cib::Edit{std::move(*operations), is_status ? cib::Guard::none : cib::Guard::rewrites};
   });
+  if (ok && is_ambiguous) print_warning(msg::compat::patch_positions_ambiguous());
   if (is_applicable) return ok ? exit_ok : call_failed("cib_apply_diff", ok.error());
   write_error("Call failed: Application of update diff failed\n" + ok.error().message);
   return !ok.error().reason.find(msg::cib::patch_version_mismatch).empty() ? exit_too_old : exit_error;

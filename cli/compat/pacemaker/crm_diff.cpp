@@ -4,10 +4,9 @@
 #include "cli/session/cib_input.hpp"
 #include "cli/support/pacemaker_exit.hpp"
 #include "cli/support/tool_output.hpp"
-#include "common/io/file.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
-#include "common/xml/parse.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/offline/patch_comments.hpp"
 #include "resmgr/cib/patch.hpp"
 
 namespace relevo::cli::pacemaker {
@@ -24,8 +23,8 @@ Tree read_tree(const tool::Arguments& arguments, const std::string& file_option,
               : file == "-"              ? session::read_xml_argument()
               : file.empty()
                   ? Result<std::string>(fail(ErrorKind::invalid, msg::pacemaker_tool::option_missing(file_option)))
-                  : io::read_file(file);
-  auto tree = text ? xml::parse(*text) : Result<Tree>(pass(text.error()));
+                  : session::read_input(file);
+  auto tree = text ? cib::offline::parse_with_comments(*text) : Result<Tree>(pass(text.error()));
   if (tree) return std::move(*tree);
   write_error(fmt::format("Could not parse the {} XML fragment\n{}", which, tree.error().message));
   return nullptr;
@@ -40,15 +39,22 @@ int compare_or_patch(const tool::Arguments& arguments) {
   const auto other =
       patches ? read_tree(arguments, "patch", "", "second") : read_tree(arguments, "new", "new-string", "second");
   if (!other) return exit_data;
-  const auto from = original->document_element(), to = other->document_element();
+  pugi::xml_document without_comments;
+  const auto from = without_comments.append_copy(original->document_element()), to = other->document_element();
+  cib::offline::remove_comments(from);
   if (patches) {
+    cib::offline::convert_to_element_positions(to, original->document_element());
     if (const auto ok = cib::apply_patch(from, to); !ok) return report("crm_diff", ok.error());
     write_document(xml::print(from));
     return exit_ok;
   }
+  cib::offline::remove_comments(to);
   const auto difference = cib::difference(from, to, !arguments.has("no-version"));
   if (!difference) return report("crm_diff", difference.error());
-  write_document(*difference);
+  pugi::xml_document patch;
+  patch.load_string(difference->c_str());
+  cib::offline::add_comment_deletions(patch.document_element(), original->document_element());
+  write_document(xml::print(patch));
   return difference->empty() ? exit_ok : exit_error;
 }
 

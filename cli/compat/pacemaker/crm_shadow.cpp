@@ -12,6 +12,7 @@
 #include "common/io/program.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
 #include "common/message/codes/tool_option.hpp"
+#include "common/xml/encoding.hpp"
 
 namespace relevo::cli::pacemaker {
 namespace {
@@ -46,8 +47,9 @@ int show_shadow_path(const cib_admin::Shadow& shadow) {
 int show_shadow_content(const cib_admin::Shadow& shadow) {
   const auto text = io::read_file(session::shadow_file(shadow.name));
   if (!text) return report("crm_shadow", text.error());
-  write_text(*text);
-  add_text_element(add_shadow_element(shadow), "content", *text);
+  const auto utf8 = xml::converted_to_utf8(*text).value_or(*text);
+  write_text(utf8);
+  add_text_element(add_shadow_element(shadow), "content", utf8);
   return exit_ok;
 }
 

@@ -6,6 +6,7 @@
 #include "cli/support/pacemaker_exit.hpp"
 #include "cli/support/tool_output.hpp"
 #include "common/io/local_time.hpp"
+#include "common/message/codes/pacemaker_tool.hpp"
 #include "common/message/codes/rules.hpp"
 #include "resmgr/rules/iso8601.hpp"
 
@@ -135,6 +136,10 @@ int iso8601(const std::vector<std::string>& args) {
   const auto parsed = tool::parse(declaration, args);
   if (parsed && parsed->last_of({"now", "date", "period", "duration", "version"}).empty())
     return tool::run(declaration, {"--help"});
+  // The usual status for an unknown format is 1, which here means that the date is not the expected one.
+  if (const auto format = parsed ? parsed->value("output-as", "text") : "text";
+      format != "text" && format != "xml" && format != "none")
+    return report("iso8601", {msg::pacemaker_tool::unknown_output_format(format), ErrorKind::not_found});
   return tool::run(declaration, args);
 }
 

@@ -27,6 +27,7 @@
 #include "common/io/local_time.hpp"
 #include "common/io/program.hpp"
 #include "common/message/codes/pcs.hpp"
+#include "common/xml/encoding.hpp"
 #include "common/xml/parse.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/offline/upgrade.hpp"
@@ -83,6 +84,7 @@ Status get(Arguments arguments) {
 /// Returns the operation that replaces the section `scope`, or the whole CIB if `scope` is empty.
 /// The cluster rejects a whole CIB whose version is older than its own.
 cib::Operation replacement(const std::string& scope, std::string text) {
+  if (auto utf8 = xml::converted_to_utf8(text)) text = std::move(*utf8);
   return {cib::Verb::replace, scope.empty() ? "cib" : scope, std::move(text)};
 }
 

@@ -7,9 +7,11 @@
 #include "common/message/codes/cib_access.hpp"
 #include "common/xml/parse.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/legacy_forms.hpp"
 #include "resmgr/cib/limits.hpp"
 #include "resmgr/cib/offline/schema_version.hpp"
 #include "resmgr/cib/operation.hpp"
+#include "resmgr/cib/schema.hpp"
 #include "resmgr/cib/sections.hpp"
 
 namespace relevo::cib::offline {
@@ -71,6 +73,23 @@ void advance_version(const Document& before, const Document& after) {
   xml::set_attribute(after.root(), "num_updates", "0");
 }
 
+/// Removes the attributes, elements and text that the schema does not have.
+void remove_unknown_syntax(pugi::xml_node element, const ElementType& type) {
+  for (auto attribute = element.first_attribute(); attribute && !type.any_attribute;) {
+    const auto next = attribute.next_attribute();
+    if (type.attribute(attribute.name()) == nullptr) element.remove_attribute(attribute);
+    attribute = next;
+  }
+  for (auto child = element.first_child(); child;) {
+    const auto next = child.next_sibling();
+    if (const auto* rule = type.child(child.name()))
+      remove_unknown_syntax(child, *rule->rules);
+    else
+      element.remove_child(child);
+    child = next;
+  }
+}
+
 }  // namespace
 
 Result<Document> parse_unconverted(std::string_view text) {
@@ -88,11 +107,14 @@ Result<Document> parse_for_display(std::string_view text) {
   if (strict) return strict;
   const auto tree = xml::parse(text);
   const auto root = tree ? (*tree)->child("cib") : pugi::xml_node();
-  if (!root || root.attribute("validate-with")) return strict;
+  if (!root || xml::attribute_or(root, "validate-with", "none") != "none") return strict;
+  const bool has_attribute = !root.attribute("validate-with").empty();
+  convert_legacy_forms(root);
+  if (has_attribute) remove_unknown_syntax(root, type_named("cib"));
   xml::set_attribute(root, "validate-with", "none");
   auto lenient = Document::parse(xml::print(root));
   if (!lenient) return strict;
-  lenient->root().remove_attribute("validate-with");
+  if (!has_attribute) lenient->root().remove_attribute("validate-with");
   return lenient;
 }
 

@@ -16,7 +16,8 @@ namespace relevo::cib::offline {
 /// Parses a CIB without validating it and without converting old syntax. Errors: invalid.
 Result<Document> parse_unconverted(std::string_view text);
 
-/// Parses a CIB for display. As in Pacemaker 2, a CIB that names no schema may have unknown values. Errors: invalid.
+/// Parses a CIB for display. As in Pacemaker 2, a CIB that names no schema may have unknown values.
+/// With validate-with="none", unknown elements and attributes are left out. Errors: invalid.
 Result<Document> parse_for_display(std::string_view text);
 
 /// Checks a CIB file against the schema that it names, or against the current one if it names `none`. Errors: invalid.

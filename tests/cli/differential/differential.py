@@ -22,7 +22,7 @@ from execute import HERE, execute, run_program
 from templates import Case, read_cases
 
 PEERS = ("debian12", "debian13")
-REQUIRED_PERCENT = 95  # the share that matches today; the goal is 97
+REQUIRED_PERCENT = 95.24  # the share that matches today; the goal is 97
 Answers = dict[str, dict[str, list[str]]]  # by case, then by peer
 
 

@@ -23,7 +23,7 @@
 namespace relevo::cli::crm_simulate {
 namespace {
 
-constexpr int exit_usage = 64, exit_data = 65, exit_no_input = 66;
+constexpr int exit_usage = 64, exit_data = 65, exit_no_input = 66, exit_cannot_write = 73;
 
 /// Prints an error and returns `code`.
 int report_error(int code, const UserMessage& what) {
@@ -81,6 +81,16 @@ int profile(const SimulateOptions& options) {
   return 0;
 }
 
+/// Implements --save-output without --simulate. The result is then the input with the injected events.
+int save_injected(simulation::SimulationRequest request) {
+  if (request.save_input.empty() || request.save_input == "-") request.save_input.swap(request.save_output);
+  const int code = simulation::simulate(request);
+  if (code != 0 || request.save_output.empty() || request.save_output == request.save_input) return code;
+  const auto text = session::read_input(request.save_input);
+  const auto written = text ? session::write_output(request.save_output, *text) : Status(pass(text.error()));
+  return written ? 0 : report_error(exit_cannot_write, written.error().reason);
+}
+
 }  // namespace
 
 int crm_simulate(const std::vector<std::string>& args) {
@@ -102,7 +112,7 @@ int crm_simulate(const std::vector<std::string>& args) {
   options->command_line = "crm_simulate " + join(args, " ");
   for (const auto& [letter, subject] : options->events)
     options->injections.push_back({injection_kind(letter), subject});
-  return simulation::simulate(*options);
+  return options->simulate || options->save_output.empty() ? simulation::simulate(*options) : save_injected(*options);
 }
 
 }  // namespace relevo::cli::crm_simulate
