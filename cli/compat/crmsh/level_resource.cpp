@@ -114,8 +114,15 @@ Command parameter_command(ParameterKind kind) {
   });
 }
 
+/// Adds the leading P of ISO 8601 to a duration such as `3D`, which the manual of crmsh uses.
+std::string iso_lifetime(const std::string& word) {
+  const auto unit = word.find_first_not_of("0123456789");
+  return unit > 0 && unit < word.size() && is_one_of(word.substr(unit), {"Y", "W", "D"}) ? "P" + word : word;
+}
+
 bool is_lifetime(const std::string& word) {
-  if (!word.starts_with('P') || word.find_first_not_of("PYMWDTHS0123456789") != std::string::npos) return false;
+  if (!iso_lifetime(word).starts_with('P') || word.find_first_not_of("PYMWDTHS0123456789") != std::string::npos)
+    return false;
   const auto session = session::Session::open({session::selected_file(), ""});
   return session && !edit::find_node(session->document(), word);
 }
@@ -127,7 +134,7 @@ Command move_command(const char* usage, int (*run)(const resource_admin::Locatio
                                             .force = std::erase(rest, "force") > 0 || is_enabled("force")};
     if (rest.size() > 2) return report_error(msg::crm::unexpected_word(rest[2]));
     if (rest.size() == 2 || (rest.size() == 1 && is_lifetime(rest[0]))) {
-      request.lifetime = rest.back();
+      request.lifetime = iso_lifetime(rest.back());
       rest.pop_back();
     }
     if (!rest.empty()) request.node = rest[0];

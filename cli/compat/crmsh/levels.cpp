@@ -59,7 +59,8 @@ const std::map<std::string, CommandTable>& levels() {
 }
 
 const std::map<std::string, std::string>& unsupported_commands() {
-  static const std::map<std::string, std::string> table{{"cibstatus", "relevo simulate"},
+  static const std::map<std::string, std::string> table{{"assist", "crm configure edit"},
+                                                        {"cibstatus", "relevo simulate"},
                                                         {"history", "relevo history"},
                                                         {"report", "relevo cluster report"},
                                                         {"script", "crm configure load"},

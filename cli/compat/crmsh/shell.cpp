@@ -83,6 +83,7 @@ int print_overview() {
 int print_help(const std::string& level, const Words& topic) {
   if (level.empty() && (topic.empty() || is_one_of(topic[0], {"overview", "topics"}))) return print_overview();
   const auto wanted = topic.empty() ? std::nullopt : resolve_name(topic[0], supported_names(level));
+  if (!topic.empty() && !wanted && is_level(topic[0])) return print_help("", topic);
   if (!topic.empty() && !wanted) return unknown_command(level, topic[0]);
   if (level.empty() && is_level(*wanted)) return print_help(*wanted, words_from(topic, 1));
   for (const auto& [name, usage] : usages_in(level))

@@ -66,6 +66,12 @@ void parse_permission(TokenCursor& words, Element permission) {
   }
   if (permission.attribute("attribute") && !permission.attribute("object-type"))
     words.reject(msg::crm::attribute_needs_tag());
+  if (!permission.attribute("reference") || !permission.attribute("object-type")) return;
+  // A permission has only one selector, so crmsh writes two permissions for `tag:TAG ref:ID`.
+  auto by_reference = permission.parent().insert_copy_before(permission, permission);
+  by_reference.remove_attribute("object-type");
+  by_reference.remove_attribute("attribute");
+  permission.remove_attribute("reference");
 }
 
 }  // namespace
