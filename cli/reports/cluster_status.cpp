@@ -5,13 +5,14 @@
 
 #include "cli/support/pacemaker_exit.hpp"
 #include "common/io/local_time.hpp"
+#include "resmgr/cib/offline/file_change.hpp"
 #include "resmgr/status/text.hpp"
 
 namespace relevo::cli::reports {
 
 Result<status::ClusterView> build_status(const resmgr::Snapshot& snapshot, const StatusFilter& filter,
                                          bool announces_safe_mode) {
-  const auto document = cib::Document::parse(snapshot.cib);
+  const auto document = cib::offline::parse_for_display(snapshot.cib);
   if (!document) return pass(document.error());
   if (announces_safe_mode) status::announce_safe_mode(*document);
   auto cluster = status::build(*document, snapshot, io::local_now());
