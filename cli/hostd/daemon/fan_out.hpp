@@ -4,9 +4,11 @@
 // square of the cluster size. Each host passes on what it has learned, so a few partners are enough.
 #pragma once
 
-#include <algorithm>
+#include <sodium.h>
+
 #include <cstddef>
-#include <random>
+#include <cstdint>
+#include <utility>
 #include <vector>
 
 namespace relevo::cli::hostd {
@@ -18,7 +20,8 @@ inline constexpr std::size_t max_fan_out = 4;
 template <class Host>
 [[nodiscard]] std::vector<Host> limit_fan_out(std::vector<Host> hosts) {
   if (hosts.size() <= max_fan_out) return hosts;
-  std::shuffle(hosts.begin(), hosts.end(), std::minstd_rand(std::random_device()()));
+  for (std::size_t i = 0; i < max_fan_out; ++i)
+    std::swap(hosts[i], hosts[i + randombytes_uniform(static_cast<std::uint32_t>(hosts.size() - i))]);
   hosts.resize(max_fan_out);
   return hosts;
 }
