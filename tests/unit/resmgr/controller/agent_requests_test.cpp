@@ -133,7 +133,8 @@ TEST_CASE("A plan that repeats without progress is reported until the cluster is
   const auto warnings = [&] { return cib::notices(cib::Document::parse(node.core.snapshot().cib).value()); };
   const auto write = [](int n) { return AttributeRequest{"n1", "calls", std::to_string(n)}; };
   REQUIRE(notifications_before_promotion(node, write) == 30);
-  CHECK_THAT(node.log, Contains("keeps repeating the same action (notify of db:") && Contains("on n1) without progress"));
+  CHECK_THAT(node.log,
+             Contains("keeps repeating the same action (notify of db:") && Contains("on n1) without progress"));
   REQUIRE(warnings().size() == 1);
   CHECK_THAT(warnings()[0].text(), Contains("keeps repeating the same action (notify of db:"));
   CHECK_THAT(obey(node), Contains("promote db"));

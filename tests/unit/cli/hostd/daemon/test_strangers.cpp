@@ -71,8 +71,8 @@ TEST_CASE("host authentication: no request is sent to a service that is not rele
   });
   REQUIRE(other);
   const auto reply = ask(loop, peers, {"nodo2", "127.0.0.1", (*other)->port(), ""}, "trust", {{"password", "x"}});
-  CHECK(
-      reply.message().starts_with("nodo2 (127.0.0.1) cannot be reached: the program at the other end of the connection is not relevo-hostd"));
+  CHECK(reply.message().starts_with(
+      "nodo2 (127.0.0.1) cannot be reached: the program at the other end of the connection is not relevo-hostd"));
   CHECK(reply.message().find("TCP port") != std::string::npos);
   CHECK_FALSE(has_heard);
 }

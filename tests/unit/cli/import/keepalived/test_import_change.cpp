@@ -415,7 +415,8 @@ TEST_CASE("keepalived: the plan is adjusted to the preflight results of each nod
   CHECK(forbidden_program(imported({{"a", text}}), {{"a", open}}).empty());
   CHECK(forbidden_program(imported({{"a", "global_defs {\nenable_script_security\n}\n" + text}}), {{"a", open}})
             .text()
-            .starts_with("cannot run a script on a: enable_script_security is set (a:2), and users other than root can modify /opt/c."));
+            .starts_with("cannot run a script on a: enable_script_security is set (a:2), and users other than root can "
+                         "modify /opt/c."));
   const auto one_fails =
       apply_preflight_results(imported({{"a", text}, {"b", text}}), {{"a", report}, {"b", {}}}, news);
   REQUIRE(news.size() == 3);

@@ -104,7 +104,8 @@ TEST_CASE("keepalived: a template placeholder or merge conflict marker is an err
 TEST_CASE("keepalived: oversized files, deep nesting, unclosed blocks and CR line endings are errors", "[keepalived]") {
   CHECK(first_error(read(std::string(max_file_size + 1, 'a'))).find("exceeds the size limit of 1 MiB") !=
         std::string::npos);
-  CHECK(first_error(read("a\nb {\nc")) == "dir/main.conf:2 the block that begins here is not closed. Add the missing '}'");
+  CHECK(first_error(read("a\nb {\nc")) ==
+        "dir/main.conf:2 the block that begins here is not closed. Add the missing '}'");
   CHECK(first_error(read("# one comment\ra {\r}\r")).find("CR line endings") != std::string::npos);
   std::string deep;
   for (int i = 0; i < 100'000; ++i) deep += "a{";
