@@ -232,34 +232,38 @@ class Lab:
 
 
 class Ownership:
-    """Records by netlink when each node gained and lost an address."""
+    """Records by netlink when each node gained and lost an address.
+
+    One socket receives the events of all nodes, in the kernel's order. With a reader for each node, a delayed reader would make
+    a quick move look like two owners, or hide a short overlap.
+    """
 
     def __init__(self, lab, address=VIP):
         self.lab, self.address, self.events, self.lock = lab, address, [], threading.Lock()
-        self.watchers = []
+        self.watcher = None
 
     def __enter__(self):
-        for node in self.lab.nodes():
-            watcher = subprocess.Popen(["ip", "-n", f"{self.lab.name}-{node}", "-o", "monitor", "address"],
-                                       stdout=subprocess.PIPE, text=True, bufsize=1)
-            threading.Thread(target=self.read, args=(node, watcher), daemon=True).start()
-            self.watchers.append(watcher)
+        ip = ["ip", "-n", f"{self.lab.name}-net"]  # the namespace of the switch, which has an ID for each host's namespace
+        ids = dict(re.findall(r"(\S+) \(id: (\d+)\)", run(*ip, "netns", "list").stdout))
+        nodes = {ids[f"{self.lab.name}-{node}"]: node for node in self.lab.nodes()}
+        self.watcher = subprocess.Popen([*ip, "-o", "monitor", "address", "all-nsid"], stdout=subprocess.PIPE, text=True, bufsize=1)
+        threading.Thread(target=self.read, args=(nodes,), daemon=True).start()
         time.sleep(0.2)
         with self.lock:
             now = time.monotonic()
             self.events += [(now, node, True) for node in self.lab.owners(self.address)]
         return self
 
-    def read(self, node, watcher):
-        for line in watcher.stdout:
-            if f"inet {self.address}/" in line:
+    def read(self, nodes):
+        for line in self.watcher.stdout:
+            found = re.match(r"\[nsid (\d+)\] *(Deleted)?", line)
+            if found and found[1] in nodes and f"inet {self.address}/" in line:
                 with self.lock:
-                    self.events.append((time.monotonic(), node, not line.startswith("Deleted")))
+                    self.events.append((time.monotonic(), nodes[found[1]], not found[2]))
 
     def __exit__(self, *_):
-        for watcher in self.watchers:
-            watcher.terminate()
-            watcher.wait()
+        self.watcher.terminate()
+        self.watcher.wait()
 
     def longest_overlap(self, since=0.0):
         """Seconds of the longest time with two owners; an overlap that still lasts counts up to now."""

@@ -40,6 +40,8 @@ def test():
         expect('name="batch-limit" value="9"' in lab.sh("nodo1", "cibadmin", "-Q"), "after heal: one CIB, with the majority's change")
         lab.wait_owner("nodo1")
         expect(ownership.longest_overlap() == 0.0, "one address, never on two hosts")
+        lab.sh("nodo3", "sh", "-ec", f"ip addr add {VIP}/32 dev lo; ip addr del {VIP}/32 dev lo")
+        wait_until("the same check detects a planted second owner", lambda: ownership.longest_overlap() > 0.0)
 
 
 main(test)
