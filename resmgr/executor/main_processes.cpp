@@ -64,8 +64,8 @@ bool started_during_operation(const ServiceClues& service, const HostProcess& pr
 bool is_successor(const ServiceClues& service, const HostProcess& process) {
   return std::ranges::any_of(service.exited, [&](const NamedProcess& former) {
     if (process.id.start < former.id.start) return false;
-    // A daemon that an operation has started is no successor. Otherwise the exit of one wrong guess would rank the
-    // other wrong guesses higher.
+    // Exclude processes that started during an agent operation. They may be unrelated to the resource, so the exit
+    // of one of them must not raise the rank of the others.
     if (started_during_operation(service, process)) return false;
     return process.name == former.name || started_during_operation(service, process, late_fork_time);
   });
