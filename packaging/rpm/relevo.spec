@@ -10,7 +10,7 @@ Summary:        High-availability cluster manager
 License:        Apache-2.0
 BuildRequires:  boost-devel >= 1.81, bzip2-devel, cmake >= 3.25, golang-github-evanw-esbuild, expected-devel, fmt-devel >= 9, gcc-c++ >= 12
 BuildRequires:  json-devel >= 3.11, libmnl-devel, libsodium-devel, ncurses-devel, ninja-build, openssl-devel >= 3, pam-devel
-BuildRequires:  audit-libs-devel, pugixml-devel, python3, spdlog-devel, systemd-devel, systemd-rpm-macros
+BuildRequires:  audit-libs-devel, libyaml-devel, pugixml-devel, python3, spdlog-devel, systemd-devel, systemd-rpm-macros
 Requires:       logrotate, systemd
 Recommends:     relevo-hostd
 Suggests:       resource-agents, fence-agents
