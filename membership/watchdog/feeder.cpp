@@ -12,6 +12,13 @@ Feeder::Feeder(const Timing& timing, bool inherited, Instant now)
       latest_expiry_(now + timing.timeout),
       fed_(now) {}
 
+Feeder::Feeder(const Timing& timing, const LastFeed& last, Instant now)
+    : timing_(timing),
+      inherited_(false),
+      earliest_expiry_(last.earliest_expiry),
+      latest_expiry_(last.latest_expiry),
+      fed_(now) {}
+
 bool Feeder::allows(Duration timeout, Instant proof, Instant now) const {
   // `now` is the later time only if a hypervisor has paused the watchdog.
   return std::max(latest_expiry_, now) + timeout <= proof + timing_.proof_lifetime;

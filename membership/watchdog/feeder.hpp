@@ -5,6 +5,7 @@
 #include <optional>
 #include "common/watchdog/timing.hpp"
 #include "membership/watchdog/deadline.hpp"
+#include "membership/watchdog/types.hpp"
 
 namespace relevo::watchdog {
 
@@ -16,6 +17,8 @@ class Feeder {
  public:
   /// The watchdog was last fed at `now`. If it is `inherited` from an earlier process, it was fed at any time before.
   Feeder(const Timing& timing, bool inherited, Instant now);
+  /// Continues after the last feed of an earlier process.
+  Feeder(const Timing& timing, const LastFeed& last, Instant now);
 
   /// Returns the timeout of the feed that is due, if any. A node that holds nothing needs no proof.
   [[nodiscard]] std::optional<std::chrono::seconds> decide(Instant proof, bool holds_nothing, Instant now);
@@ -33,6 +36,7 @@ class Feeder {
   void add_deadlines(Deadline& next) const;
 
   [[nodiscard]] const Timing& timing() const { return timing_; }
+  [[nodiscard]] LastFeed last_feed(Instant proof) const { return {earliest_expiry_, latest_expiry_, proof}; }
   [[nodiscard]] Duration longest_gap() const { return longest_gap_; }
 
  private:

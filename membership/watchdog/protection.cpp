@@ -26,7 +26,14 @@ Protection::Protection(const Options& options, const Voters& voters, PromiseStor
       delays_start_(!options.running) {
   if (!options.running) return;
   armed_ = *options.running;
-  feeder_.emplace(timing_of(armed_.arming.timers, armed_.granted), true, now);
+  const auto timing = timing_of(armed_.arming.timers, armed_.granted);
+  // The host outlives a recorded expiry only if a hypervisor has paused the watchdog. The expiry is then unknown.
+  if (options.last_feed && now < options.last_feed->latest_expiry) {
+    feeder_.emplace(timing, *options.last_feed, now);
+    proof_ = options.last_feed->proof;
+  } else {
+    feeder_.emplace(timing, true, now);
+  }
 }
 
 void Protection::configure(const Settings& settings, Instant now) {
@@ -48,6 +55,7 @@ void Protection::on_armed(const Armed& armed, Instant now, Output& out) {
   const auto timing = timing_of(armed.arming.timers, armed.granted);
   armed_ = armed;
   feeder_.emplace(timing, false, now);
+  out.last_feed = feeder_->last_feed(proof_);
   device_error_ = {};
   require_proof(now);
   out.notes.push_back(
@@ -66,6 +74,7 @@ void Protection::on_fed(const Fed& fed, Instant now, Output& out) {
   if (!fed.error.empty() && device_error_.empty()) out.notes.push_back({Level::error, fed.error});
   device_error_ = fed.error;
   feeder_->on_fed(now);
+  if (fed.error.empty()) out.last_feed = feeder_->last_feed(proof_);
   if (!feeder_->allows_last_feed(proof_, now)) require_proof(now);
 }
 

@@ -80,6 +80,21 @@ std::optional<ArmedRecord> decode_armed_record(BytesView bytes) {
   return record;
 }
 
+Bytes encode(const LastFeed& feed) {
+  Writer out;
+  for (const auto time : {feed.earliest_expiry, feed.latest_expiry, feed.proof})
+    out.i64(time.time_since_epoch().count());
+  return with_checksum(out);
+}
+
+std::optional<LastFeed> decode_last_feed(BytesView bytes) {
+  auto in = checked_fields(bytes);
+  LastFeed feed;
+  for (auto* time : {&feed.earliest_expiry, &feed.latest_expiry, &feed.proof}) *time = Instant(Duration(in.i64()));
+  if (!in.ok()) return std::nullopt;
+  return feed;
+}
+
 Bytes encode(const std::vector<ResetRecord>& records) {
   Writer out;
   out.u64(records.size());

@@ -23,9 +23,11 @@ struct ResetRecord {
 
 [[nodiscard]] Bytes encode(const Promises& promises);
 [[nodiscard]] Bytes encode(const ArmedRecord& record);
+[[nodiscard]] Bytes encode(const LastFeed& feed);
 [[nodiscard]] Bytes encode(const std::vector<ResetRecord>& records);
 [[nodiscard]] std::optional<Promises> decode_promises(BytesView bytes);
 [[nodiscard]] std::optional<ArmedRecord> decode_armed_record(BytesView bytes);
+[[nodiscard]] std::optional<LastFeed> decode_last_feed(BytesView bytes);
 [[nodiscard]] std::optional<std::vector<ResetRecord>> decode_reset_records(BytesView bytes);
 
 }  // namespace relevo::watchdog

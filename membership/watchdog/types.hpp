@@ -53,6 +53,14 @@ struct ArmFailed {
   UserMessage reason{};
 };
 
+/// What is known after a feed. It lets the next process of the daemon continue the same schedule.
+struct LastFeed {
+  Instant earliest_expiry{};
+  Instant latest_expiry{};
+  Instant proof{};
+  bool operator==(const LastFeed&) const = default;
+};
+
 /// What a core starts with.
 struct Options {
   NodeId self{};
@@ -60,6 +68,8 @@ struct Options {
   std::string boot_id{};
   Promises promises{};             ///< the last Output::store
   std::optional<Armed> running{};  ///< set if an earlier process of this boot left the watchdog armed
+  /// The last Output::last_feed of that process. It may be set only if the device has stayed open and unfed since.
+  std::optional<LastFeed> last_feed{};
 };
 
 /// Input: the configuration. It is the first input, and is repeated after each change.
@@ -152,6 +162,7 @@ struct SelfFence {
 
 /// What the shell does after a step. The answer to `feed` or `arm` must be the next input.
 struct Output {
+  std::optional<LastFeed> last_feed{};  ///< keep for the next process, and discard before the device is next used
   std::optional<std::chrono::seconds> feed{};  ///< feed once with this timeout, and answer with Fed
   std::optional<Arming> arm{};                 ///< answer with Armed or ArmFailed
   bool disarm = false;                         ///< stop the watchdog, or feed it unconditionally if it cannot stop

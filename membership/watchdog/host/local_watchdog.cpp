@@ -7,6 +7,7 @@
 #include <unistd.h>
 #include <algorithm>
 #include <cerrno>
+#include <tuple>
 #include <utility>
 #include "common/io/file.hpp"
 #include "common/log/log.hpp"
@@ -69,6 +70,7 @@ Status LocalWatchdog::replace_keeper(Keeper::Task task) {
 }
 
 Result<Armed> LocalWatchdog::arm(const Arming& arming) {
+  ::unlink(last_feed_path().c_str());
   auto result = set_up(arming);
   if (result)
     armed_ = *result;
@@ -92,6 +94,7 @@ Result<Armed> LocalWatchdog::set_up(const Arming& arming) {
 }
 
 Status LocalWatchdog::feed(std::chrono::seconds timeout) {
+  ::unlink(last_feed_path().c_str());
   const auto& path = armed_->arming.device;
   // If the keeper has died together with the daemon, opening the device is the feed.
   auto fed = device_ || adopt(path) ? device_->feed(timeout) : open(path);
@@ -100,6 +103,7 @@ Status LocalWatchdog::feed(std::chrono::seconds timeout) {
 }
 
 void LocalWatchdog::disarm() {
+  ::unlink(last_feed_path().c_str());
   if (armed_ && !device_ && !adopt(armed_->arming.device))
     if (const auto opened = open(armed_->arming.device); !opened) log::write(Level::error, opened.error().reason);
   ::unlink(record_path().c_str());
@@ -128,6 +132,19 @@ Status LocalWatchdog::fence_host(sbd::TimeoutAction action) {
   if (!root_.prefix.empty()) return fail(msg::watchdog::no_reset_below_root(root_.prefix));
   // In a container, this ends only the container, whereas SysRq would reset its host.
   return ::reboot(power_off ? RB_POWER_OFF : RB_AUTOBOOT) == 0 ? Status{} : last_error();
+}
+
+void LocalWatchdog::save_last_feed(const LastFeed& feed) const {
+  // A failure is safe, because a process without a complete record assumes the latest possible expiry.
+  const auto bytes = encode(feed);
+  const io::Fd file(::open(last_feed_path().c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600));
+  if (file.valid()) std::ignore = ::write(file.get(), bytes.data(), bytes.size());
+}
+
+std::optional<LastFeed> LocalWatchdog::load_last_feed() const {
+  // In a read-only directory, the previous process could not remove the record before its next feed.
+  if (!keeper_ || ::access(root_.run_dir().c_str(), W_OK) != 0) return std::nullopt;
+  return load_record(last_feed_path(), decode_last_feed);
 }
 
 void LocalWatchdog::set_idle(bool idle) {

@@ -27,6 +27,11 @@ class LocalWatchdog {
   /// Resets or powers off this host at once.
   Status fence_host(sbd::TimeoutAction action);
 
+  /// Records a feed for the next process. Any later use of the device first removes the record.
+  void save_last_feed(const LastFeed& feed) const;
+  /// Returns the record of the previous process, unless closing the device may have fed it since.
+  [[nodiscard]] std::optional<LastFeed> load_last_feed() const;
+
   /// Records for the next process whether this node holds nothing.
   void set_idle(bool idle);
   [[nodiscard]] bool was_idle() const { return armed_ && idle_; }
@@ -34,6 +39,7 @@ class LocalWatchdog {
  private:
   [[nodiscard]] std::string record_path() const { return root_.run_dir() + "/watchdog-armed"; }
   [[nodiscard]] std::string idle_path() const { return root_.run_dir() + "/watchdog-idle"; }
+  [[nodiscard]] std::string last_feed_path() const { return root_.run_dir() + "/watchdog-fed"; }
   [[nodiscard]] std::string socket_path(std::string device) const;
   bool adopt(const std::string& path);
   Status open(const std::string& path);

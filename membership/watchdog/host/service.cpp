@@ -34,7 +34,7 @@ Service::Service(io::Loop& loop, const io::Root& root, NodeId self, Incarnation 
       device_(root, io::boot_id()),
       resets_(loop, root.state_dir() + "/watchdog-resets", io::boot_id()),
       core_({self, incarnation.value, io::boot_id(), load_record(promises_path(), decode_promises).value_or(Promises{}),
-             device_.armed()},
+             device_.armed(), device_.load_last_feed()},
             loop.now()),
       alarm_(loop, [this] { step(Tick{}); }),
       pause_timer_(loop),
@@ -132,6 +132,7 @@ void Service::run(const Input& input) {
 }
 
 std::optional<Input> Service::operate_device(const Output& output) {
+  if (output.last_feed) device_.save_last_feed(*output.last_feed);
   if (output.disarm) device_.disarm();
   if (output.feed) {
     const auto fed = device_.feed(*output.feed);

@@ -21,6 +21,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   if (const auto promises = decode_promises(file.view())) RELEVO_ASSERT(decode_promises(encode(*promises)) == promises);
   if (const auto record = decode_armed_record(file.view()))
     std::ignore = timing_of(record->armed.arming.timers, record->armed.granted);
+  if (const auto feed = decode_last_feed(file.view())) RELEVO_ASSERT(decode_last_feed(encode(*feed)) == feed);
   std::ignore = decode_reset_records(file.view());
 
   const NodeId self(1), peer(2), target(3);

@@ -64,6 +64,19 @@ TEST_CASE("an isolated node survives if it stops its resources soon after the gr
   CHECK(world.host(2).active);
 }
 
+TEST_CASE("a restart of the daemon does not shorten the outage that a node survives") {
+  const auto layout = GENERATE(Layout{}, Layout{.nodes = 2, .arbiter = true});
+  World world(layout, GENERATE(range(1U, 9U)));
+  world.restart_daemon(2, 100ms);
+  world.run(GENERATE(50ms, 300ms, 600ms));
+  world.isolate(2);
+  world.cut(2, 0);
+  world.run(2500ms);
+  world.heal();
+  world.run(10s);
+  CHECK(world.resets() == 0);
+}
+
 TEST_CASE("a voucher that restarts does not claim silence for the time before its start") {
   const auto bug = GENERATE(Bug::none, Bug::silence_from_boot);
   World world({.bug = bug});

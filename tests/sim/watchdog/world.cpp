@@ -103,7 +103,8 @@ void World::start_daemon(Host& host) {
   if (!host.powered || host.core) return;
   if (layout_.bug == Bug::restart_feeds && host.armed) set_expiry(host, host.armed->granted.timeout);
   host.core = std::make_unique<Core>(
-      Options{host.id, ++host.process, std::to_string(host.boots), host.stored, host.armed}, clock_of(host, now_));
+      Options{host.id, ++host.process, std::to_string(host.boots), host.stored, host.armed, host.last_feed},
+      clock_of(host, now_));
   host.process_started = now_;
   host.membership = configured_;
   step(host, host.settings);
@@ -184,6 +185,8 @@ void World::step(Host& host, const Input& event) {
 }
 
 void World::perform(Host& host, const Output& output) {
+  if (output.last_feed) host.last_feed = output.last_feed;
+  if (output.feed || output.arm || output.disarm) host.last_feed.reset();
   if (output.disarm) {
     host.armed.reset();
     host.expiry.reset();

@@ -53,6 +53,7 @@ struct Host {
   bool powered = false;
   std::uint64_t boots = 0;
   std::optional<Armed> armed;
+  std::optional<LastFeed> last_feed;
   std::optional<Duration> expiry;
   bool active = false;  ///< resources are running
   Duration active_since{};
