@@ -1,18 +1,19 @@
 # The multi-call binary, and the links under the field's names.
 add_executable(relevo main.cpp)
 target_compile_definitions(relevo PRIVATE RELEVO_VERSION="${PROJECT_VERSION}")
-target_link_libraries(relevo PRIVATE relevo_cli_commands_cluster relevo_cli_commands_explain
+target_link_libraries(relevo PRIVATE relevo_cli_commands_api relevo_cli_commands_apply
+  relevo_cli_commands_cluster relevo_cli_commands_drill relevo_cli_commands_explain
   relevo_cli_commands_history relevo_cli_commands_hosts relevo_cli_commands_membership relevo_cli_commands_mon
-  relevo_cli_commands_quorum relevo_cli_commands_vip relevo_cli_compat_corosync relevo_cli_compat_crmsh
+  relevo_cli_commands_quorum relevo_cli_commands_secret relevo_cli_commands_vip relevo_cli_compat_corosync relevo_cli_compat_crmsh
   relevo_cli_compat_pacemaker relevo_cli_compat_pacemaker_crm_mon relevo_cli_compat_pacemaker_crm_simulate
   relevo_cli_compat_pcs relevo_cli_import_keepalived relevo_cli_import_pacemaker relevo_cli_lab relevo_cli_support
-  relevo_cli_commands_fencing relevo_cli_compat_sbd relevo_cli_session relevo_common_base relevo_common_io)
+  relevo_cli_commands_fencing relevo_cli_commands_metrics relevo_cli_compat_sbd relevo_cli_session relevo_common_base relevo_common_io)
 
 # The one list of these names: the program reads it, too.
 set(RELEVO_FIELD_NAMES
   pcs crm sbd
   crm_mon crm_verify crm_simulate cibadmin crm_diff crm_resource crm_node crm_attribute crm_master crm_standby crm_failcount crm_ticket
-  crm_report crm_rule crm_shadow crm_error crmadmin stonith_admin attrd_updater iso8601
+  crm_report crm_rule crm_shadow crm_error crmadmin stonith_admin attrd_updater iso8601 cibsecret
   pacemakerd pacemaker-based pacemaker-controld pacemaker-fenced pacemaker-schedulerd
   corosync corosync-keygen corosync-quorumtool corosync-cfgtool corosync-cmapctl corosync-cpgtool corosync-blackbox)
 list(JOIN RELEVO_FIELD_NAMES " " field_names)

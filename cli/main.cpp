@@ -7,14 +7,19 @@
 #include <string>
 #include <vector>
 
+#include "cli/commands/api/api.hpp"
+#include "cli/commands/apply/apply.hpp"
 #include "cli/commands/cluster/cluster.hpp"
+#include "cli/commands/drill/drill.hpp"
 #include "cli/commands/explain/explain.hpp"
 #include "cli/commands/fencing/fencing.hpp"
 #include "cli/commands/history/history.hpp"
 #include "cli/commands/hosts/hosts.hpp"
 #include "cli/commands/membership/membership.hpp"
+#include "cli/commands/metrics/metrics.hpp"
 #include "cli/commands/mon/console.hpp"
 #include "cli/commands/quorum/quorum.hpp"
+#include "cli/commands/secret/secret.hpp"
 #include "cli/commands/vip/vip.hpp"
 #include "cli/compat/corosync/programs.hpp"
 #include "cli/compat/corosync/quorumtool.hpp"
@@ -119,6 +124,7 @@ int run_as(const std::string& name, const Args& args) {
   if (name == "pcs") return run_as_pcs(args);
   if (name == "crm") return crmsh::run(args, run_cluster);
   if (name == "sbd") return sbd_tool::run(args);
+  if (name == "cibsecret") return secret::run_cibsecret(args);
   if (name == "crm_mon") return crm_mon::run(args);
   if (name == "crm_simulate") return crm_simulate::crm_simulate(args);
   if (name == "corosync-keygen") return cluster::corosync_keygen(args);
@@ -176,20 +182,29 @@ std::vector<CommandGroup> command_groups() {
         pcs_command("stonith", "Configure fence devices, or fence a node"),
         {"fencing", "Show how each node is fenced, or pause watchdog fencing", fencing::run},
         pcs_command("property", "Show or set cluster properties"),
+        {"secret", "Store passwords and other secret parameters in encrypted form", secret::run},
         pcs_command("alert", "Manage alert agents and their recipients"),
         pcs_command("tag", "Manage tags (named sets of resources)"),
         pcs_command("cib", "Set the descriptions of configuration elements"),
-        pcs_command("acl", "Edit access control lists (stored, but not enforced)"),
+        pcs_command("acl", "Manage access control lists"),
+        {"export", "Print the configuration as a YAML file", apply_commands::run_export},
+        {"apply", "Change the configuration to match a YAML file", apply_commands::run_apply},
         {"undo", "Revert the last configuration change", history::undo}}},
       {"Diagnosis and planning",
        {{"explain", "Show why a resource runs where it does, or why an action is planned", explain::explain},
+        {"drill", "Test the failover of a resource and measure the gap", drill::run},
         {"history", "List configuration changes and cluster events", history::show},
         {"simulate", "Show what the cluster would do after an event, such as a node failure", explain::simulate},
+        {"health", "Check whether this node or a resource on it can serve clients", metrics::run_health},
+        {"metrics", "Serve Prometheus metrics, and health checks for load balancers", metrics::run},
         {"membership", "Show the cluster membership and network links, or reload cluster.conf", membership_view::run}}},
       {"Hosts and quorum",
        {{"host", "Authenticate hosts to each other, and manage certificates and tokens", hosts::host_main},
         {"quorum", "Show quorum status, recover from quorum loss, or manage the quorum device", run_quorum},
         {"keygen", "Create a cluster key file", cluster::keygen}}},
+      {"HTTP API",
+       {{"token", "Create, list and revoke API tokens", api_commands::run_token},
+        {"api", "Print the OpenAPI document of the HTTP API", api_commands::run_api}}},
       {"Migration to Relevo",
        {{"import", "Import keepalived configuration files", keepalived::import_main},
         {"migrate", "Migrate from Pacemaker, or roll back, without stopping resources", migrate::run}}},

@@ -14,6 +14,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
 #include "resmgr/edit/lookup.hpp"
+#include "resmgr/model/stored_secret.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
 
 namespace relevo::cli::resource_admin {
@@ -99,7 +100,7 @@ std::optional<std::string> effective_value(const session::Session& session, cons
     values = scheduler::parameters(cluster, resource.instances[0], node.value_or(scheduler::NodeIndex(0)));
   }
   for (const auto& [key, value] : values)
-    if (key == name) return std::string(value);
+    if (key == name) return std::string(model::needs_decryption(value) ? model::secret_placeholder : value);
   return std::nullopt;
 }
 

@@ -12,6 +12,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/metadata/catalogue.hpp"
+#include "resmgr/secrets/parameters.hpp"
 
 namespace relevo::cli::session {
 namespace {
@@ -69,6 +70,8 @@ model::IsSecret secrets_in(edit::MetadataLoader load_metadata, const cib::Docume
                                                                         std::string_view parameter) {
     const auto resources = document != nullptr ? document->section("resources") : pugi::xml_node();
     auto element = xml::find(resources, "primitive", resource);
+    // The history can contain the plain-text value that a secret parameter had before it was stashed.
+    if (secrets::secret_parameters(element).contains(std::string(parameter))) return true;
     // The agent is named by the resource's template if it has one. `resource` may also be a template itself.
     if (const auto base = xml::child(resources, "template", xml::attribute_or(element, "template", resource)))
       element = base;

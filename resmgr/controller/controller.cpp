@@ -27,11 +27,20 @@ Output Controller::step(Input input, Instant now, WallTime wall) {
 
 std::optional<Instant> Controller::next_deadline() const { return impl_->next_deadline(); }
 Snapshot Controller::snapshot() const { return impl_->snapshot(); }
+const cib::Document& Controller::document() const { return impl_->replica.cib(); }
 bool Controller::is_synced() const { return impl_->sync.is_synced(); }
 bool Controller::is_leader() const { return impl_->is_dc(); }
 std::string Controller::digest() const { return impl_->replica.digest(); }
 cib::Version Controller::version() const { return impl_->replica.cib().version(); }
 cib::Version Controller::configuration_version() const noexcept { return impl_->safe_mode.configuration_version(); }
+
+model::Health Controller::health(const model::HealthCheck& check, Instant now, WallTime wall) {
+  const auto node = impl_->node_view();
+  const LocalHealth::Conditions conditions{.is_paused = impl_->pause.is_paused(),
+                                           .is_cut_off = impl_->cut_off.is_cut_off(node, now),
+                                           .is_leaving = impl_->shutdown.has_begun()};
+  return impl_->health.check(check, conditions, node, now, wall);
+}
 
 Duration Controller::earliest_takeover() const {
   // A sync may begin at any time. The others leave a silent member out of it, and then wait for the process grace.

@@ -7,6 +7,7 @@
 
 #include "common/base/time.hpp"
 #include "resmgr/controller/types.hpp"
+#include "resmgr/model/health.hpp"
 
 namespace relevo::controller {
 
@@ -37,6 +38,10 @@ class Controller {
 
   /// What a tool would be shown now.
   [[nodiscard]] Snapshot snapshot() const;
+  /// Returns the CIB of this node without copying it. The reference is valid until the next step.
+  [[nodiscard]] const cib::Document& document() const;
+  /// Answers a health check for this node. It has no effect on later steps.
+  [[nodiscard]] model::Health health(const model::HealthCheck& check, Instant now, WallTime wall);
   [[nodiscard]] bool is_synced() const;
   [[nodiscard]] bool is_leader() const;
   /// Of the whole replicated state; equal on all members of one synced view after the same message.

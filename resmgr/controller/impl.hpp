@@ -19,6 +19,7 @@
 #include "resmgr/controller/node/cut_off_policy.hpp"
 #include "resmgr/controller/node/disk_health.hpp"
 #include "resmgr/controller/node/divergence_check.hpp"
+#include "resmgr/controller/node/drain_delay.hpp"
 #include "resmgr/controller/node/event_recorder.hpp"
 #include "resmgr/controller/node/link_state.hpp"
 #include "resmgr/controller/node/membership_connection.hpp"
@@ -83,6 +84,11 @@ struct Controller::Impl {
   void heard(const groups::Member& from, Fenced&& m, Turn&);
   void heard(const groups::Member& from, PoweredOff&& m, Turn&);
 
+  // ---- keys for secret parameters (on_secret_keys.cpp)
+  /// Adds a client's keys, and sends all keys to the group.
+  [[nodiscard]] Answer share_secret_keys(SecretKeys&& request, Turn&);
+  void heard(const groups::Member& from, SecretKeys&& m, Turn&);
+
   // ---- fences (on_fence.cpp)
   /// Sends the fence agent calls and outcomes that are due, and answers the clients that wait for a fence.
   void advance_fencing(Turn&);
@@ -124,6 +130,7 @@ struct Controller::Impl {
   void lead(Turn&);
   void stop_if_cut_off(Turn&);
   void advance_shutdown(Turn&);
+  void advance_drains(Turn&);
   void check_alerts(Turn&);
   [[nodiscard]] std::optional<Instant> next_deadline() const;
   /// Returns the longest time between two steps if no part has an earlier deadline.
@@ -172,6 +179,7 @@ struct Controller::Impl {
   DivergenceCheck divergence;
   Disks disks;
   DiskHealth disk_health;
+  std::set<std::string> secret_keys;
 
   // ---- this node's resources
   LocalHistory local;
@@ -181,6 +189,8 @@ struct Controller::Impl {
   GracePeriod grace;
   CutOffPolicy cut_off{settings.unsynced_limit, settings.no_quorum_limit};
   ResourceStopper stopper;
+  LocalHealth health;
+  DrainDelay drain;
   Shutdown shutdown;
   bool has_claimed = false;  ///< the running resources have been claimed since the last sync
 

@@ -4,6 +4,7 @@
 
 #include "common/message/codes/controller.hpp"
 #include "common/message/codes/event.hpp"
+#include "common/message/codes/secret.hpp"
 #include "resmgr/controller/impl.hpp"
 #include "resmgr/controller/node/attribute_rules.hpp"
 
@@ -47,6 +48,8 @@ void Controller::Impl::begin_round(Turn& turn) {
 }
 
 void Controller::Impl::send_hello(Turn& turn) {
+  // The Image follows every Hello, so each member has all keys before it is in sync.
+  if (!secret_keys.empty()) send(SecretKeys{secret_keys}, turn);
   send(details(), turn);
   Hello hello;
   hello.name = membership.name();
@@ -120,6 +123,8 @@ void Controller::Impl::end_round(bool newcomer, Turn& turn) {
            msg::event::synchronized(
                replica.seniority().size(), membership.members().size(), cib::to_string(replica.cib().version()),
                replica.leader() ? verbatim(replica.name_of(replica.leader()->node)) : msg::event::no_dc()));
+  if (const auto older = replica.member_below_level(secrets_level); older && !secret_keys.empty())
+    turn.say(Level::warning, msg::secret::older_member(*older));
   if (const auto until = cut_off.waits_for_others(node_view(), turn.now); until && is_dc())
     turn.say(Level::notice, msg::event::waiting_for_nodes(to_ms(*until - turn.now)));
 }

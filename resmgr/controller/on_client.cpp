@@ -3,6 +3,7 @@
 #include "resmgr/controller/impl.hpp"
 #include "resmgr/controller/node/attribute_rules.hpp"
 #include "resmgr/model/text_validation.hpp"
+#include "resmgr/secrets/parameters.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -42,6 +43,7 @@ void Controller::Impl::on(ClientRequest&& input, Turn& turn) {
   } else if (auto* apply = std::get_if<ApplyRequest>(&input.request)) {
     if (auto ok = check_watchdog_change(apply->change, watchdog_daemon, node_view()); !ok)
       return turn.reply(connection, id, ok.error());
+    if (!secret_keys.empty()) secrets::reconcile_values(replica.cib(), apply->change);
     commands.submit_change(connection, id, std::move(apply->change), node_view(), turn);
   } else if (auto* cleanup = std::get_if<CleanupRequest>(&input.request)) {
     command(std::move(*cleanup));
@@ -54,6 +56,8 @@ void Controller::Impl::on(ClientRequest&& input, Turn& turn) {
     command(std::move(*fence));
   } else if (auto* forgotten = std::get_if<FenceCleanupRequest>(&input.request)) {
     command(std::move(*forgotten));
+  } else if (auto* keys = std::get_if<SecretKeys>(&input.request)) {
+    turn.reply(connection, id, share_secret_keys(std::move(*keys), turn));
   } else if (std::holds_alternative<WaitIdleRequest>(input.request)) {
     watchers.wait_for_idle(connection, id);
   } else if (std::holds_alternative<SubscribeRequest>(input.request)) {

@@ -14,6 +14,7 @@ void Controller::Impl::on(Started&& input, Turn& turn) {
   commands.set_instance(instance);
   events.set_instance(instance);
   boot_id = std::move(input.boot_id);
+  turn.out.secret_keys = secret_keys = std::move(input.secret_keys);
   leader.set_utc_offset(input.utc_offset);
   alerting.start(input.goes_on, input.remembered);
   disk_health.start(input.proven, !input.damage.empty());
@@ -47,6 +48,7 @@ void Controller::Impl::on(executor::OperationResult&& result, Turn& turn) {
   if (!executor::is_fence_call(result.operation)) local.ended(result);
   local_fence_calls.ended(result.operation);
   stopper.on_result(result);
+  health.on_result(result);
   watchdog_guard.on_result(result);
   if (!is_outdated)
     if (const auto event = alerting.event_for_result(membership.name(), result)) send_alert(*event, node_view(), turn);

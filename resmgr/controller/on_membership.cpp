@@ -8,6 +8,7 @@
 namespace relevo::controller {
 
 void Controller::Impl::on(Connected&& input, Turn& turn) {
+  turn.out.secret_keys = secret_keys;  // the daemon may have created its executor only now
   replica.set_node_list(input.nodes);
   if (!membership.on_connected(input, replica, turn)) return;
   fencing.set_self(membership.me(), instance);

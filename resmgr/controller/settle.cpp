@@ -37,10 +37,12 @@ void Controller::Impl::settle(Turn& turn) {
   cut_off.observe(node_view(), turn.now);
   stop_if_cut_off(turn);
   advance_shutdown(turn);
+  advance_drains(turn);
   CommandQueue::drop_internal_replies(turn);
   watchers.answer_if_idle(node_view(), turn);
   check_alerts(turn);
   turn.out.persist = disks.take_write(turn.now);
+  if (turn.out.persist) turn.out.persist->secret_keys = secret_keys;
   turn.out.change_number = disks.change_number();
   save_restart_state(turn);
   watchdog_guard.report(watchdog_daemon, node_view(), own_attributes, turn);
@@ -62,6 +64,7 @@ void Controller::Impl::update_safe_mode(Turn& turn) {
 void Controller::Impl::update_local_state(Turn& turn) {
   turn.out.remember = local.take_changes();
   unmanaged.update(turn.out.remember, node_view(), turn);
+  if (!sync.is_synced()) health.invalidate();
 }
 
 void Controller::Impl::clean_up_link_failures(Turn& turn) {
@@ -112,6 +115,12 @@ void Controller::Impl::advance_shutdown(Turn& turn) {
   shutdown.advance(conditions, node_view(), stopper, local, turn);
 }
 
+void Controller::Impl::advance_drains(Turn& turn) {
+  const bool must_hurry = stopper.has_begun() || pause.is_paused() ||
+                          watchdog_daemon.node(node_view().id()).mode == watchdog::Mode::failed;
+  drain.apply(must_hurry, health, node_view(), turn);
+}
+
 void Controller::Impl::check_alerts(Turn& turn) {
   if (!sync.is_synced()) return;
   if (auto notice = alerting.take_notice(node_view())) commands.submit_internal(std::move(*notice), turn.now);
@@ -133,6 +142,7 @@ std::optional<Instant> Controller::Impl::next_deadline() const {
     if (other) next = std::min(next, *other);
   };
   earlier(commands.next_deadline());
+  earlier(drain.next_deadline());
   earlier(fencing.next_deadline(last_step));
   earlier(power_checks.next_deadline(last_step));
   if (grace.is_running(last_step)) earlier(grace.end());

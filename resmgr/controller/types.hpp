@@ -75,6 +75,7 @@ struct Started {
   std::string node_name{};  ///< as the previous process knew it; may be empty
   RestartState previous{};  ///< the last Output::restart_state; empty unless `goes_on`
   std::optional<CrashLoop> crash_loop{};  ///< starts the process in safe mode
+  std::set<std::string> secret_keys{};    ///< from disk
 };
 /// The membership daemon answered (again).
 struct Connected {
@@ -152,8 +153,12 @@ struct SubscribeRequest {};
 struct PingRequest {};
 /// Hand the resources over, leave, and end the process.
 struct StopRequest {};
+/// Keys for secret parameters that every member must have. This is both a request and a message of the group.
+struct SecretKeys {
+  std::set<std::string> keys;
+};
 using Request = std::variant<SnapshotRequest, ApplyRequest, CleanupRequest, AttributeRequest, FenceRequest,
-                             FenceCleanupRequest, WaitIdleRequest, SubscribeRequest, PingRequest, StopRequest>;
+                             FenceCleanupRequest, WaitIdleRequest, SubscribeRequest, PingRequest, StopRequest, SecretKeys>;
 struct ClientRequest {
   ConnectionId connection;
   std::uint64_t id = 0;
@@ -188,6 +193,7 @@ struct Persist {
   std::vector<SupersededCib> superseded{};  ///< oldest first
   bool is_single_change = false;            ///< exactly one change lies between the previous configuration and this one
   std::uint64_t change_number = 0;          ///< counts the configurations of this process, from 1
+  std::set<std::string> secret_keys{};      ///< must be on disk before the CIB
 };
 struct Multicast {
   groups::Guarantee guarantee = groups::Guarantee::agreed;
@@ -273,6 +279,8 @@ struct Output {
   ActiveChanges remember;
   /// To be saved before the commands and replies below are performed.
   std::optional<RestartState> restart_state;
+  /// All keys for secret parameters. The executor needs them before the commands below.
+  std::optional<std::set<std::string>> secret_keys;
   bool left_safe_mode = false;  ///< the crashes that caused it no longer count
   /// Active resources that the cluster is not to touch changed: their addresses need no lease.
   std::optional<std::set<std::string>> unmanaged;

@@ -19,6 +19,7 @@
 #include "resmgr/executor/fence_agent.hpp"
 #include "resmgr/model/fence_agents.hpp"
 #include "resmgr/model/watchdog_agents.hpp"
+#include "resmgr/secrets/cipher.hpp"
 
 namespace relevo::resmgr {
 namespace {
@@ -100,6 +101,7 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
     auto out = core.step(input, loop.now(), loop.wall());
     for (auto& effect : out.effects) std::visit([this](auto& e) { perform(e); }, effect);
     for (auto& note : out.notes) say(std::move(note));
+    if (out.ended && options.on_run_ended) options.on_run_ended(out.ended->operation, out.ended->started);
     if (out.ended) services->step(std::move(*out.ended));
     if (out.actives_changed && on_actives_changed)
       deliver([](Impl& self) {
@@ -172,7 +174,7 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
                                               std::shared_ptr<io::Child>(std::exchange(children[token], nullptr));
                                           children.erase(token);
                                           loop.post([child] {});
-                                          result.err = executor::redact(std::move(result.err), secrets);
+                                          result.err = secrets::redact(std::move(result.err), secrets);
                                           for (auto& note : words.filter(resource, task, recurring, result.err))
                                             say(std::move(note));
                                           step(done_of(token, program, std::move(result)));
@@ -227,6 +229,8 @@ void AgentRunner::observe(const std::string& resource, int rc, const UserMessage
 void AgentRunner::set_unmanaged(std::set<std::string> resources) {
   impl_->step(executor::SetUnmanaged{std::move(resources)});
 }
+
+void AgentRunner::set_secret_keys(std::set<std::string> keys) { impl_->step(executor::SetSecretKeys{std::move(keys)}); }
 
 std::vector<executor::Operation> AgentRunner::actives() const { return impl_->core.actives(); }
 std::vector<executor::Operation> AgentRunner::recurring() const { return impl_->core.recurring(); }

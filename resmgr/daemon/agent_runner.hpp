@@ -35,6 +35,8 @@ struct AgentRunnerOptions {
   std::function<decltype(io::Child::run)> run_child = io::Child::run;
   /// Holds the records of watched service processes for the next resource manager. Empty: they are not saved.
   std::string watch_directory{};
+  /// Called after each run of a resource agent, including monitors whose result is unchanged.
+  std::function<void(const executor::Operation&, Instant started)> on_run_ended{};
 };
 
 /// The local executor. All callbacks run on the loop, never from inside a call into this object.
@@ -66,6 +68,8 @@ class AgentRunner {
   void observe(const std::string& resource, int rc, const UserMessage& reason);
   /// Sets the unmanaged resources, for which events trigger no monitor.
   void set_unmanaged(std::set<std::string> resources);
+  /// Sets the keys that decrypt secret parameters.
+  void set_secret_keys(std::set<std::string> keys);
 
   /// What was started or seen running and was not stopped since: the operation that said so, with its parameters.
   [[nodiscard]] std::vector<executor::Operation> actives() const;

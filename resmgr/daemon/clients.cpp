@@ -1,16 +1,19 @@
 // Requests of tools as JSON, and the answers.
 #include "resmgr/daemon/clients.hpp"
 
-#include <pwd.h>
+#include <unistd.h>
 
-#include <array>
 #include <ctime>
 #include <nlohmann/json.hpp>
 
 #include "common/io/file.hpp"
 #include "common/message/codes/resmgrd.hpp"
+#include "common/message/codes/secret.hpp"
 #include "resmgr/client/differences.hpp"
 #include "resmgr/client/protocol.hpp"
+#include "resmgr/daemon/history_requests.hpp"
+#include "resmgr/daemon/restricted_requests.hpp"
+#include "resmgr/events/log/event_log.hpp"
 
 namespace relevo::resmgr {
 namespace {
@@ -27,6 +30,8 @@ constexpr int rest_factor = 9;
 /// A shorter rest is skipped, so that the subscribers of a small cluster are never delayed.
 constexpr auto shortest_rest = std::chrono::milliseconds(30);
 constexpr auto longest_rest = std::chrono::seconds(1);
+/// After filtering for this long, the events of further restricted users wait for the next round.
+constexpr auto longest_filtering = std::chrono::milliseconds(50);
 /// A client with this many unanswered requests is not read until one of them is answered.
 constexpr std::size_t max_open_requests = 64;
 
@@ -37,15 +42,8 @@ Duration thread_time() {
   return std::chrono::seconds(used.tv_sec) + std::chrono::nanoseconds(used.tv_nsec);
 }
 
-std::string user_name(uid_t uid) {
-  passwd entry{};
-  passwd* found = nullptr;
-  std::array<char, 4096> buffer{};
-  if (::getpwuid_r(uid, &entry, buffer.data(), buffer.size(), &found) == 0 && found != nullptr) return entry.pw_name;
-  return fmt::format("{}", uid);
-}
-
-Result<controller::Request> request_from(const json& value, uid_t uid) {
+Result<controller::Request> request_from(const ReceivedRequest& received, const Caller& caller) {
+  const auto& value = *received.body;
   const auto op = text_of(value, "op");
   if (op == "snapshot") return controller::SnapshotRequest{};
   if (op == "wait_idle") return controller::WaitIdleRequest{};
@@ -69,12 +67,19 @@ Result<controller::Request> request_from(const json& value, uid_t uid) {
     return controller::FenceRequest{std::move(*order)};
   }
   if (op == "fence_cleanup") return controller::FenceCleanupRequest{text_of(value, "node")};
+  if (op == "secret_keys") {
+    // A user who could add the newest key could decrypt every value that is set afterward.
+    if (received.sender.uid != 0 && received.sender.uid != ::geteuid())
+      return fail(ErrorKind::permission, msg::secret::needs_root());
+    controller::SecretKeys request;
+    for (const auto& key : value.value("keys", json::array()))
+      request.keys.insert(key.is_string() ? key.get<std::string>() : std::string());
+    return request;
+  }
   if (op != "apply") return fail(ErrorKind::invalid, msg::resmgrd::unknown_request(op));
   auto change = change_from(value.value("change", json::object()));
   if (!change) return pass(change.error());
-  const auto caller = user_name(uid);
-  // relevo-hostd speaks for those who have logged in to it.
-  if (change->user.empty() || (uid != 0 && caller != "relevo-hostd")) change->user = caller;
+  if (change->user.empty() || !caller.may_delegate) change->user = caller.name;
   return controller::ApplyRequest{std::move(*change)};
 }
 
@@ -103,10 +108,12 @@ struct AnswerWriter {
 
 }  // namespace
 
-Clients::Clients(io::Loop& loop, OnInput on_input, TakeSnapshot take_snapshot)
+Clients::Clients(io::Loop& loop, const io::Root& root, const controller::Controller& controller, OnInput on_input)
     : loop_(loop),
       on_input_(std::move(on_input)),
-      take_snapshot_(std::move(take_snapshot)),
+      controller_(controller),
+      history_path_(fmt::format("{}/{}", root.state_dir(), events::file_name)),
+      requests_(loop, controller, callers_, std::bind_front(&Clients::serve, this)),
       late_timer_(loop),
       patience_(loop) {}
 
@@ -124,39 +131,102 @@ void Clients::accept(std::unique_ptr<io::Connection> connection) {
   auto& kept = connections_[id];
   kept = std::move(connection);
   kept->start([this, id](const io::Frame& frame) { take(id, frame); },
-              [this, id](const UserMessage&) {
-                connections_.erase(id);
-                late_.erase(id);
-                sent_cibs_.erase(id);
-                open_requests_.erase(id);
-                watchful_.erase(id);
-                has_told(id);
-                on_input_(controller::ClientGone{id});
-              });
+              [this, id](const UserMessage&) { disconnect(id); });
+}
+
+void Clients::disconnect(ConnectionId id) {
+  connections_.erase(id);
+  requests_.forget(id);
+  subscribers_.erase(id);
+  late_.erase(id);
+  sent_cibs_.erase(id);
+  open_requests_.erase(id);
+  watchful_.erase(id);
+  has_told(id);
+  on_input_(controller::ClientGone{id});
 }
 
 void Clients::take(ConnectionId id, const io::Frame& frame) {
   const auto found = connections_.find(id);
   if (found == connections_.end() || frame.type != frame_request) return;
-  const auto value = read_json(as_text(frame.payload));
+  auto value = read_json(as_text(frame.payload));
   if (value && text_of(*value, "op") == "told") return has_told(id);
   if (++open_requests_[id] == max_open_requests) found->second->pause_reading(true);
   if (!value) return answer({id, 0, value.error()});
-  if (flag_of(*value, "differences")) sent_cibs_[id] = nullptr;
-  if (flag_of(*value, "before_stops")) watchful_.insert(id);
-  const auto number = number_of(*value, "id");
-  auto request = request_from(*value, found->second->peer().uid);
-  if (!request) return answer({id, number, request.error()});
-  on_input_(controller::ClientRequest{id, number, std::move(*request)});
+  requests_.add(id, found->second->peer().uid, std::move(*value));
+}
+
+bool Clients::serve(const ReceivedRequest& request, const Result<Caller>& caller) {
+  const auto reply = [&](controller::Answer what) { answer({request.connection, request.number, std::move(what)}); };
+  const auto op = text_of(*request.body, "op");
+  if (!caller) {
+    reply(caller.error());
+  } else if (op == "history" || op == "plan_undo") {
+    // The same thread records configuration changes, which must not wait for many readers.
+    if (is_reading_history_) return false;
+    serve_history(request, *caller);
+  } else if (const auto query = queries_.find(op); query != queries_.end()) {
+    if (const auto allowed = check_access_request(controller_.document(), caller->policy, {{"right", "read_all"}}))
+      query->second(*request.body, std::bind_front(&Clients::send_reply, this, request.connection, request.number));
+    else
+      reply(allowed.error());
+  } else if (op == "access") {
+    const auto allowed = check_access_request(controller_.document(), caller->policy, *request.body);
+    allowed ? reply(controller::Done{}) : reply(allowed.error());
+  } else if (op == "snapshot" && caller->policy) {
+    auto snapshot = readable_snapshot(controller_, *caller->policy);
+    snapshot ? reply(std::move(*snapshot)) : reply(snapshot.error());
+  } else if (const auto forwarded = forward(request, *caller); !forwarded) {
+    reply(forwarded.error());
+  }
+  return true;
+}
+
+void Clients::serve_history(const ReceivedRequest& request, const Caller& caller) {
+  is_reading_history_ = true;
+  const auto result = std::make_shared<Result<json>>();
+  loop_.offload(
+      [result, path = history_path_, policy = caller.policy, body = request.body,
+       document = std::make_shared<cib::Document>(controller_.document().clone())] {
+        *result = answer_history_request(path, *document, policy, *body);
+      },
+      [this, result, id = request.connection, number = request.number] {
+        is_reading_history_ = false;
+        *result ? send_reply(id, number, std::move(**result)) : answer({id, number, result->error()});
+      },
+      io::Loop::Helping::configuration);
+}
+
+/// Passes a request to the controller if the ACLs allow it.
+Status Clients::forward(const ReceivedRequest& request, const Caller& caller) {
+  auto parsed = request_from(request, caller);
+  if (!parsed) return pass(parsed.error());
+  if (caller.policy)
+    if (auto allowed = authorize_request(controller_, *caller.policy, *parsed); !allowed) return allowed;
+  const auto id = request.connection;
+  if (std::holds_alternative<controller::SubscribeRequest>(*parsed)) {
+    subscribers_[id] = request.sender;
+    if (flag_of(*request.body, "differences")) sent_cibs_[id] = nullptr;
+    // Such a subscriber delays stops.
+    if (flag_of(*request.body, "before_stops") && !caller.policy) watchful_.insert(id);
+  }
+  on_input_(controller::ClientRequest{id, request.number, std::move(*parsed)});
+  return {};
 }
 
 void Clients::answer(controller::Reply reply) {
-  const auto found = connections_.find(reply.connection);
+  if (!connections_.contains(reply.connection) || requests_.retry_after_conflict(reply)) return;
+  auto members = json::object();
+  std::visit(AnswerWriter{members}, reply.answer);
+  send_reply(reply.connection, reply.id, std::move(members));
+}
+
+void Clients::send_reply(ConnectionId id, std::uint64_t number, json members) {
+  const auto found = connections_.find(id);
   if (found == connections_.end()) return;
-  if (auto& open = open_requests_[reply.connection]; open > 0 && open-- == max_open_requests) found->second->pause_reading(false);
-  json out{{"id", reply.id}};
-  std::visit(AnswerWriter{out}, reply.answer);
-  found->second->send(frame_reply, as_bytes(write_json(out)));
+  if (auto& open = open_requests_[id]; open > 0 && open-- == max_open_requests) found->second->pause_reading(false);
+  members["id"] = number;
+  found->second->send(frame_reply, as_bytes(write_json(members)));
 }
 
 void Clients::push(const std::vector<ConnectionId>& to) {
@@ -178,9 +248,37 @@ void Clients::push_late() {
 
 Instant Clients::send_event(const std::set<ConnectionId>& to, bool asks) {
   const auto began = thread_time();
-  auto snapshot = take_snapshot_();
-  const auto cib = std::make_shared<const std::string>(std::exchange(snapshot.cib, {}));
-  auto common = snapshot_json(std::move(snapshot));
+  std::map<Sender, std::vector<ConnectionId>> by_sender;
+  for (const auto id : to)
+    if (const auto found = subscribers_.find(id); found != subscribers_.end()) by_sender[found->second].push_back(id);
+  // The rights are evaluated for each event, because ACLs and groups can change during a subscription.
+  std::vector<ConnectionId> unrestricted;
+  for (const auto& [sender, ids] : by_sender) {
+    const auto caller = callers_.identify(controller_.document(), sender, /*needs_name=*/false);
+    if (caller && *caller && !(*caller)->policy)
+      unrestricted.insert(unrestricted.end(), ids.begin(), ids.end());
+    else if (!caller || thread_time() - began > longest_filtering)
+      late_.insert(ids.begin(), ids.end());
+    else
+      send_snapshot(ids, *caller ? readable_snapshot(controller_, *(*caller)->policy) : pass(caller->error()), asks);
+  }
+  if (!unrestricted.empty()) send_snapshot(unrestricted, controller_.snapshot(), asks);
+  const auto rest = std::min<Duration>(rest_factor * (thread_time() - began), longest_rest);
+  return rest < shortest_rest ? Instant() : loop_.now() + rest;
+}
+
+/// After an error, ends the subscriptions.
+void Clients::send_snapshot(const std::vector<ConnectionId>& to, Result<controller::Snapshot> snapshot, bool asks) {
+  if (!snapshot) {
+    for (const auto id : to) {
+      subscribers_.erase(id);
+      connections_.at(id)->close_with(frame_event, as_bytes(write_json({{"error", to_json(snapshot.error())}})));
+      loop_.post([this, id] { disconnect(id); });
+    }
+    return;
+  }
+  const auto cib = std::make_shared<const std::string>(std::exchange(snapshot->cib, {}));
+  auto common = snapshot_json(std::move(*snapshot));
   common.erase("cib");
   if (asks) common["asks"] = true;
   std::map<SharedText, std::string> events;  // by the CIB that the subscriber already has
@@ -195,8 +293,6 @@ Instant Clients::send_event(const std::set<ConnectionId>& to, bool asks) {
     }
     connections_.at(id)->send(frame_event, as_bytes(text));
   }
-  const auto rest = std::min<Duration>(rest_factor * (thread_time() - began), longest_rest);
-  return rest < shortest_rest ? Instant() : loop_.now() + rest;
 }
 
 bool Clients::warn(std::function<void()> go) {

@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <array>
+#include <nlohmann/json.hpp>
 
 #include "common/io/boot_id.hpp"
 #include "common/io/file.hpp"
@@ -14,8 +15,10 @@
 #include "common/io/local_time.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/resmgrd.hpp"
+#include "resmgr/daemon/acl_marker.hpp"
 #include "resmgr/daemon/actives_file.hpp"
 #include "resmgr/model/ocf.hpp"
+#include "resmgr/secrets/store/key_files.hpp"
 
 namespace relevo::resmgr {
 namespace {
@@ -41,8 +44,7 @@ Daemon::Daemon(io::Loop& loop, io::Root root)
       root_(std::move(root)),
       store_(root_.cib_file()),
       event_log_(loop, fmt::format("{}/{}", root_.state_dir(), events::file_name)),
-      clients_(
-          loop, [this](controller::Input input) { feed(std::move(input)); }, [this] { return controller_.snapshot(); }),
+      clients_(loop, root_, controller_, [this](controller::Input input) { feed(std::move(input)); }),
       alerts_(loop, root_),
       step_alarm_(loop, [this] { tick(); }),
       connect_timer_(loop),
@@ -55,6 +57,10 @@ Status Daemon::listen() {
   if (::sodium_init() < 0) return fail(msg::resmgrd::libsodium_failed());
   for (const auto& folder : {root_.run_dir(), root_.state_dir()})
     if (auto made = io::make_directories(folder); !made) return made;
+  clients_.add_query("health", [this](const auto& request, const auto& respond) {
+    health_requests_.serve(request, membership_.get(), respond);
+  });
+  clients_.add_query("statistics", [this](const auto&, const auto& respond) { respond(statistics_.to_json(loop_.now())); });
   return clients_.listen(root_.resmgr_socket());
 }
 
@@ -73,6 +79,10 @@ void Daemon::start() {
   started.instance = random_number();
   started.utc_offset = io::utc_offset(loop_.wall());
   started.boot_id = io::boot_id();
+  if (auto keys = secrets::load_keys(root_))
+    started.secret_keys = std::move(*keys);
+  else
+    log::write(Level::error, keys.error().reason);
   take_over(started);
   feed(std::move(started));
   alerts_.on_errors_changed([this](const UserMessage& errors) { feed(controller::AlertTrouble{errors}); });
@@ -169,15 +179,15 @@ void Daemon::arm_timer() {
 void Daemon::tick() { feed(controller::Tick{io::utc_offset(loop_.wall())}); }
 
 void Daemon::perform(controller::Output& output) {
-  log::write(output.notes);
+  write_down(output);
   // fence-reaction=panic. Nothing is synced, because a fenced node must not write to shared storage any more.
   if (output.panic && ::reboot(RB_AUTOBOOT) != 0)
     log::write(Level::error, msg::resmgrd::panic_failed(io::errno_text(errno)));
-  write_down(output.told, output.change_number);
   if (output.persist) persist(std::move(*output.persist));
   if (!output.remember.empty()) remember(output.remember);
   if (output.restart_state)
     if (auto saved = restart_files_.save(*output.restart_state); !saved) log::write(Level::error, saved.error().reason);
+  if (output.secret_keys && runner_) runner_->set_secret_keys(std::move(*output.secret_keys));
   if (output.left_safe_mode) crashes_->reset_count();
   perform_watchdog(output);
   if (output.join && membership_) membership_->join(controller::group_name);
@@ -190,6 +200,9 @@ void Daemon::perform(controller::Output& output) {
     for (const auto& claim : output.claims) claims_->announce_claim(claim);
   if (output.alert_programs) alerts_.set_agents(std::move(*output.alert_programs));
   alerts_.run(std::move(output.alerts));
+  if (std::exchange(acl_marker_change_, output.change_number) != output.change_number)
+    update_acl_marker(root_, controller_.document());
+  rollback_.observe(output);
   for (auto& reply : output.replies) clients_.answer(std::move(reply));
   clients_.push(output.pushes);
   if (output.unmanaged && runner_) runner_->set_unmanaged(*output.unmanaged);
@@ -237,6 +250,7 @@ void Daemon::make_executor(const std::string& node_name, const std::string& node
   options.root = root_;
   options.node_name = node_name;
   options.node_id = node_id;
+  options.on_run_ended = [this](const auto& operation, Instant started) { statistics_.add(operation, started, loop_.now()); };
   options.watch_directory = restart_files_.services_directory();
   options.run_child = [this](io::Loop& loop, io::ChildSpec spec, std::function<void(io::ChildResult)> on_done) {
     return agent_records_.run(loop, std::move(spec), std::move(on_done));
@@ -263,8 +277,10 @@ void Daemon::persist(controller::Persist what) {
   };
   auto job = std::make_shared<Job>(Job{std::move(what), {}});
   loop_.offload(
-      [job, store = store_] {
-        if (auto saved = store.save(job->what); !saved) job->error = saved.error().reason;
+      [job, store = store_, root = root_] {
+        auto saved = secrets::save_keys(root, job->what.secret_keys);
+        if (saved) saved = store.save(job->what);
+        if (!saved) job->error = saved.error().reason;
       },
       [this, job, at = loop_.wall()] {
         auto& write = job->what;
@@ -278,18 +294,25 @@ void Daemon::persist(controller::Persist what) {
       });
 }
 
-/// What an administrator will ask for later: `relevo history`.
-void Daemon::write_down(const std::vector<controller::Told>& told, std::uint64_t change_number) {
-  if (told.empty()) return;
+/// Logs the notes. Those of level `notice` and above are also in Output::told, in the same order, and enter the history.
+void Daemon::write_down(const controller::Output& output) {
+  if (output.told.empty()) return log::write(output.notes);
   const auto now_ms = to_ms(std::chrono::system_clock::now().time_since_epoch());
-  for (const auto& one : told) {
+  auto told = output.told.begin();
+  for (const auto& note : output.notes) {
+    if (note.level < Level::notice || told == output.told.end()) {
+      log::write(note);
+      continue;
+    }
+    const auto& one = *told++;
     auto entry = events::event_entry({now_ms / 1000}, {one.message});
     entry.ms = now_ms % 1000;
     entry.event_id = one.mark;
     entry.duration_ms = one.took.count();
     entry.placement_reason = one.choice;
     if (!one.by_all) entry.origin = node_name_.empty() ? host_name() : node_name_;
-    event_log_.add_event(std::move(entry), change_number);
+    event_log_.logger().log_event(note.level, entry, output.change_number);
+    event_log_.add_event(std::move(entry), output.change_number);
   }
   event_log_.release_events();
 }

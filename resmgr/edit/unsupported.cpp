@@ -1,6 +1,8 @@
 // Reports unsupported agents and parameters: as a forceable error in a running cluster, as a warning for a CIB file.
 #include "resmgr/edit/unsupported.hpp"
 
+#include "common/message/codes/secret.hpp"
+#include "resmgr/model/stored_secret.hpp"
 #include "resmgr/model/unsupported_agents.hpp"
 
 namespace relevo::edit {
@@ -23,8 +25,10 @@ void check_agent_is_supported(const EditContext& context, const Agent& agent, Ed
 
 void check_parameters_are_supported(const EditContext& context, const Agent& agent, const Pairs& parameters,
                                     EditResult& change) {
-  for (const auto& [name, value] : parameters)
+  for (const auto& [name, value] : parameters) {
+    if (value == model::secret_placeholder) change.warnings.push_back(msg::secret::needs_stored_value(name));
     report_unsupported(context, model::why_parameter_is_unsupported(agent.type, name, value), name, change);
+  }
 }
 
 }  // namespace relevo::edit

@@ -12,7 +12,8 @@
 #include "resmgr/executor/outcome.hpp"
 #include "resmgr/executor/services.hpp"
 #include "resmgr/model/ocf.hpp"
-#include "resmgr/model/unsupported_agents.hpp"
+#include "resmgr/model/stored_secret.hpp"
+#include "resmgr/secrets/cipher.hpp"
 
 namespace relevo::executor {
 namespace {
@@ -37,10 +38,11 @@ UserMessage why_unsupported(const Operation& op) {
 }
 
 /// Returns why a parameter of the operation has no usable value, or an empty message.
-UserMessage missing_secret(const Operation& op) {
-  for (const auto& [name, value] : op.parameters)
-    if (model::is_cibsecret_placeholder(value)) return model::why_parameter_is_unsupported(op.type, name, value);
-  return {};
+UserMessage missing_secret(const secrets::Keys& keys, const Operation& op) {
+  if (op.task == "cancel" || !secrets::has_secrets(op.parameters)) return {};
+  auto parameters = op.parameters;
+  const auto status = secrets::substitute(keys, op.resource, parameters).status;
+  return status ? UserMessage() : status.error().reason;
 }
 
 }  // namespace
@@ -99,10 +101,11 @@ bool Core::has(const Resource& resource, std::string_view task) {
 
 void Core::on(const Execute& in, Turn& turn) {
   Job job{in.operation, ++call_id_, {}, turn.now + in.operation.start_delay};
-  if (auto reason = missing_secret(in.operation); !reason.empty()) {
-    // Probes, monitors and stops still run: the resource may be active, and most agents need no secret for them.
+  if (auto reason = missing_secret(secret_keys_, in.operation); !reason.empty()) {
+    // A stop still runs, because the resource may be active. So does a probe: if it failed, every node would have to
+    // stop the resource without its secret, and could be fenced for a failed stop.
     const auto& task = in.operation.task;
-    if (task == "start" || task == "migrate_from" || task.starts_with("reload") || is_fence_call(in.operation))
+    if (task != "stop" && (task != "monitor" || in.operation.interval.count() > 0))
       return answer(job, model::ocf_not_configured, model::OpStatus::done, std::move(reason), turn);
     turn.out.notes.push_back({Level::warning, msg::general::context(in.operation.resource, reason)});
   }
@@ -213,11 +216,18 @@ void Core::start(Resource& resource, Job job, Turn& turn) {
   if (op.task == "stop" && resource.active) {
     const auto& started = *resource.active;
     op.parameters = started.parameters;
+    // A probe may have found the resource before its secret was stored.
+    for (auto& [name, value] : op.parameters)
+      if (value == model::secret_placeholder && job.operation.parameters.contains(name))
+        value = job.operation.parameters.at(name);
     op.klass = started.klass;
     op.provider = started.provider;
     op.type = started.type;
   }
+  // Only this copy is decrypted. Results and saved operations keep the encrypted values.
+  auto decrypted = secrets::substitute(secret_keys_, op.resource, op.parameters);
   Spawn spawn{token, op.klass, op.provider, op.type, op.task, agent_environment(op, options_), op.timeout};
+  spawn.secrets = std::move(decrypted.values);
   spawn.resource = op.resource;
   spawn.recurring = op.interval.count() > 0;
   if (is_service(op)) {

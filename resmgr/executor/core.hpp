@@ -78,10 +78,15 @@ struct TriggerMonitor {
 struct SetUnmanaged {
   std::set<std::string> resources;
 };
+/// Replaces the keys that decrypt secret parameters.
+struct SetSecretKeys {
+  std::set<std::string> keys;
+};
 /// Only the time has moved.
 struct Tick {};
 using Input =
-    std::variant<Tick, Execute, Cancel, CancelFenceCalls, ChildDone, Observe, Restore, TriggerMonitor, SetUnmanaged>;
+    std::variant<Tick, Execute, Cancel, CancelFenceCalls, ChildDone, Observe, Restore, TriggerMonitor, SetUnmanaged,
+                 SetSecretKeys>;
 
 // ---- what goes out, performed in order
 
@@ -254,6 +259,7 @@ class Core {
   void on(const Restore&, Turn&);
   void on(const TriggerMonitor&, Turn&);
   void on(const SetUnmanaged&, Turn&);
+  void on(const SetSecretKeys& in, Turn&) { secret_keys_ = in.keys; }
 
   /// Returns the monitor that an event should run, or null if the event is to be dropped.
   static Recurring* monitor_to_trigger(Resource& resource);
@@ -306,6 +312,7 @@ class Core {
   static bool has(const Resource& resource, std::string_view task);
 
   CoreOptions options_;
+  std::set<std::string> secret_keys_;
   std::map<std::string, Resource> resources_;
   std::map<RunToken, std::string> runs_;  ///< whose run it is
   std::map<std::string, FenceAgent> fence_agents_;  ///< what they said of themselves, by type

@@ -10,6 +10,7 @@
 #include "resmgr/model/fence_agent_traits.hpp"
 #include "resmgr/model/ocf.hpp"
 #include "resmgr/model/watchdog_agents.hpp"
+#include "resmgr/secrets/cipher.hpp"
 
 namespace relevo::executor {
 namespace {
@@ -36,7 +37,8 @@ FenceAgent Core::remember_agent(const std::string& type, const ChildDone& done) 
 }
 
 std::optional<Core::Refusal> Core::spawn_fence_agent(Run& run, Turn& turn) {
-  const auto& op = run.job.operation;
+  auto op = run.job.operation;
+  const auto decrypted = secrets::substitute(secret_keys_, op.resource, op.parameters);
   Spawn spawn{RunToken{next_token_++}, op.klass, op.provider, op.type, op.task, fence_environment(options_)};
   if (run.agent) {
     if (auto usable = check_action(op, *run.agent, options_.node_name); !usable)
@@ -55,6 +57,7 @@ std::optional<Core::Refusal> Core::spawn_fence_agent(Run& run, Turn& turn) {
   spawn.resource = op.resource;
   spawn.recurring = op.interval.count() > 0;
   spawn.secrets = secrets_of(op);
+  spawn.secrets.insert(spawn.secrets.end(), decrypted.values.begin(), decrypted.values.end());
   run.token = spawn.token;
   turn.out.effects.emplace_back(std::move(spawn));
   return std::nullopt;

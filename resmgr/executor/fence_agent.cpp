@@ -202,17 +202,7 @@ std::vector<std::string> secrets_of(const Operation& op) {
   std::vector<std::string> secrets;
   for (const auto& [name, value] : op.parameters)
     if (model::is_secret(name) && !value.empty()) secrets.push_back(value);
-  // The longest is replaced first, because one secret may contain another.
-  std::sort(secrets.begin(), secrets.end(), [](const auto& a, const auto& b) { return a.size() > b.size(); });
   return secrets;
-}
-
-std::string redact(std::string text, const std::vector<std::string>& secrets) {
-  constexpr std::string_view mask = "***";
-  for (const auto& secret : secrets)
-    for (auto at = text.find(secret); at != std::string::npos; at = text.find(secret, at + mask.size()))
-      text.replace(at, secret.size(), mask);
-  return text;
 }
 
 milliseconds timeout_of(const Operation& op) {

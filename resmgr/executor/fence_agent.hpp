@@ -51,8 +51,6 @@ Status prepare_call(const Operation& op, const FenceAgent& agent, Spawn& spawn);
 Result<std::string> input_of(const Operation& op, const FenceAgent& agent);
 /// Returns the values of the secret parameters, which must not appear in a log.
 [[nodiscard]] std::vector<std::string> secrets_of(const Operation& op);
-/// Returns `text` with each secret replaced by `***`.
-[[nodiscard]] std::string redact(std::string text, const std::vector<std::string>& secrets);
 
 /// Returns the timeout. For an operation on the device itself, `pcmk_monitor_timeout` overrides the operation's.
 [[nodiscard]] milliseconds timeout_of(const Operation& op);

@@ -3,10 +3,12 @@
 #include <algorithm>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/secret.hpp"
 #include "common/message/codes/verify.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/explain/verify_parts.hpp"
 #include "resmgr/scheduler/input/attribute_sets.hpp"
+#include "resmgr/secrets/parameters.hpp"
 
 namespace relevo::explain {
 
@@ -36,6 +38,10 @@ class OptionCheck {
       for (const auto set : element.children("meta_attributes"))
         for (const auto pair : set.children("nvpair"))
           check_meta(resource, xml::attribute_or(pair, "name"), xml::attribute_or(pair, "value"));
+    if (std::string_view(resource.element.name()) == "primitive")
+      for (const auto& name : secrets::secret_parameters(resource.element))
+        if (secrets::encrypted_value(resource.element, name) == model::secret_placeholder)
+          add(Level::warning, resource.id, msg::secret::value_missing(resource.id, name));
     // `ordered` is the effective value, which the group may have inherited.
     if (resource.kind == ResourceKind::group && !resource.ordered)
       add(Level::warning, resource.id, msg::verify::group_ordered_deprecated(resource.id));

@@ -25,6 +25,7 @@
 #include "resmgr/model/fence_agents.hpp"
 #include "resmgr/model/unit_name.hpp"
 #include "resmgr/model/watchdog_agents.hpp"
+#include "resmgr/secrets/store/key_files.hpp"
 
 namespace relevo::metadata {
 namespace {
@@ -244,7 +245,10 @@ Result<RunResult> run(const Run& run) {
                             {"HA_LOGFACILITY", "none"},
                             {"HA_RSCTMP", state_directory},
                             {"OCF_RESKEY_CRM_meta_timeout", std::to_string(to_ms(run.timeout))}});
-  for (const auto& [name, value] : run.parameters)
+  auto parameters = run.parameters;
+  const auto decrypted = secrets::substitute_from_files(io::find_root(run.root), run.resource, parameters);
+  if (!decrypted.status && run.action != "stop") return pass(decrypted.status.error());
+  for (const auto& [name, value] : parameters)
     spec->environment[name == "OCF_CHECK_LEVEL" ? name : "OCF_RESKEY_" + name] = value;
   if (run.trace) spec->environment.insert({{"OCF_TRACE_RA", "1"}, {"OCF_TRACE_FILE", "/dev/stderr"}});
   add_agent_variables(spec->environment, io::find_root(run.root).prefix);
@@ -253,7 +257,8 @@ Result<RunResult> run(const Run& run) {
   if (!result.started) return fail(ErrorKind::not_found, msg::general::context(to_string(run.agent), result.error));
   if (result.timed_out) return fail(ErrorKind::timeout, msg::metadata::agent_timed_out(to_string(run.agent)));
   if (result.signal != 0) return fail(msg::metadata::agent_killed(to_string(run.agent), result.signal));
-  return RunResult{result.exit_code, std::move(result.out), std::move(result.err)};
+  return RunResult{result.exit_code, secrets::redact(std::move(result.out), decrypted.values),
+                   secrets::redact(std::move(result.err), decrypted.values)};
 }
 
 }  // namespace relevo::metadata

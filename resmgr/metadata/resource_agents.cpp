@@ -9,6 +9,7 @@
 #include "common/message/codes/metadata.hpp"
 #include "resmgr/metadata/catalogue.hpp"
 #include "resmgr/metadata/fence_agents.hpp"
+#include "resmgr/secrets/store/key_files.hpp"
 
 namespace relevo::metadata {
 namespace {
@@ -23,6 +24,15 @@ Result<edit::Agent> from_bare_type(const std::string& typed) {
       for (const auto& type : types("ocf", provider))
         if (exactly ? type == typed : equals_ignoring_case(type, typed)) return edit::Agent{"ocf", provider, type};
   return fail(ErrorKind::not_found, msg::metadata::agent_type_missing(typed));
+}
+
+Result<RunResult> validate_fence_device(Run run) {
+  const auto decrypted = secrets::substitute_from_files(io::find_root(run.root), run.resource, run.parameters);
+  if (!decrypted.status) return pass(decrypted.status.error());
+  auto result = validate_fence_parameters(run.agent.type, {run.parameters.begin(), run.parameters.end()});
+  if (result)
+    for (auto* text : {&result->out, &result->err}) *text = secrets::redact(*text, decrypted.values);
+  return result;
 }
 
 }  // namespace
@@ -45,11 +55,12 @@ Result<edit::AgentMetadata> ask_agent(const edit::Agent& agent) {
   return fail(ErrorKind::not_found, msg::metadata::agent_unavailable(to_string(agent), facts.error().reason));
 }
 
-Status validate_by_agent(const edit::Agent& agent, const std::string& resource, const edit::Pairs& parameters) {
+Status validate_by_agent(const edit::Agent& agent, const std::string& resource, const edit::Pairs& parameters,
+                         const std::string& root) {
   Run run{{agent.standard, agent.provider, agent.type}, resource, "validate-all", {}};
   run.parameters.insert(parameters.begin(), parameters.end());
-  const auto result =
-      agent.standard == "stonith" ? validate_fence_parameters(agent.type, parameters) : metadata::run(run);
+  run.root = root;
+  const auto result = agent.standard == "stonith" ? validate_fence_device(run) : metadata::run(run);
   if (!result) return pass(result.error());
   if (result->exit_code == 0) return {};
   // Agents mark the sentence that is for people. Source: OCF resource agent API 1.1, "ocf-exit-reason".

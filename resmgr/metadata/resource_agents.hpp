@@ -16,6 +16,8 @@ Result<edit::Agent> resolve_agent(const std::string& typed);
 Result<edit::AgentMetadata> ask_agent(const edit::Agent& agent);
 
 /// Lets the agent judge the parameters that a resource shall have. Errors: what it says against them.
-Status validate_by_agent(const edit::Agent& agent, const std::string& resource, const edit::Pairs& parameters);
+/// Encrypted values are decrypted with the keys below `root`.
+Status validate_by_agent(const edit::Agent& agent, const std::string& resource, const edit::Pairs& parameters,
+                         const std::string& root = {});
 
 }  // namespace relevo::metadata

@@ -1,4 +1,4 @@
-// The agents and parameters that depend on DLM, SBD, Pacemaker Remote or cibsecret, with the message for each.
+// The agents and parameters that depend on DLM, SBD or Pacemaker Remote, with the message for each.
 #include "resmgr/model/unsupported_agents.hpp"
 
 #include <fmt/format.h>
@@ -33,14 +33,11 @@ UserMessage why_agent_is_unsupported(std::string_view klass, std::string_view pr
 }
 
 UserMessage why_parameter_is_unsupported(std::string_view type, std::string_view name, std::string_view value) {
-  if (is_cibsecret_placeholder(value)) return msg::model::needs_cibsecret(name);
   const bool is_cluster_file_system = type == "Filesystem" && name == "fstype" && is_listed(value, {"gfs2", "ocfs2"});
   const bool is_shared_volume_group =
       type == "LVM-activate" && name == "vg_access_mode" && is_listed(value, {"lvmlockd", "clvmd"});
   return is_cluster_file_system || is_shared_volume_group ? msg::model::needs_dlm(fmt::format("{}={}", name, value))
                                                           : UserMessage();
 }
-
-bool is_cibsecret_placeholder(std::string_view value) { return value == "lrm://"; }
 
 }  // namespace relevo::model

@@ -16,7 +16,4 @@ namespace relevo::model {
 [[nodiscard]] UserMessage why_parameter_is_unsupported(std::string_view type, std::string_view name,
                                                        std::string_view value);
 
-/// Returns whether the value is the placeholder that Pacemaker's `cibsecret` leaves in the CIB.
-[[nodiscard]] bool is_cibsecret_placeholder(std::string_view value);
-
 }  // namespace relevo::model

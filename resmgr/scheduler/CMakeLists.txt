@@ -1,2 +1,3 @@
 relevo_library(resmgr_scheduler PURE WITH_SUBDIRECTORIES
-  DEPS relevo_resmgr_cib_attributes relevo_resmgr_cib relevo_resmgr_history relevo_resmgr_rules relevo_resmgr_model relevo_common_xml relevo_common_base)
+  DEPS relevo_resmgr_cib_attributes relevo_resmgr_cib relevo_resmgr_history relevo_resmgr_rules relevo_resmgr_model relevo_common_xml relevo_common_base
+  relevo_resmgr_secrets)

@@ -17,12 +17,12 @@ INCLUDE = re.compile(r'\s*#\s*include\s*"([^"]+)"')
 MESSAGES = ["common/message", "common/message/codes"]  # every module may include these; the second is generated
 PURE_COMMON = ["common/base", "common/args", "common/xml", "common/config", "common/config/edit", "common/ipc",
                "common/sbd", "common/watchdog"]
-COMMON = [*PURE_COMMON, "common/io", "common/io/http", "common/io/tls", "common/log", "common/net", "common/systemd",
+COMMON = [*PURE_COMMON, "common/io", "common/io/http", "common/io/tls", "common/log", "common/log/structured", "common/net", "common/systemd",
           "common/sbd/io", "common/watchdog/io"]
 GROUP_TYPES = "membership/groups/types.hpp"  # plain values that the clients of a process group also use
 MEMBERSHIP_CORES = [f"membership/{name}" for name in
                     ("wire", "seal", "links", "totem", "groups", "quorum", "keys", "reload", "arbiter", "watchdog")]
-MODEL = [*PURE_COMMON, "resmgr/model", "resmgr/rules", "resmgr/cib", "resmgr/history"]
+MODEL = [*PURE_COMMON, "resmgr/model", "resmgr/rules", "resmgr/cib", "resmgr/history", "resmgr/secrets"]
 PLAN = "resmgr/scheduler/plan.hpp"
 SCHEDULER_INTERFACE = [PLAN, "resmgr/scheduler/scheduler.hpp"]
 SCHEDULER_STAGES = [f"resmgr/scheduler/{name}" for name in
@@ -33,12 +33,13 @@ ENGINE = [*SCHEDULER, "resmgr/cib/attributes", "resmgr/planner", "resmgr/transit
           "resmgr/events/alerts", GROUP_TYPES]
 CONTROLLER_INTERFACE = ["resmgr/controller/types.hpp", "resmgr/controller/action_requests.hpp"]
 CONTROLLER_PARTS = [f"resmgr/controller/{name}" for name in ("replica", "sync", "fencing", "local", "dc", "node")]
-SERVICES = [*COMMON, *SCHEDULER, "membership/client", GROUP_TYPES, "resmgr/client", "resmgr/cib/attributes",
+SERVICES = [*COMMON, *SCHEDULER, "resmgr/secrets/store", "membership/client", GROUP_TYPES, "resmgr/client", "resmgr/cib/attributes",
             "resmgr/planner", "resmgr/fencer", "resmgr/events/log", "resmgr/events/log/file", "resmgr/events/alerts",
             "resmgr/events/alerts/run", "resmgr/explain", "resmgr/edit", "resmgr/edit/vip", "resmgr/metadata",
+            "resmgr/manifest", "resmgr/manifest/state",
             "resmgr/status", "resmgr/status/pacemaker", "resmgr/cib/acl", "resmgr/cib/offline"]
 SHARED = [*SERVICES, "cli/support", "cli/terminal", "cli/supervisor", "cli/session", "cli/hostd/protocol",
-          "cli/hostd/settings", "cli/hostd/client", "cli/cluster_admin", "cli/reports", "cli/cib_admin",
+          "cli/hostd/schema", "cli/hostd/settings", "cli/hostd/client", "cli/cluster_admin", "cli/reports", "cli/cib_admin",
           "cli/node_admin", "cli/resource_admin", "cli/simulation", "cli/sbd_admin"]
 LEVEL = "membership/stack/level.hpp"  # a cluster setup checks that the releases of its hosts are compatible
 AGENT = [*COMMON, "resmgr/model", "agents/lib"]
@@ -55,7 +56,8 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "common/io": ["common/base"],
     "common/io/tls": ["common/base", "common/io"],
     "common/io/http": ["common/base", "common/io", "common/io/tls"],
-    "common/log": ["common/base", "common/io"],
+    "common/log/structured": ["common/base", "common/io"],
+    "common/log": ["common/base", "common/io", "common/log/structured"],
     "common/net": ["common/base"],
     "common/systemd": ["common/base", "common/io"],
     "common/sbd": ["common/base"],
@@ -84,15 +86,19 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "resmgr/cib/attributes": MODEL,
     "resmgr/cib/acl": MODEL,
     "resmgr/cib/offline": [*MODEL, "resmgr/cib/acl"],
+    "resmgr/secrets": [*PURE_COMMON, "resmgr/model", "resmgr/cib"],
+    "resmgr/secrets/store": [*COMMON, "resmgr/secrets"],
     "resmgr/history": [*PURE_COMMON, "resmgr/model"],
-    "resmgr/client": [*COMMON, *MODEL],
+    "resmgr/access": [*MODEL, "resmgr/cib/acl", "resmgr/cib/attributes", "resmgr/events/log"],
+    "resmgr/client": [*COMMON, *MODEL, "resmgr/cib/acl"],
     # Engine. A stage of the scheduler may include the stages before it.
     **{stage: [*MODEL, "resmgr/cib/attributes", *SCHEDULER_INTERFACE, *SCHEDULER_STAGES[:i]]
        for i, stage in enumerate(SCHEDULER_STAGES)},
     "resmgr/scheduler": [*MODEL, *SCHEDULER_STAGES],
-    "resmgr/executor": [*PURE_COMMON, "resmgr/model", "common/systemd/types.hpp"],
+    "resmgr/executor": [*PURE_COMMON, "resmgr/secrets/cipher.hpp", "resmgr/model", "common/systemd/types.hpp"],
     "resmgr/fencer": [*SCHEDULER, OPERATION],
     "resmgr/planner": SCHEDULER,
+    "resmgr/manifest/state": SCHEDULER,
     "resmgr/transition": [*PURE_COMMON, "resmgr/model", "resmgr/planner", OPERATION],
     "resmgr/events/alerts": [*SCHEDULER, OPERATION],
     "resmgr/events/alerts/run": [*COMMON, "resmgr/events/alerts"],
@@ -101,13 +107,15 @@ MAY_INCLUDE: dict[str, list[str]] = {
     # Daemon. A part of the controller may include the parts before it.
     **{part: [*ENGINE, *CONTROLLER_INTERFACE, *CONTROLLER_PARTS[:i]] for i, part in enumerate(CONTROLLER_PARTS)},
     "resmgr/controller": [*ENGINE, *CONTROLLER_PARTS],
-    "resmgr/daemon": [*COMMON, *ENGINE, "resmgr/controller", *CONTROLLER_PARTS, "resmgr/client", "membership/client",
+    "resmgr/daemon": [*COMMON, "resmgr/secrets/store", *ENGINE, "resmgr/controller", *CONTROLLER_PARTS, "resmgr/client", "membership/client",
+                      "resmgr/access", "resmgr/cib/acl", "resmgr/manifest/state",
                       "resmgr/events/alerts/run", "resmgr/events/log", "resmgr/events/log/file"],
     # Services
     "resmgr/explain": SCHEDULER,
+    "resmgr/manifest": [*SCHEDULER, "resmgr/manifest/state", "resmgr/edit", "resmgr/explain"],
     "resmgr/edit": [*MODEL, "resmgr/cib/offline/schema_version.hpp"],
     "resmgr/edit/vip": [*MODEL, "resmgr/edit", "resmgr/explain"],
-    "resmgr/metadata": [*COMMON, *MODEL, "resmgr/edit"],
+    "resmgr/metadata": [*COMMON, "resmgr/secrets/store", *MODEL, "resmgr/edit"],
     "resmgr/status/pacemaker": [*SCHEDULER, "resmgr/explain"],
     "resmgr/status": [*COMMON, *SCHEDULER, "resmgr/client", "resmgr/planner", "resmgr/fencer", "resmgr/events/log",
                       "resmgr/explain", "resmgr/status/pacemaker"],
@@ -117,6 +125,7 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "cli/supervisor": [*SERVICES, "cli/support"],
     "cli/session": [*SERVICES, "cli/support", "cli/supervisor"],
     "cli/hostd/protocol": PURE_COMMON,
+    "cli/hostd/schema": [*PURE_COMMON, "resmgr/client", "cli/hostd/protocol"],
     "cli/hostd/settings": [*COMMON, "cli/hostd/protocol"],
     "cli/hostd/client": [*COMMON, "resmgr/client", "cli/support", "cli/hostd/protocol", "cli/hostd/settings"],
     "cli/cluster_admin": [*SERVICES, "cli/support", "cli/supervisor", "cli/session", "cli/hostd/protocol",
@@ -131,13 +140,18 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "cli/compat/tool": SHARED,
     # Front ends
     "cli/commands/cluster": [*SHARED, "membership/seal"],  # writes key files
+    "cli/commands/api": SHARED,
+    "cli/commands/apply": SHARED,
+    "cli/commands/drill": SHARED,
     "cli/commands/explain": SHARED,
     "cli/commands/fencing": SHARED,
     "cli/commands/history": SHARED,
     "cli/commands/hosts": SHARED,
     "cli/commands/membership": SHARED,
+    "cli/commands/metrics": SHARED,
     "cli/commands/mon": SHARED,
     "cli/commands/quorum": SHARED,
+    "cli/commands/secret": SHARED,
     "cli/commands/vip": SHARED,
     "cli/compat/corosync": [*SHARED, "cli/compat/tool"],
     "cli/compat/crmsh/language": [*MODEL, "resmgr/edit"],
@@ -156,7 +170,9 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "cli/hostd/daemon": [*SHARED, LEVEL, "cli/hostd/core", "cli/hostd/helper"],
     "cli/hostd/api": [*SHARED, "cli/hostd/core", "cli/hostd/daemon", "cli/hostd/web"],
     "cli/hostd/pcsd": [*SHARED, "cli/hostd/core", "cli/hostd/daemon", "cli/hostd/api"],
-    "cli/hostd": [*SHARED, "cli/hostd/daemon", "cli/hostd/helper", "cli/hostd/pcsd"],
+    "cli/hostd/metrics/render": [*SCHEDULER, "resmgr/events/log", "resmgr/status/pacemaker", "resmgr/manifest/state"],
+    "cli/hostd/metrics": [*SHARED, "cli/hostd/core", "cli/hostd/daemon", "cli/hostd/api", "cli/hostd/metrics/render"],
+    "cli/hostd": [*SHARED, "cli/hostd/metrics", "cli/hostd/daemon", "cli/hostd/helper", "cli/hostd/pcsd"],
     # Agents
     "agents": [],
     "agents/lib": [*COMMON, "resmgr/model"],

@@ -1,7 +1,6 @@
 // Argument parsing, prompts and output for the commands that act on several hosts.
 #include "cli/commands/hosts/hosts.hpp"
 
-#include <termios.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -29,6 +28,7 @@
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
+#include "cli/support/prompt.hpp"
 #include "common/base/text.hpp"
 #include "common/config/cluster_config.hpp"
 #include "common/config/edit/section_options.hpp"
@@ -45,25 +45,6 @@ namespace {
 
 using Args = std::vector<std::string>;
 using resmgr::text_of;
-
-/// Prompts on standard error and reads one line. With `is_secret`, the terminal does not echo the input.
-std::string read_line(const char* prompt, bool is_secret) {
-  fmt::print(stderr, "{}", prompt);
-  termios before{};
-  const bool echo_disabled = is_secret && ::tcgetattr(STDIN_FILENO, &before) == 0;
-  if (echo_disabled) {
-    auto quiet = before;
-    quiet.c_lflag &= ~static_cast<tcflag_t>(ECHO);
-    ::tcsetattr(STDIN_FILENO, TCSAFLUSH, &quiet);
-  }
-  std::string out;
-  for (int c = std::getchar(); c != EOF && c != '\n'; c = std::getchar()) out += static_cast<char>(c);
-  if (echo_disabled) {
-    ::tcsetattr(STDIN_FILENO, TCSAFLUSH, &before);
-    fmt::print(stderr, "\n");
-  }
-  return out;
-}
 
 /// Parses `(NAME [addr=ADDRESS[:PORT]])...` into an object that maps each name to its `address` and `port`.
 Result<nlohmann::json> read_hosts(const Args& words) {
@@ -168,8 +149,8 @@ int auth(const Args& args) {
   // An unreachable host makes the command fail, but the other hosts are still authenticated.
   int code = keys_checked ? exit_ok : hostd::client::print_errors(keys_checked.error());
   if (hosts->empty()) return code;
-  if (user.empty()) user = read_line("Username: ", false);
-  if (password.empty()) password = read_line("Password: ", true);
+  if (user.empty()) user = prompt_line("Username: ", false);
+  if (password.empty()) password = prompt_line("Password: ", true);
   const auto joined =
       hostd::client::request_hostd(root, "join", {{"hosts", *hosts}, {"user", user}, {"password", password}});
   if (!joined) return hostd::client::print_errors(joined.error());

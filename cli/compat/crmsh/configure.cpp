@@ -26,6 +26,7 @@
 #include "resmgr/explain/verify.hpp"
 #include "resmgr/metadata/resource_agents.hpp"
 #include "resmgr/model/cluster_options.hpp"
+#include "resmgr/secrets/parameters.hpp"
 
 namespace relevo::cli::crmsh {
 namespace {
@@ -104,7 +105,7 @@ Status default_timeouts(PendingCib& pending, const Words& words) {
 Status validate_resource(PendingCib& pending, const Words& words) {
   const auto primitive = find_primitive(pending.document(), words[0]);
   if (!primitive) return pass(primitive.error());
-  const auto parameters = parameters_of(pending.document(), *primitive);
+  const auto parameters = secrets::with_encrypted_values(*primitive, parameters_of(pending.document(), *primitive));
   return metadata::validate_by_agent(resolved_agent(pending.document(), *primitive), words[0],
                                      {parameters.begin(), parameters.end()});
 }

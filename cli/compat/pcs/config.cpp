@@ -113,11 +113,7 @@ Status config_command(Arguments arguments) {
   if (!arguments.empty()) return usage_error("config show");
   auto session = Session::open(arguments);
   if (!session) return pass(session.error());
-  if (arguments.has("--show-secrets")) {
-    const auto resources = session->document().section("resources");
-    warn_about_external_secrets({resources.begin(), resources.end()});
-  }
-  print_config(session->document(), arguments);
+  print_config(with_displayed_secrets(session->document(), arguments), arguments);
   return {};
 }
 

@@ -8,12 +8,14 @@
 #include <fmt/format.h>
 
 #include "cli/compat/pcs/manual.hpp"
+#include "cli/session/stored_secrets.hpp"
 #include "cli/support/output.hpp"
 #include "cli/support/private_temp_dir.hpp"
 #include "cli/support/process.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/pcs.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/secrets/store/key_files.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
@@ -42,6 +44,10 @@ Status write_with_parents(const std::string& path, const std::string& content, m
   return io::write_file_durably(path, content, mode);
 }
 
+Status copy_secret_keys(const io::Root& from, const io::Root& to) {
+  return secrets::load_keys(from).and_then([&](const secrets::Keys& keys) { return secrets::save_keys(to, keys); });
+}
+
 /// Returns a session with the cluster, or nullopt if the cluster is not running on this node.
 Result<std::optional<Session>> running_cluster(const Arguments& arguments) {
   auto session = Session::open(arguments);
@@ -64,6 +70,7 @@ Result<int> collect(const Arguments& arguments, const std::string& dir) {
     if (auto ok = write_with_parents(dir + path, *content, 0600); !ok) return pass(ok.error());
     ++count;
   }
+  if (auto ok = copy_secret_keys({root}, {dir}); !ok) return pass(ok.error());
   return count;
 }
 
@@ -73,12 +80,16 @@ Result<std::string> read_archive(const Arguments& arguments) {
   return io::read_file("/dev/stdin", max_backup_size);
 }
 
-/// Replaces the configuration section of the running cluster's CIB. cluster.conf and the keys are not restored.
+/// Replaces the configuration section of the running cluster's CIB. cluster.conf and authkey are not restored.
 Status restore_in_cluster(Session& session, const Arguments& arguments, const std::string& dir) {
   const auto text = io::read_file(dir + io::Root{""}.cib_file());
   if (!text) return fail(ErrorKind::invalid, msg::pcs::backup_without_cib());
   const auto document = cib::Document::parse(*text);
   if (!document) return in_context(document.error(), msg::pcs::backup_cib_invalid());
+  const auto keys = secrets::load_keys({dir});
+  if (!keys) return pass(keys.error());
+  if (!keys->empty() && !arguments.plan)
+    if (auto shared = session::share_secret_keys(session, *keys); !shared) return shared;
   auto done = session.commit({{cib::Verb::replace, "configuration", xml::print(document->configuration())}}, arguments);
   if (!done || arguments.plan) return done;
   fmt::print(stderr, "{}\n", msg::pcs::cib_restored());
@@ -91,6 +102,8 @@ Status restore_in_cluster(Session& session, const Arguments& arguments, const st
 /// Writes the files of the backup to this node. With --plan, only lists them.
 Status restore_files(const Arguments& arguments, const std::string& dir) {
   const auto root = io::find_root(arguments.root);
+  if (!arguments.plan)
+    if (auto ok = copy_secret_keys({dir}, root); !ok) return ok;
   int count = 0;
   for (const auto& [path, mode] : backup_files()) {
     if (!io::file_exists(dir + path)) continue;

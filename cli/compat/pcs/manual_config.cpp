@@ -145,28 +145,24 @@ alert test ALERT
   The test event reports that this node is a cluster member.
 acl [config]
   Show the access control lists (ACLs).
-  Warning: Relevo stores ACLs but does not enforce them.
 acl enable|disable
   Set the enable-acl cluster property.
-  Warning: Relevo stores ACLs but does not enforce them.
+  Warning: while ACLs are enabled, users other than root and hacluster have only the rights of their roles.
 acl role create ROLE [description=TEXT] [read|write|deny xpath XPATH|id ID]...
 acl role delete|remove ROLE [--autodelete]
 acl role assign ROLE [to] [user|group] NAME
 acl role unassign ROLE [from] [user|group] NAME [--autodelete]
   Create or delete an ACL role, or change its assignment to users and groups.
-  Warning: Relevo stores ACLs but does not enforce them.
 acl user|group create NAME [ROLE...]
 acl user|group delete|remove NAME
   Create or delete an ACL user or group.
-  Warning: Relevo stores ACLs but does not enforce them.
 acl permission add ROLE read|write|deny xpath XPATH|id ID...
 acl permission delete|remove PERMISSION
   Add permissions to an ACL role, or delete a permission.
-  Warning: Relevo stores ACLs but does not enforce them.
 config [show] [--corosync_conf FILE] [--show-secrets]
   Show the whole configuration as text.
-  Values stored with cibsecret cannot be shown, even with --show-secrets.
-  Warning: the output contains passwords, with or without --show-secrets.
+  With --show-secrets, root also sees the values of secret parameters.
+  Warning: the output always contains the passwords that are ordinary parameters.
 config backup [FILE]
   Write the configuration and the cluster key to an archive, or to standard output.
   Warning: the archive contains the cluster key. Store it securely.

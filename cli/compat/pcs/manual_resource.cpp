@@ -9,7 +9,7 @@ resource [status [RESOURCE|TAG] [node=NODE]] [--hide-inactive] [--node NODE] [--
   Show which resources run on which nodes. --hide-inactive omits stopped resources.
 resource config [RESOURCE...] [--output-format text|cmd|json] [--show-secrets]
   Show the resource configuration as text, as commands, or as JSON.
-  Passwords are shown in plain text. Values stored with cibsecret cannot be shown, even with --show-secrets.
+  Passwords in ordinary parameters are always shown. With --show-secrets, root also sees secret parameters.
 resource create NAME [CLASS:[PROVIDER:]]AGENT [OPTION=VALUE...] [op ACTION OPTION=VALUE...]... [meta OPTION=VALUE...] [clone|promotable [ID] [meta] [OPTION=VALUE...] | group ID [before RESOURCE | after RESOURCE] | --group ID [--before RESOURCE | --after RESOURCE] | bundle ID] [--with RESOURCE] [--disabled] [--no-default-ops] [--wait[=SECONDS]] [--future] [--agent-validation] [--force]
   Create a resource and start it.
     --with RESOURCE     Colocate the new resource with RESOURCE, and start it after RESOURCE

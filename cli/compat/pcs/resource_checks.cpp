@@ -17,6 +17,7 @@
 #include "resmgr/metadata/resource_agents.hpp"
 #include "resmgr/model/fence_parameters.hpp"
 #include "resmgr/scheduler/fence_devices/devices.hpp"
+#include "resmgr/secrets/parameters.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
@@ -50,7 +51,7 @@ void run_agent_validation(const edit::EditContext& context, const Arguments& arg
     if (is_requested) change.warnings.push_back(msg::edit::agent_action_missing("validate-all"));
     return;
   }
-  const auto valid = metadata::validate_by_agent(agent, id, parameters);
+  const auto valid = metadata::validate_by_agent(agent, id, parameters, arguments.root);
   if (valid) return;
   if (is_requested)
     change.add_forceable_error(context, valid.error().reason);
@@ -105,7 +106,7 @@ void check_resource_update(const edit::EditContext& context, const Arguments& ar
   if (wanted.parameters.empty() && !arguments.has("--agent-validation")) return;
   const auto parameters =
       edit::merged_pairs(edit::configured_pairs(resource, "instance_attributes"), wanted.parameters);
-  run_agent_validation(context, arguments, agent, id, parameters, change);
+  run_agent_validation(context, arguments, agent, id, secrets::with_encrypted_values(resource, parameters), change);
 }
 
 }  // namespace relevo::cli::pcs

@@ -9,14 +9,15 @@
 #include "cli/compat/pcs/emulated_version.hpp"
 #include "cli/compat/pcs/output_format.hpp"
 #include "cli/compat/pcs/resource_parts.hpp"
+#include "cli/session/stored_secrets.hpp"
 #include "cli/support/output.hpp"
-#include "common/message/codes/model.hpp"
 #include "common/message/codes/pcs.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/draft.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/pairs.hpp"
-#include "resmgr/model/unsupported_agents.hpp"
+#include "resmgr/model/text_validation.hpp"
+#include "resmgr/secrets/parameters.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
@@ -175,11 +176,20 @@ cib::Document with_explicit_promotable(const cib::Document& document) {
   return draft.document().clone();
 }
 
-void warn_about_external_secrets(const std::vector<pugi::xml_node>& resources) {
-  for (const auto& resource : resources)
-    for (const auto& primitive : edit::primitives_in(resource))
-      for (const auto& [name, value] : all_pairs(primitive, "instance_attributes"))
-        if (model::is_cibsecret_placeholder(value)) print_warning(msg::model::needs_cibsecret(name));
+cib::Document with_displayed_secrets(const cib::Document& document, const Arguments& arguments) {
+  edit::Draft draft(document);
+  if (arguments.has("--show-secrets"))
+    for (const auto& primitive : edit::primitives_in(draft.section("resources")))
+      for (const auto& name : secrets::secret_parameters(primitive)) {
+        const auto id = xml::attribute_or(primitive, "id");
+        if (const auto value = session::read_secret(io::find_root(arguments.root), document, id, name))
+          edit::update_block(draft, primitive, "instance_attributes", {{name, model::replace_invalid_bytes(*value)}});
+        else
+          print_warning(value.error().reason);
+      }
+  auto shown = draft.document().clone();
+  secrets::remove_encrypted_values(shown);
+  return shown;
 }
 
 Status resource_config(Arguments arguments) {
@@ -187,10 +197,9 @@ Status resource_config(Arguments arguments) {
   if (!session) return pass(session.error());
   const auto format = output_format(arguments);
   if (!format) return pass(format.error());
-  const auto document = with_explicit_promotable(session->document());
+  const auto document = with_explicit_promotable(with_displayed_secrets(session->document(), arguments));
   const auto resources = chosen(document, arguments.words);
   if (!resources) return pass(resources.error());
-  if (arguments.has("--show-secrets")) warn_about_external_secrets(*resources);
   if (arguments.option("--output-format") == "json") {
     fmt::print("{}\n", resources_json(*resources).dump());
   } else if (*format == OutputFormat::cmd) {

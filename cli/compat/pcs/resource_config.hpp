@@ -31,7 +31,8 @@ Status resource_config(Arguments arguments);
 /// The same in pcs's JSON.
 [[nodiscard]] nlohmann::ordered_json resources_json(const std::vector<pugi::xml_node>& resources);
 
-/// Implements --show-secrets. Values in the CIB are always shown, so this warns about those that cibsecret stores.
-void warn_about_external_secrets(const std::vector<pugi::xml_node>& resources);
+/// Returns a copy of the CIB without the encrypted values of secret parameters.
+/// With --show-secrets, each placeholder is replaced by its value, or causes a warning if that cannot be decrypted.
+[[nodiscard]] cib::Document with_displayed_secrets(const cib::Document& document, const Arguments& arguments);
 
 }  // namespace relevo::cli::pcs

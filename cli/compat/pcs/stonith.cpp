@@ -67,7 +67,8 @@ Status show_devices(const Arguments& arguments) {
     if (arguments.empty() && xml::attribute_or(resource, "class") == "stonith") chosen.push_back(resource);
   const auto format = output_format(arguments);
   if (!format) return pass(format.error());
-  if (arguments.has("--show-secrets")) warn_about_external_secrets(chosen);
+  const auto shown = with_displayed_secrets(session->document(), arguments);
+  for (auto& device : chosen) device = xml::find(shown.section("resources"), "primitive", xml::attribute_or(device, "id"));
   if (*format == OutputFormat::cmd) {
     auto commands = resource_command_list(chosen);
     if (arguments.empty())

@@ -27,6 +27,7 @@ const std::vector<std::string> backup_paths = {
     "etc/systemd/system/multi-user.target.wants/pcsd.service",
     "var/lib/pacemaker/cib/cib.xml",
     "var/lib/pacemaker/cib/cib.xml.sig",
+    "var/lib/pacemaker/lrm/secrets",
 };
 
 }  // namespace

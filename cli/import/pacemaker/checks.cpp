@@ -71,8 +71,6 @@ void check_properties(const std::map<std::string, std::string>& options, Finding
     const auto found = options.find(name);
     return found != options.end() && parse_bool(found->second).value_or(false);
   };
-  if (is_true("enable-acl"))
-    out.push_back({Severity::warn, msg::migrate::acls_not_enforced(), msg::migrate::remedy_restrict_haclient()});
   if (is_true("maintenance-mode"))
     out.push_back({Severity::warn, msg::migrate::maintenance_mode_on(), msg::migrate::remedy_end_maintenance()});
 }
@@ -93,8 +91,7 @@ void check_unsupported(const pugi::xml_node& top, const cib::Document& cib, Find
     for (const auto& pair : set.children("nvpair")) {
       const auto value = xml::attribute_or(pair, "value");
       add(model::why_parameter_is_unsupported(type, xml::attribute_or(pair, "name"), value),
-          model::is_cibsecret_placeholder(value) ? msg::migrate::remedy_unstash_secret()
-                                                 : msg::migrate::remedy_delete_resource());
+          msg::migrate::remedy_delete_resource());
     }
   for (auto child = xml::first_element(top); child; child = xml::next_element(child))
     check_unsupported(child, cib, out);

@@ -8,6 +8,7 @@
 
 #include "cli/import/pacemaker/placement.hpp"
 #include "cli/import/pacemaker/sbd_checks.hpp"
+#include "cli/import/pacemaker/secret_files.hpp"
 #include "cli/import/pacemaker/stack.hpp"
 #include "cli/sbd_admin/devices.hpp"
 #include "cli/supervisor/preflight.hpp"
@@ -117,6 +118,7 @@ Findings preflight_migration() {
   add(out, check_ping(pacemaker_stack(), online, input->config));
   add(out, check_corosync_conf(input->config, io::Root{}.corosync_conf(), input->cib));
   add(out, check_cib(input->cib));
+  add(out, check_secret_import({}, input->cib));
   auto processes = process_names();
   if (uses_sbd(input->cib)) {
     processes.erase("sbd");
@@ -143,6 +145,7 @@ Findings preflight_rollback() {
     out.push_back({Severity::fail, msg::migrate::corosync_conf_rejected(valid.error().reason)});
   const auto key = io::read_file(io::Root{}.corosync_authkey());
   add(out, check_rollback(input->cib, input->config, key.value_or("")));
+  add(out, check_secret_export({}, input->cib));
   if (uses_sbd(input->cib))
     add(out, check_sbd_rollback(input->cib, inspect_sbd(),
                                 run_tool("systemctl", {"is-enabled", "sbd.service"}).has_value()));

@@ -8,6 +8,7 @@
 #include <cerrno>
 #include <filesystem>
 
+#include "cli/import/pacemaker/secret_files.hpp"
 #include "cli/support/process.hpp"
 #include "common/base/text.hpp"
 #include "common/io/fd.hpp"
@@ -78,8 +79,10 @@ Result<cib::Document> read_cib(const Stack& stack) {
 
 Status write_cib(const Stack& stack, const cib::Document& document) {
   const bool is_relevo = &stack == &relevo_stack();
+  const auto converted = is_relevo ? import_secrets({}, document) : export_secrets({}, document);
+  if (!converted) return pass(converted.error());
   if (auto made = io::make_directories(fs::path(stack.cib).parent_path().string(), 0750); !made) return made;
-  if (auto written = io::write_file_durably(stack.cib, document.disk_text(), is_relevo ? 0640 : 0600); !written)
+  if (auto written = io::write_file_durably(stack.cib, converted->disk_text(), is_relevo ? 0640 : 0600); !written)
     return written;
   // Both stacks treat a CIB without a signature file as a manual import, and accept it.
   std::error_code error;

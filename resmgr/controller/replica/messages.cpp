@@ -508,6 +508,17 @@ Result<Message> get_powered_off(Reader& in) {
   return m;
 }
 
+void put(Writer& out, const SecretKeys& m) {
+  out.u32(static_cast<std::uint32_t>(m.keys.size()));
+  for (const auto& key : m.keys) out.text(key);
+}
+Result<Message> get_secret_keys(Reader& in) {
+  SecretKeys m;
+  const auto count = in.count(in.u32(), 4);
+  for (std::size_t i = 0; i < count && in.ok(); ++i) m.keys.insert(in.text(max_name));
+  return m;
+}
+
 /// The encoding of the other messages does not depend on the level in use.
 template <class T>
 void put(Writer& out, const T& m, std::uint8_t /*level*/) {
@@ -521,7 +532,7 @@ struct Type {
   Result<Message> (*get)(Reader&);
 };
 // In the order of the variant.
-constexpr std::array<Type, 17> types{{{0, false, get_hello},
+constexpr std::array<Type, 18> types{{{0, false, get_hello},
                                       {1, false, get_image},
                                       {2, false, get_give_up},
                                       {3, false, get_command},
@@ -537,7 +548,8 @@ constexpr std::array<Type, 17> types{{{0, false, get_hello},
                                       {13, true, get_checksum},
                                       {14, true, get_fence_planned},
                                       {15, true, get_fenced},
-                                      {16, true, get_powered_off}}};
+                                      {16, true, get_powered_off},
+                                      {17, true, get_secret_keys}}};
 static_assert(types.size() == std::variant_size_v<Message>);
 
 constexpr std::uint64_t upper_half = 0xffff'ffff'0000'0000ULL;

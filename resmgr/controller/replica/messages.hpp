@@ -28,6 +28,8 @@ inline constexpr std::uint8_t private_attributes_level = 3;
 inline constexpr std::uint8_t typed_reasons_level = 3;
 /// From this one on, a tag may name a node or an unknown ID.
 inline constexpr std::uint8_t any_tag_reference_level = 3;
+/// From this one on, members exchange SecretKeys and decrypt secret parameters.
+inline constexpr std::uint8_t secrets_level = 3;
 
 /// A transient node attribute.
 struct AttributeValue {
@@ -170,7 +172,7 @@ struct PoweredOff {
 };
 
 using Message = std::variant<Hello, Image, GiveUp, Command, OnDisk, OpRequest, OpResult, NodeShutdown, Idle, NodeLost,
-                             Resync, Details, Proceed, Checksum, FencePlanned, Fenced, PoweredOff>;
+                             Resync, Details, Proceed, Checksum, FencePlanned, Fenced, PoweredOff, SecretKeys>;
 
 /// `level` is the level in use. Below typed_reasons_level, reasons are sent only as text.
 [[nodiscard]] Bytes encode(const Message& message, std::uint8_t level = own_level);

@@ -182,7 +182,9 @@ class Replica {
   /// A pending fence may take the node down at any moment, so nothing is started on it.
   [[nodiscard]] bool is_being_fenced(const std::string& node) const;
   /// A member of an older release: nobody is fenced while it is in sync.
-  [[nodiscard]] std::optional<std::string> member_without_fencing() const;
+  [[nodiscard]] std::optional<std::string> member_without_fencing() const { return member_below_level(fencing_level); }
+  /// Returns the name of a synced member whose release has a lower level.
+  [[nodiscard]] std::optional<std::string> member_below_level(std::uint8_t needed) const;
   /// Who has that node fenced.
   [[nodiscard]] std::optional<groups::Member> fencer_of(const std::string& target) const;
 

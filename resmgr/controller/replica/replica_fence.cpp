@@ -129,10 +129,10 @@ bool Replica::may_fence() const {
   return level() >= fencing_level && (may_act() || (ignores_quorum() && !quorum_.quorate));
 }
 
-std::optional<std::string> Replica::member_without_fencing() const {
+std::optional<std::string> Replica::member_below_level(std::uint8_t needed) const {
   for (const auto& member : seniority_) {
     const auto known = peers_.find(member.node);
-    if (known == peers_.end() || known->second.level < fencing_level) return name_of(member.node);
+    if (known == peers_.end() || known->second.level < needed) return name_of(member.node);
   }
   return std::nullopt;
 }

@@ -11,6 +11,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/model/cluster_options.hpp"
 #include "resmgr/scheduler/input/read_context.hpp"
+#include "resmgr/secrets/parameters.hpp"
 
 namespace relevo::scheduler {
 namespace {
@@ -247,6 +248,8 @@ void add_parameters(const ClusterState& cluster, InstanceIndex instance, NodeInd
     if (at == row.resource || resource.part == BundlePart::none || resource.part == BundlePart::content)
       sets.collect({cluster.resources[*at].element, cluster.resources[*at].template_element}, "instance_attributes",
                    context, into);
+  // The encrypted value enters the digest, so a new secret has the same effect as any other new value.
+  into = secrets::with_encrypted_values(resource.element, std::move(into));
   // A generated value of `#uname` is a placeholder for the host of the container.
   for (const auto& a : row.generated_parameters)
     if (!value_of(into, a.name))
@@ -280,6 +283,7 @@ std::vector<Attribute> meta_attributes(const ClusterState& cluster, ResourceInde
     sets.collect({cluster.resources[*at].element, cluster.resources[*at].template_element}, "meta_attributes", context,
                  all);
   sets.collect({cluster.configuration.child("rsc_defaults")}, "meta_attributes", context, all);
+  std::erase_if(all, [](const Attribute& a) { return a.name.starts_with(model::secret_attribute_prefix); });
   return sorted(std::move(all));
 }
 

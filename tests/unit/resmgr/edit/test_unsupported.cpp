@@ -24,7 +24,7 @@ TEST_CASE("create: a resource that cannot work needs --force in a cluster, and g
   const std::vector<std::pair<relevo::edit::Agent, relevo::edit::Pairs>> cases{
       {{"ocf", "pacemaker", "controld"}, {}}, {{"ocf", "heartbeat", "lvmlockd"}, {}},
       {{"systemd", "", "dlm.service"}, {}},   {{"systemd", "", "sbd"}, {}},
-      {file_system, {{"fstype", "gfs2"}}},    {file_system, {{"options", "lrm://"}}}};
+      {file_system, {{"fstype", "gfs2"}}}};
   for (const auto& [agent, parameters] : cases) {
     INFO(agent.type);
     CHECK(create_resource(agent, parameters, true, false).errors.size() == 1);

@@ -6,6 +6,7 @@
 #include "resmgr/executor/outcome.hpp"
 #include "resmgr/model/fence_parameters.hpp"
 #include "resmgr/model/ocf.hpp"
+#include "resmgr/secrets/cipher.hpp"
 #include "tests/unit/resmgr/executor/script.hpp"
 
 using namespace relevo;
@@ -150,7 +151,7 @@ TEST_CASE("executor: the exit reason of a failed fence agent is its first error,
 TEST_CASE("executor: secrets are redacted from the output of a fence agent", "[executor]") {
   auto op = of_device("off");
   op.parameters["snmp_priv_passwd"] = "hunter2-and-more";
-  CHECK(redact("login admin/hunter2-and-more, then hunter2 at pdu1", secrets_of(op)) ==
+  CHECK(secrets::redact("login admin/hunter2-and-more, then hunter2 at pdu1", secrets_of(op)) ==
         "login admin/***, then *** at pdu1");
 }
 

@@ -52,7 +52,7 @@ TEST_CASE("executor: a cibsecret placeholder fails a start and a fence call, but
   auto op = operation("db", "start");
   op.parameters["password"] = "lrm://";
   CHECK(s.execute(op) == "db start rc=6 status=0");
-  CHECK(s.results.back().exit_reason.text().find("cibsecret") != std::string::npos);
+  CHECK(s.results.back().exit_reason.text().find("relevo secret set db password") != std::string::npos);
   op.task = "stop";
   CHECK(s.execute(op) == "run db stop");
   CHECK(s.last.notes.size() == 1);

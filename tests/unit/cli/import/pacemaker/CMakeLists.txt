@@ -1,1 +1,1 @@
-relevo_test(unit_migrate SOURCES test_checks.cpp test_sbd_checks.cpp test_token.cpp DEPS relevo_cli_import_pacemaker)
+relevo_test(unit_migrate SOURCES test_checks.cpp test_sbd_checks.cpp test_secret_files.cpp test_token.cpp DEPS relevo_cli_import_pacemaker)

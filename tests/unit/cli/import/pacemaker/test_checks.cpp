@@ -172,7 +172,7 @@ TEST_CASE("migrate: the check fails for features that require Corosync or Pacema
   CHECK(grade("<primitive " + file_system + ">" + with("fstype", "gfs2") + "</primitive>") == 2);
   CHECK(grade("<template " + file_system + R"(/><primitive id="a" template="fs">)" + with("fstype", "ocfs2") +
               "</primitive>") == 2);
-  CHECK(grade(R"(<group id="g">)" + with("password", "lrm://") + "<primitive " + file_system + "/></group>") == 2);
+  CHECK(grade(R"(<group id="g">)" + with("password", "lrm://") + "<primitive " + file_system + "/></group>") == 0);
   CHECK(grade(R"(<clone id="c"><primitive id="d" class="ocf" provider="pacemaker" type="controld"/></clone>)") == 2);
   CHECK(grade(R"(<primitive id="f" class="stonith" type="fence_sbd"/>)") == 0);
   CHECK(grade("", R"(<nvpair id="w" name="stonith-watchdog-timeout" value="10s"/>)") == 0);

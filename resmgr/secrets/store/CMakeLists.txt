@@ -1,0 +1,1 @@
+relevo_library(resmgr_secrets_store SHELL DEPS relevo_resmgr_secrets relevo_common_io relevo_common_base PkgConfig::SODIUM)

@@ -1,0 +1,1 @@
+relevo_fuzz(secret_value SOURCES fuzz_secret_value.cpp DEPS relevo_resmgr_secrets)

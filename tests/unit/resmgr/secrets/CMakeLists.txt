@@ -1,0 +1,1 @@
+relevo_test(unit_secrets SOURCES test_secrets.cpp DEPS relevo_resmgr_secrets relevo_resmgr_executor)
