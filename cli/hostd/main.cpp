@@ -20,6 +20,7 @@
 #include "cli/hostd/daemon/web_ui.hpp"
 #include "cli/hostd/helper/helper.hpp"
 #include "cli/hostd/helper/pam_check.hpp"
+#include "cli/hostd/metrics/service.hpp"
 #include "cli/hostd/pcsd/pcsd_handler.hpp"
 #include "cli/hostd/settings/settings.hpp"
 #include "cli/support/output.hpp"
@@ -75,7 +76,9 @@ hostd::DaemonServices daemon_services_of(io::Loop& loop, const io::Root& root, h
             host.execute(
                 operation, args,
                 {[](const std::string&) {}, [done](const hostd::Reply& reply) { done(reply.status, reply.body); }});
-          }};
+          },
+          host.shared_data().own_key(),
+          [&host](const auto& done) { host.replicator().sync_once([done](const auto&) { done(); }); }};
 }
 
 /// Runs the network process.
@@ -87,6 +90,7 @@ int run_network_process(const hostd::HostSettings& settings) {
   if (!host) return log_failure(host.error());
   if (auto listening = (*host)->listen(); !listening) return log_failure(listening.error());
   hostd::WebUi ui(daemon_services_of(loop, settings.root, **host));
+  hostd::metrics::Service metrics(daemon_services_of(loop, settings.root, **host), **host);
   hostd::pcsd::PcsdHandler pcsd(
       daemon_services_of(loop, settings.root, **host),
       [&helper_client = (*host)->helper()](const std::string& operation, const nlohmann::json& args, const auto& done) {

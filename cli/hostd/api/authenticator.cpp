@@ -12,6 +12,7 @@
 #include "common/base/bytes.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/api.hpp"
+#include "common/message/codes/http_api.hpp"
 
 namespace relevo::cli::hostd::api {
 namespace {
@@ -33,7 +34,23 @@ std::string string_member(const json& body, const char* name) {
   return found != body.end() && found->is_string() ? found->get<std::string>() : std::string();
 }
 
+io::HttpResponse rate_limit_response(Duration wait, const MessageCode<1>& message) {
+  const auto seconds = std::chrono::ceil<std::chrono::seconds>(wait).count();
+  auto answer = error_response(429, "too_many", message(seconds), {{"wait", seconds}});
+  answer.headers.emplace_back("Retry-After", fmt::format("{}", seconds));
+  return answer;
+}
+
+io::HttpResponse token_refusal(const BearerCheck& check) {
+  if (check.retry_after > Duration{}) return rate_limit_response(check.retry_after, msg::http_api::token_rate_limited);
+  auto answer = error_response(401, "invalid_token", msg::http_api::token_rejected());
+  answer.headers.emplace_back("WWW-Authenticate", "Bearer error=\"invalid_token\"");
+  return answer;
+}
+
 }  // namespace
+
+std::string AuthenticatedUser::client_name() const { return token ? "api" : web_client_name; }
 
 std::optional<SessionKey> Authenticator::key() const {
   const auto& entry = services_.shared_store().get(std::string(key_entry));
@@ -72,31 +89,58 @@ void Authenticator::lookup_role(const std::string& user, const std::function<voi
   });
 }
 
-void Authenticator::authorize(const io::HttpRequest& request, const ResponseChannel& channel, Role required,
-                              std::function<void(const AuthenticatedUser&)> on_authorized) {
+bool Authenticator::is_valid(const AuthenticatedUser& caller) const {
+  if (!caller.token) return is_valid(caller.session);
+  return find_api_token(services_.shared_store(), caller.token->digest, services_.loop.wall()).has_value();
+}
+
+bool Authenticator::has_credential(const io::HttpRequest& request) const {
+  const auto secret = bearer_of(request);
+  if (!secret) return session_of(request).has_value();
+  return find_api_token(services_.shared_store(), digest_of_token(*secret), services_.loop.wall()).has_value();
+}
+
+void Authenticator::authenticate(const io::HttpRequest& request, const ResponseChannel& channel,
+                                 const OnAuthorized& done) {
+  // A request with a token skips the origin check, so it must never fall back to its cookie.
+  if (bearer_of(request)) {
+    const auto check = check_bearer(services_, request);
+    if (!check.token) return channel.answer(token_refusal(check));
+    return done({{"token:" + check.token->name, check.token->digest, "", {}, {}, {}}, check.token->role, check.token});
+  }
   const auto session = session_of(request);
   if (!session) return channel.answer(error_response(401, "no_session", msg::api::login_required()));
-  lookup_role(session->user, [session = *session, channel, required,
-                              on_authorized = std::move(on_authorized)](const Result<Role>& answer) {
-    if (!answer) return channel.answer(error_response(answer.error()));
-    const auto role = *answer;
-    if (role == Role::none) return channel.answer(error_response(401, "no_session", msg::api::login_required()));
-    if (role < required)
-      return channel.answer(
-          error_response(403, "role", msg::api::role_insufficient(role_name(role), role_name(required))));
-    on_authorized({session, role});
+  lookup_role(session->user, [session = *session, channel, done](const Result<Role>& role) {
+    if (!role) return channel.answer(error_response(role.error()));
+    if (*role == Role::none) return channel.answer(error_response(401, "no_session", msg::api::login_required()));
+    done({session, *role});
   });
+}
+
+void Authenticator::authorize(const io::HttpRequest& request, const ResponseChannel& channel, const Route& route,
+                              OnAuthorized on_authorized) {
+  authenticate(
+      request, channel, [this, channel, &route, done = std::move(on_authorized)](const AuthenticatedUser& caller) {
+        if (caller.role < route.role)
+          return channel.answer(
+              error_response(403, "role", msg::api::role_insufficient(role_name(caller.role), role_name(route.role))));
+        if (caller.token && route.effect == Effect::credential)
+          return channel.answer(error_response(403, "session_required", msg::http_api::token_not_allowed()));
+        if (!route.right) return done(caller);
+        resmgr::check_right(services_.loop, services_.root, caller.account(), *route.right,
+                            [=, alive = std::weak_ptr(alive_)](const Status& allowed) {
+                              if (alive.expired()) return;
+                              if (!allowed) return channel.answer(error_response(allowed.error()));
+                              done(caller);
+                            });
+      });
 }
 
 void Authenticator::check_password(const std::string& user, const std::string& password, const io::HttpRequest& request,
                                    const ResponseChannel& channel, OnAuthenticated on_success) {
   const auto address = ip_text(request.peer);
-  if (const auto wait = services_.login_limiter.begin(user, address, services_.loop.now()); wait > Duration{}) {
-    const auto seconds = std::chrono::ceil<std::chrono::seconds>(wait).count();
-    auto answer = error_response(429, "too_many", msg::api::too_many_logins(seconds), {{"wait", seconds}});
-    answer.headers.emplace_back("Retry-After", fmt::format("{}", seconds));
-    return channel.answer(std::move(answer));
-  }
+  if (const auto wait = services_.login_limiter.begin(user, address, services_.loop.now()); wait > Duration{})
+    return channel.answer(rate_limit_response(wait, msg::api::too_many_logins));
   services_.accounts.log_in(
       user, password, address,
       [=, this, on_success = std::move(on_success), alive = std::weak_ptr(alive_)](const Result<Role>& role) {
@@ -171,6 +215,7 @@ void Authenticator::extend_session(const AuthenticatedUser& caller, const Respon
 }
 
 bool Authenticator::has_recent_password(const AuthenticatedUser& caller) {
+  if (caller.token) return true;
   return services_.loop.wall().seconds - caller.session.password_entered_at.seconds <
          settings_.current().change_seconds;
 }

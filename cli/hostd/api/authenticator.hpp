@@ -10,15 +10,23 @@
 #include "cli/hostd/api/response_channel.hpp"
 #include "cli/hostd/api/role_cache.hpp"
 #include "cli/hostd/api/session.hpp"
+#include "cli/hostd/daemon/api_tokens.hpp"
 #include "cli/hostd/daemon/web_ui.hpp"
+#include "cli/hostd/schema/route_table.hpp"
 #include "cli/hostd/settings/settings.hpp"
 
 namespace relevo::cli::hostd::api {
 
 /// The authenticated user of a request.
 struct AuthenticatedUser {
-  Session session;
+  Session session;  ///< for an API token, only `user` (`token:NAME`) and `id` are set
   Role role = Role::none;
+  std::optional<ApiToken> token{};
+
+  /// Returns the system account whose ACLs apply.
+  [[nodiscard]] const std::string& account() const { return token ? token->created_by : session.user; }
+  /// Returns the client name that the history records for a change.
+  [[nodiscard]] std::string client_name() const;
 };
 
 /// The authenticator of the web UI.
@@ -31,10 +39,15 @@ class Authenticator {
   [[nodiscard]] std::optional<Session> session_of(const io::HttpRequest& request) const;
   /// Returns whether a session has neither expired nor been logged out.
   [[nodiscard]] bool is_valid(const Session& session) const;
-  /// Calls `on_authorized`, possibly later, if the request has a valid session and at least the role `required`.
-  /// Otherwise sends the error response.
-  void authorize(const io::HttpRequest& request, const ResponseChannel& channel, Role required,
-                 std::function<void(const AuthenticatedUser&)> on_authorized);
+  /// Returns whether the session or the token of an earlier request is still valid.
+  [[nodiscard]] bool is_valid(const AuthenticatedUser& caller) const;
+  /// Returns whether a request has a valid session or token. Does not check the account, and records nothing.
+  [[nodiscard]] bool has_credential(const io::HttpRequest& request) const;
+  using OnAuthorized = std::function<void(const AuthenticatedUser&)>;
+  /// Calls `on_authorized`, possibly later, if the request has a valid session or token, the route's role, and the
+  /// route's ACL right. Otherwise sends the error response.
+  void authorize(const io::HttpRequest& request, const ResponseChannel& channel, const Route& route,
+                 OnAuthorized on_authorized);
   /// Returns the role of a user. The role is cached briefly, so a locked or removed account is noticed within seconds.
   /// Errors: the account cannot be checked, and the last result is missing or more than a minute old.
   void lookup_role(const std::string& user, const std::function<void(Result<Role>)>& done);
@@ -55,13 +68,15 @@ class Authenticator {
 
   /// Returns whether the session may still make changes without a new password entry. Does not check the role.
   [[nodiscard]] bool may_change(const AuthenticatedUser& caller) const {
-    return services_.loop.wall() < caller.session.change_until;
+    return caller.token || services_.loop.wall() < caller.session.change_until;
   }
   /// Returns whether the password was entered within the last `change-for` period. Writing a secret requires this,
   /// because user activity alone can extend may_change() for the lifetime of the session.
   [[nodiscard]] bool has_recent_password(const AuthenticatedUser& caller);
 
  private:
+  /// Identifies the caller by the bearer token or, without one, by the session. Otherwise sends the error response.
+  void authenticate(const io::HttpRequest& request, const ResponseChannel& channel, const OnAuthorized& done);
   using OnAuthenticated = std::function<void(Role)>;
   void check_password(const std::string& user, const std::string& password, const io::HttpRequest& request,
                       const ResponseChannel& channel, OnAuthenticated on_success);

@@ -5,9 +5,11 @@
 #include "cli/hostd/api/responses.hpp"
 #include "cli/hostd/core/reply.hpp"
 #include "cli/session/address_conflicts.hpp"
+#include "cli/session/undo_answer.hpp"
 #include "common/io/local_time.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/api.hpp"
+#include "common/message/codes/http_api.hpp"
 #include "common/message/codes/session.hpp"
 #include "resmgr/client/protocol.hpp"
 #include "resmgr/edit/lookup.hpp"
@@ -23,8 +25,6 @@ constexpr Duration request_timeout = 60s, announce_timeout = 1s;
 constexpr Duration idle_timeout = std::chrono::minutes(30);
 /// Fence devices are slow, and they are tried one after another.
 constexpr Duration fence_timeout = 140s;
-/// Reading agent metadata can be slow, so this work does not share the thread that builds the cluster state.
-constexpr auto planning_worker = io::Loop::Helping::names;
 /// The second step of a move or a deletion is abandoned after this many conflicts with other changes.
 constexpr int second_step_conflict_limit = 20;
 
@@ -54,11 +54,12 @@ io::HttpResponse rejection_response(const Rejection& rejection) {
   return error_response(rejection, std::move(details), std::move(index));
 }
 
-/// Logs that the second step of a move or a deletion was not applied. The browser has already received its response.
-void log_unfinished(const ChangeRequest& request, const UserMessage& reason) {
+/// Explains that the second step of a change was not applied, and how to complete the change.
+UserMessage unfinished_message(const ChangeRequest& request, const UserMessage& reason) {
   const auto resource = request.arg("resource");
-  log::write(Level::error, request.action == "move" ? msg::api::log_move_incomplete(resource, reason)
-                                                    : msg::api::log_deletion_incomplete(resource, reason));
+  if (request.action == "restart") return msg::http_api::log_restart_incomplete(resource, reason);
+  return request.action == "move" ? msg::api::log_move_incomplete(resource, reason)
+                                  : msg::api::log_deletion_incomplete(resource, reason);
 }
 
 }  // namespace
@@ -71,14 +72,8 @@ struct ChangeHandler::Job {
   std::shared_ptr<const cib::Document> read;  ///< the CIB against which the change was planned
 };
 
-template <class T>
-void ChangeHandler::offload(std::function<T()> work, std::function<void(T)> done) {
-  const auto result = std::make_shared<std::optional<T>>();
-  services_.loop.offload([result, work = std::move(work)] { result->emplace(work()); },
-                         [result, done = std::move(done), alive = std::weak_ptr(alive_)] {
-                           if (!alive.expired()) done(std::move(**result));
-                         },
-                         planning_worker);
+void ChangeHandler::wait_until_idle(ResmgrConnection::Done done) {
+  cluster_.request({{"op", "wait_idle"}}, idle_timeout, std::move(done));
 }
 
 void ChangeHandler::fetch_snapshot(std::function<void(Result<resmgr::Snapshot>)> done) {
@@ -91,15 +86,21 @@ void ChangeHandler::prepare(ChangeRequest request, const std::string& address, O
         if (!snapshot) return done(pass(snapshot.error()));
         // Only an undo needs the newest history entries. Other changes use the cached history.
         if (request.action != "undo") return plan_with(request, *snapshot, publisher_.journal(), address, done);
-        services_.history([=, this, alive = std::weak_ptr(alive_)](std::string journal) {
-          if (alive.expired()) return;
-          plan_with(request, *snapshot, std::make_shared<const std::string>(std::move(journal)), address, done);
+        if (!publisher_.is_filtered())
+          return publisher_.read_history(StatePublisher::recent_history, [=, this](const SharedText& journal) {
+            plan_with(request, *snapshot, journal, address, done);
+          });
+        cluster_.request({{"op", "plan_undo"}}, request_timeout, [=, this](const Result<json>& answer) {
+          const auto undo = answer.and_then(session::undo_from);
+          if (!undo) return done(pass(undo.error()));
+          plan_with(request, *snapshot, publisher_.journal(), address, done, *undo);
         });
       });
 }
 
 void ChangeHandler::plan_with(const ChangeRequest& request, const resmgr::Snapshot& snapshot, const SharedText& journal,
-                              const std::string& address, const OnPlanned& done) {
+                              const std::string& address, const OnPlanned& done,
+                              const std::optional<events::Undo>& undo) {
   const auto& certificate = services_.shared_store().get("web/certificate");
   const auto certificate_names =
       certificate.is_object() ? texts_of(certificate.value("names", json())) : std::vector<std::string>();
@@ -109,7 +110,8 @@ void ChangeHandler::plan_with(const ChangeRequest& request, const resmgr::Snapsh
     const auto local = io::local_time(now);
     const auto history = journal ? events::decode(*journal) : std::vector<events::Entry>();
     auto planned =
-        plan_change(request, parsed->document, {local, load_metadata, session::address_checker(root.prefix), history});
+        plan_change(request, parsed->document,
+                    {local, load_metadata, session::address_checker(root.prefix), history, undo ? &*undo : nullptr});
     if (!planned) return tl::unexpected(planned.error());
     auto preview = preview_of(request, parsed->document, *planned, local, address, certificate_names, history,
                               parsed->snapshot.holds);
@@ -125,6 +127,9 @@ void ChangeHandler::plan(const AuthenticatedUser& caller, const ResponseChannel&
   auto request = parse_change_request(body);
   if (!request) return channel.answer(error_response(request.error()));
   const auto needed = minimum_role(*request);
+  // The refusal of a duplicate alert recipient would confirm a guess of a password in its URL.
+  if (const auto value = request->arg("value"); caller.role < needed && model::without_embedded_secrets(value) != value)
+    return channel.answer(role_error_response(caller.role, needed));
   prepare(std::move(*request), address, [channel, needed, role = caller.role](const JobResult& job) {
     // A plan shows whether the value differs from the stored one, so it would confirm a guess of a secret.
     if (job && (*job)->planned.writes_secret && role < needed) return channel.answer(role_error_response(role, needed));
@@ -148,7 +153,7 @@ void ChangeHandler::announce_moves(const json& body, std::function<void()> then)
 }
 
 void ChangeHandler::apply(const AuthenticatedUser& caller, const ResponseChannel& channel, const json& body,
-                          const std::string& address) {
+                          const std::string& address, Duration wait) {
   auto request = parse_change_request(body);
   if (!request) return channel.answer(error_response(request.error()));
   if (caller.role < minimum_role(*request))
@@ -158,7 +163,7 @@ void ChangeHandler::apply(const AuthenticatedUser& caller, const ResponseChannel
   prepare(std::move(*request), address, [=, this](const JobResult& job) {
     if (!check_planned(caller, channel, job)) return;
     if ((*job)->preview.digest != digest) return channel.answer(outdated_preview_response((*job)->preview));
-    execute(caller, channel, **job, address);
+    execute(caller, channel, **job, address, wait);
   });
 }
 
@@ -176,43 +181,40 @@ bool ChangeHandler::check_planned(const AuthenticatedUser& caller, const Respons
 }
 
 void ChangeHandler::execute(const AuthenticatedUser& caller, const ResponseChannel& channel, const Job& job,
-                            const std::string& address) {
+                            const std::string& address, Duration wait) {
   const auto& request = job.request;
   publisher_.announce_moves(moved_by(job.preview.body["actions"]));
-  const auto respond = [this, channel, version = job.preview.body["version"]](const Result<json>& answer) {
+  auto second = job.planned.has_second_step ? std::optional(request) : std::nullopt;
+  if (second) second->args["previous_role"] = job.planned.previous_role;
+  const auto on_answer = [=, this, read_version = job.read->version()](const Result<json>& answer) {
     if (!answer) {
       // Withdraw the moves that were announced above.
       publisher_.refresh();
       return channel.answer(error_response(answer.error()));
     }
-    const auto made = answer->find("version");
-    channel.answer(json_response(
-        {{"version", made == answer->end() ? version : json(cib::to_string(resmgr::version_from(*made)))}}));
+    const bool is_new = answer->contains("version");
+    const auto version = is_new ? resmgr::version_from((*answer)["version"]) : read_version;
+    const auto response = std::make_shared<ApplyResponse>(services_.loop, channel, cib::to_string(version), wait);
+    if (!second) return response->finish(cluster_);
+    apply_second_step(caller, *second, is_new ? cib::configuration_version(version) : "", response);
   };
   if (request.action == "cleanup")
-    return cluster_.request(
-        {{"op", "cleanup"}, {"resource", request.arg("resource")}, {"node", ""}, {"refresh", false}}, request_timeout,
-        respond);
-  const auto& user = caller.session.user;
+    return cluster_.request({{"op", "cleanup"},
+                             {"resource", request.arg("resource")},
+                             {"node", ""},
+                             {"refresh", false},
+                             {"as_user", caller.account()}},
+                            request_timeout, on_answer);
   if (is_fence(request)) {
     resmgr::FenceOrder fence;
     fence.node = job.planned.node;
     fence.confirm = request.action == "fence_confirm";
-    fence.client = user + web_client_suffix;
-    return cluster_.request(resmgr::to_json(fence), fence_timeout, respond);
+    fence.client = caller.session.user + (caller.token ? "" : web_client_suffix);
+    auto message = resmgr::to_json(fence);
+    message["as_user"] = caller.account();
+    return cluster_.request(std::move(message), fence_timeout, on_answer);
   }
-  const bool has_more = job.planned.has_second_step;
-  if (job.planned.operations.empty()) {
-    respond(json::object());
-    if (has_more) apply_second_step(user, request, "");
-    return;
-  }
-  const auto on_answer = [=, this](const Result<json>& answer) {
-    respond(answer);
-    if (!answer || !has_more) return;
-    apply_second_step(user, request,
-                      cib::configuration_version(resmgr::version_from(answer->value("version", json::object()))));
-  };
+  if (job.planned.operations.empty()) return on_answer(json::object());
   const auto on_conflict = [=, this] {
     // Withdraw the moves that were announced above.
     publisher_.refresh();
@@ -220,7 +222,7 @@ void ChangeHandler::execute(const AuthenticatedUser& caller, const ResponseChann
   };
   // An undo reverts the latest change, so any other change conflicts with it. Other requests have the guard of pcs.
   const auto guard = request.action == "undo" ? cib::Guard::configuration : cib::Guard::rewrites;
-  send(user, {web_client_name, "", job.planned.reverts}, job.read, {job.planned.operations, guard}, on_answer,
+  send(caller, {caller.client_name(), "", job.planned.reverts}, job.read, {job.planned.operations, guard}, on_answer,
        on_conflict);
 }
 
@@ -231,44 +233,51 @@ void ChangeHandler::respond_with_new_preview(const AuthenticatedUser& caller, co
   });
 }
 
-void ChangeHandler::apply_second_step(const std::string& user, const ChangeRequest& request,
-                                      const std::string& first_step, int conflicts) {
-  cluster_.request({{"op", "wait_idle"}}, idle_timeout, [=, this](const Result<json>& idle) {
+void ChangeHandler::apply_second_step(const AuthenticatedUser& caller, const ChangeRequest& request,
+                                      const std::string& first_step, const std::shared_ptr<ApplyResponse>& response,
+                                      int conflicts) {
+  // A client that does not wait has already received its response, so the error is also logged.
+  const auto abandon = [request, response](const UserMessage& reason) {
+    const auto message = unfinished_message(request, reason);
+    log::write(Level::error, message);
+    response->report_incomplete(message);
+  };
+  wait_until_idle([=, this](const Result<json>& idle) {
     // Removing the constraint too early would cancel the move. For a deletion, second_step() checks the resource state.
-    if (!idle && request.action == "move")
-      return log_unfinished(request, msg::api::log_wait_failed(idle.error().reason));
+    if (!idle && request.action == "move") return abandon(msg::api::log_wait_failed(idle.error().reason));
     fetch_snapshot([=, this](const Result<resmgr::Snapshot>& snapshot) {
       auto parsed = snapshot ? parse_snapshot(*snapshot) : Result<ParsedSnapshot>(pass(snapshot.error()));
-      if (!parsed) return log_unfinished(request, parsed.error().reason);
+      if (!parsed) return abandon(parsed.error().reason);
       const auto read = std::make_shared<const cib::Document>(std::move(parsed->document));
       auto operations = second_step(request, *read, io::local_time(services_.loop.wall()));
       if (operations.empty()) {
         if (request.action == "delete" && edit::find_resource(*read, request.arg("resource")))
-          log_unfinished(request, msg::api::log_resource_not_stopped());
-        return;
+          return abandon(msg::api::log_resource_not_stopped());
+        return response->finish(cluster_);
       }
-      const auto on_answer = [request](const Result<json>& applied) {
-        if (!applied) log_unfinished(request, applied.error().reason);
+      const auto on_answer = [=, this](const Result<json>& applied) {
+        if (!applied) return abandon(applied.error().reason);
+        response->finish(cluster_);
       };
       // The other change may start or move the resource, so the next attempt also waits until the cluster is idle.
       const auto on_conflict = [=, this] {
-        if (conflicts + 1 >= second_step_conflict_limit)
-          return log_unfinished(request, msg::session::concurrent_change());
-        apply_second_step(user, request, first_step, conflicts + 1);
+        if (conflicts + 1 >= second_step_conflict_limit) return abandon(msg::session::concurrent_change());
+        apply_second_step(caller, request, first_step, response, conflicts + 1);
       };
       // A move removes its constraint by ID. The guard protects a constraint that another move has just put in its
       // place.
-      send(user, {web_client_name, first_step}, read, {std::move(operations), cib::Guard::configuration}, on_answer,
-           on_conflict);
+      send(caller, {caller.client_name(), first_step}, read, {std::move(operations), cib::Guard::configuration},
+           on_answer, on_conflict);
     });
   });
 }
 
-void ChangeHandler::send(const std::string& user, const cib::ClientName& client,
+void ChangeHandler::send(const AuthenticatedUser& caller, const cib::ClientName& client,
                          const std::shared_ptr<const cib::Document>& read, cib::Edit edit,
                          const ResmgrConnection::Done& done, const std::function<void()>& on_conflict) {
   const auto guarded = std::make_shared<const cib::GuardedChange>(
-      *read, std::move(edit), cib::Author{services_.host, to_string(client), user}, services_.loop.wall());
+      *read, std::move(edit), cib::Author{services_.host, to_string(client), caller.session.user},
+      services_.loop.wall());
   const auto on_answer = [=, this](Result<json> answer) {
     if (answer) return done(std::move(answer));
     const auto report_refusal = [=, refusal = answer.error()] {
@@ -282,7 +291,8 @@ void ChangeHandler::send(const std::string& user, const cib::ClientName& client,
       report_refusal();
     });
   };
-  cluster_.request({{"op", "apply"}, {"change", resmgr::to_json(guarded->change())}}, request_timeout, on_answer);
+  cluster_.request({{"op", "apply"}, {"change", resmgr::to_json(guarded->change())}, {"as_user", caller.account()}},
+                   request_timeout, on_answer);
 }
 
 void ChangeHandler::respond_with_query(const ResponseChannel& channel, Query query) {

@@ -8,6 +8,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "cli/hostd/api/apply_response.hpp"
 #include "cli/hostd/api/authenticator.hpp"
 #include "cli/hostd/api/change_request.hpp"
 #include "cli/hostd/api/events.hpp"
@@ -36,8 +37,9 @@ class ChangeHandler {
   void announce_moves(const nlohmann::json& request, std::function<void()> then);
   /// Handles `POST apply`: plans the change again, and applies it only if the digest matches the user's preview.
   /// Responds with status 409 and a new preview if it does not, or if the change conflicts with a concurrent one.
+  /// If `wait` is not zero, the response waits up to that long for the cluster to complete the change.
   void apply(const AuthenticatedUser& caller, const ResponseChannel& channel, const nlohmann::json& body,
-             const std::string& address);
+             const std::string& address, Duration wait);
 
   /// A query on a snapshot. It runs on the worker thread.
   using Query = std::function<Result<nlohmann::json>(const ParsedSnapshot&)>;
@@ -53,35 +55,50 @@ class ChangeHandler {
   /// Responds with the cluster status in the text format of crm_mon.
   void respond_with_status_text(const ResponseChannel& channel);
 
- private:
   /// Requests a new snapshot from the resource manager.
   void fetch_snapshot(std::function<void(Result<resmgr::Snapshot>)> done);
+  /// Waits until the cluster is idle, for at most 30 minutes.
+  void wait_until_idle(ResmgrConnection::Done done);
+  /// Sends an edit with its guard against concurrent changes. `read` is the CIB from which the edit was derived.
+  /// Calls `on_conflict` if the guard has failed, in which case nothing was applied. Otherwise it calls `done`.
+  void send(const AuthenticatedUser& caller, const cib::ClientName& client,
+            const std::shared_ptr<const cib::Document>& read, cib::Edit edit, const ResmgrConnection::Done& done,
+            const std::function<void()>& on_conflict);
+  /// Runs `work` on the worker thread, and then passes its result to `done` on the event loop.
   template <class T>
-  void offload(std::function<T()> work, std::function<void(T)> done);
+  void offload(std::function<T()> work, std::function<void(T)> done) {
+    const auto result = std::make_shared<std::optional<T>>();
+    services_.loop.offload([result, work = std::move(work)] { result->emplace(work()); },
+                           [result, done = std::move(done), alive = std::weak_ptr(alive_)] {
+                             if (!alive.expired()) done(std::move(**result));
+                           },
+                           planning_worker);
+  }
+
+ private:
+  /// Reading agent metadata can be slow, so this work does not share the thread that builds the cluster state.
+  static constexpr auto planning_worker = io::Loop::Helping::names;
+
   struct Job;
   using JobResult = tl::expected<std::shared_ptr<Job>, Rejection>;
   using OnPlanned = std::function<void(JobResult)>;
   /// Plans a change against a new snapshot.
   void prepare(ChangeRequest request, const std::string& address, OnPlanned done);
   void plan_with(const ChangeRequest& request, const resmgr::Snapshot& snapshot, const SharedText& journal,
-                 const std::string& address, const OnPlanned& done);
+                 const std::string& address, const OnPlanned& done, const std::optional<events::Undo>& undo = {});
   /// Returns whether the caller may see and apply a planned change. If not, it also sends the error response.
   bool check_planned(const AuthenticatedUser& caller, const ResponseChannel& channel, const JobResult& job);
   void execute(const AuthenticatedUser& caller, const ResponseChannel& channel, const Job& job,
-               const std::string& address);
+               const std::string& address, Duration wait);
   /// Plans a request again after a conflict, and responds with status 409 and the new preview.
   void respond_with_new_preview(const AuthenticatedUser& caller, const ResponseChannel& channel,
                                 const ChangeRequest& request, const std::string& address);
-  /// Waits until the cluster is idle, and then applies the second step of a move or a deletion. `first_step` is the
+  /// Waits until the cluster is idle, and then applies the second step of a change. `first_step` is the
   /// configuration version that the first step created. It links both steps, so that one undo reverts them.
   /// After a conflict it waits and derives the step again; `conflicts` counts the earlier attempts.
   /// Logs an error if the second step cannot be applied.
-  void apply_second_step(const std::string& user, const ChangeRequest& request, const std::string& first_step,
-                         int conflicts = 0);
-  /// Sends an edit with its guard against concurrent changes. `read` is the CIB from which the edit was derived.
-  /// Calls `on_conflict` if the guard has failed, in which case nothing was applied. Otherwise it calls `done`.
-  void send(const std::string& user, const cib::ClientName& client, const std::shared_ptr<const cib::Document>& read,
-            cib::Edit edit, const ResmgrConnection::Done& done, const std::function<void()>& on_conflict);
+  void apply_second_step(const AuthenticatedUser& caller, const ChangeRequest& request, const std::string& first_step,
+                         const std::shared_ptr<ApplyResponse>& response, int conflicts = 0);
 
   const DaemonServices& services_;
   Authenticator& authenticator_;

@@ -1,23 +1,27 @@
-// The table of change requests with their roles and members, and the planning of each request.
+// Parses and plans change requests. cli/hostd/schema/change_types.cpp lists them.
 #include "cli/hostd/api/change_request.hpp"
 
 #include <algorithm>
 #include <iterator>
-#include <span>
 
 #include <fmt/format.h>
 
 #include "cli/hostd/api/constraints.hpp"
 #include "cli/hostd/api/fields.hpp"
 #include "cli/hostd/api/remedy_change.hpp"
+#include "cli/hostd/api/settings_changes.hpp"
+#include "cli/hostd/schema/change_types.hpp"
 #include "cli/session/move_simulation.hpp"
 #include "cli/session/secrets.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/api.hpp"
 #include "common/message/codes/general.hpp"
+#include "common/message/codes/http_api.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/edit.hpp"
 #include "resmgr/cib/limits.hpp"
 #include "resmgr/cib/patch.hpp"
+#include "resmgr/edit/clones.hpp"
 #include "resmgr/edit/constraints.hpp"
 #include "resmgr/edit/create.hpp"
 #include "resmgr/edit/enable_manage.hpp"
@@ -25,7 +29,6 @@
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/move_constraints.hpp"
 #include "resmgr/edit/nodes.hpp"
-#include "resmgr/edit/properties.hpp"
 #include "resmgr/edit/removal.hpp"
 #include "resmgr/edit/update.hpp"
 #include "resmgr/events/log/undo.hpp"
@@ -39,71 +42,6 @@ namespace relevo::cli::hostd::api {
 namespace {
 
 using nlohmann::json;
-
-/// One kind of change request.
-struct RequestType {
-  std::string_view name;
-  Role role;
-  std::vector<std::string_view> members;
-  std::string_view command;  ///< the equivalent command; `{node}` is replaced by the member `node`
-};
-
-std::span<const RequestType> request_types() {
-  static const std::vector<RequestType> all{
-      {"standby", Role::operating, {"node"}, "pcs node standby {node}"},
-      {"unstandby", Role::operating, {"node"}, "pcs node unstandby {node}"},
-      {"maintenance", Role::operating, {"node"}, "pcs node maintenance {node}"},
-      {"unmaintenance", Role::operating, {"node"}, "pcs node unmaintenance {node}"},
-      {"move", Role::operating, {"resource", "node"}, "pcs resource move {resource} {node}"},
-      {"ban", Role::operating, {"resource", "node"}, "pcs resource ban {resource} {node}"},
-      {"clear", Role::operating, {"resource"}, "pcs resource clear {resource}"},
-      {"cleanup", Role::operating, {"resource"}, "pcs resource cleanup {resource}"},
-      {"enable", Role::operating, {"resource"}, "pcs resource enable {resource}"},
-      {"disable", Role::operating, {"resource"}, "pcs resource disable {resource}"},
-      {"create", Role::admin, {"id", "agent", "parameters", "group"}, "pcs resource create {id} {agent} {parameters}"},
-      {"update", Role::admin, {"resource", "parameters"}, "pcs resource update {resource} {parameters}"},
-      {"meta", Role::admin, {"resource", "parameters"}, "pcs resource meta {resource} {parameters}"},
-      {"operation",
-       Role::admin,
-       {"resource", "name", "parameters"},
-       "pcs resource update {resource} op {name} {parameters}"},
-      {"delete", Role::admin, {"resource"}, "pcs resource delete {resource}"},
-      {"prefer",
-       Role::admin,
-       {"resource", "node", "score"},
-       "pcs constraint location {resource} prefers {node}={score}"},
-      {"together",
-       Role::admin,
-       {"resource", "other", "score"},
-       "pcs constraint colocation add {resource} with {other} {score}"},
-      {"apart",
-       Role::admin,
-       {"resource", "other", "score"},
-       "pcs constraint colocation add {resource} with {other} {score}"},
-      {"after", Role::admin, {"resource", "other", "kind"}, "pcs constraint order {other} then {resource}"},
-      {"bring", Role::admin, {"resource", "node"}, ""},
-      {"constraint", Role::admin, {"id", "node", "score", "kind"}, "cibadmin --modify --xml-text"},
-      {"constraint_delete", Role::admin, {"id"}, "pcs constraint delete {id}"},
-      {"property", Role::admin, {"name", "value"}, "pcs property set {name}={value}"},
-      {"undo", Role::admin, {}, "relevo undo"},
-      {"fence", Role::admin, {"node"}, "pcs stonith fence {node}"},
-      {"fence_confirm", Role::admin, {"node"}, "pcs stonith confirm {node}"},
-  };
-  return all;
-}
-
-const RequestType* find_request_type(std::string_view name) {
-  const auto all = request_types();
-  const auto found = std::find_if(all.begin(), all.end(), [&](const RequestType& word) { return word.name == name; });
-  return found == all.end() ? nullptr : &*found;
-}
-
-edit::Pairs pairs_of(const json& args) {
-  edit::Pairs pairs;
-  if (const auto found = args.find("parameters"); found != args.end())
-    for (const auto& [name, value] : found->items()) pairs.emplace_back(name, value.get<std::string>());
-  return pairs;
-}
 
 /// Quotes a text as one shell argument, if that is necessary.
 std::string quoted(const std::string& text) {
@@ -119,13 +57,23 @@ std::string quoted(const std::string& text) {
 
 using IsHidden = std::function<bool(const std::string& parameter)>;
 
+/// Removes the brackets from a command pattern, and drops each bracketed part whose member the request omits.
+std::string without_omitted_parts(std::string pattern, const json& args) {
+  for (auto begin = pattern.find('['); begin != std::string::npos; begin = pattern.find('[')) {
+    const auto part = pattern.substr(begin + 1, pattern.find(']') - begin - 1);
+    const auto member = part.substr(part.find('{') + 1, part.find('}') - part.find('{') - 1);
+    pattern.replace(begin, part.size() + 2, args.value(member, json()).empty() ? "" : part);
+  }
+  return pattern;
+}
+
 /// Returns the equivalent command for a request. The values of secret parameters are replaced by `...`.
-std::string command_of(const ChangeRequest& request, const RequestType& word, const IsHidden& is_hidden) {
+std::string command_of(const ChangeRequest& request, const ChangeType& word, const IsHidden& is_hidden) {
   std::vector<std::string> parts;
   // Fence devices use `pcs stonith` instead of `pcs resource`.
   constexpr std::string_view fencing = "stonith:";
   const bool is_device = request.arg("agent").starts_with(fencing);
-  for (const auto& part : split(word.command, ' ')) {
+  for (const auto& part : words(without_omitted_parts(std::string(word.command), request.args))) {
     std::string out;
     std::size_t at = 0;
     for (auto begin = part.find('{'); begin != std::string::npos; begin = part.find('{', at)) {
@@ -134,7 +82,7 @@ std::string command_of(const ChangeRequest& request, const RequestType& word, co
       out += part.substr(at, begin - at);
       if (name == "parameters") {
         std::vector<std::string> pairs;
-        for (const auto& [key, value] : pairs_of(request.args))
+        for (const auto& [key, value] : request.parameters())
           pairs.push_back(quoted(fmt::format("{}={}", key, is_hidden(key) ? "..." : value)));
         out += join(pairs, " ");
       } else if (const auto value = request.arg(name.c_str()); !value.empty()) {
@@ -181,7 +129,7 @@ edit::EditResult create_change(const ChangeRequest& request, const edit::EditCon
   edit::NewResource wanted;
   wanted.id = request.arg("id");
   wanted.agent = {agent->standard, agent->provider, agent->type};
-  wanted.parameters = pairs_of(request.args);
+  wanted.parameters = request.parameters();
   wanted.group = request.arg("group");
   change = edit::create(edit_context, wanted, context.load_metadata, context.probe_address);
   if (auto warning = metadata::enabled_service_warning(agent->standard, agent->type); !warning.empty())
@@ -205,6 +153,7 @@ Result<edit::EditResult> change_of(const ChangeRequest& request, const edit::Edi
   const auto resource = request.arg("resource"), node = request.arg("node");
   if (!resource.empty())
     if (const auto found = edit::find_resource(edit_context.document, resource); !found) return pass(found.error());
+  if (auto change = settings_change(request, edit_context)) return std::move(*change);
   const bool is_off = what.starts_with("un");
   if (what.ends_with("standby")) return edit::set_node_flag(edit_context, {node}, "standby", !is_off);
   if (what.ends_with("maintenance")) return edit::set_node_flag(edit_context, {node}, "maintenance", !is_off);
@@ -215,11 +164,11 @@ Result<edit::EditResult> change_of(const ChangeRequest& request, const edit::Edi
   if (what == "disable") return edit::disable(edit_context, {resource});
   if (what == "create") return create_change(request, edit_context, context);
   if (what == "update")
-    return edit::update(edit_context, resource, {pairs_of(request.args)}, context.load_metadata, context.probe_address);
+    return edit::update(edit_context, resource, {request.parameters()}, context.load_metadata, context.probe_address);
   if (what == "operation")
-    return edit::update(edit_context, resource, {{}, {}, {{request.arg("name"), pairs_of(request.args)}}},
+    return edit::update(edit_context, resource, {{}, {}, {{request.arg("name"), request.parameters()}}},
                         context.load_metadata, context.probe_address);
-  if (what == "meta") return edit::update_meta(edit_context, resource, pairs_of(request.args));
+  if (what == "meta") return edit::update_meta(edit_context, resource, request.parameters());
   if (what == "delete") return edit::remove(edit_context, {resource});
   if (what == "prefer")
     return edit::prefer(edit_context, edit::LocationTarget{resource}, {{node, request.arg("score")}}, false);
@@ -232,12 +181,15 @@ Result<edit::EditResult> change_of(const ChangeRequest& request, const edit::Edi
   if (what == "bring") return change_from_remedy(edit_context.document, resource, node, context.now);
   if (what == "constraint") return edit_constraint(edit_context, request.arg("id"), request.args);
   if (what == "constraint_delete") return edit::remove_constraints(edit_context, {request.arg("id")});
-  if (what == "property") return edit::set_properties(edit_context, {{request.arg("name"), request.arg("value")}});
+  if (what == "restart") return edit::update_meta(edit_context, resource, {{"target-role", "Stopped"}});
+  if (what == "clone")
+    return edit::make_clone(edit_context, resource, {request.arg("id"), request.parameters()}, context.load_metadata);
+  if (what == "unclone") return edit::unclone(edit_context, resource);
   return edit::EditResult{};
 }
 
 Status plan_undo_change(const cib::Document& document, const PlanningContext& context, PlannedChange& planned) {
-  auto undo = events::plan_undo(document, context.history);
+  auto undo = context.undo != nullptr ? *context.undo : events::plan_undo(document, context.history);
   if (!undo) return pass(undo.error());
   auto applied = cib::apply_within_limits(document, {undo->operations, "", "", "", context.now.at});
   if (!applied) return pass(applied.error());
@@ -257,19 +209,19 @@ FieldErrors field_errors_of(const ChangeRequest& request, const cib::Document& d
   const bool is_new = request.action == "create";
   if (request.action == "meta") {
     const auto resource = edit::find_resource(document, request.arg("resource"));
-    return resource ? validate_fields(meta_attribute_fields(resource->name()), pairs_of(request.args), false)
+    return resource ? validate_fields(meta_attribute_fields(resource->name()), request.parameters(), false)
                     : FieldErrors();
   }
   if ((!is_new && request.action != "update") || agent.type.empty()) return {};
   const auto metadata = context.load_metadata(agent);
-  return metadata ? validate_fields(metadata->parameters, pairs_of(request.args), is_new) : FieldErrors();
+  return metadata ? validate_fields(metadata->parameters, request.parameters(), is_new) : FieldErrors();
 }
 
 /// Converts warnings about invalid durations to field errors. Commands only warn about them for compatibility, but a
 /// form can reject the field.
 FieldErrors duration_errors(const ChangeRequest& request, const edit::EditResult& change) {
   FieldErrors errors;
-  for (const auto& [name, value] : pairs_of(request.args))
+  for (const auto& [name, value] : request.parameters())
     if (std::find(change.warnings.begin(), change.warnings.end(), edit::invalid_duration_message(name, value)) !=
         change.warnings.end())
       errors[name] = {"time", msg::api::field_time()};
@@ -324,6 +276,11 @@ bool still_runs(const cib::Document& document, const std::string& resource, Loca
   });
 }
 
+std::string target_role_of(const cib::Document& document, const std::string& resource) {
+  return cib::edit::pair_value(cib::edit::resource_pairs(document, resource, "meta_attributes"), "target-role")
+      .value_or("");
+}
+
 /// Returns the CIB as it would be after a cleanup of the resource, or of all resources if none is named.
 Result<cib::Document> after_cleanup(const ChangeRequest& request, const cib::Document& document, LocalTime now) {
   auto after = document.clone();
@@ -341,15 +298,22 @@ std::string ChangeRequest::arg(const char* name) const {
   return found != args.end() && found->is_string() ? found->get<std::string>() : std::string();
 }
 
+edit::Pairs ChangeRequest::parameters() const {
+  edit::Pairs pairs;
+  if (const auto found = args.find("parameters"); found != args.end())
+    for (const auto& [name, value] : found->items()) pairs.emplace_back(name, value.get<std::string>());
+  return pairs;
+}
+
 Result<ChangeRequest> parse_change_request(const json& body) {
   ChangeRequest request{"", json::object()};
   const auto what = body.find("do");
-  const auto* known = what != body.end() && what->is_string() ? find_request_type(what->get<std::string>()) : nullptr;
+  const auto* known = what != body.end() && what->is_string() ? find_change_type(what->get<std::string>()) : nullptr;
   if (known == nullptr) return fail(ErrorKind::invalid, msg::api::request_action_unknown());
   request.action = known->name;
   for (const auto& [name, value] : body.items()) {
     if (name == "do" || name == "digest") continue;
-    if (std::find(known->members.begin(), known->members.end(), name) == known->members.end())
+    if (std::ranges::count(known->required, name) + std::ranges::count(known->optional, name) == 0)
       return fail(ErrorKind::invalid, msg::api::request_action_member_unknown(request.action, name));
     const bool is_map = name == "parameters";
     const bool is_valid_type =
@@ -361,11 +325,8 @@ Result<ChangeRequest> parse_change_request(const json& body) {
                   is_map ? msg::api::request_string_map_expected(name) : msg::api::request_string_expected(name));
     request.args[name] = value;
   }
-  for (const auto& name : known->members) {
-    const bool is_optional = name == "group" || name == "parameters" || name == "score" || name == "value" ||
-                             name == "kind" || request.action == "cleanup" ||
-                             (request.action == "constraint" && name == "node");
-    if (!is_optional && request.arg(std::string(name).c_str()).empty())
+  for (const auto& name : known->required) {
+    if (const auto value = request.args.value(std::string(name), json()); value.empty() || value == "")
       return fail(ErrorKind::invalid, msg::api::request_action_member_missing(request.action, name));
   }
   const bool has_score = request.action == "prefer" || request.action == "together" || request.action == "apart";
@@ -377,7 +338,7 @@ Result<ChangeRequest> parse_change_request(const json& body) {
 bool is_fence(const ChangeRequest& request) { return request.action == "fence" || request.action == "fence_confirm"; }
 
 Role minimum_role(const ChangeRequest& request) {
-  const auto* word = find_request_type(request.action);
+  const auto* word = find_change_type(request.action);
   return word == nullptr ? Role::admin : word->role;
 }
 
@@ -390,9 +351,10 @@ tl::expected<PlannedChange, Rejection> plan_change(const ChangeRequest& wanted, 
   const auto is_hidden = [&](const std::string& parameter) {
     return session::is_secret(context.load_metadata, agent, parameter);
   };
-  for (const auto& [name, value] : pairs_of(request.args))
+  for (const auto& [name, value] : request.parameters())
     planned.writes_secret = planned.writes_secret || is_hidden(name) || model::without_embedded_secrets(value) != value;
-  planned.equivalent_command = command_of(wanted, *find_request_type(request.action), is_hidden);
+  planned.equivalent_command =
+      command_of(with_level_members(wanted, document), *find_change_type(request.action), is_hidden);
   if (request.action == "constraint")
     planned.equivalent_command += " " + quoted(edit_xml(document, request.arg("id"), request.args));
   planned.node = request.arg("node");
@@ -431,7 +393,11 @@ tl::expected<PlannedChange, Rejection> plan_change(const ChangeRequest& wanted, 
   planned.after = std::move(applied->document);
   planned.operations = std::move(change->operations);
   planned.warnings = std::move(change->warnings);
-  planned.has_second_step = request.action == "move";
+  planned.has_second_step = request.action == "move" || request.action == "restart";
+  if (request.action == "restart") {
+    planned.previous_role = target_role_of(document, request.arg("resource"));
+    planned.warnings.push_back(msg::http_api::change_restart_note(request.arg("resource")));
+  }
   // Stop the resource first and delete it in the second step, so that the stop runs with the resource's definition.
   if (request.action == "delete") {
     auto stop = edit::disable({document, false, true}, edit::to_stop_first(document, {request.arg("resource")}));
@@ -448,6 +414,12 @@ std::vector<cib::Operation> second_step(const ChangeRequest& wanted, const cib::
   if (request.action == "delete") {
     if (still_runs(document, request.arg("resource"), now)) return {};
     return edit::remove(edit_context, {request.arg("resource")}).operations;
+  }
+  if (request.action == "restart") {
+    // Another client may have set a different role in the meantime.
+    if (target_role_of(document, request.arg("resource")) != "Stopped") return {};
+    return edit::update_meta(edit_context, request.arg("resource"), {{"target-role", request.arg("previous_role")}})
+        .operations;
   }
   return edit::clear_move_constraints(edit_context, {request.arg("resource"), request.arg("node")}).operations;
 }

@@ -13,7 +13,9 @@
 #include "resmgr/cib/apply.hpp"
 #include "resmgr/edit/addresses.hpp"
 #include "resmgr/edit/agent.hpp"
+#include "resmgr/edit/pairs.hpp"
 #include "resmgr/events/log/event_log.hpp"
+#include "resmgr/events/log/undo.hpp"
 
 namespace relevo::cli::hostd::api {
 
@@ -23,6 +25,8 @@ struct ChangeRequest {
   nlohmann::json args;  ///< the other members; only those that this request allows
   /// Returns a string member, or an empty string if it is missing.
   [[nodiscard]] std::string arg(const char* name) const;
+  /// Returns the member `parameters`, which is empty if it is missing.
+  [[nodiscard]] edit::Pairs parameters() const;
 };
 /// Parses and validates a request body. Ignores `digest`, which identifies the preview and is not part of the change.
 /// Errors: invalid, with the name of the member.
@@ -37,6 +41,8 @@ struct PlanningContext {
   edit::MetadataLoader load_metadata;         ///< returns agent metadata
   edit::AddressProbe probe_address;           ///< checks a new IP address for conflicts on the network
   const std::vector<events::Entry>& history;  ///< the event history, for `undo`
+  /// The undo that the resource manager has planned for a user who may read only a part of the history.
+  const events::Undo* undo = nullptr;
 };
 
 /// A planned change.
@@ -50,8 +56,9 @@ struct PlannedChange {
   std::string reverts;                ///< the version of the change that is reverted
   std::vector<UserMessage> reverted;  ///< the history's description of that change
   std::vector<UserMessage> deletes;   ///< the objects that the undo deletes
-  /// True for a move and a deletion. `operations` is then only the first step; see second_step().
+  /// True for a move, a restart and a deletion. `operations` is then only the first step; see second_step().
   bool has_second_step = false;
+  std::string previous_role;   ///< for a restart, the target-role that the second step restores
   bool writes_secret = false;  ///< the change sets a secret value, which requires a recent password entry
 };
 
@@ -68,7 +75,8 @@ tl::expected<PlannedChange, Rejection> plan_change(const ChangeRequest& request,
                                                    const PlanningContext& context);
 
 /// Returns the operations to apply after the cluster has completed the first step. For a move, they remove the
-/// temporary constraint. For a deletion, they remove the resource, but only if it has stopped.
+/// temporary constraint. For a deletion, they remove the resource, but only if it has stopped. For a restart, they
+/// restore the target-role in the member `previous_role`.
 [[nodiscard]] std::vector<cib::Operation> second_step(const ChangeRequest& request, const cib::Document& document,
                                                       LocalTime now);
 

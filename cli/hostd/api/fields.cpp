@@ -62,6 +62,18 @@ UserMessage description_of(std::string_view meta_attribute) {
 
 }  // namespace
 
+edit::AgentParameter field_of(const model::ClusterOption& option) {
+  edit::AgentParameter field;
+  field.name = option.name;
+  field.longdesc = option.description;
+  field.type = option.type == model::OptionType::boolean   ? "boolean"
+               : option.type == model::OptionType::integer ? "integer"
+                                                           : "string";
+  field.default_value = option.default_value;
+  if (!option.choices.empty()) field.choices = split(option.choices, '|');
+  return field;
+}
+
 Fields meta_attribute_fields(std::string_view kind) {
   const bool is_clone = kind == "clone" || kind == "master";
   Fields fields;
@@ -72,15 +84,7 @@ Fields meta_attribute_fields(std::string_view kind) {
         one.name.starts_with("container-"))
       continue;
     if (!is_clone && is_for_clones(one.name)) continue;
-    edit::AgentParameter field;
-    field.name = one.name;
-    field.longdesc = one.description;
-    field.type = one.type == model::OptionType::boolean   ? "boolean"
-                 : one.type == model::OptionType::integer ? "integer"
-                                                          : "string";
-    field.default_value = one.default_value;
-    if (!one.choices.empty()) field.choices = split(one.choices, '|');
-    fields.push_back(std::move(field));
+    fields.push_back(field_of(one));
   }
   return fields;
 }

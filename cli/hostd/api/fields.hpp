@@ -11,6 +11,7 @@
 #include "cli/hostd/api/said.hpp"
 #include "resmgr/edit/agent.hpp"
 #include "resmgr/edit/pairs.hpp"
+#include "resmgr/model/cluster_options.hpp"
 
 namespace relevo::cli::hostd::api {
 
@@ -24,6 +25,8 @@ struct FieldError {
 /// Maps the name of each invalid field to its error.
 using FieldErrors = std::map<std::string, FieldError>;
 
+/// Returns the form field for a cluster property or a meta attribute.
+[[nodiscard]] edit::AgentParameter field_of(const model::ClusterOption& option);
 /// Returns the meta attributes that the web UI offers for a primitive, group or clone. `kind` is the XML element name.
 [[nodiscard]] Fields meta_attribute_fields(std::string_view kind);
 [[nodiscard]] nlohmann::json fields_json(const Fields& fields);

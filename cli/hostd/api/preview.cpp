@@ -11,6 +11,7 @@
 #include "common/base/text.hpp"
 #include "common/message/codec.hpp"
 #include "common/message/codes/api.hpp"
+#include "common/message/codes/http_api.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/virtual_addresses.hpp"
@@ -143,11 +144,24 @@ bool is_in_effect(const ChangeRequest& request, const cib::Document& before, con
 
 }  // namespace
 
+Result<std::vector<UserMessage>> predicted_actions(const cib::Document& before, const cib::Document& after,
+                                                   LocalTime now, const model::Holds& holds) {
+  const auto moves = consequences(before, after, now, holds, "");
+  if (!moves) return pass(moves.error());
+  std::vector<UserMessage> actions;
+  actions.reserve(moves->placements.size());
+  for (const auto& placement : moves->placements) actions.push_back(status::placement_message(placement));
+  return actions;
+}
+
 Result<Preview> preview_of(const ChangeRequest& request, const cib::Document& document, const PlannedChange& planned,
                            LocalTime now, const std::string& address, const std::vector<std::string>& certificate_names,
                            const std::vector<events::Entry>& history, const model::Holds& holds) {
   const auto moves = consequences(document, planned.after, now, holds, is_fence(request) ? planned.node : "");
   if (!moves) return pass(moves.error());
+  const bool is_restart = request.action == "restart";
+  if (is_restart && std::ranges::count(moves->placements, scheduler::Verdict::stop, &Placement::verdict) == 0)
+    return fail(ErrorKind::invalid, msg::http_api::change_restart_impossible(request.arg("resource")));
   Preview preview;
   auto& index = preview.index;
   auto actions = json::array(), warnings = json::array();
@@ -166,7 +180,7 @@ Result<Preview> preview_of(const ChangeRequest& request, const cib::Document& do
                        {"to", p.to},
                        {"about_ms", p.from.empty() || p.to.empty() ? 0 : downtime.ms(id, false)}});
     if (!p.from.empty() && !moves->running.contains(id)) stopping.push_back(id);
-    if (id == web_ui_vip && p.from != p.to)
+    if (id == web_ui_vip && p.from != p.to && !is_restart)
       warnings.push_back(
           warning("page_moves", {{"address", address}, {"to", p.to}},
                   p.to.empty() ? msg::api::warning_address_stops(address) : msg::api::warning_address_moves(address)));

@@ -17,6 +17,10 @@ struct Preview {
   MessageIndex index;   ///< the messages whose texts are in `body`
 };
 
+/// Describes the actions that the cluster would take because its CIB changes from `before` to `after`.
+Result<std::vector<UserMessage>> predicted_actions(const cib::Document& before, const cib::Document& after,
+                                                   LocalTime now, const model::Holds& holds);
+
 /// Builds the preview of a planned change.
 ///
 /// `address` is the host in the browser's URL. `certificate_names` has the names in the web certificate, and is empty

@@ -8,7 +8,8 @@ namespace relevo::cli::hostd::api {
 
 using nlohmann::json;
 
-ResmgrConnection::ResmgrConnection(io::Loop& loop, std::string socket) : loop_(loop), socket_(std::move(socket)) {}
+ResmgrConnection::ResmgrConnection(io::Loop& loop, std::string socket, std::string acl_user)
+    : loop_(loop), socket_(std::move(socket)), acl_user_(std::move(acl_user)) {}
 
 ResmgrConnection::~ResmgrConnection() = default;
 
@@ -49,6 +50,7 @@ void ResmgrConnection::request(json request, Duration limit, Done done) {
   if (!connection_) return done(fail(ErrorKind::not_connected, msg::api::cluster_not_running()));
   const auto id = ++last_id_;
   request["id"] = id;
+  if (!acl_user_.empty()) request["as_user"] = acl_user_;
   auto& pending = pending_.emplace(id, PendingRequest{std::move(done), io::Timer(loop_)}).first->second;
   pending.timer.after(limit, [this, id] { complete(id, fail(ErrorKind::timeout, msg::api::resmgr_timeout())); });
   connection_->send(resmgr::frame_request, as_bytes(resmgr::write_json(request)));

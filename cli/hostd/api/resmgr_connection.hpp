@@ -19,7 +19,8 @@ class ResmgrConnection {
  public:
   using Done = std::function<void(Result<nlohmann::json>)>;
 
-  ResmgrConnection(io::Loop& loop, std::string socket);
+  /// If `acl_user` is not empty, the resource manager applies the ACLs of that user to every request.
+  ResmgrConnection(io::Loop& loop, std::string socket, std::string acl_user = {});
   ~ResmgrConnection();
   ResmgrConnection(const ResmgrConnection&) = delete;
   ResmgrConnection& operator=(const ResmgrConnection&) = delete;
@@ -41,7 +42,7 @@ class ResmgrConnection {
   void on_disconnect();
 
   io::Loop& loop_;
-  std::string socket_;
+  std::string socket_, acl_user_;
   std::unique_ptr<io::Connection> connection_;
   std::map<std::uint64_t, PendingRequest> pending_;
   std::uint64_t last_id_ = 0;

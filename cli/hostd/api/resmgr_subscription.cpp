@@ -11,8 +11,14 @@ namespace {
 constexpr Duration resubscribe_delay = 500ms, subscription_lifetime = 5s;
 }  // namespace
 
-ResmgrSubscription::ResmgrSubscription(io::Loop& loop, std::string socket, std::function<void()> on_change)
-    : loop_(loop), socket_(std::move(socket)), on_change_(std::move(on_change)), retry_(loop), expiry_(loop) {}
+ResmgrSubscription::ResmgrSubscription(io::Loop& loop, std::string socket, std::string acl_user,
+                                       std::function<void()> on_change)
+    : loop_(loop),
+      socket_(std::move(socket)),
+      acl_user_(std::move(acl_user)),
+      on_change_(std::move(on_change)),
+      retry_(loop),
+      expiry_(loop) {}
 
 void ResmgrSubscription::renew() {
   expiry_.after(subscription_lifetime, [this] {
@@ -32,9 +38,9 @@ void ResmgrSubscription::connect() {
                        connect_later();
                        disconnect();
                      });
-  const auto request =
-      resmgr::write_json({{"id", 1}, {"op", "subscribe"}, {"before_stops", true}, {"differences", true}});
-  connection_->send(resmgr::frame_request, as_bytes(request));
+  nlohmann::json request{{"id", 1}, {"op", "subscribe"}, {"before_stops", true}, {"differences", true}};
+  if (!acl_user_.empty()) request["as_user"] = acl_user_;
+  connection_->send(resmgr::frame_request, as_bytes(resmgr::write_json(request)));
 }
 
 void ResmgrSubscription::connect_later() {
@@ -48,8 +54,12 @@ void ResmgrSubscription::disconnect() {
 }
 
 void ResmgrSubscription::on_frame(const io::Frame& frame) {
-  if (frame.type != resmgr::frame_event) return;
-  const auto event = resmgr::read_json(as_text(frame.payload));
+  auto event = resmgr::read_json(as_text(frame.payload));
+  // The resource manager refuses or ends the subscription of a user who may read nothing.
+  if (event && event->contains("error"))
+    event = pass(resmgr::error_from((*event)["error"]));
+  else if (frame.type != resmgr::frame_event)
+    return;
   const auto previous_cib = latest_ ? std::string_view(latest_->cib) : std::string_view();
   auto snapshot = event ? resmgr::snapshot_from_event(*event, previous_cib) : pass(event.error());
   if (!snapshot) {

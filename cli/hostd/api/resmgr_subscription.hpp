@@ -14,7 +14,8 @@ namespace relevo::cli::hostd::api {
 class ResmgrSubscription {
  public:
   /// `on_change` is called after each snapshot, and when the connection ends.
-  ResmgrSubscription(io::Loop& loop, std::string socket, std::function<void()> on_change);
+  /// If `acl_user` is not empty, the snapshots contain only what that user may read.
+  ResmgrSubscription(io::Loop& loop, std::string socket, std::string acl_user, std::function<void()> on_change);
 
   /// Subscribes now if necessary, and keeps the subscription for five more seconds.
   void renew();
@@ -33,7 +34,7 @@ class ResmgrSubscription {
   void on_frame(const io::Frame& frame);
 
   io::Loop& loop_;
-  std::string socket_;
+  std::string socket_, acl_user_;
   std::function<void()> on_change_;
   std::unique_ptr<io::Connection> connection_;
   io::Timer retry_, expiry_;

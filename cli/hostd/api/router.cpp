@@ -1,4 +1,4 @@
-// Routes the requests of the web UI to their handlers. routes.cpp has the routes and their minimum roles.
+// Routes HTTP requests to their handlers. cli/hostd/schema/route_table.cpp has the routes and their requirements.
 #include "cli/hostd/api/router.hpp"
 
 #include <algorithm>
@@ -7,20 +7,36 @@
 #include "cli/hostd/api/change_handler.hpp"
 #include "cli/hostd/api/details.hpp"
 #include "cli/hostd/api/events.hpp"
+#include "cli/hostd/api/placement.hpp"
 #include "cli/hostd/api/responses.hpp"
 #include "cli/hostd/api/routes.hpp"
 #include "cli/hostd/api/said.hpp"
+#include "cli/hostd/api/settings_lists.hpp"
 #include "cli/hostd/api/state_publisher.hpp"
 #include "cli/hostd/core/identity.hpp"
 #include "cli/hostd/core/reply.hpp"
+#include "cli/hostd/schema/openapi.hpp"
 #include "cli/hostd/web/files.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
+#include "common/log/log.hpp"
 #include "common/message/codes/api.hpp"
+#include "common/message/codes/http_api.hpp"
 #include "resmgr/client/protocol.hpp"
+#include "resmgr/manifest/manifest.hpp"
 
 namespace relevo::cli::hostd::api {
+
+/// A parsed request. It exists only during the call of a handler, so asynchronous handlers must copy what they need.
+struct Call {
+  io::HttpRequest request;
+  ResponseChannel channel;
+  RouteMatch match;
+  Target target;
+  nlohmann::json body;
+};
+
 namespace {
 
 using nlohmann::json;
@@ -51,16 +67,60 @@ Result<std::vector<std::string>> local_cluster_nodes(const DaemonServices& servi
   return names;
 }
 
-}  // namespace
+void get_state(UserView& view, const Call& call) {
+  if (call.request.header("accept").starts_with("text/plain"))
+    return view.changes.respond_with_status_text(call.channel);
+  view.publisher.get_state([channel = call.channel](const json& state) { channel.answer(json_response(state)); });
+}
 
-/// A parsed request. Its references are valid only during the call, so asynchronous handlers must copy what they need.
-struct Call {
-  const io::HttpRequest& request;
-  const ResponseChannel& channel;
-  const RouteMatch& match;
-  const Target& target;
-  json body;
-};
+void get_events(UserView& view, const Call& call) {
+  constexpr std::int64_t max_events = 1000;
+  EventRange range;
+  for (const auto* name : {"before", "limit"})
+    if (const auto value = call.target.value(name); !value.empty() && !parse_int(value))
+      return call.channel.answer(error_response(400, "invalid", msg::api::request_number_expected(name)));
+  range.before = parse_int(call.target.value("before")).value_or(0);
+  const auto limit = parse_int(call.target.value("limit")).value_or(100);
+  range.limit = static_cast<std::size_t>(std::clamp<std::int64_t>(limit, 1, max_events));
+  view.publisher.read_history(range, [&view, channel = call.channel, range](SharedText text) {
+    view.changes.build_events(std::move(text), range,
+                              [channel](const json& events) { channel.answer(json_response(events)); });
+  });
+}
+
+void get_placement(UserView& view, const io::Root& root, const ResponseChannel& channel) {
+  view.publisher.read_history(StatePublisher::recent_history, [&view, root, channel](const SharedText& text) {
+    view.changes.answer_without_cluster(channel,
+                                        [=] { return placement_of(events::decode(*text), detection_time(root)); });
+  });
+}
+
+void apply_change(UserView& view, const AuthenticatedUser& caller, const Call& call) {
+  constexpr std::int64_t max_wait_seconds = 600;
+  const bool has_wait = std::ranges::any_of(call.target.query, [](const auto& pair) { return pair.first == "wait"; });
+  const auto seconds = parse_int(call.target.value("wait")).value_or(0);
+  if (has_wait && (seconds < 1 || seconds > max_wait_seconds))
+    return call.channel.answer(error_response(400, "invalid", msg::http_api::wait_invalid(max_wait_seconds)));
+  view.changes.apply(caller, call.channel, call.body, address_of(call.request.header("host")),
+                     std::chrono::seconds(seconds));
+}
+
+bool has_token_parameter(const Target& target) {
+  return std::ranges::any_of(target.query, [](const auto& pair) {
+    return pair.first == "token" || pair.first == "access_token" || pair.second.starts_with(api_token_prefix);
+  });
+}
+
+/// Parses the JSON body of a POST request. The result is empty for the other methods.
+Result<json> body_of(const Route& route, const io::HttpRequest& request) {
+  if (route.method != "POST") return json::object();
+  auto body = read_body(request.body);
+  if (body && !route.takes_change())
+    if (const auto known = check_members(*body, route.members); !known) return pass(known.error());
+  return body;
+}
+
+}  // namespace
 
 void Router::handle(const io::HttpRequest& request, const ResponseChannel& channel) {
   const auto target = read_target(request.target);
@@ -75,24 +135,32 @@ void Router::handle(const io::HttpRequest& request, const ResponseChannel& chann
     return channel.answer(std::move(answer));
   }
   const auto& route = *found.route;
-  if (route.method != "GET" && !is_same_origin(request))
+  if (has_token_parameter(*target))
+    return channel.answer(error_response(400, "invalid", msg::http_api::token_in_url()));
+  // A browser never adds a bearer token by itself, so another site cannot forge such a request.
+  const bool uses_token = route.role != Role::none && bearer_of(request);
+  if (route.method != "GET" && !uses_token && !is_same_origin(request))
     return channel.answer(error_response(403, "origin", msg::api::request_origin_rejected()));
-  auto body = route.method == "GET" ? Result<json>(json::object()) : read_body(request.body);
-  if (body && route.endpoint != Endpoint::plan && route.endpoint != Endpoint::apply)
-    if (const auto known = check_members(*body, route.members); !known) body = pass(known.error());
-  if (!body && route.role == Role::none) return channel.answer(error_response(body.error()));
-  if (route.role == Role::none) return handle_public({request, channel, found, *target, std::move(*body)});
-  authenticator_.authorize(request, channel, route.role, [=, this](const AuthenticatedUser& caller) {
-    if (!body) return channel.answer(error_response(body.error()));
-    handle_authenticated(caller, {request, channel, found, *target, *body});
+  auto body = body_of(route, request);
+  if (route.effect == Effect::credential && !request.header("idempotency-key").empty())
+    body = fail(ErrorKind::invalid, msg::http_api::key_unsupported());
+  const auto parsed = body ? Status() : pass(body.error());
+  const auto call =
+      std::make_shared<const Call>(Call{request, channel, found, *target, std::move(body).value_or(json())});
+  if (route.role == Role::none) return parsed ? handle_public(*call) : channel.answer(error_response(parsed.error()));
+  authenticator_.authorize(request, channel, route, [this, parsed, call](const AuthenticatedUser& caller) {
+    if (!parsed) return call->channel.answer(error_response(parsed.error()));
+    handle_authorized(caller, call);
   });
 }
 
 void Router::handle_public(const Call& call) {
+  if (call.match.route->endpoint == Endpoint::openapi)
+    return call.channel.answer({200, common_headers("application/json"), openapi_document()});
   if (call.match.route->endpoint == Endpoint::login)
     return authenticator_.log_in(call.request, call.channel, call.body);
   // A browser that waits for a virtual IP to return may learn without a login that this node is starting a resource.
-  publisher_.get_state([channel = call.channel](const json& state) {
+  shared_view_.publisher.get_state([channel = call.channel](const json& state) {
     const auto& resources = state["resources"];
     const bool is_taking_over = std::any_of(resources.begin(), resources.end(), [&](const json& one) {
       const auto& nodes = one["nodes"];
@@ -104,12 +172,32 @@ void Router::handle_public(const Call& call) {
   });
 }
 
-void Router::handle_authenticated(const AuthenticatedUser& caller, const Call& call) {
+void Router::handle_authorized(const AuthenticatedUser& caller, const std::shared_ptr<const Call>& call) {
+  if (call->match.route->effect != Effect::changes || call->request.header("idempotency-key").empty())
+    return dispatch(caller, *call);
+  const auto& owner = caller.token ? caller.token->digest : caller.session.user;
+  idempotent_requests_.run(owner, call->request, call->channel, [this, caller, call](const ResponseChannel& recording) {
+    dispatch(caller, {call->request, recording, call->match, call->target, call->body});
+  });
+}
+
+UserView& Router::view_of(const AuthenticatedUser& caller) {
+  if (!resmgr::is_restricted(services_.root, caller.account())) return shared_view_;
+  return filtered_views_.try_emplace(caller.account(), services_, authenticator_, caller.account()).first->second;
+}
+
+void Router::dispatch(const AuthenticatedUser& caller, const Call& call) {
+  auto& view = view_of(caller);
   const auto& channel = call.channel;
   const auto& name = call.match.name;
   const auto now = io::local_time(services_.loop.wall());
+  const auto respond_with_list = [&](json (*list)(const cib::Document&)) {
+    view.changes.respond_with_query(channel, [list](const ParsedSnapshot& parsed) { return list(parsed.document); });
+  };
+  const auto ask_for_password = [&] { channel.answer(error_response(403, "confirm", msg::api::password_required())); };
   switch (call.match.route->endpoint) {
     case Endpoint::about:
+    case Endpoint::openapi:
     case Endpoint::login:
       return handle_public(call);
     case Endpoint::confirm:
@@ -121,33 +209,52 @@ void Router::handle_authenticated(const AuthenticatedUser& caller, const Call& c
     case Endpoint::active:
       return authenticator_.extend_session(caller, channel);
     case Endpoint::state:
-      return get_state(call);
+      return get_state(view, call);
     case Endpoint::live:
-      return publisher_.stream(caller, channel);
+      return view.publisher.stream(caller, channel);
     case Endpoint::events:
-      return get_events(call);
+      return get_events(view, call);
+    case Endpoint::placement:
+      return get_placement(view, services_.root, channel);
+    case Endpoint::latency:
+      return channel.answer(json_response(view.publisher.latency().to_json(now.at)));
+    case Endpoint::constraints:
+      return respond_with_list(list_constraints);
+    case Endpoint::properties:
+      return respond_with_list(list_properties);
+    case Endpoint::fencing:
+      return respond_with_list(list_fencing);
+    case Endpoint::alerts:
+      return respond_with_list(list_alerts);
+    case Endpoint::doctor:
+      return run_admin_request(caller, channel, "doctor", json::object(),
+                               [channel](const json& report) { channel.answer(json_response(report)); });
     case Endpoint::explain:
-      return change_handler_.respond_with_query(channel, [=](const ParsedSnapshot& parsed) {
+      return view.changes.respond_with_query(channel, [=](const ParsedSnapshot& parsed) {
         return explanation_of(parsed.document, name, now, parsed.snapshot.holds);
       });
     case Endpoint::resource:
-      return change_handler_.respond_with_query(
-          channel, [=, load_metadata = change_handler_.agents()](const ParsedSnapshot& parsed) {
-            return settings_of(parsed.document, name, load_metadata);
-          });
+      return view.changes.respond_with_query(channel,
+                                             [=, load_metadata = view.changes.agents()](const ParsedSnapshot& parsed) {
+                                               return settings_of(parsed.document, name, load_metadata);
+                                             });
     case Endpoint::agents:
-      return change_handler_.answer_without_cluster(channel, [] { return agent_names(); });
+      return view.changes.answer_without_cluster(channel, [] { return agent_names(); });
     case Endpoint::agent:
-      return change_handler_.answer_without_cluster(
-          channel, [=, load_metadata = change_handler_.agents()] { return agent_metadata_json(name, load_metadata); });
+      return view.changes.answer_without_cluster(
+          channel, [=, load_metadata = view.changes.agents()] { return agent_metadata_json(name, load_metadata); });
     case Endpoint::plan:
-      return change_handler_.plan(caller, channel, call.body, address_of(call.request.header("host")));
+      return view.changes.plan(caller, channel, call.body, address_of(call.request.header("host")));
     case Endpoint::apply:
-      return change_handler_.apply(caller, channel, call.body, address_of(call.request.header("host")));
+      return apply_change(view, caller, call);
+    // A whole configuration can contain passwords, so reading or writing it needs a recent password entry.
+    case Endpoint::export_config:
+      return authenticator_.has_recent_password(caller) ? view.config.get(channel) : ask_for_password();
+    case Endpoint::apply_config:
+      if (!authenticator_.has_recent_password(caller)) return ask_for_password();
+      return view.config.put(caller, call.request, call.target, channel);
     case Endpoint::cluster:
-      if (!authenticator_.may_change(caller))
-        return channel.answer(error_response(403, "confirm", msg::api::password_required()));
-      return start_or_stop_cluster(caller, call);
+      return authenticator_.may_change(caller) ? start_or_stop_cluster(caller, call) : ask_for_password();
     case Endpoint::roles:
       return authenticator_.list_roles(channel);
     case Endpoint::assign_role:
@@ -156,7 +263,24 @@ void Router::handle_authenticated(const AuthenticatedUser& caller, const Call& c
       return get_hosts(caller, channel);
     case Endpoint::invite:
       return create_join_token(caller, call);
+    case Endpoint::tokens:
+      return serve_token_request(caller, call, "list");
+    case Endpoint::create_token:
+      if (!authenticator_.has_recent_password(caller)) return ask_for_password();
+      return serve_token_request(caller, call, "create");
+    case Endpoint::revoke_token:
+      return authenticator_.may_change(caller) ? serve_token_request(caller, call, "revoke") : ask_for_password();
   }
+}
+
+void Router::serve_token_request(const AuthenticatedUser& caller, const Call& call, const char* verb) {
+  auto args = call.body;
+  args.update({{"verb", verb}, {"requested_by", caller.session.user}});
+  services_.execute(
+      caller.session.user, "api-token", args, [channel = call.channel](unsigned status, const json& body) {
+        if (status == 200) return channel.answer(json_response(body));
+        channel.answer(error_response(status, status == 404 ? "not_found" : "invalid", Reply{status, body}.reason()));
+      });
 }
 
 /// Starts or stops the cluster on the named nodes, or on all nodes of the local cluster if none is named.
@@ -181,6 +305,7 @@ void Router::start_or_stop_cluster(const AuthenticatedUser& caller, const Call& 
     // A node that is not authenticated stays in the list, so that the response reports it.
     for (const auto& name : *names) hosts.push_back(host_of_node(known, name).value_or(name));
   }
+  log::write(Level::notice, msg::http_api::log_admin_request(caller.session.user, call.match.route->path));
   const auto run = [=, this, channel = call.channel] {
     run_admin_request(caller, channel, "all", {{"verb", verb}, {"hosts", hosts}},
                       [channel](const json& answer) { channel.answer(json_response(answer)); });
@@ -188,7 +313,7 @@ void Router::start_or_stop_cluster(const AuthenticatedUser& caller, const Call& 
   // Stopping one node moves its resources as a standby does, so announce those moves first. Nothing is announced for
   // several nodes: if all of them stop, no node takes over.
   if (verb != "stop" || hosts.size() != 1) return run();
-  change_handler_.announce_moves({{"do", "standby"}, {"node", hosts[0]}}, run);
+  shared_view_.changes.announce_moves({{"do", "standby"}, {"node", hosts[0]}}, run);
 }
 
 void Router::run_admin_request(const AuthenticatedUser& caller, const ResponseChannel& channel,
@@ -228,7 +353,7 @@ void Router::create_join_token(const AuthenticatedUser& caller, const Call& call
 }
 
 void Router::get_current_user(const AuthenticatedUser& caller, const Call& call) {
-  publisher_.get_state([caller, channel = call.channel](const json& state) {
+  shared_view_.publisher.get_state([caller, channel = call.channel](const json& state) {
     channel.answer(json_response({{"user", caller.session.user},
                                   {"role", role_name(caller.role)},
                                   {"host", state["host"]},
@@ -236,29 +361,6 @@ void Router::get_current_user(const AuthenticatedUser& caller, const Call& call)
                                   {"change_until", caller.session.change_until.seconds},
                                   {"watch_until", caller.session.expires_at.seconds}}));
   });
-}
-
-void Router::get_state(const Call& call) {
-  if (call.request.header("accept").starts_with("text/plain"))
-    return change_handler_.respond_with_status_text(call.channel);
-  publisher_.get_state([channel = call.channel](const json& state) { channel.answer(json_response(state)); });
-}
-
-void Router::get_events(const Call& call) {
-  constexpr std::int64_t max_events = 1000;
-  EventRange range;
-  for (const auto* name : {"before", "limit"})
-    if (const auto value = call.target.value(name); !value.empty() && !parse_int(value))
-      return call.channel.answer(error_response(400, "invalid", msg::api::request_number_expected(name)));
-  range.before = parse_int(call.target.value("before")).value_or(0);
-  const auto limit = parse_int(call.target.value("limit")).value_or(100);
-  range.limit = static_cast<std::size_t>(std::clamp<std::int64_t>(limit, 1, max_events));
-  services_.execute("", "history", {{"before", range.before}, {"limit", range.limit}},
-                    [this, channel = call.channel, range](unsigned, const json& answer) {
-                      change_handler_.build_events(
-                          std::make_shared<const std::string>(resmgr::text_of(answer, "text")), range,
-                          [channel](const json& events) { channel.answer(json_response(events)); });
-                    });
 }
 
 void Router::serve_file(const io::HttpRequest& request, const ResponseChannel& channel, const std::string& path) {
@@ -285,9 +387,10 @@ std::size_t Router::max_body_size(const io::HttpRequest& request) const {
   const auto target = read_target(request.target);
   const auto* route = target ? find_route(request.method, target->path).route : nullptr;
   if (route == nullptr) return max_other_body;
-  if (route->endpoint != Endpoint::plan && route->endpoint != Endpoint::apply)
+  if (!route->takes_change() && route->endpoint != Endpoint::apply_config)
     return route->method == "GET" ? max_get_body : max_form_body;
-  return authenticator_.session_of(request) ? max_change_body : max_other_body;
+  if (!authenticator_.has_credential(request)) return max_other_body;
+  return route->takes_change() ? max_change_body : manifest::max_manifest_bytes;
 }
 
 }  // namespace relevo::cli::hostd::api

@@ -2,12 +2,13 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <string>
 
 #include "cli/hostd/api/authenticator.hpp"
-#include "cli/hostd/api/change_handler.hpp"
+#include "cli/hostd/api/idempotency.hpp"
 #include "cli/hostd/api/response_channel.hpp"
-#include "cli/hostd/api/state_publisher.hpp"
+#include "cli/hostd/api/user_view.hpp"
 #include "cli/hostd/daemon/web_ui.hpp"
 
 namespace relevo::cli::hostd::api {
@@ -20,11 +21,8 @@ class Router {
   explicit Router(DaemonServices services)
       : services_(std::move(services)),
         authenticator_(services_),
-        publisher_(services_, authenticator_,
-                   [this](SharedText journal, auto done) {
-                     change_handler_.build_events(std::move(journal), {}, std::move(done));
-                   }),
-        change_handler_(services_, authenticator_, publisher_) {}
+        idempotent_requests_(services_),
+        shared_view_(services_, authenticator_, "") {}
 
   void handle(const io::HttpRequest& request, const ResponseChannel& channel);
   /// Returns the size limit for the body of a request, based on its headers.
@@ -34,8 +32,14 @@ class Router {
   static void serve_file(const io::HttpRequest& request, const ResponseChannel& channel, const std::string& path);
   /// Handles the routes that need no login.
   void handle_public(const Call& call);
-  /// Handles the routes of an authenticated user who has the route's minimum role.
-  void handle_authenticated(const AuthenticatedUser& caller, const Call& call);
+  /// Applies the request's Idempotency-Key, and then calls dispatch().
+  void handle_authorized(const AuthenticatedUser& caller, const std::shared_ptr<const Call>& call);
+  /// Calls the handler of the route. The caller has the route's role and ACL right.
+  void dispatch(const AuthenticatedUser& caller, const Call& call);
+  /// Returns the view through which the caller may read and change the cluster.
+  UserView& view_of(const AuthenticatedUser& caller);
+  /// Creates, lists or revokes API tokens.
+  void serve_token_request(const AuthenticatedUser& caller, const Call& call, const char* verb);
   void start_or_stop_cluster(const AuthenticatedUser& caller, const Call& call);
   void get_hosts(const AuthenticatedUser& caller, const ResponseChannel& channel);
   void create_join_token(const AuthenticatedUser& caller, const Call& call);
@@ -43,13 +47,13 @@ class Router {
   void run_admin_request(const AuthenticatedUser& caller, const ResponseChannel& channel, const std::string& operation,
                          const nlohmann::json& args, std::function<void(const nlohmann::json&)> done);
   void get_current_user(const AuthenticatedUser& caller, const Call& call);
-  void get_state(const Call& call);
-  void get_events(const Call& call);
 
   const DaemonServices services_;
   Authenticator authenticator_;
-  StatePublisher publisher_;
-  ChangeHandler change_handler_;
+  IdempotentRequests idempotent_requests_;
+  UserView shared_view_;
+  /// By account. A view is never removed, because it can have a pending second step of a change.
+  std::map<std::string, UserView> filtered_views_;
 };
 
 }  // namespace relevo::cli::hostd::api

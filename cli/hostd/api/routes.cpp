@@ -1,4 +1,4 @@
-// The routes of the HTTP API, and the parsers for request targets and JSON bodies.
+// The route lookup of the HTTP API, and the parsers for request targets and JSON bodies.
 #include "cli/hostd/api/routes.hpp"
 
 #include <algorithm>
@@ -34,33 +34,6 @@ Result<std::string> unescaped(std::string_view text) {
 }
 
 }  // namespace
-
-std::span<const Route> routes() {
-  static const std::vector<Route> all{
-      {Endpoint::about, "GET", "about", Role::none, {}},
-      {Endpoint::login, "POST", "login", Role::none, {"user", "password"}},
-      {Endpoint::confirm, "POST", "confirm", Role::viewer, {"password"}},
-      {Endpoint::logout, "POST", "logout", Role::viewer, {}},
-      {Endpoint::me, "GET", "me", Role::viewer, {}},
-      {Endpoint::active, "POST", "me", Role::viewer, {"active"}},
-      {Endpoint::state, "GET", "state", Role::viewer, {}},
-      {Endpoint::live, "GET", "live", Role::viewer, {}},
-      {Endpoint::events, "GET", "events", Role::viewer, {}},
-      {Endpoint::explain, "GET", "explain/", Role::viewer, {}},
-      {Endpoint::resource, "GET", "resource/", Role::viewer, {}},
-      {Endpoint::agents, "GET", "agents", Role::viewer, {}},
-      {Endpoint::agent, "GET", "agents/", Role::viewer, {}},
-      {Endpoint::plan, "POST", "plan", Role::viewer, {}},
-      {Endpoint::apply, "POST", "apply", Role::operating, {}},
-      {Endpoint::cluster, "POST", "cluster/start", Role::admin, {"nodes"}},
-      {Endpoint::cluster, "POST", "cluster/stop", Role::admin, {"nodes"}},
-      {Endpoint::roles, "GET", "roles", Role::admin, {}},
-      {Endpoint::assign_role, "POST", "roles", Role::admin, {"user", "role"}},
-      {Endpoint::hosts, "GET", "hosts", Role::admin, {}},
-      {Endpoint::invite, "POST", "hosts", Role::admin, {"address"}},
-  };
-  return all;
-}
 
 std::string_view Target::value(std::string_view name) const {
   const auto found = std::find_if(query.begin(), query.end(), [&](const auto& pair) { return pair.first == name; });

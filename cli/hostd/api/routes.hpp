@@ -1,8 +1,6 @@
-// The route table and the request parsing of the HTTP API. The table gives each route's minimum role and allowed body
-// members. A path that is not listed returns 404. Pure.
+// The route lookup and the request parsing of the HTTP API. Pure.
 #pragma once
 
-#include <cstdint>
 #include <span>
 #include <string>
 #include <string_view>
@@ -10,45 +8,10 @@
 
 #include <nlohmann/json.hpp>
 
-#include "cli/hostd/daemon/accounts.hpp"
+#include "cli/hostd/schema/route_table.hpp"
 #include "common/base/result.hpp"
 
 namespace relevo::cli::hostd::api {
-
-/// The API endpoints. See docs/guide/page.md.
-enum class Endpoint : std::uint8_t {
-  about,
-  login,
-  confirm,
-  logout,
-  me,
-  active,
-  state,
-  live,
-  events,
-  explain,
-  resource,
-  agents,
-  agent,
-  plan,
-  apply,
-  cluster,
-  roles,
-  assign_role,
-  hosts,
-  invite,
-};
-
-struct Route {
-  Endpoint endpoint;
-  std::string_view method;                ///< GET never changes anything; POST requires a matching Origin header
-  std::string_view path;                  ///< below /relevo/v1/; a trailing `/` means that a name follows
-  Role role;                              ///< the minimum role; a change can require a higher one (change_request.hpp)
-  std::vector<std::string_view> members;  ///< the allowed body members; parse_change_request() checks those of a change
-};
-[[nodiscard]] std::span<const Route> routes();
-
-inline constexpr std::string_view api_prefix = "/relevo/v1/";
 
 /// A request target, split into its path and its query parameters, with percent escapes decoded.
 struct Target {

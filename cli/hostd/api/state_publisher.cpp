@@ -9,13 +9,15 @@
 #include "cli/hostd/api/state_diff.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/api.hpp"
+#include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hostd::api {
 namespace {
 
 using nlohmann::json;
 
-constexpr Duration min_rebuild_interval = 200ms, heartbeat_interval = 1s;
+constexpr Duration min_rebuild_interval = 200ms, heartbeat_interval = 1s, history_timeout = 30s;
+constexpr std::size_t filtered_history_bytes = 512U << 10;
 /// The history is written after the snapshot that it describes, and later still on a busy host. It is therefore read
 /// several times after each snapshot, with these delays.
 constexpr std::array<Duration, 4> journal_delays{0ms, 300ms, 1s, 3s};
@@ -26,13 +28,15 @@ constexpr auto state_worker = io::Loop::Helping::configuration;
 }  // namespace
 
 StatePublisher::StatePublisher(const DaemonServices& services, Authenticator& authenticator,
+                               const std::string& acl_user,
                                std::function<void(SharedText journal, Done done)> build_events)
     : services_(services),
       authenticator_(authenticator),
+      is_filtered_(!acl_user.empty()),
       build_events_(std::move(build_events)),
       serializer_(std::make_shared<StateSerializer>(services.root, services.host)),
-      requests_(services.loop, services.root.resmgr_socket()),
-      resmgr_(services.loop, services.root.resmgr_socket(), [this] { on_change(); }),
+      requests_(services.loop, services.root.resmgr_socket(), acl_user),
+      resmgr_(services.loop, services.root.resmgr_socket(), acl_user, [this] { on_change(); }),
       rebuild_timer_(services.loop),
       heartbeat_timer_(services.loop),
       journal_timer_(services.loop) {}
@@ -40,6 +44,11 @@ StatePublisher::StatePublisher(const DaemonServices& services, Authenticator& au
 void StatePublisher::on_change() {
   has_changed_ = true;
   journal_reads_ = 0;
+  // The user's rights can shrink while there is no subscription, so the next client must not get cached data.
+  if (is_filtered_ && !resmgr_.latest() && streams_.empty() && !is_busy_) {
+    journal_ = std::make_shared<const std::string>();
+    base_state_ = state_ = events_ = nullptr;
+  }
   if ((was_idle_ || resmgr_.is_about_to_stop()) && !streams_.empty()) announce_planned_moves();
   schedule_update();
 }
@@ -61,12 +70,28 @@ void StatePublisher::read_journal_later() {
   journal_timer_.after(journal_delays[journal_reads_++], [this] { read_journal(); });
 }
 
+void StatePublisher::read_history(const EventRange& range, std::function<void(SharedText)> done) {
+  const auto deliver = [done = std::move(done), alive = std::weak_ptr(alive_)](std::string text) {
+    if (!alive.expired()) done(std::make_shared<const std::string>(std::move(text)));
+  };
+  if (is_filtered_) {
+    json request{{"op", "history"}};
+    if (range.before != 0) request["until"] = range.before;
+    if (range.limit == 0) request["bytes"] = filtered_history_bytes;
+    return requests_.request(std::move(request), history_timeout, [deliver](const Result<json>& answer) {
+      deliver(answer ? resmgr::text_of(*answer, "text") : "");
+    });
+  }
+  if (range.before == 0 && range.limit == 0) return services_.history(deliver);
+  services_.execute("", "history", {{"before", range.before}, {"limit", range.limit}},
+                    [deliver](unsigned, const json& answer) { deliver(resmgr::text_of(answer, "text")); });
+}
+
 void StatePublisher::read_journal() {
-  services_.history([this, alive = std::weak_ptr(alive_)](std::string text) {
-    if (alive.expired()) return;
+  read_history(recent_history, [this](SharedText text) {
     is_reading_ = false;
-    if (!journal_ || *journal_ != text) {
-      journal_ = std::make_shared<const std::string>(std::move(text));
+    if (!journal_ || *journal_ != *text) {
+      journal_ = std::move(text);
       has_changed_ = true;
       read_events();
     }
@@ -146,7 +171,7 @@ void StatePublisher::publish(json state) {
 
 void StatePublisher::broadcast(std::string_view name, const json& value) {
   const auto text = event_text(name, value);
-  close_streams([&](const Stream& stream) { return !stream.channel.push(text); });
+  close_streams([&](const Stream& stream) { return !may_continue(stream) || !stream.channel.push(text); });
 }
 
 /// Fetches the link report. Link changes produce no snapshot, so the report is polled while a stream is open.
@@ -155,6 +180,7 @@ void StatePublisher::read_links() {
                     [this, alive = std::weak_ptr(alive_)](unsigned status, const json& answer) {
                       if (alive.expired()) return;
                       links_ = status == 200 ? answer.value("text", "") : "";
+                      latency_.record(links_, services_.loop.wall());
                       if (base_state_.is_object()) publish(base_state_);
                     });
 }
@@ -226,11 +252,21 @@ void StatePublisher::send_heartbeat() {
   heartbeat_timer_.after(heartbeat_interval, [this] { send_heartbeat(); });
 }
 
-/// Closes the streams of a session that has ended, or whose user has lost access.
+bool StatePublisher::may_continue(const Stream& stream) const {
+  // Enabling ACLs ends the shared stream of a restricted user. The client reconnects and gets a filtered stream.
+  return authenticator_.is_valid(stream.caller) &&
+         (is_filtered_ || !resmgr::is_restricted(services_.root, stream.caller.account()));
+}
+
+/// Closes the streams of a session whose user has lost access.
 void StatePublisher::check_session(const Stream& stream) {
   const auto session_id = stream.caller.session.id;
   const auto is_same_session = [session_id](const Stream& one) { return one.caller.session.id == session_id; };
-  if (!authenticator_.is_valid(stream.caller.session)) return close_streams(is_same_session);
+  resmgr::check_right(services_.loop, services_.root, stream.caller.account(), resmgr::Right::read,
+                      [this, is_same_session, alive = std::weak_ptr(alive_)](const Status& allowed) {
+                        if (!alive.expired() && !allowed) close_streams(is_same_session);
+                      });
+  if (stream.caller.token) return;
   authenticator_.lookup_role(stream.caller.session.user, [this, is_same_session](const Result<Role>& role) {
     if (role && *role < Role::viewer) close_streams(is_same_session);
   });

@@ -12,6 +12,8 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/hostd/api/authenticator.hpp"
+#include "cli/hostd/api/events.hpp"
+#include "cli/hostd/api/latency.hpp"
 #include "cli/hostd/api/resmgr_connection.hpp"
 #include "cli/hostd/api/resmgr_subscription.hpp"
 #include "cli/hostd/api/response_channel.hpp"
@@ -24,10 +26,19 @@ class StatePublisher {
  public:
   using Done = std::function<void(const nlohmann::json&)>;
   /// `build_events` converts the text of the event history to a list of events, newest first.
-  StatePublisher(const DaemonServices& services, Authenticator& authenticator,
+  /// If `acl_user` is not empty, the publisher receives only what that user may read.
+  StatePublisher(const DaemonServices& services, Authenticator& authenticator, const std::string& acl_user,
                  std::function<void(SharedText journal, Done done)> build_events);
 
   [[nodiscard]] ResmgrConnection& cluster() { return requests_; }
+  /// Returns whether the publisher belongs to one user to whom ACLs apply.
+  [[nodiscard]] bool is_filtered() const { return is_filtered_; }
+  /// Returns the link latencies that were sampled while a stream was open.
+  [[nodiscard]] const LatencyHistory& latency() const { return latency_; }
+  /// Selects the recent history, without a minimum number of events.
+  static constexpr EventRange recent_history{0, 0};
+  /// Reads a part of the event history that contains `range`. The text is empty after an error.
+  void read_history(const EventRange& range, std::function<void(SharedText)> done);
   /// Returns the latest snapshot, or null if no client is watching or the cluster is not running.
   [[nodiscard]] std::shared_ptr<const resmgr::Snapshot> latest_snapshot() const { return resmgr_.latest(); }
   /// Returns the event history as it was last read, or null if no client has needed it yet.
@@ -69,12 +80,15 @@ class StatePublisher {
   [[nodiscard]] nlohmann::json state_now() const;
   [[nodiscard]] nlohmann::json state_without_events() const;
   void send_heartbeat();
+  /// Returns whether the credential of a stream is still valid, and whether its user may still use this publisher.
+  [[nodiscard]] bool may_continue(const Stream& stream) const;
   void check_session(const Stream& stream);
   /// Closes the streams that match `matches`.
   void close_streams(const std::function<bool(const Stream&)>& matches);
 
   const DaemonServices& services_;
   Authenticator& authenticator_;
+  const bool is_filtered_;
   const std::function<void(SharedText journal, Done done)> build_events_;
   std::shared_ptr<StateSerializer> serializer_;
   ResmgrConnection requests_;
@@ -87,6 +101,7 @@ class StatePublisher {
   Streams streams_;
   nlohmann::json base_state_, state_;  ///< the state without and with the links and events
   std::string links_;
+  LatencyHistory latency_;
   nlohmann::json events_;
   bool has_changed_ = true, is_busy_ = false;
   bool was_idle_ = false;  ///< the cluster was idle in the last snapshot that was examined

@@ -1,21 +1,13 @@
-// User roles, and the interface for checking accounts. Local commands, other hosts and the web UI use the same roles.
+// The interface for checking accounts.
 #pragma once
 
-#include <cstdint>
 #include <functional>
-#include <optional>
 #include <string>
 
+#include "cli/hostd/protocol/role.hpp"
 #include "common/base/result.hpp"
 
 namespace relevo::cli::hostd {
-
-/// In ascending order: each role includes the permissions of the roles before it. `none` has no access.
-enum class Role : std::uint8_t { none, viewer, operating, admin };
-
-[[nodiscard]] const char* role_name(Role role);
-/// Parses a role name. Also accepts the pcs permissions `read`, `write` and `full`.
-[[nodiscard]] std::optional<Role> role_from(const std::string& name);
 
 /// Checks the system accounts of this host, through the privileged helper.
 class Accounts {

@@ -4,8 +4,10 @@
 
 #include <utility>
 
+#include "cli/hostd/daemon/api_token_requests.hpp"
 #include "cli/hostd/daemon/deauth.hpp"
 #include "cli/hostd/daemon/tokens.hpp"
+#include "cli/hostd/protocol/probe_target.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/hostd.hpp"
 #include "resmgr/client/protocol.hpp"
@@ -15,7 +17,7 @@ namespace {
 
 using resmgr::text_of;
 
-constexpr Duration node_add_timeout = 120s, node_remove_timeout = std::chrono::minutes(31);
+constexpr Duration probe_request_timeout = 5s, node_add_timeout = 120s, node_remove_timeout = std::chrono::minutes(31);
 constexpr std::size_t max_connections = 256, max_connections_per_address = 32;
 
 }  // namespace
@@ -55,6 +57,7 @@ void Host::on_shared_data_change(SharedData::Change change) {
   // A merge can bring a new certificate. WebCertificate itself activates a certificate that it writes.
   if (change == SharedData::Change::merged) certificate_.load();
   replicator_.schedule_sync(change);
+  for (const auto& extension : extensions_) extension.on_shared_data_change();
 }
 
 Status Host::listen() {
@@ -71,7 +74,7 @@ Status Host::listen() {
   if (!server) return pass(server.error());
   server_ = std::move(*server);
   shared_data_.set_own_port(server_->port());
-  if (auto local = local_server_.listen(settings_.root.hostd_socket()); !local) return local;
+  if (auto local = local_server_.listen(settings_.root); !local) return local;
   certificate_.load();
   replicator_.start();
   setup_recovery_.resolve();
@@ -100,6 +103,7 @@ void Host::serve_host(const Peers::Peer& from, const std::string& operation, con
   if (operation == "invited") return join_token_auth_.handle_request(from, args, responder);
   if (key != identity_.key() && shared_data_.name_of(key).empty())
     return responder.end(error_reply(401, msg::hostd::requester_not_trusted(shared_data_.own_name())));
+  if (operation == protocol::probe_request) return responder.end(drill_probe_.serve(args));
   // Status queries and periodic synchronization are too frequent to log.
   if (operation != "node" && operation != "book" && operation != "seen" && key != identity_.key())
     log::write(Level::notice, msg::hostd::remote_request(shared_data_.name_of(key), fmt::format("{:.60}", operation)));
@@ -129,10 +133,14 @@ void Host::serve_host(const Peers::Peer& from, const std::string& operation, con
     shared_data_.merge(text_of(args, "text"));
     return responder.end({200, {{"text", shared_data_.store().text()}}});
   }
+  for (const auto& extension : extensions_)
+    if (extension.serve_host(operation, args, responder)) return;
   responder.end(error_reply(404, msg::hostd::unknown_request()));
 }
 
 void Host::execute(const std::string& operation, const nlohmann::json& args, const Responder& responder) {
+  if (operation == protocol::probe_request)
+    return hosts_.request(text_of(args, "name"), operation, args, probe_request_timeout, responder);
   if (operation != "look" && operation != "known" && operation != "states" && operation != "links" &&
       operation != "history")
     log::write(Level::notice, msg::hostd::local_request(operation, text_of(args, "verb")));
@@ -164,6 +172,8 @@ void Host::execute(const std::string& operation, const nlohmann::json& args, con
   if (operation == "invite") return join_token_auth_.create_token(args, responder);
   if (operation == "accept") return join_token_auth_.use_token(args, responder);
   if (operation == "tokens") return responder.end({200, list_tokens(shared_data_.store(), loop_.wall())});
+  if (operation == "api-token")
+    return serve_api_token_request(shared_data_, replicator_, loop_.wall(), args, responder);
   if (operation == "end-token") {
     const auto name = text_of(args, "name");
     const auto writer = [this](const std::string& entry, nlohmann::json value) {
@@ -173,6 +183,8 @@ void Host::execute(const std::string& operation, const nlohmann::json& args, con
                              ? Reply{}
                              : error_reply(404, msg::hostd::token_missing(name)));
   }
+  for (const auto& extension : extensions_)
+    if (extension.execute(operation, args, responder)) return;
   responder.end(error_reply(404, msg::hostd::unsupported_operation(operation)));
 }
 

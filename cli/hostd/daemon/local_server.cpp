@@ -5,6 +5,7 @@
 
 #include "cli/hostd/daemon/system_accounts.hpp"
 #include "common/message/codes/hostd.hpp"
+#include "resmgr/client/access.hpp"
 #include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hostd {
@@ -17,11 +18,46 @@ std::string user_name(uid_t uid) {
   return entry == nullptr ? std::to_string(uid) : entry->pw_name;
 }
 
+struct Requirement {
+  Role role;
+  resmgr::Right right;
+};
+
+/// An operation that is not listed has the strictest requirement.
+Requirement requirement_of(const std::string& operation, const std::string& verb) {
+  using resmgr::Right;
+  for (const auto* name : {"known", "states", "shown-certificate", "metrics-status"})
+    if (operation == name) return {Role::viewer, Right::read};
+  if (operation == "doctor") return {Role::viewer, Right::read_all};
+  if (operation == "report") return {Role::admin, Right::read_all};
+  if (operation == "metrics-set") return {Role::admin, Right::write_cib};
+  for (const auto* name : {"start", "stop", "enable", "disable"})
+    if (operation == "all" && verb == name) return {Role::admin, Right::write_cib};
+  return {Role::admin, Right::exempt};
+}
+
 }  // namespace
 
-Status LocalServer::listen(const std::string& path) {
-  auto server = io::UnixServer::listen(
-      loop_, path, 0660, [this](std::unique_ptr<io::Connection> connection) { serve(std::move(connection)); });
+void LocalServer::execute_if_allowed(const std::string& user, const std::string& operation, const nlohmann::json& args,
+                                     const Responder& responder) {
+  const auto required = requirement_of(operation, text_of(args, "verb"));
+  // Local users have the same role as in the web UI.
+  accounts_.role_of(user, [=, this](const Result<Role>& role) {
+    if (!role) return responder.end(error_reply(503, role.error().reason));
+    if (*role < required.role)
+      return responder.end(error_reply(403, msg::hostd::local_request_denied(SystemAccounts::admin_user)));
+    resmgr::check_right(loop_, root_, user, required.right, [=, this](const Status& allowed) {
+      if (!allowed) return responder.end(error_reply(403, allowed.error().reason));
+      execute_(operation, args, responder);
+    });
+  });
+}
+
+Status LocalServer::listen(const io::Root& root) {
+  root_ = root;
+  auto server =
+      io::UnixServer::listen(loop_, root.hostd_socket(), 0660,
+                             [this](std::unique_ptr<io::Connection> connection) { serve(std::move(connection)); });
   if (!server) return pass(server.error());
   server_ = std::move(*server);
   return {};
@@ -49,17 +85,13 @@ void LocalServer::serve(std::unique_ptr<io::Connection> made) {
             }};
         if (!request) return responder.end(error_reply(400, request.error().reason));
         const auto operation = text_of(*request, "what");
-        const auto args = object_of(*request, "words");
+        auto args = object_of(*request, "words");
         const auto uid = alive->peer().uid;
+        const auto user = uid == 0 ? "root" : user_name(uid);
+        // A token has the ACLs of its creator, so the client must not choose that name.
+        if (operation == "api-token") args["requested_by"] = user;
         if (uid == 0) return execute_(operation, args, responder);
-        // Other local users have the same role as in the web UI.
-        const bool is_read_only = operation == "known" || operation == "states" || operation == "shown-certificate";
-        accounts_.role_of(user_name(uid), [=, this](const Result<Role>& role) {
-          if (!role) return responder.end(error_reply(503, role.error().reason));
-          if (*role < (is_read_only ? Role::viewer : Role::admin))
-            return responder.end(error_reply(403, msg::hostd::local_request_denied(SystemAccounts::admin_user)));
-          execute_(operation, args, responder);
-        });
+        execute_if_allowed(user, operation, args, responder);
       },
       [this, id](const UserMessage&) { commands_.erase(id); });
 }

@@ -11,12 +11,13 @@
 #include "cli/hostd/core/reply.hpp"
 #include "cli/hostd/daemon/accounts.hpp"
 #include "common/io/loop.hpp"
+#include "common/io/root.hpp"
 #include "common/io/unix_socket.hpp"
 
 namespace relevo::cli::hostd {
 
 /// Accepts local commands and checks their permissions. Root may send any request. Other users need the viewer role for
-/// a read-only request, and the admin role for any other request.
+/// a read-only request, and the admin role for any other request. While ACLs are enabled, they also need an ACL right.
 class LocalServer {
  public:
   /// Executes a request that has passed the permission check.
@@ -28,13 +29,16 @@ class LocalServer {
   LocalServer(const LocalServer&) = delete;
   LocalServer& operator=(const LocalServer&) = delete;
 
-  /// Creates the socket. Errors: the socket cannot be created.
-  Status listen(const std::string& path);
+  /// Creates the socket below `root`. Errors: the socket cannot be created.
+  Status listen(const io::Root& root);
 
  private:
   void serve(std::unique_ptr<io::Connection> made);
+  void execute_if_allowed(const std::string& user, const std::string& operation, const nlohmann::json& args,
+                          const Responder& responder);
 
   io::Loop& loop_;
+  io::Root root_;
   Accounts& accounts_;
   Execute execute_;
   std::unique_ptr<io::UnixServer> server_;

@@ -18,13 +18,6 @@ constexpr std::string_view token_prefix = "token/";
 /// The limit for each issuing host. It bounds the size of the shared data when a script logs in repeatedly.
 constexpr int max_tokens_per_host = 100;
 
-std::string digest_of_token(std::string_view token) {
-  std::array<std::uint8_t, 32> digest{};
-  const auto bytes = as_bytes(token);
-  crypto_generichash(digest.data(), digest.size(), bytes.data(), bytes.size(), nullptr, 0);
-  return to_hex(digest.data(), digest.size());
-}
-
 std::int64_t expiry_of(const nlohmann::json& entry) {
   return static_cast<std::int64_t>(resmgr::number_of(entry, "until", 0));
 }
@@ -45,6 +38,13 @@ std::string free_token_slot(const SharedStore& store, const std::string& host, W
 }
 
 }  // namespace
+
+std::string digest_of_token(std::string_view token) {
+  std::array<std::uint8_t, 32> digest{};
+  const auto bytes = as_bytes(token);
+  crypto_generichash(digest.data(), digest.size(), bytes.data(), bytes.size(), nullptr, 0);
+  return to_hex(digest.data(), digest.size());
+}
 
 std::string issue_token(const SharedStore& store, const StoreWriter& write, const std::string& host,
                         const std::string& user, const std::string& address, WallTime now) {

@@ -17,6 +17,8 @@ namespace relevo::cli::hostd {
 /// Sets an entry of the shared data, like SharedData::write().
 using StoreWriter = std::function<void(const std::string& name, nlohmann::json value)>;
 
+/// Returns the BLAKE2b digest of a token in hexadecimal.
+[[nodiscard]] std::string digest_of_token(std::string_view token);
 /// Issues a token that is valid for 90 days. `host` is the issuing host, and `address` is the client's address.
 [[nodiscard]] std::string issue_token(const SharedStore& store, const StoreWriter& write, const std::string& host,
                                       const std::string& user, const std::string& address, WallTime now);

@@ -34,6 +34,9 @@ struct DaemonServices {
   std::function<void(const std::string& user, const std::string& operation, const nlohmann::json& args,
                      std::function<void(unsigned status, nlohmann::json answer)> done)>
       execute;
+  std::string host_key{};  ///< the public host key, which is unique even if two hosts have the same name
+  /// Exchanges the shared data with all other hosts. Calls `done` when each of them has replied or has timed out.
+  std::function<void(std::function<void()> done)> synchronize{};
 };
 
 /// The HTTP handler of the web UI.

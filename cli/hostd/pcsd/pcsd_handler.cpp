@@ -68,7 +68,7 @@ void PcsdHandler::handle(const io::HttpRequest& request, const Respond& respond)
                                if (*role < route->role)
                                  return respond(error_text_response(msg::hostd::pcsd_permission_denied(), 403));
                                if (user != "hacluster" || cib_user.empty() || cib_user == "root" || cib_user == user)
-                                 return serve(*route, user, form, respond);
+                                 return serve_if_allowed(*route, user, form, respond);
                                // All users of the client machine share its hacluster token. `CIB_user` names the user
                                // who runs pcs, and that user gets the role that the same account has on this host.
                                services_.accounts.role_of(cib_user, [=, this](const Result<Role>& cib_user_role) {
@@ -76,7 +76,7 @@ void PcsdHandler::handle(const io::HttpRequest& request, const Respond& respond)
                                    return respond(error_text_response(cib_user_role.error().reason, 503));
                                  if (*cib_user_role < route->role)
                                    return respond(error_text_response(msg::hostd::pcsd_permission_denied(), 403));
-                                 serve(*route, cib_user, form, respond);
+                                 serve_if_allowed(*route, cib_user, form, respond);
                                });
                              });
 }
@@ -99,6 +99,16 @@ void PcsdHandler::log_in(const io::HttpRequest& request, const Form& form, const
     log::write(Level::notice, msg::hostd::pcsd_login(user, address));
     respond(text_response(
         issue_token(services_.shared_store(), services_.write, services_.host, user, address, services_.loop.wall())));
+  });
+}
+
+void PcsdHandler::serve_if_allowed(const Route& route, const std::string& user, const Form& form,
+                                   const Respond& respond) {
+  const auto right = required_right(route.operation);
+  if (!right) return serve(route, user, form, respond);
+  resmgr::check_right(services_.loop, services_.root, user, *right, [=, this](const Status& allowed) {
+    if (!allowed) return respond(error_text_response(allowed.error().reason, 403));
+    serve(route, user, form, respond);
   });
 }
 

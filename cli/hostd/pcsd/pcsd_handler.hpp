@@ -33,6 +33,8 @@ class PcsdHandler {
 
  private:
   void log_in(const io::HttpRequest& request, const Form& form, const Respond& respond);
+  /// Checks the ACLs of a user who has the role for the route, and then calls serve().
+  void serve_if_allowed(const Route& route, const std::string& user, const Form& form, const Respond& respond);
   void serve(const Route& route, const std::string& user, const Form& form, const Respond& respond);
   /// Runs a cluster command on this host. `done` is the response text after success.
   void run_cluster_command(const std::string& verb, std::string done, const Respond& respond);

@@ -39,6 +39,28 @@ std::span<const Route> routes() {
   return all;
 }
 
+std::optional<resmgr::Right> required_right(Operation operation) {
+  switch (operation) {
+    case Operation::login:
+    case Operation::check_login:
+      return std::nullopt;
+    case Operation::check_host:
+    case Operation::status:
+    case Operation::quorum:
+    case Operation::read_config:
+      return resmgr::Right::read;
+    case Operation::node_status:
+      return resmgr::Right::read_all;
+    case Operation::start:
+    case Operation::stop:
+    case Operation::enable:
+    case Operation::disable:
+      return resmgr::Right::write_cib;
+    default:
+      return resmgr::Right::exempt;
+  }
+}
+
 Result<Form> Form::read(const io::HttpRequest& request) {
   Form form;
   // A form body has the syntax of a query string, except that `+` encodes a space.

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -9,6 +10,7 @@
 #include "cli/hostd/daemon/accounts.hpp"
 #include "common/base/result.hpp"
 #include "common/io/http.hpp"
+#include "resmgr/client/access.hpp"
 
 namespace relevo::cli::hostd::pcsd {
 
@@ -45,6 +47,8 @@ struct Route {
   bool allows_get;  ///< GET is allowed; pcs uses it for requests without a body, even some that make changes
 };
 [[nodiscard]] std::span<const Route> routes();
+/// Returns the right that an operation needs in addition to its role while ACLs are enabled.
+[[nodiscard]] std::optional<resmgr::Right> required_right(Operation operation);
 inline constexpr std::string_view prefix = "/remote/";
 
 /// The parameters of a request, from both the query string and the URL-encoded body.

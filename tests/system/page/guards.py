@@ -9,11 +9,11 @@ import subprocess
 import sys
 import time
 
+import api_schema
 from kit import VIP, Client, Login, changes, cluster, routes_of_the_guide
 from labkit import Lab, expect, main, wait_until
 
 ROLES = ["none", "viewer", "operating", "admin"]
-ROUTES = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../../cli/hostd/api/routes.cpp")
 ONE = "172.31.0.11"  # nodo1's own address
 POLICY = ("default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; form-action 'none'; "
           "base-uri 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types 'none'")
@@ -86,8 +86,8 @@ def check_text(lab, client, login):
 
 
 def check_roles(lab, client, admin, routes):
-    source = {(method, path.replace("explain/", "explain/ID").replace("resource/", "resource/ID").replace("agents/", "agents/NAME")): role
-              for method, path, role in re.findall(r'\{Endpoint::\w+, "(\w+)", "([^"]+)", Role::(\w+)', open(ROUTES, encoding="utf-8").read())}
+    source = {(method, path.format(name="NAME" if path.startswith("agents") else "ID")): operation["x-role"]
+              for (method, path), operation in api_schema.operations().items()}
     expect(source == routes, f"11: the guide has each address with its role {sorted(set(source.items()) ^ set(routes.items())) or ''}")
     expect(client.api("roles", {"user": "vera", "role": "viewer"}, admin).status == 200, "an admin lets somebody look")
     logins = {"none": None, "viewer": client.log_in("vera", "veravera"), "operating": client.log_in("olga", "olgaolga"), "admin": admin}
@@ -97,8 +97,8 @@ def check_roles(lab, client, admin, routes):
         for role, login in logins.items():
             if path == "logout" and login:
                 continue
-            body = bodies.get(path, {}) if method == "POST" else None
-            answer = client.api(path.replace("ID", "VIP").replace("NAME", "ocf:heartbeat:IPaddr2"), body, login)
+            body = bodies.get(path, {}) if method != "GET" else None
+            answer = client.api(path.replace("ID", "VIP").replace("NAME", "ocf:heartbeat:IPaddr2"), body, login, method=method)
             about = "no_session" if role == "none" else "role"
             is_refused = f'"id":"{about}"' in answer.body and answer.status == (401 if role == "none" else 403)
             if is_refused != (ROLES.index(role) < ROLES.index(least)):

@@ -9,6 +9,7 @@ import shutil
 import subprocess
 import sys
 
+import api_schema
 from labkit import VIP, Lab, wait_until
 
 ADDRESS = f"https://{VIP}:2224"
@@ -56,12 +57,13 @@ class Client:
         self.words = ["ip", "netns", "exec", f"{lab.name}-{host}", "curl", "-siNk", "--pinnedpubkey", f"sha256//{key}", "--max-time", "30"]
 
     def ask(self, path, body=None, login=None, to=VIP, method=None, **headers):
-        """A header that is None is left out."""
+        """Sends a request, and validates the response against the OpenAPI document. Omits a header that is None."""
         sent = {"Origin": f"https://{to}:2224"} if body is not None else {}
         if login:
             sent |= {"Cookie": login.cookie, "X-Relevo-Key": login.key}
         sent |= {name.replace("_", "-"): value for name, value in headers.items()}
-        words = [*self.words, *(["-X", method] if method else []), *(["--data-binary", json.dumps(body)] if body is not None else [])]
+        method = method or ("GET" if body is None else "POST")
+        words = [*self.words, "-X", method, *(["--data-raw", body if isinstance(body, str) else json.dumps(body)] if body is not None else [])]
         for name, value in sent.items():
             words += ["-H", f"{name}: {value}"] if value is not None else []
         with subprocess.Popen([*words, f"https://{to}:2224{path}"], stdout=subprocess.PIPE) as curl:
@@ -71,7 +73,9 @@ class Client:
                 curl.terminate()  # it has no end
             text = curl.stdout.read().decode(errors="replace")
         assert lines, f"{path}: no answer from {to}, curl says {curl.returncode}"
-        return Answer(int(lines[0].split()[1]), headers, text)
+        status = int(lines[0].split()[1])
+        api_schema.validate_response(method, path, body, status, dict(headers).get("Content-Type", ""), text)
+        return Answer(status, headers, text)
 
     def api(self, path, body=None, login=None, **more):
         return self.ask(f"/relevo/v1/{path}", body, login, **more)
@@ -89,7 +93,7 @@ def routes_of_the_guide():
     for line in open(GUIDE, encoding="utf-8"):
         cells = [cell.strip() for cell in line.split("|")]
         names = re.findall(r"`([^`]+)`", cells[1]) if len(cells) > 3 else []
-        if not names or not re.match(r"(GET|POST) ", names[0]):
+        if not names or not re.match(r"(GET|POST|PUT) ", names[0]):
             continue
         method = names[0].split()[0]
         for name in names:

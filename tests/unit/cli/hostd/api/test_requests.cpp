@@ -24,11 +24,11 @@ TEST_CASE("routes: a path resolves to its endpoint, and endpoints that change st
   CHECK(find_route("GET", "/relevo/v1/agents/ocf:heartbeat:IPaddr2").route->endpoint == Endpoint::agent);
 }
 
-TEST_CASE("routes: only 'about' and 'login' are available without a session", "[hostd_page]") {
+TEST_CASE("routes: only 'about', the schema and 'login' are available without a session", "[hostd_page]") {
   std::vector<std::string_view> open;
   for (const auto& route : routes())
     if (route.role == Role::none) open.push_back(route.path);
-  CHECK(open == std::vector<std::string_view>{"about", "login"});
+  CHECK(open == std::vector<std::string_view>{"about", "openapi.json", "login"});
 }
 
 TEST_CASE("routes: the path and query of a request target are percent-decoded, and invalid escapes are rejected",

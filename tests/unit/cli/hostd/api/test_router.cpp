@@ -103,6 +103,7 @@ TEST_CASE("router: a POST request with a foreign or missing Origin header is rej
   for (const auto& route : cli::hostd::api::routes()) {
     if (route.method == "GET") continue;
     auto bare = world.request(std::string(route.path), body_for(route), login);
+    bare.method = route.method;
     std::erase_if(bare.headers, [](const auto& header) { return header.first == "origin"; });
     INFO(route.path);
     CHECK(id_of(world.send(bare)) == "origin");
@@ -112,7 +113,7 @@ TEST_CASE("router: a POST request with a foreign or missing Origin header is rej
   CHECK(world.manager->changes.empty());
 }
 
-TEST_CASE("router: every route enforces its minimum role, and no response contains a configured password",
+TEST_CASE("router: every route enforces its minimum role, and only the export contains a configured password",
           "[hostd_page]") {
   World world;
   const std::map<Role, Login> logins{{Role::none, {}},
@@ -123,9 +124,12 @@ TEST_CASE("router: every route enforces its minimum role, and no response contai
     if (route.endpoint == cli::hostd::api::Endpoint::logout) continue;
     for (const auto& [role, login] : logins) {
       const auto path = std::string(route.path) + (route.path.ends_with('/') ? "VIP" : "");
-      const auto answer = world.send(world.request(path, body_for(route), login));
+      auto request = world.request(path, body_for(route), login);
+      request.method = route.method;
+      const auto answer = world.send(request);
       INFO(path << " as " << cli::hostd::role_name(role) << ": " << answer.status << " " << answer.body);
-      CHECK(answer.body.find("hunter2") == std::string::npos);  // a password in the cluster's configuration
+      const bool is_export = route.endpoint == page::Endpoint::export_config && role == Role::admin;
+      CHECK((answer.body.find("hunter2") != std::string::npos) == is_export);  // a password in the configuration
       if (route.role > Role::none && role == Role::none)
         CHECK(id_of(answer) == "no_session");
       else
@@ -134,7 +138,10 @@ TEST_CASE("router: every route enforces its minimum role, and no response contai
   }
   CHECK(world.manager->changes.empty());
   CHECK(world.streamed.find("hunter2") == std::string::npos);
-  CHECK(world.carried_out == std::vector<std::string>{"ana all start", "ana all stop", "ana states ", "ana invite "});
+  CHECK(world.carried_out == std::vector<std::string>{"vera doctor ", "olga doctor ", "ana doctor ", "ana all start",
+                                                      "ana all stop", "ana states ", "ana invite ",
+                                                      "ana api-token list", "ana api-token create",
+                                                      "ana api-token revoke"});
 }
 
 TEST_CASE("router: a previewed change is applied once and is attributed to the user who confirmed it", "[hostd_page]") {
@@ -231,7 +238,7 @@ TEST_CASE("router: every POST route rejects a body with an unknown member", "[ho
   World world;
   const auto login = world.log_in("ana");
   for (const auto& route : cli::hostd::api::routes()) {
-    if (route.method == "GET" || route.endpoint == cli::hostd::api::Endpoint::logout) continue;
+    if (route.method != "POST" || route.endpoint == cli::hostd::api::Endpoint::logout) continue;
     auto body = body_for(route);
     body["color"] = "red";
     const auto answer = world.post(std::string(route.path), body, login);

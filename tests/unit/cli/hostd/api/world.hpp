@@ -143,7 +143,9 @@ class World {
               carried_out.push_back(user + " " + what + " " + words.value("verb", words.value("address", "")));
               last_hosts = words.value("hosts", json());
               done(200, what == "states" ? states : json::object());
-            }};
+            },
+            "key",
+            [](const auto& done) { done(); }};
   }
 
   /// Builds a request as the web UI sends it. A null body makes it a GET request.

@@ -1,5 +1,5 @@
 // The names of the roles, as used in messages and in the shared data.
-#include "cli/hostd/daemon/accounts.hpp"
+#include "cli/hostd/protocol/role.hpp"
 
 #include <array>
 #include <utility>

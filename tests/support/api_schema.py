@@ -1,0 +1,65 @@
+"""Validates responses of the HTTP API against the OpenAPI document that `relevo api schema` prints."""
+import functools
+import json
+from typing import Any
+
+from labkit import RELEVO, run
+from skips import skip
+
+try:
+    import jsonschema  # type: ignore
+except ImportError:
+    skip("the Python module 'jsonschema' is missing")
+
+PREFIX = "/relevo/v1/"
+
+
+def close_object(value: dict[str, Any]) -> dict[str, Any]:
+    """The published schemas allow future members. The tests reject them, so that every member must be described."""
+    if value.get("type") == "object" and "properties" in value:
+        value.setdefault("additionalProperties", False)
+    return value
+
+
+@functools.cache
+def document() -> Any:
+    return json.loads(run(RELEVO, "api", "schema").stdout, object_hook=close_object)
+
+
+def operations() -> dict[tuple[str, str], Any]:
+    """Returns each operation by its method and its path below PREFIX, such as ("GET", "explain/{name}")."""
+    return {(method.upper(), path.removeprefix(PREFIX)): operation
+            for path, item in document()["paths"].items() for method, operation in item.items()}
+
+
+def validate(value: Any, schema: dict[str, Any], subject: str) -> None:
+    validator = jsonschema.Draft202012Validator(schema | {"components": document()["components"]})
+    errors = [f"{list(error.absolute_path)}: {error.message[:300]}" for error in validator.iter_errors(value)]
+    assert not errors, f"{subject} does not match cli/hostd/schema/schemas.json: {errors[:5]}"
+
+
+def validate_event(name: str, data: Any) -> None:
+    """Validates an event of the live stream. A `change` event is a difference, and has no fixed schema."""
+    if name != "change":
+        schema = {"state": "State", "beat": "Heartbeat"}[name]
+        validate(data, {"$ref": f"#/components/schemas/{schema}"}, f"the event '{name}'")
+
+
+def validate_response(method: str, target: str, request: Any, status: int, media_type: str, body: str) -> None:
+    """Validates the status, the media type and the body of a response, and the body of an accepted request."""
+    if not target.startswith(PREFIX):
+        return
+    path, subject = target.removeprefix(PREFIX).partition("?")[0], f"response {status} to {method} {target}"
+    operation = operations().get((method, path)) or operations().get((method, path.partition("/")[0] + "/{name}"))
+    errors = document()["components"]["responses"]
+    responses = operation["responses"] if operation else errors
+    assert str(status) in responses, f"the schema has no {subject}"
+    response = errors[str(status)] if status >= 400 else responses[str(status)]
+    media_type = media_type.partition(";")[0]
+    assert media_type in response["content"], f"the schema has no media type {media_type} for {subject}"
+    value = json.loads(body) if media_type == "application/json" else body
+    validate(value, response["content"][media_type]["schema"], subject)
+    if status >= 400:
+        assert json.loads(body)["error"]["id"] in response["x-error-ids"], f"the schema lacks the error ID of {subject}: {body}"
+    elif operation and isinstance(request, dict):
+        validate(request, operation["requestBody"]["content"]["application/json"]["schema"], f"the body of {method} {target}")
