@@ -23,11 +23,14 @@
 #include "resmgr/daemon/clients.hpp"
 #include "resmgr/daemon/crash_recorder.hpp"
 #include "resmgr/daemon/event_log_queue.hpp"
+#include "resmgr/daemon/health_requests.hpp"
 #include "resmgr/daemon/lease_backup.hpp"
 #include "resmgr/daemon/lease_keeper.hpp"
 #include "resmgr/daemon/link_watch.hpp"
+#include "resmgr/daemon/operation_statistics.hpp"
 #include "resmgr/daemon/orphaned_agents.hpp"
 #include "resmgr/daemon/restart_files.hpp"
+#include "resmgr/daemon/rollback_runner.hpp"
 #include "resmgr/daemon/route_watch.hpp"
 
 namespace relevo::resmgr {
@@ -72,7 +75,7 @@ class Daemon {
   void on_watchdog(BytesView payload);
   void perform_watchdog(const controller::Output& output);
   void persist(controller::Persist what);
-  void write_down(const std::vector<controller::Told>& told, std::uint64_t change_number);
+  void write_down(const controller::Output& output);
   void remember(const controller::ActiveChanges& changes);
   void merge_actives();
   void make_executor(const std::string& node_name, const std::string& node_id);
@@ -87,6 +90,9 @@ class Daemon {
   EventLogQueue event_log_;
   controller::Controller controller_;
   Clients clients_;
+  HealthRequests health_requests_{loop_, controller_};
+  OperationStatistics statistics_;
+  std::optional<std::uint64_t> acl_marker_change_;  ///< the Output::change_number that the ACL marker reflects
   std::unique_ptr<membership::Client> membership_;
   ActivesJournal actives_{actives_path(root_)};
   io::Timer merge_timer_{loop_};
@@ -96,6 +102,8 @@ class Daemon {
   std::unique_ptr<CrashRecorder> crashes_;
   std::unique_ptr<AgentRunner> runner_;
   AlertRunner alerts_;
+  RollbackRunner rollback_{loop_, controller_, [this](controller::Input input) { feed(std::move(input)); },
+                           [this](const controller::Output& event) { write_down(event); }};
   std::unique_ptr<LeaseKeeper> leases_;
   std::unique_ptr<LeaseBackup> lease_backup_;
   std::unique_ptr<RouteWatch> route_watch_;

@@ -11,6 +11,7 @@
 #include "common/message/codes/pcs_config.hpp"
 #include "common/xml/chars.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/apply_records.hpp"
 #include "resmgr/cib/edit.hpp"
 #include "resmgr/cib/watchdog.hpp"
 #include "resmgr/edit/lookup.hpp"
@@ -86,11 +87,9 @@ EditResult set_properties(const EditContext& context, const Pairs& pairs) {
     if (turns_fencing_on && context.live && !has_fence_device(context.document) &&
         !cib::assumes_self_reset(context.document))
       change.warnings.push_back(msg::edit::no_fence_device());
-    if (name == "enable-acl" && parse_bool(value).value_or(false) && context.live)
-      change.warnings.push_back(msg::edit::acls_not_enforced());
     check_watchdog_property(context, name, value, change);
     if (const auto* option = model::find_option(model::cluster_options(), name);
-        option != nullptr && !option->has_effect && name != "enable-acl")
+        option != nullptr && !option->has_effect)
       change.warnings.push_back(msg::model::option_has_no_effect(name));
     // An alias with another value could take precedence over the new one.
     for (const auto& alias : aliases_in(values, name))
@@ -123,7 +122,7 @@ std::map<std::string, std::string> properties(const cib::Document& document) {
   std::map<std::string, std::string> values;
   for (const auto& set : document.section("crm_config").children("cluster_property_set"))
     for (const auto& pair : set.children("nvpair"))
-      values.emplace(xml::attribute_or(pair, "name"), xml::attribute_or(pair, "value"));
+      if (!cib::is_apply_record(set)) values.emplace(xml::attribute_or(pair, "name"), xml::attribute_or(pair, "value"));
   return values;
 }
 

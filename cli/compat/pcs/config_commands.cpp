@@ -95,7 +95,7 @@ CommandLines location_lines(const pugi::xml_node& constraint) {
               {option_words(rule, "id"), attribute_word(constraint, "id", "constraint-id="),
                option_words(constraint, rule.attribute("role") ? "resource-discovery" : "resource-discovery role"),
                option_words(rule, rule_option_names)}),
-          shell_quote(rule_as_argument(rule))};
+          shell_quote(edit::rule_as_argument(rule))};
 }
 
 CommandLines constraint_lines(const pugi::xml_node& constraint) {
@@ -145,7 +145,7 @@ std::string constraint_commands(const std::vector<pugi::xml_node>& constraints) 
       commands.push_back(
           multiline_command({"constraint rule add " + attribute_word(constraint, "id"),
                              join_nonempty({option_words(rule, "id"), option_words(rule, rule_option_names)}),
-                             shell_quote(rule_as_argument(rule))},
+                             shell_quote(edit::rule_as_argument(rule))},
                             force));
   }
   return command_list_text(commands);
@@ -157,7 +157,7 @@ std::string defaults_commands(const std::string& command, const std::vector<pugi
     if (can_recreate(set))
       commands.push_back(multiline_command(
           {command + " set create " + option_words(set, "id score"), keyword_with_pairs("meta", sorted_pairs(set)),
-           set.child("rule") ? "rule " + shell_quote(rule_as_argument(set.child("rule"))) : ""}));
+           set.child("rule") ? "rule " + shell_quote(edit::rule_as_argument(set.child("rule"))) : ""}));
   return command_list_text(commands);
 }
 

@@ -168,7 +168,7 @@ nlohmann::ordered_json condition_json(const pugi::xml_node& condition, const Rul
           {"date_spec", id_and_options(condition.child("date_spec"))},
           {"duration", id_and_options(condition.child("duration"))},
           {"expressions", std::move(operands)},
-          {"as_string", rule_as_argument(condition)}};
+          {"as_string", edit::rule_as_argument(condition)}};
 }
 
 nlohmann::ordered_json nvset_json(const pugi::xml_node& set, const RuleListing& listing) {

@@ -18,6 +18,7 @@
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/pcs_config.hpp"
+#include "resmgr/cib/apply_records.hpp"
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/edit/properties.hpp"
 #include "resmgr/model/cluster_options.hpp"
@@ -87,7 +88,8 @@ std::string property_list(const cib::Document& cib, const PropertyValues& values
 std::string exported_properties(const cib::Document& cib, ListingFormat format) {
   const auto set = edit::main_property_set(cib);
   for (const auto& other : set.parent().children("cluster_property_set"))
-    if (other != set) print_warning(msg::pcs_config::property_set_omitted(other.attribute("id").value()));
+    if (other != set && !cib::is_apply_record(other))
+      print_warning(msg::pcs_config::property_set_omitted(other.attribute("id").value()));
   if (format == ListingFormat::cmd) return property_commands(set);
   return properties_json(set ? std::vector{set} : std::vector<pugi::xml_node>());
 }

@@ -9,53 +9,11 @@
 #include "cli/compat/pcs/resource_parts.hpp"
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
-#include "resmgr/edit/rule_tokens.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
 
 bool is_rule(const pugi::xml_node& element) { return std::string_view(element.name()) == "rule"; }
-
-std::string sorted_attributes_text(const pugi::xml_node& element) {
-  auto attributes = attributes_of(element);
-  std::sort(attributes.begin(), attributes.end());
-  return on_one_line(attributes);
-}
-
-/// Converts `2026-01-01 12:00 +01:00` to `2026-01-01T12:00+01:00`.
-std::string date_without_spaces(std::string date) {
-  if (const auto at = date.find_first_of(" T"); at != std::string::npos) date[at] = 'T';
-  std::erase(date, ' ');
-  return date;
-}
-
-/// Formats a date expression without the fields of its duration or date_spec.
-std::string date_expression_text(const pugi::xml_node& expression, bool parsable) {
-  const auto bound = [&](const char* name) {
-    const std::string date(xml::attribute_or(expression, name));
-    return parsable ? date_without_spaces(date) : date;
-  };
-  const auto operation = xml::attribute_or(expression, "operation", "in_range");
-  const auto start = bound("start"), end = bound("end");
-  if (operation == "date_spec") return "date-spec";
-  if (operation != "in_range") return fmt::format("date {} {}", operation, operation == "lt" ? end : start);
-  return fmt::format("date in_range {}{}to {}", start, start.empty() ? "" : " ", end.empty() ? "duration" : end);
-}
-
-/// With `parsable`, each name, value and date is one token of the rule syntax.
-std::string expression_text(const pugi::xml_node& expression, bool parsable) {
-  const std::string_view kind = expression.name();
-  const auto value = [&](const char* name) { return std::string(xml::attribute_or(expression, name)); };
-  const auto token = [&](const char* name) { return parsable ? edit::quote_rule_token(value(name)) : value(name); };
-  if (kind == "date_expression") return date_expression_text(expression, parsable);
-  if (kind == "rsc_expression")
-    return fmt::format("resource {}:{}:{}", value("class"), value("provider"), value("type"));
-  if (kind == "op_expression")
-    return "op " + token("name") + (value("interval").empty() ? "" : " interval=" + value("interval"));
-  if (value("operation").ends_with("defined")) return value("operation") + " " + token("attribute");
-  return fmt::format("{} {}{} {}", token("attribute"), value("operation"),
-                     value("type").empty() ? "" : " " + value("type"), token("value"));
-}
 
 const char* state_suffix(std::optional<rules::RuleState> state) {
   return state == rules::RuleState::expired             ? " (expired)"
@@ -90,23 +48,12 @@ std::string RuleListing::id_suffix(const pugi::xml_node& element) const {
   return ids ? fmt::format(" (id:{}{})", emulates_pcs_0_12() ? " " : "", xml::attribute_or(element, "id")) : "";
 }
 
-std::string rule_as_argument(const pugi::xml_node& condition) {
-  if (!is_rule(condition)) {
-    const auto fields = condition.attribute("end") ? pugi::xml_node() : xml::first_element(condition);
-    return expression_text(condition, true) + (fields ? " " + sorted_attributes_text(fields) : "");
-  }
-  std::vector<std::string> operands;
-  for (auto operand = xml::first_element(condition); operand; operand = xml::next_element(operand))
-    operands.push_back(is_rule(operand) ? "(" + rule_as_argument(operand) + ")" : rule_as_argument(operand));
-  return join(operands, fmt::format(" {} ", xml::attribute_or(condition, "boolean-op", "and")));
-}
-
 std::string rule_text(const pugi::xml_node& rule, const RuleListing& listing, std::size_t indent) {
   // pcs 0.11 has an older format for the rules of constraints. It does not quote, and marks only expired outer rules.
   const bool is_old_format = !emulates_pcs_0_12() && xml::path_of(rule).starts_with("/cib/configuration/constraints");
   auto state = listing.state_of(rule);
   if (is_old_format && (state != rules::RuleState::expired || is_rule(rule.parent()))) state.reset();
-  const std::string space(indent, ' '), options = sorted_attributes_text(rule);
+  const std::string space(indent, ' '), options = edit::sorted_attributes_text(rule);
   auto out = fmt::format("{}Rule{}:{}{}\n", space, state_suffix(state), options.empty() ? "" : " " + options,
                          listing.id_suffix(rule));
   for (auto operand = xml::first_element(rule); operand; operand = xml::next_element(operand)) {
@@ -115,11 +62,12 @@ std::string rule_text(const pugi::xml_node& rule, const RuleListing& listing, st
       continue;
     }
     out += fmt::format("{}  Expression:{}{}\n", space,
-                       operand.child("date_spec") ? "" : " " + expression_text(operand, !is_old_format),
+                       operand.child("date_spec") ? "" : " " + edit::expression_text(operand, !is_old_format),
                        listing.id_suffix(operand));
     for (const auto& [tag, title] : {std::pair("duration", "Duration"), std::pair("date_spec", "Date Spec")})
       if (const auto fields = operand.child(tag))
-        out += fmt::format("{}    {}: {}{}\n", space, title, sorted_attributes_text(fields), listing.id_suffix(fields));
+        out += fmt::format("{}    {}: {}{}\n", space, title, edit::sorted_attributes_text(fields),
+                           listing.id_suffix(fields));
   }
   return out;
 }
@@ -142,7 +90,7 @@ std::vector<pugi::xml_node> nvpairs_by_name(const pugi::xml_node& set) {
 
 std::string nvset_text(std::string_view title, const pugi::xml_node& set, const RuleListing& listing) {
   const auto rule = set.child("rule");
-  const auto options = sorted_attributes_text(set);
+  const auto options = edit::sorted_attributes_text(set);
   auto out = fmt::format("{}{}: {}{}\n", title, state_suffix(listing.state_of(rule)), xml::attribute_or(set, "id"),
                          options.empty() ? "" : " " + options);
   for (const auto& pair : nvpairs_by_name(set))

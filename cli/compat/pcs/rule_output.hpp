@@ -8,6 +8,7 @@
 #include <pugixml.hpp>
 
 #include "common/io/local_time.hpp"
+#include "resmgr/edit/rule_format.hpp"
 #include "resmgr/rules/rule_state.hpp"
 
 namespace relevo::cli::pcs {
@@ -29,8 +30,6 @@ struct RuleListing {
   [[nodiscard]] std::string id_suffix(const pugi::xml_node& element) const;
 };
 
-/// Returns a rule or expression in the syntax of the command line, such as `defined x or y eq "a b"`.
-[[nodiscard]] std::string rule_as_argument(const pugi::xml_node& condition);
 /// Formats a rule and its expressions, indented by `indent` columns.
 [[nodiscard]] std::string rule_text(const pugi::xml_node& rule, const RuleListing& listing, std::size_t indent);
 /// Returns `name=value`. A name or value that contains a space or '=' is put in double quotes.

@@ -9,6 +9,7 @@
 
 #include "common/message/codes/change.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/apply_records.hpp"
 #include "resmgr/events/log/configuration_summary.hpp"
 #include "resmgr/events/log/event_log.hpp"
 #include "resmgr/events/log/legacy_text.hpp"
@@ -105,7 +106,11 @@ void compare(const std::string& id, const NamedObject& before, const NamedObject
              std::vector<UserMessage>& out) {
   if (before.values == after.values && before.references == after.references) return;
   const auto object = id == cluster_options_key ? msg::change::cluster() : verbatim(id);
-  const auto add = [&](const UserMessage& change) { out.push_back(without_secrets(change)); };
+  const auto add = [&](const UserMessage& change) {
+    const bool is_record =
+        id == cluster_options_key && change.argument("name").text().starts_with(cib::apply_record_prefix);
+    if (!is_record) out.push_back(without_secrets(change));
+  };
   for (const auto& [key, value] : after.values) {
     const auto previous = before.values.find(key);
     if (previous == before.values.end())

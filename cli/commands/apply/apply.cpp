@@ -1,0 +1,198 @@
+// Parses the options, reads the manifest and its secret files, and asks for confirmation.
+#include "cli/commands/apply/apply.hpp"
+
+#include <unistd.h>
+
+#include <filesystem>
+
+#include "cli/commands/apply/commit.hpp"
+#include "cli/commands/apply/report.hpp"
+#include "cli/session/address_conflicts.hpp"
+#include "cli/session/cib_input.hpp"
+#include "cli/session/plan_footer.hpp"
+#include "cli/session/secrets.hpp"
+#include "cli/session/stored_secrets.hpp"
+#include "cli/support/exit_codes.hpp"
+#include "cli/support/options.hpp"
+#include "cli/support/output.hpp"
+#include "common/base/text.hpp"
+#include "common/io/file.hpp"
+#include "common/message/codes/manifest.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/client/access.hpp"
+#include "resmgr/metadata/resource_agents.hpp"
+#include "resmgr/secrets/parameters.hpp"
+
+namespace relevo::cli::apply_commands {
+namespace {
+
+/// The exit code of --check if the cluster differs from the file.
+constexpr int exit_drift = 2;
+
+struct Request {
+  session::CibSource source;
+  std::string file, rollback_after;
+  bool plan = false, check = false, prune = false, yes = false, force = false, wait = false, cancel_rollback = false;
+  std::uint32_t wait_seconds = 600;
+};
+
+void add_source_options(Options& options, session::CibSource& source) {
+  options.value("-f,--cib-file", "CIB", "Use a CIB file instead of the running cluster", source.file);
+  options.value("--root", "DIR", "Use DIR instead of / as the root directory", source.root);
+}
+
+Result<session::Session> open_session(const session::CibSource& source) {
+  return session::Session::open({session::selected_file(source.file), source.root});
+}
+
+/// Without `encrypts`, the loader changes nothing, and returns a placeholder for a changed secret.
+manifest::SecretLoader secret_loader(session::Session& session, const Request& request, bool encrypts) {
+  return [&session, &request, encrypts](pugi::xml_node primitive, const std::string& parameter,
+                                        const std::string& path) -> Result<std::string> {
+    auto value = io::read_file(std::filesystem::path(request.file).parent_path() / path, manifest::max_manifest_bytes);
+    if (!value) return value;
+    if (value->starts_with("\xEF\xBB\xBF")) value->erase(0, 3);
+    if (value->ends_with('\n')) value->resize(value->size() - (value->ends_with("\r\n") ? 2 : 1));
+    if (auto valid = secrets::check_secret(primitive, parameter, *value); !valid) return pass(valid.error());
+    const auto root = io::find_root(request.source.root);
+    const auto id = xml::attribute_or(primitive, "id");
+    const auto stored = session::read_secret(root, session.document(), id, parameter);
+    if (!stored && stored.error().kind == ErrorKind::permission) return pass(stored.error());
+    if (stored && *stored == *value)
+      return std::string(
+          secrets::encrypted_value(xml::find(session.document().section("resources"), "primitive", id), parameter));
+    if (!encrypts) return std::string(model::hidden_secret);
+    return session::encrypt_secret(session, root, primitive, parameter, *value);
+  };
+}
+
+Result<CommitTimes> check_request(const Request& request, bool is_live) {
+  const bool waits = request.wait || !request.rollback_after.empty();
+  if ((request.plan && request.check) || (request.check && waits))
+    return fail(ErrorKind::invalid, msg::manifest::options_conflict());
+  if (waits && !is_live) return fail(ErrorKind::invalid, msg::manifest::needs_cluster());
+  CommitTimes times{std::chrono::seconds(request.wait_seconds), request.wait};
+  if (request.rollback_after.empty()) return times;
+  const auto after = parse_duration(request.rollback_after);
+  if (!after || *after < 1s || *after > 24h)
+    return fail(ErrorKind::invalid, msg::manifest::invalid_rollback_time(request.rollback_after));
+  times.rollback_after = std::chrono::ceil<std::chrono::seconds>(*after);
+  return times;
+}
+
+/// The records describe all objects, so the resource manager lets only such a user write them.
+bool may_write_records(const session::Session& session, const Request& request) {
+  const auto root = io::find_root(request.source.root);
+  return !session.live() || (resmgr::require_right(root, resmgr::Right::read_all) &&
+                             resmgr::require_right(root, resmgr::Right::write_cib));
+}
+
+Status confirm_stops() {
+  if (::isatty(STDIN_FILENO) != 1) return fail(msg::manifest::needs_yes());
+  if (!says_yes("Apply this change? [y/N] ")) return fail(msg::manifest::declined());
+  return {};
+}
+
+Result<int> apply_file(session::Session& session, const Request& request) {
+  const auto times = check_request(request, session.live());
+  if (!times) return pass(times.error());
+  const auto text = session::read_input(request.file);
+  if (!text) return pass(text.error());
+  manifest::ApplyOptions options{request.file, request.prune, request.force || request.check, session.live(),
+                                 session::with_metadata_cache(metadata::ask_agent)};
+  options.load_secret = secret_loader(session, request, /*encrypts=*/false);
+  options.track_ownership = request.check || may_write_records(session, request);
+  options.compare_only = request.check;
+  if (session.live() && !request.check) options.probe = session::address_checker(request.source.root);
+  if (!options.track_ownership && times->rollback_after)
+    return fail(ErrorKind::permission, msg::manifest::rollback_denied());
+
+  const auto plan = manifest::plan_apply(session.document(), *text, options);
+  if (!plan) return pass(plan.error());
+  for (const auto& warning : plan->warnings) print_warning(warning);
+  if (!options.track_ownership) print_warning(msg::manifest::not_tracked());
+  print_differences(session, request.file, *plan, /*with_authors=*/request.check);
+  if (request.check) return plan->differences.empty() ? exit_ok : exit_drift;
+  const auto is_disruptive =
+      !plan->differences.empty() && (session.live() || request.plan) ? print_forecast(session, *plan) : false;
+  if (!is_disruptive) return pass(is_disruptive.error());
+  if (request.plan) {
+    session::print_plan_footer();
+    return exit_ok;
+  }
+  if (*is_disruptive && !request.yes)
+    if (auto confirmed = confirm_stops(); !confirmed) return pass(confirmed.error());
+
+  options.load_secret = secret_loader(session, request, /*encrypts=*/true);
+  options.probe = {};
+  const auto done = commit(
+      session, [&](const cib::Document& current) { return manifest::plan_apply(current, *text, options); }, *times);
+  if (!done) return pass(done.error());
+  return exit_ok;
+}
+
+/// Prints each mistake of a manifest as an error of its own.
+int print_errors(const Error& error) {
+  if (error.reason.code() != UserMessage::list_code) return print_error(error);
+  for (const auto& mistake : error.reason.arguments().subspan(1)) print_error(Error(mistake));
+  return exit_code_of(error.kind);
+}
+
+}  // namespace
+
+int run_apply(const std::vector<std::string>& args) {
+  Request request;
+  Options options("relevo apply FILE [--plan | --check] [--prune] [--yes] [--wait] [--rollback-after TIME]",
+                  "Change the cluster configuration to match a YAML or JSON file. Use - for standard input.\n"
+                  "Objects that an earlier apply created are removed if the file no longer has them.\n\n"
+                  "Examples:\n"
+                  "  relevo apply cluster.yaml --plan\n"
+                  "  relevo apply cluster.yaml --yes --rollback-after 2m");
+  options.flag("--plan", "Preview the differences and their effect on resources", request.plan);
+  options.flag("--check", "Show what differs and who changed it; exit with 2 if anything differs", request.check);
+  options.flag("--prune", "Also remove the objects and settings that no apply created", request.prune);
+  options.flag("-y,--yes", "Stop, restart or move resources without asking", request.yes);
+  options.flag("--force", "Accept unknown agents, parameters and properties", request.force);
+  options.flag("--wait", "Wait up to N seconds for the resources to start (default: 600)", request.wait,
+               request.wait_seconds, 1, 86400);
+  options.value("--rollback-after", "TIME", "Revert the change unless its resources start within TIME",
+                request.rollback_after);
+  options.flag("--cancel-rollback", "Cancel a pending rollback and keep the change; omit FILE",
+               request.cancel_rollback);
+  add_source_options(options, request.source);
+  std::vector<std::string> files;
+  // A usage error must not look like the result of --check.
+  if (const auto ended = options.words(0, 1).parse_or_end(args, files))
+    return *ended == exit_usage ? exit_failed : *ended;
+  if (request.cancel_rollback && (!files.empty() || request.plan || request.check || request.prune || request.wait ||
+                                  !request.rollback_after.empty()))
+    return print_error(Error(msg::manifest::cancel_takes_no_file()));
+  if (!request.cancel_rollback && files.empty()) return print_error(Error(msg::manifest::file_missing()));
+
+  auto session = open_session(request.source);
+  if (!session) return print_error(session.error(), start_hint(session.error()));
+  if (request.cancel_rollback) {
+    const auto done = cancel_rollback(*session);
+    return done ? exit_ok : print_error(done.error());
+  }
+  request.file = files.front();
+  const auto code = apply_file(*session, request);
+  return code ? *code : print_errors(code.error());
+}
+
+int run_export(const std::vector<std::string>& args) {
+  session::CibSource source;
+  Options options("relevo export",
+                  "Print the cluster configuration as a YAML file for 'relevo apply'.\n"
+                  "Warning: the output contains all passwords that are not stored with 'relevo secret'.\n\n"
+                  "Examples:\n"
+                  "  relevo export > cluster.yaml");
+  add_source_options(options, source);
+  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
+  const auto session = open_session(source);
+  if (!session) return print_error(session.error(), start_hint(session.error()));
+  const auto written = session::write_output("-", manifest::export_manifest(session->document()));
+  return written ? exit_ok : print_error(written.error());
+}
+
+}  // namespace relevo::cli::apply_commands

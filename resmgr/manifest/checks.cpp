@@ -1,0 +1,244 @@
+// Runs the checks of resmgr/cib and resmgr/edit, and finds the line of the manifest for each finding.
+#include "resmgr/manifest/checks.hpp"
+
+#include <algorithm>
+
+#include "common/base/text.hpp"
+#include "common/message/codes/general.hpp"
+#include "common/message/codes/manifest.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/cib/limits.hpp"
+#include "resmgr/cib/sections.hpp"
+#include "resmgr/cib/validate.hpp"
+#include "resmgr/edit/fence_devices.hpp"
+#include "resmgr/edit/lookup.hpp"
+#include "resmgr/edit/operations.hpp"
+#include "resmgr/edit/parameters.hpp"
+#include "resmgr/edit/properties.hpp"
+#include "resmgr/edit/resource_settings.hpp"
+#include "resmgr/edit/unsupported.hpp"
+#include "resmgr/edit/virtual_addresses.hpp"
+#include "resmgr/manifest/merge.hpp"
+#include "resmgr/manifest/state/compare.hpp"
+#include "resmgr/manifest/state/references.hpp"
+#include "resmgr/model/stored_secret.hpp"
+
+namespace relevo::manifest {
+namespace {
+
+class ResultChecker {
+ public:
+  ResultChecker(const Comparison& comparison, const Manifest& manifest, const ApplyOptions& options, Problems& problems)
+      : comparison_(comparison),
+        manifest_(manifest),
+        options_(options),
+        problems_(problems),
+        context_{comparison.new_document, options.force, options.live},
+        invalid_(manifest.invalid),
+        nodes_(edit::node_names(comparison.new_document)),
+        old_addresses_(edit::virtual_addresses(comparison.old_document)) {}
+
+  void run() {
+    const auto& objects = comparison_.new_objects;
+    std::vector<std::string> names;
+    for (const auto& object : objects)
+      if (object.key.kind == Kind::resource || object.key.kind == Kind::tag || object.key.kind == Kind::acl_role)
+        names.push_back(object.key.name);
+    for (const auto& broken : broken_references(objects, comparison_.old_objects)) report_reference(broken, names);
+    for (const auto& object : manifest_.objects) {
+      if (problems_.error_count() > Problems::max_errors) break;
+      const auto* old = comparison_.old_objects.find(object.key);
+      if (old == nullptr || !xml::equal(old->element, objects.find(object.key)->element))
+        check_object(object, old != nullptr ? old->element : pugi::xml_node());
+    }
+    if (problems_.error_count() == 0) check_whole_document();
+  }
+
+ private:
+  void add_forceable(std::size_t line, const UserMessage& message) {
+    edit::EditResult result;
+    result.add_forceable_error(context_, message);
+    problems_.add(line, result);
+  }
+
+  void report_reference(const BrokenReference& broken, const std::vector<std::string>& names) {
+    const auto& [owner, reference, problem] = broken;
+    if (has_tag(reference.element, {member_tag})) invalid_.insert(owner);
+    if (problems_.error_count() > Problems::max_errors) return;
+    const auto* listed = manifest_.objects.find(owner);
+    if (listed == nullptr) return problems_.error(0, msg::manifest::still_referenced(owner.name, reference.id));
+    const auto uses = references_in(listed->element);
+    const auto use = std::ranges::find(uses, reference.id, &Reference::id);
+    const auto line =
+        use == uses.end() ? manifest_.line_of(listed->element) : manifest_.line_of(use->element, use->attribute);
+    if (problem == BrokenReference::Problem::invalid_member)
+      return problems_.error(line, msg::manifest::invalid_member(owner.name, reference.id));
+    if (problem == BrokenReference::Problem::repeated_member)
+      return problems_.error(line, msg::manifest::repeated_member(reference.id));
+    const auto message =
+        msg::manifest::undefined_reference(owner.name, reference.id, problems_.suggestion(reference.id, names));
+    // The CIB accepts these references.
+    if (owner.kind == Kind::tag || owner.kind == Kind::fencing_level || owner.kind == Kind::acl_role)
+      return add_forceable(line, message);
+    problems_.error(line, message);
+  }
+
+  void check_object(const Object& object, const pugi::xml_node& old) {
+    const auto kind = object.key.kind;
+    const auto element = object.element;
+    if (!invalid_.contains(object.key)) check_schema(object);
+    check_pairs(object, old);
+    if (kind == Kind::node && !old && xml::attribute_or(element, "type", "member") == "member")
+      problems_.error(manifest_.line_of(element),
+                      unknown_node(object.key.name, edit::node_names(comparison_.old_document)));
+    if (kind == Kind::constraint) check_node_name(element, "node");
+    if (kind == Kind::fencing_level) check_node_name(element, "target");
+    if (kind != Kind::resource) return;
+    if (canonical_text(element.child("operations")) != canonical_text(old.child("operations")))
+      check_operations(element);
+    if (has_tag(element, {"primitive"}) && element.attribute("class") && !invalid_.contains(object.key))
+      check_primitive(object, old);
+  }
+
+  void check_schema(const Object& object) {
+    const auto written = comparison_.new_elements.find(object.key);
+    if (written == comparison_.new_elements.end()) return;
+    const auto element = written->second;
+    const auto line = manifest_.line_of(object.element);
+    cib::IdTable ids(xml::attribute(context_.document.root(), "validate-with") != "none");
+    if (const auto valid = cib::check_element(element, cib::type_named(schema_type(element.name())), &ids); !valid) {
+      // A member reports its own mistakes.
+      for (auto at = valid.error().node; at != element; at = at.parent())
+        if (may_contain(at.parent(), at)) return;
+      invalid_.insert(object.key);
+      return problems_.error(line, msg::general::context(element.attribute("id").value(), valid.error().message));
+    }
+    if (!element.attribute("rsc-pattern") && !element.attribute("target-pattern")) return;
+    const cib::Document alone;
+    cib::ensure_section(alone.root(), section_of(object.key.kind)).append_copy(element).remove_children();
+    for (const auto& violation : cib::limit_violations(alone)) problems_.error(line, violation);
+  }
+
+  /// Checks the properties and meta attributes that have a new value.
+  void check_pairs(const Object& object, const pugi::xml_node& old) {
+    const auto kind = object.key.kind;
+    IdSet unchanged;
+    for (const auto& pair : subtree(old))
+      if (has_tag(pair, {"nvpair"})) unchanged.insert(canonical_text(pair));
+    for (const auto& pair : subtree(object.element)) {
+      if (problems_.error_count() > Problems::max_errors) return;
+      const std::string name = pair.attribute("name").value(), value = pair.attribute("value").value();
+      if (!has_tag(pair, {"nvpair"}) || unchanged.contains(canonical_text(pair))) continue;
+      const bool is_meta = kind == Kind::resource && has_tag(pair.parent(), {"meta_attributes"}) &&
+                           pair.parent().parent() == object.element;
+      edit::EditResult result;
+      if (is_maintained_by_cluster(kind, name))
+        result.add_error(msg::manifest::reserved_name(name));
+      else if (kind == Kind::properties && !value.empty())
+        result = edit::set_properties(context_, {{name, value}});
+      else if (is_meta || kind == Kind::resource_defaults || kind == Kind::resource_defaults_set)
+        edit::warn_about_meta({{name, value}}, result);
+      problems_.add(manifest_.line_of(pair), result);
+    }
+  }
+
+  [[nodiscard]] UserMessage unknown_node(std::string_view name, const std::vector<std::string>& known) const {
+    return msg::manifest::unknown_node(name, problems_.suggestion(name, known), join(known, ", "));
+  }
+
+  void check_node_name(const pugi::xml_node& element, const char* attribute) {
+    const auto name = xml::attribute(element, attribute);
+    if (!name || nodes_.empty() ||
+        std::ranges::any_of(nodes_, [&](const auto& node) { return equals_ignoring_case(node, *name); }))
+      return;
+    if (!edit::is_remote_node(context_.document, *name))
+      add_forceable(manifest_.line_of(element, attribute), unknown_node(*name, nodes_));
+  }
+
+  /// The schema has checked the other options of each operation.
+  void check_operations(const pugi::xml_node& resource) {
+    edit::OperationSpecs operations;
+    for (const auto& operation : resource.child("operations").children("op")) {
+      for (const auto* name : {"interval", "timeout", "start-delay"})
+        if (const auto value = xml::attribute(operation, name); value && !parse_duration(*value))
+          add_forceable(manifest_.line_of(operation, name), edit::invalid_duration_message(name, *value));
+      if (const auto name = operation.attribute("name"))
+        operations.push_back({name.value(), {{"interval", operation.attribute("interval").value()}}});
+    }
+    const auto metadata = metadata_of(resource);
+    edit::EditResult result;
+    edit::check_operations({context_.document}, metadata ? &*metadata : nullptr, operations, result);
+    for (const auto& error : result.errors)
+      add_forceable(manifest_.line_of(resource.child("operations").first_child()), edit::without_force_hint(error));
+  }
+
+  [[nodiscard]] Result<edit::AgentMetadata> metadata_of(const pugi::xml_node& resource) const {
+    if (!options_.load_metadata || !resource.attribute("class")) return fail(UserMessage());
+    return options_.load_metadata(edit::agent_of(resource));
+  }
+
+  void check_primitive(const Object& object, const pugi::xml_node& old) {
+    const auto element = object.element;
+    const auto& id = object.key.name;
+    const auto agent = edit::agent_of(element);
+    const bool is_new = !old || edit::agent_of(old) != agent;
+    auto parameters = edit::configured_pairs(element, "instance_attributes");
+    const auto old_parameters = edit::configured_pairs(old, "instance_attributes");
+    const auto meta = edit::configured_pairs(comparison_.new_objects.find(object.key)->element, "meta_attributes");
+    const auto metadata = metadata_of(element);
+    if (const auto is_device = metadata && agent.standard == "stonith";
+        is_device && edit::with_unfencing(meta, *metadata) != meta)
+      add_forceable(manifest_.line_of(element), msg::manifest::unfencing_missing(id));
+    if (!is_new && std::ranges::is_permutation(parameters, old_parameters)) return;
+
+    edit::EditResult about_agent, result;
+    if (is_new) edit::check_agent_is_supported(context_, agent, about_agent);
+    if (!metadata && options_.load_metadata) about_agent.add_forceable_error(context_, metadata.error().reason);
+    problems_.add(manifest_.line_of(element, "type"), about_agent);
+    std::erase_if(parameters, [](const auto& pair) { return pair.second.empty(); });
+    if (metadata) edit::check_parameters(context_, id, agent, *metadata, parameters, true, result);
+    for (const auto& [name, value] : parameters)
+      if (value == model::secret_placeholder && !manifest_.secrets.contains(object.key) &&
+          edit::value_or(meta, fmt::format("{}{}", model::secret_attribute_prefix, name)).empty())
+        result.warnings.push_back(msg::manifest::secret_not_stored(id, name));
+    std::erase_if(parameters, [](const auto& pair) { return pair.second == model::secret_placeholder; });
+    edit::check_parameters_are_supported(context_, agent, parameters, result);
+    // The cluster itself would answer the probe for an address that it already has.
+    const bool has_address = std::ranges::count(old_addresses_, edit::value_or(parameters, "ip")) != 0;
+    edit::check_address(context_, id, agent, parameters, has_address ? edit::AddressProbe() : options_.probe, result);
+    const auto set = element.child("instance_attributes");
+    problems_.add(manifest_.line_of(set ? set : element), result);
+  }
+
+  /// Finds duplicate IDs and references to an element of the wrong type.
+  void check_whole_document() {
+    edit::EditResult result;
+    edit::warn_if_no_fence_device_remains(comparison_.old_document, context_.document, result);
+    problems_.add(0, result);
+    const auto valid = cib::check_document(context_.document.root());
+    if (valid) return;
+    std::size_t line = 0;
+    for (auto at = valid.error().node; at && line == 0; at = at.parent())
+      for (const auto& [key, element] : comparison_.new_elements)
+        if (const auto* listed = element == at ? manifest_.objects.find(key) : nullptr)
+          line = manifest_.line_of(listed->element);
+    problems_.error(line, cib::to_error(valid.error()).reason);
+  }
+
+  const Comparison& comparison_;
+  const Manifest& manifest_;
+  const ApplyOptions& options_;
+  Problems& problems_;
+  edit::EditContext context_;
+  std::set<Key> invalid_;
+  std::vector<std::string> nodes_, old_addresses_;
+};
+
+}  // namespace
+
+void check_result(const Comparison& comparison, const Manifest& manifest, const ApplyOptions& options,
+                  Problems& problems) {
+  ResultChecker(comparison, manifest, options, problems).run();
+}
+
+}  // namespace relevo::manifest

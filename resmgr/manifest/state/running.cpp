@@ -1,0 +1,79 @@
+// Reads the state of resources from the input and the plan of the scheduler.
+#include "resmgr/manifest/state/running.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "resmgr/scheduler/input/cluster_state.hpp"
+#include "resmgr/scheduler/scheduler.hpp"
+
+namespace relevo::manifest {
+namespace {
+
+bool is_changing_role(const scheduler::ResourceHistory& history) {
+  return history.pending != scheduler::AgentTask::none && history.pending != scheduler::AgentTask::monitor;
+}
+
+}  // namespace
+
+RunningResources running_resources(const cib::Document& document, LocalTime now) {
+  const auto cluster = scheduler::read_cluster_state(document, now.at, now.utc_offset);
+  const auto plan = scheduler::plan(document, cluster, {.utc_offset = now.utc_offset});
+  // An instance that still runs with its old parameters proves nothing about the new ones.
+  std::set<std::string_view> changing;
+  for (const auto& placement : plan.placements)
+    if (placement.verdict != scheduler::Verdict::leave) changing.insert(plan.resources[placement.resource].instance);
+
+  RunningResources running;
+  for (const auto& node : cluster.nodes) running.available_nodes += node.online && !node.standby ? 1 : 0;
+  for (const auto index : cluster.instances.indexes()) {
+    const auto& instance = cluster.instances[index];
+    const auto& resource = cluster.resources[instance.resource];
+    if (resource.orphan || resource.options.target_role == scheduler::Role::stopped || cluster.options.stop_all ||
+        !scheduler::is_managed(cluster, index))
+      continue;
+    auto& count = running.resources[std::string(resource.id)];
+    if (instance.active.size() != 1 || changing.contains(instance.name)) continue;
+    const auto& history = cluster.histories[instance.active.front()];
+    if (history.failed() || is_changing_role(history)) continue;
+    ++count.started;
+    if (history.role == scheduler::Role::promoted) ++count.promoted;
+  }
+  return running;
+}
+
+std::vector<std::string> missing_resources(const cib::Document& document, const RunningResources& expected,
+                                           LocalTime now) {
+  const auto running = running_resources(document, now);
+  const int lost_nodes = std::max(0, expected.available_nodes - running.available_nodes);
+  const auto is_enough = [&](int actual, int wanted) {
+    return wanted <= 0 || actual >= std::max(1, wanted - lost_nodes);
+  };
+  std::vector<std::string> missing;
+  for (const auto& [id, wanted] : expected.resources) {
+    const auto actual = running.resources.find(id);
+    if (actual == running.resources.end()) continue;
+    if (!is_enough(actual->second.started, wanted.started) || !is_enough(actual->second.promoted, wanted.promoted))
+      missing.push_back(id);
+  }
+  return missing;
+}
+
+std::vector<std::string> active_resources(const cib::Document& document, std::vector<std::string> resources,
+                                          LocalTime now) {
+  if (resources.empty()) return resources;
+  const auto cluster = scheduler::read_cluster_state(document, now.at, now.utc_offset);
+  std::set<std::string_view> active;
+  for (const auto& instance : cluster.instances) {
+    if (instance.active.empty()) continue;
+    active.insert(cluster.resources[instance.resource].id);
+    active.insert(cluster.resources[scheduler::top_of(cluster, instance.resource)].id);
+  }
+  // A pending start does not make an instance active.
+  for (const auto& history : cluster.histories)
+    if (is_changing_role(history)) active.insert(cluster.resources[history.resource].id);
+  std::erase_if(resources, [&](const auto& id) { return !active.contains(id); });
+  return resources;
+}
+
+}  // namespace relevo::manifest

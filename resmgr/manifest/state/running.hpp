@@ -1,0 +1,35 @@
+// Determines which resources are running, and compares that with what a change is expected to achieve.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "common/base/local_time.hpp"
+#include "resmgr/cib/document.hpp"
+
+namespace relevo::manifest {
+
+/// The number of healthy instances of one primitive.
+struct InstanceCount {
+  int started = 0;  ///< includes the promoted instances
+  int promoted = 0;
+};
+
+/// The instances of the primitives that are enabled and managed.
+struct RunningResources {
+  std::map<std::string, InstanceCount> resources;
+  int available_nodes = 0;  ///< the nodes that are online and not in standby
+};
+
+/// Counts the instances that are active, have not failed, and need no further action such as a restart.
+[[nodiscard]] RunningResources running_resources(const cib::Document& document, LocalTime now);
+/// Returns the expected resources that are not running. It omits those that have since been disabled, unmanaged or
+/// deleted. A clone may have one instance less for each node that is no longer available.
+[[nodiscard]] std::vector<std::string> missing_resources(const cib::Document& document,
+                                                         const RunningResources& expected, LocalTime now);
+/// Returns those of the resources that may be active on any node.
+[[nodiscard]] std::vector<std::string> active_resources(const cib::Document& document,
+                                                        std::vector<std::string> resources, LocalTime now);
+
+}  // namespace relevo::manifest

@@ -1,0 +1,235 @@
+// The only file that uses libyaml. The library handles byte order marks, UTF-16 and CRLF.
+#include "resmgr/manifest/yaml.hpp"
+
+#include <yaml.h>
+
+#include <algorithm>
+
+#include "common/base/assert.hpp"
+#include "common/message/codes/manifest.hpp"
+#include "common/xml/chars.hpp"
+#include "common/xml/parse.hpp"
+#include "resmgr/manifest/manifest.hpp"
+
+namespace relevo::manifest {
+namespace {
+
+/// Makes one pass over a text, with either check_tokens() or read_document().
+class YamlParser {
+ public:
+  YamlParser(std::string_view text, Problems& problems) : text_(text), problems_(problems) {
+    const int initialized = yaml_parser_initialize(&parser_);
+    RELEVO_ASSERT(initialized == 1, "libyaml is out of memory");
+    yaml_parser_set_input_string(&parser_, reinterpret_cast<const yaml_char_t*>(text.empty() ? "" : text.data()),
+                                 text.size());
+  }
+  ~YamlParser() {
+    yaml_event_delete(&event_);
+    yaml_parser_delete(&parser_);
+  }
+  YamlParser(const YamlParser&) = delete;
+  YamlParser& operator=(const YamlParser&) = delete;
+
+  /// Rejects anchors and tags before parsing, because libyaml needs quadratic time for %TAG directives.
+  bool check_tokens() {
+    bool is_valid = true;
+    // read_document() reports syntax errors and excessive nesting.
+    for (yaml_token_t token; parser_.flow_level <= max_scanned_depth && yaml_parser_scan(&parser_, &token) == 1;) {
+      const auto type = token.type;
+      const auto at = token.start_mark.line + 1;
+      yaml_token_delete(&token);
+      if (type == YAML_STREAM_END_TOKEN) break;
+      if (type == YAML_ANCHOR_TOKEN || type == YAML_ALIAS_TOKEN || type == YAML_TAG_TOKEN ||
+          type == YAML_TAG_DIRECTIVE_TOKEN)
+        is_valid = reject(at, msg::manifest::anchor_or_tag());
+    }
+    return is_valid;
+  }
+
+  bool read_document(Value& root) {
+    if (!advance(2)) return false;
+    if (event_.type == YAML_STREAM_END_EVENT) return true;
+    if (!advance() || !read_value(root, 1) || !advance(2)) return false;
+    return event_.type == YAML_STREAM_END_EVENT || reject(line(), msg::manifest::second_document());
+  }
+
+ private:
+  static constexpr int max_scanned_depth = static_cast<int>(max_yaml_depth);
+
+  [[nodiscard]] std::size_t line() const { return event_.start_mark.line + 1; }
+
+  bool reject(std::size_t at, const UserMessage& message) {
+    problems_.error(at, message);
+    return false;
+  }
+
+  bool advance(int events = 1) {
+    for (; events > 0; --events) {
+      yaml_event_delete(&event_);
+      if (yaml_parser_parse(&parser_, &event_) == 1) continue;
+      const std::string_view problem = parser_.problem != nullptr ? parser_.problem : "";
+      if (parser_.error == YAML_READER_ERROR)
+        return reject(xml::line_at(text_, parser_.problem_offset), msg::manifest::invalid_encoding(problem));
+      const auto start = parser_.context != nullptr ? parser_.context_mark : parser_.problem_mark;
+      return reject(parser_.problem_mark.line + 1, msg::manifest::invalid_yaml(problem, start.line + 1));
+    }
+    return true;
+  }
+
+  bool read_value(Value& value, std::size_t depth) {
+    value.line = line();
+    if (depth > max_yaml_depth) return reject(line(), msg::manifest::too_deep(max_yaml_depth));
+    if (++values_ > max_yaml_values) return reject(line(), msg::manifest::too_many_values(max_yaml_values));
+    if (event_.type == YAML_MAPPING_START_EVENT) return read_map(value, depth);
+    if (event_.type == YAML_SEQUENCE_START_EVENT) return read_list(value, depth);
+    if (event_.type != YAML_SCALAR_EVENT) return reject(line(), msg::manifest::anchor_or_tag());
+    const auto& scalar = event_.data.scalar;
+    value.text.assign(reinterpret_cast<const char*>(scalar.value), scalar.length);
+    if (!value.text.empty() || scalar.style != YAML_PLAIN_SCALAR_STYLE) value.type = Value::Type::text;
+    return xml::first_bad_character(value.text) == std::string_view::npos ||
+           reject(line(), msg::manifest::control_character());
+  }
+
+  bool read_list(Value& list, std::size_t depth) {
+    list.type = Value::Type::list;
+    while (advance()) {
+      if (event_.type == YAML_SEQUENCE_END_EVENT) return true;
+      if (!read_value(list.items.emplace_back(), depth + 1)) break;
+    }
+    return false;
+  }
+
+  bool read_map(Value& map, std::size_t depth) {
+    map.type = Value::Type::map;
+    std::map<std::string, std::size_t> lines;
+    while (advance()) {
+      if (event_.type == YAML_MAPPING_END_EVENT) return true;
+      Value key, entry;
+      if (!read_value(key, depth + 1) || !advance() || !read_value(entry, depth + 1)) break;
+      entry.key = key.text;
+      entry.line = key.line;
+      if (key.text.empty())
+        problems_.error(key.line, msg::manifest::key_not_text());
+      else if (const auto [first, is_new] = lines.emplace(key.text, key.line); !is_new)
+        problems_.error(key.line, msg::manifest::duplicate_key(key.text, first->second));
+      else
+        map.items.push_back(std::move(entry));
+    }
+    return false;
+  }
+
+  std::string_view text_;
+  Problems& problems_;
+  yaml_parser_t parser_{};
+  yaml_event_t event_{};
+  std::size_t values_ = 0;
+};
+
+class YamlEmitter {
+ public:
+  YamlEmitter() {
+    const int initialized = yaml_emitter_initialize(&emitter_);
+    RELEVO_ASSERT(initialized == 1, "libyaml is out of memory");
+    yaml_emitter_set_unicode(&emitter_, 1);
+    yaml_emitter_set_width(&emitter_, -1);
+    yaml_emitter_set_output(&emitter_, append_output, &text_);
+  }
+  ~YamlEmitter() { yaml_emitter_delete(&emitter_); }
+  YamlEmitter(const YamlEmitter&) = delete;
+  YamlEmitter& operator=(const YamlEmitter&) = delete;
+
+  std::string format(const Value& root) {
+    emit(yaml_stream_start_event_initialize(&event_, YAML_UTF8_ENCODING));
+    emit(yaml_document_start_event_initialize(&event_, nullptr, nullptr, nullptr, 1));
+    emit_value(root, 0);
+    emit(yaml_document_end_event_initialize(&event_, 1));
+    emit(yaml_stream_end_event_initialize(&event_));
+    return text_;
+  }
+
+ private:
+  static constexpr std::size_t max_line_length = 100;
+
+  static int append_output(void* text, unsigned char* data, std::size_t size) {
+    static_cast<std::string*>(text)->append(reinterpret_cast<const char*>(data), size);
+    return 1;
+  }
+
+  /// Estimates the length of the value on one line.
+  static std::size_t line_length(const Value& value) {
+    auto length =
+        value.key.size() + 4 + (value.text.find('\n') == std::string::npos ? value.text.size() : max_line_length);
+    for (const auto& item : value.items) length += line_length(item);
+    return length;
+  }
+
+  /// A CIB contains only valid UTF-8, so libyaml accepts every scalar.
+  void emit(int initialized) {
+    const bool is_written = initialized == 1 && yaml_emitter_emit(&emitter_, &event_) == 1;
+    RELEVO_ASSERT(is_written, "libyaml has refused an event");
+  }
+
+  void emit_text(std::string text) {
+    const auto style = text.empty()                           ? YAML_DOUBLE_QUOTED_SCALAR_STYLE
+                       : text.find('\n') != std::string::npos ? YAML_LITERAL_SCALAR_STYLE
+                                                              : YAML_ANY_SCALAR_STYLE;
+    emit(yaml_scalar_event_initialize(&event_, nullptr, nullptr, reinterpret_cast<yaml_char_t*>(text.data()),
+                                      static_cast<int>(text.size()), 1, 1, style));
+  }
+
+  void emit_value(const Value& value, std::size_t depth) {
+    if (value.is_text()) return emit_text(value.text);
+    const bool is_one_line = depth > 1 && 2 * depth + line_length(value) <= max_line_length;
+    if (value.is_list()) {
+      emit(yaml_sequence_start_event_initialize(&event_, nullptr, nullptr, 1,
+                                                is_one_line ? YAML_FLOW_SEQUENCE_STYLE : YAML_BLOCK_SEQUENCE_STYLE));
+      for (const auto& item : value.items) emit_value(item, depth + 1);
+      return emit(yaml_sequence_end_event_initialize(&event_));
+    }
+    emit(yaml_mapping_start_event_initialize(&event_, nullptr, nullptr, 1,
+                                             is_one_line ? YAML_FLOW_MAPPING_STYLE : YAML_BLOCK_MAPPING_STYLE));
+    for (const auto& entry : value.items) {
+      emit_text(entry.key);
+      emit_value(entry, depth + 1);
+    }
+    emit(yaml_mapping_end_event_initialize(&event_));
+  }
+
+  std::string text_;
+  yaml_emitter_t emitter_{};
+  yaml_event_t event_{};
+};
+
+}  // namespace
+
+const Value* Value::find(std::string_view name) const {
+  const auto found = std::ranges::find(items, name, &Value::key);
+  return found == items.end() ? nullptr : &*found;
+}
+
+void Value::add(std::string_view name, Value value) {
+  if (value.type == Type::nothing) return;
+  type = Type::map;
+  value.key = name;
+  items.push_back(std::move(value));
+}
+
+void Value::append(Value value) {
+  type = Type::list;
+  items.push_back(std::move(value));
+}
+
+std::optional<Value> parse_yaml(std::string_view text, Problems& problems) {
+  if (text.size() > max_manifest_bytes) {
+    problems.error(0, msg::manifest::too_large(max_manifest_bytes >> 20));
+    return std::nullopt;
+  }
+  Value root;
+  if (!YamlParser(text, problems).check_tokens() || !YamlParser(text, problems).read_document(root))
+    return std::nullopt;
+  return root;
+}
+
+std::string format_yaml(const Value& root) { return YamlEmitter().format(root); }
+
+}  // namespace relevo::manifest
