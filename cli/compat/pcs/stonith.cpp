@@ -68,7 +68,8 @@ Status show_devices(const Arguments& arguments) {
   const auto format = output_format(arguments);
   if (!format) return pass(format.error());
   const auto shown = with_displayed_secrets(session->document(), arguments);
-  for (auto& device : chosen) device = xml::find(shown.section("resources"), "primitive", xml::attribute_or(device, "id"));
+  for (auto& device : chosen)
+    device = xml::find(shown.section("resources"), "primitive", xml::attribute_or(device, "id"));
   if (*format == OutputFormat::cmd) {
     auto commands = resource_command_list(chosen);
     if (arguments.empty())

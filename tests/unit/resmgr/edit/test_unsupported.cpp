@@ -21,10 +21,11 @@ relevo::edit::EditResult create_resource(const relevo::edit::Agent& agent, const
 
 TEST_CASE("create: a resource that cannot work needs --force in a cluster, and gets a warning in a file", "[verbs]") {
   const relevo::edit::Agent file_system{"ocf", "heartbeat", "Filesystem"};
-  const std::vector<std::pair<relevo::edit::Agent, relevo::edit::Pairs>> cases{
-      {{"ocf", "pacemaker", "controld"}, {}}, {{"ocf", "heartbeat", "lvmlockd"}, {}},
-      {{"systemd", "", "dlm.service"}, {}},   {{"systemd", "", "sbd"}, {}},
-      {file_system, {{"fstype", "gfs2"}}}};
+  const std::vector<std::pair<relevo::edit::Agent, relevo::edit::Pairs>> cases{{{"ocf", "pacemaker", "controld"}, {}},
+                                                                               {{"ocf", "heartbeat", "lvmlockd"}, {}},
+                                                                               {{"systemd", "", "dlm.service"}, {}},
+                                                                               {{"systemd", "", "sbd"}, {}},
+                                                                               {file_system, {{"fstype", "gfs2"}}}};
   for (const auto& [agent, parameters] : cases) {
     INFO(agent.type);
     CHECK(create_resource(agent, parameters, true, false).errors.size() == 1);
