@@ -9,9 +9,14 @@ install(TARGETS agent_heartbeat_IPaddr2 agent_heartbeat_Dummy RUNTIME DESTINATIO
 install(TARGETS agent_pacemaker_Dummy RUNTIME DESTINATION lib/relevo/ocf/resource.d/pacemaker)
 install(TARGETS agent_relevo_tracker RUNTIME DESTINATION lib/relevo/ocf/resource.d/relevo)
 install(PROGRAMS ${CMAKE_SOURCE_DIR}/agents/alerts/mail DESTINATION lib/relevo/alerts)
+set(journal_catalog ${CMAKE_BINARY_DIR}/relevo.catalog)
+install(CODE "execute_process(COMMAND python3 -B ${CMAKE_SOURCE_DIR}/packaging/systemd/journal_catalog.py ${journal_catalog}
+  COMMAND_ERROR_IS_FATAL ANY)")
+install(FILES ${journal_catalog} DESTINATION lib/systemd/catalog)
 foreach(users relevo relevo-hostd relevo-arbiter)
   install(FILES ${CMAKE_SOURCE_DIR}/packaging/systemd/${users}.sysusers DESTINATION lib/sysusers.d RENAME ${users}.conf)
 endforeach()
+install(DIRECTORY ${CMAKE_SOURCE_DIR}/packaging/monitoring DESTINATION ${CMAKE_INSTALL_DOCDIR}/examples)
 install(DIRECTORY ${CMAKE_SOURCE_DIR}/docs/guide DESTINATION ${CMAKE_INSTALL_DOCDIR})
 install(DIRECTORY ${CMAKE_SOURCE_DIR}/packaging/ansible ${CMAKE_SOURCE_DIR}/packaging/cloud-init DESTINATION ${CMAKE_INSTALL_DOCDIR}/examples)
 

@@ -144,6 +144,7 @@ class Daemon {
   std::optional<reload::Id> opened_for_;  ///< the attempt that wants them; none when they are for a take-over
   std::optional<reload::Id> kept_for_;  ///< the newest attempt: its text is kept beside the file, or will be
   std::map<reload::Id, Reply> replies_; ///< to those who asked for a change here
+  bool restart_needed_ = false;         ///< a reload has changed an option that takes effect only after a restart
   std::vector<std::string> restart_;    ///< of the configuration looked at last: keys that need a new start
   UserMessage file_trouble_;            ///< why the active configuration could not be saved
   std::string left_in_file_;            ///< what stands there instead

@@ -232,6 +232,7 @@ void Daemon::on_applied(const stack::Applied& applied) {
   sessions_->set_nodes(welcome());
   loop_.post([this] { watchdog_->configure(setup_.config); });  // after the clients have received the events of this step
   load_access();
+  if (!restart_.empty()) restart_needed_ = true;
   const auto words =
       restart_.empty() ? msg::reload::applied() : msg::reload::applied_restart_needed(join(restart_, ", "));
   write_file([this, words, id = applied.id] {

@@ -216,6 +216,7 @@ std::string status_report(const stack::Status& status, const config::ClusterConf
                     {"programs", program_list(facts)},
                     {"configuration", configuration_json(status.configuration)},
                     {"troubles", texts_of(facts.troubles)},
+                    {"restart_needed", facts.restart_needed},
                     {"local_programs", facts.local_programs},
                     {"counters", std::move(counters)}};
   return dump(out);

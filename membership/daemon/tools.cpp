@@ -1,6 +1,8 @@
 // What only the tools ask of the daemon: facts of the shell, log files opened again, statistics cleared.
 #include "common/base/text.hpp"
+#include "common/config/log_format.hpp"
 #include "common/io/file.hpp"
+#include "common/log/fields.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/membership.hpp"
 #include "membership/daemon/daemon.hpp"
@@ -27,6 +29,7 @@ ShellFacts Daemon::shell_facts() const {
   facts.misses.assign(misses_.latest().begin(), misses_.latest().end());
   for (const auto& [link, socket] : sockets_) facts.dropped[link.value] = socket->dropped();
   facts.arbiter_trouble = arbiter_.trouble();
+  facts.restart_needed = restart_needed_;
   facts.has_arbiter_token = arbiter_.has_token();
   return facts;
 }
@@ -39,6 +42,7 @@ log::LogConfig Daemon::log_now() const {
 
 void Daemon::log_with(const std::string& debug) {
   debug_ = debug;
+  log::use_json_format(config::logs_as_json(setup_.config));
   if (auto opened = log::init(log_now()); !opened) log::write(Level::warning, opened.error().reason);
 }
 

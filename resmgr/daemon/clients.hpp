@@ -1,4 +1,4 @@
-// The local socket of relevo-resmgrd: frames in, requests out; answers and events back. It decides nothing.
+// The local socket of relevo-resmgrd: frames in, requests out; answers and events back. It enforces the ACLs.
 #pragma once
 
 #include <functional>
@@ -8,19 +8,23 @@
 #include <string>
 
 #include "common/io/loop.hpp"
+#include "common/io/root.hpp"
 #include "common/io/unix_socket.hpp"
-#include "resmgr/controller/types.hpp"
+#include "resmgr/daemon/request_queue.hpp"
 
 namespace relevo::resmgr {
 
 class Clients {
  public:
   using OnInput = std::function<void(controller::Input)>;
-  using TakeSnapshot = std::function<controller::Snapshot()>;
 
-  Clients(io::Loop& loop, OnInput on_input, TakeSnapshot take_snapshot);
+  Clients(io::Loop& loop, const io::Root& root, const controller::Controller& controller, OnInput on_input);
   /// Errors: another daemon listens there, or the folder is not usable.
   Status listen(const std::string& path);
+  /// Receives a request, and a function that takes the members of the reply.
+  using Query = std::function<void(const nlohmann::json&, const std::function<void(nlohmann::json)>&)>;
+  /// Adds a read-only request. Its reply is not filtered, so an ACL user needs read access to the whole CIB.
+  void add_query(const std::string& op, Query query) { queries_[op] = std::move(query); }
   void answer(controller::Reply reply);
   /// A fresh snapshot to each of them; to one that has not read the last yet, when it has.
   void push(const std::vector<controller::ConnectionId>& to);
@@ -34,14 +38,26 @@ class Clients {
  private:
   void accept(std::unique_ptr<io::Connection> connection);
   void take(controller::ConnectionId id, const io::Frame& frame);
+  bool serve(const ReceivedRequest& request, const Result<Caller>& caller);
+  void serve_history(const ReceivedRequest& request, const Caller& caller);
+  Status forward(const ReceivedRequest& request, const Caller& caller);
+  void send_reply(controller::ConnectionId id, std::uint64_t number, nlohmann::json members);
+  void disconnect(controller::ConnectionId id);
   void push_late();
   /// Sends the current state. Returns the earliest time for the next event, which bounds the cost of subscribers.
   Instant send_event(const std::set<controller::ConnectionId>& to, bool asks);
+  void send_snapshot(const std::vector<controller::ConnectionId>& to, Result<controller::Snapshot> snapshot, bool asks);
   void has_told(controller::ConnectionId id);
 
   io::Loop& loop_;
   OnInput on_input_;
-  TakeSnapshot take_snapshot_;
+  std::map<std::string, Query> queries_;
+  const controller::Controller& controller_;
+  std::string history_path_;
+  bool is_reading_history_ = false;
+  Callers callers_;
+  RequestQueue requests_;
+  std::map<controller::ConnectionId, Sender> subscribers_;
   std::unique_ptr<io::UnixServer> server_;
   std::map<controller::ConnectionId, std::unique_ptr<io::Connection>> connections_;
   std::set<controller::ConnectionId> late_, watchful_, asked_;

@@ -50,6 +50,9 @@ const std::vector<ClusterOption>& meta_attributes() {
       {"promotable", boolean, "false", "", "Whether instances of the clone can be promoted."},
       {"promoted-max", integer, "1", "", "The maximum number of promoted instances."},
       {"promoted-node-max", integer, "1", "", "The maximum number of promoted instances on one node."},
+      {"relevo-drain", duration, "0", "",
+       "How long a planned stop or demotion waits after the health check of the resource has begun to fail, so that "
+       "load balancers can react. The wait is at most half of cluster-delay."},
       {"relevo-start-alone", boolean, "false", "",
        "Whether the resource may start without quorum. This attribute applies only to one-node and two-node clusters "
        "that have neither fencing nor a quorum device."},

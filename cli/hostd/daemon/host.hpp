@@ -6,6 +6,7 @@
 #include <string>
 
 #include "cli/hostd/daemon/cluster_key_auth.hpp"
+#include "cli/hostd/daemon/drill_probe.hpp"
 #include "cli/hostd/daemon/history_sync.hpp"
 #include "cli/hostd/daemon/host_client.hpp"
 #include "cli/hostd/daemon/join_token_auth.hpp"
@@ -52,6 +53,16 @@ class Host {
   /// Serves HTTP on the same port. Browsers and hosts share a limit of 256 connections, with 32 for each address.
   void serve_web(std::shared_ptr<const io::HttpService> service);
 
+  /// The callbacks of a component in a higher module. A handler returns false for an operation that it does not know.
+  struct Extension {
+    using Handler = std::function<bool(const std::string& operation, const nlohmann::json& args, const Responder&)>;
+    Handler execute;     ///< receives administrative requests
+    Handler serve_host;  ///< receives the requests of trusted hosts
+    std::function<void()> on_shared_data_change;
+  };
+  /// Registers an extension, which must exist for as long as the loop runs.
+  void add_extension(Extension extension) { extensions_.push_back(std::move(extension)); }
+
   /// Executes an administrative request. Does not check permissions, so the caller must have done that.
   void execute(const std::string& operation, const nlohmann::json& args, const Responder& responder);
   /// Reads the recent part of the local event history through the helper. The text is empty after an error.
@@ -71,6 +82,8 @@ class Host {
   LoginLimiter& login_limiter() { return login_limiter_; }
   /// Returns the client of the privileged helper.
   HelperClient& helper() { return helper_; }
+  /// Returns the client that sends requests to hosts by name.
+  HostClient& host_client() { return hosts_; }
 
  private:
   Host(io::Loop& loop, HostSettings settings, Identity identity, SharedStore store);
@@ -100,8 +113,10 @@ class Host {
   SetupRecovery setup_recovery_;
   MultiHostCommands multi_host_;
   HistorySync history_sync_;
+  DrillProbe drill_probe_;
   std::unique_ptr<io::TlsServer> server_;
   LocalServer local_server_;
+  std::vector<Extension> extensions_;
 };
 
 }  // namespace relevo::cli::hostd

@@ -39,13 +39,16 @@ WebCertificate::WebCertificate(io::Loop& loop, SharedData& shared_data, HelperCl
       activate_(std::move(activate)),
       retry_timer_(loop) {}
 
-void WebCertificate::load() {
+io::Certificate WebCertificate::current() const {
   const auto& entry = shared_data_.store().get(certificate_entry);
-  const auto certificate = text_of(entry, "certificate");
-  if (certificate.empty() || certificate == active_certificate_) return;
-  if (auto used = activate_({certificate, text_of(entry, "key")}); !used)
-    return log::write(Level::error, used.error().reason);
-  active_certificate_ = certificate;
+  return {text_of(entry, "certificate"), text_of(entry, "key")};
+}
+
+void WebCertificate::load() {
+  const auto stored = current();
+  if (stored.certificate.empty() || stored.certificate == active_certificate_) return;
+  if (auto used = activate_(stored); !used) return log::write(Level::error, used.error().reason);
+  active_certificate_ = stored.certificate;
 }
 
 /// Each new certificate makes browsers warn again, so a self-signed one is renewed only shortly before it expires.

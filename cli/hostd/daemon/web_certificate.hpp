@@ -28,6 +28,8 @@ class WebCertificate {
 
   /// Makes the TLS server use the certificate in the shared data, if there is one.
   void load();
+  /// Returns the certificate in the shared data. It is empty if there is none yet.
+  [[nodiscard]] io::Certificate current() const;
   /// Creates a self-signed certificate if there is none, or if the current self-signed one is about to expire.
   ///
   /// Warning: a call before the initial synchronization can replace the valid certificate of the other hosts.

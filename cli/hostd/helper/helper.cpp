@@ -321,6 +321,7 @@ void Helper::serve(const std::string& operation, const nlohmann::json& args, Res
   if (operation == "node")
     return add_node_info(loop_, root_, args, describe(args.value("ports", nlohmann::json())), responder);
   if (operation == "names") return responder.end({200, {{"names", cluster_names()}}});
+  if (operation == "metrics") return metrics_.collect(std::move(responder));
   if (operation == "account") return check_account(args, responder);
   if (operation == "leave") {
     const auto recorded = coordinated_stop_.begin(StopGroup::from_json(args));

@@ -12,6 +12,7 @@
 #include <optional>
 
 #include "common/io/http/head.hpp"
+#include "common/io/http/plain.hpp"
 #include "common/io/tls/web.hpp"
 #include "common/message/codes/io.hpp"
 
@@ -37,6 +38,7 @@ std::string head_text(const HttpResponse& response, std::string_view length) {
 struct Service {
   HttpHandler handler;
   HttpLimits limits;
+  bool uses_tls = true;
 };
 
 class Session : public std::enable_shared_from_this<Session> {
@@ -85,6 +87,12 @@ class Session : public std::enable_shared_from_this<Session> {
   void on_disconnect(std::function<void()> handler) { on_disconnect_ = std::move(handler); }
 
  private:
+  /// Calls `use` with the TLS stream, or with its socket for plain HTTP.
+  template <class Use>
+  void with_stream(const Use& use) {
+    if (service_->uses_tls) return use(client_.stream);
+    use(client_.stream.next_layer());
+  }
   void set_timeout(Duration time) {
     timer_.after(time, [weak = weak_from_this()] {
       if (const auto self = weak.lock()) self->drop();
@@ -109,13 +117,14 @@ class Session : public std::enable_shared_from_this<Session> {
     // output is pending is misbehaving, and is disconnected.
     if (is_buffer_full()) return out_.empty() ? drop() : void();
     reading_ = true;
-    client_.stream.async_read_some(asio::buffer(chunk_), [self = shared_from_this()](const Code& error, std::size_t n) {
+    auto on_read = [self = shared_from_this()](const Code& error, std::size_t n) {
       self->reading_ = false;
       if (error) return self->drop();
       self->in_.append(self->chunk_.data(), n);
       self->parse_input();
       self->read();
-    });
+    };
+    with_stream([&](auto& stream) { stream.async_read_some(asio::buffer(chunk_), std::move(on_read)); });
   }
 
   /// Parses the buffered input, and passes the request to the handler once it is complete.
@@ -185,16 +194,17 @@ class Session : public std::enable_shared_from_this<Session> {
     if (out_.size() == 1) write_next();
   }
   void write_next() {
-    asio::async_write(client_.stream, asio::buffer(out_.front()),
-                      [self = shared_from_this()](const Code& error, std::size_t) {
-                        if (error) return self->drop();
-                        self->queued_ -= self->out_.front().size();
-                        self->out_.pop_front();
-                        if (!self->out_.empty()) return self->write_next();
-                        if (self->is_complete_) self->on_response_sent();
-                      });
+    auto on_written = [self = shared_from_this()](const Code& error, std::size_t) {
+      if (error) return self->drop();
+      self->queued_ -= self->out_.front().size();
+      self->out_.pop_front();
+      if (!self->out_.empty()) return self->write_next();
+      if (self->is_complete_) self->on_response_sent();
+    };
+    with_stream([&](auto& stream) { asio::async_write(stream, asio::buffer(out_.front()), std::move(on_written)); });
   }
   void shut_down() {
+    if (!service_->uses_tls) return drop();
     set_timeout(tls_shutdown_timeout);
     client_.stream.async_shutdown([self = shared_from_this()](const Code&) { self->drop(); });
   }
@@ -279,6 +289,7 @@ class HttpServiceImpl : public HttpService {
   void serve(Loop& loop, WebClient client) const override {
     std::make_shared<Session>(loop, std::move(client), service_)->start();
   }
+  [[nodiscard]] bool uses_tls() const override { return service_->uses_tls; }
 
  private:
   std::shared_ptr<const Service> service_;
@@ -288,6 +299,10 @@ class HttpServiceImpl : public HttpService {
 
 std::shared_ptr<const HttpService> make_http_service(HttpHandler handler, HttpLimits limits) {
   return std::make_shared<const HttpServiceImpl>(Service{std::move(handler), std::move(limits)});
+}
+
+std::shared_ptr<const HttpService> make_plain_http_service(HttpHandler handler, HttpLimits limits) {
+  return std::make_shared<const HttpServiceImpl>(Service{std::move(handler), std::move(limits), false});
 }
 
 }  // namespace relevo::io

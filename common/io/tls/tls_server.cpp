@@ -41,6 +41,8 @@ struct TlsServer::Impl : std::enable_shared_from_this<TlsServer::Impl> {
         if (const auto again = weak.lock()) again->accept();
       });
     });
+    if (door && !door->uses_tls())
+      return door->serve(loop, {TlsStream(std::move(socket), *context), context, from_endpoint(end), place});
     on_client(adopt_tls(loop, std::move(socket), context, limits, place, door));
   }
 

@@ -27,6 +27,8 @@ class HttpService {
  public:
   virtual ~HttpService() = default;
   virtual void serve(Loop& loop, WebClient client) const = 0;
+  /// Returns false if the server must skip the handshake. The service then uses only the socket of the stream.
+  [[nodiscard]] virtual bool uses_tls() const = 0;
 };
 
 }  // namespace relevo::io

@@ -1,0 +1,58 @@
+// `relevo health` asks the local resource manager directly, so it works without relevo-hostd.
+#include "resmgr/model/health.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include <nlohmann/json.hpp>
+
+#include "cli/commands/metrics/metrics.hpp"
+#include "cli/support/exit_codes.hpp"
+#include "cli/support/options.hpp"
+#include "cli/support/output.hpp"
+#include "common/io/root.hpp"
+#include "common/message/codes/metrics.hpp"
+#include "resmgr/client/client.hpp"
+
+namespace relevo::cli::metrics {
+namespace {
+
+Result<model::Health> request_health(const io::Root& root, const std::string& path) {
+  auto client = resmgr::Client::connect(root.resmgr_socket(), 1s);
+  if (!client) return pass(client.error());
+  const auto reply = client->request({{"op", "health"}, {"checks", nlohmann::json::array({path})}});
+  if (!reply) return pass(reply.error());
+  return model::health_from_word(reply->at("results").at(0).get<std::string>());
+}
+
+}  // namespace
+
+int run_health(const std::vector<std::string>& args) {
+  std::string root;
+  bool promoted = false, unpromoted = false, quorum = false, live = false;
+  Options options("relevo health [RESOURCE [--promoted | --unpromoted] | --quorum | --live]",
+                  "Check whether a resource can serve clients on this node. Without arguments, check the node.\n"
+                  "The exit status is 0 if the check passes, 1 if it fails, and 2 if the resource does not exist.\n\n"
+                  "Example:\n"
+                  "  relevo health db --promoted");
+  options.flag("--promoted", "Require the resource to be promoted", promoted);
+  options.flag("--unpromoted", "Require the resource to be unpromoted", unpromoted);
+  options.flag("--quorum", "Check only that this node has quorum", quorum);
+  options.flag("--live", "Check only that the cluster daemons answer", live);
+  options.value("--root", "DIR", "Use DIR instead of / as the root directory", root);
+  std::vector<std::string> ids;
+  if (const auto ended = options.words(0, 1).parse_or_end(args, ids)) return *ended;
+  if (std::ranges::count(std::array{promoted, unpromoted, quorum, live}, true) > 1 ||
+      (ids.empty() ? promoted || unpromoted : quorum || live))
+    return print_usage_error(msg::metrics::health_arguments_invalid());
+
+  std::string path = quorum ? "quorum" : live ? "live" : "node";
+  if (!ids.empty()) path = "resource/" + ids[0] + (promoted ? "/promoted" : unpromoted ? "/unpromoted" : "");
+  const auto health = request_health(io::find_root(root), path);
+  print_line(model::health_word(health.value_or(model::Health::unavailable)));
+  if (!health) print_error(health.error());
+  if (health == model::Health::unknown) return print_usage_error(msg::metrics::resource_unknown(ids.at(0)));
+  return health == model::Health::ok ? exit_ok : exit_failed;
+}
+
+}  // namespace relevo::cli::metrics

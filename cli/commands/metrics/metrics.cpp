@@ -1,0 +1,119 @@
+// Argument parsing and output for `relevo metrics`.
+#include "cli/commands/metrics/metrics.hpp"
+
+#include <algorithm>
+
+#include "cli/hostd/client/client.hpp"
+#include "cli/hostd/protocol/metrics_address.hpp"
+#include "cli/support/commands.hpp"
+#include "cli/support/exit_codes.hpp"
+#include "cli/support/options.hpp"
+#include "cli/support/output.hpp"
+#include "common/message/codes/metrics.hpp"
+#include "resmgr/client/protocol.hpp"
+
+namespace relevo::cli::metrics {
+namespace {
+
+using Args = std::vector<std::string>;
+using resmgr::flag_of;
+using resmgr::text_of;
+
+void print_status(const nlohmann::json& status) {
+  if (flag_of(status, "enabled"))
+    say("Metrics and health checks are enabled over {}. Metrics require {} token.",
+        flag_of(status, "tls") ? "HTTPS" : "HTTP", flag_of(status, "token") ? "a" : "no");
+  else
+    say("Metrics and health checks are disabled.");
+  for (const auto& host : status.at("hosts")) {
+    auto state = text_of(host, "state");
+    if (state == "listening") state += " on " + text_of(host, "address");
+    if (const auto problem = text_of(host, "problem"); !problem.empty()) state += " (" + problem + ")";
+    say("  {}: {}", text_of(host, "name"), state);
+  }
+}
+
+bool has_host_in_state(const nlohmann::json& status, std::string_view state) {
+  const auto& hosts = status.at("hosts");
+  return std::any_of(hosts.begin(), hosts.end(), [&](const auto& host) { return text_of(host, "state") == state; });
+}
+
+int change_settings(const std::string& root, const nlohmann::json& settings) {
+  const auto status = hostd::client::request_hostd(io::find_root(root), "metrics-set", {{"settings", settings}});
+  if (!status) return hostd::client::print_errors(status.error());
+  print_status(*status);
+  for (const auto& host : status->at("hosts"))
+    if (text_of(host, "state") == "unknown") print_warning(msg::metrics::host_not_updated(text_of(host, "name")));
+  return has_host_in_state(*status, "failed") ? exit_failed : exit_ok;
+}
+
+int enable(const Args& args) {
+  std::string root;
+  Args listen;
+  bool tls = false, token = false;
+  Options options("relevo metrics enable [--listen ADDRESS:PORT]... [--tls] [--token]",
+                  "Serve Prometheus metrics and health checks on all hosts. This replaces any earlier settings.\n"
+                  "If --listen is repeated, each host uses the first address on which it can listen.\n\n"
+                  "Example:\n"
+                  "  relevo metrics enable --tls --token");
+  options.values("--listen", "ADDRESS:PORT", "Listen on this address (default: all addresses, port 9664)", listen);
+  options.flag("--tls", "Use HTTPS with the certificate of the web UI", tls);
+  options.flag("--token", "Require an API token for the metrics", token);
+  options.value("--root", "DIR", "Use DIR instead of / as the root directory", root);
+  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
+  if (listen.empty()) listen.push_back(fmt::format(":{}", hostd::protocol::default_metrics_port));
+  for (auto& text : listen) {
+    const auto address = hostd::protocol::parse_metrics_address(text);
+    if (!address) return print_usage_error(msg::metrics::address_invalid(text));
+    if (address->family != Address::Family::none) text = to_string(*address);
+  }
+  const int code = change_settings(root, {{"listen", listen}, {"tls", tls}, {"token", token}});
+  if (code == exit_ok && !(tls && token))
+    print_warning(token ? msg::metrics::token_without_tls() : msg::metrics::anonymous_access());
+  return code;
+}
+
+int disable(const Args& args) {
+  std::string root;
+  Options options("relevo metrics disable",
+                  "Stop serving metrics and health checks on all hosts.\n"
+                  "Warning: a load balancer that uses the health checks will treat all nodes as failed.\n\n"
+                  "Example:\n"
+                  "  relevo metrics disable");
+  options.value("--root", "DIR", "Use DIR instead of / as the root directory", root);
+  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
+  return change_settings(root, nullptr);
+}
+
+int show_status(const Args& args) {
+  std::string root;
+  bool as_json = false;
+  Options options("relevo metrics status [--json]",
+                  "Show where each host serves metrics and health checks.\n"
+                  "The exit status is 1 if a host cannot open the port or does not answer.\n\n"
+                  "Example:\n"
+                  "  relevo metrics status");
+  options.flag("--json", "Print the status as JSON", as_json);
+  options.value("--root", "DIR", "Use DIR instead of / as the root directory", root);
+  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
+  const auto status = hostd::client::request_hostd(io::find_root(root), "metrics-status", nlohmann::json::object());
+  if (!status) return hostd::client::print_errors(status.error());
+  if (as_json)
+    print_json(*status);
+  else
+    print_status(*status);
+  return has_host_in_state(*status, "failed") || has_host_in_state(*status, "unknown") ? exit_failed : exit_ok;
+}
+
+}  // namespace
+
+int run(const Args& args) {
+  if (args.empty() || (args[0].starts_with("--") && args[0] != "--help")) return show_status(args);
+  return run_command("relevo metrics",
+                     {{"status", "Show where each host serves metrics and health checks (default)", show_status},
+                      {"enable", "Serve metrics and health checks on all hosts", enable},
+                      {"disable", "Stop serving metrics and health checks on all hosts", disable}},
+                     args);
+}
+
+}  // namespace relevo::cli::metrics

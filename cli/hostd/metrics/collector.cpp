@@ -1,0 +1,115 @@
+// Sends the four requests of a collection in parallel. Parsing and rendering must not delay the health checks, so they
+// do not run on the event loop.
+#include "cli/hostd/metrics/collector.hpp"
+
+#include <algorithm>
+#include <ctime>
+
+#include "cli/hostd/api/state_serializer.hpp"
+#include "cli/hostd/metrics/render/render.hpp"
+#include "common/io/local_time.hpp"
+
+namespace relevo::cli::hostd::metrics {
+namespace {
+
+constexpr Duration snapshot_timeout = 3s;
+/// After a collection, the next one waits this many times as long. Anonymous clients thus cannot keep the daemons busy.
+constexpr int collection_rest_factor = 4;
+constexpr Duration shortest_collection_rest = 100ms, longest_collection_rest = 2s;
+
+std::optional<WallTime> last_change_of(const cib::Document& cib) {
+  std::tm time{};
+  if (::strptime(cib.root().attribute("cib-last-written").value(), "%a %b %e %H:%M:%S %Y", &time) == nullptr)
+    return std::nullopt;
+  return WallTime{::timegm(&time)};
+}
+
+}  // namespace
+
+struct Collector::History {
+  EventCounters counters;
+  std::string counted_text;
+};
+
+struct Collector::Collection {
+  Instant began;
+  int missing_parts = 4;
+  Scrape scrape;
+  std::string cib_text, history_text, rendered;
+};
+
+Collector::Collector(io::Loop& loop, io::Root root, Host& host)
+    : loop_(loop), root_(std::move(root)), host_(host), resmgr_(loop, root_.resmgr_socket()), start_timer_(loop) {
+  reset_counters();
+}
+
+void Collector::reset_counters() { history_ = std::make_shared<History>(History{EventCounters(loop_.wall()), {}}); }
+
+void Collector::scrape(Done done) {
+  waiting_.push_back(std::move(done));
+  if (waiting_.size() == 1) schedule();
+}
+
+void Collector::schedule() {
+  if (collecting_.empty() && !waiting_.empty()) start_timer_.at(next_start_, [this] { collect(); });
+}
+
+void Collector::collect() {
+  collecting_ = std::exchange(waiting_, {});
+  const auto collection = std::make_shared<Collection>();
+  collection->began = loop_.now();
+  collection->scrape.version = RELEVO_VERSION;
+  collection->scrape.now = io::local_now();
+  if (const auto info = io::read_certificate(host_.certificate().current().certificate))
+    collection->scrape.certificate_expiry = info->expires_at;
+  resmgr_.snapshot(snapshot_timeout, [this, collection](Result<resmgr::Snapshot> snapshot) {
+    if (snapshot) {
+      collection->cib_text = std::move(snapshot->cib);
+      collection->scrape.local_node = snapshot->local_node;
+    }
+    collection->scrape.cib_time = loop_.now() - collection->began;
+    on_part(collection);
+  });
+  resmgr_.request({{"op", "statistics"}}, snapshot_timeout, [this, collection](Result<nlohmann::json> reply) {
+    if (reply) collection->scrape.statistics = std::move(*reply);
+    on_part(collection);
+  });
+  const auto on_host = [this, collection](Reply reply) {
+    collection->scrape.host = std::move(reply.body);
+    collection->scrape.host_time = loop_.now() - collection->began;
+    on_part(collection);
+  };
+  host_.helper().request("metrics", nlohmann::json::object(), {{}, on_host});
+  host_.read_history([this, collection](std::string text) {
+    collection->history_text = std::move(text);
+    on_part(collection);
+  });
+}
+
+void Collector::on_part(const std::shared_ptr<Collection>& collection) {
+  if (--collection->missing_parts > 0) return;
+  const auto work = [collection, history = history_, root = root_] {
+    auto& scrape = collection->scrape;
+    if (collection->history_text != history->counted_text) {
+      history->counted_text = std::move(collection->history_text);
+      history->counters.update(events::decode(history->counted_text), api::detection_time(root));
+    }
+    scrape.events = history->counters.counts();
+    if (auto cib = cib::Document::take(std::move(collection->cib_text))) {
+      scrape.last_change = last_change_of(*cib);
+      scrape.cib = std::move(*cib);
+    }
+    collection->rendered = render(scrape);
+  };
+  loop_.offload(work, [this, collection] { finish(*collection); }, io::Loop::Helping::configuration);
+}
+
+void Collector::finish(const Collection& collection) {
+  const auto now = loop_.now();
+  next_start_ = now + std::clamp(collection_rest_factor * (now - collection.began), shortest_collection_rest,
+                                 longest_collection_rest);
+  for (const auto& done : std::exchange(collecting_, {})) done(collection.rendered);
+  schedule();
+}
+
+}  // namespace relevo::cli::hostd::metrics

@@ -1,0 +1,45 @@
+// Collects the inputs of a scrape from the resource manager and the root helper, and renders them on a worker thread.
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "cli/hostd/api/resmgr_connection.hpp"
+#include "cli/hostd/daemon/host.hpp"
+
+namespace relevo::cli::hostd::metrics {
+
+/// Runs one collection at a time. Scrapes that arrive in the meantime share the next one.
+class Collector {
+ public:
+  using Done = std::function<void(const std::string& text)>;
+
+  Collector(io::Loop& loop, io::Root root, Host& host);
+
+  /// Calls `done` with metrics that were collected after this call.
+  void scrape(Done done);
+  /// Restarts the counters of failovers and fence attempts at 0.
+  void reset_counters();
+
+ private:
+  struct History;
+  struct Collection;
+  void schedule();
+  void collect();
+  /// Renders the collection after its last part has arrived.
+  void on_part(const std::shared_ptr<Collection>& collection);
+  void finish(const Collection& collection);
+
+  io::Loop& loop_;
+  io::Root root_;
+  Host& host_;
+  api::ResmgrConnection resmgr_;
+  io::Timer start_timer_;
+  Instant next_start_;
+  std::vector<Done> waiting_, collecting_;
+  std::shared_ptr<History> history_;  ///< only the worker thread uses its content
+};
+
+}  // namespace relevo::cli::hostd::metrics

@@ -1,0 +1,166 @@
+// Writes one set of series for each primitive. The instances of a clone are added up.
+#include <algorithm>
+
+#include "cli/hostd/metrics/render/series.hpp"
+
+namespace relevo::cli::hostd::metrics {
+namespace {
+
+using scheduler::ClusterState;
+using scheduler::ResourceIndex;
+using scheduler::Role;
+
+struct ResourceCounts {
+  std::size_t active_here = 0, promoted_here = 0, wanted = 0, max_active = 0, failed = 0, blocked = 0;
+  std::optional<std::size_t> max_promoted;  ///< set for a promotable resource
+  std::size_t promoted_wanted = 0;
+};
+using ResourceTable = std::map<std::string_view, ResourceCounts>;
+
+/// Returns the number of nodes that are available, and that no location constraint closes to the primitive.
+std::size_t count_eligible_nodes(const ClusterState& cluster, ResourceIndex primitive) {
+  std::set<scheduler::NodeIndex> banned, enabled;
+  for (const auto& location : cluster.locations)
+    for (std::optional at = primitive; at; at = cluster.resources[*at].parent)
+      if (location.resource == *at && location.role != Role::promoted)
+        for (const auto& [node, score] : location.scores) (score < model::Score(0) ? banned : enabled).insert(node);
+  std::size_t count = 0;
+  for (std::uint32_t i = 0; i < cluster.nodes.size(); ++i) {
+    const scheduler::NodeIndex index(i);
+    const auto& node = cluster.nodes[index];
+    if (node.online && !node.standby && !node.shutdown && !banned.contains(index) &&
+        (cluster.options.symmetric || enabled.contains(index)))
+      ++count;
+  }
+  return count;
+}
+
+/// Returns the highest role that the administrator wants for the primitive.
+Role wanted_role(const ClusterState& cluster, ResourceIndex primitive) {
+  const auto& resource = cluster.resources[primitive];
+  if (cluster.options.stop_all || !resource.options.managed || resource.options.target_role == Role::stopped)
+    return Role::stopped;
+  if (resource.parent)
+    for (const auto earlier : cluster.resources[*resource.parent].children) {
+      if (earlier == primitive) break;
+      if (cluster.resources[earlier].options.target_role == Role::stopped) return Role::stopped;
+    }
+  auto role = resource.options.target_role == Role::unpromoted ? Role::unpromoted : Role::promoted;
+  for (const auto& constraint : cluster.ticket_constraints) {
+    const auto& ticket = cluster.tickets[constraint.ticket];
+    if (ticket.granted && !ticket.standby) continue;
+    for (std::optional at = primitive; at; at = cluster.resources[*at].parent)
+      if (constraint.resource == *at)
+        role = std::min(role, constraint.role == Role::promoted ? Role::unpromoted : Role::stopped);
+  }
+  return role;
+}
+
+ResourceCounts count_instances(const ClusterState& cluster, ResourceIndex primitive,
+                               std::optional<scheduler::NodeIndex> local) {
+  const auto& resource = cluster.resources[primitive];
+  ResourceCounts counts;
+  for (const auto index : resource.instances) {
+    const auto& instance = cluster.instances[index];
+    // During a live migration, the history shows the resource on both nodes. Only one of them may count it.
+    if (const auto& move = instance.migration; move && instance.active.size() > 1 && move->source == local) continue;
+    for (const auto place : instance.active) {
+      const auto& history = cluster.histories[place];
+      if (history.node != local || !scheduler::is_active(history.role)) continue;
+      ++counts.active_here;
+      if (history.role == Role::promoted) ++counts.promoted_here;
+    }
+  }
+  counts.max_active = resource.clone.max;
+  const auto role = wanted_role(cluster, primitive);
+  if (role != Role::stopped) counts.wanted = counts.max_active;
+  // A clone is complete if it runs wherever it can. It is down if it runs nowhere, even if no node is eligible.
+  if (counts.wanted > 1)
+    counts.wanted =
+        std::clamp<std::size_t>(count_eligible_nodes(cluster, primitive) * resource.clone.node_max, 1, counts.wanted);
+  if (resource.has_roles()) {
+    counts.max_promoted = resource.clone.promoted_max;
+    if (role == Role::promoted) counts.promoted_wanted = std::min(counts.wanted, *counts.max_promoted);
+  }
+  return counts;
+}
+
+ResourceTable count_resources(const Scrape& scrape, const ClusterState& cluster, const status::ClusterStatus& status) {
+  ResourceTable table;
+  const auto local = scheduler::find_node(cluster, scrape.local_node);
+  for (std::uint32_t i = 0; i < cluster.resources.size(); ++i) {
+    const auto& resource = cluster.resources[ResourceIndex(i)];
+    if (resource.kind == scheduler::ResourceKind::primitive && !resource.orphan)
+      table[resource.id] = count_instances(cluster, ResourceIndex(i), local);
+  }
+  for (const auto& line : status.resources) {
+    const auto found = table.find(std::string_view(line.id).substr(0, line.id.find(':')));
+    if (found == table.end()) continue;
+    if (line.failed) found->second.failed = 1;
+    if (line.blocked) found->second.blocked = 1;
+  }
+  return table;
+}
+
+void write_failover_series(Writer& out, const EventCounts& events, const ResourceTable& resources) {
+  // increase() misses the first event of a series that starts at 1. The causes that alerts use therefore start at 0.
+  using events::Cause;
+  constexpr std::array unplanned{Cause::node_lost, Cause::node_fenced, Cause::quorum_lost, Cause::resource_failed,
+                                 Cause::unknown};
+  out.counter("failovers_total", "Moves of the resource, or of its promoted role, to another node.");
+  for (const auto& [id, counts] : resources) {
+    const auto found = events.failovers.find(std::string(id));
+    auto causes = found == events.failovers.end() ? std::map<Cause, std::uint64_t>{} : found->second;
+    for (const auto cause : unplanned) causes.try_emplace(cause);
+    for (const auto& [cause, count] : causes) out.add({{"resource", id}, {"cause", to_string(cause)}}, count);
+  }
+  out.histogram("failover_seconds", "Downtime of a resource during a move to another node.");
+  auto durations = events.failover_durations;
+  for (const auto cause : unplanned) durations.try_emplace(cause);
+  for (const auto& [cause, histogram] : durations) out.add_histogram({{"cause", to_string(cause)}}, histogram);
+}
+
+void write_operation_series(Writer& out, const nlohmann::json& statistics, const ResourceTable& resources) {
+  out.histogram("operation_seconds", "Run time of agent operations on this host.");
+  for (const auto& entry : member(statistics, "durations")) {
+    model::DurationHistogram histogram;
+    std::size_t next = 0;
+    for (const auto& count : member(entry, "buckets"))
+      if (count.is_number() && next < histogram.buckets.size()) histogram.buckets[next++] = count.get<std::uint64_t>();
+    histogram.count = static_cast<std::uint64_t>(number_in(entry, "count"));
+    histogram.sum_ms = static_cast<std::int64_t>(number_in(entry, "sum_ms"));
+    out.add_histogram({{"agent", label_in(entry, "agent")}, {"action", label_in(entry, "action")}}, histogram);
+  }
+  out.gauge("operation_timeout_ratio", "Slowest recent run on this host, divided by its timeout.");
+  for (const auto& [id, actions] : member(statistics, "timeout_ratios").items())
+    for (const auto& [action, ratio] : actions.items())
+      if (resources.contains(id) && ratio.is_number())
+        out.add({{"resource", id}, {"action", action}}, ratio.get<double>());
+}
+
+}  // namespace
+
+void write_resource_series(Writer& out, const Scrape& scrape, const ClusterState& cluster,
+                           const status::ClusterStatus& status) {
+  const auto resources = count_resources(scrape, cluster, status);
+  const auto write = [&](std::string_view name, std::string_view help, std::size_t ResourceCounts::* field) {
+    out.gauge(name, help);
+    for (const auto& [id, counts] : resources) out.add({{"resource", id}}, counts.*field);
+  };
+  write("resource_active_here", "Active instances on this host.", &ResourceCounts::active_here);
+  write("resource_promoted_here", "Promoted instances on this host.", &ResourceCounts::promoted_here);
+  write("resource_wanted", "Instances that should be active in the cluster.", &ResourceCounts::wanted);
+  write("resource_max_active", "Instances that may be active in the cluster.", &ResourceCounts::max_active);
+  write("resource_failed", "Whether an instance has failed and has not been recovered.", &ResourceCounts::failed);
+  write("resource_blocked", "Whether recovery waits for an administrator.", &ResourceCounts::blocked);
+  out.gauge("resource_promoted_wanted", "Instances that should be promoted in the cluster.");
+  for (const auto& [id, counts] : resources)
+    if (counts.max_promoted) out.add({{"resource", id}}, counts.promoted_wanted);
+  out.gauge("resource_max_promoted", "Instances that may be promoted in the cluster.");
+  for (const auto& [id, counts] : resources)
+    if (counts.max_promoted) out.add({{"resource", id}}, *counts.max_promoted);
+  write_failover_series(out, scrape.events, resources);
+  write_operation_series(out, scrape.statistics, resources);
+}
+
+}  // namespace relevo::cli::hostd::metrics

@@ -1,0 +1,1 @@
+relevo_fuzz(metrics_input SOURCES fuzz_metrics_input.cpp DEPS relevo_common_base)
