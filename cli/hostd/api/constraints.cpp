@@ -5,10 +5,12 @@
 
 #include <fmt/format.h>
 
+#include "common/base/text.hpp"
 #include "common/message/codes/api.hpp"
 #include "common/message/codes/explain.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/constraint_checks.hpp"
+#include "resmgr/edit/rule_format.hpp"
 
 namespace relevo::cli::hostd::api {
 namespace {
@@ -28,6 +30,16 @@ std::string kind_of(const pugi::xml_node& order) {
   return std::string(xml::attribute_or(order, "kind", score == "0" ? "Optional" : "Mandatory"));
 }
 
+/// Returns the expression and the score of each rule of a location constraint.
+json rule_values(const std::string& resource, const pugi::xml_node& constraint) {
+  std::vector<std::string> rules, scores;
+  for (const auto& rule : constraint.children("rule")) {
+    rules.push_back(edit::rule_as_argument(rule));
+    scores.emplace_back(xml::attribute_or(rule, "score", rule.attribute("score-attribute").value()));
+  }
+  return {{"resource", resource}, {"rule", join(rules, "; ")}, {"score", join(scores, "; ")}};
+}
+
 }  // namespace
 
 json describe_constraint(const pugi::xml_node& constraint) {
@@ -42,7 +54,7 @@ json describe_constraint(const pugi::xml_node& constraint) {
   if (constraint.child("resource_set"))
     return sentence("sets", {{"kind", type.substr(4)}}, msg::api::constraint_with_sets(type.substr(4)));
   if (constraint.child("rule"))
-    return sentence("rule", {{"resource", resource}}, msg::api::constraint_with_rule(resource));
+    return sentence("rule", rule_values(resource, constraint), msg::api::constraint_with_rule(resource));
   const auto score = word("score", "INFINITY");
   const bool is_negative = score.starts_with('-'), is_mandatory = score.ends_with("INFINITY");
   if (type == "rsc_location") {

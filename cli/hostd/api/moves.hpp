@@ -10,7 +10,7 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/hostd/api/said.hpp"
-#include "resmgr/events/log/event_log.hpp"
+#include "resmgr/events/log/incidents.hpp"
 
 namespace relevo::cli::hostd::api {
 
@@ -26,6 +26,8 @@ struct Move {
   /// stop until the end of the start.
   std::int64_t downtime_ms = 0;
   bool is_typical = false;  ///< the move waited only for agents and fence devices, so it predicts the next one
+  events::Cause cause_kind = events::Cause::unknown;
+  std::optional<events::FailoverPhases> phases{};  ///< the parts of the downtime; not set if they are unknown
 };
 
 /// Returns the moves in chronological order. A restart on the same node is not a move.

@@ -10,6 +10,7 @@
 #include "cli/hostd/api/events.hpp"
 #include "cli/hostd/api/moves.hpp"
 #include "cli/hostd/api/said.hpp"
+#include "cli/hostd/api/state_lists.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/api.hpp"
 #include "common/message/codes/event.hpp"
@@ -118,7 +119,10 @@ class StateBuilder {
       : inputs_(inputs),
         dashboard_(status::make_dashboard(inputs.cluster, inputs.document, {})),
         moves_(moves_in(inputs.history, inputs.detection_delay)),
-        downtime_(inputs.document, moves_, inputs.detection_delay + inputs.grace) {}
+        downtime_(inputs.document, moves_, inputs.detection_delay + inputs.grace) {
+    for (const auto& resource : inputs.cluster.resources) instances_[plain_id(resource.id)].push_back(&resource);
+    for (const auto& line : inputs.cluster.history) histories_[plain_id(line.resource)].push_back(&line);
+  }
 
   json build() {
     auto nodes = json::array(), resources = json::array();
@@ -136,6 +140,8 @@ class StateBuilder {
                {"cluster", cluster_json()},
                {"troubles", std::move(problems_)},
                {"fail_counts", fail_counts()},
+               {"collections", collections_json(inputs_.cluster)},
+               {"fences", fences_json(inputs_.snapshot.fences, index_)},
                {"nodes", std::move(nodes)},
                {"resources", std::move(resources)}};
     return index_.with_said(std::move(state));
@@ -161,7 +167,8 @@ class StateBuilder {
 
   /// Returns the resource for a table row. The instances of an anonymous clone share one ID, so each is returned once.
   const status::ResourceLine* resource_for_row(const status::ResourceRow& row) {
-    for (const auto& resource : inputs_.cluster.resources) {
+    for (const auto* instance : instances_[plain_id(row.id)]) {
+      const auto& resource = *instance;
       const auto node = resource.nodes.empty() ? std::string() : resource.nodes.front();
       const auto shown = row.node.substr(0, row.node.find(' '));  // the domain may be left out
       const bool is_on_node = node == shown || (!shown.empty() && node.starts_with(shown + "."));
@@ -212,6 +219,7 @@ class StateBuilder {
     json out{{"id", id},
              {"agent", resource.agent},
              {"inside", resource.inside.empty() ? "" : collections[resource.inside.front()].id},
+             {"position", resource.position},
              {"state", state},
              {"nodes", resource.nodes},
              {"since", resource.nodes.empty() ? 0
@@ -273,30 +281,25 @@ class StateBuilder {
   }
 
   /// Returns the pending start or stop of a resource on a healthy node.
-  [[nodiscard]] std::optional<PendingOperation> pending_operation(const std::string& resource) const {
-    for (const auto& line : inputs_.cluster.history)
-      for (const auto& one : line.operations)
-        if (line.resource == resource && one.rc == model::ocf_unknown && is_healthy(line.node) &&
-            (one.task == "start" || one.task == "stop"))
-          return PendingOperation{line.node, one.task == "stop", one.at};
+  [[nodiscard]] std::optional<PendingOperation> pending_operation(const std::string& resource) {
+    for (const auto* line : histories_[resource])
+      for (const auto& one : line->operations)
+        if (one.rc == model::ocf_unknown && is_healthy(line->node) && (one.task == "start" || one.task == "stop"))
+          return PendingOperation{line->node, one.task == "stop", one.at};
     return std::nullopt;
   }
 
   /// Returns whether a resource is new and about to start: a transition is running, and it has had only probes.
-  [[nodiscard]] bool is_about_to_start(const std::string& id) const {
-    return !inputs_.snapshot.idle &&
-           std::none_of(inputs_.cluster.history.begin(), inputs_.cluster.history.end(), [&](const auto& line) {
-             return plain_id(line.resource) == id &&
-                    std::any_of(line.operations.begin(), line.operations.end(),
-                                [](const auto& operation) { return operation.task != "probe"; });
-           });
+  [[nodiscard]] bool is_about_to_start(const std::string& id) {
+    return !inputs_.snapshot.idle && std::ranges::none_of(histories_[id], [](const auto* line) {
+      return std::ranges::any_of(line->operations, [](const auto& operation) { return operation.task != "probe"; });
+    });
   }
 
   /// Returns whether any instance with the same ID is running, as when a clone has more instances than online nodes.
   [[nodiscard]] bool has_running_instance(const status::ResourceLine& resource) const {
-    return std::any_of(inputs_.cluster.resources.begin(), inputs_.cluster.resources.end(), [&](const auto& other) {
-      return plain_id(other.id) == plain_id(resource.id) && !other.nodes.empty();
-    });
+    return std::ranges::any_of(instances_.at(plain_id(resource.id)),
+                               [](const auto* other) { return !other->nodes.empty(); });
   }
 
   /// A resource that has recovered is still barred from a node where it failed, until the failure is cleared.
@@ -304,14 +307,18 @@ class StateBuilder {
     std::set<std::string> reported;
     for (const auto& one : problems_)
       if (one["id"] == "resource_failed") reported.insert(plain_id(one["values"]["resource"].get<std::string>()));
-    for (const auto& failure : inputs_.cluster.failed) {
-      const auto id = plain_id(failure.resource);
-      if (reported.contains(id) || !reported.insert(id + " " + failure.node).second) continue;
-      const auto why = failure.exit_reason.empty() ? verbatim(failure.task)
-                                                   : msg::status::failure_reason(failure.task, failure.exit_reason);
-      add_problem("failure_not_cleared", {{"resource", id}, {"node", failure.node}, {"why", index_.add(why)}},
-                  msg::api::problem_failure_not_cleared(id, why, failure.node));
-    }
+    const auto report = [&](const std::string& id, const std::string& node, const UserMessage& why) {
+      if (reported.contains(id) || !reported.insert(id + " " + node).second) return;
+      add_problem("failure_not_cleared", {{"resource", id}, {"node", node}, {"why", index_.add(why)}},
+                  msg::api::problem_failure_not_cleared(id, why, node));
+    };
+    for (const auto& failure : inputs_.cluster.failed)
+      report(plain_id(failure.resource), failure.node,
+             failure.exit_reason.empty() ? verbatim(failure.task)
+                                         : msg::status::failure_reason(failure.task, failure.exit_reason));
+    // A fail count bars the resource even if the failed operation is no longer in the operation history.
+    for (const auto& count : inputs_.cluster.fail_counts)
+      if (!count.orphan) report(plain_id(count.resource), count.node, verbatim("fail-count=" + count.fail_count));
   }
 
   void find_cluster_problems() {
@@ -408,6 +415,9 @@ class StateBuilder {
   DowntimeEstimator downtime_;
   json problems_ = json::array();
   std::map<std::string, int> next_instance_;  ///< the next instance number for each clone
+  // These two indexes by primitive ID avoid a search of the whole cluster for each resource.
+  std::map<std::string, std::vector<const status::ResourceLine*>> instances_;
+  std::map<std::string, std::vector<const status::HistoryLine*>> histories_;
   std::set<const status::ResourceLine*> listed_;
   bool is_down_ = false;
 };
@@ -440,6 +450,8 @@ json state_without_cluster(const std::string& host, WallTime now, bool has_clust
             {"maintenance", false}}},
           {"troubles", std::move(problems)},
           {"fail_counts", json::array()},
+          {"collections", json::array()},
+          {"fences", json::array()},
           {"nodes", json::array()},
           {"resources", json::array()}};
 }
