@@ -21,13 +21,20 @@ export class Failure extends Error {
 export const keyNow = () => localStorage.getItem(KEY) ?? "";
 export const hasKey = () => keyNow() !== "";
 
+/** A file that is sent with PUT. With an `etag`, the server refuses it if the configuration has changed. */
+export class Upload {
+  constructor(readonly file: Blob, readonly etag?: string) {}
+}
+
 export function request(path: string, signal: AbortSignal, body?: object): Promise<Response> {
   const headers: Record<string, string> = { "X-Relevo-Key": keyNow() };
-  if (body) headers["Content-Type"] = "application/json";
+  const upload = body instanceof Upload ? body : null;
+  if (body) headers["Content-Type"] = upload ? "application/yaml" : "application/json";
+  if (upload?.etag) headers["If-Match"] = upload.etag;
   return fetch(BASE + path, {
-    method: body ? "POST" : "GET",
+    method: upload ? "PUT" : body ? "POST" : "GET",
     headers,
-    body: body ? JSON.stringify(body) : null,
+    body: upload?.file ?? (body ? JSON.stringify(body) : null),
     cache: "no-store",
     signal,
   });
@@ -43,6 +50,7 @@ export async function call<T>(path: string, body?: object, limit = 60_000): Prom
   waiting.add(control);
   try {
     const answer = await request(path, control.signal, body);
+    if (answer.ok && answer.headers.get("Content-Type")?.startsWith("application/yaml")) return (await answer.blob()) as T;
     const data = await answer.json();
     hear(data.error ?? data);
     if (answer.ok) return data as T;

@@ -1,5 +1,5 @@
 // Keys for who would rather not reach for the mouse. None of them changes anything without the preview.
-import { canMove, merged } from "./parts/resources";
+import { canMove, resourcesById } from "./parts/resources";
 import { app, change, isStale, may, propose, redraw } from "./store";
 
 const STORED = "relevo.keys";
@@ -33,23 +33,27 @@ const commands: Record<string, () => void> = {
   "/": () => {
     const field = document.querySelector<HTMLElement>("input[type=search]");
     if (field) field.focus();
-    else go("timeline");
+    else go("events");
   },
   j: () => step(1),
   k: () => step(-1),
   ArrowDown: () => step(1),
   ArrowUp: () => step(-1),
   w: () => at("resource") && go("resource", at("resource")),
-  m: () => canMove(merged(app.state?.resources ?? []).find((one) => one.id === at("resource"))) && may("operating") && propose({ do: "move", resource: at("resource"), node: "" }),
+  m: () => app.state && canMove(resourcesById(app.state).get(at("resource"))) && may("operating") && propose({ do: "move", resource: at("resource"), node: "" }),
   c: () => at("resource") && may("operating") && propose({ do: "cleanup", resource: at("resource") }),
   s: () => {
     const node = at("node");
     if (node && may("operating")) propose({ do: nodeState(node) === "standby" ? "unstandby" : "standby", node });
   },
   "?": () => change({ showKeys: true }),
-  "g n": () => go("now"),
-  "g m": () => go("map"),
-  "g t": () => go("timeline"),
+  "g n": () => go("overview"),
+  "g m": () => go("nodes"),
+  "g r": () => go("resources"),
+  "g c": () => go("constraints"),
+  "g f": () => go("fencing"),
+  "g s": () => go("settings"),
+  "g t": () => go("events"),
 };
 
 export function listenToKeys() {
@@ -63,7 +67,7 @@ export function listenToKeys() {
     if (event.key.startsWith("Arrow") && !target.closest("[data-row]")) return;
     const command = commands[`${before} ${event.key}`] ?? commands[event.key];
     before = event.key;
-    if (!command || (isStale() && "mcs".includes(event.key))) return;
+    if (!command || (isStale() && command === commands[event.key] && "mcs".includes(event.key))) return;
     event.preventDefault();
     command();
   });

@@ -40,7 +40,43 @@ export interface Move {
   why_there?: string;
   /** How long it was missing. 0: not known. */
   out_ms?: number;
+  /** A failure caused the move. */
+  is_fault?: boolean;
+  phases?: Phases | null;
 }
+
+export type Phases = Record<"detection_ms" | "fencing_ms" | "stop_ms" | "start_ms", number>;
+
+/** A time in which a resource was active on a node. */
+export interface Period {
+  resource: string;
+  node: string;
+  from: number;
+  /** Null if the period has not ended. */
+  to: number | null;
+  promoted: boolean;
+}
+
+export interface Placement {
+  /** The time of the oldest event that was read. */
+  since: number;
+  periods: Period[];
+  /** Newest first. */
+  moves: (Move & { resource: string; at: number })[];
+}
+
+export interface Fence {
+  at: number;
+  target: string;
+  action: string;
+  state: "pending" | "success" | "failed";
+  client: string;
+  origin: string;
+  delegate: string;
+  reason: string;
+}
+
+export type CollectionKind = "group" | "clone" | "promotable" | "bundle";
 
 export interface Resource {
   id: string;
@@ -55,6 +91,10 @@ export interface Resource {
   copy?: number;
   /** Where the cluster is about to take it. */
   moves_to?: string;
+  /** The place in the configuration order. */
+  position?: number;
+  /** The result of the takeover checks. */
+  takeover?: { ready: boolean; why: string };
 }
 
 export interface State {
@@ -87,6 +127,10 @@ export interface State {
   fail_counts?: { resource: string; node: string; count: number; limit: number }[];
   nodes: ClusterNode[];
   resources: Resource[];
+  collections?: { id: string; kind: CollectionKind }[];
+  fences?: Fence[];
+  /** Changes with each event. */
+  journal?: number;
 }
 
 export interface Happening {
@@ -161,7 +205,9 @@ export interface Agent {
 
 export type Doing =
   | "standby" | "unstandby" | "maintenance" | "unmaintenance" | "move" | "ban" | "clear" | "cleanup" | "enable" | "disable"
-  | "create" | "update" | "meta" | "operation" | "delete" | "prefer" | "together" | "apart" | "after" | "bring" | "constraint" | "constraint_delete" | "property" | "undo" | "fence" | "fence_confirm";
+  | "create" | "update" | "meta" | "operation" | "delete" | "prefer" | "together" | "apart" | "after" | "bring" | "constraint" | "constraint_delete" | "property" | "undo" | "fence" | "fence_confirm"
+  | "cluster_maintenance" | "cluster_unmaintenance" | "restart" | "clone" | "unclone" | "level_add" | "level_delete"
+  | "alert_create" | "alert_update" | "alert_delete" | "recipient_add" | "recipient_delete";
 
 export interface Order extends Editable {
   do: Doing;
@@ -172,6 +218,9 @@ export interface Order extends Editable {
   group?: string;
   name?: string;
   value?: string;
+  devices?: string;
+  alert?: string;
+  description?: string;
   parameters?: Record<string, string>;
 }
 

@@ -1,7 +1,11 @@
 // What the whole page knows. Whoever changes it has the page drawn again; the views keep only what is being typed.
 import type { Order, Said, Session, State } from "./model";
+import type { FormSpec } from "./parts/form";
 
-export type ViewName = "now" | "map" | "timeline" | "resource" | "new";
+const views = ["overview", "resources", "nodes", "constraints", "fencing", "events", "failovers", "settings", "resource", "new"] as const;
+export type ViewName = (typeof views)[number];
+/** The addresses of earlier releases, which may be in bookmarks. */
+const formerNames = new Map([["now", "overview"], ["map", "nodes"], ["timeline", "events"]]);
 
 export interface App {
   /** Undefined: not known yet. Null: nobody is logged in. */
@@ -14,7 +18,7 @@ export interface App {
   /** What the server's clock is ahead of ours. Unit: s. */
   ahead: number;
   view: ViewName;
-  /** The resource that the view is about. */
+  /** The resource that the view is about, or the tab of the settings. */
   about: string;
   /** The change that is being looked at. */
   order: Order | null;
@@ -22,8 +26,10 @@ export interface App {
   faults: { order: Order; fields: Record<string, Said> } | null;
   /** The node on which the cluster shall be started or stopped. */
   power: { node: string; verb: "start" | "stop" } | null;
-  showPeople: boolean;
-  showHosts: boolean;
+  /** The dialog that collects the values of a change. It is hidden during the preview. */
+  form: FormSpec | null;
+  /** The groups and clones that the user has expanded or collapsed. */
+  expanded: Map<string, boolean>;
   showKeys: boolean;
   /** The server has no place for another page of this user. */
   isCrowded: boolean;
@@ -37,20 +43,20 @@ export const app: App = {
   heard: 0,
   begun: 0,
   ahead: 0,
-  view: "now",
+  view: "overview",
   about: "",
   order: null,
   faults: null,
   power: null,
-  showPeople: false,
-  showHosts: false,
+  form: null,
+  expanded: new Map(),
   showKeys: false,
   isCrowded: false,
   ended: null,
 };
 
 /** No sheet above the page: somebody went elsewhere, or is logged out. */
-export const noSheets = { order: null, faults: null, power: null, showPeople: false, showHosts: false, showKeys: false };
+export const noSheets = { order: null, faults: null, power: null, form: null, showKeys: false };
 
 let draw = () => {};
 let isDue = false;
@@ -107,13 +113,12 @@ export function forgetFault(name: string) {
 
 export function readAddress() {
   const [name = "", about = ""] = location.hash.replace(/^#\/?/, "").split("/");
-  const views: ViewName[] = ["now", "map", "timeline", "resource", "new"];
   let decoded = "";
   try {
     decoded = decodeURIComponent(about);
   } catch {
     // A mistyped address leads to the first view.
   }
-  const view = views.find((one) => one === name && (one !== "resource" || decoded)) ?? "now";
+  const view = views.find((one) => one === (formerNames.get(name) ?? name) && (one !== "resource" || decoded)) ?? "overview";
   change({ view, about: decoded, ...noSheets });
 }

@@ -39,6 +39,7 @@ SELECTION = {
     "hostd": """command_exit_code no_response connect_* connection_lost protocol_mismatch host_key_changed signature_invalid
                 requester_* host_unknown address_unknown hosts_not_found coordinated_stop_in_progress helper_connection_lost
                 helper_reply_unreadable account_check_timeout invalid_host_name""",
+    "http_api": "change_* config_* token_name_* token_role_* token_lifetime_* token_exists token_limit token_missing",
     "metadata": """invalid_agent_* agent_missing agent_unavailable program_missing unit_missing glue_* query_* exit_code
                    service_enabled""",
     "model": "invalid_* allowed_* unknown_* text_invalid_byte needs_* dlm_unsupported sbd_service default_used placed_*",

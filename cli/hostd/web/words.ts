@@ -1,9 +1,13 @@
-// The page's words in the language that was chosen: two files with the same keys.
+// The page's words in the language that was chosen. Both languages have the same keys.
 import type { ComponentChildren } from "preact";
-import en from "./words/en.json";
-import es from "./words/es.json";
+import englishDialogs from "./words/dialogs.en.json";
+import spanishDialogs from "./words/dialogs.es.json";
+import englishViews from "./words/en.json";
+import spanishViews from "./words/es.json";
 import type { Said } from "./model";
 import { redraw } from "./store";
+
+const en = { ...englishViews, ...englishDialogs }, es = { ...spanishViews, ...spanishDialogs };
 
 export type Word = keyof typeof en;
 export type Language = "en" | "es";
@@ -22,6 +26,8 @@ const formsOf = (language: Language) => {
     second: new Intl.DateTimeFormat(language, { ...clock, second: "2-digit" }),
     names: new Intl.Collator(language, { numeric: true }),
     day: new Intl.DateTimeFormat(language, { day: "numeric", month: "short" }),
+    year: new Intl.DateTimeFormat(language, { dateStyle: "medium" }),
+    hundredth: new Intl.NumberFormat(language, { maximumFractionDigits: 2 }),
     tenth: new Intl.NumberFormat(language, { maximumFractionDigits: 1 }),
     whole: new Intl.NumberFormat(language, { maximumFractionDigits: 0 }),
   };
@@ -137,11 +143,17 @@ export const number = (value: number) => forms.tenth.format(value);
 export const seconds = (ms: number) =>
   `${(ms < 10_000 ? forms.tenth : forms.whole).format(Math.max(ms, 100) / 1000)}\u00a0${text("unit.s")}`;
 
+export const milliseconds = (ms: number) => `${forms.hundredth.format(ms)}\u00a0ms`;
+
+/** Formats a measured time: `40 ms` or `1.25 s`. */
+export const duration = (ms: number) => (ms < 1000 ? milliseconds(ms) : `${forms.hundredth.format(ms / 1000)}\u00a0${text("unit.s")}`);
+
 const isToday = (at: Date) => at.toDateString() === new Date().toDateString();
 
 /** The time of day, with the day where it is not today. */
 export function clock(at: number, withSeconds = false): string {
   const date = new Date(at * 1000);
   const time = (withSeconds ? forms.second : forms.minute).format(date);
-  return isToday(date) ? time : `${forms.day.format(date)} ${time}`;
+  const day = date.getFullYear() === new Date().getFullYear() ? forms.day : forms.year;
+  return isToday(date) ? time : `${day.format(date)} ${time}`;
 }

@@ -6,6 +6,8 @@ import { app } from "../store";
 import { text, visible } from "../words";
 
 const SPACING_MS = 3000;
+/** The cluster and the nodes come first. A screen reader must not read out a thousand resources. */
+const MAX_SENTENCES = 20;
 
 function sentences(): Map<string, string> {
   const { cluster, nodes, resources } = app.state!;
@@ -27,7 +29,7 @@ export function Announce() {
       const now = sentences();
       const news = [...now].filter(([name, sentence]) => told.current.get(name) !== sentence);
       told.current = now;
-      if (news.length) say(news.map(([, sentence]) => sentence).join(". "));
+      if (news.length) say(news.slice(0, MAX_SENTENCES).map(([, sentence]) => sentence).join(". "));
     }, SPACING_MS);
     return () => clearInterval(timer);
   }, []);

@@ -12,7 +12,7 @@ interface Props {
 }
 
 export function Choice({ resource, node, choose }: Props) {
-  const has = new Set(app.state?.resources.filter((one) => one.id === resource).flatMap((one) => one.nodes));
+  const has = new Set(app.state?.resources.filter((one) => one.id === resource || one.inside === resource).flatMap((one) => one.nodes));
   return (
     <fieldset class="choice">
       <legend>{say("choice.where")}</legend>

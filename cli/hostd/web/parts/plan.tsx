@@ -1,18 +1,18 @@
 // What a plan says: its actions, as they will be or as they happen, its warnings, and the command that does the same.
 import { h, Fragment } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import type { Plan } from "../model";
+import type { Plan, Resource } from "../model";
 import { About, Name, NodeName } from "./names";
+import { groupBy, isActive } from "./resources";
 import { Sign, type Tone } from "./signs";
 import { Sentence, Told } from "./told";
 import { app } from "../store";
 import { asSeen, say, type Word } from "../words";
 
-const runningNow = (id: string) => (app.state?.resources ?? []).filter((one) => one.id === id);
+const MAX_ACTIONS = 100;
 
 /** How far an action is, by what the cluster says now. */
-function progress({ resource, from, to }: Plan["actions"][number]): Tone {
-  const now = runningNow(resource);
+function progress({ from, to }: Plan["actions"][number], now: Resource[]): Tone {
   if (now.some((one) => one.state === "failed" || one.state === "blocked")) return "bad";
   const isThere = (node: string) => now.some((one) => one.nodes.includes(node) && one.state !== "starting" && one.state !== "stopping");
   if (to ? isThere(to) : !isThere(from)) return "good";
@@ -21,28 +21,43 @@ function progress({ resource, from, to }: Plan["actions"][number]): Tone {
   return only?.state === "started" && !copies.length && !only.nodes.includes(from) ? "bad" : "busy";
 }
 
-/** How far each action is. What is shown from before the change tells nothing of it. */
-export const progressOf = (plan: Plan): Tone[] =>
-  plan.actions.map((action) => (app.state?.revision === plan.version ? "busy" : progress(action)));
+const epochOf = (version = "") => Number(version.split(".")[1]);
 
-export function Actions({ plan, isSent }: { plan: Plan; isSent: boolean }) {
+/** A restart is two configuration changes: one stops the resource, and one starts it. Its plan lists only the stops. */
+function restartProgress(plan: Plan, now: Resource[]): Tone {
+  if (now.some((one) => one.state === "failed" || one.state === "blocked")) return "bad";
+  return epochOf(app.state?.revision) >= epochOf(plan.version) + 2 && now.every(isActive) ? "good" : "busy";
+}
+
+/** How far each action is. What is shown from before the change tells nothing of it. */
+export function progressOf(plan: Plan, isRestart: boolean): Tone[] {
+  const instances = groupBy(app.state?.resources ?? [], (one) => one.id);
+  return plan.actions.map((action) => {
+    const now = instances.get(action.resource) ?? [];
+    return app.state?.revision === plan.version ? "busy" : isRestart ? restartProgress(plan, now) : progress(action, now);
+  });
+}
+
+export function Actions({ plan, isSent, isRestart = false }: { plan: Plan; isSent: boolean; isRestart?: boolean }) {
   if (!plan.actions.length) return <p>{say("plan.nothing")}</p>;
+  const tones = isSent ? progressOf(plan, isRestart) : [];
   return (
     <ul class="actions">
-      {plan.actions.map((action, index) => {
+      {plan.actions.slice(0, MAX_ACTIONS).map((action, index) => {
         const { resource, from, to, about_ms } = action;
-        const tone = isSent ? progressOf(plan)[index]! : null;
+        const tone = tones[index];
         return (
           <li key={action.text} title={asSeen(action.text)}>
             {tone && <Sign tone={tone} />}
             <Name of={resource} />
             <span>{from && to && from !== to ? <Fragment><NodeName of={from} /> → <NodeName of={to} /></Fragment>
               : from === to ? <Told text={action.text} />
-              : say(to ? "plan.starts" : "plan.stops", { node: <NodeName of={to || from} /> })}</span>
+              : say(to ? "plan.starts" : isRestart ? "plan.restarts" : "plan.stops", { node: <NodeName of={to || from} /> })}</span>
             <span class="aside">{tone ? say(`progress.${tone as "good" | "busy" | "bad"}`) : about_ms ? <About ms={about_ms} /> : ""}</span>
           </li>
         );
       })}
+      {plan.actions.length > MAX_ACTIONS && <li>{say("timeline.more", { count: plan.actions.length - MAX_ACTIONS })}</li>}
     </ul>
   );
 }

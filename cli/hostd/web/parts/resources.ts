@@ -1,5 +1,5 @@
 // Questions about the resources of a state.
-import type { Resource } from "../model";
+import type { CollectionKind, Resource, ResourceState, State } from "../model";
 import { resourceTone } from "./signs";
 
 const ADDRESS = /:(IPaddr2?|IPv6addr)$/;
@@ -33,10 +33,91 @@ export function merged(resources: Resource[]): Resource[] {
 }
 
 /** Copies on several nodes have nowhere to go. */
-export const canMove = (resource: Resource | undefined) => resource !== undefined && resource.nodes.length < 2;
+export const canMove = (resource: Resource | undefined) => resource !== undefined && resource.nodes.length < 2 && (resource.copy === undefined || resource.state === "started");
 
 /** Where it is shown: what starts stands where it will run. */
 export const placesOf = (one: Resource) => (one.nodes.length || one.state !== "starting" || !one.moves_to ? one.nodes : [one.moves_to]);
 
 export const matches = (wanted: string, ...texts: string[]) =>
   texts.some((text) => text.toLowerCase().includes(wanted.trim().toLowerCase()));
+
+/** Removes the instance number from an ID such as `web:1`. */
+export const primitiveId = (id: string) => id.replace(/:.*/, "");
+export const isActive = (one: Resource) => resourceTone[one.state] === "good" || one.state === "unmanaged";
+export const isFenceDevice = (one: Resource) => one.agent.startsWith("stonith:");
+export const canFailOver = (one: Resource) => one.if_fails.every((next) => next.to) && one.takeover?.ready !== false;
+
+export function groupBy<T>(items: T[], keyOf: (item: T) => string): Map<string, T[]> {
+  const groups = new Map<string, T[]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    if (!groups.has(key)) groups.set(key, []);
+    groups.get(key)!.push(item);
+  }
+  return groups;
+}
+
+/** Computes a value once for each state. The views are drawn every second, but the state changes less often. */
+function perState<T>(compute: (state: State) => T) {
+  const cache = new WeakMap<State, T>();
+  return (state: State) => cache.get(state) ?? cache.set(state, compute(state)).get(state)!;
+}
+
+/** Returns the nodes that have an uncleared failure, by the ID of the resource and of its group or clone. */
+export const unclearedFailures = perState((state) => {
+  const parents = new Map(state.resources.map((one) => [one.id, one.inside]));
+  const nodes = new Map<string, string[]>();
+  for (const { values } of state.troubles.filter((one) => one.id === "failure_not_cleared"))
+    for (const id of [String(values.resource), parents.get(String(values.resource))])
+      if (id) nodes.set(id, [...(nodes.get(id) ?? []), String(values.node)]);
+  return nodes;
+});
+
+export const hasProblem = (one: Resource, state: State) => resourceTone[one.state] === "bad" || unclearedFailures(state).has(one.id);
+
+/** A top-level resource. */
+export interface ResourceTree {
+  /** Absent for a primitive. */
+  kind?: CollectionKind;
+  /** The primitive, or else the worst state and all nodes of the members. */
+  summary: Resource;
+  /** In configuration order. The instances of a clone that are in the same state are one member. */
+  members: Resource[];
+  instances: Resource[];
+}
+
+const worstFirst: ResourceState[] = [
+  "blocked", "failed", "unknown", "stopped", "stopping", "starting", "unmanaged", "promoted", "started", "unpromoted", "disabled",
+];
+
+function summaryOf(id: string, instances: Resource[]): Resource {
+  const state = worstFirst.find((one) => instances.some((instance) => instance.state === one))!;
+  const placed = state === "promoted" ? instances.filter((one) => one.state === state) : instances;
+  return {
+    id, state, agent: "", inside: "", about: "", last_move: null,
+    copy: instances[0]!.copy,
+    nodes: [...new Set(placed.flatMap((one) => one.nodes))].sort(),
+    since: Math.max(...placed.map((one) => one.since)),
+    if_fails: instances.flatMap((one) => one.if_fails),
+    takeover: instances.find((one) => one.takeover?.ready === false)?.takeover,
+  };
+}
+
+/** Returns the top-level resources. Those with a problem come first. */
+export const treesOf = perState((state) => {
+  const topOf = (one: Resource) => one.inside || one.id;
+  const kinds = new Map(state.collections?.map((one) => [one.id, one.kind]));
+  const instancesByTop = groupBy(state.resources, topOf);
+  const trees = [...groupBy(merged(state.resources), topOf)].map(([id, members]): ResourceTree => {
+    const instances = instancesByTop.get(id)!, first = members[0]!;
+    if (!first.inside) return { summary: first, members: [], instances };
+    members.sort((a, b) => (a.position ?? 0) - (b.position ?? 0));
+    // A host that runs an earlier release does not send the kind.
+    return { kind: kinds.get(id) ?? (first.copy === undefined ? "group" : "clone"), summary: summaryOf(id, instances), members, instances };
+  });
+  return trees.sort((a, b) => Number(hasProblem(b.summary, state)) - Number(hasProblem(a.summary, state)));
+});
+
+/** Returns each primitive, and the summary of each top-level group and clone, by ID. */
+export const resourcesById = perState((state) =>
+  new Map([...merged(state.resources).reverse(), ...treesOf(state).map((tree) => tree.summary)].map((one) => [one.id, one])));

@@ -1,10 +1,10 @@
 // What the server says, in the page's language: by the ids and values that come with it.
 import { h, Fragment } from "preact";
 import type { ComponentChildren } from "preact";
-import type { Move, Said } from "../model";
+import type { Said } from "../model";
 import { English, joined, Name, NodeName } from "./names";
 import { serverNow } from "../store";
-import { isUntranslated, listOf, meaning, patternOf, say, seconds, span, visible, wordFor } from "../words";
+import { isUntranslated, listOf, meaning, patternOf, say, span, visible, wordFor } from "../words";
 
 /** The names of the values that hold a node name. */
 const nodes = ["node", "from", "to", "host", "origin", "target"];
@@ -66,13 +66,3 @@ export function Sentence({ prefix, said }: { prefix: string; said: Said | string
   const values = Object.entries(said.values).map(([name, value]) => [name, asText(name, value)]);
   return <span>{say(key, Object.fromEntries(values))}</span>;
 }
-
-/** From where to where, for how long it was missing, why, and why there. */
-export const MoveText = ({ move }: { move: Move }) => (
-  <Fragment>
-    <NodeName of={move.from} /> → <NodeName of={move.to} />
-    {move.out_ms ? <Fragment>, {say("move.without", { time: seconds(move.out_ms) })}</Fragment> : ""}
-    {move.why && <Fragment>: <Told text={move.why} /></Fragment>}
-    {move.why_there && <Fragment>{move.why ? "; " : ": "}<Told text={move.why_there} /></Fragment>}
-  </Fragment>
-);

@@ -2,6 +2,8 @@
 import { h } from "preact";
 import type { Said } from "../model";
 import { FenceActs } from "./fence";
+import { Panel } from "./layout";
+import { usePage } from "./table";
 import { Sign, type Tone } from "./signs";
 import { Sentence } from "./told";
 import { app, change, may, propose } from "../store";
@@ -54,12 +56,13 @@ function Trouble({ said }: { said: Said }) {
 /** What is down stands above the resources, what is only at risk below them. */
 export function Troubles({ urgent }: { urgent: boolean }) {
   const chosen = app.state!.troubles.filter((said) => (tones[said.id] !== undefined) === urgent);
+  const [page, pager] = usePage(chosen, 8);
   if (!chosen.length) return null;
   const id = urgent ? "urgent" : "risks";
   return (
-    <section aria-labelledby={id}>
-      <h2 id={id}>{say(urgent ? "now.urgent" : "now.risks")}</h2>
-      <ul class="troubles">{chosen.map((said) => <Trouble key={said.text} said={said} />)}</ul>
-    </section>
+    <Panel id={id} title={urgent ? "now.urgent" : "now.risks"}>
+      <ul class="troubles">{page.map((said) => <Trouble key={said.text} said={said} />)}</ul>
+      {pager}
+    </Panel>
   );
 }

@@ -2,23 +2,30 @@
 import { h } from "preact";
 import { logOut } from "../api";
 import { coloursNow, nextColours } from "../colours";
+import type { State } from "../model";
 import { Name } from "../parts/names";
-import { Sign, verdictTone } from "../parts/signs";
+import { Sign, verdictTone, type Tone } from "../parts/signs";
 import { app, change, isStale } from "../store";
-import { languageNow, say, span, speak, text } from "../words";
+import { languageNow, say, span, speak, text, type Word } from "../words";
 
-const tabs = ["now", "map", "timeline"] as const;
+/** The verdict is green only while the state is current and the cluster would recover from a failure. */
+export function verdictOf({ cluster }: State): [Tone, Word] {
+  if (cluster.verdict === "ok" && isStale()) return ["idle", "verdict.unknown"];
+  if (cluster.verdict === "ok" && cluster.maintenance) return ["warn", "maintenance.title"];
+  return [verdictTone[cluster.verdict], `verdict.${cluster.verdict}`];
+}
 
 function Verdict() {
-  const { cluster, troubles } = app.state!;
-  const count = troubles.length;
-  const more = count === 1 ? "verdict.one" : "verdict.more";
+  const [tone, label] = verdictOf(app.state!);
+  const count = app.state!.troubles.length;
+  // Disabled fencing is the only problem that leaves the verdict at OK.
+  const more = app.state!.cluster.verdict === "ok" ? "verdict.no_fencing" : count === 1 ? "verdict.one" : "verdict.more";
   return (
-    <span class="verdict">
-      <Sign tone={verdictTone[cluster.verdict]} />
-      <b>{say(`verdict.${cluster.verdict}`)}</b>
+    <a class={`verdict ${tone}`} href="#/overview">
+      <Sign tone={tone} />
+      <b>{say(label)}</b>
       {count > 0 && <span class="wide">{say(more, { count })}</span>}
-    </span>
+    </a>
   );
 }
 
@@ -42,17 +49,12 @@ export function Bar() {
       }}>{say("bar.skip")}</a>
       <strong class="cluster" title={app.state?.cluster.name}>{app.state?.cluster.name ? <Name of={app.state.cluster.name} /> : "relevo"}</strong>
       {app.state && <Verdict />}
-      <nav aria-label={text("bar.views")}>
-        {tabs.map((tab) => (
-          <a href={`#/${tab}`} aria-current={app.view === tab ? "page" : undefined}>{say(`view.${tab}`)}</a>
-        ))}
-      </nav>
       <span class="gap" />
       <Live />
       <span class="tools">
         <button class="quiet" lang={other} title={text("bar.language")} onClick={() => speak(other)}>{other.toUpperCase()}</button>
         <button class="quiet" title={text("bar.colours")} onClick={nextColours}>{say(`colours.${coloursNow()}`)}</button>
-        <button class="quiet keys" title={text("keys.title")} aria-label={text("keys.title")} onClick={() => change({ showKeys: true })}>?</button>
+        <button class="quiet keys" onClick={() => change({ showKeys: true })}>{say("bar.help")}</button>
         <button class="quiet" title={text("bar.out")} onClick={logOut}><span><Name of={app.session!.user} /><i> · </i>{say("bar.leave")}</span></button>
       </span>
     </header>

@@ -18,6 +18,7 @@ function idFault(id: string): Word | null {
 }
 
 export function NewResource() {
+  const isDevice = app.about === "stonith";
   const [names, setNames] = useState<string[]>([]);
   const [wanted, want] = useState("");
   const [agent, setAgent] = useState<Agent | null>(null);
@@ -26,7 +27,7 @@ export function NewResource() {
   const [group, setGroup] = useState("");
   const [typed, set] = useState<Values>({});
   const [isTried, setTried] = useState(false);
-  useEffect(() => void call<{ agents: string[] }>("agents").then((answer) => setNames(answer.agents), () => {}), []);
+  useEffect(() => void call<{ agents: string[] }>("agents").then((answer) => setNames(answer.agents.filter((one) => !isDevice || one.startsWith("stonith:"))), () => {}), []);
   // Whoever types fast is done before the names have come.
   useEffect(() => {
     let isCurrent = true;
@@ -53,11 +54,11 @@ export function NewResource() {
   };
   return (
     <Fragment>
-      <h1>{say("new.title")}</h1>
-      <form onSubmit={submit}>
+      <h1>{say(isDevice ? "fencing.new_device" : "new.title")}</h1>
+      <form class="panel content" onSubmit={submit}>
         <div class="field">
           <label for="new-agent">{say("new.agent")}</label>
-          <input id="new-agent" list="agents" autocomplete="off" spellcheck={false} placeholder="ocf:heartbeat:IPaddr2" aria-invalid={isUnknown || isNone}
+          <input id="new-agent" list="agents" autocomplete="off" spellcheck={false} placeholder={isDevice ? "stonith:fence_ipmilan" : "ocf:heartbeat:IPaddr2"} aria-invalid={isUnknown || isNone}
             aria-describedby="new-agent-about" onInput={(event) => want(event.currentTarget.value.trim())} />
           <datalist id="agents">{names.map((name) => <option value={name} />)}</datalist>
           <p class="aside" id="new-agent-about">{isUnknown && <b class="alarm">{say("new.no_facts")}</b>}{isNone && <b class="alarm">{say("new.no_agent")}</b>}{agent && <English text={agent.about.trim().split("\n\n")[0]!} />}</p>

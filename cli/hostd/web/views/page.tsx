@@ -1,31 +1,45 @@
 // The frame that all views share: the bar on top, and what must be seen in each of them.
 import { h, Fragment } from "preact";
 import { useEffect, useRef } from "preact/hooks";
-import { Bar } from "./bar";
-import { Hosts } from "./hosts";
+import { Bar, verdictOf } from "./bar";
+import { Constraints } from "./constraints";
+import { Failovers } from "./failovers";
+import { Fencing } from "./fencing";
 import { KeyList } from "./key_list";
 import { Login } from "./login";
-import { MapView } from "./map";
+import { Navigation } from "./navigation";
 import { NewResource } from "./new";
-import { Now } from "./now";
-import { People } from "./people";
+import { Nodes } from "./nodes";
+import { Overview } from "./overview";
 import { Power } from "./power";
 import { Preview } from "./preview";
 import { ResourceView } from "./resource";
+import { Resources } from "./resources";
+import { MaintenanceButton } from "./settings/properties";
+import { Settings } from "./settings/settings";
 import { Timeline } from "./timeline";
 import { Announce } from "../parts/announce";
+import { FormDialog } from "../parts/form";
 import { Lost } from "../parts/lost";
 import { Name, NodeName } from "../parts/names";
 import { app, serverNow, type ViewName } from "../store";
 import { clock, say, text } from "../words";
 
 const views: Record<ViewName, () => h.JSX.Element> = {
-  now: Now,
-  map: MapView,
-  timeline: () => <Timeline key={app.about} />,
+  overview: Overview,
+  resources: Resources,
+  nodes: Nodes,
+  constraints: Constraints,
+  fencing: Fencing,
+  failovers: Failovers,
+  settings: Settings,
+  events: () => <Timeline key={app.about} />,
   resource: () => <ResourceView key={app.about} id={app.about} />,
-  new: NewResource,
+  new: () => <NewResource key={app.about} />,
 };
+
+/** While the cluster is stopped, the overview replaces these views and explains how to start it. */
+const needsCluster: ViewName[] = ["resources", "nodes", "constraints", "fencing", "failovers"];
 
 const END_SOON_S = 120;
 
@@ -51,7 +65,7 @@ function OtherBuild() {
 
 export function Page() {
   const cluster = app.state?.cluster;
-  const title = cluster ? `${text(`verdict.${cluster.verdict}`)} · ${cluster.name}` : "relevo";
+  const title = cluster ? `${text(verdictOf(app.state!)[1])} · ${cluster.name}` : "relevo";
   useEffect(() => {
     document.title = title;
   }, [title]);
@@ -61,26 +75,27 @@ export function Page() {
   }, [app.view, app.about]);
   if (app.session === undefined) return <p class="alone" role="status">{say("page.connecting")}</p>;
   if (app.session === null) return <Login />;
-  const hasMap = app.state?.nodes.length !== 0;
-  const View = views[app.view === "map" && !hasMap ? "now" : app.view];
+  const isRunning = app.state?.nodes.length !== 0;
+  const View = views[needsCluster.includes(app.view) && !isRunning ? "overview" : app.view];
   const ends = app.session.watch_until;
   return (
     <Fragment>
       <Bar />
-      <main id="main" tabIndex={-1}>
+      <Navigation />
+      <main id="main" data-view={app.about ? `${app.view}/${app.about}` : app.view} tabIndex={-1}>
         {ends - serverNow() < END_SOON_S && (
           <p class="note warn" role="alert">{say("page.ends", { time: clock(ends) })}</p>
         )}
         <Lost />
         <OtherBuild />
-        {cluster && !cluster.quorate && hasMap && <Alone />}
+        {cluster && !cluster.quorate && isRunning && <Alone />}
+        {cluster?.maintenance && <p class="note warn banner">{say("now.maintenance")}<MaintenanceButton /></p>}
         {app.state && <Announce />}
         {app.state ? <View /> : <p class="alone" role="status">{say(app.isCrowded ? "page.crowded" : "page.loading")}</p>}
       </main>
       {app.order && <Preview key={JSON.stringify(app.order)} order={app.order} />}
       {app.power && <Power {...app.power} />}
-      {app.showPeople && <People />}
-      {app.showHosts && <Hosts />}
+      {app.form && !app.order && <FormDialog form={app.form} />}
       {app.showKeys && <KeyList />}
     </Fragment>
   );

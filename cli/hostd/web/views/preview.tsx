@@ -8,14 +8,12 @@ import { Actions, Guard, progressOf, SameAs, Warnings } from "../parts/plan";
 import { Sheet } from "../parts/sheet";
 import { Sign } from "../parts/signs";
 import { Strength } from "../parts/strength";
-import { Told } from "../parts/told";
+import { Sentence, Told } from "../parts/told";
 import type { Doing, Editable, Order } from "../model";
 import { go } from "../keys";
 import { change, isStale } from "../store";
-import { say, text } from "../words";
+import { say, text, type Word } from "../words";
 import { useChange } from "./change";
-
-const close = () => change({ order: null });
 
 /** What is chosen here, and not where the change was proposed. */
 const choices: Partial<Record<Doing, (keyof Editable)[]>> = {
@@ -31,6 +29,11 @@ const subject = (order: Order) => ({
   name: <Name of={order.name ?? ""} />,
   value: <Name of={order.value ?? ""} />,
 });
+
+function questionOf(order: Order): Word {
+  if (order.do === "property" && !order.value) return "ask.property_reset";
+  return order.do === "prefer" && order.score?.startsWith("-") ? "ask.avoid" : `ask.${order.do}`;
+}
 
 export function Preview({ order }: { order: Order }) {
   const [chosen, choose] = useState<Editable>({});
@@ -48,7 +51,9 @@ export function Preview({ order }: { order: Order }) {
   const [password, setPassword] = useState("");
   const mustName = plan?.confirm_name ?? "";
   const isOver = phase === "sent" || phase === "in_force";
-  const tones = isOver && plan ? progressOf(plan) : [];
+  // The form that proposed the change returns with its values, unless the change was sent.
+  const close = () => change({ order: null, ...((isOver || phase === "sending" || phase === "unknown") && { form: null }) });
+  const tones = isOver && plan ? progressOf(plan, order.do === "restart") : [];
   const outcome = tones.includes("busy") ? "busy" : tones.includes("bad") ? "bad" : "good";
   const canSend = (phase === "ready" || phase === "password") && !isStale() && (!mustName || typed === mustName) &&
     (phase !== "password" || password !== "");
@@ -56,18 +61,19 @@ export function Preview({ order }: { order: Order }) {
     event.preventDefault();
     // What was made is shown next, and what is gone is not.
     if (isOver && order.do === "create") go("resource", order.id);
-    if (isOver && order.do === "delete") go("now");
+    if (isOver && (order.do === "delete" || order.do === "unclone")) go("resources");
     if (isOver) return close();
     if (canSend) void send(password);
   };
   return (
-    <Sheet title={say(`ask.${order.do}`, subject(whole))} onClose={close}>
+    <Sheet title={say(questionOf(whole), subject(whole))} onClose={close}>
       <form onSubmit={submit}>
         {node !== undefined && !isOver && <Choice resource={order.resource ?? ""} node={node} choose={(node) => choose({ ...chosen, node })} />}
         {!isOver && <Strength isBond={order.do !== "prefer" && order.node === undefined} score={score} kind={kind} faults={faults} choose={(part) => choose({ ...chosen, ...part })} />}
         {problem && <p class="note bad" role="alert">{problem.word ? say(problem.word) : <Told text={problem.text} isFirst />}</p>}
+        {!isForForm && Object.entries(faults).map(([name, said]) => name !== "score" && <p class="note bad" role="alert"><Sentence prefix="field" said={said} /></p>)}
         {phase === "planning" && <p role="status">{say("plan.planning")}</p>}
-        {plan && <Actions plan={plan} isSent={isOver} />}
+        {plan && <Actions plan={plan} isSent={isOver} isRestart={order.do === "restart"} />}
         {plan && !isOver && (
           <Fragment>
             <Warnings plan={plan} />

@@ -1,85 +1,58 @@
 // One resource: why it runs where it runs, and its settings.
 import { h, Fragment } from "preact";
-import { useEffect, useState } from "preact/hooks";
-import { call, Failure } from "../api";
-import type { Agent, Editable, Explanation, Order, Pair, Parameter, Said, Settings } from "../model";
+import { useMemo, useState } from "preact/hooks";
+import { FailoverPanel } from "../charts/failovers";
+import { PlacementPanel, usePlacement } from "../charts/placement";
+import type { Agent, Explanation, Order, Pair, Parameter, Resource, Said, Settings } from "../model";
 import { useChecked } from "../parts/checked";
+import { AddConstraint, ConstraintActions } from "../parts/constraint_actions";
 import { fault, Fields, showFirstFault, type Values } from "../parts/fields";
-import { Facts } from "../parts/facts";
-import { joined, Name, NodeName, Place } from "../parts/names";
-import { canMove, merged } from "../parts/resources";
-import { resourceTone, Sign } from "../parts/signs";
+import { openForm } from "../parts/form";
+import { Facts, Panel, RowButton } from "../parts/layout";
+import { joined, Name, NodeList, NodeName, ResourceLink, shortName } from "../parts/names";
+import { configurationVersion, useQuery } from "../parts/query";
+import { expectedDowntime, failoverTarget, ResourceState, ResourceTable, uptime } from "../parts/resource_table";
+import { canMove, hasProblem, isActive, isFenceDevice, resourcesById, treesOf } from "../parts/resources";
+import { actionColumn, Table } from "../parts/table";
 import { Reason, Sentence, Told } from "../parts/told";
 import { app, faultsOf, forgetFault, may, propose } from "../store";
 import { say, text, visible } from "../words";
 
-/** Asked again when the configuration or the place changes; what was there stays until the answer comes. */
-function useAnswer<T>(path: string, mark: string) {
-  const [answer, set] = useState<T | null>(null);
-  const [failure, fail] = useState<Failure | null>(null);
-  useEffect(() => {
-    let isCurrent = true;
-    if (path)
-      call<T>(path).then(
-        (value) => isCurrent && (set(value), fail(null)),
-        (error) => isCurrent && fail(error),
-      );
-    return () => void (isCurrent = false);
-  }, [path, mark]);
-  return { answer, failure };
-}
-
-/** Another value for it, or its end. */
-function ConstraintActs({ id, edit }: { id: string; edit: Editable }) {
-  if (!may("admin")) return null;
-  return (
-    <span class="acts">
-      {Object.keys(edit).length > 0 && <button class="quiet" onClick={() => propose({ do: "constraint", id, ...edit })}>{say("act.edit")}</button>}
-      <button class="quiet" onClick={() => propose({ do: "constraint_delete", id })}>{say("act.delete")}</button>
-    </span>
-  );
-}
+type NodeScore = Explanation["nodes"][number];
 
 function Why({ explanation, constraints }: { explanation: Explanation; constraints: Settings["constraints"] }) {
   /** A constraint as the same sentence as further below. */
   const sentenceOf = (id: string) => id && constraints.find((one) => one.id === id)?.said;
+  const reasons = (node: NodeScore) => (
+    <Fragment>
+      {node.unusable && <p><Told text={node.unusable} /></p>}
+      {node.reasons.map((one) => (
+        <p>{sentenceOf(one.constraint) ? <Sentence prefix="constraint" said={sentenceOf(one.constraint)!} /> : <Told text={one.text} isFirst />}
+          {" "}{String(one.amount) !== one.edit.score && <span class="tag" title={one.constraint}>{visible(String(one.amount))}</span>}
+          {one.constraint && !sentenceOf(one.constraint) && <ConstraintActions id={one.constraint} edit={one.edit} />}
+        </p>
+      ))}
+      {!node.reasons.length && !node.unusable && <p class="aside">{say("resource.no_reason")}</p>}
+      {Boolean(node.change?.length) && <small>{say("resource.to_run_there")} {joined(node.change!.map((one) => <Told text={one} />))}</small>}
+    </Fragment>
+  );
+  const buttons = ({ name: node, can_bring, unusable, score }: NodeScore) => (
+    <Fragment>
+      {can_bring && <RowButton label="act.bring" subject={shortName(node)} onClick={() => propose({ do: "bring", resource: explanation.id, node })} />}
+      {node !== explanation.node && !unusable && score !== "-INFINITY" && (
+        <RowButton label="act.prefer" subject={shortName(node)} onClick={() => propose({ do: "prefer", resource: explanation.id, node, score: "INFINITY" })} />
+      )}
+    </Fragment>
+  );
   return (
-    <section>
-      <h2 id="why">{say("resource.why")}</h2>
-      {explanation.verdict && <p><Told text={explanation.verdict} isFirst /></p>}
-      <div class="scroll" tabIndex={0} role="region" aria-labelledby="why">
-        <table class="why">
-          <tbody>
-            {explanation.nodes.map((node) => (
-              <tr key={node.name} class={node.name === explanation.node ? "here" : ""}>
-                <th scope="row"><NodeName of={node.name} /></th>
-                <td class="score">{visible(String(node.score))}</td>
-                <td>
-                  {node.unusable && <p><Told text={node.unusable} /></p>}
-                  {node.reasons.map((one) => (
-                    <p>{sentenceOf(one.constraint) ? <Sentence prefix="constraint" said={sentenceOf(one.constraint)!} /> : <Told text={one.text} isFirst />}
-                      {String(one.amount) !== one.edit.score && <small class="aside" title={one.constraint}> {visible(String(one.amount))}</small>}
-                      {one.constraint && <ConstraintActs id={one.constraint} edit={one.edit} />}
-                    </p>
-                  ))}
-                  {!node.reasons.length && !node.unusable && <p class="aside">{say("resource.no_reason")}</p>}
-                  {(node.change ?? []).length > 0 && (
-                    <p class="aside">{say("resource.to_run_there")} {joined(node.change!.map((one) => <Told text={one} />))}
-                      {node.can_bring && may("admin") && (
-                        <button class="quiet" onClick={() => propose({ do: "bring", resource: explanation.id, node: node.name })}>{say("act.preview")}</button>
-                      )}
-                    </p>
-                  )}
-                  {node.name !== explanation.node && !node.unusable && node.score !== "-INFINITY" && may("admin") && (
-                    <button onClick={() => propose({ do: "prefer", resource: explanation.id, node: node.name, score: "INFINITY" })}>{say("act.prefer")}</button>
-                  )}
-                </td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      </div>
-    </section>
+    <Panel id="why" title="resource.why" about={explanation.verdict && <Told text={explanation.verdict} isFirst />}>
+      <Table name="why" rows={explanation.nodes} keyOf={(node) => node.name} attributesOf={(node) => ({ class: node.name === explanation.node ? "here" : "" })} columns={[
+        ["column.node", (node) => <NodeName of={node.name} />],
+        ["column.score", (node) => visible(String(node.score)), "number"],
+        ["column.reason", reasons, "wide"],
+        may("admin") && actionColumn(buttons),
+      ]} />
+    </Panel>
   );
 }
 
@@ -99,37 +72,10 @@ function Form({ id, what, configured, parameters }: { id: string; what: "update"
     else if (order) propose(order);
   };
   return (
-    <form onSubmit={submit}>
+    <form class="content" onSubmit={submit}>
       <Fields parameters={parameters} now={configured} typed={typed} showAll={isTried} faults={faults} isRare={what === "meta"}
         type={(name, value) => set((before) => ({ ...before, [name]: value }))} />
-      {may("admin") && <button class="main" disabled={!changed.length}>{say("act.preview")}</button>}
-    </form>
-  );
-}
-
-const bonds = { together: { score: "INFINITY" }, apart: { score: "-INFINITY" }, after: { kind: "Mandatory" } } as const;
-
-/** Binds it to another resource. The preview says whether another constraint is against it. */
-function Relate({ id }: { id: string }) {
-  const [how, choose] = useState<"together" | "apart" | "after">("together");
-  const [other, set] = useState("");
-  const others = [...new Set(app.state!.resources.map((one) => one.inside || one.id))].filter((one) => one !== id);
-  if (!others.length) return null;
-  const submit = (event: Event) => {
-    event.preventDefault();
-    propose({ do: how, resource: id, other, ...bonds[how] });
-  };
-  return (
-    <form class="relate" onSubmit={submit}>
-      <Name of={id} />
-      <select aria-label={text("relate.how")} value={how} onChange={(event) => choose(event.currentTarget.value as typeof how)}>
-        {(["together", "apart", "after"] as const).map((one) => <option value={one}>{say(`relate.${one}`)}</option>)}
-      </select>
-      <select aria-label={text("relate.other")} value={other} onChange={(event) => set(event.currentTarget.value)}>
-        <option value="" />
-        {others.map((one) => <option value={one}>{visible(one)}</option>)}
-      </select>
-      <button disabled={!other}>{say("act.preview")}</button>
+      {changed.length > 0 && <button class="main">{say("act.preview")}</button>}
     </form>
   );
 }
@@ -174,19 +120,13 @@ function Rest({ settings }: { settings: Settings }) {
   const canChange = (one: Record<string, string>) => may("admin") && settings.operations.find(({ name }) => name === one.name) === one;
   return (
     <Fragment>
-      <section>
-        <h2>{say("resource.constraints")}</h2>
-        {!settings.constraints.length && <p class="aside">{say("resource.no_constraints")}</p>}
+      <Panel id="constraints" title="view.constraints" actions={<AddConstraint resource={settings.id} />}>
+        {!settings.constraints.length && <p class="empty">{say("resource.no_constraints")}</p>}
         <ul class="plain">
-          {settings.constraints.map((one) => (
-            <li key={one.id}><Sentence prefix="constraint" said={one.said} />
-              <ConstraintActs id={one.id} edit={one.edit} />
-            </li>
-          ))}
+          {settings.constraints.map((one) => <li key={one.id}><Sentence prefix="constraint" said={one.said} /><ConstraintActions id={one.id} edit={one.edit} /></li>)}
         </ul>
-        {may("admin") && <Relate id={settings.id} />}
-      </section>
-      <section>
+      </Panel>
+      <div class="panel content">
         <details>
           <summary>{say("resource.more")}</summary>
           <ul class="plain code">
@@ -194,50 +134,78 @@ function Rest({ settings }: { settings: Settings }) {
           </ul>
           <pre tabIndex={0}>{settings.xml}</pre>
         </details>
-      </section>
+      </div>
     </Fragment>
   );
 }
 
-export function ResourceView({ id }: { id: string }) {
-  const resource = merged(app.state!.resources).find((one) => one.id === id);
-  const mark = `${app.state!.revision} ${resource?.nodes}`;
-  const { answer: settings, failure } = useAnswer<Settings>(`resource/${encodeURIComponent(id)}`, mark);
-  const { answer: explanation } = useAnswer<Explanation>(`explain/${encodeURIComponent(id)}`, mark);
-  const { answer: agent } = useAnswer<Agent>(settings?.agent ? `agents/${encodeURIComponent(settings.agent)}` : "", "");
-  if (failure?.status === 404)
-    return <p class="alone">{say("resource.gone", { resource: <Name of={id} /> })} <a href="#/now">{say("view.now")}</a></p>;
-  // A group or a clone is off when all of it is.
-  const parts = resource ? [resource] : app.state!.resources.filter((one) => one.inside === id);
-  const isOff = parts.length > 0 && parts.every((one) => one.state === "disabled");
-  const act = (what: "move" | "enable" | "disable" | "cleanup" | "clear" | "delete") =>
+const openCloneForm = (resource: string) => openForm({
+  title: say("clone.title", { resource: <Name of={resource} /> }),
+  about: say("clone.warning"),
+  inputs: [
+    { name: "promotable", label: "column.type", isOptional: true, choices: [["", text("collection.clone")], ["true", text("collection.promotable")]] },
+    { name: "clone-max", label: "clone.instances", hint: "clone.instances_hint", isOptional: true },
+  ],
+  values: {},
+  toOrder: (parameters) => ({ do: "clone", resource, parameters }),
+});
+
+/** `resource` is absent for a group inside a clone, which the state does not list. */
+function Buttons({ id, resource }: { id: string; resource?: Resource }) {
+  const act = (what: "move" | "restart" | "enable" | "disable" | "cleanup" | "clear" | "unclone" | "delete") =>
     <button onClick={() => propose({ do: what, resource: id, ...(what === "move" && { node: "" }) })}>{say(`act.${what}`)}</button>;
+  const canClone = may("admin") && resource && !resource.inside && !isFenceDevice(resource);
+  return (
+    <span class="acts">
+      {canMove(resource) && act("move")}
+      {resource && isActive(resource) && act("restart")}
+      {act(resource?.state === "disabled" ? "enable" : "disable")}{act("cleanup")}{act("clear")}
+      {canClone && (resource.copy === undefined ? <button onClick={() => openCloneForm(id)}>{say("act.clone")}</button> : act("unclone"))}
+      {may("admin") && act("delete")}
+    </span>
+  );
+}
+
+const Status = ({ resource }: { resource: Resource }) => (
+  <div class="panel content status">
+    <Facts of={[
+      ["column.state", <ResourceState resource={resource} />],
+      ["column.node", resource.nodes.length > 0 && <span class="where"><NodeList of={resource.nodes} /></span>],
+      ["column.uptime", uptime(resource)],
+      ["column.failover_target", failoverTarget(resource)],
+      ["column.expected_downtime", expectedDowntime(resource)],
+      ["column.member_of", resource.inside && <ResourceLink of={resource.inside} />],
+    ]} />
+    {hasProblem(resource, app.state!) && resource.state !== "stopped" && resource.state !== "unknown" && resource.about && <p class="alarm"><Reason text={resource.about} /></p>}
+  </div>
+);
+
+export function ResourceView({ id }: { id: string }) {
+  const state = app.state!, resource = resourcesById(state).get(id);
+  const { answer: settings, failure } = useQuery<Settings>(`resource/${encodeURIComponent(id)}`, configurationVersion());
+  const { answer: explanation } = useQuery<Explanation>(`explain/${encodeURIComponent(id)}`, `${state.revision} ${resource?.nodes}`);
+  const { answer: agent } = useQuery<Agent>(settings?.agent ? `agents/${encodeURIComponent(settings.agent)}` : "", "");
+  const placement = usePlacement();
+  const instances = useMemo(() => state.resources.filter((one) => one.id === id || one.inside === id), [state.resources]);
+  if (failure?.status === 404)
+    return <p class="alone">{say("resource.gone", { resource: <Name of={id} /> })} <a href="#/resources">{say("view.resources")}</a></p>;
+  const tree = treesOf(state).find((one) => one.summary.id === id);
   return (
     <Fragment>
       <header class="subject" data-resource={id}>
         <h1><Name of={id} /></h1>
-        {settings && <span class="aside"><Name of={settings.agent || settings.class} /></span>}
-        {resource && <span class="where"><Sign tone={resourceTone[resource.state]} /><b>{say(`state.${resource.state}`)}</b> <Place resource={resource} /></span>}
-        {resource && (resource.state === "failed" || resource.state === "blocked") && resource.about && <p class="alarm"><Reason text={resource.about} /></p>}
-        {may("operating") && (
-          <span class="acts">{canMove(resource) && act("move")}{act(isOff ? "enable" : "disable")}{act("cleanup")}{act("clear")}{may("admin") && act("delete")}</span>
-        )}
-        <a href={`#/timeline/${encodeURIComponent(id)}`}>{say("resource.history")}</a>
+        {settings && <span class="aside">{tree?.kind ? say(`collection.${tree.kind}`) : <Name of={settings.agent || settings.class} />}</span>}
+        <a href={`#/events/${encodeURIComponent(id)}`}>{say("resource.history")}</a>
+        {may("operating") && <Buttons id={id} resource={resource} />}
       </header>
-      {resource && <Facts resource={resource} />}
+      {tree?.kind ? <div class="panel"><ResourceTable trees={[tree]} expandAll /></div> : resource && <Status resource={resource} />}
       {explanation && <Why explanation={explanation} constraints={settings?.constraints ?? []} />}
-      {settings && agent && (
-        <section>
-          <h2>{say("resource.settings")}</h2>
-          <Form id={id} what="update" configured={settings.parameters} parameters={agent.parameters} />
-        </section>
+      {instances.length > 0 && <PlacementPanel query={placement} resources={instances} pageSize={8} />}
+      {instances.length > 0 && <FailoverPanel query={placement} includes={(moved) => moved === id || resourcesById(state).get(moved)?.inside === id} pageSize={3} />}
+      {settings && agent && agent.parameters.length > 0 && (
+        <Panel id="parameters" title="resource.settings"><Form id={id} what="update" configured={settings.parameters} parameters={agent.parameters} /></Panel>
       )}
-      {settings && (
-        <section>
-          <h2>{say("resource.options")}</h2>
-          <Form id={id} what="meta" configured={settings.meta} parameters={settings.options} />
-        </section>
-      )}
+      {settings && <Panel id="meta" title="resource.options"><Form id={id} what="meta" configured={settings.meta} parameters={settings.options} /></Panel>}
       {settings && <Rest settings={settings} />}
     </Fragment>
   );

@@ -2,19 +2,19 @@
 import { h, Fragment } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { call } from "../api";
+import { MoveFacts, Route } from "../charts/failovers";
 import type { Happening } from "../model";
 import { useKept } from "../parts/kept";
+import { Badge, Heading, RowButton, Search, Segments, Tabs, timeRanges } from "../parts/layout";
+import { actionColumn, Table } from "../parts/table";
 import { Name, NodeName, ResourceName } from "../parts/names";
-import { MoveText, Reason, Told } from "../parts/told";
-import { matches } from "../parts/resources";
+import { Reason, Told } from "../parts/told";
+import { matches, resourcesById } from "../parts/resources";
 import { app, may, propose, serverNow } from "../store";
 import { asSeen, clock, meaning, say, text, type Word } from "../words";
 
 /** `MOST`: more are read only by hand. */
 const PAGE = 100, MOST = 1000;
-const spans: [string, Word, number][] = [
-  ["hour", "time.hour", 3600], ["day", "time.day", 86400], ["week", "time.week", 604800], ["all", "time.all", Infinity],
-];
 
 /** What a sentence is about, where it has one of these ids. */
 const subject = (text: string, ids: string[]) => {
@@ -64,15 +64,12 @@ const plans = [
 const announced = (event: Happening) => subject(event.what[0] ?? "", plans)?.resource;
 
 const outcomeIds = ["event.resource_started", "event.resource_stopped", "event.resource_promoted", "event.resource_demoted", "event.resource_migrated"];
-const isAbout = (event: Happening, resource: string) =>
-  event.move ? event.move.resource === resource : event.what.some((one) => subject(one, outcomeIds)?.resource === resource);
 
 /** Without the announcements whose outcome is there. */
-const outcomes = (events: Happening[]) =>
-  events.filter((one) => {
-    const resource = announced(one);
-    return !resource || !events.some((other) => isAbout(other, resource));
-  });
+function outcomes(events: Happening[]) {
+  const finished = new Set(events.flatMap((event) => event.move?.resource ?? event.what.map((one) => subject(one, outcomeIds)?.resource)));
+  return events.filter((one) => !announced(one) || !finished.has(announced(one)));
+}
 
 /** Which of the failures that count it is, and how many make the resource leave the node. */
 function FailCount({ event, text }: { event: Happening; text: string }) {
@@ -89,19 +86,25 @@ const Line = ({ event, text }: { event: Happening; text: string }) => <Fragment>
 
 const FEW = 5;
 
+/** Draws its content only while it is open, because one failover can have thousands of events. */
+function Folded({ summary, content }: { summary: string; content: () => h.JSX.Element[] }) {
+  const [isOpen, set] = useState(false);
+  return <details onToggle={(event) => set(event.currentTarget.open)}><summary>{summary}</summary>{isOpen && content()}</details>;
+}
+
 /** The first of many, and a way to the others. */
 function Some({ of }: { of: h.JSX.Element[] }) {
   if (of.length <= FEW) return <Fragment>{of}</Fragment>;
   return (
     <Fragment>
       {of.slice(0, FEW - 1)}
-      <details class="also"><summary>{say("timeline.more", { count: of.length - FEW + 1 })}</summary>{of.slice(FEW - 1)}</details>
+      <Folded summary={text("timeline.more", { count: of.length - FEW + 1 })} content={() => of.slice(FEW - 1)} />
     </Fragment>
   );
 }
 
-const What = ({ event }: { event: Happening }) => event.move
-  ? <span class="also"><ResourceName of={event.move.resource} /> <MoveText move={event.move} /></span>
+const What = ({ event, heading }: { event: Happening; heading?: string }) => event.move
+  ? <div class="also move"><ResourceName of={event.move.resource} /> <Route move={event.move} /><MoveFacts move={event.move} heading={heading} /></div>
   : <Fragment>{event.what.map((one) => <span class="also"><Line event={event} text={one} /></span>)}</Fragment>;
 
 /** What somebody changed, or what has failed, together with what came of it, the newest such block first. */
@@ -121,49 +124,72 @@ function inBlocks(events: Happening[]): Happening[][] {
   return blocks.reverse();
 }
 
-function Block({ events }: { events: Happening[] }) {
+const time = (at: number) => <time dateTime={new Date(at * 1000).toISOString()}>{clock(at, true)}</time>;
+
+function typeCell([event]: Happening[]) {
+  if (isFailure(event!)) return <Badge tone="bad">{say("event_type.failure")}</Badge>;
+  return isConsequence(event!) ? <Badge tone="idle">{say("event_type.cluster")}</Badge> : <Badge tone="info">{say("event_type.change")}</Badge>;
+}
+
+function eventCell(events: Happening[]) {
   const [event, ...consequences] = events as [Happening, ...Happening[]];
   const [first = "", ...others] = event.what;
   const shown = outcomes(consequences);
-  const failed = events.flatMap((one) => one.what.map(failure)).find(Boolean)?.resource?.replace(/:.*/, "");
-  const isKnown = app.state!.resources.some((one) => one.id === failed);
-  const time = (at: number) => <time dateTime={new Date(at * 1000).toISOString()}>{clock(at, true)}</time>;
+  // The moves are the result of a block, so they are not folded away behind its other events.
+  const moves = shown.filter((one) => one.move);
   return (
-    <li data-row tabIndex={-1}>
-      {time(event.at)}
-      <div>
-        <b>{event.move ? <What event={event} /> : <Line event={event} text={first} />}</b>
-        <Some of={(event.move ? [] : others).map((one) => <span class="also"><Line event={event} text={one} /></span>)} />
-        {event.user && (
-          <small class="aside">
-            {say(event.client ? "timeline.by_with" : "timeline.by", { user: <Name of={event.user} />, client: <Reason text={event.client} /> })}
-            {event.host && <Fragment>, <NodeName of={event.host} /></Fragment>}
-          </small>
-        )}
-        <Some of={shown.map((one) => <What event={one} />)} />
-        {shown.some((one) => one.move) && (
-          <details>
-            <summary>{say("timeline.details")}</summary>
-            {events.map((one) => <span class="also">{time(one.at)} {one.what.map((text) => <Fragment><Told text={text} isFirst />. </Fragment>)}</span>)}
-          </details>
-        )}
-      </div>
-      <span class="acts">
-        {failed && isKnown && may("operating") && <button onClick={() => propose({ do: "cleanup", resource: failed })}>{say("act.cleanup")}</button>}
-        {events.some((one) => one.can_undo) && may("admin") && <button onClick={() => propose({ do: "undo" })}>{say("act.undo")}</button>}
-      </span>
-    </li>
+    <Fragment>
+      {event.move ? <What event={event} /> : <b><Line event={event} text={first} /></b>}
+      <Some of={(event.move ? [] : others).map((one) => <span class="also"><Line event={event} text={one} /></span>)} />
+      <Some of={shown.filter((one) => !one.move).map((one) => <What event={one} />)} />
+      <Some of={moves.map((one) => <What event={one} heading={first} />)} />
+      {moves.length > 0 && (
+        <Folded summary={text("timeline.details")}
+          content={() => events.map((one) => <span class="also">{time(one.at)} {one.what.map((text) => <Fragment><Told text={text} isFirst />. </Fragment>)}</span>)} />
+      )}
+    </Fragment>
   );
 }
+
+function userCell([event]: Happening[]) {
+  const { user, client, host } = event!;
+  return user && <Fragment><Name of={user} /><small><Reason text={client} />{client && host && ", "}<NodeName of={host} /></small></Fragment>;
+}
+
+function buttons(events: Happening[]) {
+  const failed = events.flatMap((one) => one.what.map(failure)).find(Boolean)?.resource?.replace(/:.*/, "");
+  return (
+    <Fragment>
+      {failed && resourcesById(app.state!).has(failed) && <RowButton label="act.cleanup" subject={failed} onClick={() => propose({ do: "cleanup", resource: failed })} />}
+      {events.some((one) => one.can_undo) && may("admin") && <button class="quiet" onClick={() => propose({ do: "undo" })}>{say("act.undo")}</button>}
+    </Fragment>
+  );
+}
+
+const EventTable = ({ blocks }: { blocks: Happening[][] }) => (
+  <Table name="timeline" rows={blocks} keyOf={([event]) => `${event!.at} ${event!.what[0]}`} empty="timeline.none" pageSize={MOST} columns={[
+    ["column.time", ([event]) => time(event!.at), "time"],
+    ["column.type", typeCell, "time"],
+    ["column.event", eventCell, "wide"],
+    ["column.user", userCell, "user"],
+    may("operating") && actionColumn(buttons),
+  ]} />
+);
+
+export const EventsHeading = () => (
+  <Fragment>
+    <Heading title="view.events" />
+    <Tabs label="view.events" tabs={[["events", "timeline.log"], ["failovers", "view.failovers"]]} current={app.view} />
+  </Fragment>
+);
 
 export function Timeline() {
   const { events, hasMore, older } = useEvents();
   const [wanted, want] = useState(app.about);
   const [node, setNode] = useState("");
-  const [since, setSince] = useState("all");
+  const [reach, setReach] = useState(Infinity);
   const [kind, setKind] = useState("all");
   const isWanted = kinds.find(([name]) => name === kind)![2];
-  const reach = spans.find(([name]) => name === since)![2];
   const fits = (one: Happening) =>
     matches(wanted, ...one.what, ...one.what.map(asSeen), one.user, one.client) && matches(node, ...one.what) && serverNow() - one.at < reach && isWanted(one);
   const oldest = events?.at(-1)?.at ?? 0;
@@ -173,14 +199,13 @@ export function Timeline() {
   }, [reach, oldest, hasMore]);
   const { fail_counts, resources } = app.state!;
   const shown = useKept(
-    () => inBlocks(events ?? []).filter((block) => block.some(fits)).map((block) => <Block key={`${block[0]!.at} ${block[0]!.what[0]}`} events={block} />),
-    0, [events, wanted, node, since, kind, fail_counts, resources.length, Math.floor(serverNow() / 60)]);
+    () => <EventTable blocks={inBlocks(events ?? []).filter((block) => block.some(fits))} />,
+    0, [events, wanted, node, reach, kind, fail_counts, resources.length, Math.floor(serverNow() / 60)]);
   return (
     <Fragment>
-      <h1 class="unseen">{say("view.timeline")}</h1>
+      <EventsHeading />
       <div class="filters">
-        <input type="search" aria-label={text("search.label")} placeholder={text("search.hint")} value={wanted}
-          onInput={(event) => want(event.currentTarget.value)} />
+        <Search value={wanted} set={want} />
         <select aria-label={text("timeline.kind")} value={kind} onChange={(event) => setKind(event.currentTarget.value)}>
           {kinds.map(([name, word]) => <option value={name}>{say(word)}</option>)}
         </select>
@@ -188,12 +213,9 @@ export function Timeline() {
           <option value="">{say("timeline.any_node")}</option>
           {app.state!.nodes.map((one) => <option value={one.name}>{one.short}</option>)}
         </select>
-        <span class="spans" role="group" aria-label={text("timeline.time")}>
-          {spans.map(([name, word]) => <button class="quiet" aria-pressed={since === name} onClick={() => setSince(name)}>{say(word)}</button>)}
-        </span>
+        <Segments label="timeline.time" options={timeRanges} value={reach} set={setReach} />
       </div>
-      {events && !shown.length && <p class="empty">{say("timeline.none")}</p>}
-      <ol class="timeline">{shown}</ol>
+      {events && <div class="panel">{shown}</div>}
       {hasMore && <button onClick={older}>{say("timeline.older")}</button>}
     </Fragment>
   );

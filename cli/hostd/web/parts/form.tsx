@@ -1,0 +1,71 @@
+// A dialog that collects the values of a change, and then opens its preview. Cancelling the preview returns to the dialog.
+import { h } from "preact";
+import type { ComponentChildren } from "preact";
+import type { Order } from "../model";
+import type { Values } from "./fields";
+import { Sheet } from "./sheet";
+import { change, propose } from "../store";
+import { say, visible, type Word } from "../words";
+
+export interface InputSpec {
+  name: string;
+  label: Word;
+  hint?: Word;
+  isOptional?: boolean;
+  /** The allowed values, each with its label. */
+  choices?: [string, string][];
+  /** Values to complete the text with. Other values are allowed too. */
+  suggestions?: string[];
+}
+
+export interface FormSpec {
+  title: ComponentChildren;
+  about?: ComponentChildren;
+  inputs: InputSpec[];
+  values: Values;
+  toOrder: (values: Values) => Order;
+}
+
+export const openForm = (form: FormSpec) => change({ form });
+export const choicesOf = (values: string[]) => values.map((one): [string, string] => [one, visible(one)]);
+
+export function Input({ spec, value, set }: { spec: InputSpec; value: string; set: (value: string) => void }) {
+  const { name, label, hint, isOptional, choices, suggestions } = spec;
+  const id = `input-${name}`;
+  const common = { id, value, required: !isOptional, "aria-describedby": hint && `${id}-hint` };
+  return (
+    <div class="input">
+      <label for={id}>{say(label)}</label>
+      {choices ? (
+        <select {...common} onChange={(event) => set(event.currentTarget.value)}>
+          {choices.map(([choice, title]) => <option value={choice}>{title}</option>)}
+        </select>
+      ) : (
+        <input {...common} list={suggestions && `${id}-list`} autocomplete="off" autocapitalize="none" spellcheck={false} onInput={(event) => set(event.currentTarget.value)} />
+      )}
+      {suggestions && <datalist id={`${id}-list`}>{suggestions.map((one) => <option value={one} />)}</datalist>}
+      {hint && <small id={`${id}-hint`}>{say(hint)}</small>}
+    </div>
+  );
+}
+
+export function FormDialog({ form }: { form: FormSpec }) {
+  const close = () => change({ form: null });
+  const valueOf = ({ name, choices }: InputSpec) => form.values[name] ?? choices?.[0]?.[0] ?? "";
+  const submit = (event: Event) => {
+    event.preventDefault();
+    propose(form.toOrder(Object.fromEntries(form.inputs.map((one) => [one.name, valueOf(one).trim()]).filter(([, value]) => value))));
+  };
+  return (
+    <Sheet title={form.title} onClose={close}>
+      <form onSubmit={submit}>
+        {form.about && <p>{form.about}</p>}
+        {form.inputs.map((one) => <Input spec={one} value={valueOf(one)} set={(value) => openForm({ ...form, values: { ...form.values, [one.name]: value } })} />)}
+        <footer>
+          <button type="button" onClick={close}>{say("do.cancel")}</button>
+          <button class="main">{say("act.preview")}</button>
+        </footer>
+      </form>
+    </Sheet>
+  );
+}

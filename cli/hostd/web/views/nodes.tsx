@@ -1,0 +1,62 @@
+// The nodes with their actions, the resources on each node, and the latency of the links.
+import { h, Fragment } from "preact";
+import { useMemo } from "preact/hooks";
+import { nodeClass, Swatch } from "../charts/axis";
+import { LatencyPanel } from "../charts/latency";
+import type { Resource } from "../model";
+import { Heading, Panel } from "../parts/layout";
+import { Name, NodeName } from "../parts/names";
+import { NodeTable } from "../parts/node_table";
+import { placesOf } from "../parts/resources";
+import { resourceTone, Sign } from "../parts/signs";
+import { usePage } from "../parts/table";
+import { app, may, propose } from "../store";
+import { say } from "../words";
+
+const DRAGGED = "application/x-relevo-resource";
+
+const Card = ({ resource: { id, state } }: { resource: Resource }) => (
+  <a class="card" data-row data-resource={id} href={`#/resource/${encodeURIComponent(id)}`} draggable={may("operating")}
+    onDragStart={(event) => may("operating") && event.dataTransfer?.setData(DRAGGED, id)}>
+    <Sign tone={resourceTone[state]} /><Name of={id} /><small>{say(`state.${state}`)}</small>
+  </a>
+);
+
+/** Dropping a card opens the same preview as `Move...`. */
+const dropTarget = (node: string) => ({
+  "data-drop": node,
+  onDragOver: (event: DragEvent) => event.dataTransfer?.types.includes(DRAGGED) && event.preventDefault(),
+  onDrop: (event: DragEvent) => {
+    const resource = event.dataTransfer?.getData(DRAGGED);
+    if (!resource) return;
+    event.preventDefault();
+    propose({ do: "move", resource, node });
+  },
+});
+
+/** Lists the resources on a node. Without a node, it lists those that run nowhere. */
+function Cards({ node }: { node?: string }) {
+  const { resources } = app.state!;
+  const here = useMemo(() => resources.filter((one) => (node ? placesOf(one).includes(node) : !placesOf(one).length)), [resources]);
+  const [page, pager] = usePage(here, 10);
+  if (!node && !here.length) return null;
+  return (
+    <div {...(node && dropTarget(node))}>
+      <h3>{node ? <Fragment><Swatch colour={nodeClass(node)} /><NodeName of={node} /></Fragment> : say("map.nowhere")}</h3>
+      {page.map((one) => <Card key={`${one.id}/${one.copy}`} resource={one} />)}
+      {!here.length && <p class="aside">{say("map.nothing")}</p>}
+      {pager}
+    </div>
+  );
+}
+
+export const Nodes = () => (
+  <Fragment>
+    <Heading title="view.nodes">{may("admin") && <a class="button" href="#/settings/hosts">{say("nodes.add")}</a>}</Heading>
+    <div class="panel"><NodeTable /></div>
+    <Panel id="by-node" title="nodes.resources" about={may("operating") && say("nodes.drag")}>
+      <div class="board">{app.state!.nodes.map(({ name }) => <Cards key={name} node={name} />)}<Cards /></div>
+    </Panel>
+    {app.state!.nodes.length > 1 && <LatencyPanel />}
+  </Fragment>
+);

@@ -1,0 +1,53 @@
+// The findings of `relevo doctor`, with the failures first.
+import { h, Fragment } from "preact";
+import { useState } from "preact/hooks";
+import { Badge, Loaded, Panel } from "../../parts/layout";
+import { Name } from "../../parts/names";
+import { useQuery } from "../../parts/query";
+import { Table } from "../../parts/table";
+import { Told } from "../../parts/told";
+import { say } from "../../words";
+
+const results = { FAIL: ["bad", "checks.fail"], WARN: ["warn", "checks.warn"], PASS: ["good", "checks.pass"] } as const;
+type Result = keyof typeof results;
+const worstFirst = Object.keys(results) as Result[];
+
+interface Finding {
+  id: string;
+  status: Result;
+  evidence: string;
+  remedy: string;
+}
+
+const badge = (result: Result, suffix = "") => <Badge tone={results[result][0]}>{say(results[result][1])}{suffix}</Badge>;
+
+function Findings({ findings }: { findings: Finding[] }) {
+  const having = (result: Result) => findings.filter((one) => one.status === result);
+  return (
+    <Fragment>
+      <p class="totals">{worstFirst.map((result) => having(result).length > 0 && badge(result, `: ${having(result).length}`))}</p>
+      <Table name="findings" rows={worstFirst.flatMap(having)} keyOf={(one) => `${one.id} ${one.evidence}`} pageSize={100} columns={[
+        ["column.check", (one) => <Name of={one.id} />, "time"],
+        ["column.result", (one) => badge(one.status)],
+        ["column.evidence", (one) => one.evidence && <Told text={one.evidence} isFirst />, "wide"],
+        ["column.remedy", (one) => one.remedy && <Told text={one.remedy} isFirst />, "wide"],
+      ]} />
+    </Fragment>
+  );
+}
+
+function Run({ again }: { again: () => void }) {
+  const query = useQuery<{ findings: Finding[] }>("doctor", "");
+  return (
+    <Panel id="doctor" title="settings.doctor" about={say("checks.about")}
+      actions={<button disabled={!query.answer && !query.failure} onClick={again}>{say("checks.again")}</button>}>
+      <Loaded query={query}>{({ findings }) => <Findings findings={findings} />}</Loaded>
+    </Panel>
+  );
+}
+
+export function Doctor() {
+  const [run, setRun] = useState(0);
+  // The new key discards the previous findings, so that nobody mistakes them for the new ones.
+  return <Run key={run} again={() => setRun(run + 1)} />;
+}
