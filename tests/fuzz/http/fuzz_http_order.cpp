@@ -1,11 +1,13 @@
 // Fuzz target for the JSON body of a change request from the web UI. The request is evaluated against a small cluster.
-// If it is accepted, the resulting CIB must be parsable.
+// If it is accepted, the resulting CIB must be parsable. The input is also parsed as a token lifetime and as an
+// Authorization header.
 #include <cstdint>
 #include <cstdlib>
 #include <string>
 
 #include "cli/hostd/api/change_request.hpp"
 #include "cli/hostd/api/routes.hpp"
+#include "cli/hostd/daemon/api_tokens.hpp"
 
 namespace {
 
@@ -29,7 +31,10 @@ void need(bool holds) {
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   static const auto document = cib::Document::parse(small_cluster);
   need(document.has_value());
-  const auto json = api::read_body({reinterpret_cast<const char*>(data), size});
+  const std::string text(reinterpret_cast<const char*>(data), size);
+  if (const auto expiry = parse_token_expiry(text, {1})) need(expiry->seconds > 1 || text == "never");
+  (void)bearer_of({"GET", "/", {{"authorization", text}}, "", {}});
+  const auto json = api::read_body(text);
   const auto order = json ? api::parse_change_request(*json) : Result<api::ChangeRequest>(pass(json.error()));
   if (!order) return 0;
   (void)api::minimum_role(*order);

@@ -102,7 +102,7 @@ def check_streams(lab: Lab, alice: Caller) -> None:
         expect(all(f"{DENIED}-later" not in data for data in events), "enabling ACLs closes an unfiltered stream")
     with alice.live() as events:
         received = next(events)
-        lab.sh("nodo1", "sh", "-ec", f"pcs resource update {DENIED} fake={DENIED}-last; pcs resource update shop fake=visible; crm_resource --wait")
+        lab.sh("nodo1", "sh", "-ec", f"pcs resource update {DENIED} fake={DENIED}-last; pcs resource meta shop visible=yes; crm_resource --wait")
         while "visible" not in received:
             received += next(events)
         leaks = re.findall(f".{{0,80}}{DENIED}", received)
