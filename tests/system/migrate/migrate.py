@@ -3,8 +3,12 @@
 A ping every 5 ms through the virtual IP loses nothing on either way, and processes go on. What speaks against a move stops it before
 anything changes; so does Ctrl-C while another node is waited for. Skipped where Corosync and Pacemaker are not installed.
 """
+import hashlib
+
 from labkit import expect, main, wait_until
 from oldcluster import NEW, OLD, OldCluster, finish, need_peers, read_until
+
+SECRET_FILES = "/var/lib/pacemaker/lrm/secrets/dummy"
 
 
 def stands_alone(bed):
@@ -78,6 +82,25 @@ def moves(bed, words, units, former):
     expect("maintenance" not in cib and "relevo-migrate" not in cib, "maintenance mode is over")
 
 
+def add_secret(bed: OldCluster) -> None:
+    """Writes the files directly, because Pacemaker's cibsecret needs SSH."""
+    for node in bed.nodes():
+        bed.script(node, f"mkdir -p {SECRET_FILES}; cd {SECRET_FILES}; echo before > fake; echo {hashlib.md5(b'before').hexdigest()} > fake.sign")
+    bed.script("nodo1", "crm_resource -r dummy -p fake -v lrm:// && crm_resource --wait")
+
+
+def secret_is_imported(bed: OldCluster) -> None:
+    for node in bed.nodes():
+        expect(bed.script(node, f"rm -r {SECRET_FILES}; relevo secret get dummy fake") == "before\n", f"Relevo has the secret on {node}")
+    bed.script("nodo1", "echo after | relevo secret set dummy fake && relevo crm_resource --wait")
+
+
+def secret_is_exported(bed: OldCluster) -> None:
+    for node in bed.nodes():
+        bed.script(node, "crm_resource --validate -r dummy")
+        expect(bed.script(node, f"cat {SECRET_FILES}/fake") == "after\n", f"Pacemaker accepts the new value of the secret on {node}")
+
+
 def keeps_maintenance_mode(bed):
     bed.script("nodo1", "crm_attribute --name maintenance-mode --update true")
     typed = {node: bed.type(node, "go") for node in bed.nodes()}
@@ -97,8 +120,11 @@ def test():
         is_kept(bed)
         is_given_up(bed)
         is_taken_back(bed)
+        add_secret(bed)
         moves(bed, "go", NEW, OLD)
+        secret_is_imported(bed)
         moves(bed, "back", OLD, NEW)
+        secret_is_exported(bed)
         keeps_maintenance_mode(bed)
 
 
