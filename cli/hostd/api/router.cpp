@@ -21,6 +21,7 @@
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
 #include "common/log/log.hpp"
+#include "common/message/codec.hpp"
 #include "common/message/codes/api.hpp"
 #include "common/message/codes/http_api.hpp"
 #include "resmgr/client/protocol.hpp"
@@ -103,6 +104,15 @@ void apply_change(UserView& view, const AuthenticatedUser& caller, const Call& c
     return call.channel.answer(error_response(400, "invalid", msg::http_api::wait_invalid(max_wait_seconds)));
   view.changes.apply(caller, call.channel, call.body, address_of(call.request.header("host")),
                      std::chrono::seconds(seconds));
+}
+
+/// Adds `said` to the report of `relevo doctor`.
+json with_translatable_findings(const json& report) {
+  MessageIndex index;
+  for (const auto& finding : report.value("findings", json::array()))
+    for (const auto& [typed, text] : {std::pair("typed_evidence", "evidence"), std::pair("typed_remedy", "remedy")})
+      index.add(message_from_json(finding.value(typed, json()), resmgr::text_of(finding, text)));
+  return index.with_said(report);
 }
 
 bool has_token_parameter(const Target& target) {
@@ -227,8 +237,9 @@ void Router::dispatch(const AuthenticatedUser& caller, const Call& call) {
     case Endpoint::alerts:
       return respond_with_list(list_alerts);
     case Endpoint::doctor:
-      return run_admin_request(caller, channel, "doctor", json::object(),
-                               [channel](const json& report) { channel.answer(json_response(report)); });
+      return run_admin_request(caller, channel, "doctor", json::object(), [channel](const json& report) {
+        channel.answer(json_response(with_translatable_findings(report)));
+      });
     case Endpoint::explain:
       return view.changes.respond_with_query(channel, [=](const ParsedSnapshot& parsed) {
         return explanation_of(parsed.document, name, now, parsed.snapshot.holds);

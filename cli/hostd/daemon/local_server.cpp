@@ -29,7 +29,6 @@ Requirement requirement_of(const std::string& operation, const std::string& verb
   for (const auto* name : {"known", "states", "shown-certificate", "metrics-status"})
     if (operation == name) return {Role::viewer, Right::read};
   if (operation == "doctor") return {Role::viewer, Right::read_all};
-  if (operation == "report") return {Role::admin, Right::read_all};
   if (operation == "metrics-set") return {Role::admin, Right::write_cib};
   for (const auto* name : {"start", "stop", "enable", "disable"})
     if (operation == "all" && verb == name) return {Role::admin, Right::write_cib};
