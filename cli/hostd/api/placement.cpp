@@ -26,7 +26,11 @@ class PeriodBuilder {
     if (event.is_any_of({msg::event::node_lost, msg::event::node_left, msg::event::node_fenced})) {
       const auto node = event.argument("node").text();
       for (auto& [resource, nodes] : open_)
-        if (const auto found = nodes.find(node); found != nodes.end()) close(found->second, at);
+        if (const auto found = nodes.find(node); found != nodes.end()) {
+          end(found->second, at);
+          // A node that was not fenced can return with its resources still active.
+          if (event.is(msg::event::node_fenced)) found->second.reset();
+        }
     } else if (event.is_any_of({msg::event::resource_started, msg::event::resource_stopped,
                                 msg::event::resource_migrated, msg::event::resource_promoted,
                                 msg::event::resource_demoted})) {
@@ -34,14 +38,14 @@ class PeriodBuilder {
     } else if (event.is(msg::event::operation_failed)) {
       // The stop that follows a failed start must not look like the end of a period that began before the history.
       if (event.argument("task").text() == "start")
-        open_[event.argument("resource").text()].try_emplace(event.argument("node").text());
+        close(open_[event.argument("resource").text()][event.argument("node").text()], at);
     }
   }
 
   [[nodiscard]] json take() { return std::move(periods_); }
 
  private:
-  /// An index into `periods_`, or nothing while the resource is inactive on the node.
+  /// An index into `periods_`, or nothing if the resource is known to be inactive on the node.
   using OpenPeriod = std::optional<std::size_t>;
 
   void add_resource_event(const UserMessage& event, double at) {
@@ -53,6 +57,8 @@ class PeriodBuilder {
       nodes[node] = open(resource, node, history_begin_, event.is(msg::event::resource_demoted));
     if (event.is(msg::event::resource_migrated))
       for (auto& [name, period] : nodes) close(period, at);
+    // Only an active resource is stopped or changes its role, so it has outlasted any loss of its node.
+    if (const auto period = nodes[node]; period && !is_start) periods_[*period]["to"] = at;
     close(nodes[node], at);
     if (!event.is(msg::event::resource_stopped))
       nodes[node] = open(resource, node, at, event.is(msg::event::resource_promoted));
@@ -64,8 +70,13 @@ class PeriodBuilder {
     return periods_.size() - 1;
   }
 
+  /// Sets the end of a period, unless it already has one.
+  void end(const OpenPeriod& period, double at) {
+    if (period && periods_[*period]["to"].is_null()) periods_[*period]["to"] = at;
+  }
+
   void close(OpenPeriod& period, double at) {
-    if (period) periods_[*period]["to"] = at;
+    end(period, at);
     period.reset();
   }
 

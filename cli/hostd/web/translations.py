@@ -12,6 +12,7 @@ from generate import Entry, read_catalogue  # noqa: E402
 
 # The selected entries of each area, as shell patterns. A pattern that starts with "!" excludes entries.
 SELECTION = {
+    "acl": "needs_* affects_hidden undo_denied lookup_failed cannot_check invalid_permission",
     "alerts": "*",
     "api": "* !request_* !log_* !field_* !problem_* !warning_* !constraint_*",
     "change": "*",
@@ -19,6 +20,7 @@ SELECTION = {
               operation_failed nth_operation_failed invalid_pattern invalid_rule element_exists id_not_found""",
     "client": "invalid_byte",
     "controller": "* !connected !invalid_ancestry_* !leases_resumed !node_list_changed",
+    "drill": "passed failed measurement gap_over_limit interrupted ended_by_fault not_restored *_timed_out",
     "edit": """id_exists id_missing invalid_id name_empty invalid_name_* kind_* unknown_option invalid_choice invalid_score
                allowed_host_* allowed_delay node_missing resource_missing update_resource_missing use_resource_meta_hint
                parameter_* unknown_parameter* required_parameter* address_* invalid_address
@@ -26,7 +28,8 @@ SELECTION = {
                duplicate_operations monitor_interval_changed operations_* not_a_group group_member_not_primitive
                group_member_has_parent already_in_group constraint_missing duplicate_constraint constraint_on_inner_resource
                invalid_role invalid_action *ban_created property_not_set no_fence_device acls_not_enforced
-               *_ignored""",
+               *_ignored agent_not_promotable already_cloned *clone_resource_missing cloning_fence_device not_a_clone
+               group_member_not_promotable alert_missing recipient_* fence_devices_missing fence_target_* fencing_level_*""",
     "event": "*",
     "executor": "agent_* invalid_exit_code *_for_urgent_stop *_unsupported unsupported_service_operation",
     "explain": """stays* starts stops moves migrates restarts recovers reloads promotes demotes repromotes no_node change_*
@@ -40,6 +43,7 @@ SELECTION = {
                 requester_* host_unknown address_unknown hosts_not_found coordinated_stop_in_progress helper_connection_lost
                 helper_reply_unreadable account_check_timeout invalid_host_name""",
     "http_api": "change_* config_* token_name_* token_role_* token_lifetime_* token_exists token_limit token_missing",
+    "manifest": "*",
     "metadata": """invalid_agent_* agent_missing agent_unavailable program_missing unit_missing glue_* query_* exit_code
                    service_enabled""",
     "model": "invalid_* allowed_* unknown_* text_invalid_byte needs_* dlm_unsupported sbd_service default_used placed_*",
@@ -49,7 +53,9 @@ SELECTION = {
                  arbiter_pending arbiter_unreachable arbiter_refused minority_of_last_partition new_nodes_not_counted""",
     "resmgrd": "membership_unresponsive crash_loop orphan_unkillable agent_not_executable alert_*",
     "resource_edit": "last_fence_device unfencing_required fence_action_deprecated parameter_has_line_break",
+    "rollback": "*",
     "scheduler": "*",
+    "secret": "value_missing value_damaged key_missing",
     "self_fencing": "*",
     "session": "address_owner_* *_address move_*",
     "status": "* !waiting_for_cluster !node_joining !cluster_stopped !select_* !command_timed_out !no_terminal",

@@ -175,6 +175,21 @@ class Chromium:
         self.wait(f"{selector} to click on", f"!!document.querySelector({json.dumps(selector + ':not(:disabled)')})")
         self.run(f"document.querySelector({json.dumps(selector)}).click()")
 
+    def fill(self, selector: str, value: str) -> None:
+        """Replaces the value of a text field, or selects an option."""
+        self.focus(selector)
+        self.run(f"""document.activeElement.value = {json.dumps(value)};
+          for (const name of ['input', 'change']) document.activeElement.dispatchEvent(new Event(name, {{bubbles: true}}))""")
+
+    def click_text(self, label: str, within: str = "main") -> None:
+        """Clicks the first enabled button that has this label."""
+        button = f"[...document.querySelectorAll({json.dumps(within + ' button:enabled')})].find((one) => one.innerText === {json.dumps(label)})"
+        self.wait(f"the button '{label}' in {within}", f"((button) => (button?.click(), button))({button})")
+
+    def choose_file(self, selector: str, path: str) -> None:
+        field = self.ask("Runtime.evaluate", expression=f"document.querySelector({json.dumps(selector)})")["result"]
+        self.ask("DOM.setFileInputFiles", files=[path], objectId=field["objectId"])
+
     def picture(self, path):
         data = self.ask("Page.captureScreenshot", format="webp", quality=80)["data"]
         with open(path, "wb") as file:

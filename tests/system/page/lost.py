@@ -13,8 +13,8 @@ OWN = "https://172.31.0.11:2224"
 
 
 def open_map(browser):
-    browser.run("location.hash = '#/map'")
-    browser.wait("the map", "document.querySelector('.nodehead')")
+    browser.run("location.hash = '#/nodes'")
+    browser.wait("the map", "document.querySelector('.board')")
 
 
 def confirm(browser, node, warning):
@@ -39,9 +39,11 @@ def fences_what_hangs(lab, browser):
     reading.picture(browser, "fence")
     browser.click(f"{head} [aria-label^='Fence']")
     confirm(browser, "nodo3", "will be reset or powered off immediately")
-    browser.run("location.hash = '#/timeline'")
+    browser.run("location.hash = '#/events'")
     browser.wait_text("nodo3 was fenced", ".timeline")
     browser.wait_text("hacluster (web UI)", ".timeline")
+    reading.go(browser, "fencing")
+    browser.wait_text("Succeeded", ".fences")
     open_map(browser)
     browser.wait("the node to be back", f"document.querySelector(`{head} .good`)", 60)
     expect(True, "a node that hangs is fenced from the page, told in the timeline, and comes back")
@@ -54,9 +56,9 @@ def vouches_for_what_is_off(lab, browser):
     lab.sh("nodo1", "pcs", "stonith", "update", "power", "pcmk_host_map=nodo2.example.com:nowhere")
     lab.sh("nodo1", "pcs", "property", "set", "stonith-enabled=true")
     lab.lab("power-off", "nodo2")
-    browser.run("location.hash = '#/now'")
+    browser.run("location.hash = '#/overview'")
     browser.wait_text("nodo2 could not be fenced", "[aria-labelledby=urgent]", 60)
-    browser.wait_text("Unknown", "[data-resource=VIP] .where")
+    browser.wait_text("Unknown", "[data-resource=VIP] .state")
     urgent = browser.text("[aria-labelledby=urgent]")
     expect(not re.search(r"\d\sd\s", urgent), f"nobody is said to be silent for days who has just been lost")
     reading.look(browser, "not fenced")
@@ -76,7 +78,7 @@ def tells_whose_view(lab, browser):
         lab.lab("power-off", node)
     browser.wait_text("No quorum since", ".alone-here")
     browser.wait_text("as seen from nodo1", ".alone-here")
-    for view in ("now", "map"):
+    for view in ("overview", "nodes"):
         browser.run(f"location.hash = '#/{view}'")
         browser.wait_text("No quorum since", ".alone-here")
         reading.look(browser, f"alone-{view}")
@@ -118,6 +120,7 @@ def rests_while_hidden(browser):
       window.setTimeout = real; })"""
     browser.run(f"{turn}(true)")
     browser.wait("nothing to be heard any more", "document.querySelector('.live.stale')")
+    expect(browser.run("!document.querySelector('.verdict.good')"), "the header is not green while the data is out of date")
     browser.run(f"{turn}(false)")
     browser.wait("the page to be live again", "!document.querySelector('.lost, .live.stale')")
     expect(True, "a page that nobody looks at closes its stream, and catches up when it is shown")

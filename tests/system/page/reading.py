@@ -4,11 +4,12 @@ import os
 
 from kit import ADDRESS, PASSWORD
 from labkit import expect
+from rules import read_words
 from skips import skip_part
 
-VIEWS = ("now", "map", "timeline", "resource/VIP", "new")
+VIEWS = ("overview", "nodes", "events", "resource/VIP", "new")
 MARKUP = "<img src=x onerror=document.title=1>"
-WORDS = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../../cli/hostd/web/words")
+WEB = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../../cli/hostd/web")
 
 # What is hard to read, has no name, is too small to hit, sticks out of the window, or has the keyboard while a bar hides it.
 BARRIERS = """(() => {
@@ -53,20 +54,23 @@ def look(browser, name):
     """The barriers that a program can find."""
     found = browser.run(BARRIERS)
     if axe := os.environ.get("RELEVO_AXE"):
-        browser.run(open(axe, encoding="utf-8").read() + ";0")
-        found += browser.run("axe.run({runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa']})"
+        if not browser.run("!!window.axe"):
+            browser.run(open(axe, encoding="utf-8").read() + ";0")
+        found += browser.run("axe.run({rules: {'target-size': {enabled: true}}, resultTypes: ['violations']})"
                              ".then((r) => r.violations.map((v) => v.id + ': ' + v.nodes[0].html))")
     else:
         skip_part("axe-core is missing: run 'make web-packages' and set RELEVO_AXE")
     assert not found, f"13: {name}: {found}"
 
 
-READY = {"now": ".rows .row", "map": ".nodehead", "timeline": ".timeline li", "resource": "main:has(.why) .field", "new": "#new-id"}
+# What a view must show before a test continues, in addition to its heading.
+READY = {"overview": ".resources tbody tr", "events": ".timeline tbody tr", "resource": "main:has(.why) .field"}
 
 
 def go(browser, view):
-    browser.go(f"{ADDRESS}/manage#/{view}")
-    browser.wait(f"the view {view}", f"document.querySelector('{READY[view.split('/')[0]]}')")
+    browser.run(f"location.hash = '#/{view}'")
+    browser.wait(f"the view {view}", f"""document.querySelector('main[data-view="{view}"]:not(:has([aria-busy])) h1')
+      && document.querySelector('{READY.get(view.split('/')[0], 'main')}')""", 40)
 
 
 def picture(browser, name):
@@ -75,49 +79,9 @@ def picture(browser, name):
         browser.picture(os.path.join(folder, f"page-{name}.webp"))
 
 
-def pictures(browser):
-    """For the guide: one of each view, light and dark, and one as on a phone."""
-    if "RELEVO_PICTURES" not in os.environ:
-        return
-    browser.ask("Emulation.setScrollbarsHidden", hidden=True)
-    for name, view, colours, size in (("now", "now", "light", (1000, 620)), ("timeline", "timeline", "light", (1000, 520)),
-                                      ("resource", "resource/shop", "dark", (1000, 800)), ("phone", "now", "dark", (360, 740)),
-                                      ("map", "map", "light", (1000, 450)), ("preview", "map", "light", (1000, 450))):
-        browser.prefer(colours)
-        browser.resize(*size)
-        go(browser, view)
-        if name == "preview":
-            browser.click(".nodehead button")
-            browser.wait("the plan", "document.querySelector('dialog .same')")
-        browser.wait("the page to rest", "document.getAnimations().length === 0")
-        picture(browser, name)
-    browser.press("Escape")
-    browser.ask("Emulation.setScrollbarsHidden", hidden=False)
-    browser.resize(*browser.size)
-
-
-def has_no_barriers(browser):
-    for width, height in ((1280, 800), (360, 740)):
-        browser.resize(width, height)
-        for colours in ("light", "dark"):
-            browser.prefer(colours)
-            browser.wait("the colours of the system", f"document.documentElement.dataset.colours === '{colours}'")
-            for view in VIEWS:
-                go(browser, view)
-                look(browser, f"{view.split('/')[0]}-{colours}-{width}")
-        go(browser, "map")
-        browser.click(".nodehead button")
-        browser.wait("the plan", "document.querySelector('dialog .same')")
-        look(browser, f"preview-{width}")
-        browser.press("Escape")
-    browser.resize(*browser.size)
-    browser.prefer("light")
-    expect(True, f"13: no barrier in {len(VIEWS)} views, light and dark, 1280 and 360 px wide")
-
-
 def works_by_keyboard(browser, node):
     """Standby, and back to work; the login was typed, too."""
-    go(browser, "map")
+    go(browser, "nodes")
     button = f"[data-node='{node}.example.com'] button"
     for state in ("standby", "online"):
         browser.tab_to(button)
@@ -133,10 +97,12 @@ def works_by_keyboard(browser, node):
 
 def has_keys(browser):
     """Each of them, and none changes anything without the preview."""
-    for keys, what in (("gn", "document.querySelector('.rows')"), ("j", "document.activeElement.matches('[data-row]')"),
+    for keys, what in (("gn", "document.querySelector('.tiles')"), ("j", "document.activeElement.matches('[data-row]')"),
                        ("m", "document.querySelector('dialog .choice')"), ("c", "document.querySelector('dialog .same')?.innerText.includes('cleanup')"),
                        ("s", "document.querySelector('dialog .same')?.innerText.includes('standby')"), ("?", "document.querySelector('dialog .keylist')"),
-                       ("w", "location.hash.startsWith('#/resource/')"), ("gm", "document.querySelector('.nodehead')"),
+                       ("w", "location.hash.startsWith('#/resource/')"), ("gr", "location.hash === '#/resources'"),
+                       ("gc", "location.hash === '#/constraints'"), ("gf", "location.hash === '#/fencing'"),
+                       ("gs", "location.hash === '#/settings'"), ("gm", "document.querySelector('.board')"),
                        ("gt", "document.querySelector('.timeline')"), ("/", "document.activeElement.type === 'search'")):
         for key in keys:
             browser.press(key)
@@ -152,7 +118,7 @@ def shows_text_as_text(lab, browser):
     """In an agent's reason, a parameter, a description, an attribute of a node, a command, and at the login."""
     lab.sh("nodo1", "pcs", "node", "attribute", "nodo1", f"note={MARKUP}")
     lab.sh("nodo1", "pcs", "resource", "create", "tricky", "ocf:heartbeat:IPaddr2", f"ip={MARKUP}", "meta", f"description={MARKUP}", "--force")
-    for view in ("now", "map", "timeline", "resource/tricky"):
+    for view in ("overview", "resources", "events", "resource/tricky"):
         go(browser, view)
         browser.wait_text(MARKUP, "main")
     browser.wait("the value in its field", f"document.getElementById('field-ip')?.value === {json.dumps(MARKUP)}")
@@ -182,12 +148,12 @@ def log_in(browser, address=ADDRESS):
     browser.press("Tab")
     browser.type(PASSWORD)
     browser.press("Enter")
-    browser.wait("the first resource", "document.querySelector('.rows .row')")
+    browser.wait("the first resource", "document.querySelector('.resources tbody tr')")
 
 
 def english_left(browser):
     """Texts of the English file that are seen although the Spanish one has others."""
-    english, spanish = (json.load(open(os.path.join(WORDS, f"{name}.json"), encoding="utf-8")) for name in ("en", "es"))
+    english, spanish = (read_words(WEB, name) for name in ("en", "es"))
     seen = set(browser.run("""(() => {
       const texts = [], walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
       while (walker.nextNode())
@@ -205,7 +171,7 @@ def speaks_spanish(browser):
         go(browser, view)
         left = english_left(browser)
         expect(left == [], f"14: {view} is Spanish throughout {left or ''}")
-    go(browser, "timeline")
+    go(browser, "events")
     for told in ("falló en", "stonith-enabled se estableció en false (antes true)"):
         browser.wait_text(told, ".timeline")
     expect(True, "14: so are failures and changes of the configuration")

@@ -36,11 +36,11 @@ def check_source(name, text):
 
 
 def read_words(folder, language):
-    def once(pairs):
-        names = [name for name, _ in pairs]
-        assert len(names) == len(set(names)), f"{language}: a key stands twice: {[n for n in names if names.count(n) > 1]}"
-        return dict(pairs)
-    return json.load(open(os.path.join(folder, "words", f"{language}.json"), encoding="utf-8"), object_pairs_hook=once)
+    pairs = [pair for name in (f"{language}.json", f"dialogs.{language}.json")
+             for pair in json.load(open(os.path.join(folder, "words", name), encoding="utf-8"), object_pairs_hook=list)]
+    names = [name for name, _ in pairs]
+    assert len(names) == len(set(names)), f"{language}: a key stands twice: {[n for n in names if names.count(n) > 1]}"
+    return dict(pairs)
 
 
 def check_words(folder, code):

@@ -10,7 +10,7 @@ from kit import cluster
 from labkit import expect, main
 
 OWN = "https://172.31.0.11:2224"
-HASH = {"now": ".rows, .troubles", "map": ".nodehead", "timeline": ".timeline li"}
+HASH = {"overview": ".tiles, .troubles", "nodes": ".board", "events": ".timeline tbody tr"}
 
 # Orders that are refused, each for another reason.
 REFUSED = [
@@ -69,7 +69,7 @@ def refuses(lab, browser):
     lab.sh("nodo1", "pcs", "constraint", "location", "VIP", "avoids", "nodo2.example.com=INFINITY")
     left = {json.dumps(order): found for order in REFUSED if (found := browser.run(ASK.replace("ORDER", json.dumps(order))))}
     expect(left == {}, f"{len(REFUSED)} refusals come with ids and values {left or ''}")
-    browser.run("location.hash = '#/now'")
+    browser.run("location.hash = '#/overview'")
     browser.click("[data-resource=VIP] .acts button")
     browser.click("dialog .choice [value='nodo2.example.com']")
     browser.wait_text("No se puede mover", "dialog [role=alert]")
@@ -88,8 +88,8 @@ def changes(lab, browser):
                     "node maintenance nodo2.example.com", "node unmaintenance nodo2.example.com", "resource disable both", "resource enable both",
                     "resource ban copies-clone nodo2.example.com", "resource cleanup broken"):
         lab.sh("nodo1", "pcs", *command.split(), check=False)
-    browser.wait("the failure to be told", "location.hash = '#/timeline', document.querySelector('.timeline')?.innerText.includes('broken falló')")
-    browser.run("location.hash = '#/map'")
+    browser.wait("the failure to be told", "location.hash = '#/events', document.querySelector('.timeline')?.innerText.includes('broken falló')")
+    browser.run("location.hash = '#/nodes'")
     browser.wait_text("en standby", "[data-node='nodo3.example.com']")
     look(browser, "after many changes and a failure")
     look(browser, "why something runs where it runs", *(f"resource/{one}" for one in ("VIP", "both", "broken", "copies", "two")))
@@ -102,15 +102,15 @@ def fences(lab, browser):
     lab.sh("nodo1", "pcs", "stonith", "create", "power", "fence_relevo_lab")
     lab.lab("pause", "nodo3")
     lab.sh("nodo1", "pcs", "stonith", "fence", "nodo3.example.com")
-    browser.run("location.hash = '#/timeline'")
+    browser.run("location.hash = '#/events'")
     browser.wait_text("aplicó fencing a nodo3", ".timeline", 60)
     look(browser, "after fencing")
-    browser.run("location.hash = '#/map'")
+    browser.run("location.hash = '#/nodes'")
     browser.wait("the node to be back", "document.querySelector(`[data-node='nodo3.example.com'] .good`)", 60)
     lab.sh("nodo1", "pcs", "stonith", "update", "power", "pcmk_host_map=nodo2.example.com:nowhere")
     lab.sh("nodo1", "pcs", "property", "set", "stonith-enabled=true")
     lab.lab("power-off", "nodo2")
-    browser.run("location.hash = '#/now'")
+    browser.run("location.hash = '#/overview'")
     browser.wait_text("No se pudo aplicar fencing a nodo2", "[aria-labelledby=urgent]", 60)
     look(browser, "with a node that is lost and could not be fenced")
     look(browser, "why nothing of it starts", "resource/copies")
@@ -120,7 +120,7 @@ def is_alone(lab, browser):
     lab.lab("power-off", "nodo3")
     browser.wait_text("Sin quórum", ".alone-here", 60)
     look(browser, "without quorum")
-    browser.run("location.hash = '#/map'")
+    browser.run("location.hash = '#/nodes'")
     browser.click("[data-node='nodo1.example.com'] button")
     browser.wait("the preview, which may ask for the node's name", "document.querySelector('dialog .same')")
     if browser.run("!!document.querySelector('dialog form input')"):

@@ -38,6 +38,12 @@ function pathOf({ samples }: Link, from: number, to: number, limit: number) {
   }).join("");
 }
 
+/** The first link to a node has the colour that the node has in the other charts. */
+function colourOf({ node, link }: Link) {
+  const { nodes } = app.state!;
+  return seriesClass(nodes.findIndex((one) => one.name === node) + link * nodes.length);
+}
+
 function latest({ samples }: Link) {
   const value = samples.at(-1)![1];
   return value === null ? <Badge tone="bad">{say("chart.link_down")}</Badge> : format(value);
@@ -53,12 +59,12 @@ const Chart = ({ links }: { links: Link[] }) => useKept(() => {
         <div class="scale" aria-hidden="true">{[1, 0.5, 0].map((part) => <span>{format(part * limit)}</span>)}</div>
         <svg width="100%" height="140" viewBox="0 0 100 100" preserveAspectRatio="none" role="img" aria-label={text("chart.latency")}>
           <path class="grid" d={[0, 25, 50, 75, 100].map((at) => `M0 ${at}H100M${at} 0V100`).join("")} />
-          {links.map((link, index) => <path class={seriesClass(index)} d={pathOf(link, from, to, limit)} />)}
+          {links.map((link) => <path class={colourOf(link)} d={pathOf(link, from, to, limit)} />)}
         </svg>
         <TimeAxis from={from} to={to} />
       </div>
       <Table name="links" rows={links} pageSize={8} keyOf={(one) => `${one.node} ${one.link}`} columns={[
-        ["column.node", (one) => <Fragment><Swatch colour={seriesClass(links.indexOf(one))} /><NodeName of={one.node} /></Fragment>],
+        ["column.node", (one) => <Fragment><Swatch colour={colourOf(one)} /><NodeName of={one.node} /></Fragment>],
         ["column.link", (one) => one.link],
         ["column.address", (one) => <Name of={one.address} />],
         ["column.latest", latest, "number"],

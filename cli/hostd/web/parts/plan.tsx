@@ -90,7 +90,7 @@ export function Guard({ word, name, kind, value, set }: { word: "plan.type_name"
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => field.current?.focus(), []);
   return (
-    <label>{say(word, { name: <b><Name of={name ?? ""} /></b> })}
+    <label><span>{say(word, { name: <b><Name of={name ?? ""} /></b> })}</span>
       <input ref={field} type={kind as "text"} value={value} autocomplete={kind === "password" ? "current-password" : "off"}
         spellcheck={false} onInput={(event) => set(event.currentTarget.value)} />
     </label>

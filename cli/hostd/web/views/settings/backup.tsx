@@ -2,6 +2,7 @@
 import { h, Fragment } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { Upload } from "../../api";
+import type { Said } from "../../model";
 import { Panel } from "../../parts/layout";
 import { Name } from "../../parts/names";
 import { Guard } from "../../parts/plan";
@@ -10,7 +11,7 @@ import { Sheet } from "../../parts/sheet";
 import { Sign } from "../../parts/signs";
 import { Reason } from "../../parts/told";
 import { app } from "../../store";
-import { say, type Word } from "../../words";
+import { meaning, say, type Word } from "../../words";
 
 const LIMIT_MS = 120_000;
 
@@ -49,8 +50,16 @@ function Download() {
   );
 }
 
-const Lines = ({ title, lines }: { title: Word; lines: string[] }) =>
-  lines.length ? <div><h3>{say(title)}</h3><ul class="actions">{lines.map((line) => <li><Reason text={line} /></li>)}</ul></div> : null;
+const Lines = ({ title, lines }: { title: Word; lines: h.JSX.Element[] }) =>
+  lines.length ? <div><h3>{say(title)}</h3><ul class="actions">{lines}</ul></div> : null;
+
+/** Returns the resource that a message names, either itself or in a nested message. */
+const resourceIn = (said?: Said): string =>
+  String(said?.values.resource ?? Object.values(said?.values ?? {}).map((one) => (typeof one === "object" ? resourceIn(one as Said) : "")).find(Boolean) ?? "");
+
+const messageLine = (text: string) => <li><Reason text={text} /></li>;
+/** The form of an action for the web UI does not name the resource. */
+const actionLine = (text: string) => <li><Name of={resourceIn(meaning(text))} /><Reason text={text} /></li>;
 
 function RestoreDialog({ file, onClose }: { file: File; onClose: () => void }) {
   const { phase, send, said } = useSending(LIMIT_MS);
@@ -70,9 +79,9 @@ function RestoreDialog({ file, onClose }: { file: File; onClose: () => void }) {
       <form onSubmit={submit}>
         {plan && !isOver && (
           <Fragment>
-            <Lines title="backup.differences" lines={plan.differences} />
-            <Lines title="column.actions" lines={plan.actions} />
-            <Lines title="now.risks" lines={plan.warnings} />
+            <Lines title="backup.differences" lines={plan.differences.map(messageLine)} />
+            <Lines title="column.actions" lines={plan.actions.map(actionLine)} />
+            <Lines title="now.risks" lines={plan.warnings.map(messageLine)} />
             <Guard word="plan.type_name" name={clusterName()} kind="text" value={typed} set={setTyped} />
           </Fragment>
         )}

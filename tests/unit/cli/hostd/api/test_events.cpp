@@ -4,6 +4,7 @@
 #include "cli/hostd/api/events.hpp"
 #include "cli/hostd/api/forecast.hpp"
 #include "cli/hostd/api/moves.hpp"
+#include "cli/hostd/api/placement.hpp"
 #include "cli/session/secrets.hpp"
 #include "resmgr/events/log/legacy_text.hpp"
 #include "resmgr/model/placement_reason.hpp"
@@ -132,7 +133,8 @@ TEST_CASE("events: without millisecond timestamps, downtime is reported only for
   std::vector<int> outages;
   for (const auto& one : events)
     if (one["move"].is_object()) outages.push_back(one["move"]["out_ms"]);
-  CHECK(outages == std::vector<int>{0, 0, 3000, 7000});
+  // The start that follows its stop by a day is not a move.
+  CHECK(outages == std::vector<int>{0, 3000, 7000});
 }
 
 TEST_CASE("events: downtime is measured from the failure of the node or of the resource", "[hostd_page]") {
@@ -213,4 +215,42 @@ TEST_CASE("events: a move that follows the failure of another resource has that 
                 event(111, "vip stopped on n1"), event(111, "vip started on n2"), event(112, "web started on n2")},
                std::chrono::milliseconds(0));
   CHECK(moves.at(0).cause_message.text() == failure);
+}
+
+TEST_CASE("placement: a period ends with a stop, a role change or the loss of the node", "[hostd_page]") {
+  auto minority_view = event(50, "node n2 is lost");
+  minority_view.origin = "n3";
+  const auto body = placement_of({event(10, "db started on n1"), event(20, "db promoted on n1"),
+                                  event(30, "VIP stopped on n1"), timed(30'500, "VIP started on n2"),
+                                  event(40, "node n1 is lost"), minority_view},
+                                 {});
+  CHECK(body["since"] == 10);
+  CHECK(body["periods"] == nlohmann::json::parse(R"([
+    {"resource": "db", "node": "n1", "from": 10, "to": 20, "promoted": false},
+    {"resource": "db", "node": "n1", "from": 20, "to": 40, "promoted": true},
+    {"resource": "VIP", "node": "n1", "from": 10, "to": 30, "promoted": false},
+    {"resource": "VIP", "node": "n2", "from": 30.5, "to": null, "promoted": false}])"));
+}
+
+TEST_CASE("placement: a period continues if the lost node returns with the resource still active", "[hostd_page]") {
+  std::vector<events::Entry> past{event(10, "VIP started on n1"), event(20, "node n1 is lost"),
+                                  event(21, "node n1 joined"), event(90, "VIP stopped on n1")};
+  CHECK(placement_of(past, {})["periods"].at(0)["to"] == 90);
+  past.back() = event(90, "VIP started on n1");
+  CHECK(placement_of(past, {})["periods"].at(0)["to"] == 20);
+}
+
+TEST_CASE("placement: a resource that failed to start has no period", "[hostd_page]") {
+  CHECK(placement_of({event(1, "start of web on n1 failed: rc 1"), event(2, "web stopped on n1")}, {})["periods"].empty());
+  CHECK(placement_of({}, {})["periods"].empty());
+}
+
+TEST_CASE("placement: a failover has its cause, and its phases add up to the downtime", "[hostd_page]") {
+  const auto move = placement_of({timed(10'000, "VIP started on n1"), timed(20'000, "monitor of VIP on n1 failed: rc 7", 10),
+                                  timed(20'100, "VIP stopped on n1", 100), timed(20'400, "VIP started on n2", 300)},
+                                 {})["moves"].at(0);
+  CHECK(move["cause"] == "resource_failed");
+  CHECK(move["is_fault"] == true);
+  CHECK(move["out_ms"] == 410);
+  CHECK(move["phases"] == nlohmann::json{{"detection_ms", 10}, {"fencing_ms", 0}, {"stop_ms", 100}, {"start_ms", 300}});
 }

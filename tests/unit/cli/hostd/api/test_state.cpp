@@ -6,6 +6,7 @@
 #include <filesystem>
 
 #include "cli/hostd/api/details.hpp"
+#include "cli/hostd/api/latency.hpp"
 #include "cli/hostd/api/links.hpp"
 #include "cli/hostd/api/state.hpp"
 #include "cli/hostd/api/state_serializer.hpp"
@@ -365,4 +366,38 @@ TEST_CASE("state: a node shows its watchdog grade only while the watchdog protec
   CHECK(label("armed", "best effort", "true") == "best_effort");
   CHECK(label("armed", "hardware", "false") == "unused");
   CHECK(label("paused", "", "true") == "paused");
+}
+
+TEST_CASE("state: a fail count needs attention, even without a failed operation", "[hostd_page]") {
+  auto text = test::cluster_text();
+  text.insert(text.rfind("</node_state>"), R"(<transient_attributes id="2"><instance_attributes id="status-2">
+<nvpair id="f" name="fail-count-web#start_0" value="INFINITY"/></instance_attributes></transient_attributes>)");
+  const auto state = picture(cib::Document::parse(text).value());
+  CHECK(state["cluster"]["verdict"] == "attention");
+  CHECK(state["troubles"][0]["id"] == "failure_not_cleared");
+  CHECK(state["troubles"][0]["values"]["node"] == "nodo2.example.com");
+}
+
+TEST_CASE("state: the fence history hides passwords", "[hostd_page]") {
+  const model::Fence fence{"nodo2.example.com", "off", model::FenceState::failed, "pcs", "nodo1.example.com", "", {5},
+                           "cannot log in with password=hunter3"};
+  const auto state = picture(test::cluster(), true, all_votes, {}, {fence});
+  CHECK(state["fences"].at(0)["state"] == "failed");
+  CHECK(state.dump().find("hunter3") == std::string::npos);
+}
+
+TEST_CASE("latency: samples are kept for an hour, and a link that is down has no value", "[hostd_page]") {
+  const auto report = [](bool is_up) {
+    return fmt::format(R"({{"links": [{{"node": "n2", "link": 1, "remote": "10.0.0.2", "up": {}, "latency_us": 250}}]}})", is_up);
+  };
+  LatencyHistory history;
+  history.record(report(true), {1000});
+  history.record("", {1002});
+  history.record(report(false), {1005});
+  CHECK(history.to_json({1005})["links"] ==
+        json::parse(R"([{"node": "n2", "link": 1, "address": "10.0.0.2", "samples": [[1000, 250], [1005, null]]}])"));
+  CHECK(history.to_json({4600})["links"][0]["samples"].size() == 1);
+  CHECK(history.to_json({4605})["links"].empty());
+  history.record(report(true), {500});  // the clock was set back
+  CHECK(history.to_json({1005})["links"][0]["samples"] == json::parse("[[500, 250]]"));
 }
