@@ -10,8 +10,8 @@
 
 namespace relevo::cli::session {
 
-/// Returns a user with the groups that the system database lists. An unknown user has no groups.
-[[nodiscard]] cib::acl::User look_up_user(const std::string& name);
+/// Returns the rights of a user and of the groups of that user. Returns nothing if the user is unrestricted.
+[[nodiscard]] std::optional<cib::acl::Policy> policy_of(const cib::Document& document, const std::string& name);
 /// Sets CIB_user for this process.
 void select_user(const std::string& name);
 /// Returns the rights of CIB_user in the CIB with this text. Returns nothing if the user is unrestricted or not set.

@@ -9,6 +9,7 @@
 
 #include "cli/session/cib_input.hpp"
 #include "cli/session/file_access.hpp"
+#include "cli/session/partial_view.hpp"
 #include "cli/session/plan_footer.hpp"
 #include "cli/session/user_file.hpp"
 #include "cli/support/process.hpp"
@@ -110,6 +111,7 @@ Status Session::read_file() {
 }
 
 Status Session::commit(std::vector<cib::Operation> operations, const CommitOptions& options) {
+  if (options.plan && client_) warn_about_partial_view(*client_);
   if (options.plan) return show_plan(std::move(operations), options.client);
   if (options.wait && !client_) return fail(ErrorKind::invalid, msg::session::file_with_wait());
   const auto change = prepare({std::move(operations), cib::Guard::rewrites}, options.client);

@@ -12,7 +12,9 @@
 
 #include "common/base/text.hpp"
 #include "common/config/syntax.hpp"
+#include "common/io/acl_marker.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/acl.hpp"
 #include "common/message/codes/membership.hpp"
 
 namespace relevo::membership {
@@ -55,6 +57,8 @@ Access Access::load(const config::AccessConfig& configured, const io::Root& root
   for (const auto& folder : {root.config_dir() + "/uidgid.d", root.prefix + "/etc/corosync/uidgid.d"})
     for (const auto& path : files_in(folder)) read_file_of(path, names, notes);
   Access out;
+  out.acl_marker_ = io::acl_marker_path(root);
+  if (const auto* user = ::getpwnam("hacluster")) out.hacluster_ = user->pw_uid;
   for (const auto& name : names.users) out.take_user(name, notes);
   for (const auto& name : names.groups) out.take_group(name, notes);
   return out;
@@ -78,6 +82,16 @@ void Access::take_group(const std::string& name, Notes& notes) {
   } else {
     notes.push_back({Level::warning, msg::membership::uidgid_unknown_group(name)});
   }
+}
+
+UserMessage Access::group_refusal(uid_t uid, std::string_view group) {
+  // A member of this group receives the whole CIB and can change it without an ACL check.
+  return group == "resmgr" && uid != 0 && uid != ::geteuid() ? msg::acl::reserved_group(group) : UserMessage();
+}
+
+UserMessage Access::command_refusal(uid_t uid) const {
+  if (uid == 0 || uid == ::geteuid() || uid == hacluster_ || !io::file_exists(acl_marker_)) return {};
+  return msg::acl::needs_exempt_user();
 }
 
 UserMessage Access::refusal(const io::PeerCredentials& peer, std::size_t open) const {

@@ -25,6 +25,10 @@ class Access {
 
   /// Why this peer is turned away; empty = it may come in. `open` is how many connections its user has by now.
   [[nodiscard]] UserMessage refusal(const io::PeerCredentials& peer, std::size_t open) const;
+  /// Returns why the user may not join a process group or send to it. The result is empty if the user may.
+  [[nodiscard]] static UserMessage group_refusal(uid_t uid, std::string_view group);
+  /// Returns why the user may not send a command, such as `shutdown`. The result is empty if the user may.
+  [[nodiscard]] UserMessage command_refusal(uid_t uid) const;
   /// The mode of the socket file: others may open it only where somebody is named.
   [[nodiscard]] mode_t socket_mode() const { return users_.empty() && groups_.empty() ? 0660 : 0666; }
 
@@ -34,6 +38,8 @@ class Access {
 
   std::set<uid_t> users_;
   std::set<gid_t> groups_;
+  std::string acl_marker_;
+  uid_t hacluster_ = 0;
 };
 
 }  // namespace relevo::membership

@@ -105,11 +105,13 @@ void Sessions::forget(Id id) {
 }
 
 Status Sessions::take(Id id, const io::Frame& frame) {
+  const auto uid = sessions_.at(id)->facts.uid;
   switch (static_cast<Type>(frame.type)) {
     case Type::join:
     case Type::leave: {
       auto v = ipc::decode_group_request(frame.payload);
       if (!v) return pass(v.error());
+      if (auto why = Access::group_refusal(uid, v->group); !why.empty()) return fail(ErrorKind::permission, why);
       const bool join = static_cast<Type>(frame.type) == Type::join;
       request(id, join ? stack::Input(stack::ClientJoin{id, v->group}) : stack::Input(stack::ClientLeave{id, v->group}));
       return {};
@@ -117,6 +119,7 @@ Status Sessions::take(Id id, const io::Frame& frame) {
     case Type::multicast: {
       auto v = ipc::decode_multicast_request(frame.payload);
       if (!v) return pass(v.error());
+      if (auto why = Access::group_refusal(uid, v->group); !why.empty()) return fail(ErrorKind::permission, why);
       const auto guarantee = v->safe ? groups::Guarantee::safe : groups::Guarantee::agreed;
       request(id, stack::ClientMulticast{id, std::move(v->group), guarantee, {v->payload.begin(), v->payload.end()}, v->tag});
       return {};
@@ -136,6 +139,8 @@ Status Sessions::take(Id id, const io::Frame& frame) {
         on_flush(id, v->number);
       } else if (static_cast<Type>(frame.type) == Type::report) {
         send(id, Type::answer, ipc::encode(ipc::Answer{v->number, hooks_.report(v->text)}));
+      } else if (const auto why = access_.command_refusal(uid); !why.empty()) {
+        send(id, Type::answer, ipc::encode(ipc::Answer{v->number, fail(ErrorKind::permission, why)}));
       } else {
         const std::weak_ptr<bool> alive = alive_;
         hooks_.control(v->text, [this, alive, id, number = v->number](Result<std::string> answer) {

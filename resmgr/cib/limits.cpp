@@ -5,10 +5,12 @@
 #include <iterator>
 #include <set>
 
+#include "common/message/codes/acl.hpp"
 #include "common/message/codes/cib.hpp"
 #include "common/xml/parse.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/configuration_only.hpp"
+#include "resmgr/cib/permission_xpath.hpp"
 #include "resmgr/model/pattern.hpp"
 #include "resmgr/model/rule_limits.hpp"
 #include "resmgr/rules/unreadable.hpp"
@@ -73,6 +75,7 @@ class ViolationFinder {
     if (name == "rule") return check_rule(element);
     if (name == "rsc_location") check_pattern(element, "rsc-pattern");
     if (name == "fencing-level") check_pattern(element, "target-pattern");
+    if (name == "acl_permission") check_permission(element);
     check_attribute_count(element);
     for (auto child = xml::first_element(element); child; child = xml::next_element(child)) visit(child);
   }
@@ -92,6 +95,15 @@ class ViolationFinder {
     const auto id = xml::attribute_or(element, "id");
     found_.push_back(
         {fmt::format("pattern {} {}", id, text), msg::cib::invalid_pattern(attribute, id, compiled.error().reason)});
+  }
+
+  void check_permission(const pugi::xml_node& permission) {
+    const auto xpath = permission_xpath(permission);
+    const auto selected = xml::select(pugi::xml_node(), xpath);
+    if (selected) return;
+    const auto id = xml::attribute_or(permission, "id");
+    found_.push_back(
+        {fmt::format("xpath {} {}", id, xpath), msg::acl::invalid_permission(id, selected.error().reason)});
   }
 
   /// Status elements accept any attribute. Repeated changes could add more than the XML parser reads back.
@@ -120,9 +132,9 @@ Status check_no_new_violation(const Document& before, const Document& after) {
 }
 
 /// XML cannot escape the names of elements and attributes, so a search of the text misses nothing.
-bool may_contain_rule_or_pattern(const Operation& operation) {
+bool may_contain_expression(const Operation& operation) {
   const auto contains = [&](std::string_view word) { return operation.xml.find(word) != std::string::npos; };
-  return contains("<rule") || contains("expression") || contains("-pattern");
+  return contains("<rule") || contains("expression") || contains("-pattern") || contains("<acl_permission");
 }
 
 }  // namespace
@@ -142,7 +154,7 @@ Result<Applied> apply_within_limits(const Document& document, const Change& chan
 
 Status check_limits(const Document& document, const Change& change) {
   const auto& operations = change.operations;
-  const bool needs_check = std::any_of(operations.begin(), operations.end(), may_contain_rule_or_pattern);
+  const bool needs_check = std::any_of(operations.begin(), operations.end(), may_contain_expression);
   const bool may_add_attributes =
       std::any_of(operations.begin(), operations.end(), [](const auto& one) { return one.verb == Verb::modify; });
   if (!needs_check && !may_add_attributes) return {};

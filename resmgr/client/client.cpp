@@ -2,6 +2,7 @@
 #include "resmgr/client/client.hpp"
 
 #include <algorithm>
+#include <cstdlib>
 #include <nlohmann/json.hpp>
 
 #include "common/message/codes/client.hpp"
@@ -21,6 +22,8 @@ struct Client::Impl {
   Result<json> call(json request, std::chrono::milliseconds limit) {
     const auto id = ++last_id;
     request["id"] = id;
+    // As in Pacemaker, CIB_user selects the user whose ACLs apply. The daemon decides whether the caller may do that.
+    if (const char* user = std::getenv("CIB_user"); user != nullptr && *user != '\0') request.emplace("as_user", user);
     if (auto ok = check_readable(request); !ok) return pass(ok.error());
     if (auto sent = line.send(frame_request, write_json(request), limit); !sent) return pass(sent.error());
     for (;;) {
@@ -124,6 +127,7 @@ Status Client::watch(const std::function<bool(const Snapshot&)>& on_change, int 
     if ((*frame)->type != frame_event) continue;
     const auto event = read_json((*frame)->payload);
     if (!event) return in_context(event.error(), msg::client::daemon_event());
+    if (event->contains("error")) return pass(error_from((*event)["error"]));
     auto snapshot = snapshot_from_event(*event, previous_cib);
     if (!snapshot) return pass(snapshot.error());
     if (!on_change(*snapshot)) return {};

@@ -60,7 +60,11 @@ Status Daemon::listen() {
   clients_.add_query("health", [this](const auto& request, const auto& respond) {
     health_requests_.serve(request, membership_.get(), respond);
   });
-  clients_.add_query("statistics", [this](const auto&, const auto& respond) { respond(statistics_.to_json(loop_.now())); });
+  clients_.add_query("statistics", [this](const auto&, const auto& respond) {
+    auto reply = statistics_.to_json(loop_.now());
+    reply["cib_hash"] = std::hash<std::string>{}(controller_.snapshot().cib);  // a scrape fetches the CIB only if this changes
+    respond(std::move(reply));
+  });
   return clients_.listen(root_.resmgr_socket());
 }
 

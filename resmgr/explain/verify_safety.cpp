@@ -80,7 +80,6 @@ std::vector<UserMessage> safety_warnings(const cib::Document& document,
   if (membership && membership->failure_grace < default_failure_grace && cib::bool_option(document, "stonith-enabled"))
     warnings.push_back(
         msg::verify::fencing_with_fast_timers(to_ms(membership->failure_grace), to_ms(default_failure_grace)));
-  if (cib::bool_option(document, "enable-acl")) warnings.push_back(msg::verify::acl_not_enforced());
   for (const auto& name : controller_properties_with_rule(document))
     warnings.push_back(msg::verify::property_with_rule(name));
   for (const auto& warning : watchdog_warnings(document, membership.has_value())) warnings.push_back(warning);

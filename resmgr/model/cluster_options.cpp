@@ -96,8 +96,8 @@ const std::vector<ClusterOption>& cluster_options() {
        "How long the cluster waits for missing nodes at startup before it fences them or continues without them."},
       without_effect(
           {"election-timeout", duration, "2min", "", "Accepted for compatibility with Pacemaker. It has no effect."}),
-      without_effect({"enable-acl", boolean, "false", "",
-                      "Accepted for compatibility with Pacemaker. Warning: Relevo does not enforce ACLs."}),
+      {"enable-acl", boolean, "false", "",
+       "Whether access control lists restrict users other than root and hacluster."},
       {"enable-startup-probes", boolean, "true", "",
        "Whether the cluster probes a joining node for resources that are already active."},
       {"fence-reaction", choice, "stop", "stop|panic",

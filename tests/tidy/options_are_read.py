@@ -15,7 +15,7 @@ ALIAS = re.compile(r'"",\s+"[a-z-]+$')
 def main() -> int:
     resmgr = Path(sys.argv[1], "resmgr")
     code = "".join(path.read_text(encoding="utf-8") for reader in READERS for path in (resmgr / reader).rglob("*.[ch]pp")
-                   if path.name not in TABLES and path.parent.name != "acl")  # ACLs apply only to commands on CIB files
+                   if path.name not in TABLES)
     findings = []
     for table in TABLES:
         entries = ENTRY.findall((resmgr / "model" / table).read_text(encoding="utf-8"))

@@ -2,6 +2,7 @@
 #include "cli/commands/explain/input.hpp"
 
 #include "cli/session/cib_source.hpp"
+#include "cli/session/partial_view.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/command.hpp"
 #include "common/message/codes/session.hpp"
@@ -18,6 +19,8 @@ Result<Input> read_input(const InputOptions& options) {
   }
   auto snapshot = session::read_snapshot({options.file, options.root});
   if (!snapshot) return pass(snapshot.error());
+  if (options.file.empty())
+    if (auto client = session::connect_to_cluster(options.root)) session::warn_about_partial_view(*client);
   auto document = cib::Document::parse(snapshot->cib);
   if (!document)
     return in_context(document.error(), options.file.empty() ? msg::session::live_cib() : verbatim(options.file));

@@ -5,12 +5,15 @@
 
 #include <algorithm>
 #include <array>
+#include <cerrno>
+#include <cstdlib>
 #include <ctime>
 #include <nlohmann/json.hpp>
 
 #include "cli/session/plan_footer.hpp"
 #include "cli/session/secrets.hpp"
 #include "cli/session/session.hpp"
+#include "cli/session/undo_answer.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
@@ -19,6 +22,7 @@
 #include "common/io/root.hpp"
 #include "common/message/codes/history.hpp"
 #include "resmgr/cib/notices.hpp"
+#include "resmgr/client/protocol.hpp"
 #include "resmgr/events/log/event_log.hpp"
 #include "resmgr/events/log/file/file.hpp"
 #include "resmgr/events/log/undo.hpp"
@@ -46,9 +50,39 @@ void keep_changes(Entries& entries) {
   std::erase_if(entries, [](const events::Entry& entry) { return entry.version.empty(); });
 }
 
+std::string history_path(const io::Root& root) { return fmt::format("{}/{}", root.state_dir(), events::file_name); }
+
+/// Only root can read the history file. Other users ask the resource manager, which applies their ACLs.
+bool needs_resource_manager(const io::Root& root) {
+  const char* user = std::getenv("CIB_user");
+  return (user != nullptr && *user != '\0') || (::access(history_path(root).c_str(), R_OK) != 0 && errno == EACCES);
+}
+
+Result<Entries> request_history(const io::Root& root) {
+  auto client = resmgr::Client::connect(root.resmgr_socket());
+  if (!client) return fail(ErrorKind::permission, msg::history::needs_root());
+  const auto answer = client->request({{"op", "history"}});
+  if (!answer) return pass(answer.error());
+  return events::decode(resmgr::text_of(*answer, "text"));
+}
+
+Result<events::Undo> request_undo(session::Session& session) {
+  const auto answer = session.client().request({{"op", "plan_undo"}});
+  if (!answer) return pass(answer.error());
+  return session::undo_from(*answer);
+}
+
+/// Returns the CIB whose agents tell which parameters are private. Only root can read the stored one.
+cib::Document current_cib(const std::string& prefix) {
+  if (needs_resource_manager(io::find_root(prefix)))
+    if (const auto live = session::Session::open({"", prefix})) return live->document().clone();
+  return session::read_stored_cib(io::find_root(prefix));
+}
+
 /// Reads this node's event history backward from its end, until `is_enough` accepts the text read so far.
 Result<Entries> read_history(const io::Root& root, const std::function<bool(std::string_view)>& is_enough) {
-  const auto path = fmt::format("{}/{}", root.state_dir(), events::file_name);
+  if (needs_resource_manager(root)) return request_history(root);
+  const auto path = history_path(root);
   const auto text = events::read_backwards(path, events::no_time_limit, is_enough);
   if (!text && text.error().kind == ErrorKind::not_found)
     return fail(ErrorKind::not_found, msg::history::file_missing(path));
@@ -94,7 +128,7 @@ Result<events::Undo> plan_undo(session::Session& session, const io::Root& root, 
     auto entries = read_history(root, [](std::string_view text) { return text.size() >= undo_search_bytes; });
     if (!entries) return pass(entries.error());
     history = std::move(*entries);
-    auto undo = events::plan_undo(session.document(), history);
+    auto undo = needs_resource_manager(root) ? request_undo(session) : events::plan_undo(session.document(), history);
     if (undo || undo.error().kind != ErrorKind::try_again || attempt == attempts) return undo;
     pause_for(std::chrono::milliseconds(100));
     if (auto read = session.refresh(); !read) return pass(read.error());
@@ -140,7 +174,7 @@ int show(const std::vector<std::string>& args) {
   if (only_changes) keep_changes(*entries);
   const auto first = entries->size() > max_entries ? entries->size() - max_entries : 0;
   auto list = nlohmann::json::array();
-  const auto stored = session::read_stored_cib(io::find_root(prefix));
+  const auto stored = current_cib(prefix);
   const auto is_private = session::secrets_in(session::with_metadata_cache(metadata::ask_agent), &stored, *entries);
   for (std::size_t i = first; i < entries->size(); ++i) {
     const auto entry = events::without_secrets((*entries)[i], is_private);

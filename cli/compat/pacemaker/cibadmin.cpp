@@ -48,10 +48,7 @@ int call_failed(const char* call, const Error& error) {
 
 /// Opens the CIB with the rights of --user.
 Result<session::Session> open_session(const Arguments& arguments) {
-  if (arguments.has("user")) {
-    if (session::selected_file().empty()) return fail(ErrorKind::unsupported, msg::cib_access::user_needs_file());
-    session::select_user(arguments.value("user"));
-  }
+  if (arguments.has("user")) session::select_user(arguments.value("user"));
   return session::Session::open_for_tool(arguments.value("root"));
 }
 
@@ -161,7 +158,7 @@ int show_access(const Arguments& arguments) {
   if (user.empty()) return report_usage_error("cibadmin", msg::tool_option::requires_option("--show-access", "--user"));
   const auto session = session::Session::open_for_tool(arguments.value("root"));
   if (!session) return call_failed("cib_query", session.error());
-  const auto policy = cib::acl::Policy::for_user(session->document(), session::look_up_user(user));
+  const auto policy = session::policy_of(session->document(), user);
   if (!policy) return report("cibadmin", {msg::cib_access::user_unrestricted(user), ErrorKind::invalid});
   const auto elements = select_elements(session->document(), arguments);
   if (!elements) return call_failed("cib_query", elements.error());

@@ -5,9 +5,7 @@
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/tag.hpp"
 #include "cli/compat/pcs/tag_alert_acl_text.hpp"
-#include "cli/support/output.hpp"
 #include "common/message/codes/pcs.hpp"
-#include "resmgr/cib/properties.hpp"
 #include "resmgr/edit/acls.hpp"
 #include "resmgr/edit/properties.hpp"
 
@@ -95,8 +93,6 @@ Status acl_command(Arguments arguments) {
     auto session = Session::open(arguments);
     if (!session) return pass(session.error());
     fmt::print("{}", acls_text(session->document()));
-    if (session->live() && cib::bool_option(session->document(), "enable-acl"))
-      print_warning(msg::pcs::acls_not_enforced());
     return {};
   }
   if ((verb == "enable" || verb == "disable") && !arguments.empty()) return usage_error("acl " + verb);

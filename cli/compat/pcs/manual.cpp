@@ -109,7 +109,7 @@ const char* const introduction =
     "  alert       Manage alerts and their recipients\n"
     "  tag         Manage resource tags\n"
     "  cib         Show or set the description of a CIB element\n"
-    "  acl         Edit access control lists (not enforced)\n\n"
+    "  acl         Manage access control lists\n\n"
     "Common options: -f FILE (use a CIB file), --force, --wait[=SECONDS], --json, --root DIR.\n"
     "Add --plan to preview a change. A command that cannot be previewed refuses --plan.\n"
     "Run COMMAND --help for details.\n";

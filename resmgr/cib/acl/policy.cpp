@@ -8,6 +8,8 @@
 #include "common/message/codes/cib_access.hpp"
 #include "common/xml/tree.hpp"
 #include "common/xml/xpath.hpp"
+#include "resmgr/cib/apply_records.hpp"
+#include "resmgr/cib/permission_xpath.hpp"
 #include "resmgr/cib/properties.hpp"
 
 namespace relevo::cib::acl {
@@ -24,15 +26,6 @@ Access kind_of(const pugi::xml_node& permission) {
   const auto kind = xml::attribute_or(permission, "kind");
   if (kind == "read") return Access::read;
   return kind == "write" ? Access::write : Access::deny;
-}
-
-std::string xpath_of(const pugi::xml_node& permission) {
-  if (const auto xpath = xml::attribute(permission, "xpath")) return std::string(*xpath);
-  auto xpath = fmt::format("//{}", xml::attribute_or(permission, "object-type", "*"));
-  if (const auto id = xml::attribute(permission, "reference"))
-    xpath += fmt::format("[@id={}]", xml::xpath_literal(*id).value_or(""));
-  if (const auto name = xml::attribute(permission, "attribute")) xpath += fmt::format("[@{}]", *name);
-  return xpath;
 }
 
 /// Removes the unreadable parts of an element. Returns whether anything readable remains.
@@ -62,6 +55,13 @@ bool is_plain_container(const pugi::xml_node& element) {
   return !element.first_child().empty() && !element.select_node("ancestor::acls");
 }
 
+/// Denies access to the records of `relevo apply` in the CIB that contains `element`.
+void deny_apply_records(const pugi::xml_node& element, AccessMap& selected) {
+  for (const auto& set : element.root().child("cib").child("configuration").child("crm_config").children())
+    if (is_apply_record(set))
+      for (const auto& part : set.select_nodes("descendant-or-self::*")) selected[part.node()] = Access::deny;
+}
+
 /// Finds the first forbidden difference between two CIBs. Each function returns that element, or a null node.
 class ChangeChecker {
  public:
@@ -72,7 +72,7 @@ class ChangeChecker {
     // The result must be writable too. Otherwise the right to set one option would allow renaming it to any other.
     const bool is_same = has_attributes_of(before, after) && has_attributes_of(after, before);
     if (!is_same && (!is_writable(before) || !is_writable(after))) return before;
-    return compare_children(before, after);
+    return reveals(before, after) ? before : compare_children(before, after);
   }
 
  private:
@@ -86,12 +86,12 @@ class ChangeChecker {
     return {element.name(), xml::attribute_or(element, "id", xml::attribute_or(element, "id-ref"))};
   }
 
-  /// As in Pacemaker, only `deny` ends an inherited right to write. A `read` permission does not.
-  [[nodiscard]] bool is_writable(pugi::xml_node element) const {
-    for (; element; element = element.parent())
-      if (const auto found = selected_.find(element); found != selected_.end() && found->second != Access::read)
-        return found->second == Access::write;
-    return false;
+  [[nodiscard]] bool is_writable(const pugi::xml_node& element) const { return may_write(selected_, element); }
+
+  /// A change of one element can make a `deny` permission stop matching another one.
+  [[nodiscard]] bool reveals(const pugi::xml_node& before, const pugi::xml_node& after) const {
+    const auto found = selected_.find(before);
+    return found != selected_.end() && found->second == Access::deny && access_to(selected_, after) != Access::deny;
   }
 
   [[nodiscard]] pugi::xml_node compare_children(const pugi::xml_node& before, const pugi::xml_node& after) const {
@@ -133,28 +133,52 @@ Access access_to(const AccessMap& selected, pugi::xml_node element) {
   return Access::deny;
 }
 
+bool may_write(const AccessMap& selected, pugi::xml_node element) {
+  for (; element; element = element.parent())
+    if (const auto found = selected.find(element); found != selected.end() && found->second != Access::read)
+      return found->second == Access::write;
+  return false;
+}
+
 std::optional<Policy> Policy::for_user(const Document& document, const User& user) {
-  if (user.name == "root" || user.name == "hacluster" || !bool_option(document, "enable-acl")) return std::nullopt;
+  if (is_exempt(user.name) || !bool_option(document, "enable-acl")) return std::nullopt;
   Policy policy;
   policy.user_ = user.name;
+  if (user.lookup_failed) return policy;
   const auto acls = document.section("acls");
   for (const auto& subject : acls.children()) {
     if (!applies_to(subject, user)) continue;
     for (const auto& role : subject.children("role"))
       for (const auto& permission : xml::child(acls, "acl_role", xml::attribute_or(role, "id")).children())
-        policy.permissions_.push_back({kind_of(permission), xpath_of(permission)});
+        policy.permissions_.push_back({kind_of(permission), permission_xpath(permission)});
   }
   return policy;
+}
+
+bool Policy::hides_nothing(const pugi::xml_node& root) const {
+  return std::ranges::count(permissions_, Access::deny, &Permission::access) == 0 && evaluate(root).contains(root);
+}
+
+bool Policy::may_read_all_of(const pugi::xml_node& element) const {
+  const auto selected = evaluate(element);
+  for (const auto& [other, access] : selected)
+    for (auto ancestor = other; ancestor && access == Access::deny; ancestor = ancestor.parent())
+      if (ancestor == element) return false;
+  return access_to(selected, element) != Access::deny;
 }
 
 AccessMap Policy::evaluate(const pugi::xml_node& root) const {
   AccessMap selected;
   for (const auto& [access, xpath] : permissions_) {
-    const auto elements = xml::select(root.root(), xpath == "/" ? "/cib" : xpath);
+    const auto elements = xml::select(root.root(), xpath);
     // Skipping the permission could drop a `deny`.
     if (!elements) return {};
     for (const auto& element : *elements) selected[element] = std::max(selected[element], access);
   }
+  // A rollback record can contain a copy of any object.
+  if (std::ranges::count(permissions_, Access::deny, &Permission::access) != 0 ||
+      !selected.contains(root.root().child("cib")))
+    deny_apply_records(root, selected);
   return selected;
 }
 
@@ -166,6 +190,9 @@ Status Policy::remove_unreadable(pugi::xml_node root) const {
 Status Policy::check_change(const pugi::xml_node& before, const pugi::xml_node& after) const {
   auto selected = evaluate(before);
   selected.merge(evaluate(after));
+  // The resource manager restores the objects in a rollback record without checking any ACL.
+  if (!may_write(selected, before))
+    for (const auto& root : {before, after}) deny_apply_records(root, selected);
   auto denied = ChangeChecker(selected).compare(before, after);
   if (!denied) return {};
   // The error must not reveal an element that the user may not read.

@@ -8,6 +8,7 @@
 
 #include "resmgr/model/digest.hpp"
 #include "resmgr/model/ocf.hpp"
+#include "resmgr/model/secret.hpp"
 
 namespace relevo::scheduler {
 namespace {
@@ -51,6 +52,8 @@ ParameterChange parameter_change(const ClusterState& cluster, const HistoryEntry
   if (part != BundlePart::none && part != BundlePart::content && now.empty()) return ParameterChange::none;
   const Milliseconds timeout = operation ? cluster.operations[*operation].timeout : Milliseconds{0};
   const std::string_view digest = entry.text("op-digest");
+  // ACLs hide the digest together with a parameter. The remaining parameters cannot be compared.
+  if (digest == model::hidden_secret) return ParameterChange::none;
   if (digest == digest_of(now, entry.interval, timeout)) return ParameterChange::none;
   const std::string_view secure_digest = entry.text("op-secure-digest");
   if (secrets_masked && !secure_digest.empty()) {

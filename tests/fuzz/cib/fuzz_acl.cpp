@@ -5,6 +5,7 @@
 #include <string>
 
 #include "common/xml/tree.hpp"
+#include "resmgr/access/authorize.hpp"
 #include "resmgr/cib/acl/access_text.hpp"
 #include "resmgr/cib/acl/policy.hpp"
 
@@ -26,6 +27,18 @@ std::string cib_with_permissions(const std::string& permissions) {
 
 pugi::xml_node primitive_of(const cib::Document& document) { return xml::find(document.root(), "primitive", "a"); }
 
+/// The view must be valid, and no change that is based on it may delete a denied element.
+void check_view(const cib::acl::Policy& policy, const cib::Document& document, bool is_denied) {
+  const auto view = acls::view_of(document, policy);
+  require(cib::validate(view).has_value());
+  if (!is_denied) return;
+  require(primitive_of(view).empty());
+  for (const auto& operation :
+       {cib::Operation{cib::Verb::replace, "cib", view.text()}, cib::Operation{cib::Verb::erase, "", ""}})
+    if (const auto change = acls::authorize_change(document, policy, {{operation}, "", "", "", {}}))
+      require(!primitive_of(cib::apply(document, *change).value().document).empty());
+}
+
 void check_policy(const cib::acl::Policy& policy, const cib::Document& document) {
   using enum cib::acl::Notation;
   const auto rights = policy.evaluate(document.root());
@@ -33,6 +46,7 @@ void check_policy(const cib::acl::Policy& policy, const cib::Document& document)
   for (const auto notation : {text, color, xml_namespace})
     require(!cib::acl::access_text(document.root(), rights, notation).empty());
 
+  check_view(policy, document, is_denied);
   const auto visible = document.clone();
   require(policy.remove_unreadable(visible.root()).has_value() || is_denied);
   require(primitive_of(visible).empty() == is_denied);

@@ -1,7 +1,7 @@
 """A cluster from the quick start stays safe when it gets a service and a third node.
 
 Also checks, on the same cluster: an interrupted `vip add`, `vip repair`, the back-off of failed starts, the limits on
-patterns, undo, the error for moving a colocated resource, the warning about ACLs, the routes of an isolated node,
+patterns, undo, the error for moving a colocated resource, the routes of an isolated node,
 and that the history and the cluster report hide passwords.
 """
 import os
@@ -116,14 +116,6 @@ def check_move_of_colocated_resource(lab: Lab) -> None:
     shell(lab, "nodo1", "pcs resource delete web")
 
 
-def check_acl_warning(lab: Lab) -> None:
-    shell(lab, "nodo1", "pcs acl enable")
-    for line in ("pcs acl", "pcs status", "crm_verify -L"):
-        shown = shell(lab, "nodo1", line, check=False)
-        expect("does not enforce ACLs" in shown.stdout + shown.stderr, f"'{line}' warns that ACLs are not enforced")
-    shell(lab, "nodo1", "pcs property unset enable-acl")
-
-
 def check_private_parameter(lab: Lab) -> None:
     lab.sh("nodo1", "sh", "-ec", """mkdir -p /etc/ocf/test; echo "$0" > /etc/ocf/test/vault; chmod +x /etc/ocf/test/vault
         mount -t overlay overlay -o lowerdir=/etc/ocf:/usr/lib/ocf/resource.d /usr/lib/ocf/resource.d""", AGENT_WITH_PRIVATE_PARAMETER)
@@ -174,7 +166,6 @@ def test() -> None:
         shell(lab, "nodo1", "pcs resource create db ocf:heartbeat:Dummy state=/tmp/db-runs --wait=30")
         check_limits_and_undo(lab)
         check_move_of_colocated_resource(lab)
-        check_acl_warning(lab)
         check_private_parameter(lab)
         check_backoff(lab)
         check_isolated_node(lab)

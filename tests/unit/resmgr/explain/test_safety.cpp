@@ -45,15 +45,6 @@ TEST_CASE("safety: a storage fence device without unfencing is a warning that ke
   CHECK(unsafe_findings().empty());
 }
 
-TEST_CASE("safety: a warning stands while enable-acl is true", "[advice]") {
-  const auto document = cib::Document::parse(
-      R"(<cib epoch="1" num_updates="0" admin_epoch="0" validate-with="pacemaker-3.9"><configuration><crm_config>
-         <cluster_property_set id="o"><nvpair id="a" name="enable-acl" value="true"/></cluster_property_set>
-         </crm_config><nodes/><resources/><constraints/></configuration><status/></cib>)");
-  CHECK_THAT(explain::safety_warnings(document.value(), std::nullopt).at(0).text(),
-             Catch::Contains("does not enforce ACLs"));
-}
-
 TEST_CASE("safety: a quorum or fencing property under a rule is reported", "[advice]") {
   const auto document = cib::Document::parse(
       R"(<cib epoch="1" num_updates="0" admin_epoch="0" validate-with="pacemaker-3.9"><configuration><crm_config>
