@@ -40,6 +40,8 @@ class ResultChecker {
 
   void run() {
     const auto& objects = comparison_.new_objects;
+    for (const auto& object : objects)
+      for (const auto& pair : edit::configured_pairs(object.element, "instance_attributes")) ++parameter_uses_[pair];
     std::vector<std::string> names;
     for (const auto& object : objects)
       if (object.key.kind == Kind::resource || object.key.kind == Kind::tag || object.key.kind == Kind::acl_role)
@@ -94,6 +96,10 @@ class ResultChecker {
     if (kind == Kind::constraint) check_node_name(element, "node");
     if (kind == Kind::fencing_level) check_node_name(element, "target");
     if (kind != Kind::resource) return;
+    // Loading the metadata runs the agent, even for --plan, so its name must not lead to another directory.
+    if (const auto agent = to_string(edit::agent_of(element));
+        agent.find("..") != std::string::npos || agent.find(":/") != std::string::npos)
+      return problems_.error(manifest_.line_of(element, "type"), msg::manifest::invalid_agent(agent));
     if (canonical_text(element.child("operations")) != canonical_text(old.child("operations")))
       check_operations(element);
     if (has_tag(element, {"primitive"}) && element.attribute("class") && !invalid_.contains(object.key))
@@ -185,9 +191,8 @@ class ResultChecker {
     auto parameters = edit::configured_pairs(element, "instance_attributes");
     const auto old_parameters = edit::configured_pairs(old, "instance_attributes");
     const auto meta = edit::configured_pairs(comparison_.new_objects.find(object.key)->element, "meta_attributes");
-    const auto metadata = metadata_of(element);
-    if (const auto is_device = metadata && agent.standard == "stonith";
-        is_device && edit::with_unfencing(meta, *metadata) != meta)
+    auto metadata = metadata_of(element);
+    if (metadata && agent.standard == "stonith" && edit::with_unfencing(meta, *metadata) != meta)
       add_forceable(manifest_.line_of(element), msg::manifest::unfencing_missing(id));
     if (!is_new && std::ranges::is_permutation(parameters, old_parameters)) return;
 
@@ -196,7 +201,13 @@ class ResultChecker {
     if (!metadata && options_.load_metadata) about_agent.add_forceable_error(context_, metadata.error().reason);
     problems_.add(manifest_.line_of(element, "type"), about_agent);
     std::erase_if(parameters, [](const auto& pair) { return pair.second.empty(); });
-    if (metadata) edit::check_parameters(context_, id, agent, *metadata, parameters, true, result);
+    if (metadata) {
+      // The search for a duplicate reads all resources, so it is skipped for a value that occurs only once.
+      for (auto& parameter : metadata->parameters)
+        parameter.unique =
+            parameter.unique && parameter_uses_[{parameter.name, edit::value_or(parameters, parameter.name)}] > 1;
+      edit::check_parameters(context_, id, agent, *metadata, parameters, true, result);
+    }
     for (const auto& [name, value] : parameters)
       if (value == model::secret_placeholder && !manifest_.secrets.contains(object.key) &&
           edit::value_or(meta, fmt::format("{}{}", model::secret_attribute_prefix, name)).empty())
@@ -231,6 +242,7 @@ class ResultChecker {
   Problems& problems_;
   edit::EditContext context_;
   std::set<Key> invalid_;
+  std::map<std::pair<std::string, std::string>, int> parameter_uses_;  ///< by name and value
   std::vector<std::string> nodes_, old_addresses_;
 };
 

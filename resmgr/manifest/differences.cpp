@@ -90,11 +90,11 @@ class DifferenceList {
 };
 
 /// Returns the sets of properties and defaults that `others` also has, in their order.
-std::vector<Key> common_sets(const Objects& objects, const Objects& others) {
-  std::vector<Key> keys;
+std::map<Kind, std::vector<Key>> common_sets(const Objects& objects, const Objects& others) {
+  std::map<Kind, std::vector<Key>> keys;
   for (const auto& object : objects)
-    if (is_extra_set(object.key.kind) && others.find(object.key) != nullptr) keys.push_back(object.key);
-  std::ranges::stable_sort(keys, {}, &Key::kind);
+    if (is_extra_set(object.key.kind) && others.find(object.key) != nullptr)
+      keys[object.key.kind].push_back(object.key);
   return keys;
 }
 

@@ -76,6 +76,7 @@ std::string export_manifest(const cib::Document& document) {
   root.add("relevo", Value::of(format_version));
   for (const auto& section : sections()) {
     if (!values.contains(&section)) continue;
+    values[&section].is_multiline = true;
     if (!section.parent.empty() && root.items.back().key != section.parent)
       root.add(section.parent, {Value::Type::map});
     (section.parent.empty() ? root : root.items.back()).add(section.key, std::move(values[&section]));

@@ -52,7 +52,7 @@ FieldTable make_field_table() {
       {"agent", Form::agent, "type"},      params, meta, utilization, {"monitor", Form::monitor, "op"},
       {"operations", Form::children, "op"}};
   FieldTable table{
-      {"nvset", {rule, {"values", Form::values, "nvpair"}}},
+      {"nvset", {rule, {"score", Form::attribute, "score"}, {"values", Form::values, "nvpair"}}},
       {"node", {{"attributes", Form::sets, "instance_attributes"}, utilization}},
       {"primitive", primitive},
       {"template", primitive},

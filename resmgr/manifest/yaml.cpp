@@ -179,7 +179,7 @@ class YamlEmitter {
 
   void emit_value(const Value& value, std::size_t depth) {
     if (value.is_text()) return emit_text(value.text);
-    const bool is_one_line = depth > 1 && 2 * depth + line_length(value) <= max_line_length;
+    const bool is_one_line = depth > 1 && !value.is_multiline && 2 * depth + line_length(value) <= max_line_length;
     if (value.is_list()) {
       emit(yaml_sequence_start_event_initialize(&event_, nullptr, nullptr, 1,
                                                 is_one_line ? YAML_FLOW_SEQUENCE_STYLE : YAML_BLOCK_SEQUENCE_STYLE));

@@ -22,8 +22,9 @@ struct Value {
   Type type = Type::nothing;
   std::string text{};
   std::vector<Value> items{};
-  std::string key{};     ///< set for an entry of a map
-  std::size_t line = 0;  ///< for an entry of a map, the line of its key
+  std::string key{};          ///< set for an entry of a map
+  std::size_t line = 0;       ///< for an entry of a map, the line of its key
+  bool is_multiline = false;  ///< format each entry on its own line, even if all would fit on one
 
   [[nodiscard]] static Value of(std::string_view text) { return {Type::text, std::string(text)}; }
   [[nodiscard]] bool is_text() const { return type == Type::text; }

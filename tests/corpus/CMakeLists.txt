@@ -9,3 +9,6 @@ endforeach()
 
 add_test(NAME corpus.property_aliases COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/property_aliases.py ${CMAKE_BINARY_DIR}/bin 10)
 set_tests_properties(corpus.property_aliases PROPERTIES SKIP_RETURN_CODE 77 ENVIRONMENT "PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")
+
+add_test(NAME corpus.export_apply COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/export_apply.py ${CMAKE_BINARY_DIR}/bin)
+set_tests_properties(corpus.export_apply PROPERTIES SKIP_RETURN_CODE 77 ENVIRONMENT "PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")

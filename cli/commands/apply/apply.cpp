@@ -153,7 +153,7 @@ int run_apply(const std::vector<std::string>& args) {
   options.flag("--prune", "Also remove the objects and settings that no apply created", request.prune);
   options.flag("-y,--yes", "Stop, restart or move resources without asking", request.yes);
   options.flag("--force", "Accept unknown agents, parameters and properties", request.force);
-  options.flag("--wait", "Wait up to N seconds for the resources to start (default: 600)", request.wait,
+  options.flag("--wait", "Wait for the resources to start; --wait=SECONDS sets the limit (default: 600)", request.wait,
                request.wait_seconds, 1, 86400);
   options.value("--rollback-after", "TIME", "Revert the change unless its resources start within TIME",
                 request.rollback_after);

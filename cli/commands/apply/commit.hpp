@@ -20,7 +20,7 @@ struct CommitTimes {
 using Planner = std::function<Result<manifest::ApplyPlan>(const cib::Document&)>;
 
 /// Stops the removed resources, and then applies the manifest in one change.
-/// Fails if somebody has changed the configuration since the session read it, or if the change is rolled back.
+/// Fails if another command has changed the configuration since the session read it, or if the change is rolled back.
 Status commit(session::Session& session, const Planner& planner, const CommitTimes& times);
 /// Removes the record of a pending rollback.
 Status cancel_rollback(session::Session& session);

@@ -10,7 +10,7 @@ namespace relevo::manifest {
 class Ownership {
  public:
   Ownership() = default;
-  /// Reads the record. Damaged entries are skipped, so their objects count as created by somebody else.
+  /// Reads the record. Damaged entries are skipped, so their objects count as created by another command.
   explicit Ownership(const cib::Document& document);
 
   [[nodiscard]] bool empty() const { return entries_.empty(); }

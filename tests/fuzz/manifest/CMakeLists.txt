@@ -1,0 +1,1 @@
+relevo_fuzz(manifest SOURCES fuzz_manifest.cpp DEPS relevo_resmgr_manifest)

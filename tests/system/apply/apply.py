@@ -1,0 +1,179 @@
+"""Tests `relevo apply` on a running cluster.
+
+usage: apply.py changes|rollback
+"""
+import json
+import os
+import pty
+import select
+import signal
+import subprocess
+import sys
+import tempfile
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+
+from labkit import RELEVO, Lab, expect, main, run, wait_until
+
+Object = dict[str, object]
+AS_NOBODY = ("env", "CIB_user=nobody")
+
+
+def dummy(**params: object) -> Object:
+    return {"agent": "ocf:heartbeat:Dummy", "params": params, "monitor": "10s"}
+
+
+BROKEN = dummy(state="/proc/missing/state")  # the agent cannot create this file
+
+
+class Cluster:
+    def __init__(self, lab: Lab, directory: Path) -> None:
+        self.lab, self.file, self.node = lab, directory / "cluster.json", "nodo1"
+        self.sh("pcs", "property", "set", "stonith-enabled=false")
+
+    def command(self, *words: object) -> list[str]:
+        return [str(word) for word in (RELEVO, "lab", "exec", "--name", self.lab.name, self.node, "--", *words)]
+
+    def sh(self, *words: object, code: int = 0) -> str:
+        done = run(*self.command(*words), check=False, stdin=subprocess.DEVNULL)
+        output = str(done.stdout + done.stderr)
+        assert done.returncode == code, f"{words}: exit {done.returncode}\n{output}"
+        return output
+
+    def write(self, resources: Object, **sections: object) -> None:
+        self.file.write_text(json.dumps({"relevo": 1, "resources": resources, **sections}), encoding="utf-8")
+
+    def apply(self, *options: str, code: int = 0) -> str:
+        return self.sh("relevo", "apply", self.file, *options, code=code)
+
+    @contextmanager
+    def applying(self, *options: str, until: bytes) -> Iterator[tuple["subprocess.Popen[bytes]", int]]:
+        """Runs the command on a terminal until it prints a text. Yields the process and the terminal."""
+        terminal, device = pty.openpty()
+        command = self.command("relevo", "apply", self.file, *options)
+        with subprocess.Popen(command, stdin=device, stdout=device, stderr=device, start_new_session=True) as process:
+            try:
+                output = b""
+                while until not in output:
+                    assert select.select([terminal], [], [], 60)[0], output
+                    output += os.read(terminal, 4096)
+                yield process, terminal
+            finally:
+                if process.poll() is None:
+                    os.killpg(process.pid, signal.SIGKILL)
+                os.close(terminal)
+                os.close(device)
+
+    def export(self) -> str:
+        return self.sh("relevo", "export")
+
+    def wait_running(self, resource: str) -> None:
+        self.sh("crm_resource", "--wait")
+        wait_until(f"{resource} runs", lambda: "is running on" in self.sh("crm_resource", "-W", "-r", resource), 60, 0.3)
+
+    def wait_history(self, text: str) -> str:
+        wait_until(f"the history has '{text}'", lambda: text in self.sh("relevo", "history", "-n", "200"), 60, 0.3)
+        return self.sh("relevo", "history", "-n", "200")
+
+
+def plan_and_drift(cluster: Cluster) -> None:
+    empty = cluster.export()
+    cluster.write({"disk": dummy(), "web": dummy(fake="1")}, groups={"site": ["disk", "web"]})
+    expect("start web" in cluster.apply("--plan") and cluster.export() == empty, "--plan shows the starts and changes nothing")
+    cluster.apply("--wait")
+    cluster.sh("pcs", "node", "standby", "nodo2.example.com")
+    cluster.apply("--check")
+    cluster.sh("pcs", "resource", "update", "web", "state=/run/web.state", "--wait")
+    history = cluster.wait_history("/run/web.state")
+    expect("relevo-apply" not in history + cluster.sh("pcs", "config"), "listings omit the record")
+    drift = cluster.apply("--check", code=2)
+    expect("web.params.state" in drift and "root@nodo1.example.com via pcs at 2" in drift, "--check shows what, who and when")
+    refused = cluster.apply(code=1)
+    expect("--yes" in refused and "downtime of web" in refused, "a restart needs --yes without a terminal")
+    with cluster.applying(until=b"[y/N]") as (process, terminal):
+        cluster.sh("pcs", "property", "set", "batch-limit=9")
+        os.write(terminal, b"y\n")
+        expect(process.wait(60) == 1 and b"has changed the configuration" in os.read(terminal, 4096), "a concurrent change aborts the apply")
+    cluster.apply("--yes", "--wait")
+    cluster.apply("--check")
+
+
+def removal_and_secret(cluster: Cluster) -> None:
+    before = cluster.export()
+    secret = cluster.file.with_name("password")
+    secret.write_bytes(b"first-value\r\n")
+    cluster.write({"db": dummy(fake={"secret": {"file": "password"}})})
+    output = cluster.apply("--yes", "--rollback-after", "1m")
+    expect("Stopping disk, web" in output and "site" not in cluster.export(), "removed resources stop first")
+    expect(cluster.sh("relevo", "secret", "get", "db", "fake") == "first-value\n", "the secret is stored")
+    cluster.apply("--check")
+    secret.write_bytes(b"second-value")
+    output += cluster.apply("--check", code=2) + cluster.export() + cluster.sh("cibadmin", "-Q")
+    expect("first-value" not in output and "second-value" not in output, "no output contains a secret")
+    cluster.sh("relevo", "undo", "--yes")
+    expect(cluster.export() == before, "one undo reverts the stop and the change")
+
+
+def access_control(cluster: Cluster) -> None:
+    permissions = [{"kind": "read", "xpath": "/cib"}, {"kind": "write", "reference": "web"},
+                   {"kind": "write", "xpath": "//crm_config"}, {"kind": "deny", "reference": "vault"}]
+    sections: Object = {"properties": {"enable-acl": "true"}, "acls": {"roles": {"team": permissions}, "users": {"nobody": ["team"]}}}
+    cluster.write({"disk": dummy(), "web": dummy(), "vault": dummy(fake="old-hidden")}, **sections)
+    cluster.apply("--yes", "--wait")
+    cluster.write({"disk": dummy(), "web": dummy(), "vault": BROKEN}, **sections)
+    with cluster.applying("--yes", "--rollback-after", "10m", until=b"Waiting"):
+        expect("old-hidden" in cluster.sh("cibadmin", "-Q"), "the rollback record has the old value")
+        visible = "".join(cluster.sh(*AS_NOBODY, *words.split()) for words in ("cibadmin -Q", "relevo export", "relevo history --json"))
+        expect("old-hidden" not in visible, "a restricted user cannot read the record")
+    cluster.sh("relevo", "apply", "--cancel-rollback")
+    record = '<cluster_property_set id="relevo-apply-rollback-0"><nvpair id="x" name="x" value="x"/></cluster_property_set>'
+    cluster.sh(*AS_NOBODY, "cibadmin", "-C", "-o", "crm_config", "-X", record, code=4)
+    apply = (*AS_NOBODY, "relevo", "apply", cluster.file, "--yes")
+    cluster.write({"web": dummy(fake="allowed")})
+    expect("whole CIB" in cluster.sh(*apply, "--rollback-after", "1m", code=1), "a restricted user cannot start a rollback")
+    cluster.sh(*apply)
+    cluster.write({"web": dummy(fake="denied"), "disk": dummy(fake="denied")})
+    cluster.sh(*apply, code=1)
+    result = cluster.export()
+    expect("allowed" in result and "denied" not in result and "/proc/missing" in result, "an apply obeys the ACLs")
+
+
+def rollback(cluster: Cluster) -> None:
+    cluster.write({"web": dummy(), "old": dummy()})
+    cluster.apply("--wait")
+    before = cluster.export()
+    cluster.sh("pcs", "property", "set", "batch-limit=9")
+    cluster.write({"web": BROKEN, "new": dummy()})
+    expect("was rolled back" in cluster.apply("--yes", "--rollback-after", "3s", code=1), "a broken service is rolled back")
+    cluster.wait_running("web")
+    cluster.wait_running("old")
+    cluster.sh("relevo", "undo", "--yes")
+    expect(cluster.export() == before, "the next undo reverts the change before the apply")
+
+    cluster.write({"web": BROKEN, "old": dummy()})
+    with cluster.applying("--yes", "--rollback-after", "3s", until=b"Waiting"):
+        pass
+    cluster.sh("pcs", "property", "set", "batch-limit=7")
+    wait_until("the rollback happens without the caller", lambda: "/proc/missing" not in cluster.export(), 60, 0.3)
+    expect("batch-limit: 7" in cluster.export(), "the rollback keeps a later change")
+    cluster.wait_running("web")
+
+    before = cluster.export()
+    dc = cluster.node = cluster.sh("crmadmin", "-Dq").strip().split(".")[0]
+    with cluster.applying("--yes", "--rollback-after", "5s", until=b"Waiting"):
+        cluster.lab.lab("power-off", dc)
+    cluster.node = next(node for node in cluster.lab.nodes() if node != dc)
+    wait_until("the other nodes roll back after losing the caller's node", lambda: cluster.export() == before, 60, 0.3)
+    cluster.wait_running("web")
+
+
+def check() -> None:
+    parts = [rollback] if sys.argv[1] == "rollback" else [plan_and_drift, removal_and_secret, access_control]
+    with tempfile.TemporaryDirectory(dir=Path(RELEVO).parent.parent) as directory, Lab(nodes=3) as lab:
+        cluster = Cluster(lab, Path(directory))
+        for part in parts:
+            part(cluster)
+
+
+main(check)

@@ -1,0 +1,60 @@
+// A CIB with two online nodes, on which the tests apply manifests and simulate the resulting actions.
+#pragma once
+
+#include <catch2/catch.hpp>
+
+#include "common/base/text.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/cib/edit.hpp"
+#include "resmgr/explain/simulate.hpp"
+#include "resmgr/manifest/manifest.hpp"
+
+namespace relevo::manifest::test {
+
+inline constexpr LocalTime start_time{{1'800'000'000}, {}};
+
+template <class T>
+T value_of(Result<T> result) {
+  if (!result) FAIL(result.error().message);
+  return std::move(*result);
+}
+
+struct Cluster {
+  cib::Document cib = value_of(cib::Document::parse(R"(<cib validate-with="pacemaker-3.9" have-quorum="1" dc-uuid="1">
+    <configuration><crm_config><cluster_property_set id="cib-bootstrap-options">
+      <nvpair id="fencing" name="stonith-enabled" value="false"/><nvpair id="name" name="cluster-name" value="c"/>
+    </cluster_property_set></crm_config><nodes><node id="1" uname="node1"/><node id="2" uname="node2"/></nodes>
+    </configuration><status>
+      <node_state id="1" uname="node1" in_ccm="true" crmd="online" join="member" expected="member"/>
+      <node_state id="2" uname="node2" in_ccm="true" crmd="online" join="member" expected="member"/>
+    </status></cib>)"));
+  ApplyOptions options;
+
+  /// `body` is a manifest without its first line.
+  [[nodiscard]] ApplyPlan plan(const std::string& body) const {
+    return value_of(plan_apply(cib, "relevo: 1\n" + body, options));
+  }
+  [[nodiscard]] std::string differences(const std::string& body) const {
+    std::vector<std::string> lines;
+    for (const auto& difference : plan(body).differences) lines.push_back(difference.message.text());
+    return join(lines, "\n");
+  }
+  [[nodiscard]] UserMessage errors(const std::string& text) const {
+    const auto refused = plan_apply(cib, text, options);
+    REQUIRE(!refused);
+    return refused.error().reason;
+  }
+  [[nodiscard]] bool exports(std::string_view text) const {
+    return export_manifest(cib).find(text) != std::string::npos;
+  }
+  [[nodiscard]] std::string configuration() const { return xml::print(cib.configuration()); }
+
+  void change(const std::vector<cib::Operation>& operations) {
+    cib = value_of(cib::apply(cib, {operations, "", "", "", {}})).document;
+  }
+  void create(const std::string& element) { change({{cib::Verb::create, "", element}}); }
+  void apply(const std::string& body) { change(plan(body).operations); }
+  void run_actions() { cib = value_of(explain::simulate_until_stable(cib, start_time)).document; }
+};
+
+}  // namespace relevo::manifest::test

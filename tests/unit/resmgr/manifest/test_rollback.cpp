@@ -1,0 +1,126 @@
+// Tests for the forecast and the automatic rollback. A resource starts or stops only when a test calls run_actions().
+#include "common/message/codes/manifest.hpp"
+#include "common/message/codes/rollback.hpp"
+#include "resmgr/manifest/forecast.hpp"
+#include "resmgr/manifest/state/revert.hpp"
+#include "resmgr/manifest/state/rollback.hpp"
+#include "tests/unit/resmgr/manifest/cluster.hpp"
+
+namespace relevo::manifest::test {
+namespace {
+
+constexpr int deadline = 60;
+constexpr const char* new_parameter = "resources: {a: {agent: 'ocf:x:a', params: {p: 2}}}";
+constexpr const char* new_resource = "resources: {a: {agent: 'ocf:x:a', params: {p: 1}}, b: {agent: 'lsb:b'}}";
+
+/// A cluster in which the resource `a` runs.
+struct RunningCluster : Cluster {
+  RunningCluster() {
+    apply("resources: {a: {agent: 'ocf:x:a', params: {p: 1}}}");
+    run_actions();
+    original = configuration();
+  }
+
+  void apply_with_rollback(const std::string& body) {
+    auto planned = plan(body);
+    store_rollback(planned.document, {PendingRollback::Stage::applied,
+                                      {start_time.at.seconds + deadline},
+                                      "root",
+                                      next_version(cib),
+                                      next_version(cib),
+                                      value_of(expected_resources(cib, planned, start_time)),
+                                      changed_objects(cib, planned.document)});
+    change({replace_configuration(planned.document)});
+  }
+
+  /// Performs the step that is due after `seconds`, and returns its event.
+  UserMessage step(int seconds, bool is_dc = true) {
+    const auto next = next_rollback_step(cib, {LocalTime({start_time.at.seconds + seconds}, {}), is_dc});
+    if (!next) return {};
+    change(next->change.operations);
+    CHECK(!cib::apply(cib, next->change));  // another node cannot repeat the step
+    return next->event.message;
+  }
+
+  std::string original;
+};
+
+}  // namespace
+
+TEST_CASE_METHOD(RunningCluster, "a change is kept once its resources run with the new parameters") {
+  apply_with_rollback(new_parameter);
+  CHECK(errors("relevo: 1").is(msg::manifest::rollback_pending));
+  CHECK(step(1).empty());
+  run_actions();
+  CHECK(step(2).is(msg::rollback::not_needed));
+  CHECK(!has_rollback(cib));
+  CHECK(exports("p: 2"));
+}
+
+TEST_CASE_METHOD(RunningCluster, "another node rolls back if the DC does not") {
+  apply_with_rollback(new_parameter);
+  CHECK(step(deadline, /*is_dc=*/false).empty());
+  CHECK(step(deadline + 5, /*is_dc=*/false).is(msg::rollback::reverted));
+  CHECK(configuration() == original);
+}
+
+TEST_CASE_METHOD(RunningCluster, "a rollback restores a removed resource only after the new ones have stopped") {
+  apply_with_rollback(
+      "resources: {b: {agent: 'lsb:b'}, c: {agent: 'lsb:c'}}\n"
+      "constraints: {nowhere: {location: c, rule: 'defined #uname', score: -INFINITY}}");
+  run_actions();
+  CHECK(step(deadline).is(msg::rollback::stopping));
+  CHECK(step(deadline + 1).empty());
+  SECTION("the stop succeeds") {
+    run_actions();
+    CHECK(step(deadline + 2) == msg::rollback::reverted("c"));
+    CHECK(configuration() == original);
+  }
+  SECTION("the stop does not happen") {
+    CHECK(!step(deadline + 10).find(msg::rollback::not_stopped).empty());
+    CHECK(!exports("ocf:x:a"));
+  }
+}
+
+TEST_CASE_METHOD(RunningCluster, "a rollback keeps later changes of other objects and settings") {
+  apply_with_rollback(std::string("properties: {batch-limit: 1, migration-limit: 1}\n") + new_parameter);
+  create(R"(<primitive id="theirs" class="lsb" type="t"/>)");
+  change(cib::edit::set_cluster_property(cib, "batch-limit", "7"));
+  CHECK(step(deadline).is(msg::rollback::reverted));
+  for (const auto* text : {"theirs", "batch-limit: 7", "p: 1"}) CHECK(exports(text));
+  CHECK(!exports("migration-limit"));
+}
+
+TEST_CASE_METHOD(RunningCluster, "a rollback is abandoned if it would discard a later change") {
+  apply_with_rollback(new_resource);
+  SECTION("a parameter") { change(cib::edit::set_instance_attributes(cib, "b", {{"p", "3"}})); }
+  SECTION("a constraint") { create(R"(<rsc_order id="o" first="a" then="b"/>)"); }
+  SECTION("a tag") { create(R"(<tag id="t"><obj_ref id="b"/></tag>)"); }
+  const auto theirs = export_manifest(cib);
+  CHECK(step(deadline).is(msg::rollback::abandoned));
+  CHECK(export_manifest(cib) == theirs);
+  CHECK(!has_rollback(cib));
+}
+
+TEST_CASE_METHOD(RunningCluster, "a resource that waits for a disabled one is not expected to run") {
+  apply_with_rollback(
+      "resources: {a: {agent: 'ocf:x:a', meta: {target-role: Stopped}}, b: {agent: 'lsb:b'}}\n"
+      "groups: {g: [a, b]}");
+  run_actions();
+  CHECK(step(deadline).is(msg::rollback::not_needed));
+}
+
+TEST_CASE_METHOD(RunningCluster, "the forecast has the downtime of a restart, and refuses a removal that cannot stop") {
+  CHECK(!value_of(forecast(cib, plan(new_resource), start_time)).is_disruptive);
+  for (const auto& entry : cib.root().select_nodes("//lrm_rsc_op"))
+    xml::set_attribute(entry.node(), "exec-time", "300");
+  const auto restart = value_of(forecast(cib, plan(new_parameter), start_time));
+  CHECK(restart.is_disruptive);
+  CHECK(restart.downtimes.at("a").expected == 600ms);
+  CHECK(restart.downtimes.at("a").longest == 40s);
+  CHECK(value_of(forecast(cib, plan(""), start_time)).disabled);
+  change(cib::edit::set_cluster_property(cib, "maintenance-mode", "true"));
+  CHECK(!forecast(cib, plan(""), start_time));
+}
+
+}  // namespace relevo::manifest::test
