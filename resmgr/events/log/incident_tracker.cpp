@@ -74,7 +74,9 @@ IncidentTracker::State* IncidentTracker::on_node_fault(const Event& event) {
     if (!one.observer.empty())
       return one.stage == Stage::recovering && pause <= cause_window_ms && is_seen_by(one, event);
     if (one.fence_targets.contains(event.node)) return true;
-    if (!one.nodes.contains(event.node)) return false;
+    // A failed operation can lead to fencing, but not after its resource has been recovered.
+    if (!one.nodes.contains(event.node))
+      return one.failure_nodes.contains(event.node) && !one.inactive_resources.empty() && pause <= cause_window_ms;
     return one.awaits_takeover ? pause <= start_window_ms : pause <= cause_window_ms;
   });
   if (state == nullptr && event.kind == EventClass::fence_cancelled) return nullptr;
@@ -119,7 +121,7 @@ IncidentTracker::State* IncidentTracker::on_failure(const Event& event) {
   auto* state = task == "monitor" ? nullptr : find_for_operation(event, task == "start" || task == "promote");
   if (state == nullptr) state = &open(event);
   state->stage = Stage::recovering;
-  state->nodes.insert(event.node);
+  state->failure_nodes.insert(event.node);
   state->inactive_resources.insert(event.resource);
   return state;
 }
@@ -164,6 +166,7 @@ std::string IncidentTracker::add_event(const Entry& entry, const UserMessage& it
       // The event does not name the node that has joined. If a lost node is lost again, that is a new incident.
       for (auto& one : incidents_) {
         one.nodes.clear();
+        one.failure_nodes.clear();
         if (!one.observer.empty()) one.lost_nodes.clear();
       }
       add_change();

@@ -37,7 +37,8 @@ class IncidentTracker {
     std::int64_t last_ms = 0;
     bool awaits_takeover = false;  ///< a node was lost, and nothing has been started since
     bool regained_quorum = false;
-    std::set<std::string> nodes;               ///< the nodes that were lost or on which an operation failed
+    std::set<std::string> nodes;               ///< the nodes that were lost or fenced
+    std::set<std::string> failure_nodes;       ///< the nodes on which an operation failed
     std::set<std::string> lost_nodes;          ///< reported by `node_lost`
     std::set<std::string> fence_targets;       ///< the nodes whose fencing has not succeeded yet
     std::set<std::string> inactive_resources;  ///< failed or stopped, and not started again

@@ -140,7 +140,7 @@ class HistoryAnalyzer {
     auto* outage = find_outage(role, node_);
     const auto active = role.nodes.find(node_);
     const bool is_active = active != role.nodes.end();
-    if (!is_active && role.migration) {
+    if (role.migration && role.migration->to != node_) {
       role.migration->from = node_;
       result_.failovers.push_back(*std::exchange(role.migration, {}));
     }

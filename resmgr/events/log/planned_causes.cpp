@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "common/message/codes/change.hpp"
+#include "common/message/codes/event.hpp"
 #include "resmgr/events/log/event_class.hpp"
 
 namespace relevo::events {
@@ -28,13 +29,30 @@ Cause planned_cause_of(const Entry& entry, const UserMessage& item) {
 bool names_resource_or_node(const CauseRecord& record, const std::string& resource, const std::string& node) {
   if (record.cause == Cause::node_shutdown) return record.message.argument("node").text() == node;
   const auto id = record.message.argument("object").text();
-  if (record.cause == Cause::move) return (id + "-").find("-" + resource + "-") != std::string::npos;
+  // The generated ID of a constraint contains the IDs of its resources.
+  if (record.cause == Cause::move ||
+      record.message.argument("kind").is_any_of({msg::change::location_constraint, msg::change::colocation_constraint}))
+    return (id + "-").find("-" + resource + "-") != std::string::npos;
   return id == resource || id == node;
 }
 
 }  // namespace
 
+void PlannedCauses::track_plans(const Entry& entry, std::size_t index) {
+  for (const auto& item : entry.description) {
+    const auto instance = item.argument("resource").text(), resource = instance.substr(0, instance.find(':'));
+    if (classify_event(item) == EventClass::activated) plans_.erase(resource);
+    if (!item.is_any_of(
+            {msg::event::plan_stop, msg::event::plan_move, msg::event::plan_migrate, msg::event::plan_demote}))
+      continue;
+    // An old plan that led to no operation was abandoned.
+    auto& plan = plans_.try_emplace(resource, Candidate{&entry, index}).first->second;
+    if (time_ms(entry) - time_ms(*plan.entry) > cause_window_ms) plan = {&entry, index};
+  }
+}
+
 void PlannedCauses::add(const Entry& entry, std::size_t index) {
+  if (entry.version.empty()) track_plans(entry, index);
   if (std::ranges::any_of(entry.description,
                           [&](const UserMessage& item) { return planned_cause_of(entry, item) != Cause::unknown; })) {
     if (candidates_.size() == max_cause_candidates) candidates_.erase(candidates_.begin());
@@ -57,8 +75,13 @@ void PlannedCauses::add(const Entry& entry, std::size_t index) {
 }
 
 CauseRecord PlannedCauses::find(const std::string& resource, const std::string& node, std::size_t active_since) const {
+  // A change has only whole seconds, so its position shows whether it came too late to cause the plan.
+  // An earlier release can write the change just after its plan. Such a history has no candidate before the plan.
+  const auto plan = plans_.find(resource);
+  const bool has_plan = plan != plans_.end() && !candidates_.empty() && candidates_.front().index < plan->second.index;
   CauseRecord newest;
   for (auto one = candidates_.rbegin(); one != candidates_.rend(); ++one) {
+    if (has_plan && one->index > plan->second.index) continue;
     // Merged entries have the times of different nodes, so the comparison allows for a small offset.
     constexpr std::int64_t clock_tolerance_ms = 100;
     if (time_ms(*one->entry) > operation_began_ms_ + clock_tolerance_ms) continue;

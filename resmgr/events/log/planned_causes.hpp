@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -31,7 +32,10 @@ class PlannedCauses {
     const Entry* entry;
     std::size_t index;
   };
+  void track_plans(const Entry& entry, std::size_t index);
+
   std::vector<Candidate> candidates_;
+  std::map<std::string, Candidate> plans_;  ///< by resource, the first plan to take it off its node since its start
   std::int64_t operation_began_ms_ = 0, operation_ended_ms_ = 0;
 };
 
