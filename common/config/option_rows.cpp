@@ -196,6 +196,7 @@ void other_sections(std::vector<OptionRow>& table) {
     Rows rows(section);
     rows.boolean("to_stderr to_logfile to_syslog");
     rows.text("logfile");
+    if (section == "logging") rows.choice("format", "text|json");
     rows.choice("debug", "on|off|trace");
     rows.accept("timestamp", Kind::choice, msg::config::why_always_timestamps(), 0, 0, "on|off|hires");
     rows.accept("fileline function_name blackbox", Kind::boolean, msg::config::why_one_log_level());

@@ -16,8 +16,10 @@
 #include "common/base/assert.hpp"
 #include "common/base/text.hpp"
 #include "common/log/escape_line.hpp"
+#include "common/log/fields.hpp"
 #include "common/log/file_outlet.hpp"
 #include "common/log/outlet.hpp"
+#include "common/log/structured/journal_sender.hpp"
 
 namespace relevo::log {
 namespace {
@@ -65,14 +67,6 @@ int severity_of(Level level) {
 Level writing = Level::info;
 
 /// Sinks without a mutex of their own: write() holds the one there is.
-class JournalSink : public spdlog::sinks::base_sink<spdlog::details::null_mutex> {
-  void sink_it_(const spdlog::details::log_msg& message) override {
-    outlet_.write(journal_line(severity_of(writing), {message.payload.data(), message.payload.size()}));
-  }
-  void flush_() override {}
-  StderrOutlet outlet_;
-};
-
 class StderrSink : public spdlog::sinks::base_sink<spdlog::details::null_mutex> {
   void sink_it_(const spdlog::details::log_msg& message) override {
     spdlog::memory_buf_t line;
@@ -116,10 +110,14 @@ constexpr Duration last_words = std::chrono::seconds(1);
 struct State {
   ~State() {
     if (file) file->settle(last_words);
+    if (journal) journal->flush(std::chrono::milliseconds(100));
   }
   std::mutex mutex;
   std::shared_ptr<spdlog::logger> logger;
   std::shared_ptr<FileOutlet> file;
+  bool to_journal = false, is_json = false;
+  StderrOutlet journal_stream;           ///< for entries without fields
+  std::optional<JournalSender> journal;  ///< for entries with fields; opened by the first one
   Level level = Level::notice;
   std::array<Entry, black_box_size> ring;
   std::size_t next = 0;
@@ -140,6 +138,31 @@ std::string time_text(std::chrono::system_clock::time_point when) {
   return fmt::format("{}.{:03}", std::string_view(text, n), ms);
 }
 
+const char* line_pattern(bool is_json) { return is_json ? "%v" : "%Y-%m-%d %H:%M:%S.%e %n[%P] %v"; }
+
+/// Returns the time in the format of RFC 3339, in UTC.
+std::string utc_time_text(std::chrono::system_clock::time_point when) {
+  const auto seconds = std::chrono::system_clock::to_time_t(when);
+  tm parts{};
+  gmtime_r(&seconds, &parts);
+  return fmt::format("{:04}-{:02}-{:02}T{:02}:{:02}:{:02}.{:03}Z", parts.tm_year + 1900, parts.tm_mon + 1, parts.tm_mday,
+                     parts.tm_hour, parts.tm_min, parts.tm_sec, to_ms(when.time_since_epoch()) % 1000);
+}
+
+void write_to_journal(State& s, const Record& record) {
+  if (!record.fields.empty()) {
+    if (!s.journal) s.journal.emplace(journal_socket_path);
+    if (s.journal->send(record)) return;
+  }
+  s.journal_stream.write(journal_line(record.priority, record.message));
+}
+
+std::string json_line_of(Record record, std::chrono::system_clock::time_point when) {
+  record.fields.emplace_back("TIMESTAMP", utc_time_text(when));
+  record.fields.emplace_back("SYSLOG_PID", std::to_string(::getpid()));
+  return to_json_line(record, max_line - 1);
+}
+
 void on_assert(const std::string&) {
   finish();
   const auto text = "recent log messages, oldest first:\n" + black_box();
@@ -157,21 +180,19 @@ Status init(const LogConfig& config) {
   std::vector<spdlog::sink_ptr> sinks;
   // The journal takes both, so one of them would be a second copy.
   const bool journal = config.to_stderr && is_journal(STDERR_FILENO, std::getenv("JOURNAL_STREAM"));
-  if (journal)
-    sinks.push_back(std::make_shared<JournalSink>());
-  else if (config.to_stderr)
-    sinks.push_back(std::make_shared<StderrSink>());
+  if (config.to_stderr && !journal) sinks.push_back(std::make_shared<StderrSink>());
   if (config.to_syslog && !journal) sinks.push_back(std::make_shared<SyslogSink>(config.name));
   const auto file = config.logfile.empty() ? Result<std::shared_ptr<FileOutlet>>(nullptr) : FileOutlet::open(config.logfile);
   if (file && *file) sinks.push_back(std::make_shared<FileSink>(*file));
   auto logger = std::make_shared<spdlog::logger>(config.name, sinks.begin(), sinks.end());
   logger->set_level(spdlog::level::trace);  // the level is decided before spdlog sees the note
-  logger->set_pattern("%Y-%m-%d %H:%M:%S.%e %n[%P] %v");
   logger->flush_on(spdlog::level::trace);
   auto& s = state();
   {
     const std::lock_guard lock(s.mutex);
     s.logger = std::move(logger);
+    s.logger->set_pattern(line_pattern(s.is_json));
+    s.to_journal = journal;
     s.file = file ? *file : nullptr;
     s.level = config.level;
   }
@@ -187,7 +208,16 @@ void finish() {
   if (file) file->settle(last_words);
 }
 
-void write(Level level, const UserMessage& message) {
+void use_json_format(bool is_json) {
+  auto& s = state();
+  const std::lock_guard lock(s.mutex);
+  s.is_json = is_json;
+  if (s.logger) s.logger->set_pattern(line_pattern(is_json));
+}
+
+void write(Level level, const UserMessage& message) { write(level, message, {}); }
+
+void write(Level level, const UserMessage& message, const Fields& fields) {
   const auto text = escape_log_line(message.text());
   auto& s = state();
   const std::lock_guard lock(s.mutex);
@@ -198,7 +228,9 @@ void write(Level level, const UserMessage& message) {
   if (level < s.level) return;
   if (s.logger) {
     writing = level;
-    s.logger->log(spd_level(level), "{}: {}", to_string(level), text);
+    const Record record{s.logger->name(), severity_of(level), fmt::format("{}: {}", to_string(level), text), fields};
+    if (s.to_journal) write_to_journal(s, record);
+    s.logger->log(spd_level(level), "{}", s.is_json ? json_line_of(record, entry.when) : record.message);
   } else {
     const auto line = fmt::format("{}: {}", to_string(level), text);
     if (is_journal(STDERR_FILENO, std::getenv("JOURNAL_STREAM")))

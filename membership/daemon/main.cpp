@@ -9,8 +9,10 @@
 
 #include "common/args/daemon_options.hpp"
 #include "common/base/quorum_line.hpp"
+#include "common/config/log_format.hpp"
 #include "common/io/loop.hpp"
 #include "common/io/notify.hpp"
+#include "common/log/fields.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/membership.hpp"
 #include "membership/daemon/daemon.hpp"
@@ -42,6 +44,7 @@ int log_failure(const Error& error) {
 
 /// A log file that cannot be opened is no reason not to run: the cluster matters more.
 void start_log(const membership::Setup& setup) {
+  log::use_json_format(config::logs_as_json(setup.config));
   if (auto opened = log::init(membership::log_config(setup)); !opened)
     log::write(Level::warning, opened.error().reason);
 }

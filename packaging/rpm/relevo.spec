@@ -116,6 +116,7 @@ systemd-sysusers relevo-arbiter.conf || :
 %{_unitdir}/relevo-membershipd.service
 %{_unitdir}/relevo-resmgrd.service
 %{_sysusersdir}/relevo.conf
+%{_exec_prefix}/lib/systemd/catalog/relevo.catalog
 %{_datadir}/bash-completion/completions/relevo
 %{_datadir}/fish/vendor_completions.d/relevo.fish
 %{_mandir}/man1/relevo.1*

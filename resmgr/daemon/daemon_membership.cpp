@@ -4,6 +4,7 @@
 #include "common/base/quorum_line.hpp"
 #include "common/io/boot_id.hpp"
 #include "common/io/file.hpp"
+#include "common/log/fields.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/resmgrd.hpp"
 #include "resmgr/daemon/daemon.hpp"
@@ -91,6 +92,10 @@ void Daemon::on_welcome(const membership::Welcome& welcome) {
   membership_->report("status", [this](const Result<std::string>& report) {
     if (report) feed(failure_grace_in(*report));
   });
+  event_log_.logger().set_cluster_name(welcome.cluster_name);
+  const auto is_json = std::make_shared<bool>();
+  loop_.offload([is_json, root = root_] { *is_json = is_json_log_configured(root); },
+                [is_json] { log::use_json_format(*is_json); }, io::Loop::Helping::configuration);
   if (!runner_) make_executor(local_name, fmt::format("{}", welcome.local));
   feed(std::move(connected));
 }

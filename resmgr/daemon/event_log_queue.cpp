@@ -24,11 +24,13 @@ void EventLogQueue::add_configuration(controller::SupersededCib configuration, W
   const auto bytes = configuration.cib.size();
   ++configurations_;
   configuration_bytes_ += bytes;
+  const auto change = std::make_shared<std::optional<events::Entry>>();
   loop_.offload(
-      [writer = writer_, configuration = std::move(configuration), at]() mutable {
-        writer->record_configuration(std::move(configuration.cib), at, configuration.is_single_change);
+      [writer = writer_, configuration = std::move(configuration), at, change]() mutable {
+        *change = writer->record_configuration(std::move(configuration.cib), at, configuration.is_single_change);
       },
-      [this, bytes] {
+      [this, bytes, change] {
+        if (*change) logger_.log_change(**change);
         --configurations_;
         configuration_bytes_ -= bytes;
         notify_if_ready();

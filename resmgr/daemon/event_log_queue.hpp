@@ -11,6 +11,7 @@
 #include "common/io/loop.hpp"
 #include "resmgr/controller/types.hpp"
 #include "resmgr/daemon/event_log_writer.hpp"
+#include "resmgr/daemon/event_logger.hpp"
 
 namespace relevo::resmgr {
 
@@ -34,11 +35,14 @@ class EventLogQueue {
   void release_events(std::uint64_t change_number = 0);
   /// Calls `ready` as soon as there is room for more configurations. Only one call may be waiting.
   void when_ready(std::function<void()> ready);
+  /// Returns the logger for events. The queue itself logs each change that it has recorded.
+  [[nodiscard]] EventLogger& logger() { return logger_; }
 
  private:
   void notify_if_ready();
 
   io::Loop& loop_;
+  EventLogger logger_;
   std::shared_ptr<EventLogWriter> writer_;
   std::deque<std::pair<std::uint64_t, events::Entry>> held_events_;
   std::uint64_t released_change_ = 0;

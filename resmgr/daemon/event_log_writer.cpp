@@ -23,15 +23,17 @@ std::optional<events::ConfigurationSummary> summarize(const std::string& cib) {
 
 EventLogWriter::EventLogWriter(std::string path) : path_(std::move(path)), next_trim_size_(first_trim_size) {}
 
-void EventLogWriter::record_configuration(std::string cib, WallTime at, bool is_single_change) {
+std::optional<events::Entry> EventLogWriter::record_configuration(std::string cib, WallTime at, bool is_single_change) {
   const auto before = std::exchange(last_, std::move(cib));
-  if (before.empty() || before == last_) return;
+  if (before.empty() || before == last_) return std::nullopt;
   const auto old_summary = last_summary_ ? std::move(last_summary_) : summarize(before);
   last_summary_ = summarize(last_);
-  if (!old_summary || !last_summary_) return;
+  if (!old_summary || !last_summary_) return std::nullopt;
   auto entry = events::change_entry(*old_summary, *last_summary_, is_single_change);
   entry.at = at;
-  if (entry.from_version != entry.version || entry.digest_before != entry.digest_after) add(entry);
+  if (entry.from_version == entry.version && entry.digest_before == entry.digest_after) return std::nullopt;
+  add(entry);
+  return entry;
 }
 
 void EventLogWriter::add(const events::Entry& entry) {

@@ -16,8 +16,8 @@ class EventLogWriter {
   explicit EventLogWriter(std::string path);
 
   /// Records the difference between `cib`, which has just been stored, and the previous call's. The first call only
-  /// sets the baseline. For `is_single_change`, see events::change_entry().
-  void record_configuration(std::string cib, WallTime at, bool is_single_change = false);
+  /// sets the baseline. For `is_single_change`, see events::change_entry(). Returns the new entry, if there is one.
+  std::optional<events::Entry> record_configuration(std::string cib, WallTime at, bool is_single_change = false);
   /// Appends an entry, and removes old entries if the file has grown enough.
   void add(const events::Entry& entry);
 

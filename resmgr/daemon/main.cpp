@@ -5,6 +5,7 @@
 #include "common/args/daemon_options.hpp"
 #include "common/io/loop.hpp"
 #include "common/io/notify.hpp"
+#include "common/log/fields.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/resmgrd.hpp"
 #include "resmgr/daemon/actives_file.hpp"
@@ -14,6 +15,7 @@ namespace {
 
 int run(const std::string& root, const relevo::log::LogConfig& config) {
   using namespace relevo;
+  log::use_json_format(resmgr::is_json_log_configured(io::find_root(root)));
   if (auto opened = log::init(config); !opened) log::write(Level::warning, opened.error().reason);
   io::Loop loop;
   resmgr::Daemon daemon(loop, io::find_root(root));
