@@ -10,6 +10,7 @@
 #include "cli/commands/api/api.hpp"
 #include "cli/commands/apply/apply.hpp"
 #include "cli/commands/cluster/cluster.hpp"
+#include "cli/commands/doctor/doctor.hpp"
 #include "cli/commands/drill/drill.hpp"
 #include "cli/commands/explain/explain.hpp"
 #include "cli/commands/fencing/fencing.hpp"
@@ -192,6 +193,7 @@ std::vector<CommandGroup> command_groups() {
         {"undo", "Revert the last configuration change", history::undo}}},
       {"Diagnosis and planning",
        {{"explain", "Show why a resource runs where it does, or why an action is planned", explain::explain},
+        {"doctor", "Check all hosts for problems that could prevent a failover", doctor::run},
         {"drill", "Test the failover of a resource and measure the gap", drill::run},
         {"history", "List configuration changes and cluster events", history::show},
         {"simulate", "Show what the cluster would do after an event, such as a node failure", explain::simulate},
@@ -223,6 +225,7 @@ CommandTable verbs() {
   // These unsupported pcs commands print the Relevo equivalent.
   for (const auto* name : {"client", "booth", "dr", "qdevice"}) table.push_back(pcs_command(name, ""));
   table.push_back({"complete", "", complete});
+  table.push_back({"doctor-node", "", doctor::run_on_node});
   for (const auto& name : field_names())
     table.push_back({name, "", [name](const Args& args) { return run_as(name, args); }});
   return table;

@@ -56,6 +56,9 @@ const std::vector<ClusterOption>& meta_attributes() {
       {"relevo-start-alone", boolean, "false", "",
        "Whether the resource may start without quorum. This attribute applies only to one-node and two-node clusters "
        "that have neither fencing nor a quorum device."},
+      {"relevo-takeover-check", boolean, "true", "",
+       "Whether 'relevo doctor' and the hourly takeover checks examine the resource. Set it to false if the "
+       "validate-all action of its agent has side effects."},
       without_effect({"remote-addr", text, "", "",
                       "Accepted for compatibility with Pacemaker. Relevo does not support remote or guest nodes."}),
       {"remote-allow-migrate", boolean, "false", "",

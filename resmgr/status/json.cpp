@@ -37,6 +37,11 @@ json node_watchdog(const cib::NodeWatchdog& w) {
   return {{"node", w.node}, {"state", w.state}, {"grade", w.grade}, {"disks", w.disks}, {"problem", w.problem}};
 }
 
+json readiness(const takeover::Readiness& r) {
+  return {{"resource", r.resource}, {"node", r.node}, {"target", r.target},
+          {"verdict", takeover::verdict_name(r.verdict)}, {"reason", r.reason.text()}};
+}
+
 template <class List, class Make>
 json list_of(const List& list, const Make& make) {
   auto out = json::array();
@@ -58,7 +63,11 @@ json resources_of(const ClusterView& cluster) {
 
 std::string resources_json(const ClusterView& cluster) { return resources_of(cluster).dump(2); }
 
-std::string to_json(const ClusterView& cluster) {
+std::string failover_json(const std::vector<takeover::Readiness>& failover) {
+  return list_of(failover, readiness).dump(2);
+}
+
+std::string to_json(const ClusterView& cluster, const std::vector<takeover::Readiness>* failover) {
   json out{{"format", 1},
                  {"cluster",
                   {{"name", cluster.cluster_name},
@@ -77,6 +86,7 @@ std::string to_json(const ClusterView& cluster) {
                  {"warnings", texts_of(cluster.warnings)},
                  {"safety_warnings", texts_of(cluster.safety_warnings)}};
   if (!cluster.watchdogs.empty()) out["watchdogs"] = list_of(cluster.watchdogs, node_watchdog);
+  if (failover != nullptr) out["failover"] = list_of(*failover, readiness);
   return out.dump(2);
 }
 

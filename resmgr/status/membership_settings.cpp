@@ -8,11 +8,14 @@
 
 namespace relevo::status {
 
-std::optional<explain::MembershipSettings> read_membership_settings(const io::Root& root) {
+Result<config::ClusterConfig> read_cluster_config(const io::Root& root) {
   const auto path = io::file_exists(root.cluster_conf()) ? root.cluster_conf() : root.corosync_conf();
   const auto text = io::read_file(path);
-  if (!text) return std::nullopt;
-  const auto config = config::parse_cluster_config(*text, path);
+  return text ? config::parse_cluster_config(*text, path) : pass(text.error());
+}
+
+std::optional<explain::MembershipSettings> read_membership_settings(const io::Root& root) {
+  const auto config = read_cluster_config(root);
   if (!config) return std::nullopt;
   std::uint32_t votes = 0;
   for (const auto& node : config->nodes) votes += node.votes;

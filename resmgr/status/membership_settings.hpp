@@ -3,11 +3,14 @@
 
 #include <optional>
 
+#include "common/config/cluster_config.hpp"
 #include "common/io/root.hpp"
 #include "resmgr/explain/verify_safety.hpp"
 
 namespace relevo::status {
 
+/// Reads cluster.conf, or else corosync.conf.
+Result<config::ClusterConfig> read_cluster_config(const io::Root& root);
 /// Returns nothing if the file is missing or invalid.
 [[nodiscard]] std::optional<explain::MembershipSettings> read_membership_settings(const io::Root& root);
 

@@ -36,9 +36,9 @@ CONTROLLER_PARTS = [f"resmgr/controller/{name}" for name in ("replica", "sync", 
 SERVICES = [*COMMON, *SCHEDULER, "resmgr/secrets/store", "membership/client", GROUP_TYPES, "resmgr/client", "resmgr/cib/attributes",
             "resmgr/planner", "resmgr/fencer", "resmgr/events/log", "resmgr/events/log/file", "resmgr/events/alerts",
             "resmgr/events/alerts/run", "resmgr/explain", "resmgr/edit", "resmgr/edit/vip", "resmgr/metadata",
-            "resmgr/manifest", "resmgr/manifest/state",
+            "resmgr/manifest", "resmgr/manifest/state", "resmgr/takeover", "resmgr/doctor",
             "resmgr/status", "resmgr/status/pacemaker", "resmgr/cib/acl", "resmgr/cib/offline"]
-SHARED = [*SERVICES, "cli/support", "cli/terminal", "cli/supervisor", "cli/session", "cli/hostd/protocol",
+SHARED = [*SERVICES, "cli/doctor", "cli/support", "cli/terminal", "cli/supervisor", "cli/session", "cli/hostd/protocol",
           "cli/hostd/schema", "cli/hostd/settings", "cli/hostd/client", "cli/cluster_admin", "cli/reports", "cli/cib_admin",
           "cli/node_admin", "cli/resource_admin", "cli/simulation", "cli/sbd_admin"]
 LEVEL = "membership/stack/level.hpp"  # a cluster setup checks that the releases of its hosts are compatible
@@ -112,12 +112,14 @@ MAY_INCLUDE: dict[str, list[str]] = {
                       "resmgr/events/alerts/run", "resmgr/events/log", "resmgr/events/log/file"],
     # Services
     "resmgr/explain": SCHEDULER,
+    "resmgr/takeover": SCHEDULER,
+    "resmgr/doctor": [*SCHEDULER, "resmgr/explain", "resmgr/takeover"],
     "resmgr/manifest": [*SCHEDULER, "resmgr/manifest/state", "resmgr/edit", "resmgr/explain"],
     "resmgr/edit": [*MODEL, "resmgr/cib/offline/schema_version.hpp"],
     "resmgr/edit/vip": [*MODEL, "resmgr/edit", "resmgr/explain"],
     "resmgr/metadata": [*COMMON, "resmgr/secrets/store", *MODEL, "resmgr/edit"],
     "resmgr/status/pacemaker": [*SCHEDULER, "resmgr/explain"],
-    "resmgr/status": [*COMMON, *SCHEDULER, "resmgr/client", "resmgr/planner", "resmgr/fencer", "resmgr/events/log",
+    "resmgr/status": [*COMMON, "resmgr/takeover", *SCHEDULER, "resmgr/client", "resmgr/planner", "resmgr/fencer", "resmgr/events/log",
                       "resmgr/explain", "resmgr/status/pacemaker"],
     # Shared by the front ends
     "cli/support": COMMON,
@@ -137,11 +139,15 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "cli/simulation": [*SERVICES, "cli/support", "cli/session"],
     "cli/sbd_admin": [*SERVICES, "cli/support", "cli/supervisor", "cli/session", "cli/hostd/protocol", "cli/hostd/client",
                       "cli/cluster_admin", "cli/cib_admin"],
+    # A status query proves something only if it is built like the executor's fence calls.
+    "cli/doctor": [*SERVICES, "cli/support", "cli/supervisor", "cli/session", "cli/hostd/protocol", "cli/hostd/client",
+                   "resmgr/executor/fence_agent.hpp", "resmgr/executor/outcome.hpp"],
     "cli/compat/tool": SHARED,
     # Front ends
     "cli/commands/cluster": [*SHARED, "membership/seal"],  # writes key files
     "cli/commands/api": SHARED,
     "cli/commands/apply": SHARED,
+    "cli/commands/doctor": SHARED,
     "cli/commands/drill": SHARED,
     "cli/commands/explain": SHARED,
     "cli/commands/fencing": SHARED,

@@ -99,6 +99,8 @@ status [status] [--full] [--hide-inactive] [--json] [--corosync_conf FILE]
   --full adds node attributes, fail counts and the fencing history. --hide-inactive omits stopped resources.
 status resources [RESOURCE|TAG] [node=NODE] [--node NODE] [--hide-inactive] [--json]
   Show which resources run on which nodes.
+status failover [--json]
+  Show for each active resource whether it would fail over if its node were lost now.
 status nodes [corosync|both]
 status nodes config [--corosync_conf FILE]
   Show the status of the nodes.

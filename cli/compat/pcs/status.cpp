@@ -1,6 +1,8 @@
 // The status commands; see status.hpp. The layout itself is resmgr/status's.
 #include "cli/compat/pcs/status.hpp"
 
+#include <unistd.h>
+
 #include <algorithm>
 #include <set>
 
@@ -27,6 +29,7 @@
 #include "resmgr/status/cluster_view.hpp"
 #include "resmgr/status/json.hpp"
 #include "resmgr/status/membership_settings.hpp"
+#include "resmgr/status/takeover.hpp"
 #include "resmgr/status/text.hpp"
 #include "resmgr/status/xml.hpp"
 
@@ -47,7 +50,10 @@ Status print_membership(const std::string& root, bool with_quorum) {
   return {};
 }
 
-Result<status::ClusterView> read_view(const Arguments& arguments) {
+using Failover = std::vector<takeover::Readiness>;
+
+/// For a live cluster, also sets `*failover` if it is given.
+Result<status::ClusterView> read_view(const Arguments& arguments, std::optional<Failover>* failover = nullptr) {
   auto session = Session::open(arguments);
   if (!session) return pass(session.error());
   status::announce_safe_mode(session->document());
@@ -55,6 +61,8 @@ Result<status::ClusterView> read_view(const Arguments& arguments) {
   const auto membership =
       session->live() ? status::read_membership_settings(io::find_root(arguments.root)) : std::nullopt;
   if (cluster) cluster->safety_warnings = relevo::explain::safety_warnings(session->document(), membership);
+  if (failover != nullptr && session->live())
+    *failover = status::read_takeover_readiness(session->document(), io::find_root(arguments.root), io::local_now());
   return cluster;
 }
 
@@ -67,7 +75,7 @@ Result<std::string> cluster_name(const status::ClusterView& cluster, const Argum
   return file ? config::options_at(file->sections, "totem")["cluster_name"] : std::string{};
 }
 
-void print_warnings(const status::ClusterView& cluster) {
+void print_warnings(const status::ClusterView& cluster, const Failover& failover) {
   std::vector<UserMessage> warnings;
   if (cluster.fencing_enabled && !cluster.has_fence_device) warnings.push_back(msg::pcs::status_no_fence_devices());
   if (!cluster.fencing_enabled) warnings.push_back(msg::pcs::status_fencing_disabled());
@@ -76,6 +84,7 @@ void print_warnings(const status::ClusterView& cluster) {
     warnings.push_back(msg::pcs::status_move_constraints(join(cluster.moved, "', '")));
     warnings.push_back(msg::pcs::status_move_constraints_hint());
   }
+  for (auto& warning : takeover::check_warnings(failover)) warnings.push_back(std::move(warning));
   if (warnings.empty()) return;
   fmt::print("\nWARNINGS:\n");
   for (const auto& warning : warnings) fmt::print("{}\n", warning);
@@ -90,11 +99,23 @@ std::string_view state_of_membership(const std::string& root) {
   return daemon.error().kind == ErrorKind::timeout ? "not responding" : "unknown (query failed)";
 }
 
+/// Runs `status failover`.
+Status failover_status(const Arguments& arguments) {
+  if (auto ok = need_live(arguments); !ok) return ok;
+  const auto session = Session::open(arguments);
+  if (!session) return pass(session.error());
+  status::announce_safe_mode(session->document());
+  const auto all = status::read_takeover_readiness(session->document(), io::find_root(arguments.root), io::local_now(), SIZE_MAX);
+  fmt::print("{}", arguments.json ? status::failover_json(all) + "\n" : status::render_takeover(all));
+  return {};
+}
+
 Status full_status(const Arguments& arguments) {
-  auto cluster = read_view(arguments);
+  std::optional<Failover> failover;
+  auto cluster = read_view(arguments, &failover);
   if (!cluster) return pass(cluster.error());
   if (arguments.json) {
-    fmt::print("{}\n", status::to_json(*cluster));
+    fmt::print("{}\n", status::to_json(*cluster, failover ? &*failover : nullptr));
     return {};
   }
   status::TextOptions options;
@@ -103,8 +124,10 @@ Status full_status(const Arguments& arguments) {
   const auto name = cluster_name(*cluster, arguments);
   if (!name) return pass(name.error());
   fmt::print("Cluster name: {}\n", *name);
-  print_warnings(*cluster);
+  print_warnings(*cluster, failover.value_or(Failover{}));
   fmt::print("{}", status::render(*cluster, options));
+  // Scripts search this output for the names of resources and nodes, so only a terminal gets the section.
+  if (failover && !failover->empty() && ::isatty(STDOUT_FILENO) == 1) fmt::print("\n{}", status::render_takeover(*failover));
   if (arguments.file.empty())  // a file says nothing of daemons
     fmt::print("\nDaemon Status:\n  relevo-membershipd: {}\n  relevo-resmgrd: active\n",
                state_of_membership(arguments.root));
@@ -235,11 +258,12 @@ Status status_resources(const Arguments& arguments, bool fence_devices) {
 
 Status status_command(Arguments arguments) {
   const auto what = arguments.take();
-  static const std::set<std::string> without_arguments{"status", "cluster", "corosync", "quorum", "xml"};
+  static const std::set<std::string> without_arguments{"status", "cluster", "corosync", "quorum", "xml", "failover"};
   if (without_arguments.contains(what) && !arguments.empty()) return usage_error("status");
   if (what == "wait") return wait_until_settled(arguments);
   if (what.empty() || what == "status") return full_status(arguments);
   if (what == "resources") return status_resources(arguments);
+  if (what == "failover") return failover_status(arguments);
   if (what == "nodes") return nodes(std::move(arguments));
   if (what == "cluster") return cluster_summary(arguments);
   if (what == "pcsd") return reachable_nodes(arguments);

@@ -7,6 +7,7 @@
 #include "cli/hostd/daemon/api_token_requests.hpp"
 #include "cli/hostd/daemon/deauth.hpp"
 #include "cli/hostd/daemon/tokens.hpp"
+#include "cli/hostd/protocol/doctor_requests.hpp"
 #include "cli/hostd/protocol/probe_target.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/hostd.hpp"
@@ -104,6 +105,8 @@ void Host::serve_host(const Peers::Peer& from, const std::string& operation, con
   if (key != identity_.key() && shared_data_.name_of(key).empty())
     return responder.end(error_reply(401, msg::hostd::requester_not_trusted(shared_data_.own_name())));
   if (operation == protocol::probe_request) return responder.end(drill_probe_.serve(args));
+  if (operation == protocol::doctor_clock_request || operation == protocol::doctor_facts_request)
+    return helper_.request(operation, args, responder);
   // Status queries and periodic synchronization are too frequent to log.
   if (operation != "node" && operation != "book" && operation != "seen" && key != identity_.key())
     log::write(Level::notice, msg::hostd::remote_request(shared_data_.name_of(key), fmt::format("{:.60}", operation)));
@@ -141,6 +144,12 @@ void Host::serve_host(const Peers::Peer& from, const std::string& operation, con
 void Host::execute(const std::string& operation, const nlohmann::json& args, const Responder& responder) {
   if (operation == protocol::probe_request)
     return hosts_.request(text_of(args, "name"), operation, args, probe_request_timeout, responder);
+  if (operation == protocol::doctor_request) return helper_.request(operation, args, responder);
+  if (operation == protocol::doctor_forward_request) {
+    const auto request = text_of(args, "request");
+    if (request == protocol::doctor_clock_request || request == protocol::doctor_facts_request)
+      return hosts_.request(text_of(args, "name"), request, args, 30s, responder);
+  }
   if (operation != "look" && operation != "known" && operation != "states" && operation != "links" &&
       operation != "history")
     log::write(Level::notice, msg::hostd::local_request(operation, text_of(args, "verb")));

@@ -13,6 +13,7 @@
 #include "cli/hostd/helper/history_requests.hpp"
 #include "cli/hostd/helper/node_info.hpp"
 #include "cli/hostd/helper/pam_check.hpp"
+#include "cli/hostd/protocol/doctor_requests.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/supervisor/running.hpp"
 #include "cli/supervisor/service_manager.hpp"
@@ -103,6 +104,12 @@ Helper::Helper(io::Loop& loop, io::Root root, uid_t client_uid)
       client_uid_(client_uid),
       staging_(root_),
       coordinated_stop_(loop, root_, [this] { stop_without_coordinator(); }),
+      doctor_(loop, root_,
+              [this](std::vector<std::string> args, Duration limit, Responder responder) {
+                auto spec = relevo_command(std::move(args), limit);
+                spec.output_limit = protocol::max_doctor_output;
+                run(std::move(spec), std::move(responder));
+              }),
       rejection_timer_(loop) {}
 
 Status Helper::listen() {
@@ -284,7 +291,8 @@ void Helper::check_account(const nlohmann::json& args, const Responder& responde
 }
 
 void Helper::stop_without_coordinator() {
-  if (!children_.empty()) return;  // a command, possibly the stop, is running; CoordinatedStop retries in a second
+  // A command, possibly the stop, is running. CoordinatedStop retries in a second.
+  if (children_.size() > doctor_.running_commands()) return;
   log::write(Level::notice, msg::hostd::stop_coordinator_lost());
   run_cluster_command("stop", {{}, [](const Reply& reply) {
                                  if (!reply.ok()) log::write(Level::error, reply.reason());
@@ -353,6 +361,7 @@ void Helper::serve(const std::string& operation, const nlohmann::json& args, Res
                                        : Reply{200, {{"word", proof}}});
   }
   if (serve_history_request(loop_, root_, operation, args, responder)) return;
+  if (doctor_.serve(operation, args, responder)) return;
   if (serve_pcsd_request(operation, args, responder)) return;
   const auto answer = [&responder](const Status& done) {
     responder.end(done ? Reply{}

@@ -11,6 +11,7 @@
 
 #include "cli/hostd/core/reply.hpp"
 #include "cli/hostd/helper/coordinated_stop.hpp"
+#include "cli/hostd/helper/doctor_runner.hpp"
 #include "cli/hostd/helper/host_metrics.hpp"
 #include "cli/hostd/helper/staging.hpp"
 #include "common/io/child.hpp"
@@ -61,6 +62,7 @@ class Helper {
   uid_t client_uid_;
   Staging staging_;
   CoordinatedStop coordinated_stop_;
+  DoctorRunner doctor_;
   HostMetrics metrics_{loop_, root_};
   std::unique_ptr<io::UnixServer> server_;
   std::map<std::uint64_t, std::unique_ptr<io::Child>> children_;

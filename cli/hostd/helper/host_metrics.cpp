@@ -12,6 +12,7 @@
 
 #include "cli/supervisor/preflight.hpp"
 #include "cli/support/replaced_program.hpp"
+#include "cli/support/stalls.hpp"
 #include "common/base/text.hpp"
 #include "common/io/unix_socket.hpp"
 #include "common/sbd/io/config_file.hpp"
@@ -23,21 +24,6 @@ namespace relevo::cli::hostd {
 namespace {
 
 constexpr Duration host_metrics_timeout = 2s, header_poll_interval = 5ms, stall_window = 15min;
-
-std::int64_t longest_recent_stall_ms(const nlohmann::json& statistics, WallTime now) {
-  std::int64_t longest = 0;
-  for (int i = 0;; ++i) {
-    const auto read = [&](const char* name) {
-      const auto key = fmt::format("stats.schedmiss.{}.{}", i, name);
-      const auto text = resmgr::text_of(object_of(statistics, key.c_str()), "value");
-      return parse_int(text.substr(0, text.find('.'))).value_or(0);
-    };
-    // The newest stall is first.
-    const auto at_ms = read("timestamp");
-    if (at_ms == 0 || at_ms < now.seconds * 1000 - to_ms(stall_window)) return longest;
-    longest = std::max(longest, read("delay"));
-  }
-}
 
 std::optional<std::int64_t> active_key_creation_time(const nlohmann::json& report) {
   for (const auto& key : report.value("keys", nlohmann::json())) {
@@ -93,7 +79,7 @@ class HostMetrics::Impl {
   /// The daemon answers in order, so `status` arrives last.
   void request_reports() {
     request_report("cmap-stats", [this](const nlohmann::json& report) {
-      reply_["stall_max_ms"] = longest_recent_stall_ms(report, loop_.wall());
+      reply_["stall_max_ms"] = longest_stall_ms(report, loop_.wall(), stall_window);
     });
     request_report("keys", [this](const nlohmann::json& report) {
       if (const auto created = active_key_creation_time(report))

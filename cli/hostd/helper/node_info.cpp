@@ -1,32 +1,16 @@
 // Adds name resolution results, the membership report and the upgrade state to the reply to a `node` request.
 #include "cli/hostd/helper/node_info.hpp"
 
-#include <netdb.h>
 #include <unistd.h>
 
 #include <memory>
 
 #include "cli/supervisor/ring.hpp"
 #include "cli/support/replaced_program.hpp"
-#include "common/io/sockaddr.hpp"
+#include "cli/support/resolve.hpp"
 #include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hostd {
-namespace {
-
-std::vector<std::string> resolve_name(const std::string& name) {
-  addrinfo hints{};
-  hints.ai_socktype = SOCK_DGRAM;
-  addrinfo* first = nullptr;
-  if (::getaddrinfo(name.c_str(), nullptr, &hints, &first) != 0) return {};
-  std::vector<std::string> addresses;
-  for (const auto* one = first; one != nullptr; one = one->ai_next)
-    addresses.push_back(ip_text(io::from_sockaddr(one->ai_addr)));
-  ::freeaddrinfo(first);
-  return addresses;
-}
-
-}  // namespace
 
 void add_node_info(io::Loop& loop, const io::Root& root, const nlohmann::json& request, Reply reply,
                    const Responder& responder) {

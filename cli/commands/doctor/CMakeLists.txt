@@ -1,0 +1,2 @@
+relevo_library(cli_commands_doctor SHELL DEPS relevo_cli_doctor relevo_cli_support relevo_common_io relevo_resmgr_client
+  relevo_resmgr_doctor nlohmann_json::nlohmann_json)

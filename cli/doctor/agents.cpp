@@ -1,0 +1,200 @@
+// Calls agents outside the cluster's control, and reduces their output to an exit reason without secrets.
+#include "cli/doctor/agents.hpp"
+
+#include <sys/stat.h>
+
+#include <filesystem>
+
+#include "common/base/text.hpp"
+#include "common/io/child.hpp"
+#include "common/io/file.hpp"
+#include "common/io/installation.hpp"
+#include "common/message/codes/doctor.hpp"
+#include "common/message/codes/general.hpp"
+#include "common/net/find_interface.hpp"
+#include "resmgr/executor/fence_agent.hpp"
+#include "resmgr/executor/outcome.hpp"
+#include "resmgr/metadata/catalogue.hpp"
+#include "resmgr/metadata/resource_agents.hpp"
+#include "resmgr/metadata/services.hpp"
+#include "resmgr/model/digest.hpp"
+#include "resmgr/model/fence_agent_traits.hpp"
+#include "resmgr/model/fence_agents.hpp"
+#include "resmgr/model/fence_parameters.hpp"
+#include "resmgr/model/secret.hpp"
+#include "resmgr/model/unit_name.hpp"
+#include "resmgr/secrets/store/key_files.hpp"
+
+namespace relevo::cli::doctor {
+namespace {
+
+using namespace relevo::doctor;
+using Parameters = std::map<std::string, std::string>;
+
+/// Leaves time to kill the agent before the deadline, after which this process may exit.
+Duration agent_timeout(Clock::time_point deadline) {
+  return std::clamp<Duration>(std::chrono::duration_cast<Duration>(deadline - Clock::now() - 2s), 1ms, 60s);
+}
+
+/// Other output than the exit reason is dropped. It can quote files that the reader of the findings may not read.
+UserMessage agent_failure(const std::string& action, int code, std::string err, const Parameters& parameters,
+                          const Result<edit::AgentMetadata>& metadata) {
+  constexpr std::size_t max_reason = 300;
+  std::vector<std::string> hidden;
+  for (const auto& [name, value] : parameters) {
+    const auto is_private = [&](const edit::AgentParameter& one) { return one.secret && one.name == name; };
+    if (!value.empty() &&
+        (model::is_secret(name) || !metadata || std::ranges::any_of(metadata->parameters, is_private)))
+      hidden.push_back(value);
+  }
+  err = secrets::redact(std::move(err), std::move(hidden));
+  auto failure = msg::doctor::action_failed(action, code);
+  const auto mark = err.rfind(executor::exit_reason_prefix);
+  if (mark == std::string::npos) return failure;
+  err.erase(0, mark + executor::exit_reason_prefix.size());
+  auto reason = model::without_embedded_secrets(err.substr(0, err.find('\n'))).substr(0, max_reason);
+  std::ranges::replace_if(reason, [](unsigned char c) { return c < ' ' || c > '~'; }, '?');
+  return reason.empty() ? failure : msg::general::context(failure, reason);
+}
+
+UserMessage interface_problem(const ResourceCheck& check) {
+  const auto value = [&](const std::string& name) { return std::string(model::value_in(check.parameters, name)); };
+  const auto ip = parse_ip(value(check.type == "IPv6addr" ? "ipv6addr" : "ip"));
+  const bool is_address = check.type == "IPaddr2" || check.type == "IPaddr" || check.type == "IPv6addr";
+  if (!is_address || !ip || !value("network_namespace").empty()) return {};
+  const auto prefix = parse_uint(value("cidr_netmask"));
+  // The agent's own validation handles the other forms of the netmask.
+  if (!value("netmask").empty() || (!value("cidr_netmask").empty() && prefix.value_or(UINT64_MAX) > 128)) return {};
+  const auto nic = value("nic");
+  const auto place = net::find_interface(*ip, nic.substr(0, nic.find(':')),
+                                         prefix ? std::optional(static_cast<std::uint8_t>(*prefix)) : std::nullopt);
+  if (!place) return place.error().reason;
+  return place->link.up && !place->link.lower_up ? msg::doctor::interface_down(place->link.name) : UserMessage();
+}
+
+FileFacts examine_file(const std::string& path) {
+  constexpr std::size_t max_compared_size = 1U << 20;
+  struct stat file{};
+  if (::stat(path.c_str(), &file) != 0) return {};
+  // Opening a device can have an effect. A watchdog, for example, would be armed.
+  if (!S_ISREG(file.st_mode) || file.st_size == 0 || static_cast<std::size_t>(file.st_size) > max_compared_size)
+    return {true, ""};
+  return {true, model::md5_hex(io::read_file(path, max_compared_size).value_or(""))};
+}
+
+bool is_masked(const std::string& unit) {
+  std::error_code ignored;
+  return std::filesystem::read_symlink("/etc/systemd/system/" + unit, ignored) == "/dev/null" ||
+         std::filesystem::read_symlink("/run/systemd/system/" + unit, ignored) == "/dev/null";
+}
+
+ResourceFacts check_resource(const io::Root& root, const ResourceCheck& check, const Result<edit::AgentMetadata>& agent,
+                             Clock::time_point deadline) {
+  ResourceFacts facts;
+  facts.is_complete = true;
+  facts.is_active = check.is_active;
+  facts.lacks_storage = check.lacks_storage;
+  if (!agent) (check.standard == "ocf" ? facts.agent_error : facts.unit_error) = agent.error().reason;
+  if (const auto unit = model::full_unit_name(check.type); check.standard != "ocf" && is_masked(unit))
+    facts.unit_error = msg::doctor::unit_masked(unit);
+  facts.unit_warning = metadata::enabled_service_warning(check.standard, check.type);
+  facts.interface_error = interface_problem(check);
+  for (const auto& name : check.file_parameters) facts.files[name] = examine_file(check.parameters.at(name));
+  if (!agent || !check.may_validate || !agent->has_action("validate-all") || !facts.interface_error.empty())
+    return facts;
+
+  const auto result = metadata::run({{check.standard, check.provider, check.type},
+                                     check.id,
+                                     "validate-all",
+                                     check.parameters,
+                                     agent_timeout(deadline),
+                                     root.prefix});
+  if (!result && result.error().kind == ErrorKind::timeout)
+    facts.is_complete = false;
+  else if (!result)
+    facts.validation_error = result.error().reason;
+  else if (result->exit_code != model::ocf_ok && result->exit_code != model::ocf_unimplemented)
+    facts.validation_error = agent_failure("validate-all", result->exit_code, result->err, check.parameters, agent);
+  return facts;
+}
+
+/// Builds the call as the executor does, but never with an action that could change the state of the target.
+Result<io::ChildSpec> fence_call(executor::Operation& op, const executor::FenceAgent& agent) {
+  op.task = agent.actions.contains("status") ? "status" : "monitor";
+  if (const auto action = executor::action_of(op); action != "status" && action != "monitor" && action != "list")
+    return fail(msg::doctor::unsafe_action(action));
+  // `option` is the former name of `action`.
+  std::erase_if(op.parameters, [](const auto& parameter) {
+    const auto name = to_lower(trim(parameter.first));
+    return name == "action" || name == "option" || name.find('=') != std::string::npos;
+  });
+  executor::Spawn spawn{};
+  if (auto ok = executor::prepare_call(op, agent, spawn); !ok) return pass(ok.error());
+  for (const std::string directory : model::fence_agent_dirs)
+    if (spawn.program.empty() && io::file_exists(directory + "/" + op.type)) spawn.program = directory + "/" + op.type;
+  io::ChildSpec spec{spawn.program, spawn.arguments, spawn.environment};
+  spec.environment["PATH"] = io::installation().links + ":/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+  spec.environment["LC_ALL"] = "C";
+  spec.input = spawn.input;
+  return spec;
+}
+
+}  // namespace
+
+std::map<std::string, ResourceFacts> check_resources(const io::Root& root, const std::vector<ResourceCheck>& checks,
+                                                     std::size_t threads, Clock::time_point deadline) {
+  // The first job that needs the metadata of an agent loads it for all.
+  std::map<std::string, std::shared_future<Result<edit::AgentMetadata>>> agents;
+  Parallel<ResourceFacts>::Jobs jobs;
+  for (const auto& check : checks) {
+    const auto name = to_string(edit::Agent{check.standard, check.provider, check.type});
+    auto& agent = agents[name];
+    if (!agent.valid())
+      agent = std::async(std::launch::deferred, [name] {
+        // Parsing rejects a name that leads out of the agent directories.
+        return metadata::parse_agent(name).and_then([](const metadata::Agent& parsed) {
+          return metadata::ask_agent({parsed.standard, parsed.provider, parsed.type});
+        });
+      });
+    jobs.emplace_back([=] { return check_resource(root, check, agent.get(), deadline); });
+  }
+  Parallel<ResourceFacts> running(std::move(jobs), threads, deadline);
+  std::map<std::string, ResourceFacts> facts;
+  for (std::size_t i = 0; i < checks.size(); ++i) facts[checks[i].id] = running.take(i).value_or(ResourceFacts{});
+  return facts;
+}
+
+Status query_fence_device(const io::Root& root, const FenceQuery& query, Clock::time_point deadline) {
+  const auto text = metadata::parse_agent("stonith:" + query.type).and_then(metadata::metadata);
+  if (!text) return pass(text.error());
+  const auto agent =
+      model::is_glue_plugin(query.type) ? executor::glue_plugin_agent() : executor::read_fence_agent(*text);
+  if (!agent) return pass(agent.error());
+  executor::Operation op;
+  op.klass = "stonith";
+  op.type = query.type;
+  op.parameters = query.parameters;
+  op.meta = {{"target", query.target}, {"port", query.port}};
+  const auto decrypted = secrets::substitute_from_files(root, query.device, op.parameters);
+  if (!decrypted.status) return decrypted.status;
+  auto spec = fence_call(op, *agent);
+  if (!spec) return pass(spec.error());
+  metadata::add_agent_variables(spec->environment, root.prefix);
+  spec->timeout = agent_timeout(deadline);
+
+  const auto result = io::run_and_wait(*spec, spec->input);
+  if (!result.started) return fail(result.error);
+  if (result.timed_out) return fail(msg::doctor::no_answer());
+  if (result.exit_code == 0) return {};
+  if (op.task == "status" && result.exit_code == executor::fence_status_off) {
+    const bool is_wrong = query.is_target_online && !model::has_unreliable_status(query.type);
+    return is_wrong ? fail(msg::doctor::device_reports_off()) : Status();
+  }
+  executor::ChildDone done{};
+  done.exit_code = result.exit_code;
+  done.err = secrets::redact(result.err, decrypted.values);
+  return fail(agent_failure(op.task, result.exit_code, executor::fence_to_ocf_result(std::move(done), op).err,
+                            op.parameters, edit::parse_metadata(*text)));
+}
+
+}  // namespace relevo::cli::doctor

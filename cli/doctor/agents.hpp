@@ -1,0 +1,18 @@
+// Runs the checks that call resource agents and fence agents on this host.
+#pragma once
+
+#include "cli/doctor/parallel.hpp"
+#include "common/io/root.hpp"
+#include "resmgr/doctor/work.hpp"
+
+namespace relevo::cli::doctor {
+
+/// Runs the takeover checks on `threads` threads. The only agent actions are `meta-data` and `validate-all`.
+[[nodiscard]] std::map<std::string, relevo::doctor::ResourceFacts> check_resources(
+    const io::Root& root, const std::vector<relevo::doctor::ResourceCheck>& checks, std::size_t threads,
+    Clock::time_point deadline);
+
+/// Runs `status` on a fence device, or `monitor` if its agent has no `status`.
+Status query_fence_device(const io::Root& root, const relevo::doctor::FenceQuery& query, Clock::time_point deadline);
+
+}  // namespace relevo::cli::doctor

@@ -1,0 +1,70 @@
+// Converts facts and findings to and from JSON. The member names are part of the protocol between releases.
+#include "cli/doctor/codec.hpp"
+
+#include <nlohmann/json.hpp>
+
+#include "cli/hostd/protocol/doctor_requests.hpp"
+#include "cli/hostd/protocol/stored_message.hpp"
+#include "common/message/codec.hpp"
+#include "common/message/codes/doctor.hpp"
+#include "resmgr/client/protocol.hpp"
+
+template <>
+struct nlohmann::adl_serializer<relevo::UserMessage> {
+  static void to_json(json& out, const relevo::UserMessage& message) {
+    if (!message.empty()) out = relevo::cli::hostd::protocol::with_message(json::object(), "text", message);
+  }
+  static void from_json(const json& in, relevo::UserMessage& message) {
+    message = relevo::cli::hostd::protocol::stored_message(in, "text");
+  }
+};
+
+namespace relevo::doctor {
+
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(PeerFacts, error, is_running, clock_offset_ms)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(PathFacts, icmp, udp, max_payload)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(LinkFacts, address, interface, port, mtu, is_dynamic, paths)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(FileFacts, exists, digest)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ResourceFacts, is_complete, is_active, lacks_storage, agent_error, unit_error,
+                                   unit_warning, interface_error, validation_error, files)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(FenceFacts, device, target, error)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(HostFacts, version, is_configured, is_running, starts_at_boot,
+                                   is_arbiter_unreachable, config_error, daemon_error, record_error, free_bytes,
+                                   longest_stall_ms, link_timeout_ms, peers, links, resources, fences)
+
+}  // namespace relevo::doctor
+
+namespace relevo::cli::doctor {
+
+using namespace relevo::doctor;
+
+std::string encode_facts(const HostFacts& facts) { return resmgr::write_json(facts); }
+
+HostFacts decode_facts(std::string_view text) {
+  HostFacts unreadable;
+  unreadable.error = msg::doctor::answer_unreadable();
+  if (text.size() > hostd::protocol::max_doctor_output) return unreadable;
+  const auto parsed = resmgr::read_json(text);
+  try {
+    return parsed ? parsed->get<HostFacts>() : unreadable;
+  } catch (const nlohmann::json::exception&) {
+    return unreadable;
+  }
+}
+
+nlohmann::json findings_json(const Hosts& hosts, const Findings& findings) {
+  auto names = nlohmann::json::array(), list = nlohmann::json::array();
+  for (const auto& [name, facts] : hosts) names.push_back(name);
+  for (const auto& one : findings)
+    list.push_back({{"id", one.id},
+                    {"status", grade_name(one.grade)},
+                    {"host", one.host},
+                    {"resource", one.resource},
+                    {"evidence", one.evidence.text()},
+                    {"remedy", one.remedy.text()},
+                    {"typed_evidence", message_to_json(one.evidence)},
+                    {"typed_remedy", message_to_json(one.remedy)}});
+  return {{"format", 1}, {"status", grade_name(overall_grade(findings))}, {"hosts", names}, {"findings", list}};
+}
+
+}  // namespace relevo::cli::doctor

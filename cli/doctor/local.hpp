@@ -1,0 +1,27 @@
+// Gathers the facts of this host, and publishes the results of its takeover checks. These functions need root.
+#pragma once
+
+#include "cli/doctor/hosts.hpp"
+#include "resmgr/cib/document.hpp"
+
+namespace relevo::cli::doctor {
+
+/// The CIB of the local resource manager or, if that does not answer, the stored one.
+struct LocalCib {
+  std::optional<cib::Document> document;
+  std::string node;      ///< this node's name; empty for the stored CIB
+  bool is_idle = false;  ///< the partition has quorum and no pending actions or fences
+  bool is_fencing = false;
+  UserMessage error;  ///< why the resource manager did not answer, or why the CIB cannot be used
+};
+[[nodiscard]] LocalCib read_local_cib(const io::Root& root);
+
+/// Gathers what the selected checks need. Agents that are still running after about 20 seconds are ended.
+[[nodiscard]] relevo::doctor::HostFacts gather_facts(const io::Root& root, const HostList& hosts,
+                                                     const Selection& selection);
+
+/// Runs the takeover checks one at a time, and publishes the results. Unless `all` is set, it skips the resources that
+/// have passed. Errors: try_again, unless the cluster is idle.
+Status run_periodic_checks(const io::Root& root, bool all);
+
+}  // namespace relevo::cli::doctor

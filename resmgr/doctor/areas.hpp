@@ -1,0 +1,15 @@
+// The parts of judge(). Each one appends the problems of one area.
+#pragma once
+
+#include "resmgr/doctor/judge.hpp"
+#include "resmgr/scheduler/input/cluster_state.hpp"
+
+namespace relevo::doctor {
+
+void judge_hosts(const Hosts& hosts, Findings& out);
+void judge_network(const Hosts& hosts, Findings& out);
+void judge_takeover(const Hosts& hosts, Findings& out);
+void judge_fencing(const Input& input, const scheduler::ClusterState& cluster, Findings& out);
+void judge_configuration(const Input& input, const scheduler::ClusterState& cluster, Findings& out);
+
+}  // namespace relevo::doctor

@@ -1,0 +1,79 @@
+// The facts that `relevo doctor` gathers on each host. An empty `*_error` means success. No member contains a secret.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "common/message/message.hpp"
+
+namespace relevo::doctor {
+
+/// The result of a network test. Hosts exchange these numbers, so they must not change.
+enum class Probe : std::uint8_t { untested = 0, passed = 1, failed = 2 };
+
+/// The result of a request to the relevo-hostd of another host.
+struct PeerFacts {
+  UserMessage error;
+  bool is_running = false;  ///< the peer runs the membership daemon
+  /// How far the peer's clock is at least ahead or, if negative, behind. The request's own delay is excluded.
+  std::int64_t clock_offset_ms = 0;
+};
+
+/// The path to one peer on one link.
+struct PathFacts {
+  Probe icmp = Probe::untested;   ///< the peer answers echo requests
+  Probe udp = Probe::untested;    ///< the peer's packets arrive at the port of the link
+  std::uint32_t max_payload = 0;  ///< the largest UDP payload that passes; 0 if unknown
+};
+
+/// This host's end of a cluster link.
+struct LinkFacts {
+  std::string address;
+  std::string interface;  ///< empty if no interface has the address
+  std::uint16_t port = 0;
+  std::uint32_t mtu = 0;
+  bool is_dynamic = false;                 ///< the address has a limited lifetime
+  std::map<std::string, PathFacts> paths;  ///< by peer
+};
+
+/// A file that a parameter names.
+struct FileFacts {
+  bool exists = false;
+  std::string digest;  ///< empty unless it is a small regular file
+};
+
+/// The takeover checks of one primitive.
+struct ResourceFacts {
+  bool is_complete = false;    ///< the checks ended within the time limit
+  bool is_active = false;      ///< the resource is active on this host
+  bool lacks_storage = false;  ///< the resource needs storage that is not active on this host
+  UserMessage agent_error, unit_error, unit_warning, interface_error, validation_error;
+  std::map<std::string, FileFacts> files;  ///< by parameter
+};
+
+/// A status query to a fence device.
+struct FenceFacts {
+  std::string device, target;
+  UserMessage error;
+};
+
+/// Everything that one host reports.
+struct HostFacts {
+  UserMessage error;  ///< why the host did not report; the other members are then empty
+  std::string version;
+  bool is_configured = false, is_running = false, starts_at_boot = false, is_arbiter_unreachable = false;
+  UserMessage config_error, daemon_error, record_error;
+  std::map<std::string, std::uint64_t> free_bytes;  ///< by directory
+  std::int64_t longest_stall_ms = 0, link_timeout_ms = 0;
+  std::map<std::string, PeerFacts> peers;
+  std::vector<LinkFacts> links;
+  std::map<std::string, ResourceFacts> resources;
+  std::vector<FenceFacts> fences;
+};
+
+/// The facts by host name.
+using Hosts = std::map<std::string, HostFacts>;
+
+}  // namespace relevo::doctor

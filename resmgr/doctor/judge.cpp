@@ -1,0 +1,115 @@
+// The list of the checks, and the rule for a check that has found no problem.
+#include "resmgr/doctor/judge.hpp"
+
+#include <algorithm>
+
+#include "common/base/text.hpp"
+#include "common/message/codes/doctor.hpp"
+#include "resmgr/doctor/areas.hpp"
+#include "resmgr/model/secret.hpp"
+
+namespace relevo::doctor {
+namespace {
+
+struct Check {
+  std::string_view id;
+  MessageCode<0> pass_evidence;
+};
+
+constexpr Check all_checks[] = {
+    {"hosts.reachable", msg::doctor::pass_reachable},
+    {"hosts.daemons", msg::doctor::pass_daemons},
+    {"hosts.clock", msg::doctor::pass_clock},
+    {"hosts.version", msg::doctor::pass_version},
+    {"hosts.disk", msg::doctor::pass_disk},
+    {"hosts.boot", msg::doctor::pass_boot},
+    {"hosts.stalls", msg::doctor::pass_stalls},
+    {"network.ports", msg::doctor::pass_ports},
+    {"network.icmp", msg::doctor::pass_icmp},
+    {"network.mtu", msg::doctor::pass_mtu},
+    {"network.interfaces", msg::doctor::pass_interfaces},
+    {"network.dhcp", msg::doctor::pass_dhcp},
+    {"takeover.agent", msg::doctor::pass_agent},
+    {"takeover.validate", msg::doctor::pass_validate},
+    {"takeover.unit", msg::doctor::pass_unit},
+    {"takeover.interface", msg::doctor::pass_interface},
+    {"takeover.files", msg::doctor::pass_files},
+    {"fencing.device", msg::doctor::pass_device},
+    {"fencing.two-node", msg::doctor::pass_two_node},
+    {"fencing.storage", msg::doctor::pass_storage},
+    {"configuration.verify", msg::doctor::pass_verify},
+    {"configuration.node-loss", msg::doctor::pass_node_loss},
+    {"configuration.bans", msg::doctor::pass_bans},
+    {"configuration.monitor", msg::doctor::pass_monitor},
+    {"configuration.timeouts", msg::doctor::pass_timeouts},
+};
+
+Finding finding_without_problems(const Input& input, const Check& check) {
+  const bool needs_cib = !is_selected(check.id, "hosts") && !is_selected(check.id, "network");
+  const bool needs_hosts = !needs_cib || is_selected(check.id, "takeover");
+  const bool needs_status = check.id == "configuration.node-loss" || check.id == "configuration.timeouts";
+  std::vector<std::string> silent;
+  for (const auto& [name, host] : input.hosts)
+    if (!host.error.empty()) silent.push_back(name);
+  const std::string id(check.id);
+  if (needs_hosts && !silent.empty())
+    return {id, Grade::warn, "", "", msg::doctor::not_checked_on(join(silent, ", ")), msg::doctor::fix_not_checked()};
+  if (!input.cib && !input.config && (needs_cib || id == "hosts.daemons" || id == "hosts.boot"))
+    return {id, Grade::pass, "", "", msg::doctor::no_cluster(), {}};
+  if ((needs_cib && !input.cib) || (needs_status && !input.is_live))
+    return {id, Grade::warn, "", "", msg::doctor::needs_running_cluster(), msg::doctor::fix_stopped()};
+  return {id, Grade::pass, "", "", check.pass_evidence(), {}};
+}
+
+}  // namespace
+
+std::string_view grade_name(Grade grade) {
+  return grade == Grade::pass ? "PASS" : grade == Grade::warn ? "WARN" : "FAIL";
+}
+
+std::vector<std::string> check_ids() {
+  std::vector<std::string> ids;
+  for (const auto& check : all_checks) ids.emplace_back(check.id);
+  return ids;
+}
+
+bool is_selected(std::string_view id, std::string_view only) {
+  return only.empty() || only == id || only == id.substr(0, id.find('.'));
+}
+
+Findings judge(const Input& input, std::string_view only) {
+  Findings problems;
+  Hosts reporting;
+  for (const auto& [name, host] : input.hosts) {
+    if (host.error.empty())
+      reporting.emplace(name, host);
+    else
+      problems.push_back({"hosts.reachable", Grade::fail, name, "", host.error, msg::doctor::fix_unreachable()});
+  }
+  judge_hosts(reporting, problems);
+  judge_network(reporting, problems);
+  judge_takeover(reporting, problems);
+  if (input.cib) {
+    const auto cluster = scheduler::read_cluster_state(*input.cib, input.now.at, input.now.utc_offset);
+    judge_fencing(input, cluster, problems);
+    judge_configuration(input, cluster, problems);
+  }
+  Findings findings;
+  for (const auto& check : all_checks) {
+    const bool is_wanted = is_selected(check.id, only);
+    const auto count = findings.size();
+    for (const auto& problem : problems)
+      if (problem.id == check.id && (is_wanted || check.id == "hosts.reachable")) findings.push_back(problem);
+    if (is_wanted && findings.size() == count) findings.push_back(finding_without_problems(input, check));
+  }
+  for (auto& finding : findings) finding.evidence = model::without_embedded_secrets(finding.evidence);
+  return findings;
+}
+
+Grade overall_grade(const Findings& findings) {
+  auto worst = Grade::pass;
+  for (const auto& finding : findings) worst = std::max(worst, finding.grade);
+  return worst;
+}
+
+}  // namespace relevo::doctor

@@ -1,0 +1,103 @@
+// The checks of the area `fencing`.
+#include <algorithm>
+
+#include "common/base/text.hpp"
+#include "common/message/codes/doctor.hpp"
+#include "resmgr/cib/watchdog.hpp"
+#include "resmgr/doctor/areas.hpp"
+#include "resmgr/doctor/work.hpp"
+
+namespace relevo::doctor {
+namespace {
+
+/// Returns why the device is not known to work for the target, or an empty message.
+UserMessage device_problem(const Input& input, const fencer::Device& device, const std::string& target) {
+  if (device.self_fencing) {
+    for (const auto& watchdog : cib::node_watchdogs(*input.cib))
+      if (watchdog.node == target && watchdog.state == cib::watchdog_state::armed) return {};
+    return input.is_live ? msg::doctor::watchdog_not_armed() : msg::doctor::needs_running_cluster();
+  }
+  for (const auto& [name, host] : input.hosts)
+    for (const auto& query : host.fences)
+      if (name != target && query.device == device.id && query.target == target)
+        return query.error.empty() ? UserMessage() : msg::doctor::device_failed(device.id, name, query.error);
+  return msg::doctor::device_not_queried(device.id);
+}
+
+void judge_devices(const Input& input, const std::string& target, const fencer::FencingLevels& levels, Findings& out) {
+  bool has_working_level = false, has_broken_device = false;
+  std::vector<UserMessage> problems;
+  for (const auto& level : levels.levels) {
+    const auto count = problems.size();
+    for (const auto& device : level)
+      if (auto problem = device_problem(input, device, target); !problem.empty()) {
+        problems.push_back(std::move(problem));
+        // A device without a host list also fails for the nodes that it does not control.
+        has_broken_device |= device.host_check == fencer::Device::HostCheck::known;
+      }
+    has_working_level |= problems.size() == count;
+  }
+  if (has_working_level && !has_broken_device) return;
+  if (levels.levels.empty()) {
+    problems = levels.reasons;
+    problems.insert(problems.begin(), msg::doctor::no_device());
+  }
+  const auto evidence = join_messages(problems, "; ");
+  const bool may_work = has_working_level || !evidence.find(msg::doctor::needs_running_cluster).empty();
+  out.push_back(
+      {"fencing.device", may_work ? Grade::warn : Grade::fail, target, "", evidence, msg::doctor::fix_device()});
+}
+
+/// The delay before the first level fences a node.
+struct FenceDelay {
+  Duration fixed{};
+  bool decides_race = false;  ///< the delay is random, or the membership daemon orders the fences itself
+};
+
+FenceDelay delay_before(const fencer::FencingLevels& levels, const std::string& target) {
+  FenceDelay delay;
+  if (levels.levels.empty()) return delay;
+  for (const auto& device : levels.levels.front()) {
+    delay.decides_race |= device.self_fencing;
+    if (device.runners.empty()) continue;
+    const auto duration_of = [&](const std::string& name) {
+      const auto& parameters = device.runners.front().parameters;
+      const auto value = parameters.contains(name) ? parameters.at(name) : "";
+      return parse_duration(fencer::entry_for(value, target).value_or(value)).value_or(0ms);
+    };
+    delay.fixed += duration_of("pcmk_delay_base") + duration_of("delay");
+    delay.decides_race |= duration_of("pcmk_delay_max") > duration_of("pcmk_delay_base");
+  }
+  return delay;
+}
+
+}  // namespace
+
+void judge_fencing(const Input& input, const scheduler::ClusterState& cluster, Findings& out) {
+  namespace text = msg::doctor;
+  const auto levels = levels_by_node(*input.cib, cluster);
+  if (levels.size() == 1) return;
+  if (!cluster.can_fence)
+    for (const auto index : cluster.resources.indexes())
+      if (needs_exclusive_access(cluster, index))
+        out.push_back({"fencing.storage", Grade::fail, "", std::string(cluster.resources[index].id),
+                       text::storage_unfenced(), text::fix_fencing()});
+  if (!cluster.options.fencing)
+    out.push_back({"fencing.device", Grade::warn, "", "", text::fencing_disabled(), text::fix_fencing()});
+  std::vector<FenceDelay> delays;
+  for (const auto& [target, of_target] : levels) {
+    if (cluster.options.fencing) judge_devices(input, target, of_target, out);
+    delays.push_back(delay_before(of_target, target));
+  }
+  if (delays.size() != 2) return;
+  if (input.config && (input.config->quorum.device.configured || input.config->quorum.auto_tie_breaker)) return;
+  const bool has_priority =
+      cluster.options.duration("priority-fencing-delay") > 0ms &&
+      std::ranges::any_of(cluster.resources, [](const auto& r) { return r.options.priority > 0; });
+  if (!cluster.options.fencing)
+    out.push_back({"fencing.two-node", Grade::warn, "", "", text::two_nodes_unprotected(), text::fix_add_arbiter()});
+  else if (!has_priority && !delays[0].decides_race && !delays[1].decides_race && delays[0].fixed == delays[1].fixed)
+    out.push_back({"fencing.two-node", Grade::warn, "", "", text::fence_race(), text::fix_fence_race()});
+}
+
+}  // namespace relevo::doctor

@@ -1,0 +1,44 @@
+// Decides which resources a host checks, and which fence devices it queries.
+#pragma once
+
+#include "resmgr/doctor/facts.hpp"
+#include "resmgr/scheduler/fence_devices/devices.hpp"
+#include "resmgr/takeover/record.hpp"
+
+namespace relevo::doctor {
+
+/// The takeover checks of one primitive on one host. It owns its strings, so that a worker thread can keep it.
+struct ResourceCheck {
+  std::string id, standard, provider, type;
+  std::uint32_t key = 0;                          ///< see takeover::record_key()
+  std::map<std::string, std::string> parameters;  ///< includes the CRM_meta_* variables
+  std::vector<std::string> file_parameters;       ///< those that name a file which every host needs
+  bool is_active = false, lacks_storage = false;  ///< see ResourceFacts
+  bool may_validate = false;                      ///< the agent's `validate-all` may run
+};
+/// Returns the checks of the enabled resources that may run on the node.
+[[nodiscard]] std::vector<ResourceCheck> plan_resource_checks(const scheduler::ClusterState& cluster,
+                                                              scheduler::NodeIndex node);
+/// Returns the form of the facts that the node publishes. Returns nothing if they prove neither success nor failure.
+[[nodiscard]] std::optional<takeover::CheckResult> published_result(const ResourceFacts& facts);
+
+/// Returns whether the resource is storage that two nodes would damage by using it without coordination.
+[[nodiscard]] bool needs_exclusive_access(const scheduler::ClusterState& cluster, scheduler::ResourceIndex resource);
+
+/// Returns the fencing levels of each cluster node. If no node is online, all nodes count as able to run a device.
+[[nodiscard]] std::map<std::string, fencer::FencingLevels> levels_by_node(const cib::Document& document,
+                                                                          const scheduler::ClusterState& cluster);
+
+/// One status query to a fence device.
+struct FenceQuery {
+  std::string device, type, target, port;
+  fencer::Parameters parameters;
+  bool is_target_online = false;
+};
+/// Returns the queries of the node. Each device is queried once for each target, by the node that would fence it.
+/// There are none while a node is unclean, because a query could occupy a device that the cluster needs.
+[[nodiscard]] std::vector<FenceQuery> plan_fence_queries(const cib::Document& document,
+                                                         const scheduler::ClusterState& cluster,
+                                                         const std::string& node);
+
+}  // namespace relevo::doctor

@@ -1,0 +1,22 @@
+// The answer to "would a failover work now?" in the status views.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "common/base/local_time.hpp"
+#include "common/io/root.hpp"
+#include "resmgr/takeover/readiness.hpp"
+
+namespace relevo::status {
+
+/// Calls takeover::assess() with this node's cluster.conf.
+/// Returns nothing in safe mode, because the configuration could crash the caller too.
+[[nodiscard]] std::vector<takeover::Readiness> read_takeover_readiness(
+    const cib::Document& document, const io::Root& root, LocalTime now,
+    std::size_t work_limit = takeover::interactive_work_limit);
+
+/// Returns the section `Failover Readiness`, with one line for each resource.
+[[nodiscard]] std::string render_takeover(const std::vector<takeover::Readiness>& all);
+
+}  // namespace relevo::status

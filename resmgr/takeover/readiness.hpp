@@ -1,0 +1,56 @@
+// Answers for each active resource whether it would fail over if its node were lost now.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "common/message/message.hpp"
+
+namespace relevo::cib {
+class Document;
+}
+namespace relevo::config {
+struct ClusterConfig;
+}
+namespace relevo::scheduler {
+struct ClusterState;
+}
+
+namespace relevo::takeover {
+
+enum class Verdict : std::uint8_t {
+  ready,      ///< the resource has a target, which has passed the takeover checks
+  unchecked,  ///< the resource has a target, which has not run the checks for it
+  blocked,    ///< the failover would not work
+  unknown,    ///< the cluster is too large for the caller's limit
+};
+/// Returns the name of the enumerator. The names are stable, because JSON output contains them.
+[[nodiscard]] std::string_view verdict_name(Verdict verdict);
+
+/// The answer for one primitive. For a promotable clone, it is about the promoted role.
+struct Readiness {
+  std::string resource;
+  std::string node;    ///< the node that is assumed to fail
+  std::string target;  ///< the node that would take over; can be empty
+  Verdict verdict = Verdict::unknown;
+  UserMessage reason;
+};
+
+/// The default limit on instances * nodes * nodes. The loss of each node needs one placement of all instances.
+inline constexpr std::size_t interactive_work_limit = 500'000;
+
+/// Returns one entry for each active primitive, except for fence devices. A clone has that of its worst case.
+///
+/// `cluster` must have been read from `document`. Without `config`, each node has one vote, and one of two nodes has
+/// quorum.
+[[nodiscard]] std::vector<Readiness> assess(const cib::Document& document, const scheduler::ClusterState& cluster,
+                                            const config::ClusterConfig* config,
+                                            std::size_t work_limit = interactive_work_limit);
+
+/// Returns a warning if a takeover check blocks a failover. It names no resource or node, because scripts search the
+/// status for those names.
+[[nodiscard]] std::vector<UserMessage> check_warnings(const std::vector<Readiness>& all);
+
+}  // namespace relevo::takeover
