@@ -1,4 +1,4 @@
-// Sends the four requests of a collection in parallel. Parsing and rendering must not delay the health checks, so they
+// Sends the requests of a collection in parallel. Parsing and rendering must not delay the health checks, so they
 // do not run on the event loop.
 #include "cli/hostd/metrics/collector.hpp"
 
@@ -8,6 +8,8 @@
 #include "cli/hostd/api/state_serializer.hpp"
 #include "cli/hostd/metrics/render/render.hpp"
 #include "common/io/local_time.hpp"
+#include "resmgr/client/protocol.hpp"
+#include "resmgr/status/takeover.hpp"
 
 namespace relevo::cli::hostd::metrics {
 namespace {
@@ -33,7 +35,7 @@ struct Collector::History {
 
 struct Collector::Collection {
   Instant began;
-  int missing_parts = 4;
+  int missing_parts = 3;
   Scrape scrape;
   std::string cib_text, history_text, rendered;
 };
@@ -62,17 +64,11 @@ void Collector::collect() {
   collection->scrape.now = io::local_now();
   if (const auto info = io::read_certificate(host_.certificate().current().certificate))
     collection->scrape.certificate_expiry = info->expires_at;
-  resmgr_.snapshot(snapshot_timeout, [this, collection](Result<resmgr::Snapshot> snapshot) {
-    if (snapshot) {
-      collection->cib_text = std::move(snapshot->cib);
-      collection->scrape.local_node = snapshot->local_node;
-    }
-    collection->scrape.cib_time = loop_.now() - collection->began;
-    on_part(collection);
-  });
   resmgr_.request({{"op", "statistics"}}, snapshot_timeout, [this, collection](Result<nlohmann::json> reply) {
-    if (reply) collection->scrape.statistics = std::move(*reply);
-    on_part(collection);
+    // After any other error, the resource manager may be of an earlier release, which can still send the CIB.
+    if (!reply && reply.error().kind == ErrorKind::timeout) return on_part(collection);
+    collection->scrape.statistics = reply ? std::move(*reply) : nlohmann::json::object();
+    collect_cib(collection);
   });
   const auto on_host = [this, collection](Reply reply) {
     collection->scrape.host = std::move(reply.body);
@@ -83,6 +79,22 @@ void Collector::collect() {
   host_.read_history([this, collection](std::string text) {
     collection->history_text = std::move(text);
     on_part(collection);
+  });
+}
+
+void Collector::collect_cib(const std::shared_ptr<Collection>& collection) {
+  const auto use_snapshot = [this, collection] {
+    collection->cib_text = snapshot_.cib;
+    collection->scrape.local_node = snapshot_.local_node;
+    collection->scrape.cib_time = loop_.now() - collection->began;
+    on_part(collection);
+  };
+  // Transferring a large CIB takes as long as the rest of the scrape.
+  const auto hash = resmgr::number_of(collection->scrape.statistics, "cib_hash");
+  if (!snapshot_.local_node.empty() && hash == std::hash<std::string>{}(snapshot_.cib)) return use_snapshot();
+  resmgr_.snapshot(snapshot_timeout, [this, use_snapshot](Result<resmgr::Snapshot> snapshot) {
+    snapshot_ = std::move(snapshot).value_or(resmgr::Snapshot{});
+    use_snapshot();
   });
 }
 
@@ -97,6 +109,9 @@ void Collector::on_part(const std::shared_ptr<Collection>& collection) {
     scrape.events = history->counters.counts();
     if (auto cib = cib::Document::take(std::move(collection->cib_text))) {
       scrape.last_change = last_change_of(*cib);
+      for (const auto& one : status::read_takeover_readiness(*cib, root, scrape.now))
+        if (one.verdict != takeover::Verdict::unknown)
+          scrape.takeover_ready[one.resource] = one.verdict != takeover::Verdict::blocked;
       scrape.cib = std::move(*cib);
     }
     collection->rendered = render(scrape);

@@ -28,6 +28,8 @@ class Collector {
   struct Collection;
   void schedule();
   void collect();
+  /// Adds the CIB, and fetches it first if it has changed.
+  void collect_cib(const std::shared_ptr<Collection>& collection);
   /// Renders the collection after its last part has arrived.
   void on_part(const std::shared_ptr<Collection>& collection);
   void finish(const Collection& collection);
@@ -36,6 +38,7 @@ class Collector {
   io::Root root_;
   Host& host_;
   api::ResmgrConnection resmgr_;
+  resmgr::Snapshot snapshot_;  ///< the last one that was fetched
   io::Timer start_timer_;
   Instant next_start_;
   std::vector<Done> waiting_, collecting_;

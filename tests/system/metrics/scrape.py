@@ -55,11 +55,13 @@ def check_enable(lab: Lab) -> None:
 def check_failover(lab: Lab) -> None:
     counter = 'relevo_failovers_total{resource="web",cause="resource_failed"}'
     expect_series("nodo2", counter, 0)
+    expect_series("nodo2", 'relevo_resource_takeover_ready{resource="web"}', 1)
     shell(lab, "rm /run/web.state")
     expect_series("nodo2", counter, 1)
     expect_series("nodo2", 'relevo_failover_seconds_count{cause="resource_failed"}', 1)
     expect_series("nodo2", 'relevo_resource_active_here{resource="web"}', 1)
     expect_series("nodo1", 'relevo_resource_active_here{resource="web"}', 0)
+    expect_series("nodo2", 'relevo_resource_takeover_ready{resource="web"}', 0)
     shell(lab, "crm_resource --wait")
 
 
@@ -122,7 +124,7 @@ def check_stall(lab: Lab) -> None:
 
 
 def check_drift(lab: Lab) -> None:
-    shell(lab, "relevo export > /run/cluster.yml; relevo apply /run/cluster.yml --yes")
+    shell(lab, "relevo export > /run/cluster.yml; pcs resource meta web migration-threshold=3; relevo apply /run/cluster.yml --yes")
     expect_series("nodo2", "relevo_config_drift", 0)
     shell(lab, "pcs resource meta web migration-threshold=2")
     expect_series("nodo2", "relevo_config_drift", 1)

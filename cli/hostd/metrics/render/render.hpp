@@ -22,7 +22,8 @@ struct Scrape {
   nlohmann::json host;        ///< the reply of HostMetrics in the root helper
   nlohmann::json statistics;  ///< the resource manager's reply to `statistics`
   EventCounts events;
-  Duration cib_time{}, host_time{};  ///< how long collecting `cib` and `host` took
+  std::map<std::string, bool> takeover_ready;  ///< by resource
+  Duration cib_time{}, host_time{};            ///< how long collecting `cib` and `host` took
 };
 
 /// Returns the body of `/metrics`. It has no series about the cluster unless both daemons have answered.

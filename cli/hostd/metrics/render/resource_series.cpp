@@ -159,6 +159,8 @@ void write_resource_series(Writer& out, const Scrape& scrape, const ClusterState
   out.gauge("resource_max_promoted", "Instances that may be promoted in the cluster.");
   for (const auto& [id, counts] : resources)
     if (counts.max_promoted) out.add({{"resource", id}}, *counts.max_promoted);
+  out.gauge("resource_takeover_ready", "Whether the resource would fail over if its node were lost now.");
+  for (const auto& [id, is_ready] : scrape.takeover_ready) out.add({{"resource", id}}, is_ready);
   write_failover_series(out, scrape.events, resources);
   write_operation_series(out, scrape.statistics, resources);
 }

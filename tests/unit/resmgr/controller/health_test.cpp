@@ -34,6 +34,7 @@ struct DrainCluster : testing::TestCluster {
   void report_monitor(std::uint32_t node, std::chrono::milliseconds interval, int rc) {
     executor::OperationResult result;
     result.operation = {"S3", "ocf", "heartbeat", "Dummy", "monitor", interval, 20s, 0s, {}, {}, 0, "1:1:0:x"};
+    if (interval == 0s) result.operation.expected_rc = model::ocf_not_running;
     result.call_id = 1000;
     result.rc = rc;
     result.status = model::OpStatus::done;
@@ -112,14 +113,19 @@ TEST_CASE("A fault skips a drain, and ends one that has begun") {
   SECTION("loss of quorum") { cluster.connect({{1, 2}, {3}}); }
   SECTION("loss of the membership daemon") { cluster.input(3, MembershipLost{}); }
   SECTION("loss of a ticket") { cluster.set_ticket(false); }
-  SECTION("a second active copy") {
-    cluster.nodes[2].running.insert("S3");
-    cluster.report_monitor(2, 0s, model::ocf_ok);
-    cluster.pass(400ms);
-  }
   SECTION("failure of the resource") {
     cluster.report_monitor(3, 10s, model::ocf_error);
     cluster.pass(400ms);
   }
   CHECK(cluster.count("stop S3 on n3") >= 1);
+}
+
+TEST_CASE("A drain does not keep a resource active on two nodes") {
+  DrainCluster cluster("20s");
+  if (GENERATE(false, true)) cluster.locate("S3", "-INFINITY");
+  cluster.nodes[2].running.insert("S3");
+  REQUIRE(cluster.holders("S3") == "n2n3");
+  cluster.report_monitor(2, 0s, model::ocf_ok);
+  cluster.pass(400ms);
+  CHECK(std::ranges::count(cluster.holders("S3"), 'n') == 1);
 }
