@@ -96,10 +96,6 @@ class ResultChecker {
     if (kind == Kind::constraint) check_node_name(element, "node");
     if (kind == Kind::fencing_level) check_node_name(element, "target");
     if (kind != Kind::resource) return;
-    // Loading the metadata runs the agent, even for --plan, so its name must not lead to another directory.
-    if (const auto agent = to_string(edit::agent_of(element));
-        agent.find("..") != std::string::npos || agent.find(":/") != std::string::npos)
-      return problems_.error(manifest_.line_of(element, "type"), msg::manifest::invalid_agent(agent));
     if (canonical_text(element.child("operations")) != canonical_text(old.child("operations")))
       check_operations(element);
     if (has_tag(element, {"primitive"}) && element.attribute("class") && !invalid_.contains(object.key))

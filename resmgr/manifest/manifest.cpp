@@ -11,6 +11,20 @@
 #include "resmgr/manifest/state/rollback.hpp"
 
 namespace relevo::manifest {
+namespace {
+
+/// Loading metadata runs the agent, even for --plan. A name from a manifest must not select a program elsewhere.
+ApplyOptions without_agent_paths(ApplyOptions options) {
+  if (!options.load_metadata) return options;
+  options.load_metadata = [load = options.load_metadata](const edit::Agent& agent) -> Result<edit::AgentMetadata> {
+    const auto name = to_string(agent);
+    if (name.find("..") == std::string::npos && name.find(":/") == std::string::npos) return load(agent);
+    return fail(ErrorKind::not_found, msg::manifest::agent_has_path(name));
+  };
+  return options;
+}
+
+}  // namespace
 
 Result<ApplyPlan> plan_apply(const cib::Document& current, std::string_view text, const ApplyOptions& options) {
   Problems problems(options.file_name);
@@ -24,10 +38,11 @@ Result<ApplyPlan> plan_apply(const cib::Document& current, std::string_view text
   const auto new_objects = merge(old_objects, manifest, previous, options, problems);
   ApplyPlan plan{current.clone()};
   const auto elements = write_objects(new_objects, plan.document);
-  check_result({current, old_objects, plan.document, new_objects, elements}, manifest, options, problems);
+  const auto safe_options = without_agent_paths(options);
+  check_result({current, old_objects, plan.document, new_objects, elements}, manifest, safe_options, problems);
   if (problems.error_count() != 0) return problems.failure();
   plan.warnings = problems.warnings();
-  plan.differences = describe_differences(old_objects, new_objects, options.load_metadata);
+  plan.differences = describe_differences(old_objects, new_objects, safe_options.load_metadata);
   if (!options.compare_only && pending_rollback(current))
     return fail(ErrorKind::try_again, msg::manifest::rollback_pending());
 

@@ -76,7 +76,6 @@ TEST_CASE_METHOD(Cluster, "malformed and oversized input is refused with its cau
       {"xml: <cluster_property_set id='relevo-apply-rollback-0'/>", m::xml_not_an_object},
       {"nodes: {node9: {}}", m::unknown_node},
       {"clones: {a: a}", m::invalid_member},
-      {"resources: {a: {agent: 'lsb:../a'}}", m::invalid_agent},
       {"{resources: {a: {agent: 'lsb:a'}}, groups: {g: [a], h: [a]}}", m::repeated_member},
       {"{resources: {a: {agent: 'lsb:a'}}, groups: {a: []}}", m::duplicate_object},
       {"resources: {a: {agent: 'lsb:a', params: {p: {secret: {file: p}}}}}", m::secret_file_refused}};
@@ -97,6 +96,7 @@ TEST_CASE_METHOD(Cluster, "parameters are checked against the agent's metadata")
       "  b: {agent: 'lsb:a', params: {state: 1, stat: 1}}}");
   CHECK(!refused.find(msg::edit::parameter_not_unique).empty());
   CHECK(!refused.find(msg::edit::unknown_parameter).empty());
+  CHECK(!errors("resources: {a: {agent: 'lsb:../a'}}").find(msg::manifest::agent_has_path).empty());
 }
 
 TEST_CASE_METHOD(Cluster, "only what an apply created is removed without --prune") {
