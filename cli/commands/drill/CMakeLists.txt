@@ -1,0 +1,3 @@
+relevo_library(cli_commands_drill SHELL DEPS relevo_cli_doctor relevo_cli_hostd_client relevo_cli_hostd_protocol relevo_cli_node_admin
+  relevo_cli_resource_admin relevo_cli_session relevo_cli_supervisor relevo_cli_support relevo_common_log_structured
+  relevo_resmgr_edit relevo_resmgr_events_log_file relevo_resmgr_explain relevo_resmgr_status)

@@ -1,0 +1,193 @@
+// Reads the options, shows the plan, asks for confirmation, and prints and records the result.
+#include "cli/commands/drill/drill.hpp"
+
+#include <syslog.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <random>
+
+#include "cli/commands/drill/exit_guard.hpp"
+#include "cli/commands/drill/runner.hpp"
+#include "cli/doctor/doctor.hpp"
+#include "cli/hostd/protocol/probe_target.hpp"
+#include "cli/supervisor/preflight.hpp"
+#include "cli/support/exit_codes.hpp"
+#include "cli/support/interrupt.hpp"
+#include "cli/support/options.hpp"
+#include "cli/support/output.hpp"
+#include "cli/support/process.hpp"
+#include "common/base/text.hpp"
+#include "common/io/local_time.hpp"
+#include "common/log/structured/journal_sender.hpp"
+#include "common/message/codes/drill.hpp"
+#include "resmgr/events/log/file/file.hpp"
+#include "resmgr/events/log/journal_fields.hpp"
+
+namespace relevo::cli::drill {
+namespace {
+
+std::string random_id() { return fmt::format("{:08x}", std::random_device()()); }
+
+int refuse(const UserMessage& why) { return print_error(Error(msg::drill::refused(why))); }
+
+Status read_duration(const char* option, const std::string& text, Duration& value) {
+  if (text.empty()) return {};
+  const auto parsed = parse_duration(text);
+  if (!parsed || parsed->count() <= 0 || *parsed > std::chrono::hours(24))
+    return fail(msg::drill::duration_invalid(text, option));
+  value = *parsed;
+  return {};
+}
+
+Status check_with_doctor(const Request& request) {
+  const auto failed = doctor::failed_checks(io::find_root(request.root));
+  if (!failed) return pass(failed.error());
+  return failed->empty() ? Status{} : fail(msg::drill::doctor_failed(join(*failed, ", ")));
+}
+
+void print_plan(const Request& request, const Plan& plan) {
+  say("Plan:");
+  if (request.kind == Kind::move) say("  1. Move {} from {} to {}.", request.resource, plan.source, plan.target);
+  if (request.kind == Kind::fence) say("  1. Fence {} (reboot).", plan.source);
+  if (request.kind == Kind::fail)
+    say("  1. Stop {} on {} without notifying the cluster. Its monitor runs every {} ms.", plan.failing_primitive,
+        plan.source, plan.monitor_interval_ms);
+  for (const auto& effect : plan.effects) say("       {}", effect);
+  say("  2. Measure the gap {}.",
+      request.probe.empty() ? "from the event history" : "with a probe from " + plan.observer);
+  say("  3. Move {} back to {}.", request.resource, plan.source);
+  say("Warning: the drill interrupts {} twice.", request.resource);
+  if (!request.probe.empty() && plan.observer == plan.target) print_warning(msg::drill::probe_on_target(plan.target));
+}
+
+bool is_confirmed(const Request& request, const Plan& plan) {
+  if (request.kind != Kind::fence) return says_yes("Start the drill? [y/N] ");
+  return ask(fmt::format("Type the name of the node to fence ({}): ", plan.source)) == plan.source;
+}
+
+void print_measurement(const Measurement& result, const Plan& plan) {
+  say("Gap: {} ms{}", result.gap_ms(), result.probe_gap_ms ? fmt::format(" (probe from {})", plan.observer) : "");
+  say("  detection {:6} ms\n  fencing   {:6} ms\n  stop      {:6} ms\n  start     {:6} ms", result.phases.detection_ms,
+      result.phases.fencing_ms, result.phases.stop_ms, result.phases.start_ms);
+  if (!result.incident.empty()) say("Incident: {}", result.incident);
+}
+
+/// Writes the result to the event history and the journal. relevo-hostd copies the entry to the other nodes.
+void record(const Request& request, const Plan& plan, const Measurement* result, const UserMessage& failure) {
+  const auto details =
+      result == nullptr
+          ? UserMessage()
+          : msg::drill::measurement(plan.source, result->target, result->gap_ms(), result->phases.detection_ms,
+                                    result->phases.fencing_ms, result->phases.stop_ms, result->phases.start_ms);
+  const auto message = (failure.empty() ? msg::drill::passed : msg::drill::failed)(
+      kind_names[static_cast<std::size_t>(request.kind)], request.resource, session::calling_user(),
+      join_messages({details, failure}, "; "));
+  const auto now = wall_clock_ms();
+  auto entry = events::event_entry({now / 1000}, {message});
+  entry.ms = now % 1000;
+  entry.event_id = plan.constraints.drill_id + random_id();
+  entry.duration_ms = result == nullptr ? 0 : result->gap_ms();
+  if (const auto path = history_path(request); events::append_entry(path, entry) == 0)
+    print_warning(msg::drill::history_unwritable(path));
+  const auto root = io::find_root(request.root);
+  const auto settings = supervisor::check_config(root);
+  log::JournalSender journal(root.prefix + log::journal_socket_path);
+  if (journal.send({"relevo", failure.empty() ? LOG_NOTICE : LOG_WARNING, message.text(),
+                    events::journal_fields(entry, settings ? settings->totem.cluster_name : "")}))
+    journal.flush(std::chrono::seconds(1));
+}
+
+void clean_up_after_kill(const Request& request, const Plan& plan) {
+  pause_for(std::chrono::milliseconds(500));  // the last change of the command may not have been applied yet
+  auto session = session::Session::open({"", request.root});
+  const auto cleaned = session ? Runner(*session, request, plan).clean_up(true) : pass(session.error());
+  record(request, plan, nullptr, msg::drill::interrupted());
+  if (!cleaned) print_warning(cleaned.error().reason);
+}
+
+int perform(session::Session& session, const Request& request, const Plan& plan) {
+  ExitGuard guard;
+  if (auto armed = guard.arm([&] { clean_up_after_kill(request, plan); }); !armed) return refuse(armed.error().reason);
+  print_on_interrupt(msg::drill::interrupt_note());
+  Runner runner(session, request, plan);
+  if (const auto ready = runner.prepare(); !ready) {
+    if (const auto cleaned = runner.clean_up(false); !cleaned) print_warning(cleaned.error().reason);
+    return refuse(ready.error().reason);
+  }
+  say("Failing over to {}...", plan.target);
+  std::vector<UserMessage> failures;
+  const auto result = runner.fail_over();
+  if (result) {
+    print_measurement(*result, plan);
+    if (const auto limit = to_ms(request.max_gap); limit != 0 && result->gap_ms() > limit)
+      failures.push_back(msg::drill::gap_over_limit(result->gap_ms(), limit));
+  } else {
+    failures.push_back(result.error().reason);
+  }
+  // A service that does not answer on the target must go back. After any other error, the cluster decides.
+  if (result || result.error().reason.is(msg::drill::probe_silent)) {
+    say("Moving back to {}...", plan.source);
+    if (const auto restored = runner.restore(); !restored)
+      failures.push_back(msg::drill::not_restored(request.resource, plan.source, restored.error().reason));
+  }
+  if (const auto cleaned = runner.clean_up(!result); !cleaned) failures.push_back(cleaned.error().reason);
+  record(request, plan, result ? &*result : nullptr, join_messages(failures, "; "));
+  int code = exit_ok;
+  for (const auto& failure : failures) code = print_error(Error(failure));
+  if (failures.empty()) say("The drill passed. {} is back on {}.", request.resource, plan.source);
+  return code;
+}
+
+int plan_and_perform(const Request& request, bool only_plan, bool skip_question) {
+  if (::geteuid() != 0) return print_error({msg::drill::refused(msg::drill::needs_root()), ErrorKind::permission});
+  if (!session::selected_file().empty()) return refuse(msg::drill::needs_cluster());
+  auto session = session::Session::open({"", request.root});
+  if (!session) return print_error(session.error(), start_hint(session.error()));
+  const auto plan = make_plan(session->document(), session->snapshot(), request, random_id(), io::local_now());
+  if (!plan) return refuse(plan.error().reason);
+  print_plan(request, *plan);
+  if (only_plan) return exit_ok;
+  if (!skip_question && ::isatty(STDIN_FILENO) != 1) return refuse(msg::drill::needs_confirmation());
+  say("Running the checks of 'relevo doctor'...");
+  if (const auto checked = check_with_doctor(request); !checked) return refuse(checked.error().reason);
+  if (!skip_question && !is_confirmed(request, *plan)) return print_error(Error(msg::drill::not_confirmed()));
+  return perform(*session, request, *plan);
+}
+
+}  // namespace
+
+int run(const std::vector<std::string>& args) {
+  Request request;
+  std::string kind = "move", max_gap, timeout;
+  bool only_plan = false, skip_question = false;
+  Options options("relevo drill RESOURCE [--to NODE] [--kind KIND] [--probe PROBE] [--max-gap TIME] [--yes]",
+                  "Fail a resource over, measure the gap in its service, and move it back.\n"
+                  "Warning: a drill interrupts the service twice.\n\n"
+                  "Examples:\n"
+                  "  relevo drill VIP --probe tcp:192.0.2.20:443 --max-gap 2s\n"
+                  "  relevo drill db-clone --kind fence");
+  options.value("--to", "NODE", "Fail over to this node (default: the choice of the cluster)", request.to);
+  options.value("--kind", "KIND", "Select the cause of the failover: move (default), fail or fence", kind);
+  options.value("--probe", "PROBE", "Measure the gap by probing tcp:HOST:PORT or a URL", request.probe);
+  options.value("--max-gap", "TIME", "Exit with status 1 if the gap is longer than this", max_gap);
+  options.value("--timeout", "TIME", "Wait at most this long for each step (default: 5m)", timeout);
+  options.flag("--plan", "Show the plan without running the drill", only_plan);
+  options.flag("-y,--yes", "Do not ask for confirmation", skip_question);
+  options.value("--root", "DIR", "Use DIR instead of / as the root directory", request.root);
+  std::vector<std::string> operands;
+  if (const auto ended = options.words(1, 1).parse_or_end(args, operands)) return *ended;
+  request.resource = operands.front();
+  const auto* name = std::ranges::find(kind_names, kind);
+  if (name == std::end(kind_names)) return print_usage_error(msg::drill::kind_invalid(kind));
+  request.kind = static_cast<Kind>(name - std::begin(kind_names));
+  for (const auto& read :
+       {read_duration("--max-gap", max_gap, request.max_gap), read_duration("--timeout", timeout, request.timeout)})
+    if (!read) return print_usage_error(read.error().reason);
+  if (!request.probe.empty())
+    if (const auto target = hostd::protocol::parse_probe_target(request.probe); !target)
+      return print_usage_error(target.error().reason);
+  return plan_and_perform(request, only_plan, skip_question);
+}
+
+}  // namespace relevo::cli::drill

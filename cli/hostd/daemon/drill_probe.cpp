@@ -1,0 +1,105 @@
+// Attempts overlap. An attempt that waits for a lost packet would otherwise hide the return of the service.
+#include "cli/hostd/daemon/drill_probe.hpp"
+
+#include <netdb.h>
+#include <openssl/ssl.h>
+
+#include <algorithm>
+#include <atomic>
+#include <cstring>
+#include <list>
+#include <system_error>
+#include <thread>
+#include <vector>
+
+#include "cli/hostd/daemon/probe_attempt.hpp"
+#include "common/log/log.hpp"
+#include "common/message/codes/drill.hpp"
+#include "resmgr/client/protocol.hpp"
+
+namespace relevo::cli::hostd {
+namespace {
+
+constexpr std::int64_t tcp_probe_interval_ms = 10, url_probe_interval_ms = 20, unread_probe_limit_ms = 60'000;
+/// With the intervals above, at most 200 sockets are open.
+constexpr std::int64_t probe_attempt_limit_ms = 2'000;
+
+std::int64_t probe_clock_ms() { return to_ms(std::chrono::steady_clock::now().time_since_epoch()); }
+
+/// Returns the first address of the host. For an unknown host the address is empty, and every attempt fails.
+io::SocketAddress resolve_probe_target(const protocol::ProbeTarget& target) {
+  addrinfo hints{};
+  hints.ai_socktype = SOCK_STREAM;
+  addrinfo* found = nullptr;
+  io::SocketAddress address;
+  if (::getaddrinfo(target.host.c_str(), std::to_string(target.port).c_str(), &hints, &found) != 0) return address;
+  std::memcpy(&address.storage, found->ai_addr, found->ai_addrlen);
+  address.length = found->ai_addrlen;
+  ::freeaddrinfo(found);
+  return address;
+}
+
+}  // namespace
+
+struct DrillProbe::Run {
+  std::atomic<std::int64_t> end_ms{probe_clock_ms() + unread_probe_limit_ms}, successes{0}, gap_ms{0};
+  std::int64_t last_success_ms = 0;  ///< used only by the thread
+
+  void count_success() {
+    const auto now = probe_clock_ms();
+    if (successes != 0) gap_ms = std::max(gap_ms.load(), now - last_success_ms);
+    last_success_ms = now;
+    ++successes;
+  }
+
+  void probe(const protocol::ProbeTarget& target) {
+    const auto address = resolve_probe_target(target);
+    const std::shared_ptr<SSL_CTX> tls(target.uses_tls ? ::SSL_CTX_new(::TLS_client_method()) : nullptr,
+                                       ::SSL_CTX_free);
+    std::list<std::pair<std::int64_t, ProbeAttempt>> attempts;
+    for (auto now = probe_clock_ms(), next = now; now < end_ms; now = probe_clock_ms()) {
+      while (!attempts.empty() && now - attempts.front().first >= probe_attempt_limit_ms) attempts.pop_front();
+      if (now >= next) {
+        attempts.emplace_back(now, ProbeAttempt(target, address, tls.get()));
+        next = now + (target.http_request.empty() ? tcp_probe_interval_ms : url_probe_interval_ms);
+      }
+      std::vector<pollfd> sockets;
+      sockets.reserve(attempts.size());
+      for (const auto& [began, attempt] : attempts) sockets.push_back(attempt.wanted());
+      ::poll(sockets.data(), sockets.size(), static_cast<int>(next - now));
+      auto attempt = attempts.begin();
+      for (const auto& socket : sockets) {
+        const auto outcome = socket.revents == 0 ? ProbeAttempt::Outcome::pending : attempt->second.advance();
+        if (outcome == ProbeAttempt::Outcome::succeeded) count_success();
+        attempt = outcome == ProbeAttempt::Outcome::pending ? std::next(attempt) : attempts.erase(attempt);
+      }
+    }
+  }
+};
+
+DrillProbe::~DrillProbe() {
+  if (run_) run_->end_ms = 0;
+}
+
+Reply DrillProbe::serve(const nlohmann::json& request) {
+  const auto action = resmgr::text_of(request, "action"), id = resmgr::text_of(request, "id");
+  if (action == "start") {
+    const auto target = protocol::parse_probe_target(resmgr::text_of(request, "target"));
+    if (!target) return error_reply(400, target.error().reason);
+    auto run = std::make_shared<Run>();
+    try {
+      std::thread([run, target] { run->probe(*target); }).detach();
+    } catch (const std::system_error& error) {
+      return error_reply(503, verbatim(error.what()));
+    }
+    log::write(Level::notice, msg::drill::probe_started(target->host, target->port));
+    if (run_) run_->end_ms = 0;
+    run_ = std::move(run);
+    id_ = id;
+  }
+  if (!run_ || id != id_ || probe_clock_ms() >= run_->end_ms) return error_reply(404, msg::drill::probe_missing());
+  run_->end_ms = action == "stop" ? 0 : probe_clock_ms() + unread_probe_limit_ms;
+  return {200, {{"successes", run_->successes.load()}, {"gap_ms", run_->gap_ms.load()}}};
+}
+
+}  // namespace relevo::cli::hostd

@@ -1,0 +1,29 @@
+// Parses the value of `relevo drill --probe`. The command and the daemon that runs the probe both check it.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "common/base/result.hpp"
+
+namespace relevo::cli::hostd::protocol {
+
+/// The name of the request that starts, reads and stops a probe.
+inline constexpr const char* probe_request = "drill-probe";
+/// The size limit of a probe, in bytes.
+inline constexpr std::size_t max_probe_size = 1024;
+
+/// The service that a probe tests.
+struct ProbeTarget {
+  std::string host;
+  std::uint16_t port = 0;
+  bool uses_tls = false;
+  std::string http_request;  ///< empty if an accepted connection is a success
+};
+
+/// Parses `tcp:HOST:PORT`, or an http or https URL. An IPv6 address is in brackets. Errors: invalid.
+Result<ProbeTarget> parse_probe_target(std::string_view text);
+
+}  // namespace relevo::cli::hostd::protocol
