@@ -55,6 +55,7 @@ UserMessage description_of(std::string_view meta_attribute) {
       {"promoted-node-max", msg::api::meta_promoted_node_max},
       {"relevo-drain", msg::http_api::change_meta_relevo_drain},
       {"relevo-start-alone", msg::api::meta_relevo_start_alone},
+      {"relevo-takeover-check", msg::http_api::change_meta_relevo_takeover_check},
       {"requires", msg::api::meta_requires},
       {"resource-stickiness", msg::api::meta_resource_stickiness},
   };
