@@ -136,7 +136,7 @@ web-check: export RELEVO_NODE_MODULES = $(CURDIR)/build/npm/node_modules
 web-check: export RELEVO_AXE = $(RELEVO_NODE_MODULES)/axe-core/axe.min.js
 web-check: web-packages programs
 	@for check in rules type_check; do python3 tests/system/page/$$check.py cli/hostd/web || exit 1; done
-	@for check in page lost spanish guards; do \
+	@for check in page views settings lost spanish guards; do \
 	  RELEVO_BIN=$(CURDIR)/$(BIN) PYTHONPATH=tests/support python3 tests/system/page/$$check.py || exit 1; done
 
 bench: build

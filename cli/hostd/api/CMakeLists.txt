@@ -3,5 +3,5 @@ relevo_library(cli_hostd_api SHELL DEPS relevo_cli_hostd_core relevo_cli_hostd_d
   relevo_common_io relevo_common_io_http relevo_common_log relevo_common_message relevo_common_xml
   relevo_resmgr_cib relevo_resmgr_client relevo_resmgr_edit relevo_resmgr_events_log relevo_resmgr_explain
   relevo_resmgr_history relevo_resmgr_metadata relevo_resmgr_model relevo_resmgr_planner relevo_resmgr_scheduler relevo_resmgr_status
-  relevo_cli_hostd_schema relevo_resmgr_manifest nlohmann_json::nlohmann_json PkgConfig::SODIUM)
+  relevo_cli_hostd_schema relevo_resmgr_manifest relevo_resmgr_takeover nlohmann_json::nlohmann_json PkgConfig::SODIUM)
 target_compile_definitions(relevo_cli_hostd_api PRIVATE RELEVO_VERSION="${PROJECT_VERSION}")

@@ -122,6 +122,8 @@ class StateBuilder {
         downtime_(inputs.document, moves_, inputs.detection_delay + inputs.grace) {
     for (const auto& resource : inputs.cluster.resources) instances_[plain_id(resource.id)].push_back(&resource);
     for (const auto& line : inputs.cluster.history) histories_[plain_id(line.resource)].push_back(&line);
+    for (const auto& one : inputs.readiness)
+      if (one.verdict != takeover::Verdict::unknown) readiness_[{one.resource, one.node}] = &one;
   }
 
   json build() {
@@ -229,6 +231,8 @@ class StateBuilder {
              {"last_move", nullptr},
              {"if_fails", is_unknown ? json::array() : failover_json(id, resource)}};
     if (move != inputs_.moves.end()) out["moves_to"] = move->second;
+    if (const auto* one = resource.nodes.empty() || is_unknown ? nullptr : readiness_[{id, resource.nodes.front()}])
+      out["takeover"] = {{"ready", one->verdict != takeover::Verdict::blocked}, {"why", index_.add(one->reason)}};
     if (is_instance) out["copy"] = next_instance_[id]++;
     if (!is_instance) add_last_move(id, out);
     return out;
@@ -343,6 +347,7 @@ class StateBuilder {
     }
     if (!cluster.fencing_enabled) add_problem("no_fencing", json::object(), msg::api::problem_fencing_disabled());
     for (const auto& warning : cluster.safety_warnings) add_warning(warning);
+    for (const auto& warning : takeover::check_warnings(inputs_.readiness)) add_warning(warning);
     for (const auto& warning : cluster.warnings)
       if (std::none_of(fences.begin(), fences.end(), [&](const auto& fence) {
             // Such a warning repeats the problem `fence_failed`.
@@ -418,6 +423,7 @@ class StateBuilder {
   // These two indexes by primitive ID avoid a search of the whole cluster for each resource.
   std::map<std::string, std::vector<const status::ResourceLine*>> instances_;
   std::map<std::string, std::vector<const status::HistoryLine*>> histories_;
+  std::map<std::pair<std::string, std::string>, const takeover::Readiness*> readiness_;  ///< by resource and node
   std::set<const status::ResourceLine*> listed_;
   bool is_down_ = false;
 };

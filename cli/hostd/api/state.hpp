@@ -10,6 +10,7 @@
 #include "cli/hostd/api/forecast.hpp"
 #include "resmgr/events/log/event_log.hpp"
 #include "resmgr/status/cluster_view.hpp"
+#include "resmgr/takeover/readiness.hpp"
 
 namespace relevo::cli::hostd::api {
 
@@ -23,6 +24,7 @@ struct StateInputs {
   std::map<std::string, std::string> moves{};           ///< the target node of each resource that will start or move
   Duration detection_delay{};                           ///< see moves_in()
   Duration grace{};  ///< how long a failover waits after the loss of a node is noticed
+  std::vector<takeover::Readiness> readiness{};  ///< from the last time that the cluster was idle
 };
 
 /// Returns the state of a running cluster.

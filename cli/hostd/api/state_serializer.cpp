@@ -1,6 +1,7 @@
 // Collects the inputs of the cluster state: the snapshot, the event history, the configuration and the forecast.
 #include "cli/hostd/api/state_serializer.hpp"
 
+#include <algorithm>
 #include <functional>
 
 #include "cli/hostd/api/state.hpp"
@@ -10,6 +11,7 @@
 #include "common/message/codes/api.hpp"
 #include "resmgr/client/protocol.hpp"
 #include "resmgr/status/membership_settings.hpp"
+#include "resmgr/status/takeover.hpp"
 
 namespace relevo::cli::hostd::api {
 namespace {
@@ -73,7 +75,7 @@ nlohmann::json StateSerializer::serialize(const std::shared_ptr<const resmgr::Sn
   const bool is_busy = !parsed_->snapshot.idle;
   auto moves = is_busy ? planned_moves(parsed_->document, io::local_time(now)) : std::map<std::string, std::string>();
   auto state = state_of({parsed_->document, parsed_->snapshot, *cluster, history_, failover_targets_, std::move(moves),
-                         detection_time(root_), failover_grace(root_, cluster->fencing_enabled)});
+                         detection_time(root_), failover_grace(root_, cluster->fencing_enabled), readiness_});
   state["journal"] = journal_ ? history_hash(*journal_) : 0;
   return state;
 }
@@ -92,7 +94,12 @@ const std::string& StateSerializer::cluster_name() {
 bool StateSerializer::update_forecast(WallTime now) {
   if (!parsed_ || !parsed_->snapshot.idle) return false;
   auto targets = forecast(parsed_->document, io::local_time(now));
-  if (targets == failover_targets_) return false;
+  auto readiness = status::read_takeover_readiness(parsed_->document, root_, io::local_time(now));
+  const auto is_same = [](const takeover::Readiness& a, const takeover::Readiness& b) {
+    return a.resource == b.resource && a.node == b.node && a.verdict == b.verdict && a.reason == b.reason;
+  };
+  if (targets == failover_targets_ && std::ranges::equal(readiness, readiness_, is_same)) return false;
+  readiness_ = std::move(readiness);
   failover_targets_ = std::move(targets);
   return true;
 }

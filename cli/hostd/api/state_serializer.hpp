@@ -12,6 +12,7 @@
 #include "common/io/root.hpp"
 #include "resmgr/client/client.hpp"
 #include "resmgr/events/log/event_log.hpp"
+#include "resmgr/takeover/readiness.hpp"
 
 namespace relevo::cli::hostd::api {
 
@@ -57,6 +58,7 @@ class StateSerializer {
   std::vector<events::Entry> history_;
   std::unique_ptr<ParsedSnapshot> parsed_;
   std::vector<FailoverTarget> failover_targets_;
+  std::vector<takeover::Readiness> readiness_;
 };
 
 }  // namespace relevo::cli::hostd::api

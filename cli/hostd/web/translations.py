@@ -20,6 +20,7 @@ SELECTION = {
               operation_failed nth_operation_failed invalid_pattern invalid_rule element_exists id_not_found""",
     "client": "invalid_byte",
     "controller": "* !connected !invalid_ancestry_* !leases_resumed !node_list_changed",
+    "doctor": "*",
     "drill": "passed failed measurement gap_over_limit interrupted ended_by_fault not_restored *_timed_out",
     "edit": """id_exists id_missing invalid_id name_empty invalid_name_* kind_* unknown_option invalid_choice invalid_score
                allowed_host_* allowed_delay node_missing resource_missing update_resource_missing use_resource_meta_hint
@@ -59,6 +60,7 @@ SELECTION = {
     "self_fencing": "*",
     "session": "address_owner_* *_address move_*",
     "status": "* !waiting_for_cluster !node_joining !cluster_stopped !select_* !command_timed_out !no_terminal",
+    "takeover": "*",
     "verify": """*_conflict order_cycle cycle_* resource_unplaceable node_banned node_without_capacity quorum_ignored
                  fencing_with_fast_timers acl_not_enforced property_with_rule legacy_vip_properties""",
 }

@@ -163,10 +163,22 @@ def backs_up_and_restores(lab: Lab, browser: Chromium) -> None:
     expect('id="app"' in configuration(lab), "a restore brings back a deleted resource")
 
 
+def shows_blocked_takeover(lab: Lab, browser: Chromium) -> None:
+    lab.sh("nodo1", "sh", "-ec", """echo x > /etc/reports.conf
+        pcs resource create reports ocf:pacemaker:Dummy fake=/etc/reports.conf --disabled
+        pcs constraint location reports prefers nodo1.example.com
+        pcs resource enable reports --wait""")
+    lab.sh("nodo1", "relevo", "doctor", "--record", check=False)  # the exit code reports the worst finding
+    go(browser, "resources")
+    browser.wait_text("Not ready", "[data-resource=reports] .target")
+    reading.look(browser, "blocked takeover")
+    expect("Needs attention" in browser.text(".verdict"), "a file that the failover target lacks is reported before any failure")
+
+
 def shows_doctor_findings(lab: Lab, browser: Chromium) -> None:
     go(browser, "settings/doctor")
     findings = json.loads(lab.sh("nodo1", "relevo", "doctor", "--json", check=False))["findings"]
-    shown = browser.run("[...document.querySelectorAll('.findings tbody th')].map((one) => one.innerText)")
+    shown = browser.run("[...document.querySelectorAll('.findings tbody th > .name')].map((one) => one.innerText)")
     expect(len(shown) > 0 and set(shown) == {one["id"] for one in findings}, "the web UI lists the same checks as 'relevo doctor'")
     expect(browser.run("!document.querySelector('.findings tbody tr:first-child .good')"), "a problem is listed first")
 
@@ -183,6 +195,7 @@ def settings() -> None:
         edits_alerts(lab, browser)
         manages_tokens(browser, Client(lab, key))
         backs_up_and_restores(lab, browser)
+        shows_blocked_takeover(lab, browser)
         shows_doctor_findings(lab, browser)
         expect(browser.problems == [], f"the browser reports no script error or policy violation {browser.problems or ''}")
 

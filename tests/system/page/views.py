@@ -14,7 +14,7 @@ from reading import go
 OWN = "https://172.31.0.11:2224"
 VIEWS = ("overview", "resources", "nodes", "constraints", "fencing", "events", "failovers", "resource/web", "new",
          *(f"settings/{tab}" for tab in ("properties", "alerts", "users", "tokens", "hosts", "backup", "doctor")))
-LOOKS = (("light", "light", (1280, 1000)), ("dark", "dark", (1280, 1000)), ("phone", "light", (360, 740)))
+LOOKS = (("light", "light", (1280, 1030)), ("dark", "dark", (1280, 1030)), ("phone", "light", (360, 740)))
 
 SETUP = """
 pcs stonith create power fence_relevo_lab
@@ -42,6 +42,11 @@ def latest_move(resource: str) -> str:
 def milliseconds(text: str) -> float:
     found = re.fullmatch(r"([\d.]+)\s(m?)s", text.strip())
     return float(found[1]) * (1 if found[2] else 1000) if found else 0
+
+
+def record_takeover_checks(lab: Lab) -> None:
+    """Publishes the results now, so that the periodic checks do not change the views in the middle of a step."""
+    lab.sh("nodo1", "relevo", "doctor", "--record", check=False)  # the exit code reports the worst finding
 
 
 def old_addresses_still_work(browser: Chromium) -> None:
@@ -126,7 +131,8 @@ def check_spanish(browser: Chromium, view: str) -> None:
     browser.click("button[lang=en]")
 
 
-def every_view_is_accessible(browser: Chromium) -> None:
+def every_view_is_accessible(lab: Lab, browser: Chromium) -> None:
+    record_takeover_checks(lab)
     for view in VIEWS:
         go(browser, view)
         assert not (error := browser.text("main [role=alert]")), f"{view} shows an error: {error}"
@@ -148,11 +154,12 @@ def views() -> None:
         browser.ask("Emulation.setScrollbarsHidden", hidden=True)
         reading.log_in(browser, OWN)
         lab.sh("nodo1", "sh", "-ec", SETUP)
+        record_takeover_checks(lab)
         old_addresses_still_work(browser)
         groups_and_clones_collapse(browser)
         failure_stays_visible_until_cleanup(lab, browser)
         failover_is_split_into_phases(lab, browser)
-        every_view_is_accessible(browser)
+        every_view_is_accessible(lab, browser)
         large.draws_one_page_of_many_resources(browser)
         expect(browser.problems == [], f"the browser reports no script error or policy violation {browser.problems or ''}")
 

@@ -4,7 +4,7 @@ import { useMemo } from "preact/hooks";
 import type { Resource } from "../model";
 import { Badge, RowButton } from "./layout";
 import { NodeList, ResourceLink } from "./names";
-import { canMove, hasProblem, isActive, unclearedFailures, type ResourceTree } from "./resources";
+import { canMove, hasProblem, isActive, isUnchecked, unclearedFailures, type ResourceTree } from "./resources";
 import { resourceTone } from "./signs";
 import { actionColumn, Table } from "./table";
 import { Reason } from "./told";
@@ -31,9 +31,17 @@ export function ResourceState({ resource: { id, state } }: { resource: Resource 
 
 /** Answers whether a failover would work now, and to which node. */
 export function failoverTarget({ if_fails, takeover }: Resource) {
-  if (if_fails.some((one) => !one.to)) return <Badge tone="warn">{say("resources.no_target")}</Badge>;
-  if (takeover?.ready === false) return <Fragment><Badge tone="warn">{say("resources.not_ready")}</Badge><small><Reason text={takeover.why} /></small></Fragment>;
-  return if_fails.length > 0 && <NodeList of={if_fails.map((one) => one.to)} />;
+  const hasNoTarget = if_fails.some((one) => !one.to), isBlocked = takeover?.ready === false;
+  if (hasNoTarget || isBlocked)
+    return (
+      <Fragment>
+        <Badge tone="warn">{say(hasNoTarget ? "resources.no_target" : "resources.not_ready")}</Badge>
+        {isBlocked && <small><Reason text={takeover.why} /></small>}
+      </Fragment>
+    );
+  return if_fails.length > 0 && (
+    <Fragment><NodeList of={if_fails.map((one) => one.to)} />{isUnchecked(takeover) && <small>{say("resources.unchecked")}</small>}</Fragment>
+  );
 }
 
 export const expectedDowntime = ({ if_fails, takeover }: Resource) =>

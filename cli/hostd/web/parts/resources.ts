@@ -1,6 +1,7 @@
 // Questions about the resources of a state.
 import type { CollectionKind, Resource, ResourceState, State } from "../model";
 import { resourceTone } from "./signs";
+import { meaning } from "../words";
 
 const ADDRESS = /:(IPaddr2?|IPv6addr)$/;
 
@@ -23,6 +24,7 @@ export function merged(resources: Resource[]): Resource[] {
         ...before,
         nodes: [...before.nodes, ...one.nodes].sort(),
         since: Math.max(before.since, one.since),
+        takeover: before.takeover ?? one.takeover,
         if_fails: [...before.if_fails, ...one.if_fails],
       });
   }
@@ -45,6 +47,8 @@ export const matches = (wanted: string, ...texts: string[]) =>
 export const primitiveId = (id: string) => id.replace(/:.*/, "");
 export const isActive = (one: Resource) => resourceTone[one.state] === "good" || one.state === "unmanaged";
 export const isFenceDevice = (one: Resource) => one.agent.startsWith("stonith:");
+/** The target has not run the takeover checks for the resource yet. */
+export const isUnchecked = (takeover: Resource["takeover"]) => meaning(takeover?.why ?? "")?.id === "takeover.not_checked";
 export const canFailOver = (one: Resource) => one.if_fails.every((next) => next.to) && one.takeover?.ready !== false;
 
 export function groupBy<T>(items: T[], keyOf: (item: T) => string): Map<string, T[]> {
@@ -99,7 +103,7 @@ function summaryOf(id: string, instances: Resource[]): Resource {
     nodes: [...new Set(placed.flatMap((one) => one.nodes))].sort(),
     since: Math.max(...placed.map((one) => one.since)),
     if_fails: instances.flatMap((one) => one.if_fails),
-    takeover: instances.find((one) => one.takeover?.ready === false)?.takeover,
+    takeover: (instances.find((one) => one.takeover?.ready === false) ?? instances.find((one) => isUnchecked(one.takeover)))?.takeover,
   };
 }
 

@@ -2,7 +2,7 @@
 import { h, Fragment } from "preact";
 import { useState } from "preact/hooks";
 import { Badge, Loaded, Panel } from "../../parts/layout";
-import { Name } from "../../parts/names";
+import { Name, NodeName } from "../../parts/names";
 import { useQuery } from "../../parts/query";
 import { Table } from "../../parts/table";
 import { Told } from "../../parts/told";
@@ -15,6 +15,8 @@ const worstFirst = Object.keys(results) as Result[];
 interface Finding {
   id: string;
   status: Result;
+  host: string;
+  resource: string;
   evidence: string;
   remedy: string;
 }
@@ -26,8 +28,8 @@ function Findings({ findings }: { findings: Finding[] }) {
   return (
     <Fragment>
       <p class="totals">{worstFirst.map((result) => having(result).length > 0 && badge(result, `: ${having(result).length}`))}</p>
-      <Table name="findings" rows={worstFirst.flatMap(having)} keyOf={(one) => `${one.id} ${one.evidence}`} pageSize={100} columns={[
-        ["column.check", (one) => <Name of={one.id} />, "time"],
+      <Table name="findings" rows={worstFirst.flatMap(having)} keyOf={(one) => `${one.id} ${one.host} ${one.resource} ${one.evidence}`} pageSize={100} columns={[
+        ["column.check", (one) => <Fragment><Name of={one.id} /><small><Name of={one.resource} />{one.resource && one.host && ", "}<NodeName of={one.host} /></small></Fragment>, "time"],
         ["column.result", (one) => badge(one.status)],
         ["column.evidence", (one) => one.evidence && <Told text={one.evidence} isFirst />, "wide"],
         ["column.remedy", (one) => one.remedy && <Told text={one.remedy} isFirst />, "wide"],

@@ -12,6 +12,7 @@
 #include "cli/hostd/api/state_serializer.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/quorum.hpp"
+#include "common/message/codes/takeover.hpp"
 #include "resmgr/events/log/legacy_text.hpp"
 #include "tests/unit/cli/hostd/api/cluster.hpp"
 
@@ -26,7 +27,8 @@ constexpr const char* all_votes = "quorate: 2 of 2 expected votes, one is enough
 
 json picture(const cib::Document& document, bool is_idle = true, const std::string& quorum = all_votes,
              const std::vector<events::Entry>& past = {}, const std::vector<model::Fence>& fences = {},
-             const std::map<std::string, std::string>& moves = {}) {
+             const std::map<std::string, std::string>& moves = {},
+             const std::vector<takeover::Readiness>& readiness = {}) {
   resmgr::Snapshot snapshot;
   snapshot.local_node = snapshot.dc = "nodo1.example.com";
   snapshot.quorate = quorum.starts_with("quorate");
@@ -37,7 +39,7 @@ json picture(const cib::Document& document, bool is_idle = true, const std::stri
   const auto cluster = status::build(document, snapshot, today);
   REQUIRE(cluster);
   const auto successors = forecast(document, today);
-  return state_of({document, snapshot, *cluster, past, successors, moves, 305ms});
+  return state_of({document, snapshot, *cluster, past, successors, moves, 305ms, {}, readiness});
 }
 
 }  // namespace
@@ -376,6 +378,17 @@ TEST_CASE("state: a fail count needs attention, even without a failed operation"
   CHECK(state["cluster"]["verdict"] == "attention");
   CHECK(state["troubles"][0]["id"] == "failure_not_cleared");
   CHECK(state["troubles"][0]["values"]["node"] == "nodo2.example.com");
+}
+
+TEST_CASE("state: a failed takeover check marks the resource as not ready, and needs attention", "[hostd_page]") {
+  const std::string first = "nodo1.example.com", second = "nodo2.example.com";
+  const auto reason = msg::takeover::check_failed("takeover.agent", second);
+  const auto state = picture(test::cluster(), true, all_votes, {}, {}, {},
+                             {{"VIP", first, second, takeover::Verdict::blocked, reason},
+                              {"web", second, first, takeover::Verdict::ready, {}}});
+  CHECK(state["cluster"]["verdict"] == "attention");
+  CHECK(state["resources"][0]["takeover"] == json{{"ready", false}, {"why", reason.text()}});
+  CHECK_FALSE(state["resources"][1].contains("takeover"));  // web has moved since the assessment
 }
 
 TEST_CASE("state: the fence history hides passwords", "[hostd_page]") {
