@@ -23,7 +23,7 @@ struct StateInputs {
   const std::vector<FailoverTarget>& failover_targets;  ///< the failover forecast
   std::map<std::string, std::string> moves{};           ///< the target node of each resource that will start or move
   Duration detection_delay{};                           ///< see moves_in()
-  Duration grace{};  ///< how long a failover waits after the loss of a node is noticed
+  Duration grace{};                              ///< how long a failover waits after the loss of a node is noticed
   std::vector<takeover::Readiness> readiness{};  ///< from the last time that the cluster was idle
 };
 
