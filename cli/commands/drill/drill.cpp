@@ -5,7 +5,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <random>
 
 #include "cli/commands/drill/exit_guard.hpp"
 #include "cli/commands/drill/runner.hpp"
@@ -23,11 +22,15 @@
 #include "common/message/codes/drill.hpp"
 #include "resmgr/events/log/file/file.hpp"
 #include "resmgr/events/log/journal_fields.hpp"
+#include "resmgr/model/digest.hpp"
 
 namespace relevo::cli::drill {
 namespace {
 
-std::string random_id() { return fmt::format("{:08x}", std::random_device()()); }
+/// Returns 8 hexadecimal digits that differ between drills.
+std::string unique_id(const std::string& node) {
+  return model::md5_hex(fmt::format("{} {} {}", node, ::getpid(), wall_clock_ms())).substr(0, 8);
+}
 
 int refuse(const UserMessage& why) { return print_error(Error(msg::drill::refused(why))); }
 
@@ -86,7 +89,7 @@ void record(const Request& request, const Plan& plan, const Measurement* result,
   const auto now = wall_clock_ms();
   auto entry = events::event_entry({now / 1000}, {message});
   entry.ms = now % 1000;
-  entry.event_id = plan.constraints.drill_id + random_id();
+  entry.event_id = plan.constraints.drill_id + unique_id(plan.source);
   entry.duration_ms = result == nullptr ? 0 : result->gap_ms();
   if (const auto path = history_path(request); events::append_entry(path, entry) == 0)
     print_warning(msg::drill::history_unwritable(path));
@@ -144,7 +147,8 @@ int plan_and_perform(const Request& request, bool only_plan, bool skip_question)
   if (!session::selected_file().empty()) return refuse(msg::drill::needs_cluster());
   auto session = session::Session::open({"", request.root});
   if (!session) return print_error(session.error(), start_hint(session.error()));
-  const auto plan = make_plan(session->document(), session->snapshot(), request, random_id(), io::local_now());
+  const auto plan = make_plan(session->document(), session->snapshot(), request,
+                              unique_id(session->snapshot().local_node), io::local_now());
   if (!plan) return refuse(plan.error().reason);
   print_plan(request, *plan);
   if (only_plan) return exit_ok;
