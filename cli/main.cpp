@@ -20,6 +20,7 @@
 #include "cli/commands/metrics/metrics.hpp"
 #include "cli/commands/mon/console.hpp"
 #include "cli/commands/quorum/quorum.hpp"
+#include "cli/commands/report/report.hpp"
 #include "cli/commands/secret/secret.hpp"
 #include "cli/commands/vip/vip.hpp"
 #include "cli/compat/corosync/programs.hpp"
@@ -196,6 +197,7 @@ std::vector<CommandGroup> command_groups() {
         {"doctor", "Check all hosts for problems that could prevent a failover", doctor::run},
         {"drill", "Test the failover of a resource and measure the gap", drill::run},
         {"history", "List configuration changes and cluster events", history::show},
+        {"report", "Collect the status, configuration and logs of all hosts in an archive", report_command::run},
         {"simulate", "Show what the cluster would do after an event, such as a node failure", explain::simulate},
         {"health", "Check whether this node or a resource on it can serve clients", metrics::run_health},
         {"metrics", "Serve Prometheus metrics, and health checks for load balancers", metrics::run},
@@ -226,6 +228,7 @@ CommandTable verbs() {
   for (const auto* name : {"client", "booth", "dr", "qdevice"}) table.push_back(pcs_command(name, ""));
   table.push_back({"complete", "", complete});
   table.push_back({"doctor-node", "", doctor::run_on_node});
+  table.push_back({"report-node", "", report_command::run_on_node});
   for (const auto& name : field_names())
     table.push_back({name, "", [name](const Args& args) { return run_as(name, args); }});
   return table;

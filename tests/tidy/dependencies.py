@@ -38,7 +38,8 @@ SERVICES = [*COMMON, *SCHEDULER, "resmgr/secrets/store", "membership/client", GR
             "resmgr/events/alerts/run", "resmgr/explain", "resmgr/edit", "resmgr/edit/vip", "resmgr/metadata",
             "resmgr/manifest", "resmgr/manifest/state", "resmgr/takeover", "resmgr/doctor",
             "resmgr/status", "resmgr/status/pacemaker", "resmgr/cib/acl", "resmgr/cib/offline"]
-SHARED = [*SERVICES, "cli/doctor", "cli/support", "cli/terminal", "cli/supervisor", "cli/session", "cli/hostd/protocol",
+SHARED = [*SERVICES, "cli/cluster_report",
+          "cli/doctor", "cli/support", "cli/terminal", "cli/supervisor", "cli/session", "cli/hostd/protocol",
           "cli/hostd/schema", "cli/hostd/settings", "cli/hostd/client", "cli/cluster_admin", "cli/reports", "cli/cib_admin",
           "cli/node_admin", "cli/resource_admin", "cli/simulation", "cli/sbd_admin"]
 LEVEL = "membership/stack/level.hpp"  # a cluster setup checks that the releases of its hosts are compatible
@@ -142,6 +143,9 @@ MAY_INCLUDE: dict[str, list[str]] = {
     # A status query proves something only if it is built like the executor's fence calls.
     "cli/doctor": [*SERVICES, "cli/support", "cli/supervisor", "cli/session", "cli/hostd/protocol", "cli/hostd/client",
                    "resmgr/executor/fence_agent.hpp", "resmgr/executor/outcome.hpp"],
+    "cli/cluster_report/content": MODEL,
+    "cli/cluster_report": [*SERVICES, "cli/support", "cli/session", "cli/doctor", "cli/hostd/protocol", "cli/hostd/client",
+                           "cli/cluster_report/content"],
     "cli/compat/tool": SHARED,
     # Front ends
     "cli/commands/cluster": [*SHARED, "membership/seal"],  # writes key files
@@ -157,6 +161,7 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "cli/commands/metrics": SHARED,
     "cli/commands/mon": SHARED,
     "cli/commands/quorum": SHARED,
+    "cli/commands/report": SHARED,
     "cli/commands/secret": SHARED,
     "cli/commands/vip": SHARED,
     "cli/compat/corosync": [*SHARED, "cli/compat/tool"],

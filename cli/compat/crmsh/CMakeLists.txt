@@ -3,4 +3,4 @@ relevo_library(cli_compat_crmsh SHELL DEPS relevo_cli_cib_admin relevo_cli_clust
   relevo_cli_support relevo_common_args relevo_common_base relevo_common_io relevo_common_xml relevo_resmgr_cib
   relevo_resmgr_edit relevo_resmgr_explain relevo_resmgr_metadata relevo_resmgr_model relevo_resmgr_status
   relevo_cli_compat_crmsh_language relevo_common_config relevo_common_config_edit
-  relevo_cli_sbd_admin relevo_common_sbd relevo_common_sbd_io)
+  relevo_cli_cluster_report relevo_cli_sbd_admin relevo_common_sbd relevo_common_sbd_io)

@@ -1,9 +1,10 @@
-// The top-level commands `status` and `verify`.
+// The top-level commands `status`, `report` and `verify`.
 #include <fmt/format.h>
 
 #include <algorithm>
 
 #include "cli/cib_admin/verify.hpp"
+#include "cli/cluster_report/report.hpp"
 #include "cli/compat/crmsh/levels.hpp"
 #include "cli/compat/crmsh/report.hpp"
 #include "cli/reports/cluster_status.hpp"
@@ -67,10 +68,18 @@ int verify_cib(const Words& words) {
   return verdict.code != 0 ? verdict.code : simulated;
 }
 
+int write_report(const Words& words) {
+  cluster_report::Request request;
+  request.file = "crm_report";
+  if (const auto ended = cluster_report::parse_request("crm report [OPTIONS] [FILE]", words, request)) return *ended;
+  return report_status(cluster_report::write_report(request));
+}
+
 }  // namespace
 
 CommandTable top_commands() {
   return {{"status", {fmt::format("[{}]...", status_choices), show_status}},
+          {"report", {"[ARGUMENT...]", write_report}},
           {"verify", tool_command("[scores]", verify_cib)}};
 }
 

@@ -62,7 +62,6 @@ const std::map<std::string, std::string>& unsupported_commands() {
   static const std::map<std::string, std::string> table{{"assist", "crm configure edit"},
                                                         {"cibstatus", "relevo simulate"},
                                                         {"history", "relevo history"},
-                                                        {"report", "relevo cluster report"},
                                                         {"script", "crm configure load"},
                                                         {"site", "crm_ticket"},
                                                         {"template", "crm configure load"},

@@ -45,7 +45,7 @@ int crm_report(const std::vector<std::string>& args) {
   tool::warn_of_no_effect(arguments, {"verbose", "no-search"});
   auto dest = arguments.value("dest", arguments.words().empty() ? "" : arguments.words().front());
   if (dest.empty()) dest = fmt::format("report-{:%Y-%m-%d-%H%M%S}", io::local_calendar(WallTime{std::time(nullptr)}));
-  std::vector<std::string> words{"cluster", "report", dest};
+  std::vector<std::string> words{"cluster", "report", dest, "--local"};
   for (const auto* option : {"from", "to"})
     if (arguments.has(option)) words.insert(words.end(), {fmt::format("--{}", option), arguments.value(option)});
   if (const auto root = io::find_root(arguments.value("root")).prefix; !root.empty())

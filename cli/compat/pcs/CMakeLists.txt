@@ -5,5 +5,5 @@ relevo_library(cli_compat_pcs SHELL DEPS relevo_cli_cib_admin relevo_cli_cluster
   relevo_resmgr_client relevo_resmgr_edit relevo_resmgr_events_alerts_run relevo_resmgr_events_log relevo_resmgr_explain
   relevo_resmgr_fencer relevo_resmgr_history relevo_resmgr_metadata relevo_resmgr_model relevo_resmgr_rules relevo_resmgr_status
   nlohmann_json::nlohmann_json
-  relevo_cli_sbd_admin relevo_common_sbd
+  relevo_cli_cluster_report relevo_cli_sbd_admin relevo_common_sbd
   relevo_resmgr_secrets_store relevo_resmgr_takeover)

@@ -1,4 +1,4 @@
-// `pcs cluster report`: collects the status, configuration and logs of this node in one archive for troubleshooting.
+// `pcs cluster report`: collects the status, configuration and logs of all hosts in one archive for troubleshooting.
 #pragma once
 
 #include "cli/compat/pcs/arguments.hpp"

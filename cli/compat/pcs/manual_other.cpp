@@ -14,9 +14,10 @@ cluster cib-push FILE [diff-against=ORIGINAL|scope=SECTION|--config] [--wait[=SE
   Example: relevo cluster cib-push cib.xml --config
 cluster edit [scope=SECTION|--config]
   Edit the CIB in $EDITOR.
-cluster report [--from TIME] [--to TIME] FILE [--overwrite|--force]
-  Write the status, configuration, history and logs of this node to an archive for troubleshooting.
-  Passwords in the CIB are omitted. By default, the report covers the last 24 hours.
+cluster report [--from TIME] [--to TIME] [--incident ID] [--local] [--max-size MB] FILE [--overwrite|--force]
+  Write the status, configuration, history and logs of all hosts to an archive for troubleshooting.
+  Passwords in the CIB are omitted. By default, the report covers the last 24 hours and has at most 100 MB.
+  --incident selects the period around an incident. --local collects only this host.
   Example: relevo cluster report --from '2026-12-24 18:00:00' report
 cluster verify [--full]
   Check the configuration for errors. --full also shows warnings.

@@ -9,6 +9,7 @@
 #include "cli/hostd/daemon/tokens.hpp"
 #include "cli/hostd/protocol/doctor_requests.hpp"
 #include "cli/hostd/protocol/probe_target.hpp"
+#include "cli/hostd/protocol/report_requests.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/hostd.hpp"
 #include "resmgr/client/protocol.hpp"
@@ -107,6 +108,11 @@ void Host::serve_host(const Peers::Peer& from, const std::string& operation, con
   if (operation == protocol::probe_request) return responder.end(drill_probe_.serve(args));
   if (operation == protocol::doctor_clock_request || operation == protocol::doctor_facts_request)
     return helper_.request(operation, args, responder);
+  if (operation == protocol::report_request) {
+    if (text_of(args, "step") == "start")
+      log::write(Level::notice, msg::hostd::remote_request(shared_data_.name_of(key), operation));
+    return helper_.request(operation, args, responder);
+  }
   // Status queries and periodic synchronization are too frequent to log.
   if (operation != "node" && operation != "book" && operation != "seen" && key != identity_.key())
     log::write(Level::notice, msg::hostd::remote_request(shared_data_.name_of(key), fmt::format("{:.60}", operation)));
@@ -144,6 +150,8 @@ void Host::serve_host(const Peers::Peer& from, const std::string& operation, con
 void Host::execute(const std::string& operation, const nlohmann::json& args, const Responder& responder) {
   if (operation == protocol::probe_request)
     return hosts_.request(text_of(args, "name"), operation, args, probe_request_timeout, responder);
+  if (operation == protocol::report_request)
+    return hosts_.request(text_of(args, "name"), operation, args, protocol::report_silence_limit, responder);
   if (operation == protocol::doctor_request) return helper_.request(operation, args, responder);
   if (operation == protocol::doctor_forward_request) {
     const auto request = text_of(args, "request");

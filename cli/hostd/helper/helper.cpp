@@ -14,6 +14,7 @@
 #include "cli/hostd/helper/node_info.hpp"
 #include "cli/hostd/helper/pam_check.hpp"
 #include "cli/hostd/protocol/doctor_requests.hpp"
+#include "cli/hostd/protocol/report_requests.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/supervisor/running.hpp"
 #include "cli/supervisor/service_manager.hpp"
@@ -110,6 +111,12 @@ Helper::Helper(io::Loop& loop, io::Root root, uid_t client_uid)
                 spec.output_limit = protocol::max_doctor_output;
                 run(std::move(spec), std::move(responder));
               }),
+      reports_(loop,
+               [this](std::vector<std::string> args, Duration limit, std::size_t max_output, Responder responder) {
+                 auto spec = relevo_command(std::move(args), limit);
+                 spec.output_limit = max_output;
+                 run(std::move(spec), std::move(responder));
+               }),
       rejection_timer_(loop) {}
 
 Status Helper::listen() {
@@ -292,7 +299,7 @@ void Helper::check_account(const nlohmann::json& args, const Responder& responde
 
 void Helper::stop_without_coordinator() {
   // A command, possibly the stop, is running. CoordinatedStop retries in a second.
-  if (children_.size() > doctor_.running_commands()) return;
+  if (children_.size() > doctor_.running_commands() + reports_.running_commands()) return;
   log::write(Level::notice, msg::hostd::stop_coordinator_lost());
   run_cluster_command("stop", {{}, [](const Reply& reply) {
                                  if (!reply.ok()) log::write(Level::error, reply.reason());
@@ -361,6 +368,7 @@ void Helper::serve(const std::string& operation, const nlohmann::json& args, Res
                                        : Reply{200, {{"word", proof}}});
   }
   if (serve_history_request(loop_, root_, operation, args, responder)) return;
+  if (operation == protocol::report_request) return responder.end(reports_.serve(args));
   if (doctor_.serve(operation, args, responder)) return;
   if (serve_pcsd_request(operation, args, responder)) return;
   const auto answer = [&responder](const Status& done) {

@@ -13,6 +13,7 @@
 #include "cli/hostd/helper/coordinated_stop.hpp"
 #include "cli/hostd/helper/doctor_runner.hpp"
 #include "cli/hostd/helper/host_metrics.hpp"
+#include "cli/hostd/helper/report_jobs.hpp"
 #include "cli/hostd/helper/staging.hpp"
 #include "common/io/child.hpp"
 #include "common/io/root.hpp"
@@ -63,6 +64,7 @@ class Helper {
   Staging staging_;
   CoordinatedStop coordinated_stop_;
   DoctorRunner doctor_;
+  ReportJobs reports_;
   HostMetrics metrics_{loop_, root_};
   std::unique_ptr<io::UnixServer> server_;
   std::map<std::uint64_t, std::unique_ptr<io::Child>> children_;

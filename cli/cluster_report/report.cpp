@@ -1,0 +1,213 @@
+// Selects the period, collects the hosts in parallel, and writes the archive.
+#include "cli/cluster_report/report.hpp"
+
+#include <fmt/chrono.h>
+
+#include <ctime>
+#include <filesystem>
+#include <future>
+
+#include "cli/cluster_report/local.hpp"
+#include "cli/cluster_report/remote.hpp"
+#include "cli/doctor/hosts.hpp"
+#include "cli/hostd/protocol/report_requests.hpp"
+#include "cli/session/cib_source.hpp"
+#include "cli/support/options.hpp"
+#include "cli/support/output.hpp"
+#include "cli/support/private_temp_dir.hpp"
+#include "cli/support/process.hpp"
+#include "common/base/text.hpp"
+#include "common/io/child.hpp"
+#include "common/io/file.hpp"
+#include "common/io/local_time.hpp"
+#include "common/message/codes/cluster_report.hpp"
+#include "common/message/codes/pcs.hpp"
+#include "resmgr/client/access.hpp"
+#include "resmgr/client/protocol.hpp"
+#include "resmgr/events/log/file/file.hpp"
+#include "resmgr/events/log/incidents.hpp"
+
+namespace relevo::cli::cluster_report {
+namespace {
+
+using hostd::protocol::max_report_bytes;
+
+constexpr std::size_t megabyte = 1'000'000, summary_reserve = 32'000, max_history_bytes = 64U << 20;
+constexpr std::int64_t incident_margin_ms = 300'000;
+
+/// A date alone means midnight, a time alone means today, and an empty `text` means `fallback`.
+Result<std::int64_t> parse_time(const std::string& text, std::int64_t fallback) {
+  if (text.empty()) return fallback;
+  for (const auto* form : {"%Y-%m-%d %H:%M:%S", "%Y-%m-%d %H:%M", "%Y-%m-%d", "%H:%M:%S", "%H:%M"}) {
+    auto parts = io::local_calendar(WallTime{std::time(nullptr)});
+    parts.tm_hour = parts.tm_min = parts.tm_sec = 0;
+    parts.tm_isdst = -1;
+    if (const char* rest = ::strptime(text.c_str(), form, &parts); rest != nullptr && *rest == '\0')
+      return std::mktime(&parts);
+  }
+  return fail(ErrorKind::invalid, msg::pcs::invalid_report_time(text));
+}
+
+std::string time_text(std::int64_t time_ms) {
+  return fmt::format("{:%Y-%m-%d %H:%M:%S}", io::local_calendar(WallTime{time_ms / 1000}));
+}
+
+/// Only root can read the history file. Other users ask the resource manager.
+Result<std::string> read_history(const io::Root& root) {
+  auto range = events::read_range(fmt::format("{}/{}", root.state_dir(), events::file_name), max_history_bytes);
+  if (range) return std::move(range->text);
+  if (range.error().kind == ErrorKind::not_found) return std::string();
+  auto client = session::connect_to_cluster(root.prefix);
+  if (!client) return pass(range.error());
+  const auto answer = client->request({{"op", "history"}});
+  if (!answer) return pass(answer.error());
+  return resmgr::text_of(*answer, "text");
+}
+
+Result<Selection> selection_of(const io::Root& root, const Request& request) {
+  const auto megabytes = request.max_size.empty() ? 100 : parse_uint(request.max_size).value_or(0);
+  if (megabytes == 0 || megabytes > max_report_bytes / megabyte)
+    return fail(ErrorKind::invalid, msg::cluster_report::size_invalid(request.max_size));
+  const std::size_t max_bytes = megabytes * megabyte - summary_reserve;
+  if (request.incident.empty()) {
+    const auto now = std::time(nullptr);
+    const auto from = parse_time(request.from, now - 24L * 3600), to = parse_time(request.to, now);
+    if (!from || !to) return pass((from ? to : from).error());
+    if (*to < *from) return fail(ErrorKind::invalid, msg::pcs::report_period_reversed());
+    return Selection{*from * 1000, *to * 1000 + 999, max_bytes};
+  }
+  if (!request.from.empty() || !request.to.empty())
+    return fail(ErrorKind::invalid, msg::cluster_report::incident_with_period());
+  const auto history = read_history(root);
+  if (!history) return pass(history.error());
+  const auto analysis = events::analyze_history(events::decode(*history));
+  for (const auto& incident : analysis.incidents)
+    if (incident.id == request.incident)
+      return Selection{incident.began_ms - incident_margin_ms, incident.ended_ms + incident_margin_ms, max_bytes};
+  return fail(ErrorKind::not_found, msg::cluster_report::incident_unknown(request.incident));
+}
+
+struct Collection {
+  std::string local;  ///< the name of this host
+  std::map<std::string, HostData> hosts;
+  std::vector<UserMessage> warnings;
+};
+
+Collection collect(const io::Root& root, Selection selection, bool only_local) {
+  const auto list = doctor::list_hosts(root);
+  std::map<std::string, std::future<Result<HostData>>> running;
+  if (!only_local) {
+    // Equal shares keep a host that floods its log from displacing the logs of the others.
+    selection.max_bytes /= list.addresses.size();
+    for (const auto& [host, addresses] : list.addresses)
+      if (host != list.local) running[host] = std::async(std::launch::async, collect_remote, root, host, selection);
+  }
+  Collection all{list.local, {}, {}};
+  all.hosts[list.local] = collect_local(root, selection, !only_local && (list.config || !running.empty()));
+  for (auto& [host, future] : running) {
+    if (auto data = future.get())
+      all.hosts[host] = std::move(*data);
+    else
+      all.warnings.push_back(msg::cluster_report::host_missing(host, data.error().reason));
+  }
+  for (auto& [host, data] : all.hosts) {
+    limit_size(data, host, selection.max_bytes);
+    if (data.logs_cut) all.warnings.push_back(msg::cluster_report::logs_cut(host));
+    if (!data.omitted_files.empty())
+      all.warnings.push_back(msg::cluster_report::files_omitted(host, join(data.omitted_files, ", ")));
+  }
+  return all;
+}
+
+std::string summary_of(const Collection& all, const Selection& selection, const std::string& incident) {
+  auto text = fmt::format("Collected on: {}\nPeriod: {} to {} {:%z}\n", all.local, time_text(selection.from_ms),
+                          time_text(selection.to_ms), io::local_calendar(WallTime{selection.to_ms / 1000}));
+  if (!incident.empty()) text += fmt::format("Incident: {}\n", incident);
+  for (const auto& [host, data] : all.hosts)
+    text +=
+        fmt::format("Host {}: clock offset {:+} ms, uncertainty {} ms\n", host, data.offset_ms, data.uncertainty_ms);
+  for (const auto& warning : all.warnings) text += fmt::format("Warning: {}\n", warning);
+  return text;
+}
+
+Status write_host(const std::string& directory, const HostData& data) {
+  if (auto made = io::make_directories(directory); !made) return made;
+  auto files = data.files;
+  for (const auto& record : data.records) files[record.file] += record.text;
+  for (const auto& [name, text] : files)
+    if (auto ok = io::write_file_durably(fmt::format("{}/{}", directory, name), text, 0600); !ok) return ok;
+  return {};
+}
+
+/// PrivateTempDir::to_archive() has a timeout that is too short for a large report.
+Result<std::string> compress(const std::string& directory) {
+  const auto tar = find_tool("tar");
+  if (!tar) return pass(tar.error());
+  io::ChildSpec spec;
+  spec.program = *tar;
+  spec.arguments = {"--create", "--bzip2", "--file", "-", "--directory", directory, "."};
+  spec.environment = {{"PATH", "/usr/sbin:/usr/bin:/sbin:/bin"}};
+  spec.output_limit = 2 * max_report_bytes;
+  auto result = io::run_and_wait(spec);
+  if (result.exit_code != 0)
+    return fail(
+        msg::cluster_report::archive_failed(result.started ? verbatim(std::string(trim(result.err))) : result.error));
+  return std::move(result.out);
+}
+
+Status write_archive(const std::string& file, const Collection& all) {
+  const PrivateTempDir temporary;
+  if (auto ok = temporary.check(); !ok) return ok;
+  const auto name = std::filesystem::path(file).stem().stem().string();
+  const auto top = temporary.path() + "/" + (name == ".." ? "report" : name);
+  // Scripts expect the files of this host at the top.
+  for (const auto& [host, data] : all.hosts)
+    if (auto ok = write_host(host == all.local ? top : fmt::format("{}/hosts/{}", top, host), data); !ok) return ok;
+  const auto bytes = compress(temporary.path());
+  if (!bytes) return pass(bytes.error());
+  return io::write_file_durably(file, *bytes, 0600);
+}
+
+}  // namespace
+
+std::optional<int> parse_request(const std::string& usage, const std::vector<std::string>& args, Request& request) {
+  Options options(usage,
+                  "Write the status, configuration and logs of all hosts to FILE.tar.bz2 for troubleshooting.\n"
+                  "Passwords and keys are omitted. A host that is silent for 30 seconds is listed as missing.\n\n"
+                  "Example:\n"
+                  "  relevo report /var/tmp/outage --from '2026-12-24 18:00'");
+  options.value("-f,--from", "TIME", "Include logs from TIME (default: 24 hours ago)", request.from);
+  options.value("-t,--to", "TIME", "Include logs up to TIME (default: now)", request.to);
+  options.value("--incident", "ID", "Include logs from 5 minutes before to 5 minutes after an incident",
+                request.incident);
+  options.flag("-S,--local", "Collect only the data of this host", request.local);
+  options.value("--max-size", "MB", "Limit the uncompressed size (default: 100, maximum: 500)", request.max_size);
+  options.flag("-Z,--overwrite", "Replace the file if it exists", request.overwrite);
+  options.value("--root", "DIR", "Use DIR instead of / as the root directory", request.root);
+  std::vector<std::string> operands;
+  const auto ended = options.words(request.file.empty() ? 1 : 0, 1).parse_or_end(args, operands);
+  if (!operands.empty()) request.file = operands.front();
+  return ended;
+}
+
+Status write_report(const Request& request) {
+  const auto root = io::find_root(request.root);
+  if (auto allowed = resmgr::require_right(root, resmgr::Right::read_all); !allowed) return allowed;
+  const auto file = archive_name(request.file);
+  if (io::file_exists(file) && !request.overwrite) return fail(ErrorKind::invalid, msg::cluster_report::exists(file));
+  const auto selection = selection_of(root, request);
+  if (!selection) return pass(selection.error());
+  auto all = collect(root, *selection, request.local);
+  auto& top_files = all.hosts[all.local].files;
+  top_files["timeline.txt"] = merge_timeline(all.hosts);
+  top_files["summary.txt"] = summary_of(all, *selection, request.incident);
+  if (auto written = write_archive(file, all); !written) return written;
+  for (const auto& warning : all.warnings) print_warning(warning);
+  const auto from = time_text(selection->from_ms), to = time_text(selection->to_ms);
+  fmt::print(stderr, "{}\n",
+             all.hosts.size() == 1 ? msg::pcs::report_written(file, from, to)
+                                   : msg::cluster_report::written(file, all.hosts.size(), from, to));
+  return {};
+}
+
+}  // namespace relevo::cli::cluster_report

@@ -1,0 +1,2 @@
+relevo_library(cli_commands_report SHELL DEPS relevo_cli_cluster_report relevo_cli_cluster_report_content
+  relevo_cli_support relevo_common_base relevo_common_io)

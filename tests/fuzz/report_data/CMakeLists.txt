@@ -1,0 +1,1 @@
+relevo_fuzz(report_data SOURCES fuzz_report_data.cpp DEPS relevo_cli_cluster_report_content)
