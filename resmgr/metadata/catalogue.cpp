@@ -82,6 +82,8 @@ Result<std::string> run_for_output(io::ChildSpec spec, const std::string& name) 
 
 /// Returns the call of an OCF agent, with the environment variables that identify the agent and the resource.
 Result<io::ChildSpec> ocf_program(const Agent& agent, const std::string& resource, const std::string& action) {
+  // A name from the CIB has not been parsed yet. It must not select a program outside the agent directories.
+  if (const auto valid = parse_agent(to_string(agent)); !valid) return pass(valid.error());
   for (const auto& dir : ocf_roots()) {
     const auto program = fmt::format("{}/resource.d/{}/{}", dir, agent.provider, agent.type);
     if (::access(program.c_str(), X_OK) != 0) continue;
@@ -129,6 +131,7 @@ Result<std::string> glue_metadata(const std::string& plugin) {
 /// Returns the metadata of a fence agent. `action`, `plug` and `port` are marked as optional, because the cluster
 /// supplies them.
 Result<std::string> fence_metadata(const Agent& agent) {
+  if (const auto valid = parse_agent("stonith:" + agent.type); !valid) return pass(valid.error());
   if (agent.type == model::sbd_plugin) return glue_metadata(agent.type).value_or(built_in_fence_metadata(agent.type));
   if (model::is_glue_plugin(agent.type)) return glue_metadata(agent.type);
   std::string program;

@@ -33,6 +33,7 @@ Result<edit::AgentMetadata> fence_agent_metadata(const edit::Agent& agent) {
 }
 
 Result<RunResult> validate_fence_parameters(const std::string& type, const edit::Pairs& parameters) {
+  if (const auto valid = parse_agent("stonith:" + type); !valid) return pass(valid.error());
   std::string input;
   for (const auto& [name, value] : parameters) {
     const auto line = fmt::format("{}={}", name, value);
