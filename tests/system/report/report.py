@@ -94,7 +94,8 @@ def corrects_clock_and_lists_silent_host(lab: Lab) -> None:
     log(lab, "nodo1", start, "step 1")
     log(lab, "nodo2", start + 3600 + 10, "step 2")
     log(lab, "nodo1", start + 20, "step 3")
-    shell(lab, "nodo3", "kill -STOP $(pidof relevo-hostd)")
+    # While only its privileged helper is paused, the host accepts the connection and never answers.
+    shell(lab, "nodo3", "for pid in $(pidof relevo-hostd); do if grep -q '^Uid:.0' /proc/$pid/status; then kill -STOP $pid; fi; done")
     output, files = report(lab, "crm report -Z /tmp/r")
     steps = re.findall(r"^(\S+) .* step (\d)$", files["timeline.txt"], re.M)
     expect([step for _, step in steps] == ["1", "2", "3"], f"the timeline has the real order: {steps}")
