@@ -11,6 +11,7 @@
 #include "resmgr/cib/sections.hpp"
 #include "resmgr/cib/validate.hpp"
 #include "resmgr/model/secret.hpp"
+#include "resmgr/model/takeover_attribute.hpp"
 
 namespace relevo::acls {
 namespace {
@@ -105,10 +106,15 @@ void mask_status(const cib::Document& document, const cib::Document& view, const
     else if (known == visibility.end() || !known->second)
       for (const auto& operation : found.node().children()) mask_operation(operation);
   }
-  if (xml::equal(document.section("alerts"), view.section("alerts"))) return;
-  for (const auto& found : view.section("status").select_nodes("node_state/transient_attributes/*/nvpair"))
-    if (xml::attribute_or(found.node(), "name") == cib::alert_notice)
+  const bool hides_alerts = !xml::equal(document.section("alerts"), view.section("alerts"));
+  const bool hides_parameters = std::ranges::any_of(visibility, [](const auto& one) { return !one.second; });
+  for (const auto& found : view.section("status").select_nodes("node_state/transient_attributes/*/nvpair")) {
+    const auto name = xml::attribute_or(found.node(), "name");
+    if (hides_alerts && name == cib::alert_notice)
       xml::set_attribute(found.node(), "value", model::hidden_secret);
+    else if (hides_parameters && name == model::takeover_attribute)
+      found.parent().remove_child(found.node());
+  }
 }
 
 }  // namespace

@@ -39,5 +39,7 @@ using Record = std::map<std::uint32_t, CheckResult>;
 [[nodiscard]] Record decode_record(std::string_view text);
 /// Returns the results that the node has published.
 [[nodiscard]] Record record_of(const scheduler::Node& node);
+/// Returns whether any node has published a problem or a missing file. It is much faster than an assessment.
+[[nodiscard]] bool has_published_problem(const cib::Document& document);
 
 }  // namespace relevo::takeover

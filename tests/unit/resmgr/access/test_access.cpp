@@ -42,7 +42,9 @@ struct AclCluster {
         <lrm_resource id="db"><lrm_rsc_op id="a" exit-reason="bad classified" op-digest="classified"/></lrm_resource>
         <lrm_resource id="vault" type="classified"/>
         <lrm_resource id="web"><lrm_rsc_op id="b" exit-reason="port in use"/></lrm_resource>
-      </lrm_resources></lrm></node_state></status></cib>)")
+      </lrm_resources></lrm><transient_attributes><instance_attributes>
+        <nvpair name="#takeover-checks" value="classified"/>
+      </instance_attributes></transient_attributes></node_state></status></cib>)")
                    .value();
   }
 
