@@ -20,7 +20,7 @@ SOURCES = Path(__file__).resolve().parents[2] / "cli"
 COMMON_OPTIONS = {"--plan", "--json", "--force", "--wait", "--file", "--no-such-option"}
 HELP_LINE = re.compile(r"^  (-[\w-]+(?:, -[\w-]+)*)(\[=\S*\]| [A-Z][^ a-z]*(?= ))? +(.*)", re.M)
 # A call such as `options.flag("--json", "Print JSON", as_json)`. The groups are the names, the help and the variable.
-BINDING = re.compile(r'\.(?:flag|values?|number)\(\s*"(-[^"]*)",((?:\s*"(?:[^"\\]|\\.)*",?)+|\s*\w+,)\s*([\w.]+)')
+BINDING = re.compile(r'\.(?:flag|values?|number)\(\s*"(-[^"]*)",((?:\s*"(?:[^"\\]|\\.)*",?)+(?:\s*\w+_help,)?|\s*\w+,)\s*([\w.]+)')
 
 
 def ask_for_help(*words: str, **variables: str) -> subprocess.CompletedProcess[str]:
