@@ -8,6 +8,7 @@
 #include "cli/session/membership_query.hpp"
 #include "cli/supervisor/running.hpp"
 #include "cli/supervisor/service_manager.hpp"
+#include "cli/support/process.hpp"
 #include "cli/support/stalls.hpp"
 #include "common/io/file.hpp"
 #include "common/io/local_time.hpp"
@@ -165,7 +166,7 @@ HostFacts gather_facts(const io::Root& root, const HostList& hosts, const Select
   // The writes of the other hosts keep the cluster busy for a moment.
   auto published = publish(root, work, facts.resources);
   for (const auto until = std::min(Clock::now() + 5s, deadline); !published && Clock::now() < until;) {
-    std::this_thread::sleep_for(200ms);
+    pause_for(200ms);
     published = publish(root, work, facts.resources);
   }
   if (!published) facts.record_error = published.error().reason;
@@ -176,10 +177,13 @@ Status run_periodic_checks(const io::Root& root, bool all) {
   const auto cib = read_local_cib(root);
   if (!cib.is_idle) return fail(ErrorKind::try_again, msg::doctor::cluster_busy());
   auto work = plan_work(cib, cib.node, true, false);
+  // An unattended run leaves a running resource alone, unless its result is needed to judge another node's failure.
+  for (auto& check : work.checks) check.may_validate &= !check.is_active || check.is_invalid_elsewhere;
   takeover::Record kept;
   std::erase_if(work.checks, [&](const ResourceCheck& check) {
+    if (all || (check.is_active && check.may_validate)) return false;
     const auto old = work.published.find(check.key);
-    return !all && old != work.published.end() && old->second == takeover::CheckResult{} && kept.insert(*old).second;
+    return old != work.published.end() && old->second == takeover::CheckResult{} && kept.insert(*old).second;
   });
   return publish(root, work, check_resources(root, work.checks, 1, Clock::now() + 8min), std::move(kept));
 }

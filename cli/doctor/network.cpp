@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/doctor/parallel.hpp"
+#include "cli/support/process.hpp"
 #include "cli/support/resolve.hpp"
 #include "common/io/echo.hpp"
 #include "common/message/codes/doctor.hpp"
@@ -158,7 +159,7 @@ void gather_network(const io::Root& root, const HostList& hosts, const nlohmann:
       test.send();
       is_waiting |= test.is_waiting(Clock::now() - began);
     }
-    if (is_waiting) std::this_thread::sleep_for(50ms);
+    if (is_waiting) pause_for(50ms);
   }
   if (membership.is_object()) add_link_states(membership, hosts.config && hosts.config->totem.mtu == 0, facts);
 }

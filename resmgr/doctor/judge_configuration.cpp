@@ -59,9 +59,11 @@ void judge_timeouts(const scheduler::ClusterState& cluster, Findings& out) {
 
 void judge_configuration(const Input& input, const scheduler::ClusterState& cluster, Findings& out) {
   namespace text = msg::doctor;
+  // The stored CIB has no status, so its plan would fence every node.
   for (const auto& one : explain::verify(input.cib->text(), input.now, input.membership))
-    out.push_back({"configuration.verify", one.level == Level::error ? Grade::fail : Grade::warn, "", "", one.message,
-                   text::fix_verify()});
+    if (input.is_live || one.code != explain::FindingCode::planning)
+      out.push_back({"configuration.verify", one.level == Level::error ? Grade::fail : Grade::warn, "", "", one.message,
+                     text::fix_verify()});
   if (input.is_live) judge_node_loss(input, cluster, out);
   for (const auto& location : cluster.locations) {
     const std::string id(cluster.resources[location.resource].id);

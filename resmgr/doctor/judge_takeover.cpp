@@ -1,4 +1,6 @@
 // The checks of the area `takeover`.
+#include <algorithm>
+
 #include "common/message/codes/doctor.hpp"
 #include "resmgr/doctor/areas.hpp"
 
@@ -19,6 +21,15 @@ std::pair<std::string, FileFacts> reference_file(const Hosts& hosts, const std::
   return reference;
 }
 
+/// Some agents reject in `validate-all` what they accept in `start`.
+bool runs_despite(const Hosts& hosts, const std::string& id, const UserMessage& validation_error) {
+  return std::ranges::any_of(hosts, [&](const auto& host) {
+    const auto found = host.second.resources.find(id);
+    return found != host.second.resources.end() && found->second.is_active &&
+           found->second.validation_error == validation_error;
+  });
+}
+
 void judge_resource(const Hosts& hosts, const std::string& host, const std::string& id, Findings& out) {
   namespace text = msg::doctor;
   const auto add = [&](const char* check, Grade grade, const UserMessage& evidence, const UserMessage& remedy) {
@@ -32,6 +43,8 @@ void judge_resource(const Hosts& hosts, const std::string& host, const std::stri
   // The agent may need files on the storage, which this host gets only during a failover.
   if (facts.lacks_storage)
     add("takeover.validate", Grade::warn, facts.validation_error, text::fix_needs_storage(id));
+  else if (runs_despite(hosts, id, facts.validation_error))
+    add("takeover.validate", Grade::warn, facts.validation_error, text::fix_runs_anyway(id));
   else
     add("takeover.validate", Grade::fail, facts.validation_error, text::fix_validation(id));
   for (const auto& [parameter, file] : facts.files) {

@@ -80,6 +80,10 @@ std::vector<ResourceCheck> plan_resource_checks(const ClusterState& cluster, Nod
     const auto& resource = cluster.resources[index];
     return is_storage(resource) && (resource.has_roles() || !takeover::is_in_use_on(cluster, index, node));
   };
+  std::set<std::uint32_t> invalid_elsewhere;
+  for (const auto other : cluster.nodes.indexes())
+    for (const auto& [key, result] : takeover::record_of(cluster.nodes[other]))
+      if (other != node && result.problem == takeover::Problem::validation) invalid_elsewhere.insert(key);
   std::vector<ResourceCheck> checks;
   for (const auto index : cluster.resources.indexes()) {
     const auto& resource = cluster.resources[index];
@@ -95,8 +99,9 @@ std::vector<ResourceCheck> plan_resource_checks(const ClusterState& cluster, Nod
     check.is_active = takeover::is_in_use_on(cluster, index, node);
     check.lacks_storage =
         !check.is_active && std::ranges::any_of(dependencies.prerequisites(index), is_inactive_storage);
-    // Where the resource runs, the call would prove nothing and could overlap with a monitor.
-    check.may_validate = !check.is_active && check.standard == "ocf";
+    // The result of the active node shows whether a failure on a standby node prevents a start.
+    check.may_validate = check.standard == "ocf" && (!check.is_active || !enclosing_clone(cluster, index));
+    check.is_invalid_elsewhere = invalid_elsewhere.contains(check.key);
     check.parameters = meta_variables(cluster, index, node);
     for (const auto& [name, value] : parameters(cluster, resource.instances[0], node)) {
       check.parameters.emplace(name, value);

@@ -15,6 +15,7 @@ struct ResourceCheck {
   std::vector<std::string> file_parameters;       ///< those that name a file which every host needs
   bool is_active = false, lacks_storage = false;  ///< see ResourceFacts
   bool may_validate = false;                      ///< the agent's `validate-all` may run
+  bool is_invalid_elsewhere = false;              ///< another node has published a failed validation
 };
 /// Returns the checks of the enabled resources that may run on the node.
 [[nodiscard]] std::vector<ResourceCheck> plan_resource_checks(const scheduler::ClusterState& cluster,

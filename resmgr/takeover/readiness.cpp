@@ -131,10 +131,12 @@ class Assessment {
     if (!result) return {Verdict::unchecked, msg::takeover::not_checked(name)};
     constexpr std::array checks{"takeover.files", "takeover.agent", "takeover.unit", "takeover.interface",
                                 "takeover.validate"};
+    const auto on_active = result_on(index, from);
     // A file that the active node lacks too is evidently not needed.
-    const auto optional_files = result_on(index, from).value_or(*result).missing_files;
-    if (result->problem == Problem::none && (result->missing_files & ~optional_files) == 0)
-      return {Verdict::ready, msg::takeover::checks_passed(name)};
+    const bool has_files = (result->missing_files & ~on_active.value_or(*result).missing_files) == 0;
+    if (has_files && result->problem == Problem::validation && on_active && on_active->problem == Problem::validation)
+      return {Verdict::unchecked, msg::takeover::validation_inconclusive(name)};
+    if (has_files && result->problem == Problem::none) return {Verdict::ready, msg::takeover::checks_passed(name)};
     return {Verdict::blocked, msg::takeover::check_failed(checks.at(static_cast<std::size_t>(result->problem)), name)};
   }
 

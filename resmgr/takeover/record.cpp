@@ -57,4 +57,13 @@ Record record_of(const scheduler::Node& node) {
   return {};
 }
 
+bool has_published_problem(const cib::Document& document) {
+  for (const auto state : document.section("status").children("node_state"))
+    for (const auto set : state.child("transient_attributes").children()) {
+      const std::string_view value = set.find_child_by_attribute("name", record_attribute).attribute("value").value();
+      if (value.find(':') != std::string_view::npos) return true;
+    }
+  return false;
+}
+
 }  // namespace relevo::takeover

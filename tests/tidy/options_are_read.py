@@ -7,7 +7,7 @@ import sys
 from pathlib import Path
 
 TABLES = ("cluster_options.cpp", "meta_attributes.cpp", "fence_options.cpp")
-READERS = ("cib", "controller", "daemon", "executor", "fencer", "planner", "scheduler", "transition", "model")
+READERS = ("cib", "controller", "daemon", "doctor", "executor", "fencer", "planner", "scheduler", "transition", "model")
 ENTRY = re.compile(r'(without_effect\(\s*)?\{"([a-z_-]+)",\s+[a-z]+,(.*?)"\}', re.DOTALL)
 ALIAS = re.compile(r'"",\s+"[a-z-]+$')
 

@@ -32,6 +32,7 @@
 #include "resmgr/status/takeover.hpp"
 #include "resmgr/status/text.hpp"
 #include "resmgr/status/xml.hpp"
+#include "resmgr/takeover/record.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
@@ -52,7 +53,7 @@ Status print_membership(const std::string& root, bool with_quorum) {
 
 using Failover = std::vector<takeover::Readiness>;
 
-/// For a live cluster, also sets `*failover` if it is given.
+/// For a live cluster, also sets `*failover` if it is given and the output needs it.
 Result<status::ClusterView> read_view(const Arguments& arguments, std::optional<Failover>* failover = nullptr) {
   auto session = Session::open(arguments);
   if (!session) return pass(session.error());
@@ -61,7 +62,9 @@ Result<status::ClusterView> read_view(const Arguments& arguments, std::optional<
   const auto membership =
       session->live() ? status::read_membership_settings(io::find_root(arguments.root)) : std::nullopt;
   if (cluster) cluster->safety_warnings = relevo::explain::safety_warnings(session->document(), membership);
-  if (failover != nullptr && session->live())
+  const bool is_shown =
+      arguments.json || ::isatty(STDOUT_FILENO) == 1 || takeover::has_published_problem(session->document());
+  if (failover != nullptr && session->live() && is_shown)
     *failover = status::read_takeover_readiness(session->document(), io::find_root(arguments.root), io::local_now());
   return cluster;
 }

@@ -1,0 +1,2 @@
+relevo_fuzz(takeover_record SOURCES fuzz_takeover_record.cpp DEPS relevo_resmgr_takeover)
+relevo_fuzz(doctor_facts SOURCES fuzz_doctor_facts.cpp DEPS relevo_cli_doctor)

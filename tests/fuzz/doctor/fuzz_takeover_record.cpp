@@ -1,0 +1,13 @@
+// Reads any bytes as the published takeover results of a node. What was read must survive a round trip.
+#include <cstdlib>
+
+#include "resmgr/takeover/record.hpp"
+
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size);
+
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+  using namespace relevo::takeover;
+  const auto record = decode_record({reinterpret_cast<const char*>(data), size});
+  if (decode_record(encode_record(record)) != record) std::abort();
+  return 0;
+}

@@ -1,0 +1,213 @@
+// Tests for the failover assessment, and for the pure part of `relevo doctor`.
+#include <catch2/catch.hpp>
+
+#include "common/message/codes/takeover.hpp"
+#include "resmgr/cib/attributes/transient.hpp"
+#include "resmgr/doctor/judge.hpp"
+#include "resmgr/doctor/work.hpp"
+#include "resmgr/explain/inject.hpp"
+#include "resmgr/explain/simulate.hpp"
+#include "resmgr/explain/simulated_event.hpp"
+#include "resmgr/takeover/readiness.hpp"
+
+namespace relevo::doctor {
+namespace {
+
+using takeover::Verdict;
+using Pairs = std::map<std::string, std::string>;
+constexpr LocalTime now{WallTime{1'800'000'000}, {}};
+
+std::string primitive(const std::string& id, const std::string& type = "Dummy", const Pairs& parameters = {}) {
+  std::string pairs;
+  for (const auto& [name, value] : parameters)
+    pairs += fmt::format(R"(<nvpair id="{0}-{1}" name="{1}" value="{2}"/>)", id, name, value);
+  return fmt::format(
+      R"(<primitive id="{0}" {1} type="{2}"><instance_attributes id="{0}-i">{3}</instance_attributes></primitive>)", id,
+      type.starts_with("fence_") ? R"(class="stonith")" : R"(class="ocf" provider="heartbeat")", type, pairs);
+}
+
+std::string location(const std::string& id, const char* node, const char* score) {
+  return fmt::format(R"(<rsc_location id="l-{0}-{1}" rsc="{0}" node="{1}" score="{2}"/>)", id, node, score);
+}
+
+/// A stable cluster with the nodes n1, n2 and so on. Fencing is enabled if it has a device.
+struct Cluster {
+  Cluster(int count, const std::string& resources, const std::string& constraints = {}) {
+    std::string nodes;
+    for (int n = 1; n <= count; ++n) nodes += fmt::format(R"(<node id="{0}" uname="n{0}"/>)", n);
+    document =
+        cib::Document::parse(
+            fmt::format(
+                R"(<cib admin_epoch="0" epoch="1" num_updates="0" validate-with="pacemaker-3.9" have-quorum="1"><configuration>
+        <crm_config><cluster_property_set id="o"><nvpair id="s" name="stonith-enabled" value="{}"/></cluster_property_set>
+        </crm_config><nodes>{}</nodes><resources>{}</resources><constraints>{}</constraints></configuration><status/></cib>)",
+                resources.find("fence_") != std::string::npos, nodes, resources, constraints))
+            .value();
+    for (int n = 1; n <= count; ++n)
+      REQUIRE(explain::inject_node_event(document, fmt::format("n{}", n), explain::NodeEvent::up, now.at));
+    settle();
+  }
+  void settle() { document = explain::simulate_until_stable(document, now).value().document; }
+  void apply(explain::EventKind kind, const std::string& subject) {
+    REQUIRE(explain::apply_event(document, {kind, subject}, now));
+    settle();
+  }
+  [[nodiscard]] scheduler::ClusterState state() const { return scheduler::read_cluster_state(document, now.at); }
+  [[nodiscard]] takeover::Readiness answer(std::size_t index = 0, const config::ClusterConfig* config = nullptr) const {
+    return takeover::assess(document, state(), config).at(index);
+  }
+  [[nodiscard]] std::vector<ResourceCheck> checks(std::uint32_t node) const {
+    return plan_resource_checks(state(), scheduler::NodeIndex(node - 1));
+  }
+  void publish(std::uint32_t node, takeover::CheckResult result) {
+    attributes::set_transient(document, std::to_string(node), takeover::record_attribute,
+                              takeover::encode_record({{checks(node).at(0).key, result}}));
+  }
+  [[nodiscard]] Grade grade(const char* check, const Hosts& hosts = {}) const {
+    return overall_grade(judge({hosts, document.clone(), true, {}, {}, now}, check));
+  }
+  cib::Document document;
+};
+
+TEST_CASE("the predicted target is the node that a simulated failure selects") {
+  Cluster cluster(3, primitive("a"), location("a", "n1", "9") + location("a", "n3", "5"));
+  CHECK(cluster.answer().target == "n3");
+  CHECK(takeover::assess(cluster.document, cluster.state(), nullptr, 1).at(0).verdict == Verdict::unknown);
+  cluster.apply(explain::EventKind::kill, "n1");
+  CHECK(cluster.answer().node == "n3");
+  CHECK(cluster.answer().reason.is(msg::takeover::quorum_lost));
+}
+
+TEST_CASE("a resource is ready only while its target has passed the checks with the current parameters") {
+  Cluster cluster(2, primitive("a", "Dummy", {{"fake", "1"}}));
+  CHECK(cluster.answer().verdict == Verdict::unchecked);
+  cluster.publish(2, {takeover::Problem::agent});
+  CHECK(cluster.answer().verdict == Verdict::blocked);
+  cluster.publish(1, {});
+  cluster.publish(2, {takeover::Problem::none, 1});
+  CHECK(cluster.answer().reason == msg::takeover::check_failed("takeover.files", "n2"));
+  cluster.publish(1, {takeover::Problem::none, 1});
+  CHECK(cluster.answer().verdict == Verdict::ready);
+  cluster.document.root().select_node("//nvpair[@name='fake']/@value").attribute().set_value("2");
+  CHECK(cluster.answer().verdict == Verdict::unchecked);
+}
+
+TEST_CASE("standby, unmanaged resources, order constraints and a missing fence device block a failover") {
+  Cluster cluster(2, primitive("a"));
+  cluster.apply(explain::EventKind::standby, "n2");
+  CHECK(cluster.answer().reason.is(msg::takeover::no_target));
+  cluster.apply(explain::EventKind::unstandby, "n2");
+  cluster.apply(explain::EventKind::unmanage, "a");
+  CHECK(cluster.answer().reason.is(msg::takeover::unmanaged));
+  const Cluster ordered(
+      2, primitive("a") + primitive("b"),
+      location("a", "n2", "-INFINITY") + location("b", "n1", "5") + R"(<rsc_order id="ab" first="a" then="b"/>)");
+  CHECK(ordered.answer(1).reason == msg::takeover::prerequisite_blocked("a"));
+  const Cluster unfenced(2, primitive("a") + primitive("f", "fence_x", {{"pcmk_host_list", "n2"}}),
+                         location("a", "n1", "5"));
+  CHECK(unfenced.answer().reason.is(msg::takeover::cannot_fence));
+  CHECK(unfenced.grade("configuration.node-loss") == Grade::fail);
+}
+
+TEST_CASE("the promoted role needs another instance with a promotion score") {
+  Cluster cluster(
+      2, R"(<clone id="c"><meta_attributes id="m"><nvpair id="p" name="promotable" value="true"/></meta_attributes>)" +
+             primitive("db") + "</clone>");
+  CHECK(cluster.answer().verdict == Verdict::ready);
+  attributes::set_transient(cluster.document, "1", "master-db", "10");
+  cluster.settle();
+  CHECK(cluster.answer().reason.is(msg::takeover::no_promotion_target));
+  attributes::set_transient(cluster.document, "2", "master-db", "5");
+  CHECK(cluster.answer().target == "n2");
+}
+
+TEST_CASE("one of two nodes keeps quorum only with two_node, an arbiter or the tie-breaker") {
+  const Cluster cluster(2, primitive("a"));
+  config::ClusterConfig config;
+  config.nodes = {{NodeId(1), "n1", {}}, {NodeId(2), "n2", {}}};
+  CHECK(cluster.answer(0, &config).reason.is(msg::takeover::quorum_lost));
+  SECTION("two_node") { config.quorum.two_node = true; }
+  SECTION("arbiter") { config.quorum.device.configured = true; }
+  SECTION("tie-breaker") {
+    config.quorum.auto_tie_breaker = true;
+    CHECK(cluster.answer(0, &config).reason.is(msg::takeover::quorum_lost));
+    config.quorum.auto_tie_breaker_node = "highest";
+  }
+  CHECK(cluster.answer(0, &config).target == "n2");
+}
+
+TEST_CASE("a standby node is not blamed for storage that is mounted elsewhere") {
+  const Cluster cluster(
+      2, R"(<group id="g">)" + primitive("fs", "Filesystem", {{"directory", "/srv"}}) +
+             primitive("db", "pgsql", {{"pgdata", "/srv/db"}, {"config", "/etc/db"}, {"pidfile", "/opt/pid"}}) +
+             "</group>");
+  const auto check = cluster.checks(2).at(1);
+  CHECK(check.lacks_storage);
+  CHECK(check.file_parameters == std::vector<std::string>{"config"});
+  CHECK_FALSE(cluster.checks(1).at(1).lacks_storage);
+  Hosts hosts;
+  auto& facts = hosts["n2"].resources["db"];
+  facts.is_complete = facts.lacks_storage = true;
+  facts.validation_error = verbatim("no data directory");
+  CHECK(cluster.grade("takeover", hosts) == Grade::warn);
+  CHECK_FALSE(published_result(facts));
+  facts.lacks_storage = false;
+  CHECK(cluster.grade("takeover", hosts) == Grade::fail);
+  CHECK(cluster.grade("fencing.storage") == Grade::fail);
+  CHECK(Cluster(2, primitive("fs", "Filesystem", {{"fstype", "nfs"}})).grade("fencing.storage") == Grade::pass);
+}
+
+TEST_CASE("no agent is called for a resource that is disabled, unmanaged or exempt") {
+  for (const std::string meta : {"target-role=Stopped", "is-managed=false", "relevo-takeover-check=false"}) {
+    Cluster cluster(2, primitive("a"));
+    cluster.apply(explain::EventKind::meta, "a:" + meta);
+    CHECK(cluster.checks(2).empty());
+  }
+}
+
+TEST_CASE("a fence device is queried from another node, and not while a node is unclean") {
+  Cluster cluster(2, primitive("f", "fence_x"));
+  const auto queries = plan_fence_queries(cluster.document, cluster.state(), "n1");
+  REQUIRE(queries.size() == 1);
+  CHECK(queries[0].target == "n2");
+  Hosts hosts;
+  hosts["n1"].fences = {{"f", "n2", {}}, {"f", "n1", {}}};
+  CHECK(cluster.grade("fencing.device", hosts) == Grade::fail);
+  hosts["n2"].fences = {{"f", "n1", {}}};
+  CHECK(cluster.grade("fencing.device", hosts) == Grade::pass);
+  REQUIRE(explain::inject_node_event(cluster.document, "n2", explain::NodeEvent::fail, now.at));
+  CHECK(plan_fence_queries(cluster.document, cluster.state(), "n1").empty());
+}
+
+TEST_CASE("two nodes need different or random fence delays") {
+  const auto with = [](const Pairs& pairs) {
+    return Cluster(2, primitive("f", "fence_x", pairs)).grade("fencing.two-node");
+  };
+  CHECK(with({}) == Grade::warn);
+  CHECK(with({{"pcmk_delay_base", "5s"}}) == Grade::warn);
+  CHECK(with({{"pcmk_delay_base", "n1:5s"}}) == Grade::pass);
+  CHECK(with({{"pcmk_delay_max", "5s"}}) == Grade::pass);
+}
+
+TEST_CASE("missing facts never count as a pass") {
+  const Cluster cluster(2, primitive("a"));
+  Hosts hosts;
+  hosts["n1"].resources["a"] = {};
+  CHECK(cluster.grade("takeover.agent", hosts) == Grade::warn);
+  hosts["n2"].error = verbatim("down");
+  for (const auto& id : check_ids()) CHECK(cluster.grade(id.c_str(), hosts) == Grade::fail);
+}
+
+TEST_CASE("a path that carries less than the MTU of its interfaces is reported") {
+  const Cluster cluster(2, "");
+  Hosts hosts;
+  hosts["n1"].links = hosts["n2"].links = {{"", "eth0", 5405, 1500, false, {}}};
+  auto& path = hosts["n1"].links[0].paths["n2"];
+  path.max_payload = 1472;
+  CHECK(cluster.grade("network.mtu", hosts) == Grade::pass);
+  path.max_payload = 1372;
+  CHECK(cluster.grade("network.mtu", hosts) == Grade::warn);
+}
+
+}  // namespace
+}  // namespace relevo::doctor
