@@ -68,7 +68,10 @@ Result<Consequences> consequences(const cib::Document& before, const cib::Docume
     const auto old = old_placements.find(p.resource);
     const bool is_same = old != old_placements.end() && old->second->verdict == p.verdict && old->second->to == p.to &&
                          old->second->details == p.details && old->second->hold == p.hold;
-    return is_same || p.verdict == scheduler::Verdict::leave;
+    // While a fence attempt runs, the old plan also recovers the resources of its target. They are always listed, so
+    // that the retries of a failing device do not change the preview and invalidate its confirmation.
+    const bool awaits_fence = !fenced_node.empty() && p.from == fenced_node;
+    return (is_same && !awaits_fence) || p.verdict == scheduler::Verdict::leave;
   });
   return Consequences{std::move(new_plan->placements), std::move(running)};
 }

@@ -11,6 +11,17 @@ from labkit import expect, main, wait_until
 
 OWN = "https://172.31.0.11:2224"
 
+# The distinct digests of the same preview over four seconds, which is longer than one retry of the fence device.
+CONFIRMATION_DIGESTS = """(async () => {
+  const digests = new Set();
+  for (let round = 0; round < 16; round++) {
+    const answer = await fetch('/relevo/v1/plan', {method: 'POST', body: JSON.stringify({do: 'fence_confirm', node: 'nodo2'}),
+      headers: {'Content-Type': 'application/json', 'X-Relevo-Key': localStorage.getItem('relevo.key')}});
+    digests.add((await answer.json()).digest.toString());
+    await new Promise((done) => setTimeout(done, 250));
+  }
+  return [...digests]; })()"""
+
 
 def open_map(browser):
     browser.run("location.hash = '#/nodes'")
@@ -64,6 +75,9 @@ def vouches_for_what_is_off(lab, browser):
     reading.look(browser, "not fenced")
     reading.picture(browser, "not-fenced")
     browser.click("[aria-labelledby=urgent] [aria-label^='Confirm power-off']")
+    browser.wait_text("VIP", "dialog .actions")
+    digests = browser.run(CONFIRMATION_DIGESTS)
+    expect(len(digests) == 1, f"the preview stays valid while the cluster retries the fence device {digests}")
     confirm(browser, "nodo2", "is powered off")
     wait_until("the address to be elsewhere", lambda: lab.wait_one_owner() != "nodo2")
     expect(True, "where the device fails, whoever has switched the host off says so, and what it ran starts elsewhere")
