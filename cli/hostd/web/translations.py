@@ -28,7 +28,7 @@ SELECTION = {
                unknown_operation_option invalid_operation_name interval_origin_with_start_delay deprecated_role
                duplicate_operations monitor_interval_changed operations_* not_a_group group_member_not_primitive
                group_member_has_parent already_in_group constraint_missing duplicate_constraint constraint_on_inner_resource
-               invalid_role invalid_action *ban_created property_not_set no_fence_device acls_not_enforced
+               invalid_role invalid_action *ban_created property_not_set no_fence_device
                *_ignored agent_not_promotable already_cloned *clone_resource_missing cloning_fence_device not_a_clone
                group_member_not_promotable alert_missing recipient_* fence_devices_missing fence_target_* fencing_level_*""",
     "event": "*",
@@ -62,7 +62,7 @@ SELECTION = {
     "status": "* !waiting_for_cluster !node_joining !cluster_stopped !select_* !command_timed_out !no_terminal",
     "takeover": "*",
     "verify": """*_conflict order_cycle cycle_* resource_unplaceable node_banned node_without_capacity quorum_ignored
-                 fencing_with_fast_timers acl_not_enforced property_with_rule legacy_vip_properties""",
+                 fencing_with_fast_timers property_with_rule legacy_vip_properties""",
 }
 
 
