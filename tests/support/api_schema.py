@@ -1,11 +1,14 @@
 """Validates responses of the HTTP API against the OpenAPI document that `relevo api schema` prints."""
 import functools
 import json
+import sys
 from typing import Any
 
 from labkit import RELEVO, run
 from skips import skip
 
+# Debian's package must also be found if `python3` is not the system's interpreter.
+sys.path.append("/usr/lib/python3/dist-packages")
 try:
     import jsonschema  # type: ignore
 except ImportError:

@@ -2,9 +2,9 @@
 #include <catch2/catch.hpp>
 #include <fstream>
 #include <map>
-#include <random>
 #include <sstream>
 
+#include "common/base/rng.hpp"
 #include "common/message/codes/change.hpp"
 #include "common/message/codes/event.hpp"
 #include "resmgr/events/log/incidents.hpp"
@@ -151,12 +151,12 @@ TEST_CASE("any sequence of events gives valid indexes and no negative phase") {
                           code::quorum_lost(""),
                           code::quorum_gained(""),
                           code::resource_migrated("vip", "n1")};
-  std::mt19937 random(1);
+  Rng rng(1);
   History history(5000);
   for (auto& entry : history) {
-    entry = at(static_cast<std::int64_t>(random() % 90000), items[random() % items.size()], 5,
-               random() % 5 == 0 ? "n1" : "");
-    if (random() % 50 == 0) entry.at.seconds = random() % 2 == 0 ? INT64_MAX : INT64_MIN;
+    entry = at(static_cast<std::int64_t>(rng.below(90000)), items[rng.below(items.size())], 5,
+               rng.below(5) == 0 ? "n1" : "");
+    if (rng.below(50) == 0) entry.at.seconds = rng.below(2) == 0 ? INT64_MAX : INT64_MIN;
   }
   const auto result = analyze_history(history);
   CHECK(result.failovers.size() > 100);
