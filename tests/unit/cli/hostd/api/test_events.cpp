@@ -220,10 +220,10 @@ TEST_CASE("events: a move that follows the failure of another resource has that 
 TEST_CASE("placement: a period ends with a stop, a role change or the loss of the node", "[hostd_page]") {
   auto minority_view = event(50, "node n2 is lost");
   minority_view.origin = "n3";
-  const auto body = placement_of({event(10, "db started on n1"), event(20, "db promoted on n1"),
-                                  event(30, "VIP stopped on n1"), timed(30'500, "VIP started on n2"),
-                                  event(40, "node n1 is lost"), minority_view},
-                                 {});
+  const auto body =
+      placement_of({event(10, "db started on n1"), event(20, "db promoted on n1"), event(30, "VIP stopped on n1"),
+                    timed(30'500, "VIP started on n2"), event(40, "node n1 is lost"), minority_view},
+                   {});
   CHECK(body["since"] == 10);
   CHECK(body["periods"] == nlohmann::json::parse(R"([
     {"resource": "db", "node": "n1", "from": 10, "to": 20, "promoted": false},
@@ -241,14 +241,17 @@ TEST_CASE("placement: a period continues if the lost node returns with the resou
 }
 
 TEST_CASE("placement: a resource that failed to start has no period", "[hostd_page]") {
-  CHECK(placement_of({event(1, "start of web on n1 failed: rc 1"), event(2, "web stopped on n1")}, {})["periods"].empty());
+  CHECK(placement_of({event(1, "start of web on n1 failed: rc 1"), event(2, "web stopped on n1")}, {})["periods"]
+            .empty());
   CHECK(placement_of({}, {})["periods"].empty());
 }
 
 TEST_CASE("placement: a failover has its cause, and its phases add up to the downtime", "[hostd_page]") {
-  const auto move = placement_of({timed(10'000, "VIP started on n1"), timed(20'000, "monitor of VIP on n1 failed: rc 7", 10),
-                                  timed(20'100, "VIP stopped on n1", 100), timed(20'400, "VIP started on n2", 300)},
-                                 {})["moves"].at(0);
+  const auto move =
+      placement_of({timed(10'000, "VIP started on n1"), timed(20'000, "monitor of VIP on n1 failed: rc 7", 10),
+                    timed(20'100, "VIP stopped on n1", 100), timed(20'400, "VIP started on n2", 300)},
+                   {})["moves"]
+          .at(0);
   CHECK(move["cause"] == "resource_failed");
   CHECK(move["is_fault"] == true);
   CHECK(move["out_ms"] == 410);

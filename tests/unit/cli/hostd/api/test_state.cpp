@@ -392,7 +392,13 @@ TEST_CASE("state: a failed takeover check marks the resource as not ready, and n
 }
 
 TEST_CASE("state: the fence history hides passwords", "[hostd_page]") {
-  const model::Fence fence{"nodo2.example.com", "off", model::FenceState::failed, "pcs", "nodo1.example.com", "", {5},
+  const model::Fence fence{"nodo2.example.com",
+                           "off",
+                           model::FenceState::failed,
+                           "pcs",
+                           "nodo1.example.com",
+                           "",
+                           {5},
                            "cannot log in with password=hunter3"};
   const auto state = picture(test::cluster(), true, all_votes, {}, {fence});
   CHECK(state["fences"].at(0)["state"] == "failed");
@@ -401,7 +407,8 @@ TEST_CASE("state: the fence history hides passwords", "[hostd_page]") {
 
 TEST_CASE("latency: samples are kept for an hour, and a link that is down has no value", "[hostd_page]") {
   const auto report = [](bool is_up) {
-    return fmt::format(R"({{"links": [{{"node": "n2", "link": 1, "remote": "10.0.0.2", "up": {}, "latency_us": 250}}]}})", is_up);
+    return fmt::format(
+        R"({{"links": [{{"node": "n2", "link": 1, "remote": "10.0.0.2", "up": {}, "latency_us": 250}}]}})", is_up);
   };
   LatencyHistory history;
   history.record(report(true), {1000});
