@@ -76,7 +76,10 @@ model::IsSecret secrets_in(edit::MetadataLoader load_metadata, const cib::Docume
     if (const auto base = xml::child(resources, "template", xml::attribute_or(element, "template", resource)))
       element = base;
     const auto agent = element ? std::optional(edit::agent_of(element)) : agent_from_history(history, resource);
-    return agent && is_secret(load_metadata, *agent, parameter);
+    if (!agent) return false;
+    // An agent that is missing on this host may mark the parameter as private on the hosts that have it.
+    const bool has_parameters = agent->standard == "ocf" || agent->standard == "stonith";
+    return (has_parameters && load_metadata && !load_metadata(*agent)) || is_secret(load_metadata, *agent, parameter);
   };
 }
 

@@ -22,7 +22,7 @@ namespace relevo::cli::session {
                              std::string_view parameter);
 
 /// Returns the same test for resources that the event history mentions, including deleted ones. `document` may be null.
-/// `document` and `history` must outlive the returned function.
+/// Without metadata, every parameter is secret. `document` and `history` must outlive the returned function.
 [[nodiscard]] model::IsSecret secrets_in(edit::MetadataLoader load_metadata, const cib::Document* document,
                                          const std::vector<events::Entry>& history);
 
