@@ -16,7 +16,7 @@ struct LocalCib {
 };
 [[nodiscard]] LocalCib read_local_cib(const io::Root& root);
 
-/// Gathers what the selected checks need. Agents that are still running after about 20 seconds are ended.
+/// Collects the facts for the selected checks. It kills agents that still run after about 20 seconds.
 [[nodiscard]] relevo::doctor::HostFacts gather_facts(const io::Root& root, const HostList& hosts,
                                                      const Selection& selection);
 

@@ -335,7 +335,7 @@ def shows_a_whole_span(lab, browser):
     lab.sh("nodo1", "sh", "-c", f"for i in $(seq {known} 130) 999; do pcs property set stonith-timeout=${{i}}s; done")
     go(browser, "events")
     browser.wait("the newest change", "document.querySelector('.timeline').innerText.includes('999s')")
-    go(browser, "overview")  # a view that is open keeps what it had
+    go(browser, "overview")  # an open view would keep its previous state
     go(browser, "events")
     expect("VIP created" not in browser.text(".timeline"), "the timeline begins with the newest events")
     browser.click(".spans button")

@@ -39,7 +39,7 @@ def read_words(folder, language):
     pairs = [pair for name in (f"{language}.json", f"dialogs.{language}.json")
              for pair in json.load(open(os.path.join(folder, "words", name), encoding="utf-8"), object_pairs_hook=list)]
     names = [name for name, _ in pairs]
-    assert len(names) == len(set(names)), f"{language}: a key stands twice: {[n for n in names if names.count(n) > 1]}"
+    assert len(names) == len(set(names)), f"{language}: duplicate keys: {[n for n in names if names.count(n) > 1]}"
     return dict(pairs)
 
 

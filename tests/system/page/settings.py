@@ -56,7 +56,7 @@ def switches_maintenance_mode(lab: Lab, browser: Chromium) -> None:
     browser.wait_text("Maintenance mode", ".verdict.warn")
     browser.click_text("Exit maintenance mode...", ".banner")
     confirm(browser, "maintenance-mode=")
-    expect('name="maintenance-mode" value="true"' not in configuration(lab), "the header shows maintenance mode, and the banner ends it")
+    expect('name="maintenance-mode" value="true"' not in configuration(lab), "the header shows maintenance mode, and the button in the banner disables it")
 
 
 def restarts_and_clones(lab: Lab, browser: Chromium) -> None:

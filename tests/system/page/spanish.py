@@ -88,7 +88,7 @@ def changes(lab, browser):
                     "node maintenance nodo2.example.com", "node unmaintenance nodo2.example.com", "resource disable both", "resource enable both",
                     "resource ban copies-clone nodo2.example.com", "resource cleanup broken"):
         lab.sh("nodo1", "pcs", *command.split(), check=False)
-    browser.wait("the failure to be told", "location.hash = '#/events', document.querySelector('.timeline')?.innerText.includes('broken falló')")
+    browser.wait("the failure to appear in the event log", "location.hash = '#/events', document.querySelector('.timeline')?.innerText.includes('broken falló')")
     browser.run("location.hash = '#/nodes'")
     browser.wait_text("en standby", "[data-node='nodo3.example.com']")
     look(browser, "after many changes and a failure")

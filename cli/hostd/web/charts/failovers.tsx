@@ -14,7 +14,7 @@ import { clock, duration, say, type Word } from "../words";
 const phaseNames = ["detection", "fencing", "stop", "start"] as const;
 type PhaseName = (typeof phaseNames)[number];
 
-/** The numbers stand beside the bar, so screen readers skip it. */
+/** The bar is hidden from screen readers, because the table has the same numbers. */
 function PhaseBar({ phases }: { phases: Phases }) {
   const lengths = phaseNames.map((name) => phases[`${name}_ms`]);
   const before = (index: number) => lengths.slice(0, index).reduce((sum, one) => sum + one, 0);

@@ -28,7 +28,7 @@ TEST_CASE("a blocked journal later receives the queued records in order, and the
     ~SocketFile() { ::unlink(path.c_str()); }
   } const file;
   JournalSender sender(file.path);
-  CHECK_FALSE(sender.send({"p", 5, "nobody listens", {}}));
+  CHECK_FALSE(sender.send({"p", 5, "no receiver", {}}));
   const io::Fd journal(::socket(AF_UNIX, SOCK_DGRAM, 0));
   sockaddr_un address{AF_UNIX, {}};
   file.path.copy(address.sun_path, sizeof address.sun_path - 1);

@@ -50,6 +50,6 @@ function Run({ again }: { again: () => void }) {
 
 export function Doctor() {
   const [run, setRun] = useState(0);
-  // The new key discards the previous findings, so that nobody mistakes them for the new ones.
+  // Changing the key clears the previous findings, which could otherwise look current.
   return <Run key={run} again={() => setRun(run + 1)} />;
 }

@@ -94,7 +94,7 @@ TEST_CASE("a failed stop and its fencing extend the incident of the failed monit
                  at(63020, started("n2"))}) == "vip n1>n2 resource_failed [1000] 10+2000+60000+20;");
 }
 
-TEST_CASE("restarts, clones and unfencing are no failovers") {
+TEST_CASE("restarts, clones and unfencing do not count as failovers") {
   CHECK(summary({at(0, failed("monitor", "n1")), at(10, stopped("n1")), at(20, started("n1"))}).empty());
   CHECK(summary({at(0, started("n1")), at(1, started("n2")), at(10, stopped("n1")), at(11, stopped("n2")),
                  at(20, started("n1")), at(21, started("n2"))})
