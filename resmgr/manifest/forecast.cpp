@@ -8,6 +8,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/explain/simulate.hpp"
 #include "resmgr/manifest/state/revert.hpp"
+#include "resmgr/manifest/stop_step.hpp"
 
 namespace relevo::manifest {
 namespace {
@@ -83,13 +84,13 @@ Result<Forecast> forecast(const cib::Document& current, const ApplyPlan& plan, L
   Forecast result;
   Timeline timeline(current, result);
   result.applied = plan.document.clone();
-  if (!active_removed_resources(current, plan, now).empty()) {
+  if (!resources_to_stop(current, plan, now).empty()) {
     auto disabled = with_disabled(current, plan.removed_resources);
     if (!disabled) return pass(disabled.error());
     auto stopped = explain::simulate_until_stable(*disabled, now);
     if (!stopped) return pass(stopped.error());
-    if (const auto active = active_removed_resources(stopped->document, plan, now); !active.empty())
-      return fail(msg::manifest::cannot_stop(join(active, ", ")));
+    if (const auto active = resources_to_stop(stopped->document, plan, now); !active.empty())
+      return fail(ErrorKind::invalid, msg::manifest::cannot_stop(join(active, ", ")));
     for (const auto& transition : stopped->transitions) timeline.add(transition);
     result.applied.root().remove_child("status");
     result.applied.root().append_copy(stopped->document.section("status"));

@@ -3,7 +3,6 @@
 
 #include "common/message/codes/manifest.hpp"
 #include "resmgr/cib/limits.hpp"
-#include "resmgr/edit/enable_manage.hpp"
 #include "resmgr/manifest/checks.hpp"
 #include "resmgr/manifest/differences.hpp"
 #include "resmgr/manifest/merge.hpp"
@@ -60,15 +59,6 @@ Result<ApplyPlan> plan_apply(const cib::Document& current, std::string_view text
     return in_context(applied.error(), options.file_name);
   plan.removed_resources = removed_resources(current, plan.document);
   return plan;
-}
-
-std::vector<std::string> active_removed_resources(const cib::Document& current, const ApplyPlan& plan, LocalTime now) {
-  return active_resources(current, plan.removed_resources, now);
-}
-
-std::vector<cib::Operation> stop_operations(const cib::Document& current, const ApplyPlan& plan, LocalTime now) {
-  if (active_removed_resources(current, plan, now).empty()) return {};
-  return edit::disable({current}, plan.removed_resources).operations;
 }
 
 }  // namespace relevo::manifest

@@ -59,11 +59,4 @@ struct ApplyPlan {
 /// pending.
 Result<ApplyPlan> plan_apply(const cib::Document& current, std::string_view text, const ApplyOptions& options);
 
-/// Returns the removed resources that may be active. Do not send the plan's operations until there are none.
-[[nodiscard]] std::vector<std::string> active_removed_resources(const cib::Document& current, const ApplyPlan& plan,
-                                                                LocalTime now);
-/// Returns the operations that disable the removed resources, or none if all of them are stopped.
-[[nodiscard]] std::vector<cib::Operation> stop_operations(const cib::Document& current, const ApplyPlan& plan,
-                                                          LocalTime now);
-
 }  // namespace relevo::manifest

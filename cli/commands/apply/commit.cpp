@@ -2,14 +2,11 @@
 // The resource managers perform a rollback. This command only waits for it.
 #include "cli/commands/apply/commit.hpp"
 
-#include <algorithm>
-
 #include "cli/support/output.hpp"
 #include "cli/support/process.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/manifest.hpp"
-#include "common/xml/tree.hpp"
 #include "resmgr/cib/patch.hpp"
 #include "resmgr/manifest/forecast.hpp"
 #include "resmgr/manifest/state/ownership.hpp"
@@ -33,7 +30,8 @@ Status send_configuration(session::Session& session, const cib::Document& result
 
 class Commit {
  public:
-  Commit(session::Session& session, const Planner& planner, const CommitTimes& times, manifest::ApplyPlan plan)
+  Commit(session::Session& session, const manifest::Planner& planner, const CommitTimes& times,
+         manifest::ApplyPlan plan)
       : session_(session),
         planner_(planner),
         times_(times),
@@ -50,7 +48,7 @@ class Commit {
     }
     if (!plan_.operations.empty())
       if (auto sent =
-              session_.live() && !still_active().empty() ? stop_and_apply() : send(plan_.document, Stage::applied);
+              session_.live() && !resources_to_stop().empty() ? stop_and_apply() : send(plan_.document, Stage::applied);
           !sent)
         return sent;
     if (!plan_.differences.empty()) say("The configuration was changed.");
@@ -62,8 +60,8 @@ class Commit {
   }
 
  private:
-  [[nodiscard]] std::string still_active() const {
-    return join(manifest::active_removed_resources(session_.document(), plan_, io::local_now()), ", ");
+  [[nodiscard]] std::string resources_to_stop() const {
+    return join(manifest::resources_to_stop(session_.document(), plan_, io::local_now()), ", ");
   }
 
   [[nodiscard]] std::string missing_resources() const {
@@ -90,53 +88,40 @@ class Commit {
     return send_configuration(session_, with_record);
   }
 
-  /// Resources must stop while they are still configured, because orphans stop in any order.
   Status stop_and_apply() {
-    const auto disabled = manifest::with_disabled(base_, plan_.removed_resources);
-    if (!disabled) return pass(disabled.error());
-    stop_changes_ = manifest::changed_objects(base_, *disabled);
-    say("Stopping {}...", still_active());
-    if (auto sent = send(*disabled, Stage::preparing); !sent) return sent;
-    auto done = wait_and_plan_again();
+    const auto stop = manifest::StopStep::make(base_, plan_);
+    if (!stop) return pass(stop.error());
+    say("Stopping {}...", resources_to_stop());
+    if (auto sent = send(stop->disabled(), Stage::preparing); !sent) return sent;
+    auto done = wait_and_plan_again(*stop);
     if (done) {
       done = send(plan_.document, Stage::applied);
       // Without an answer, the change may have been applied.
       if (done || done.error().kind == ErrorKind::timeout) return done;
     }
-    if (const auto restored = enable_again(); !restored)
+    if (const auto restored = enable_again(*stop); !restored)
       print_warning(msg::manifest::left_disabled(join(plan_.removed_resources, ", "), restored.error().reason));
     return done;
   }
 
-  /// Returns the current CIB without the effect of the first step.
-  [[nodiscard]] Result<cib::Document> without_first_step() const {
-    const auto& current = session_.document();
-    return manifest::revert(is_pending() ? manifest::without_rollback(current) : current.clone(), stop_changes_);
+  [[nodiscard]] cib::Document without_own_rollback() const {
+    return is_pending() ? manifest::without_rollback(session_.document()) : session_.document().clone();
   }
 
-  Status wait_and_plan_again() {
+  Status wait_and_plan_again(const manifest::StopStep& stop) {
     if (auto idle = wait_until_idle(times_.rollback_after.value_or(times_.limit)); !idle) return idle;
-    if (const auto active = still_active(); !active.empty()) return fail(msg::manifest::cannot_stop(active));
-    auto current = without_first_step();
-    if (!current) return fail(ErrorKind::try_again, msg::manifest::concurrent_change());
-    // Agents write attributes while they stop. Such a change does not abort the apply if the plan stays the same.
-    has_other_change_ = current->version().epoch > base_.version().epoch + 1;
-    const bool is_by_agent = xml::attribute(current->root(), "update-client") == "crm_attribute";
-    auto plan = planner_(*current);
-    if (!plan) return pass(plan.error());
-    const auto message = &manifest::Difference::message;
-    if ((has_other_change_ && !is_by_agent) ||
-        !std::ranges::equal(plan->differences, plan_.differences, {}, message, message))
-      return fail(ErrorKind::try_again, msg::manifest::concurrent_change());
-    base_ = std::move(*current);
-    plan_ = std::move(*plan);
+    auto next = stop.plan_main_step(without_own_rollback(), planner_, io::local_now());
+    if (!next) return pass(next.error());
+    base_ = std::move(next->base);
+    plan_ = std::move(next->plan);
+    has_other_change_ = next->has_other_change;
     return {};
   }
 
-  Status enable_again() {
+  Status enable_again(const manifest::StopStep& stop) {
     return session_.update(apply_client, [&]() -> Result<cib::Edit> {
       const auto read = session_.refresh();
-      const auto restored = read ? without_first_step() : pass(read.error());
+      const auto restored = read ? stop.reverted(without_own_rollback()) : pass(read.error());
       if (!restored) return pass(restored.error());
       return cib::Edit{{manifest::replace_configuration(*restored)}};
     });
@@ -167,18 +152,18 @@ class Commit {
   }
 
   session::Session& session_;
-  const Planner& planner_;
+  const manifest::Planner& planner_;
   CommitTimes times_;
   manifest::ApplyPlan plan_;
   cib::Document base_;  ///< the CIB from which `plan_` was derived, and which a rollback restores
-  std::string first_version_, stop_changes_;
+  std::string first_version_;
   manifest::RunningResources expected_;
   bool has_other_change_ = false;  ///< another change came between the two steps
 };
 
 }  // namespace
 
-Status commit(session::Session& session, const Planner& planner, const CommitTimes& times) {
+Status commit(session::Session& session, const manifest::Planner& planner, const CommitTimes& times) {
   auto plan = planner(session.document());
   if (!plan) return pass(plan.error());
   return Commit(session, planner, times, std::move(*plan)).run();

@@ -2,11 +2,10 @@
 #pragma once
 
 #include <chrono>
-#include <functional>
 #include <optional>
 
 #include "cli/session/session.hpp"
-#include "resmgr/manifest/manifest.hpp"
+#include "resmgr/manifest/stop_step.hpp"
 
 namespace relevo::cli::apply_commands {
 
@@ -16,12 +15,9 @@ struct CommitTimes {
   std::optional<std::chrono::seconds> rollback_after{};
 };
 
-/// Plans the apply for a CIB.
-using Planner = std::function<Result<manifest::ApplyPlan>(const cib::Document&)>;
-
 /// Stops the removed resources, and then applies the manifest in one change.
 /// Fails if another command has changed the configuration since the session read it, or if the change is rolled back.
-Status commit(session::Session& session, const Planner& planner, const CommitTimes& times);
+Status commit(session::Session& session, const manifest::Planner& planner, const CommitTimes& times);
 /// Removes the record of a pending rollback.
 Status cancel_rollback(session::Session& session);
 

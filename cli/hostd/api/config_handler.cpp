@@ -1,5 +1,4 @@
-// An update has one step, or two if it removes active resources. The first step then only stops those resources, so
-// that they stop with their definitions and their ordering constraints.
+// An update has one step, or two if it must stop resources first. See resmgr/manifest/stop_step.hpp.
 #include "cli/hostd/api/config_handler.hpp"
 
 #include <algorithm>
@@ -12,9 +11,11 @@
 #include "common/io/local_time.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/http_api.hpp"
+#include "common/message/codes/manifest.hpp"
 #include "resmgr/client/protocol.hpp"
 #include "resmgr/manifest/forecast.hpp"
-#include "resmgr/manifest/manifest.hpp"
+#include "resmgr/manifest/state/objects.hpp"
+#include "resmgr/manifest/stop_step.hpp"
 
 namespace relevo::cli::hostd::api {
 namespace {
@@ -29,6 +30,18 @@ bool matches_etag(const std::string& condition, const std::string& etag) {
          std::ranges::any_of(split(condition, ','), [&](const std::string& one) { return trim(one) == etag; });
 }
 
+Error conflict_error() { return {msg::manifest::concurrent_change(), ErrorKind::try_again}; }
+
+json summary_of(const manifest::ApplyPlan& plan, const std::vector<UserMessage>& actions) {
+  MessageIndex index;
+  json body{{"changed", !plan.differences.empty()},
+            {"differences", json::array()},
+            {"actions", index.add_all(actions)},
+            {"warnings", index.add_all(plan.warnings)}};
+  for (const auto& difference : plan.differences) body["differences"].push_back(index.add(difference.message));
+  return index.with_said(std::move(body));
+}
+
 }  // namespace
 
 /// A `PUT config` request and its progress.
@@ -38,10 +51,10 @@ struct ConfigHandler::Update {
   SharedText text;
   std::string if_match;
   bool is_preview = false, prune = false;
-  bool has_sent_step = false, tracks_ownership = false;
-  json summary{};                       ///< the response body, from the first plan
-  std::string stop_version{};           ///< the configuration version after the stop step; empty before that step
-  std::vector<std::string> disabled{};  ///< the resources that the stop step has disabled
+  bool tracks_ownership = false;
+  json summary{};                                    ///< the response body, from the first plan
+  std::shared_ptr<const manifest::StopStep> stop{};  ///< set after the stop step
+  std::string stop_version{};                        ///< the configuration version that the stop step has made, if any
 
   void succeed(const cib::Version& version) {
     summary.update({{"applied", !is_preview}, {"version", cib::to_string(version)}, {"etag", etag_of(version)}});
@@ -50,51 +63,51 @@ struct ConfigHandler::Update {
     channel.answer(std::move(response));
   }
   void report(const Error& error) const {
-    if (stop_version.empty()) return channel.answer(error_response(error));
-    const auto message = msg::http_api::config_incomplete(error.reason, join(disabled, ", "));
+    if (!error.reason.is(msg::manifest::concurrent_change)) return channel.answer(error_response(error));
+    channel.answer(error_response(if_match == "*" ? 409 : 412, "changed", msg::http_api::config_changed()));
+  }
+  void report_incomplete(const Error& error) const {
+    const auto message = msg::http_api::config_incomplete(error.reason, join(stop->resources(), ", "));
     log::write(Level::error, message);
     channel.answer(error_response(409, "incomplete", message));
-  }
-  void report_conflict() const {
-    if (!stop_version.empty()) return report({msg::http_api::config_changed(), ErrorKind::failed});
-    channel.answer(error_response(if_match == "*" ? 409 : 412, "changed", msg::http_api::config_changed()));
   }
 };
 
 /// The next step of an update.
 struct ConfigHandler::Step {
   std::shared_ptr<const cib::Document> read;
-  bool is_stale = false;  ///< the configuration is not the expected one, so nothing was planned
   std::vector<cib::Operation> operations{};
-  std::vector<std::string> stops{};  ///< if not empty, `operations` only disables these resources
+  std::shared_ptr<const manifest::StopStep> stop{};  ///< if set, `operations` only disables resources
   json summary{};
 
-  static Result<Step> make(const resmgr::Snapshot& snapshot, const std::string& text, const std::string& expected_etag,
-                           const manifest::ApplyOptions& options, LocalTime now) {
+  static Result<Step> from(const resmgr::Snapshot& snapshot) {
     auto parsed = parse_snapshot(snapshot);
     if (!parsed) return pass(parsed.error());
-    Step step{std::make_shared<const cib::Document>(std::move(parsed->document))};
-    step.is_stale = !matches_etag(expected_etag, etag_of(step.read->version()));
-    if (step.is_stale) return step;
-    auto planned = manifest::plan_apply(*step.read, text, options);
-    if (!planned) return fail(planned.error().kind, edit::without_force_hint(planned.error().reason));
-    const auto actions = predicted_actions(*step.read, planned->document, now, snapshot.holds);
+    return Step{std::make_shared<const cib::Document>(std::move(parsed->document))};
+  }
+
+  Status plan_first(const manifest::Planner& planner, const model::Holds& holds, LocalTime now) {
+    auto planned = planner(*read);
+    if (!planned) return pass(planned.error());
+    const auto actions = predicted_actions(*read, planned->document, now, holds);
     if (!actions) return pass(actions.error());
-    MessageIndex index;
-    json body{{"changed", !planned->differences.empty()},
-              {"differences", json::array()},
-              {"actions", index.add_all(*actions)},
-              {"warnings", index.add_all(planned->warnings)}};
-    for (const auto& difference : planned->differences) body["differences"].push_back(index.add(difference.message));
-    step.summary = index.with_said(std::move(body));
-    step.stops = manifest::active_removed_resources(*step.read, *planned, now);
+    summary = summary_of(*planned, *actions);
+    operations = planned->operations;
+    if (manifest::resources_to_stop(*read, *planned, now).empty()) return {};
     // Refuse before the first step if a removed resource cannot stop, for example because it is unmanaged.
-    if (!step.stops.empty())
-      if (const auto simulated = manifest::forecast(*step.read, *planned, now); !simulated)
-        return pass(simulated.error());
-    step.operations =
-        step.stops.empty() ? std::move(planned->operations) : manifest::stop_operations(*step.read, *planned, now);
-    return step;
+    if (const auto simulated = manifest::forecast(*read, *planned, now); !simulated) return pass(simulated.error());
+    auto made = manifest::StopStep::make(*read, *planned);
+    if (!made) return pass(made.error());
+    stop = std::make_shared<const manifest::StopStep>(std::move(*made));
+    operations = {manifest::replace_configuration(stop->disabled())};
+    return {};
+  }
+
+  Status plan_second(const manifest::Planner& planner, const manifest::StopStep& first, LocalTime now) {
+    auto next = first.plan_main_step(*read, planner, now);
+    if (!next) return pass(next.error());
+    operations = std::move(next->plan.operations);
+    return {};
   }
 };
 
@@ -138,51 +151,77 @@ void ConfigHandler::put(const AuthenticatedUser& caller, const io::HttpRequest& 
 
 void ConfigHandler::plan(const std::shared_ptr<Update>& update) {
   changes_.fetch_snapshot([this, update](const Result<resmgr::Snapshot>& snapshot) {
-    if (!snapshot) return update->report(snapshot.error());
+    if (!snapshot) return abandon(update, snapshot.error());
     manifest::ApplyOptions options;
     options.prune = update->prune;
     options.live = true;
     options.track_ownership = update->tracks_ownership;
     options.load_metadata = changes_.agents();
-    options.probe = session::address_checker(services_.root.prefix);
-    const auto work = [snapshot, options, text = update->text, etag = update->if_match,
-                       now = io::local_time(services_.loop.wall())] {
-      return Step::make(*snapshot, *text, etag, options, now);
+    if (!update->stop) options.probe = session::address_checker(services_.root.prefix);
+    const auto planner = [options, text = update->text](const cib::Document& current) {
+      auto planned = manifest::plan_apply(current, *text, options);
+      if (!planned) planned = fail(planned.error().kind, edit::without_force_hint(planned.error().reason));
+      return planned;
+    };
+    const auto work = [snapshot, planner, stop = update->stop, etag = update->if_match,
+                       now = io::local_time(services_.loop.wall())]() -> Result<Step> {
+      auto step = Step::from(*snapshot);
+      if (!step) return step;
+      if (!stop && !matches_etag(etag, etag_of(step->read->version()))) return pass(conflict_error());
+      const auto planned =
+          stop ? step->plan_second(planner, *stop, now) : step->plan_first(planner, snapshot->holds, now);
+      if (!planned) return pass(planned.error());
+      return step;
     };
     changes_.offload<Result<Step>>(work, [this, update](Result<Step> step) {
-      if (!step) return update->report(step.error());
-      if (step->is_stale) return update->report_conflict();
-      if (update->stop_version.empty())
-        update->summary = step->summary;
-      else if (!step->stops.empty())
-        return update->report({msg::http_api::config_stop_failed(), ErrorKind::failed});
-      if (update->is_preview) return update->succeed(step->read->version());
+      if (!step) return abandon(update, step.error());
+      if (!update->stop) update->summary = step->summary;
+      if (update->is_preview || step->operations.empty()) return update->succeed(step->read->version());
       commit(update, std::move(*step));
     });
   });
 }
 
 void ConfigHandler::commit(const std::shared_ptr<Update>& update, Step step) {
-  const auto on_applied = [this, update, stops = step.stops](const cib::Version& version) {
-    if (stops.empty()) return update->succeed(version);
-    update->disabled = stops;
-    update->stop_version = cib::configuration_version(version);
-    update->if_match = etag_of(version);
+  const auto on_answer = [this, update, stop = step.stop, before = step.read->version()](const Result<json>& answer) {
+    // Without an answer, the change may have been applied.
+    if (!answer && answer.error().kind == ErrorKind::timeout) return update->report(answer.error());
+    if (!answer) return abandon(update, answer.error());
+    const auto version = resmgr::version_from(answer->value("version", json::object()));
+    if (!stop) return update->succeed(version);
+    update->stop = stop;
+    if (version.epoch != before.epoch) update->stop_version = cib::configuration_version(version);
     changes_.wait_until_idle([this, update](const Result<json>& idle) {
-      if (!idle) return update->report(idle.error());
+      if (!idle) return abandon(update, idle.error());
       plan(update);
     });
   };
-  if (step.operations.empty()) return on_applied(step.read->version());
-  const auto on_answer = [update, on_applied](const Result<json>& answer) {
-    if (!answer) return update->report(answer.error());
-    update->has_sent_step = true;
-    on_applied(resmgr::version_from(answer->value("version", json::object())));
-  };
+  send(*update, std::move(step), on_answer);
+}
+
+void ConfigHandler::abandon(const std::shared_ptr<Update>& update, const Error& error) {
+  if (!update->stop) return update->report(error);
+  changes_.fetch_snapshot([=, this](const Result<resmgr::Snapshot>& snapshot) {
+    const auto work = [snapshot, stop = update->stop]() -> Result<Step> {
+      auto step = snapshot.and_then(Step::from);
+      const auto enabled = step ? stop->reverted(*step->read) : pass(step.error());
+      if (!enabled) return pass(enabled.error());
+      step->operations = {manifest::replace_configuration(*enabled)};
+      return step;
+    };
+    changes_.offload<Result<Step>>(work, [=, this](Result<Step> step) {
+      if (!step) return update->report_incomplete(error);
+      send(*update, std::move(*step),
+           [=](const Result<json>& answer) { answer ? update->report(error) : update->report_incomplete(error); });
+    });
+  });
+}
+
+void ConfigHandler::send(const Update& update, Step step, const ResmgrConnection::Done& done) {
   // Linking the steps lets one undo revert both.
-  const cib::ClientName client{update->caller.client_name(), update->has_sent_step ? update->stop_version : ""};
-  changes_.send(update->caller, client, step.read, {std::move(step.operations), cib::Guard::configuration}, on_answer,
-                [update] { update->report_conflict(); });
+  changes_.send(update.caller, {update.caller.client_name(), update.stop_version}, step.read,
+                {std::move(step.operations), cib::Guard::configuration}, done,
+                [done] { done(pass(conflict_error())); });
 }
 
 }  // namespace relevo::cli::hostd::api

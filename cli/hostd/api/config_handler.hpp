@@ -26,6 +26,9 @@ class ConfigHandler {
   /// Plans the next step against a new snapshot, and then previews or sends it.
   void plan(const std::shared_ptr<Update>& update);
   void commit(const std::shared_ptr<Update>& update, Step step);
+  /// Enables the resources that the stop step has disabled, and then responds with the error.
+  void abandon(const std::shared_ptr<Update>& update, const Error& error);
+  void send(const Update& update, Step step, const ResmgrConnection::Done& done);
 
   const DaemonServices& services_;
   ChangeHandler& changes_;

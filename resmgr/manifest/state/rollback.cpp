@@ -70,7 +70,7 @@ std::optional<RollbackStep> revert_step(const cib::Document& document, const Pen
   // Even a stopped resource is disabled first, because its start may be about to begin.
   if (!added.empty() && rollback.stage != Stage::reverting)
     return disable_added(document, *restored, rollback, context.now.at);
-  if (const auto active = active_resources(document, added, context.now); !active.empty()) {
+  if (const auto active = active_or_enabled(document, added, context.now); !active.empty()) {
     if (!context.is_idle || context.now.at < rollback.deadline) return std::nullopt;
     // A restored resource may be the same service under another name, and must not start beside it.
     if (!removed_resources(*restored, document).empty())

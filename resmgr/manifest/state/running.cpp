@@ -14,6 +14,12 @@ bool is_changing_role(const scheduler::ResourceHistory& history) {
   return history.pending != scheduler::AgentTask::none && history.pending != scheduler::AgentTask::monitor;
 }
 
+bool is_enabled(const scheduler::ClusterState& cluster, scheduler::InstanceIndex index) {
+  const auto& resource = cluster.resources[cluster.instances[index].resource];
+  return !resource.orphan && resource.options.target_role != scheduler::Role::stopped && !cluster.options.stop_all &&
+         scheduler::is_managed(cluster, index);
+}
+
 }  // namespace
 
 RunningResources running_resources(const cib::Document& document, LocalTime now) {
@@ -29,9 +35,7 @@ RunningResources running_resources(const cib::Document& document, LocalTime now)
   for (const auto index : cluster.instances.indexes()) {
     const auto& instance = cluster.instances[index];
     const auto& resource = cluster.resources[instance.resource];
-    if (resource.orphan || resource.options.target_role == scheduler::Role::stopped || cluster.options.stop_all ||
-        !scheduler::is_managed(cluster, index))
-      continue;
+    if (!is_enabled(cluster, index)) continue;
     auto& count = running.resources[std::string(resource.id)];
     if (instance.active.size() != 1 || changing.contains(instance.name)) continue;
     const auto& history = cluster.histories[instance.active.front()];
@@ -59,13 +63,14 @@ std::vector<std::string> missing_resources(const cib::Document& document, const 
   return missing;
 }
 
-std::vector<std::string> active_resources(const cib::Document& document, std::vector<std::string> resources,
-                                          LocalTime now) {
+std::vector<std::string> active_or_enabled(const cib::Document& document, std::vector<std::string> resources,
+                                           LocalTime now) {
   if (resources.empty()) return resources;
   const auto cluster = scheduler::read_cluster_state(document, now.at, now.utc_offset);
   std::set<std::string_view> active;
-  for (const auto& instance : cluster.instances) {
-    if (instance.active.empty()) continue;
+  for (const auto index : cluster.instances.indexes()) {
+    const auto& instance = cluster.instances[index];
+    if (instance.active.empty() && !is_enabled(cluster, index)) continue;
     active.insert(cluster.resources[instance.resource].id);
     active.insert(cluster.resources[scheduler::top_of(cluster, instance.resource)].id);
   }

@@ -28,8 +28,9 @@ struct RunningResources {
 /// deleted. A clone may have one instance less for each node that is no longer available.
 [[nodiscard]] std::vector<std::string> missing_resources(const cib::Document& document,
                                                          const RunningResources& expected, LocalTime now);
-/// Returns those of the resources that may be active on any node.
-[[nodiscard]] std::vector<std::string> active_resources(const cib::Document& document,
-                                                        std::vector<std::string> resources, LocalTime now);
+/// Returns those of the resources that may be active on any node, or that the cluster may start.
+/// A version guard does not cover the status, so an enabled resource can start just before a change removes it.
+[[nodiscard]] std::vector<std::string> active_or_enabled(const cib::Document& document,
+                                                         std::vector<std::string> resources, LocalTime now);
 
 }  // namespace relevo::manifest
