@@ -17,10 +17,15 @@ void judge_node_loss(const Input& input, scheduler::ClusterState cluster, Findin
   // The area `takeover` has newer results than the published ones.
   for (auto& node : cluster.nodes)
     std::erase_if(node.attributes, [](const auto& attribute) { return attribute.name == takeover::record_attribute; });
-  for (const auto& one : takeover::assess(*input.cib, cluster, input.config ? &*input.config : nullptr, SIZE_MAX)) {
+  auto arbiter = takeover::Arbiter::voting;
+  for (const auto& [name, host] : input.hosts)
+    if (host.is_arbiter_unreachable) arbiter = takeover::Arbiter::missing;
+  for (const auto& one :
+       takeover::assess(*input.cib, cluster, input.config ? &*input.config : nullptr, arbiter, SIZE_MAX)) {
     if (one.verdict != takeover::Verdict::blocked) continue;
     // The other causes can be intended, such as a resource that is restricted to one node.
-    const bool is_fault = one.reason.is_any_of({msg::takeover::quorum_lost, msg::takeover::cannot_fence});
+    const bool is_fault =
+        one.reason.is_any_of({msg::takeover::quorum_lost, msg::takeover::arbiter_missing, msg::takeover::cannot_fence});
     out.push_back({"configuration.node-loss", is_fault ? Grade::fail : Grade::warn, one.node, one.resource,
                    msg::doctor::no_failover(one.reason), msg::doctor::fix_node_loss(one.node)});
   }

@@ -10,10 +10,12 @@
 
 namespace relevo::status {
 
+/// Reads the state of the quorum device from the quorum reason of a snapshot.
+[[nodiscard]] takeover::Arbiter arbiter_state(const UserMessage& quorum_reason);
 /// Calls takeover::assess() with this node's cluster.conf.
 /// Returns nothing in safe mode, because the configuration could crash the caller too.
 [[nodiscard]] std::vector<takeover::Readiness> read_takeover_readiness(
-    const cib::Document& document, const io::Root& root, LocalTime now,
+    const cib::Document& document, const io::Root& root, LocalTime now, takeover::Arbiter arbiter,
     std::size_t work_limit = takeover::interactive_work_limit);
 
 /// Returns the section `Failover Readiness`, with one line for each resource.

@@ -7,6 +7,8 @@
 #include "common/base/text.hpp"
 #include "common/config/cluster_config.hpp"
 #include "common/message/codes/takeover.hpp"
+#include "resmgr/cib/watchdog.hpp"
+#include "resmgr/model/watchdog_agents.hpp"
 #include "resmgr/scheduler/fence_devices/devices.hpp"
 #include "resmgr/scheduler/placement/placement.hpp"
 #include "resmgr/takeover/dependencies.hpp"
@@ -27,8 +29,8 @@ const config::NodeConfig* tie_breaker(const std::string& setting,
   return setting == "highest" ? members.back() : members.front();
 }
 
-/// Assumes that a configured quorum device gives its votes to the survivors.
-bool keeps_quorum(const ClusterState& cluster, const config::ClusterConfig* config, NodeIndex lost) {
+/// Assumes that a quorum device that votes for the partition would also vote for the survivors.
+bool keeps_quorum(const ClusterState& cluster, const config::ClusterConfig* config, NodeIndex lost, Arbiter arbiter) {
   if (!cluster.quorum) return false;
   std::uint32_t total = 0, left = 0;
   if (config == nullptr) {
@@ -52,7 +54,7 @@ bool keeps_quorum(const ClusterState& cluster, const config::ClusterConfig* conf
   if (quorum.device.configured) {
     const auto votes = quorum.device.votes.value_or(quorum.device.algorithm == "lms" ? total - 1 : 1);
     total += votes;
-    left += votes;
+    if (arbiter == Arbiter::voting) left += votes;
   }
   if (!quorum.last_man_standing) total = std::max(total, quorum.expected_votes);
   if (left == total / 2 && quorum.auto_tie_breaker)
@@ -71,22 +73,67 @@ std::pair<std::set<NodeIndex>, bool> serving_nodes(const ClusterState& cluster, 
   return {promoted.empty() ? active : promoted, !promoted.empty()};
 }
 
-bool has_fence_device(const cib::Document& document, const ClusterState& cluster, NodeIndex node) {
+/// Returns why the survivors of `lost` would have no quorum, or an empty message.
+UserMessage quorum_problem(const ClusterState& cluster, const config::ClusterConfig* config, NodeIndex lost,
+                           Arbiter arbiter) {
+  if (cluster.options.no_quorum == QuorumPolicy::ignore || keeps_quorum(cluster, config, lost, arbiter)) return {};
+  const auto name = cluster.nodes[lost].name;
+  return keeps_quorum(cluster, config, lost, Arbiter::voting) ? msg::takeover::arbiter_missing(name)
+                                                              : msg::takeover::quorum_lost(name);
+}
+
+/// Returns whether the fence device has failed, and has not been recovered on any node.
+bool is_failed_device(const ClusterState& cluster, ResourceIndex device) {
+  for (const auto index : cluster.resources[device].histories)
+    if (const auto& history = cluster.histories[index]; is_active(history.role) && !history.failed()) return false;
+  return std::ranges::any_of(cluster.fail_counts, [&](const FailCount& one) {
+    return one.resource == device && !one.expired && one.count > Score(0);
+  });
+}
+
+/// Returns why the status shows that the level cannot fence the node, or an empty message.
+UserMessage level_problem(const cib::Document& document, const ClusterState& cluster, const fencer::Level& level,
+                          const std::string& node) {
+  const auto is_armed = [&](const cib::NodeWatchdog& one) {
+    return one.node == node && one.state == cib::watchdog_state::armed;
+  };
+  for (const auto& device : level) {
+    if (device.self_fencing) {
+      if (std::ranges::none_of(cib::node_watchdogs(document), is_armed)) return msg::takeover::watchdog_not_armed(node);
+    } else if (const auto index = find_resource(cluster, device.id); index && is_failed_device(cluster, *index)) {
+      return msg::takeover::device_failed(device.id, node);
+    }
+  }
+  return {};
+}
+
+/// Returns why the node could not be fenced, or an empty message.
+UserMessage fencing_problem(const cib::Document& document, const ClusterState& cluster, NodeIndex node) {
+  if (!cluster.options.fencing) return {};
   fencer::FenceTarget target{std::string(cluster.nodes[node].name), false, {}};
   for (const auto& other : cluster.nodes)
     if (other.online && other.name != target.node) target.online.emplace_back(other.name);
   // fencing_levels_for() reads the whole CIB again. Without a topology, one usable device gives the same answer.
   if (!document.section("fencing-topology").child("fencing-level"))
-    for (const auto index : cluster.resources.indexes())
-      if (const auto& device = cluster.resources[index]; device.is_fence_device() && !device.orphan)
-        if (fencer::device_for(cluster, index, target)) return true;
-  return !fencer::fencing_levels_for(document, target, cluster.now).levels.empty();
+    for (const auto index : cluster.resources.indexes()) {
+      const auto& device = cluster.resources[index];
+      const bool uses_watchdog = device.type == model::watchdog_agent || model::is_sbd_agent(device.type);
+      if (device.is_fence_device() && !device.orphan && !uses_watchdog && !is_failed_device(cluster, index) &&
+          fencer::device_for(cluster, index, target))
+        return {};
+    }
+  auto problem = msg::takeover::cannot_fence(target.node);
+  for (const auto& level : fencer::fencing_levels_for(document, target, cluster.now).levels) {
+    problem = level_problem(document, cluster, level, target.node);
+    if (problem.empty()) break;
+  }
+  return problem;
 }
 
 /// What the loss of one node leads to.
 struct NodeLoss {
   NodeIndex node;
-  bool has_quorum, is_fenced;
+  UserMessage quorum_problem, fencing_problem;
   Assignments assignments;
 };
 
@@ -155,10 +202,10 @@ class Assessment {
       answer.reason = !resource.options.managed || lost.maintenance ? msg::takeover::unmanaged()
                       : is_promoted                                 ? msg::takeover::no_promotion_target()
                                                                     : msg::takeover::no_target();
-    } else if (!loss.has_quorum && needs != Requires::nothing) {
-      answer.reason = msg::takeover::quorum_lost(lost.name);
-    } else if (!loss.is_fenced && needs >= Requires::fencing) {
-      answer.reason = msg::takeover::cannot_fence(lost.name);
+    } else if (!loss.quorum_problem.empty() && needs != Requires::nothing) {
+      answer.reason = loss.quorum_problem;
+    } else if (!loss.fencing_problem.empty() && needs >= Requires::fencing) {
+      answer.reason = loss.fencing_problem;
     } else {
       answer.target = cluster_.nodes[*target].name;
       std::tie(answer.verdict, answer.reason) = judge_target(index, loss.node, *target);
@@ -179,7 +226,7 @@ std::string_view verdict_name(Verdict verdict) {
 }
 
 std::vector<Readiness> assess(const cib::Document& document, const ClusterState& cluster,
-                              const config::ClusterConfig* config, std::size_t work_limit) {
+                              const config::ClusterConfig* config, Arbiter arbiter, std::size_t work_limit) {
   const bool is_too_large = cluster.instances.size() * cluster.nodes.size() * cluster.nodes.size() > work_limit;
   std::vector<Readiness> all;
   std::map<NodeIndex, std::map<ResourceIndex, bool>> by_node;
@@ -199,8 +246,7 @@ std::vector<Readiness> assess(const cib::Document& document, const ClusterState&
   Answers worst;
   for (const auto& [node, resources] : by_node) {
     simulated.nodes[node].standby = true;
-    const NodeLoss loss{node, cluster.options.no_quorum == QuorumPolicy::ignore || keeps_quorum(cluster, config, node),
-                        !cluster.options.fencing || has_fence_device(document, cluster, node),
+    const NodeLoss loss{node, quorum_problem(cluster, config, node, arbiter), fencing_problem(document, cluster, node),
                         place_resources(simulated).assignments};
     simulated.nodes[node].standby = cluster.nodes[node].standby;
     for (auto& [index, answer] : assessment.answers_for(loss, resources))
@@ -213,8 +259,11 @@ std::vector<Readiness> assess(const cib::Document& document, const ClusterState&
 std::vector<UserMessage> check_warnings(const std::vector<Readiness>& all) {
   const auto count =
       std::ranges::count_if(all, [](const auto& one) { return one.reason.is(msg::takeover::check_failed); });
-  if (count == 0) return {};
-  return {msg::takeover::status_warning(count)};
+  std::vector<UserMessage> warnings;
+  if (count != 0) warnings.push_back(msg::takeover::status_warning(count));
+  if (std::ranges::any_of(all, [](const auto& one) { return one.reason.is(msg::takeover::arbiter_missing); }))
+    warnings.push_back(msg::takeover::arbiter_warning());
+  return warnings;
 }
 
 }  // namespace relevo::takeover

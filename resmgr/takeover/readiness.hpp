@@ -38,6 +38,9 @@ struct Readiness {
   UserMessage reason;
 };
 
+/// Whether the quorum device votes for this partition. It has no effect in a cluster without a quorum device.
+enum class Arbiter : std::uint8_t { voting, missing };
+
 /// The default limit on instances * nodes * nodes. The loss of each node needs one placement of all instances.
 inline constexpr std::size_t interactive_work_limit = 500'000;
 
@@ -46,11 +49,11 @@ inline constexpr std::size_t interactive_work_limit = 500'000;
 /// `cluster` must have been read from `document`. Without `config`, each node has one vote, and one of two nodes has
 /// quorum.
 [[nodiscard]] std::vector<Readiness> assess(const cib::Document& document, const scheduler::ClusterState& cluster,
-                                            const config::ClusterConfig* config,
+                                            const config::ClusterConfig* config, Arbiter arbiter,
                                             std::size_t work_limit = interactive_work_limit);
 
-/// Returns a warning if a takeover check blocks a failover. It names no resource or node, because scripts search the
-/// status for those names.
+/// Returns warnings if a takeover check or a missing arbiter blocks a failover. They name no resource or node, because
+/// scripts search the status for those names.
 [[nodiscard]] std::vector<UserMessage> check_warnings(const std::vector<Readiness>& all);
 
 }  // namespace relevo::takeover

@@ -53,6 +53,11 @@ Status print_membership(const std::string& root, bool with_quorum) {
 
 using Failover = std::vector<takeover::Readiness>;
 
+Failover read_failover(const Session& session, const Arguments& arguments, std::size_t work_limit) {
+  return status::read_takeover_readiness(session.document(), io::find_root(arguments.root), io::local_now(),
+                                         status::arbiter_state(session.snapshot().quorum_reason), work_limit);
+}
+
 /// For a live cluster, also sets `*failover` if it is given and the output needs it.
 Result<status::ClusterView> read_view(const Arguments& arguments, std::optional<Failover>* failover = nullptr) {
   auto session = Session::open(arguments);
@@ -65,7 +70,7 @@ Result<status::ClusterView> read_view(const Arguments& arguments, std::optional<
   const bool is_shown =
       arguments.json || ::isatty(STDOUT_FILENO) == 1 || takeover::has_published_problem(session->document());
   if (failover != nullptr && session->live() && is_shown)
-    *failover = status::read_takeover_readiness(session->document(), io::find_root(arguments.root), io::local_now());
+    *failover = read_failover(*session, arguments, takeover::interactive_work_limit);
   return cluster;
 }
 
@@ -108,7 +113,7 @@ Status failover_status(const Arguments& arguments) {
   const auto session = Session::open(arguments);
   if (!session) return pass(session.error());
   status::announce_safe_mode(session->document());
-  const auto all = status::read_takeover_readiness(session->document(), io::find_root(arguments.root), io::local_now(), SIZE_MAX);
+  const auto all = read_failover(*session, arguments, SIZE_MAX);
   fmt::print("{}", arguments.json ? status::failover_json(all) + "\n" : status::render_takeover(all));
   return {};
 }
@@ -130,7 +135,8 @@ Status full_status(const Arguments& arguments) {
   print_warnings(*cluster, failover.value_or(Failover{}));
   fmt::print("{}", status::render(*cluster, options));
   // Scripts search this output for the names of resources and nodes, so only a terminal gets the section.
-  if (failover && !failover->empty() && ::isatty(STDOUT_FILENO) == 1) fmt::print("\n{}", status::render_takeover(*failover));
+  if (failover && !failover->empty() && ::isatty(STDOUT_FILENO) == 1)
+    fmt::print("\n{}", status::render_takeover(*failover));
   if (arguments.file.empty())  // a file says nothing of daemons
     fmt::print("\nDaemon Status:\n  relevo-membershipd: {}\n  relevo-resmgrd: active\n",
                state_of_membership(arguments.root));

@@ -55,13 +55,15 @@ Result<ParsedSnapshot> parse_snapshot(const resmgr::Snapshot& snapshot) {
 
 nlohmann::json StateSerializer::serialize(const std::shared_ptr<const resmgr::Snapshot>& snapshot,
                                           const SharedText& journal, WallTime now) {
-  auto parsed = snapshot ? parse_snapshot(*snapshot)
-                         : Result<ParsedSnapshot>(fail(ErrorKind::not_connected, msg::api::cluster_not_running()));
-  if (!parsed) {
+  // The same snapshot is serialized again when the history or the forecast changes.
+  if (snapshot != snapshot_) {
+    snapshot_ = snapshot;
+    has_forecast_ = false;
     parsed_.reset();
-    return state_without_cluster(host_, now, has_cluster());
+    if (snapshot)
+      if (auto parsed = parse_snapshot(*snapshot)) parsed_ = std::make_unique<ParsedSnapshot>(std::move(*parsed));
   }
-  parsed_ = std::make_unique<ParsedSnapshot>(std::move(*parsed));
+  if (!parsed_) return state_without_cluster(host_, now, has_cluster());
   if (journal && journal != journal_) {
     history_ = events::decode(*journal);
     journal_ = journal;
@@ -93,8 +95,10 @@ const std::string& StateSerializer::cluster_name() {
 
 bool StateSerializer::update_forecast(WallTime now) {
   if (!parsed_ || !parsed_->snapshot.idle) return false;
-  auto targets = forecast(parsed_->document, io::local_time(now));
-  auto readiness = status::read_takeover_readiness(parsed_->document, root_, io::local_time(now));
+  auto targets = has_forecast_ ? failover_targets_ : forecast(parsed_->document, io::local_time(now));
+  has_forecast_ = true;
+  auto readiness = status::read_takeover_readiness(parsed_->document, root_, io::local_time(now),
+                                                   status::arbiter_state(parsed_->snapshot.quorum_reason));
   const auto is_same = [](const takeover::Readiness& a, const takeover::Readiness& b) {
     return a.resource == b.resource && a.node == b.node && a.verdict == b.verdict && a.reason == b.reason;
   };

@@ -26,6 +26,12 @@ std::optional<WallTime> last_change_of(const cib::Document& cib) {
   return WallTime{::timegm(&time)};
 }
 
+/// The cached snapshot cannot tell this, because the loss of the arbiter does not change the CIB.
+takeover::Arbiter arbiter_of(const Scrape& scrape) {
+  const bool votes = resmgr::flag_of(object_of(object_of(scrape.host, "membership"), "quorum"), "device_vote");
+  return votes ? takeover::Arbiter::voting : takeover::Arbiter::missing;
+}
+
 }  // namespace
 
 struct Collector::History {
@@ -109,7 +115,7 @@ void Collector::on_part(const std::shared_ptr<Collection>& collection) {
     scrape.events = history->counters.counts();
     if (auto cib = cib::Document::take(std::move(collection->cib_text))) {
       scrape.last_change = last_change_of(*cib);
-      for (const auto& one : status::read_takeover_readiness(*cib, root, scrape.now))
+      for (const auto& one : status::read_takeover_readiness(*cib, root, scrape.now, arbiter_of(scrape)))
         if (one.verdict != takeover::Verdict::unknown)
           scrape.takeover_ready[one.resource] = one.verdict != takeover::Verdict::blocked;
       scrape.cib = std::move(*cib);

@@ -3,6 +3,7 @@
 
 #include "common/message/codes/takeover.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
+#include "resmgr/cib/watchdog.hpp"
 #include "resmgr/doctor/judge.hpp"
 #include "resmgr/doctor/work.hpp"
 #include "resmgr/explain/inject.hpp"
@@ -54,7 +55,7 @@ struct Cluster {
   }
   [[nodiscard]] scheduler::ClusterState state() const { return scheduler::read_cluster_state(document, now.at); }
   [[nodiscard]] takeover::Readiness answer(std::size_t index = 0, const config::ClusterConfig* config = nullptr) const {
-    return takeover::assess(document, state(), config).at(index);
+    return takeover::assess(document, state(), config, arbiter).at(index);
   }
   [[nodiscard]] std::vector<ResourceCheck> checks(std::uint32_t node) const {
     return plan_resource_checks(state(), scheduler::NodeIndex(node - 1));
@@ -67,12 +68,14 @@ struct Cluster {
     return overall_grade(judge({hosts, document.clone(), true, {}, {}, now}, check));
   }
   cib::Document document;
+  takeover::Arbiter arbiter = takeover::Arbiter::voting;
 };
 
 TEST_CASE("the predicted target is the node that a simulated failure selects") {
   Cluster cluster(3, primitive("a"), location("a", "n1", "9") + location("a", "n3", "5"));
   CHECK(cluster.answer().target == "n3");
-  CHECK(takeover::assess(cluster.document, cluster.state(), nullptr, 1).at(0).verdict == Verdict::unknown);
+  CHECK(takeover::assess(cluster.document, cluster.state(), nullptr, cluster.arbiter, 1).at(0).verdict ==
+        Verdict::unknown);
   cluster.apply(explain::EventKind::kill, "n1");
   CHECK(cluster.answer().node == "n3");
   CHECK(cluster.answer().reason.is(msg::takeover::quorum_lost));
@@ -134,6 +137,41 @@ TEST_CASE("one of two nodes keeps quorum only with two_node, an arbiter or the t
     config.quorum.auto_tie_breaker_node = "highest";
   }
   CHECK(cluster.answer(0, &config).target == "n2");
+}
+
+TEST_CASE("a missing arbiter blocks a failover only if its vote is needed") {
+  const auto count = GENERATE(2U, 4U);
+  Cluster cluster(static_cast<int>(count), primitive("a"));
+  cluster.arbiter = takeover::Arbiter::missing;
+  config::ClusterConfig config;
+  config.quorum.device.configured = true;
+  for (auto n = 1U; n <= count; ++n) config.nodes.push_back({NodeId(n), fmt::format("n{}", n), {}});
+  const auto answer = cluster.answer(0, &config);
+  CHECK(answer.reason == (count == 2 ? msg::takeover::arbiter_missing("n1") : msg::takeover::not_checked("n2")));
+  CHECK(takeover::check_warnings({answer}).size() == (count == 2 ? 1 : 0));
+}
+
+TEST_CASE("a failover is blocked when every fence device has failed on all nodes") {
+  Cluster cluster(2, primitive("a") + primitive("f", "fence_x") + primitive("g", "fence_x"), location("a", "n1", "5"));
+  for (const std::string device : {"f", "g"})
+    for (const auto* node : {"1", "2"}) {
+      CHECK(cluster.answer().verdict == Verdict::unchecked);
+      attributes::set_transient(cluster.document, node, "fail-count-" + device + "#start_0", "INFINITY");
+      cluster.settle();
+    }
+  CHECK(cluster.answer().reason == msg::takeover::device_failed("g", "n1"));
+}
+
+TEST_CASE("watchdog fencing allows a failover only while the watchdog is armed") {
+  Cluster cluster(3, primitive("a") + primitive("f", "fence_watchdog"), location("a", "n1", "5"));
+  CHECK(cluster.answer().reason.is(msg::takeover::cannot_fence));
+  const std::string_view pair = R"(<nvpair id="w" name="have-watchdog" value="true"/>)";
+  REQUIRE(cluster.document.section("crm_config").first_child().append_buffer(pair.data(), pair.size()));
+  for (const auto* node : {"1", "2", "3"})
+    attributes::set_transient(cluster.document, node, cib::watchdog_attribute::state, cib::watchdog_state::armed);
+  CHECK(cluster.answer().verdict == Verdict::unchecked);
+  attributes::set_transient(cluster.document, "1", cib::watchdog_attribute::state, cib::watchdog_state::paused);
+  CHECK(cluster.answer().reason == msg::takeover::watchdog_not_armed("n1"));
 }
 
 TEST_CASE("a standby node is not blamed for storage that is mounted elsewhere") {
