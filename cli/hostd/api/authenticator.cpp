@@ -9,6 +9,7 @@
 
 #include "cli/hostd/api/responses.hpp"
 #include "cli/hostd/core/identity.hpp"
+#include "cli/hostd/daemon/system_accounts.hpp"
 #include "common/base/bytes.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/api.hpp"
@@ -89,6 +90,14 @@ void Authenticator::lookup_role(const std::string& user, const std::function<voi
   });
 }
 
+void Authenticator::lookup_token_role(const ApiToken& token, const std::function<void(Result<Role>)>& done) {
+  // The passwords of these two accounts are usually locked on some hosts.
+  if (token.created_by == "root" || token.created_by == SystemAccounts::admin_user) return done(token.role);
+  lookup_role(token.created_by, [granted = token.role, done](const Result<Role>& creator) {
+    done(creator.map([&](Role role) { return std::min(role, granted); }));
+  });
+}
+
 bool Authenticator::is_valid(const AuthenticatedUser& caller) const {
   if (!caller.token) return is_valid(caller.session);
   return find_api_token(services_.shared_store(), caller.token->digest, services_.loop.wall()).has_value();
@@ -106,7 +115,11 @@ void Authenticator::authenticate(const io::HttpRequest& request, const ResponseC
   if (bearer_of(request)) {
     const auto check = check_bearer(services_, request);
     if (!check.token) return channel.answer(token_refusal(check));
-    return done({{"token:" + check.token->name, check.token->digest, "", {}, {}, {}}, check.token->role, check.token});
+    return lookup_token_role(*check.token, [token = *check.token, channel, done](const Result<Role>& role) {
+      if (!role) return channel.answer(error_response(role.error()));
+      if (*role == Role::none) return channel.answer(token_refusal({}));
+      done({{"token:" + token.name, token.digest, "", {}, {}, {}}, *role, token});
+    });
   }
   const auto session = session_of(request);
   if (!session) return channel.answer(error_response(401, "no_session", msg::api::login_required()));

@@ -51,6 +51,8 @@ class Authenticator {
   /// Returns the role of a user. The role is cached briefly, so a locked or removed account is noticed within seconds.
   /// Errors: the account cannot be checked, and the last result is missing or more than a minute old.
   void lookup_role(const std::string& user, const std::function<void(Result<Role>)>& done);
+  /// Returns the role of a token, which is at most the current role of its creator.
+  void lookup_token_role(const ApiToken& token, const std::function<void(Result<Role>)>& done);
 
   void log_in(const io::HttpRequest& request, const ResponseChannel& channel, const nlohmann::json& body);
   /// Checks the password again, and allows the session to make changes again.

@@ -13,15 +13,15 @@ bool is_expired(std::int64_t at, WallTime now) { return at <= now.seconds - rete
 
 }  // namespace
 
-void LatencyHistory::record(std::string_view report, WallTime now) {
-  const auto parsed = json::parse(report, nullptr, false);
-  if (!parsed.is_object()) return;
-  for (const auto& item : parsed.value("links", json::array())) {
-    auto& link = links_[{item.value("node", ""), item.value("link", std::int64_t{0})}];
-    link.address = item.value("remote", "");
-    link.samples[now.seconds] =
-        item.value("up", false) ? std::optional(item.value("latency_us", std::int64_t{0})) : std::nullopt;
-  }
+void LatencyHistory::record(const nlohmann::json& report, WallTime now) {
+  if (!report.is_object()) return;
+  for (const auto& peer : report.value("peers", json::array()))
+    for (const auto& item : peer.value("links", json::array())) {
+      auto& link = links_[{peer.value("name", ""), item.value("link", std::int64_t{0})}];
+      link.address = item.value("remote", "");
+      link.samples[now.seconds] =
+          item.value("up", false) ? std::optional(item.value("latency_us", std::int64_t{0})) : std::nullopt;
+    }
   for (auto& [key, link] : links_)
     std::erase_if(link.samples, [now](const auto& sample) { return is_expired(sample.first, now); });
   std::erase_if(links_, [](const auto& entry) { return entry.second.samples.empty(); });

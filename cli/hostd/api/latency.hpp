@@ -5,7 +5,6 @@
 #include <map>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <utility>
 
 #include <nlohmann/json.hpp>
@@ -17,8 +16,8 @@ namespace relevo::cli::hostd::api {
 /// Holds at most one sample per second and link, for one hour.
 class LatencyHistory {
  public:
-  /// Adds a sample for each link in `report`, the output of `relevo membership links --json`. Ignores other text.
-  void record(std::string_view report, WallTime now);
+  /// Adds a sample for each link in `report`, the status report of the membership daemon. Ignores other values.
+  void record(const nlohmann::json& report, WallTime now);
   /// Returns the body of `GET latency`.
   [[nodiscard]] nlohmann::json to_json(WallTime now) const;
 

@@ -227,7 +227,7 @@ void Router::dispatch(const AuthenticatedUser& caller, const Call& call) {
     case Endpoint::placement:
       return get_placement(view, services_.root, channel);
     case Endpoint::latency:
-      return channel.answer(json_response(view.publisher.latency().to_json(now.at)));
+      return channel.answer(json_response(latency_.history().to_json(now.at)));
     case Endpoint::constraints:
       return respond_with_list(list_constraints);
     case Endpoint::properties:

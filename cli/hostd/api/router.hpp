@@ -7,6 +7,7 @@
 
 #include "cli/hostd/api/authenticator.hpp"
 #include "cli/hostd/api/idempotency.hpp"
+#include "cli/hostd/api/latency_sampler.hpp"
 #include "cli/hostd/api/response_channel.hpp"
 #include "cli/hostd/api/user_view.hpp"
 #include "cli/hostd/daemon/web_ui.hpp"
@@ -51,6 +52,7 @@ class Router {
   const DaemonServices services_;
   Authenticator authenticator_;
   IdempotentRequests idempotent_requests_;
+  LatencySampler latency_{services_};
   UserView shared_view_;
   /// By account. A view is never removed, because it can have a pending second step of a change.
   std::map<std::string, UserView> filtered_views_;

@@ -25,6 +25,12 @@ constexpr std::uint64_t heartbeats_per_check = 5;
 constexpr std::size_t max_streams_per_user = 8;  // for each user
 constexpr auto state_worker = io::Loop::Helping::configuration;
 
+void add_moves(json& resources, const std::map<std::string, std::string>& moves) {
+  for (auto& resource : resources)
+    if (const auto move = moves.find(resource["id"].get<std::string>()); move != moves.end())
+      resource["moves_to"] = move->second;
+}
+
 }  // namespace
 
 StatePublisher::StatePublisher(const DaemonServices& services, Authenticator& authenticator,
@@ -44,10 +50,12 @@ StatePublisher::StatePublisher(const DaemonServices& services, Authenticator& au
 void StatePublisher::on_change() {
   has_changed_ = true;
   journal_reads_ = 0;
+  // Without a client, nothing rebuilds the state. The next browser would show an old state as live.
+  if (streams_.empty() && !is_busy_) state_ = nullptr;
   // The user's rights can shrink while there is no subscription, so the next client must not get cached data.
   if (is_filtered_ && !resmgr_.latest() && streams_.empty() && !is_busy_) {
     journal_ = std::make_shared<const std::string>();
-    base_state_ = state_ = events_ = nullptr;
+    events_ = nullptr;
   }
   if ((was_idle_ || resmgr_.is_about_to_stop()) && !streams_.empty()) announce_planned_moves();
   schedule_update();
@@ -103,7 +111,7 @@ void StatePublisher::read_events() {
   build_events_(journal_, [this, alive = std::weak_ptr(alive_)](const json& history) {
     if (alive.expired()) return;
     events_ = history["events"];
-    if (base_state_.is_object()) publish(base_state_);
+    if (state_.is_object() && events_.is_array()) publish_members({{"events", events_}});
   });
 }
 
@@ -118,6 +126,7 @@ void StatePublisher::schedule_update() {
 
 void StatePublisher::rebuild() {
   has_changed_ = false;
+  announced_moves_.clear();
   last_rebuild_ = services_.loop.now();
   const auto new_state = std::make_shared<json>();
   const auto is_idle = std::make_shared<bool>();
@@ -154,9 +163,10 @@ void StatePublisher::update_forecast() {
 }
 
 void StatePublisher::publish(json state) {
-  base_state_ = state;
-  if (state.is_object()) add_links(state, links_);
-  if (state.is_object() && events_.is_array()) state["events"] = events_;
+  for (const auto* name : {"cluster", "nodes", "troubles"}) without_links_[name] = state[name];
+  add_links(state, links_);
+  add_moves(state["resources"], announced_moves_);
+  if (events_.is_array()) state["events"] = events_;
   if (!state_.is_object()) {
     state_ = std::move(state);
     return broadcast("state", state_);
@@ -167,6 +177,14 @@ void StatePublisher::publish(json state) {
   if (diff.empty() || (diff.size() == 1 && diff.contains("now"))) return;
   state_ = std::move(state);
   broadcast("change", diff);
+}
+
+void StatePublisher::publish_members(json members) {
+  auto before = json::object();
+  for (const auto& member : members.items()) before[member.key()] = std::move(state_[member.key()]);
+  const auto diff = diff_state(before, members);
+  for (const auto& member : members.items()) state_[member.key()] = std::move(member.value());
+  if (!diff.empty()) broadcast("change", diff);
 }
 
 void StatePublisher::broadcast(std::string_view name, const json& value) {
@@ -180,8 +198,10 @@ void StatePublisher::read_links() {
                     [this, alive = std::weak_ptr(alive_)](unsigned status, const json& answer) {
                       if (alive.expired()) return;
                       links_ = status == 200 ? answer.value("text", "") : "";
-                      latency_.record(links_, services_.loop.wall());
-                      if (base_state_.is_object()) publish(base_state_);
+                      if (!state_.is_object()) return;
+                      auto members = without_links_;
+                      add_links(members, links_);
+                      publish_members(std::move(members));
                     });
 }
 
@@ -207,12 +227,11 @@ void StatePublisher::get_state(Done done) {
 }
 
 void StatePublisher::announce_moves(const std::map<std::string, std::string>& moves) {
-  auto state = base_state_;
-  if (!state.is_object() || streams_.empty()) return;
-  for (auto& resource : state["resources"])
-    if (const auto move = moves.find(resource["id"].get<std::string>()); move != moves.end())
-      resource["moves_to"] = move->second;
-  publish(std::move(state));
+  if (!state_.is_object() || streams_.empty() || moves.empty()) return;
+  for (const auto& [resource, node] : moves) announced_moves_[resource] = node;
+  json members{{"resources", state_["resources"]}};
+  add_moves(members["resources"], moves);
+  publish_members(std::move(members));
 }
 
 void StatePublisher::refresh() {
@@ -232,7 +251,6 @@ void StatePublisher::stream(const AuthenticatedUser& caller, const ResponseChann
     read_links();
   }
   streams_.push_back({caller, channel});
-  // The cached state can be outdated if no stream was open. An update then follows.
   if (state_.is_object()) channel.push(event_text("state", state_now()));
   schedule_update();
 }
@@ -266,10 +284,11 @@ void StatePublisher::check_session(const Stream& stream) {
                       [this, is_same_session, alive = std::weak_ptr(alive_)](const Status& allowed) {
                         if (!alive.expired() && !allowed) close_streams(is_same_session);
                       });
-  if (stream.caller.token) return;
-  authenticator_.lookup_role(stream.caller.session.user, [this, is_same_session](const Result<Role>& role) {
+  const auto on_role = [this, is_same_session](const Result<Role>& role) {
     if (role && *role < Role::viewer) close_streams(is_same_session);
-  });
+  };
+  if (stream.caller.token) return authenticator_.lookup_token_role(*stream.caller.token, on_role);
+  authenticator_.lookup_role(stream.caller.session.user, on_role);
 }
 
 void StatePublisher::close_streams(const std::function<bool(const Stream&)>& matches) {

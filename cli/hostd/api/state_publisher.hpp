@@ -13,7 +13,6 @@
 
 #include "cli/hostd/api/authenticator.hpp"
 #include "cli/hostd/api/events.hpp"
-#include "cli/hostd/api/latency.hpp"
 #include "cli/hostd/api/resmgr_connection.hpp"
 #include "cli/hostd/api/resmgr_subscription.hpp"
 #include "cli/hostd/api/response_channel.hpp"
@@ -33,8 +32,6 @@ class StatePublisher {
   [[nodiscard]] ResmgrConnection& cluster() { return requests_; }
   /// Returns whether the publisher belongs to one user to whom ACLs apply.
   [[nodiscard]] bool is_filtered() const { return is_filtered_; }
-  /// Returns the link latencies that were sampled while a stream was open.
-  [[nodiscard]] const LatencyHistory& latency() const { return latency_; }
   /// Selects the recent history, without a minimum number of events.
   static constexpr EventRange recent_history{0, 0};
   /// Reads a part of the event history that contains `range`. The text is empty after an error.
@@ -72,8 +69,10 @@ class StatePublisher {
   void rebuild();
   /// Computes the failover forecast. It is slow, so it follows rebuild() as a separate step.
   void update_forecast();
-  /// Adds the links and the events to a state, and sends the difference to all streams.
+  /// Adds the links, the events and the announced moves to a state, and sends the difference to all streams.
   void publish(nlohmann::json state);
+  /// Replaces some members of the published state. This avoids copying and comparing thousands of resources.
+  void publish_members(nlohmann::json members);
   void read_links();
   /// Sends an event to all streams, and closes those whose client has disconnected or does not read.
   void broadcast(std::string_view name, const nlohmann::json& value);
@@ -99,9 +98,11 @@ class StatePublisher {
   bool is_reading_ = false;
   std::vector<Done> pending_requests_;
   Streams streams_;
-  nlohmann::json base_state_, state_;  ///< the state without and with the links and events
+  nlohmann::json state_;          ///< null until it is built, and while it is outdated and has no client
+  nlohmann::json without_links_;  ///< the members of the state that add_links() changes, before that change
+  /// The moves that were announced since the last rebuild began. The snapshot of that rebuild does not have them.
+  std::map<std::string, std::string> announced_moves_;
   std::string links_;
-  LatencyHistory latency_;
   nlohmann::json events_;
   bool has_changed_ = true, is_busy_ = false;
   bool was_idle_ = false;  ///< the cluster was idle in the last snapshot that was examined

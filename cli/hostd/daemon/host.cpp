@@ -152,7 +152,8 @@ void Host::execute(const std::string& operation, const nlohmann::json& args, con
     return hosts_.request(text_of(args, "name"), operation, args, probe_request_timeout, responder);
   if (operation == protocol::report_request)
     return hosts_.request(text_of(args, "name"), operation, args, protocol::report_silence_limit, responder);
-  if (operation == protocol::doctor_request) return helper_.request(operation, args, responder);
+  if (operation == protocol::doctor_request || operation == "membership")
+    return helper_.request(operation, args, responder);
   if (operation == protocol::doctor_forward_request) {
     const auto request = text_of(args, "request");
     if (request == protocol::doctor_clock_request || request == protocol::doctor_facts_request)

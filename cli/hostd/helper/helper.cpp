@@ -353,6 +353,7 @@ void Helper::serve(const std::string& operation, const nlohmann::json& args, Res
         [root = root_, group = StopGroup::from_json(args)] { drain_nodes(root, group, cluster_command_timeout); },
         [responder] { responder.end({}); }, io::Loop::Helping::configuration);
   // The membership daemon accepts requests only from root.
+  if (operation == "membership") return report_membership(loop_, root_, responder);
   if (operation == "links")
     return run(relevo_command({"membership", "links", "--json"}, status_query_timeout), std::move(responder));
   if (operation == "sbd")

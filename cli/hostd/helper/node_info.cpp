@@ -27,4 +27,10 @@ void add_node_info(io::Loop& loop, const io::Root& root, const nlohmann::json& r
   loop.offload(collect_info, [shared, responder] { responder.end(std::move(*shared)); }, io::Loop::Helping::names);
 }
 
+void report_membership(io::Loop& loop, const io::Root& root, const Responder& responder) {
+  const auto reply = std::make_shared<Reply>();
+  loop.offload([reply, root] { reply->body = supervisor::ask_ring(root, 500ms).value_or(nlohmann::json::object()); },
+               [reply, responder] { responder.end(std::move(*reply)); }, io::Loop::Helping::names);
+}
+
 }  // namespace relevo::cli::hostd

@@ -17,4 +17,7 @@ namespace relevo::cli::hostd {
 void add_node_info(io::Loop& loop, const io::Root& root, const nlohmann::json& request, Reply reply,
                    const Responder& responder);
 
+/// Replies with the status report of the membership daemon, or with an empty object if that does not answer in time.
+void report_membership(io::Loop& loop, const io::Root& root, const Responder& responder);
+
 }  // namespace relevo::cli::hostd

@@ -134,6 +134,16 @@ def check_pcsd(client: Client) -> None:
         expect(names > allowed and statuses == {name: 200 if name in allowed else 403 for name in names}, f"the ACLs of {user} apply to {len(names)} pcsd routes")
 
 
+def check_token_follows_creator(lab: Lab, root: Caller, token: Caller) -> None:
+    root.fetch("roles", {"user": "alice", "role": "viewer"})
+    wait_until("a token loses the role that its creator has lost", lambda: token.fetch("me")["role"] == "viewer")
+    with token.live() as events:
+        next(events)
+        lab.sh("nodo1", "usermod", "--lock", "alice")
+        list(events)  # fails unless the server closes the stream
+    expect(outcome(token.send("me")) == "401 invalid_token", "the token of a locked account is rejected")
+
+
 def access() -> None:
     expect(set(api_schema.operations()) == ADMIN, "this test lists every route of the schema")
     with cluster("curl") as (lab, key):
@@ -154,6 +164,7 @@ def access() -> None:
         check_pcsd(client)
         root.apply("disable", resource=DENIED)
         expect(DENIED in root.send("state").body, "ACLs do not restrict a token that root created")
+        check_token_follows_creator(lab, root, alice_token)
 
 
 main(access)

@@ -180,6 +180,49 @@ TEST_CASE("state: a clone instance for an offline node is not reported as stoppe
   for (const auto& one : state["resources"]) CHECK(one["state"] == "started");
 }
 
+TEST_CASE("state: a clone that has failed on one node and runs on another is not down", "[hostd_page]") {
+  auto text = test::cluster_text(R"(<rsc_location id="l" rsc="webs" node="nodo2.example.com" score="-INFINITY"/>)");
+  const std::string web = R"(<primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/>)";
+  text.replace(text.find(web), web.size(), "<clone id=\"webs\">" + web + "</clone>");
+  auto failure = test::operation("web", "start", 1, 3, "Dummy");
+  failure.insert(failure.find("_0"), "_failure");
+  const auto probe = test::operation("web", "monitor", 7, 2, "Dummy");
+  text.replace(text.find(probe), probe.size(), failure + test::operation("web", "stop", 0, 4, "Dummy"));
+  const auto document = cib::Document::parse(text);
+  REQUIRE(document);
+  CHECK(picture(*document)["cluster"]["verdict"] == "attention");
+}
+
+TEST_CASE("state: a clone without a promoted instance needs attention, unless that is configured", "[hostd_page]") {
+  const auto verdict = [](const std::string& name, const std::string& value, bool is_idle) {
+    auto text = test::cluster_text();
+    const std::string web = R"(<primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/>)";
+    text.replace(text.find(web), web.size(),
+                 fmt::format(R"(<clone id="webs"><meta_attributes id="m"><nvpair id="p" name="promotable" value="true"/>
+                                <nvpair id="q" name="{}" value="{}"/></meta_attributes>{}</clone>)",
+                             name, value, web));
+    const auto document = cib::Document::parse(text);
+    REQUIRE(document);
+    return picture(*document, is_idle)["cluster"]["verdict"].get<std::string>();
+  };
+  CHECK(verdict("promoted-max", "1", true) == "attention");
+  CHECK(verdict("promoted-max", "1", false) == "ok");
+  CHECK(verdict("promoted-max", "0", true) == "ok");
+  CHECK(verdict("target-role", "Unpromoted", true) == "ok");
+}
+
+TEST_CASE("state: nodes whose names differ only in the domain keep their full names", "[hostd_page]") {
+  auto text = test::cluster_text();
+  const std::string name = "nodo2.example.com";
+  for (auto at = text.find(name); at != std::string::npos; at = text.find(name))
+    text.replace(at, name.size(), "nodo1.example.org");
+  const auto document = cib::Document::parse(text);
+  REQUIRE(document);
+  const auto nodes = picture(*document)["nodes"];
+  CHECK(nodes[0]["short"] == "nodo1.example.com");
+  CHECK(nodes[1]["short"] == "nodo1.example.org");
+}
+
 TEST_CASE("state: fail counts are summed per resource and node, and reported only if migration-threshold is set",
           "[hostd_page]") {
   auto text = test::cluster_text();
@@ -230,6 +273,8 @@ TEST_CASE("state: failed fencing is reported until the node is fenced or rejoins
   INFO(state.dump(2));
   CHECK(state["troubles"][0]["id"] == "fence_failed");
   CHECK(state["troubles"][0]["values"]["why"] == "no answer");
+  const std::vector<model::Fence> retried{fence(model::FenceState::pending, 10), failed.front()};
+  CHECK(picture(*lost, true, all_votes, {}, retried)["troubles"][0]["id"] == "fence_failed");
   // A general warning would duplicate fence_failed.
   for (const auto& trouble : state["troubles"]) CHECK(trouble["id"] != "warning");
   CHECK(state["cluster"]["can_fence"] == true);
@@ -407,8 +452,9 @@ TEST_CASE("state: the fence history hides passwords", "[hostd_page]") {
 
 TEST_CASE("latency: samples are kept for an hour, and a link that is down has no value", "[hostd_page]") {
   const auto report = [](bool is_up) {
-    return fmt::format(
-        R"({{"links": [{{"node": "n2", "link": 1, "remote": "10.0.0.2", "up": {}, "latency_us": 250}}]}})", is_up);
+    return json::parse(fmt::format(
+        R"({{"peers": [{{"name": "n2", "links": [{{"link": 1, "remote": "10.0.0.2", "up": {}, "latency_us": 250}}]}}]}})",
+        is_up));
   };
   LatencyHistory history;
   history.record(report(true), {1000});
