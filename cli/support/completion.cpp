@@ -45,7 +45,7 @@ bool list_for_completion(const std::vector<std::string>& names) {
   return true;
 }
 
-std::vector<std::string> command_options(const std::vector<std::string>& words) {
+CommandWords command_words(const std::vector<std::string>& words) {
   // Completion must never execute a command. After an operand, --help can be an operand too, as in `lab exec`.
   // A word is therefore passed on only if the command before it has listed that word as a subcommand.
   std::vector<std::string> command;
@@ -55,8 +55,14 @@ std::vector<std::string> command_options(const std::vector<std::string>& words) 
     command.push_back(word);
     names = listed_names(command);
   }
-  std::erase_if(names, [](const std::string& name) { return !name.starts_with('-'); });
-  return names;
+  CommandWords found;
+  for (auto& name : names) {
+    if (name.starts_with('-'))
+      found.options.push_back(std::move(name));
+    else if (command == words && !name.ends_with(':'))
+      found.subcommands.push_back(std::move(name));
+  }
+  return found;
 }
 
 }  // namespace relevo::cli

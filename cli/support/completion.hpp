@@ -18,8 +18,13 @@ void print_help(std::string_view text, const args::Table& table);
 /// If completion started this process, prints one name per line and returns true. The caller then omits its help.
 [[nodiscard]] bool list_for_completion(const std::vector<std::string>& names);
 
-/// Returns the option names of the relevo command at the start of `words`.
-/// The result is empty if `words` names no command, or if the help of that command has no option table.
-[[nodiscard]] std::vector<std::string> command_options(const std::vector<std::string>& words);
+/// The words that can follow a relevo command.
+struct CommandWords {
+  std::vector<std::string> options, subcommands;
+};
+
+/// Returns the options of the command at the start of `words`, and its subcommands if no word follows it.
+/// The result is empty if `words` names no command, or if the help of that command has no table.
+[[nodiscard]] CommandWords command_words(const std::vector<std::string>& words);
 
 }  // namespace relevo::cli

@@ -111,7 +111,7 @@ std::vector<std::string> expand_choice(const std::string& choice, const Completi
 
 /// Returns the options of a command that has its own table, or else the general options of the pcs commands.
 std::vector<std::string> option_candidates(const CompletionLine& line) {
-  auto names = command_options(line.typed);
+  auto names = command_words(line.typed).options;
   if (!names.empty()) return names;
   names = args::completions(option_table(), line.partial);
   names.emplace_back("--help");  // handled before the options are parsed, so it is not in the table
@@ -128,9 +128,12 @@ int complete(const std::vector<std::string>& args, const std::vector<std::string
     candidates.insert(candidates.end(), others.begin(), others.end());
   } else {
     auto choices = next_words(all_usages(), line.typed);
-    // Commands outside the pcs manual have no usage lines here. Offer resources and nodes for them.
-    if (const auto known = command_families(); std::find(known.begin(), known.end(), line.typed.front()) == known.end())
-      choices = {"RESOURCE", "NODE"};
+    // Commands outside the pcs manual have no usage lines here. Offer their subcommands, or resources and nodes.
+    if (const auto known = command_families();
+        std::find(known.begin(), known.end(), line.typed.front()) == known.end()) {
+      choices = command_words(line.typed).subcommands;
+      if (choices.empty()) choices = {"RESOURCE", "NODE"};
+    }
     if (line.partial.starts_with('-')) candidates = option_candidates(line);
     for (const auto& choice : choices)
       for (auto& word : expand_choice(choice, line)) candidates.push_back(std::move(word));
