@@ -21,10 +21,12 @@
 #include "common/base/text.hpp"
 #include "common/io/root.hpp"
 #include "common/message/codes/history.hpp"
+#include "common/message/codes/journal.hpp"
 #include "resmgr/cib/notices.hpp"
 #include "resmgr/client/protocol.hpp"
 #include "resmgr/events/log/event_log.hpp"
 #include "resmgr/events/log/file/file.hpp"
+#include "resmgr/events/log/incidents.hpp"
 #include "resmgr/events/log/undo.hpp"
 #include "resmgr/metadata/resource_agents.hpp"
 #include "resmgr/status/plan_text.hpp"
@@ -121,6 +123,27 @@ nlohmann::json to_json(const events::Entry& entry) {
   return json;
 }
 
+/// Prints the last `limit` incidents, each with its first event.
+void print_incidents(const Entries& entries, std::size_t limit, const model::IsSecret& is_private, bool as_json) {
+  const auto incidents = events::analyze_history(entries).incidents;
+  auto list = nlohmann::json::array();
+  for (auto i = incidents.size() - std::min(limit, incidents.size()); i < incidents.size(); ++i) {
+    const auto& one = incidents[i];
+    const auto first =
+        events::without_secrets(events::event_entry({one.began_ms / 1000}, {one.cause_message}), is_private);
+    const auto text = on_one_line(first.description.front());
+    if (!as_json) say("{}  {}  {}", format_local_time(first.at), one.id, text);
+    list.push_back({{"id", one.id},
+                    {"cause", to_string(one.cause)},
+                    {"node", one.node},
+                    {"resource", one.resource},
+                    {"began_ms", one.began_ms},
+                    {"ended_ms", one.ended_ms},
+                    {"text", text}});
+  }
+  if (as_json) print_json(list);
+}
+
 /// A change is acknowledged before it is written to the history, so this waits briefly for the newest entry.
 Result<events::Undo> plan_undo(session::Session& session, const io::Root& root, Entries& history) {
   constexpr int attempts = 50;
@@ -153,8 +176,8 @@ Status print_consequences(const cib::Document& before, const cib::Document& afte
 int show(const std::vector<std::string>& args) {
   std::string prefix;
   std::uint32_t max_entries = 20;
-  bool only_changes = false, as_json = false;
-  Options options("relevo history [-n NUMBER] [--changes] [--json]",
+  bool only_changes = false, only_incidents = false, as_json = false;
+  Options options("relevo history [-n NUMBER] [--changes | --incidents] [--json]",
                   "List configuration changes and cluster events, oldest first.\n"
                   "If relevo-hostd is running, the list includes events that occurred while this node was offline.\n\n"
                   "Examples:\n"
@@ -162,11 +185,15 @@ int show(const std::vector<std::string>& args) {
                   "  relevo history --changes");
   options.number("-n,--lines", "Show only the last N entries (default: 20)", max_entries, 1, 100000);
   options.flag("--changes", "Show only configuration changes", only_changes);
+  options.flag("--incidents", "Show only the faults, with their IDs for 'relevo report --incident'", only_incidents);
   options.flag("--json", "Print the entries as JSON", as_json);
   options.value("--root", "DIR", "Use DIR instead of / as the root directory", prefix);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
+  if (only_changes && only_incidents) return print_usage_error(msg::journal::filters_conflict());
   auto entries = read_history(io::find_root(prefix), [&](std::string_view text) {
     auto part = events::decode(text);
+    // The oldest incident of a part may lack its first event, which has the ID.
+    if (only_incidents) return events::analyze_history(part).incidents.size() > max_entries;
     if (only_changes) keep_changes(part);
     return part.size() >= max_entries;
   });
@@ -176,6 +203,10 @@ int show(const std::vector<std::string>& args) {
   auto list = nlohmann::json::array();
   const auto stored = current_cib(prefix);
   const auto is_private = session::secrets_in(session::with_metadata_cache(metadata::ask_agent), &stored, *entries);
+  if (only_incidents) {
+    print_incidents(*entries, max_entries, is_private, as_json);
+    return exit_ok;
+  }
   for (std::size_t i = first; i < entries->size(); ++i) {
     const auto entry = events::without_secrets((*entries)[i], is_private);
     if (as_json)

@@ -61,12 +61,13 @@ def keeps_existing_file(lab: Lab) -> None:
 
 def selects_incident(lab: Lab) -> None:
     def failures() -> list[str]:
-        history = json.loads(lab.sh("nodo1", "relevo", "history", "--json"))
-        return [entry["mark"] for entry in history if "failed" in str(entry)]
+        incidents = json.loads(lab.sh("nodo1", "relevo", "history", "--incidents", "--json"))
+        return [one["id"] for one in incidents if (one["cause"], one["resource"]) == ("resource_failed", "db")]
 
     owner = lab.sh("nodo1", "crm_resource", "--locate", "-Q", "-r", "db").split(".")[0]
     shell(lab, owner, "rm /run/db.state")
     wait_until("the history has the failure", failures)
+    wait_until("another node lists the same ID", lambda: failures()[0] in lab.sh("nodo2", "relevo", "history", "--incidents"))
     files = report(lab, f"pcs cluster report /tmp/r --overwrite --incident {failures()[0]}")[1]
     expect("failed" in files["timeline.txt"] and files[SECOND + "test.log"] == "", "--incident selects the period of the failure")
 
