@@ -1,42 +1,11 @@
 """Checks ACLs on a running cluster: filtered edits, undo, subscriptions, delegation, and the files and sockets of a node."""
 import json
-import os
-import pwd
-import socket
 import struct
-from typing import Any
 
-from acl_kit import DENIED_VALUE, configuration, main_in_lab, run_as, start, succeed
+from acl_kit import DENIED_VALUE, Connection, configuration, main_in_lab, run_as, start, succeed
 from labkit import expect, wait_until
 
 JOIN_FRAME = 1  # MembershipFrame::join in common/ipc/membership.hpp
-
-
-class Connection:
-    """A connection to a daemon of the lab node, with the credentials of a user."""
-
-    def __init__(self, user: str, daemon: str = "resmgr") -> None:
-        account = pwd.getpwnam(user)
-        self.socket = socket.socket(socket.AF_UNIX)
-        self.socket.settimeout(30)
-        os.setgroups(os.getgrouplist(user, account.pw_gid))
-        os.seteuid(account.pw_uid)
-        try:
-            self.socket.connect(f"/run/relevo/{daemon}.sock")
-        finally:
-            os.seteuid(0)
-        self.stream = self.socket.makefile("rb")
-
-    def send(self, frame_type: int, payload: bytes) -> None:
-        self.socket.sendall(struct.pack("<IH", len(payload), frame_type) + payload)
-
-    def receive(self) -> Any:
-        length, _ = struct.unpack("<IH", self.stream.read(6))
-        return json.loads(self.stream.read(length))
-
-    def request(self, **members: Any) -> Any:
-        self.send(1, json.dumps({"id": 1, **members}).encode())
-        return self.receive()
 
 
 def check_edits_and_undo() -> None:
