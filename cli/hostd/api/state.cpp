@@ -22,6 +22,7 @@
 #include "resmgr/events/log/legacy_text.hpp"
 #include "resmgr/model/ocf.hpp"
 #include "resmgr/model/score.hpp"
+#include "resmgr/scheduler/input/cluster_state.hpp"
 #include "resmgr/status/dashboard.hpp"
 
 namespace relevo::cli::hostd::api {
@@ -29,7 +30,13 @@ namespace {
 
 using nlohmann::json;
 
-std::string short_name(const std::string& node) { return node.substr(0, node.find('.')); }
+/// Returns the name without its domain, unless another node would then have the same name.
+std::string short_name(const std::string& node, const std::vector<status::NodeLine>& nodes) {
+  const auto first_label = [](const std::string& name) { return name.substr(0, name.find('.')); };
+  const bool is_ambiguous = std::ranges::any_of(
+      nodes, [&](const auto& other) { return other.name != node && first_label(other.name) == first_label(node); });
+  return is_ambiguous ? node : first_label(node);
+}
 
 std::string plain_id(const std::string& instance) { return instance.substr(0, instance.find(':')); }
 
@@ -122,6 +129,8 @@ class StateBuilder {
         downtime_(inputs.document, moves_, inputs.detection_delay + inputs.grace) {
     for (const auto& resource : inputs.cluster.resources) instances_[plain_id(resource.id)].push_back(&resource);
     for (const auto& line : inputs.cluster.history) histories_[plain_id(line.resource)].push_back(&line);
+    for (const auto& move : moves_) last_moves_[move.resource] = &move;
+    for (const auto& one : inputs.failover_targets) failover_targets_[one.resource].push_back(&one);
     for (const auto& one : inputs.readiness)
       if (one.verdict != takeover::Verdict::unknown) readiness_[{one.resource, one.node}] = &one;
   }
@@ -134,6 +143,7 @@ class StateBuilder {
       if (const auto* resource = resource_for_row(row); resource != nullptr && !is_stopped_surplus(*resource))
         resources.push_back(resource_json(*resource, row));
     find_uncleared_failures();
+    find_unpromoted_clones();
     find_cluster_problems();
     json state{{"revision", cib::to_string(inputs_.document.version())},
                {"host", inputs_.snapshot.local_node},
@@ -186,7 +196,8 @@ class StateBuilder {
       add_problem(
           "node_lost", {{"node", node.name}, {"since", since}},
           state == "offline" ? msg::api::problem_node_offline(node.name) : msg::api::problem_node_unclean(node.name));
-    json out{{"name", node.name},   {"short", short_name(node.name)},   {"state", state}, {"since", since},
+    json out{{"name", node.name},   {"short", short_name(node.name, inputs_.cluster.nodes)},
+             {"state", state},      {"since", since},
              {"is_dc", node.is_dc}, {"running", node.resources_running}};
     if (!node.online && was_lost(inputs_.history, node.name)) out["is_lost"] = true;
     if (const auto found = std::ranges::find(watchdogs_, node.name, &cib::NodeWatchdog::node);
@@ -239,23 +250,23 @@ class StateBuilder {
   }
 
   void add_last_move(const std::string& id, json& out) {
-    const auto move = std::find_if(moves_.rbegin(), moves_.rend(), [&](const Move& one) { return one.resource == id; });
-    if (move == moves_.rend()) return;
+    const auto* move = last_moves_[id];
+    if (move == nullptr) return;
     out["last_move"] = move_json(*move, index_);
     out["last_move"]["at"] = inputs_.history[move->start].at.seconds;
   }
 
   /// Returns the failover target and the estimated downtime for a failure of the resource's node.
-  json failover_json(const std::string& id, const status::ResourceLine& resource) const {
+  json failover_json(const std::string& id, const status::ResourceLine& resource) {
     auto list = json::array();
     // If one more failure would cost quorum, no node takes over, unless the resource does not need quorum.
     const bool can_fail_over = tolerated_failures() > 0 ||
                                cib::property(inputs_.document, "no-quorum-policy") == "ignore" ||
                                exempt_from_quorum_.contains(id);
-    for (const auto& one : inputs_.failover_targets) {
-      if (one.resource != id || resource.nodes != std::vector{one.node}) continue;
-      const auto to = can_fail_over ? one.to : std::string();
-      list.push_back({{"node", one.node}, {"to", to}, {"about_ms", to.empty() ? 0 : downtime_.ms(id, true)}});
+    for (const auto* one : failover_targets_[id]) {
+      if (resource.nodes != std::vector{one->node}) continue;
+      const auto to = can_fail_over ? one->to : std::string();
+      list.push_back({{"node", one->node}, {"to", to}, {"about_ms", to.empty() ? 0 : downtime_.ms(id, true)}});
     }
     return list;
   }
@@ -277,7 +288,7 @@ class StateBuilder {
     if (state == "failed" || state == "blocked") {
       add_problem("resource_failed", {{"resource", resource.id}, {"why", index_.add(detail)}},
                   msg::api::problem_resource_failed(resource.id, detail));
-      is_down_ = is_down_ || resource.nodes.empty() || resource.blocked;
+      is_down_ = is_down_ || !has_running_instance(resource) || resource.blocked;
     } else if (state == "stopped" && wanted && !has_running_instance(resource)) {
       add_problem("resource_stopped", {{"resource", resource.id}}, msg::api::problem_resource_stopped(resource.id));
       is_down_ = true;
@@ -325,6 +336,27 @@ class StateBuilder {
       if (!count.orphan) report(plain_id(count.resource), count.node, verbatim("fail-count=" + count.fail_count));
   }
 
+  /// A promotable clone whose instances are all unpromoted has no primary, although no operation has failed.
+  void find_unpromoted_clones() {
+    // During a transition, the promotion can still follow.
+    if (!inputs_.snapshot.idle) return;
+    std::map<std::size_t, std::string> candidates;  // an unpromoted primitive of each clone
+    for (const auto& one : inputs_.cluster.resources)
+      if (!one.inside.empty() && one.role == "Unpromoted" && one.managed && !one.disabled &&
+          one.target_role != scheduler::Role::unpromoted)
+        candidates.emplace(one.inside.front(), plain_id(one.id));
+    for (const auto& one : inputs_.cluster.resources)
+      if (!one.inside.empty() && one.role == "Promoted") candidates.erase(one.inside.front());
+    if (candidates.empty()) return;
+    const auto cluster = scheduler::read_cluster_state(inputs_.document, inputs_.cluster.now, {});
+    for (const auto& [clone, primitive] : candidates) {
+      const auto found = scheduler::find_resource(cluster, primitive);
+      if (!found || cluster.resources[*found].clone.promoted_max == 0) continue;
+      const auto& id = inputs_.cluster.collections[clone].id;
+      add_problem("not_promoted", {{"resource", id}}, msg::api::problem_not_promoted(id));
+    }
+  }
+
   void find_cluster_problems() {
     const auto& cluster = inputs_.cluster;
     // List a root cause before the problems that result from it.
@@ -356,13 +388,23 @@ class StateBuilder {
         add_warning(warning);
   }
 
-  /// Returns the latest fencing attempt for each offline or unclean node, if that attempt failed.
+  /// Returns the latest finished fencing attempt for each offline or unclean node, if that attempt failed.
   [[nodiscard]] std::vector<resmgr::Fence> failed_fences() const {
     std::vector<resmgr::Fence> failed;
-    std::set<std::string> seen;
-    for (const auto& fence : inputs_.snapshot.fences)
-      if (seen.insert(fence.target).second && fence.state == resmgr::FenceState::failed && !is_healthy(fence.target))
+    std::set<std::string> seen, retried;
+    for (const auto& fence : inputs_.snapshot.fences) {
+      // The failure stands during a retry. Otherwise, the error and its buttons would disappear with each attempt.
+      if (fence.state == resmgr::FenceState::pending) {
+        retried.insert(fence.target);
+        continue;
+      }
+      if (!seen.insert(fence.target).second || fence.state != resmgr::FenceState::failed || is_healthy(fence.target))
+        continue;
+      // If the failure is older than the loss of the node, the pending attempt is not a retry.
+      if (!retried.contains(fence.target) ||
+          fence.at.seconds >= changed_at(inputs_.history, fence.target, !inputs_.cluster.quorate))
         failed.push_back(fence);
+    }
     return failed;
   }
 
@@ -392,6 +434,7 @@ class StateBuilder {
             {"no_quorum_since", cluster.quorate ? 0 : quorum_lost_at(inputs_.history)},
             {"dc", cluster.dc},
             {"synced", inputs_.snapshot.synced},
+            {"idle", inputs_.snapshot.idle},
             {"votes", votes_.present},
             {"all_votes", votes_.expected},
             {"may_fail", tolerated_failures()},
@@ -420,7 +463,9 @@ class StateBuilder {
   DowntimeEstimator downtime_;
   json problems_ = json::array();
   std::map<std::string, int> next_instance_;  ///< the next instance number for each clone
-  // These two indexes by primitive ID avoid a search of the whole cluster for each resource.
+  // These indexes by primitive ID avoid a search of the whole cluster for each resource.
+  std::map<std::string, const Move*> last_moves_;
+  std::map<std::string, std::vector<const FailoverTarget*>> failover_targets_;
   std::map<std::string, std::vector<const status::ResourceLine*>> instances_;
   std::map<std::string, std::vector<const status::HistoryLine*>> histories_;
   std::map<std::pair<std::string, std::string>, const takeover::Readiness*> readiness_;  ///< by resource and node
@@ -449,6 +494,7 @@ json state_without_cluster(const std::string& host, WallTime now, bool has_clust
             {"no_quorum_since", 0},
             {"dc", ""},
             {"synced", false},
+            {"idle", false},
             {"votes", 0},
             {"all_votes", 0},
             {"may_fail", 0},

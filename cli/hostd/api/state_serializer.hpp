@@ -56,7 +56,9 @@ class StateSerializer {
   std::string host_, cluster_name_;
   SharedText journal_;
   std::vector<events::Entry> history_;
+  std::shared_ptr<const resmgr::Snapshot> snapshot_;  ///< the source of `parsed_`
   std::unique_ptr<ParsedSnapshot> parsed_;
+  bool has_forecast_ = false;  ///< `failover_targets_` was computed from `parsed_`
   std::vector<FailoverTarget> failover_targets_;
   std::vector<takeover::Readiness> readiness_;
 };

@@ -49,7 +49,7 @@ std::span<const Route> routes() {
       {Endpoint::agent, "GET", "agents/", Role::viewer, Right::read, Effect::reads,
        "Agent", "Get the parameters of an agent"},
       {Endpoint::doctor, "GET", "doctor", Role::viewer, Right::read_all, Effect::reads,
-       "Doctor", "Run the checks of relevo doctor"},
+       "Doctor", "Run the checks of relevo doctor", {}, {"only"}},
       {Endpoint::plan, "POST", "plan", Role::viewer, Right::read, Effect::reads,
        "Plan", "Preview a change"},
       {Endpoint::apply, "POST", "apply", Role::operating, Right::read, Effect::changes,

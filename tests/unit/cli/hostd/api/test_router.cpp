@@ -1,5 +1,6 @@
 // Tests for the HTTP API of the web UI: logins, sessions, roles, configuration changes and the event stream.
 #include <catch2/catch.hpp>
+#include <future>
 
 #include "cli/hostd/api/routes.hpp"
 #include "cli/hostd/settings/settings.hpp"
@@ -333,6 +334,42 @@ TEST_CASE("router: the event stream announces the target node of a virtual IP be
   world.streamed.clear();
   CHECK(world.post("cluster/stop", {{"nodes", "nodo1"}}, login).status == 400);
   CHECK(world.carried_out.empty());
+}
+
+TEST_CASE("router: a new event stream does not begin with an outdated state", "[hostd_page]") {
+  World world;
+  const auto login = world.log_in("ana");
+  CHECK(world.get("state", login).status == 200);
+  json order{{"do", "standby"}, {"node", "nodo2"}};
+  order["digest"] = json::parse(world.post("plan", order, login).body)["digest"];
+  CHECK(world.post("apply", order, login).status == 200);
+  CHECK(world.post("plan", order, login).status == 200);  // the new snapshot arrives during this request
+  CHECK(world.get("live", login).status == 200);
+  world.await("event: state");
+  CHECK(world.streamed.find(R"("state":"standby")") != std::string::npos);
+}
+
+TEST_CASE("router: a rebuild from an older snapshot does not withdraw an announced move", "[hostd_page]") {
+  World world;
+  const auto login = world.log_in("ana");
+  CHECK(world.get("live", login).status == 200);
+  CHECK(world.get("state", login).status == 200);
+  // Block the worker, and let a rebuild queue up behind it. Two heartbeats take longer than the delay of a rebuild.
+  std::promise<void> unblock;
+  world.loop.offload([blocked = unblock.get_future().share()] { blocked.wait(); }, [] {},
+                     io::Loop::Helping::configuration);
+  world.manager->tell();
+  for (int beat = 0; beat < 2; ++beat) {
+    world.streamed.clear();
+    world.await("event: beat");
+  }
+  json order{{"do", "standby"}, {"node", "nodo1"}};
+  order["digest"] = json::parse(world.post("plan", order, login).body)["digest"];
+  CHECK(world.post("apply", order, login).status == 200);
+  world.streamed.clear();
+  unblock.set_value();
+  world.await(R"("state":"standby")");
+  CHECK(world.streamed.find(R"("resources":)") > world.streamed.find(R"("state":"standby")"));
 }
 
 TEST_CASE("router: the cluster can be stopped while the resource manager does not respond", "[hostd_page]") {
