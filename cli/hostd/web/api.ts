@@ -1,6 +1,6 @@
 // Questions to the server. The cookie alone is worth nothing: each request bears the key that the login gave, too.
 import type { Session } from "./model";
-import { app, change, noSheets } from "./store";
+import { app, change, isStale, noSheets } from "./store";
 import { hear } from "./words";
 
 const BASE = "/relevo/v1/";
@@ -89,6 +89,13 @@ export async function stayActive() {
   renewed = Date.now() / 1000;
   const answer = await call<{ change_until: number }>("me", { active: true }).catch(() => null);
   if (answer && app.session) change({ session: { ...app.session, change_until: answer.change_until } });
+}
+
+/** Reads the user's role again, so that the controls follow a role change without a reload. */
+export async function refreshRole() {
+  if (!app.session || document.hidden || isStale()) return;
+  const answer = await call<Session>("me", undefined, 4000).catch(() => null);
+  if (answer && answer.user === app.session?.user && answer.role !== app.session.role) change({ session: { ...app.session, role: answer.role } });
 }
 
 /** Another tab has logged in or out. */

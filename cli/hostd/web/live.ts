@@ -2,7 +2,7 @@
 // reset: silence is what tells.
 import { endSession, giveUpWaiting, keyNow, request } from "./api";
 import type { State } from "./model";
-import { app, change, comingHost, redraw, SILENCE_MS } from "./store";
+import { app, change, comingHost, isStale, redraw, SILENCE_MS } from "./store";
 import { hear } from "./words";
 
 const HIDDEN_MS = 30_000;
@@ -40,7 +40,7 @@ function take(text: string) {
   if (!app.session || (name === "change" && !app.state)) return;
   const news = JSON.parse(data) as Partial<State>;
   const state = name === "change" && app.state ? withChange(app.state, news) : (news as State);
-  hear(state);
+  if (news.said || news.events) hear(state);
   change({ state, ...(news.now && { ahead: news.now - Date.now() / 1000 }) });
 }
 
@@ -49,7 +49,7 @@ async function listen(limit: number): Promise<boolean> {
   const own = (control = new AbortController());
   listener = keyNow();
   let timer = setTimeout(() => own.abort(), limit);
-  let hasHeard = false;
+  let hasHeard = false, hasState = false;
   try {
     const answer = await request("live", own.signal);
     if (answer.status === 401) endSession("login.ended");
@@ -57,17 +57,22 @@ async function listen(limit: number): Promise<boolean> {
     if (!answer.ok || !answer.body) return false;
     const reader = answer.body.pipeThrough(new TextDecoderStream()).getReader();
     for (let rest = ""; ; ) {
-      const { done, value } = await reader.read();
-      if (done) return hasHeard;
+      // The connection limit ends with the headers. In a large cluster, the first state can take longer.
       clearTimeout(timer);
       timer = setTimeout(() => own.abort(), silence());
+      const { done, value } = await reader.read();
+      if (done) return hasHeard;
       // What was asked on the connection before has no answer to expect.
       if (!hasHeard && Date.now() - app.heard >= silence()) giveUpWaiting();
       hasHeard = true;
-      change({ heard: Date.now() });
       const events = (rest + value).split("\n\n");
       rest = events.pop() ?? "";
       events.forEach(take);
+      // A heartbeat before the first state does not make the state of the previous connection current.
+      hasState ||= events.some((one) => one.startsWith("event: state\n"));
+      if (!hasState) continue;
+      if (isStale()) redraw();
+      app.heard = Date.now();
     }
   } catch {
     return hasHeard;

@@ -1,6 +1,6 @@
 // The page starts here.
 import { h, render } from "preact";
-import { call, followOtherTabs, hasKey, stayActive } from "./api";
+import { call, followOtherTabs, hasKey, refreshRole, stayActive } from "./api";
 import { Page } from "./views/page";
 import { listenToKeys } from "./keys";
 import { restWhileHidden, startLive } from "./live";
@@ -37,4 +37,5 @@ followOtherTabs(start);
 for (const kind of ["keydown", "pointerdown"]) addEventListener(kind, stayActive, { passive: true });
 // Ages and durations grow.
 setInterval(redraw, 1000);
+setInterval(refreshRole, 5000);
 void start();

@@ -113,6 +113,8 @@ export interface State {
     no_quorum_since: number;
     dc: string;
     synced: boolean;
+    /** No transition is running. A host of an earlier release does not send it. */
+    idle?: boolean;
     votes: number;
     all_votes: number;
     may_fail: number;

@@ -22,6 +22,8 @@ export interface App {
   about: string;
   /** The change that is being looked at. */
   order: Order | null;
+  /** The last change that the server has accepted. */
+  applied: Order | null;
   /** What the server says of the values of a form, by field, and the order that the form has sent. */
   faults: { order: Order; fields: Record<string, Said> } | null;
   /** The node on which the cluster shall be started or stopped. */
@@ -46,6 +48,7 @@ export const app: App = {
   view: "overview",
   about: "",
   order: null,
+  applied: null,
   faults: null,
   power: null,
   form: null,
@@ -56,7 +59,7 @@ export const app: App = {
 };
 
 /** No sheet above the page: somebody went elsewhere, or is logged out. */
-export const noSheets = { order: null, faults: null, power: null, form: null, showKeys: false };
+export const noSheets = { order: null, applied: null, faults: null, power: null, form: null, showKeys: false };
 
 let draw = () => {};
 let isDue = false;

@@ -8,6 +8,16 @@ import { say, text, visible, type Word } from "../words";
 
 export type Values = Record<string, string>;
 
+/** Merges records whose keys are parameter names. The result inherits nothing, so `constructor` is an ordinary key. */
+export const dictionary = <T,>(...parts: Record<string, T>[]): Record<string, T> => Object.assign(Object.create(null), ...parts);
+
+/** Adds a text field for each configured value that the metadata does not describe. */
+export const withUndeclared = (declared: Parameter[], configured: Pair[]): Parameter[] => [
+  ...declared,
+  ...[...new Map(configured.map(({ name, secret }) => [name, secret]))].filter(([name]) => !declared.some((one) => one.name === name))
+    .map(([name, secret]) => ({ name, secret, about: "", type: "string", default: "", required: false, choices: [] })),
+];
+
 /** What is wrong with a value, as far as the agent's types say. */
 export function fault(parameter: Parameter, value: string | undefined, isSet: boolean): Word | null {
   if (!value) return parameter.required && !parameter.default && !(value === undefined && isSet) ? "field.required" : null;
@@ -36,9 +46,11 @@ interface Props {
   faults: Record<string, Said>;
   /** Few people need them: those that are not set stay out of sight. */
   isRare?: boolean;
+  /** Starts the element IDs, because a parameter and a meta attribute can have the same name. */
+  idPrefix?: string;
 }
 
-function Field({ parameter, now, typed, type, showAll, faults }: Omit<Props, "parameters" | "isRare"> & { parameter: Parameter }) {
+function Field({ parameter, now, typed, type, showAll, faults, idPrefix = "field" }: Omit<Props, "parameters" | "isRare"> & { parameter: Parameter }) {
   const { name, about, default: standard, required, secret } = parameter;
   const set = now.find((one) => one.name === name);
   const value = typed[name] ?? set?.value ?? "";
@@ -49,7 +61,7 @@ function Field({ parameter, now, typed, type, showAll, faults }: Omit<Props, "pa
     type(name, value);
   };
   const choices = parameter.choices.length || parameter.type !== "boolean" ? parameter.choices : ["true", "false"];
-  const id = `field-${name}`;
+  const id = `${idPrefix}-${name}`;
   return (
     <div class="field">
       <label for={id}><Name of={name} />{required && <small> {say("field.must")}</small>}</label>

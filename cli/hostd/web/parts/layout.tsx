@@ -35,10 +35,13 @@ export const Panel = ({ id, title, about, actions, children }: PanelProps) => (
   </section>
 );
 
+/** Shows why the server refused a query. The header already reports a host that does not respond. */
+export const QueryFailure = ({ failure }: Pick<Query<unknown>, "failure">) =>
+  failure?.status ? <p class="note bad" role="alert"><Reason text={failure.message} /></p> : null;
+
 /** Shows the answer of a query, or why there is none. */
 export function Loaded<T>({ query: { answer, failure }, children }: { query: Query<T>; children: (answer: T) => ComponentChildren }) {
-  // The header already reports a host that does not respond.
-  if (failure && failure.status !== 0) return <p class="note bad" role="alert"><Reason text={failure.message} /></p>;
+  if (failure?.status) return <QueryFailure failure={failure} />;
   return answer ? <Fragment>{children(answer)}</Fragment> : <p class="empty" role="status" aria-busy="true">{say("table.loading")}</p>;
 }
 

@@ -15,7 +15,10 @@ const MAX_ACTIONS = 100;
 function progress({ from, to }: Plan["actions"][number], now: Resource[]): Tone {
   if (now.some((one) => one.state === "failed" || one.state === "blocked")) return "bad";
   const isThere = (node: string) => now.some((one) => one.nodes.includes(node) && one.state !== "starting" && one.state !== "stopping");
-  if (to ? isThere(to) : !isThere(from)) return "good";
+  // The state of the resource does not show whether a restart, a role change or the stop of a clone instance is over.
+  const needsIdle = from === to || (!to && now.some((one) => one.copy !== undefined));
+  if (needsIdle && app.state?.cluster.idle === false) return "busy";
+  if (to ? isThere(to) : !now.some((one) => one.nodes.includes(from))) return "good";
   // It could not stay where it was to go, and runs elsewhere.
   const [only, ...copies] = now;
   return only?.state === "started" && !copies.length && !only.nodes.includes(from) ? "bad" : "busy";

@@ -4,6 +4,8 @@ import { call, type Failure } from "../api";
 import { app } from "../store";
 
 const RETRY_MS = 2000;
+/** After a request, the next one waits this many times as long as the request took, but at most RETRY_MS. */
+const PAUSE_FACTOR = 4;
 
 export interface Query<T> {
   answer: T | null;
@@ -15,7 +17,7 @@ export const configurationVersion = () => app.state!.revision.split(".", 2).join
 
 /**
  * Requests `path` whenever `version` changes, unless `path` is empty. The previous answer stays until the next one arrives.
- * Requests run one at a time, so a busy cluster causes no backlog.
+ * Requests run one at a time with a pause between them, so a busy cluster causes no backlog.
  */
 export function useQuery<T>(path: string, version: unknown): Query<T> {
   const [query, set] = useState<Query<T>>({ answer: null, failure: null });
@@ -24,6 +26,7 @@ export function useQuery<T>(path: string, version: unknown): Query<T> {
     let isCurrent = path !== "";
     const read = async () => {
       if (!isCurrent) return;
+      const began = performance.now();
       try {
         set({ answer: await call<T>(path), failure: null });
       } catch (error) {
@@ -31,6 +34,7 @@ export function useQuery<T>(path: string, version: unknown): Query<T> {
         set(({ answer }) => ({ answer, failure }));
         if (failure.status === 0 || failure.status === 503) setTimeout(enqueue, RETRY_MS);
       }
+      await new Promise((done) => setTimeout(done, Math.min(RETRY_MS, PAUSE_FACTOR * (performance.now() - began))));
     };
     const enqueue = () => void (previous.current = previous.current.then(read));
     enqueue();

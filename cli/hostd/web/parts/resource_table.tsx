@@ -4,9 +4,9 @@ import { useMemo } from "preact/hooks";
 import type { Resource } from "../model";
 import { Badge, RowButton } from "./layout";
 import { NodeList, ResourceLink } from "./names";
-import { canMove, hasProblem, isActive, isUnchecked, unclearedFailures, type ResourceTree } from "./resources";
+import { canMove, hasProblem, isActive, isUnchecked, unclearedFailures, withoutPromoted, type ResourceTree } from "./resources";
 import { resourceTone } from "./signs";
-import { actionColumn, Table } from "./table";
+import { actionColumn, Table, useSorting, type SortKeys } from "./table";
 import { Reason } from "./told";
 import { app, change, may, propose, serverNow } from "../store";
 import { say, seconds, span, text } from "../words";
@@ -23,7 +23,7 @@ export function ResourceState({ resource: { id, state } }: { resource: Resource 
   const failedOn = unclearedFailures(app.state!).get(id), tone = resourceTone[state];
   return (
     <Fragment>
-      <Badge tone={failedOn && tone === "good" ? "warn" : tone}>{say(`state.${state}`)}</Badge>
+      <Badge tone={(failedOn || withoutPromoted(app.state!).has(id)) && tone === "good" ? "warn" : tone}>{say(`state.${state}`)}</Badge>
       {failedOn && <small class="warn">{say("resources.failed_on", { nodes: <NodeList of={failedOn} /> })}</small>}
     </Fragment>
   );
@@ -73,20 +73,30 @@ function buttons({ resource, tree }: Row) {
   return (
     <Fragment>
       {tree && canMove(resource) && <RowButton label="act.move" subject={id} onClick={() => propose({ do: "move", resource: id, node: "" })} />}
-      {state === "failed" || state === "blocked" ? <RowButton label="act.cleanup" subject={id} onClick={() => propose({ do: "cleanup", resource: id })} />
+      {state === "failed" || state === "blocked" || unclearedFailures(app.state!).has(id)
+        ? <RowButton label="act.cleanup" subject={id} onClick={() => propose({ do: "cleanup", resource: id })} />
         : isActive(resource) && (tree || resource.copy === undefined) && <RowButton label="act.restart" subject={id} onClick={() => propose({ do: "restart", resource: id })} />}
     </Fragment>
   );
 }
 
+/** Only top-level resources are sorted, so the members of a group stay in their start order. */
+const sortKeys: SortKeys<ResourceTree> = {
+  "column.resource": ({ summary }) => summary.id,
+  "column.state": ({ summary }) => text(`state.${summary.state}`),
+  "column.node": ({ summary }) => summary.nodes.join(),
+  "column.uptime": ({ summary }) => -summary.since,
+};
+
 /** A group or clone is expanded if `expandAll` is set or if it has a problem, until the user decides otherwise. */
-export function ResourceTable({ trees, expandAll = false, pageSize }: { trees: ResourceTree[]; expandAll?: boolean; pageSize?: number }) {
-  const rows = useMemo(() => trees.flatMap((tree): Row[] => {
+export function ResourceTable({ trees, expandAll = false, pageSize, filter }: { trees: ResourceTree[]; expandAll?: boolean; pageSize?: number; filter?: string }) {
+  const [sorted, sorting] = useSorting(trees, sortKeys);
+  const rows = useMemo(() => sorted.flatMap((tree): Row[] => {
     const isOpen = app.expanded.get(tree.summary.id) ?? (expandAll || hasProblem(tree.summary, app.state!));
     return [{ resource: tree.summary, tree, isOpen }, ...(isOpen ? tree.members.map((resource) => ({ resource })) : [])];
-  }), [trees, expandAll, app.expanded]);
+  }), [sorted, expandAll, app.expanded]);
   return (
-    <Table name="resources" rows={rows} pageSize={pageSize} empty={app.state!.resources.length ? "table.no_match" : "now.none"}
+    <Table name="resources" rows={rows} sorting={sorting} filter={filter} pageSize={pageSize} empty={app.state!.resources.length ? "table.no_match" : "now.none"}
       keyOf={({ resource, tree }) => (tree || resource.copy === undefined ? resource.id : `${resource.id} ${resource.state}`)}
       attributesOf={({ resource, tree }) => ({ "data-resource": resource.id, class: tree ? "" : "member" })}
       columns={[

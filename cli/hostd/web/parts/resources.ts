@@ -77,7 +77,16 @@ export const unclearedFailures = perState((state) => {
   return nodes;
 });
 
-export const hasProblem = (one: Resource, state: State) => resourceTone[one.state] === "bad" || unclearedFailures(state).has(one.id);
+const resourcesWith = (...problems: string[]) => perState((state) =>
+  new Set(state.troubles.filter((one) => problems.includes(one.id)).map((one) => primitiveId(String(one.values.resource)))));
+
+/** Returns the IDs of the primitives that have a failure to clean up. */
+export const needsCleanup = resourcesWith("resource_failed", "failure_not_cleared");
+/** Returns the IDs of the clones that should have a promoted instance, but have none. */
+export const withoutPromoted = resourcesWith("not_promoted");
+
+export const hasProblem = (one: Resource, state: State) =>
+  resourceTone[one.state] === "bad" || unclearedFailures(state).has(one.id) || withoutPromoted(state).has(one.inside || one.id);
 
 /** A top-level resource. */
 export interface ResourceTree {

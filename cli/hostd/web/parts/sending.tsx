@@ -17,6 +17,8 @@ export function useSending(limit: number) {
   const send = async <T,>(path: string, body?: object): Promise<T | null> => {
     setPhase("sending");
     setFailure(null);
+    // The form can stay open, and its next password prompt must be empty.
+    setPassword("");
     try {
       if (phase === "password") await call("confirm", { password });
       const answer = await call<T>(path, body, limit);

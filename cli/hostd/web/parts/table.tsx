@@ -2,14 +2,40 @@
 // On a narrow screen, each row becomes a card that repeats the labels.
 import { h, Fragment } from "preact";
 import type { ComponentChildren } from "preact";
-import { useState } from "preact/hooks";
-import { number, say, text, type Word } from "../words";
+import { useMemo, useState } from "preact/hooks";
+import { byName, number, say, text, type Word } from "../words";
 
 export type Column<T> = [title: Word, cell: (row: T) => ComponentChildren, className?: string];
 
-/** Returns the rows of the current page, and the controls that select another page. */
-export function usePage<T>(rows: T[], size: number): [T[], ComponentChildren] {
-  const [wanted, set] = useState(0);
+/** The value by which each sortable column orders the rows. */
+export type SortKeys<T> = Partial<Record<Word, (row: T) => string | number>>;
+
+interface Sorting {
+  sortable: string[];
+  column?: Word;
+  direction?: "ascending" | "descending";
+  /** Switches from ascending to descending order, and then back to the default order. */
+  toggle: (column: Word) => void;
+}
+
+export function useSorting<T>(rows: T[], keys: SortKeys<T>): [T[], Sorting] {
+  const [{ column, direction }, set] = useState<Pick<Sorting, "column" | "direction">>({});
+  const sorted = useMemo(() => {
+    if (!column) return rows;
+    const sign = direction === "ascending" ? 1 : -1;
+    return rows.map((row) => ({ row, key: keys[column]!(row) }))
+      .sort((a, b) => sign * (typeof a.key === "number" ? a.key - Number(b.key) : byName(a.key, String(b.key))))
+      .map(({ row }) => row);
+  }, [rows, column, direction]);
+  const toggle = (next: Word) => set(next !== column ? { column: next, direction: "ascending" } : direction === "ascending" ? { column, direction: "descending" } : {});
+  return [sorted, { sortable: Object.keys(keys), column, direction, toggle }];
+}
+
+/** Returns the rows of the current page, and the controls that select another page. A new `selection` starts at the first page. */
+export function usePage<T>(rows: T[], size: number, selection = ""): [T[], ComponentChildren] {
+  const [chosen, choose] = useState({ selection, page: 0 });
+  if (chosen.selection !== selection) choose({ selection, page: 0 });
+  const wanted = chosen.page, set = (page: number) => choose({ selection, page });
   if (rows.length <= size) return [rows, null];
   const last = Math.ceil(rows.length / size) - 1, page = Math.min(wanted, last);
   const shown = rows.slice(page * size, (page + 1) * size);
@@ -33,16 +59,24 @@ interface Props<T> {
   attributesOf?: (row: T) => object;
   empty?: Word;
   pageSize?: number;
+  sorting?: Sorting;
+  /** Identifies the search that selected the rows. */
+  filter?: string;
 }
 
-export function Table<T>({ name, columns, rows, keyOf, attributesOf, empty = "table.no_match", pageSize = 50 }: Props<T>) {
-  const [page, pager] = usePage(rows, pageSize);
+export function Table<T>({ name, columns, rows, keyOf, attributesOf, empty = "table.no_match", pageSize = 50, sorting, filter }: Props<T>) {
+  const [page, pager] = usePage(rows, pageSize, `${filter} ${sorting?.column} ${sorting?.direction}`);
   if (!rows.length) return <p class="empty">{say(empty)}</p>;
   const shown = columns.filter((one): one is Column<T> => one !== false);
+  const header = ([title, , className]: Column<T>) => (
+    <th scope="col" class={className} aria-sort={sorting?.column === title ? sorting.direction : undefined}>
+      {sorting?.sortable.includes(title) ? <button class="sort" onClick={() => sorting.toggle(title)}>{say(title)}</button> : say(title)}
+    </th>
+  );
   return (
     <Fragment>
       <table class={`data ${name}`}>
-        <thead><tr>{shown.map(([title, , className]) => <th scope="col" class={className}>{say(title)}</th>)}</tr></thead>
+        <thead><tr>{shown.map(header)}</tr></thead>
         <tbody>
           {page.map((row) => (
             <tr key={keyOf(row)} data-row tabIndex={-1} {...attributesOf?.(row)}>

@@ -59,7 +59,7 @@ export function Constraints() {
           const all = constraints.filter((one) => one.type === type);
           return (type !== "ticket" || all.length > 0) && (
             <Panel id={`${type}-constraints`} title={`constraints.${type}`} about={say(`constraints.about_${type}`)}>
-              <Table name={`constraints ${type}`} rows={all.filter((one) => matches(search, one.id, one.attributes.node ?? "", ...one.resources))} pageSize={20}
+              <Table name={`constraints ${type}`} rows={all.filter((one) => matches(search, one.id, one.attributes.node ?? "", ...one.resources))} pageSize={20} filter={search}
                 keyOf={(one) => one.id} empty={all.length ? "table.no_match" : "constraints.none"} columns={[
                   ...columns[type],
                   ["column.id", (one) => <small><Name of={one.id} /></small>, "wide"],

@@ -4,7 +4,7 @@ import { useEffect, useState } from "preact/hooks";
 import { call } from "../api";
 import type { Agent, Order } from "../model";
 import { useChecked } from "../parts/checked";
-import { fault, Fields, showFirstFault, type Values } from "../parts/fields";
+import { dictionary, fault, Fields, showFirstFault, type Values } from "../parts/fields";
 import { English } from "../parts/names";
 import { Sentence } from "../parts/told";
 import { app, faultsOf, forgetFault, may, propose } from "../store";
@@ -25,7 +25,7 @@ export function NewResource() {
   const [isUnknown, setUnknown] = useState(false);
   const [id, setId] = useState("");
   const [group, setGroup] = useState("");
-  const [typed, set] = useState<Values>({});
+  const [typed, set] = useState<Values>(dictionary());
   const [isTried, setTried] = useState(false);
   useEffect(() => void call<{ agents: string[] }>("agents").then((answer) => setNames(answer.agents.filter((one) => !isDevice || one.startsWith("stonith:"))), () => {}), []);
   // Whoever types fast is done before the names have come.
@@ -39,9 +39,10 @@ export function NewResource() {
   }, [wanted, names]);
   const wrongId = idFault(id);
   const isComplete = agent && !wrongId && !agent.parameters.some((one) => fault(one, typed[one.name], false));
-  const parameters = Object.fromEntries(Object.entries(typed).filter(([, value]) => value !== ""));
+  // `typed` can also have values for an agent that was selected earlier.
+  const parameters = Object.fromEntries(Object.entries(typed).filter(([name, value]) => value !== "" && agent?.parameters.some((one) => one.name === name)));
   const order: Order | null = isComplete ? { do: "create", id, agent: agent.name, parameters, ...(group && { group }) } : null;
-  const faults = { ...useChecked(order, { ...typed, id, group }), ...faultsOf("create") };
+  const faults = dictionary(useChecked(order, { ...typed, id, group }), faultsOf("create"));
   if (!may("admin")) return <p class="alone">{say("new.role")}</p>;
   // Members of a clone have numbers.
   const groups = [...new Set(app.state!.resources.filter((one) => one.inside && one.copy === undefined).map((one) => one.inside))];
@@ -57,7 +58,7 @@ export function NewResource() {
       <h1>{say(isDevice ? "fencing.new_device" : "new.title")}</h1>
       <form class="panel content" onSubmit={submit}>
         <div class="field">
-          <label for="new-agent">{say("new.agent")}</label>
+          <label for="new-agent">{say("new.agent")}<small> {say("field.must")}</small></label>
           <input id="new-agent" list="agents" autocomplete="off" spellcheck={false} placeholder={isDevice ? "stonith:fence_ipmilan" : "ocf:heartbeat:IPaddr2"} aria-invalid={isUnknown || isNone}
             aria-describedby="new-agent-about" onInput={(event) => want(event.currentTarget.value.trim())} />
           <datalist id="agents">{names.map((name) => <option value={name} />)}</datalist>
@@ -76,7 +77,7 @@ export function NewResource() {
           <datalist id="groups">{groups.map((name) => <option value={name} />)}</datalist>
           <p class="aside" id="new-group-about">{faults.group && <b class="alarm"><Sentence prefix="field" said={faults.group} /> </b>}{say("new.group_about")}</p>
         </div>
-        {agent && <Fields parameters={agent.parameters} now={[]} typed={typed} showAll={isTried} faults={faults} type={(name, value) => set((before) => ({ ...before, [name]: value }))} />}
+        {agent && <Fields parameters={agent.parameters} now={[]} typed={typed} showAll={isTried} faults={faults} type={(name, value) => set((before) => dictionary(before, { [name]: value }))} />}
         <button class="main">{say("act.preview")}</button>
       </form>
     </Fragment>

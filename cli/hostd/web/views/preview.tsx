@@ -1,6 +1,6 @@
 // Every change passes here: first what it would do, then the same list as it happens.
 import { h, Fragment } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { Choice } from "../parts/choice";
 import { showFirstFault } from "../parts/fields";
 import { Name, NodeName } from "../parts/names";
@@ -51,6 +51,7 @@ export function Preview({ order }: { order: Order }) {
   const [password, setPassword] = useState("");
   const mustName = plan?.confirm_name ?? "";
   const isOver = phase === "sent" || phase === "in_force";
+  useLayoutEffect(() => void (isOver && change({ applied: order })), [isOver]);
   // The form that proposed the change returns with its values, unless the change was sent.
   const close = () => change({ order: null, ...((isOver || phase === "sending" || phase === "unknown") && { form: null }) });
   const tones = isOver && plan ? progressOf(plan, order.do === "restart") : [];

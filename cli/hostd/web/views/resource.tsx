@@ -1,14 +1,14 @@
 // One resource: why it runs where it runs, and its settings.
 import { h, Fragment } from "preact";
-import { useMemo, useState } from "preact/hooks";
+import { useEffect, useMemo, useState } from "preact/hooks";
 import { FailoverPanel } from "../charts/failovers";
 import { PlacementPanel, usePlacement } from "../charts/placement";
 import type { Agent, Explanation, Order, Pair, Parameter, Resource, Said, Settings } from "../model";
 import { useChecked } from "../parts/checked";
 import { AddConstraint, ConstraintActions } from "../parts/constraint_actions";
-import { fault, Fields, showFirstFault, type Values } from "../parts/fields";
+import { dictionary, fault, Fields, showFirstFault, withUndeclared, type Values } from "../parts/fields";
 import { openForm } from "../parts/form";
-import { Facts, Panel, RowButton } from "../parts/layout";
+import { Facts, Panel, QueryFailure, RowButton } from "../parts/layout";
 import { joined, Name, NodeList, NodeName, ResourceLink, shortName } from "../parts/names";
 import { configurationVersion, useQuery } from "../parts/query";
 import { expectedDowntime, failoverTarget, ResourceState, ResourceTable, uptime } from "../parts/resource_table";
@@ -57,14 +57,17 @@ function Why({ explanation, constraints }: { explanation: Explanation; constrain
 }
 
 /** What is configured, to be changed: parameters of the agent, or what the cluster is told of the resource. */
-function Form({ id, what, configured, parameters }: { id: string; what: "update" | "meta"; configured: Pair[]; parameters: Parameter[] }) {
-  const [typed, set] = useState<Values>({});
+function Form({ id, what, configured, declared }: { id: string; what: "update" | "meta"; configured: Pair[]; declared: Parameter[] }) {
+  const parameters = withUndeclared(declared, configured);
+  const [typed, set] = useState<Values>(dictionary());
+  // Input that was applied would otherwise hide a later change of the same value, and revert it with the next edit.
+  useEffect(() => void (app.applied?.do === what && set(dictionary())), [app.applied]);
   const [isTried, setTried] = useState(false);
   const now = (name: string) => configured.find((one) => one.name === name);
   const changed = Object.entries(typed).filter(([name, value]) => (now(name)?.secret ? value !== "" : value !== (now(name)?.value ?? "")));
   const isWrong = parameters.some((one) => fault(one, typed[one.name], now(one.name) !== undefined));
   const order: Order | null = changed.length && !isWrong ? { do: what, resource: id, parameters: Object.fromEntries(changed) } : null;
-  const faults = { ...useChecked(order, typed), ...faultsOf(what, id) };
+  const faults = dictionary(useChecked(order, typed), faultsOf(what, id));
   const submit = (event: Event) => {
     event.preventDefault();
     setTried(true);
@@ -73,8 +76,8 @@ function Form({ id, what, configured, parameters }: { id: string; what: "update"
   };
   return (
     <form class="content" onSubmit={submit}>
-      <Fields parameters={parameters} now={configured} typed={typed} showAll={isTried} faults={faults} isRare={what === "meta"}
-        type={(name, value) => set((before) => ({ ...before, [name]: value }))} />
+      <Fields parameters={parameters} now={configured} typed={typed} showAll={isTried} faults={faults} isRare={what === "meta"} idPrefix={what === "meta" ? "meta" : "field"}
+        type={(name, value) => set((before) => dictionary(before, { [name]: value }))} />
       {changed.length > 0 && <button class="main">{say("act.preview")}</button>}
     </form>
   );
@@ -184,7 +187,7 @@ export function ResourceView({ id }: { id: string }) {
   const state = app.state!, resource = resourcesById(state).get(id);
   const { answer: settings, failure } = useQuery<Settings>(`resource/${encodeURIComponent(id)}`, configurationVersion());
   const { answer: explanation } = useQuery<Explanation>(`explain/${encodeURIComponent(id)}`, `${state.revision} ${resource?.nodes}`);
-  const { answer: agent } = useQuery<Agent>(settings?.agent ? `agents/${encodeURIComponent(settings.agent)}` : "", "");
+  const { answer: agent, failure: agentFailure } = useQuery<Agent>(settings?.agent ? `agents/${encodeURIComponent(settings.agent)}` : "", "");
   const placement = usePlacement();
   const instances = useMemo(() => state.resources.filter((one) => one.id === id || one.inside === id), [state.resources]);
   if (failure?.status === 404)
@@ -198,14 +201,15 @@ export function ResourceView({ id }: { id: string }) {
         <a href={`#/events/${encodeURIComponent(id)}`}>{say("resource.history")}</a>
         {may("operating") && <Buttons id={id} resource={resource} />}
       </header>
+      <QueryFailure failure={failure ?? agentFailure} />
       {tree?.kind ? <div class="panel"><ResourceTable trees={[tree]} expandAll /></div> : resource && <Status resource={resource} />}
       {explanation && <Why explanation={explanation} constraints={settings?.constraints ?? []} />}
       {instances.length > 0 && <PlacementPanel query={placement} resources={instances} pageSize={8} />}
       {instances.length > 0 && <FailoverPanel query={placement} includes={(moved) => moved === id || resourcesById(state).get(moved)?.inside === id} pageSize={3} />}
-      {settings && agent && agent.parameters.length > 0 && (
-        <Panel id="parameters" title="resource.settings"><Form id={id} what="update" configured={settings.parameters} parameters={agent.parameters} /></Panel>
+      {settings && (agent || agentFailure) && Boolean(agent?.parameters.length || settings.parameters.length) && (
+        <Panel id="parameters" title="resource.settings"><Form id={id} what="update" configured={settings.parameters} declared={agent?.parameters ?? []} /></Panel>
       )}
-      {settings && <Panel id="meta" title="resource.options"><Form id={id} what="meta" configured={settings.meta} parameters={settings.options} /></Panel>}
+      {settings && <Panel id="meta" title="resource.options"><Form id={id} what="meta" configured={settings.meta} declared={settings.options} /></Panel>}
       {settings && <Rest settings={settings} />}
     </Fragment>
   );

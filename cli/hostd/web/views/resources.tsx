@@ -40,7 +40,7 @@ export function Resources() {
           </span>
         )}
       </div>
-      <div class="panel"><ResourceTable key={`${filter} ${search}`} trees={trees} expandAll={search !== "" || filter !== "all"} /></div>
+      <div class="panel"><ResourceTable filter={`${filter} ${search}`} trees={trees} expandAll={search !== "" || filter !== "all"} /></div>
     </Fragment>
   );
 }

@@ -1,20 +1,20 @@
 // What has happened, newest first, as every host of the cluster remembers it.
 import { h, Fragment } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { call } from "../api";
 import { MoveFacts, Route } from "../charts/failovers";
 import type { Happening } from "../model";
+import { useEventHistory } from "../parts/event_history";
 import { useKept } from "../parts/kept";
 import { Badge, Heading, RowButton, Search, Segments, Tabs, timeRanges } from "../parts/layout";
 import { actionColumn, Table } from "../parts/table";
 import { Name, NodeName, ResourceName } from "../parts/names";
 import { Reason, Told } from "../parts/told";
-import { matches, resourcesById } from "../parts/resources";
+import { matches, needsCleanup } from "../parts/resources";
 import { app, may, propose, serverNow } from "../store";
 import { asSeen, clock, meaning, say, text, type Word } from "../words";
 
 /** `MOST`: more are read only by hand. */
-const PAGE = 100, MOST = 1000;
+const MOST = 1000;
 
 /** What a sentence is about, where it has one of these ids. */
 const subject = (text: string, ids: string[]) => {
@@ -30,27 +30,6 @@ const kinds: [string, Word, (event: Happening) => boolean][] = [
   ["move", "kind.move", (event) => Boolean(event.move)],
   ["failure", "kind.failure", isFailure],
 ];
-
-/** The events, and how to get older ones. The newest come by themselves. */
-function useEvents() {
-  const newest = app.state!.events;
-  const [events, set] = useState(newest);
-  const [hasMore, setMore] = useState((newest?.length ?? 0) >= PAGE);
-  useEffect(() => {
-    if (!newest) return;
-    const oldest = newest.at(-1)?.at ?? 0;
-    set((before) => [...newest, ...(before ?? []).filter((one) => one.at < oldest)]);
-    setMore((before) => before || newest.length >= PAGE);
-  }, [newest]);
-  const older = async () => {
-    const before = events?.at(-1)?.at ?? 0;
-    const answer = await call<{ events: Happening[] }>(`events?before=${before}&limit=${PAGE}`).catch(() => null);
-    if (!answer) return;
-    set([...(events ?? []), ...answer.events]);
-    setMore(answer.events.length >= PAGE);
-  };
-  return { events, hasMore, older };
-}
 
 const CONSEQUENCE_S = 10;
 /** What the cluster did, not what somebody wanted of it. */
@@ -116,10 +95,15 @@ function inBlocks(events: Happening[]): Happening[][] {
     if (announced(one) && !isConsequence(next) && one.at === next.at) [inOrder[at], inOrder[at + 1]] = [next, one];
   }
   const blocks: Happening[][] = [];
+  const blocksByText = new Map<string, Happening[]>();
   for (const event of inOrder) {
     const last = blocks.at(-1);
-    if (last && isConsequence(event) && !isFailure(event) && event.at - last.at(-1)!.at <= CONSEQUENCE_S) last.push(event);
-    else blocks.push([event]);
+    const follows = last && isConsequence(event) && !isFailure(event) && event.at - last.at(-1)!.at <= CONSEQUENCE_S;
+    // A move is listed below its cause, even if an unrelated change was made while it was in progress.
+    const block = (event.move && blocksByText.get(event.move.why)) || (follows ? last : []);
+    if (!block.length) blocks.push(block);
+    block.push(event);
+    for (const text of event.what) blocksByText.set(text, block);
   }
   return blocks.reverse();
 }
@@ -160,7 +144,7 @@ function buttons(events: Happening[]) {
   const failed = events.flatMap((one) => one.what.map(failure)).find(Boolean)?.resource?.replace(/:.*/, "");
   return (
     <Fragment>
-      {failed && resourcesById(app.state!).has(failed) && <RowButton label="act.cleanup" subject={failed} onClick={() => propose({ do: "cleanup", resource: failed })} />}
+      {failed && needsCleanup(app.state!).has(failed) && <RowButton label="act.cleanup" subject={failed} onClick={() => propose({ do: "cleanup", resource: failed })} />}
       {events.some((one) => one.can_undo) && may("admin") && <button class="quiet" onClick={() => propose({ do: "undo" })}>{say("act.undo")}</button>}
     </Fragment>
   );
@@ -184,7 +168,7 @@ export const EventsHeading = () => (
 );
 
 export function Timeline() {
-  const { events, hasMore, older } = useEvents();
+  const { events, hasMore, oldest, loadOlder } = useEventHistory();
   const [wanted, want] = useState(app.about);
   const [node, setNode] = useState("");
   const [reach, setReach] = useState(Infinity);
@@ -192,15 +176,14 @@ export function Timeline() {
   const isWanted = kinds.find(([name]) => name === kind)![2];
   const fits = (one: Happening) =>
     matches(wanted, ...one.what, ...one.what.map(asSeen), one.user, one.client) && matches(node, ...one.what) && serverNow() - one.at < reach && isWanted(one);
-  const oldest = events?.at(-1)?.at ?? 0;
   // A span of time is shown whole.
   useEffect(() => {
-    if (hasMore && events!.length < MOST && reach < Infinity && serverNow() - oldest < reach) void older();
+    if (hasMore && events.length < MOST && reach < Infinity && serverNow() - oldest < reach) void loadOlder();
   }, [reach, oldest, hasMore]);
-  const { fail_counts, resources } = app.state!;
+  const { fail_counts, troubles, resources } = app.state!;
   const shown = useKept(
-    () => <EventTable blocks={inBlocks(events ?? []).filter((block) => block.some(fits))} />,
-    0, [events, wanted, node, reach, kind, fail_counts, resources.length, Math.floor(serverNow() / 60)]);
+    () => <EventTable blocks={inBlocks(events).filter((block) => block.some(fits))} />,
+    0, [events, wanted, node, reach, kind, fail_counts, troubles, resources.length, Math.floor(serverNow() / 60)]);
   return (
     <Fragment>
       <EventsHeading />
@@ -215,8 +198,8 @@ export function Timeline() {
         </select>
         <Segments label="timeline.time" options={timeRanges} value={reach} set={setReach} />
       </div>
-      {events && <div class="panel">{shown}</div>}
-      {hasMore && <button onClick={older}>{say("timeline.older")}</button>}
+      {(app.state!.events || events.length > 0) && <div class="panel">{shown}</div>}
+      {hasMore && <button onClick={loadOlder}>{say("timeline.older")}</button>}
     </Fragment>
   );
 }
