@@ -1,10 +1,12 @@
 """Validates responses of the HTTP API against the OpenAPI document that `relevo api schema` prints."""
 import functools
 import json
+import re
 import sys
 from typing import Any
+from urllib.parse import urlsplit
 
-from labkit import RELEVO, run
+from labkit import RELEVO, Lab, run
 from skips import skip
 
 # Debian's package must also be found if `python3` is not the system's interpreter.
@@ -15,6 +17,7 @@ except ImportError:
     skip("the Python module 'jsonschema' is missing")
 
 PREFIX = "/relevo/v1/"
+EVENT_STREAM = "text/event-stream"
 
 
 def close_object(value: dict[str, Any]) -> dict[str, Any]:
@@ -41,11 +44,30 @@ def validate(value: Any, schema: dict[str, Any], subject: str) -> None:
     assert not errors, f"{subject} does not match cli/hostd/schema/schemas.json: {errors[:5]}"
 
 
+def validate_change(change: dict[str, Any]) -> None:
+    """Validates a difference between two states. Null removes a member, and an index stands for an unchanged element."""
+    state = document()["components"]["schemas"]["State"]
+    optional = state["properties"].keys() - state["required"]
+    new = {name: [one for one in value if type(one) is not int] if isinstance(value, list) else value
+           for name, value in change.items() if value is not None or name not in optional}
+    validate(new, state | {"required": []}, "the event 'change'")
+
+
 def validate_event(name: str, data: Any) -> None:
-    """Validates an event of the live stream. A `change` event is a difference, and has no fixed schema."""
-    if name != "change":
+    """Validates an event of the live stream."""
+    if name == "change":
+        validate_change(data)
+    else:
         schema = {"state": "State", "beat": "Heartbeat"}[name]
         validate(data, {"$ref": f"#/components/schemas/{schema}"}, f"the event '{name}'")
+
+
+def validate_stream(text: str) -> None:
+    """Validates the events in the body of a live stream. The last event is skipped if it is incomplete."""
+    for event in text.split("\n\n")[:-1]:
+        found = re.fullmatch(r"event: (\w+)\ndata: (.*)", event)
+        assert found, f"the live stream has a malformed event: {event[:300]}"
+        validate_event(found[1], json.loads(found[2]))
 
 
 def validate_response(method: str, target: str, request: Any, status: int, media_type: str, body: str) -> None:
@@ -62,7 +84,19 @@ def validate_response(method: str, target: str, request: Any, status: int, media
     assert media_type in response["content"], f"the schema has no media type {media_type} for {subject}"
     value = json.loads(body) if media_type == "application/json" else body
     validate(value, response["content"][media_type]["schema"], subject)
+    if media_type == EVENT_STREAM:
+        validate_stream(body)
     if status >= 400:
         assert json.loads(body)["error"]["id"] in response["x-error-ids"], f"the schema lacks the error ID of {subject}: {body}"
     elif operation and isinstance(request, dict):
         validate(request, operation["requestBody"]["content"]["application/json"]["schema"], f"the body of {method} {target}")
+
+
+def curl_status(lab: Lab, host: str, url: str, *options: str) -> str:
+    """Runs curl on a lab host, and validates the response. Returns the status, or "000" if there was no response."""
+    output: str = lab.sh(host, "curl", "-sk", "-w", "\n%{method} %{http_code} %{content_type}", *options, url, check=False)
+    body, _, summary = output.rpartition("\n")
+    method, status, media_type = summary.split(" ", 2)
+    if status != "000":
+        validate_response(method, urlsplit(url).path, None, int(status), media_type, body)
+    return status

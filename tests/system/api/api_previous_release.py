@@ -5,6 +5,7 @@ import subprocess
 from collections.abc import Iterator
 
 from api_caller import TWO, with_new_token
+from api_schema import curl_status
 from kit import PASSWORD, Client, cluster
 from labkit import RELEVO, Lab, expect, main, wait_until
 from releases import Programs
@@ -18,7 +19,7 @@ def previous_daemon(lab: Lab, programs: str) -> Iterator[None]:
     script = f"mkdir -p {ROOT}/run {ROOT}/var/lib; echo $$ > {ROOT}/pid; exec {programs}/bin/relevo-hostd --root {ROOT} --port {PORT}"
     with subprocess.Popen([RELEVO, "lab", "exec", "--name", lab.name, "nodo2", "--", "sh", "-c", script]):
         try:
-            wait_until("the previous release answers", lambda: lab.sh("nodo2", "curl", "-sk", f"https://127.0.0.1:{PORT}/relevo/v1/about", check=False))
+            wait_until("the previous release answers", lambda: curl_status(lab, "nodo2", f"https://127.0.0.1:{PORT}/relevo/v1/about") == "200")
             yield
         finally:
             lab.sh("nodo2", "sh", "-c", f"kill $(cat {ROOT}/pid)", check=False)

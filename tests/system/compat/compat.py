@@ -6,6 +6,7 @@ import json
 import os
 import sys
 
+from api_schema import curl_status
 from labkit import RELEVO, Lab, expect, main, run, wait_until
 
 PCS = "/usr/sbin/pcs"
@@ -23,7 +24,7 @@ def pcs(lab, *words, check=True, on="client"):
 
 
 def code_of(lab, path, *options):
-    return lab.sh("client", "curl", "-sk", "-o", "/dev/null", "-w", "%{http_code}", *options, f"https://172.31.0.11:2224/{path}")
+    return curl_status(lab, "client", f"https://172.31.0.11:2224/{path}", *options)
 
 
 def members(lab, node="nodo1"):

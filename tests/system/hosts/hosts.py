@@ -9,6 +9,7 @@ import signal
 import subprocess
 import time
 
+from api_schema import curl_status
 from labkit import RELEVO, Lab, expect, main, wait_until
 
 ONE, TWO = "nodo1.example.com", "nodo2.example.com"
@@ -91,8 +92,8 @@ def outlive_an_update(lab):
     words = [RELEVO, "lab", "exec", "--name", lab.name, "nodo3", "--", f"{top}/relevo-hostd", "--root", f"{top}/root", "--port", str(port)]
 
     def log_in():
-        return lab.sh("nodo3", "curl", "-sk", "-o", "/dev/null", "-w", "%{http_code}", "-H", f"Origin: https://127.0.0.1:{port}",
-                      "-d", '{"user": "hacluster", "password": "secret"}', f"https://127.0.0.1:{port}/relevo/v1/login", check=False)
+        return curl_status(lab, "nodo3", f"https://127.0.0.1:{port}/relevo/v1/login", "-H", f"Origin: https://127.0.0.1:{port}",
+                           "-d", '{"user": "hacluster", "password": "secret"}')
 
     with subprocess.Popen(words, stderr=subprocess.DEVNULL) as daemon:
         try:

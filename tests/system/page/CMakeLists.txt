@@ -5,10 +5,11 @@ set_tests_properties(page.types PROPERTIES SKIP_RETURN_CODE 77)
 add_test(NAME system.page COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/page.py)
 add_test(NAME system.page_views COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/views.py)
 add_test(NAME system.page_settings COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/settings.py)
+add_test(NAME system.page_updates COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/updates.py)
 add_test(NAME system.page_lost COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/lost.py)
 add_test(NAME system.page_spanish COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/spanish.py)
 add_test(NAME system.page_foretold COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/foretold.py)
 add_test(NAME system.page_guards COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/guards.py)
-set_tests_properties(system.page system.page_views system.page_settings system.page_lost system.page_spanish system.page_foretold system.page_guards PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 600 LABELS system
+set_tests_properties(system.page system.page_views system.page_settings system.page_lost system.page_spanish system.page_updates system.page_foretold system.page_guards PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 600 LABELS system
   ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")
-set_tests_properties(system.page system.page_views system.page_settings system.page_lost system.page_spanish PROPERTIES RUN_SERIAL TRUE)
+set_tests_properties(system.page system.page_views system.page_settings system.page_lost system.page_spanish system.page_updates PROPERTIES RUN_SERIAL TRUE)

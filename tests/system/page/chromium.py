@@ -1,4 +1,4 @@
-"""A browser that a test drives: Debian's Chromium, by its own protocol over a pipe. Needs no other package."""
+"""A browser that a test drives: Debian's Chromium, by its own protocol over a pipe."""
 import base64
 import contextlib
 import fcntl
@@ -8,6 +8,8 @@ import shutil
 import subprocess
 import tempfile
 import time
+
+import recorder
 
 KEYS = {"Enter": ("Enter", 13, "\r"), "Tab": ("Tab", 9, ""), "Escape": ("Escape", 27, "")}
 
@@ -20,9 +22,13 @@ def spare(fd):
 
 
 class Chromium:
-    """One window. `host` is the network namespace it runs in; `key` the digest of the one certificate that it takes."""
+    """One window. `host` is the network namespace it runs in; `key` the digest of the one certificate that it takes.
 
-    def __init__(self, host, key, size=(1280, 800), language="en"):
+    With `validate`, the API responses that the browser has received are checked against the schema when it closes.
+    """
+
+    def __init__(self, host, key, size=(1280, 800), language="en", validate=True):
+        self.validate, self.api_records = validate, set()
         self.host, self.key, self.size, self.language = host, key, size, language
         self.count, self.buffer, self.problems = 0, b"", []
         self.requests, self.received = [], 0  # addresses, and bytes as they came over the wire
@@ -42,13 +48,11 @@ class Chromium:
         os.close(their_out)
         self.out, self.in_, self.session = our_out, our_in, None
         target = next(t for t in self.ask("Target.getTargets")["targetInfos"] if t["type"] == "page")
-        self.session = self.ask("Target.attachToTarget", targetId=target["targetId"], flatten=True)["sessionId"]
-        for domain in ("Page", "Runtime", "Log", "Network"):
-            self.ask(f"{domain}.enable")
+        self.attach(target["targetId"])
         self.resize(*self.size)
         return self
 
-    def __exit__(self, *_):
+    def __exit__(self, error_type, *_):
         try:
             self.ask("Browser.close")
             self.process.wait(timeout=10)
@@ -58,6 +62,17 @@ class Chromium:
         os.close(self.out)
         os.close(self.in_)
         shutil.rmtree(self.folder, ignore_errors=True)
+        if self.validate and error_type is None:
+            recorder.validate(self.api_records)
+
+    def attach(self, target: str) -> None:
+        """Sends the following commands to this tab, and subscribes to its events."""
+        self.session = self.ask("Target.attachToTarget", targetId=target, flatten=True)["sessionId"]
+        for domain in ("Page", "Runtime", "Log", "Network"):
+            self.ask(f"{domain}.enable")
+        if self.validate:
+            self.ask("Runtime.addBinding", name=recorder.BINDING)
+            self.ask("Page.addScriptToEvaluateOnNewDocument", source=recorder.SCRIPT)
 
     def ask(self, method, **words):
         self.count += 1
@@ -78,6 +93,8 @@ class Chromium:
             self.buffer += part
         text, self.buffer = self.buffer.split(b"\0", 1)
         message = json.loads(text)
+        if message.get("method") == "Runtime.bindingCalled":
+            self.api_records.add(message["params"]["payload"])
         if message.get("method") == "Runtime.exceptionThrown":
             self.problems.append(message["params"]["exceptionDetails"].get("exception", {}).get("description", "an exception"))
         if message.get("method") == "Log.entryAdded" and message["params"]["entry"]["source"] == "security":
@@ -102,8 +119,9 @@ class Chromium:
     def other_tab(self, address):
         """Another tab of the same browser takes the place of this one for a while."""
         first, self.session = self.session, None
-        target = self.ask("Target.createTarget", url=address)["targetId"]
-        self.session = self.ask("Target.attachToTarget", targetId=target, flatten=True)["sessionId"]
+        target = self.ask("Target.createTarget", url="about:blank")["targetId"]
+        self.attach(target)
+        self.go(address)
         yield
         self.session = None
         self.ask("Target.closeTarget", targetId=target)
@@ -172,8 +190,8 @@ class Chromium:
         raise AssertionError(f"the Tab key does not lead to {selector}")
 
     def click(self, selector):
-        self.wait(f"{selector} to click on", f"!!document.querySelector({json.dumps(selector + ':not(:disabled)')})")
-        self.run(f"document.querySelector({json.dumps(selector)}).click()")
+        """Finds and clicks the element in one step, because a live update can remove or disable it between two steps."""
+        self.wait(f"{selector} to click on", f"((one) => (one?.click(), one))(document.querySelector({json.dumps(selector + ':not(:disabled)')}))")
 
     def fill(self, selector: str, value: str) -> None:
         """Replaces the value of a text field, or selects an option."""
@@ -191,6 +209,6 @@ class Chromium:
         self.ask("DOM.setFileInputFiles", files=[path], objectId=field["objectId"])
 
     def picture(self, path):
-        data = self.ask("Page.captureScreenshot", format="webp", quality=80)["data"]
+        data = self.ask("Page.captureScreenshot", format=os.path.splitext(path)[1][1:], quality=80)["data"]
         with open(path, "wb") as file:
             file.write(base64.b64decode(data))

@@ -3,11 +3,14 @@
 usage: foretold.py [--rounds N]
 """
 import argparse
+import contextlib
 import subprocess
 import tempfile
+from pathlib import Path
 
+import api_schema
 from kit import VIP, Client, cluster
-from labkit import expect, main, wait_until
+from labkit import Lab, expect, main, wait_until
 
 
 def in_standby(lab, holder):
@@ -25,25 +28,37 @@ def stopped(lab, holder):
     return lambda: lab.sh(holder, "relevo", "cluster", "start")
 
 
+def wait_until_settled(lab: Lab) -> None:
+    """A node that has not joined yet is no failover target, although the cluster can be idle without it."""
+    for node in lab.nodes():
+        wait_until(f"{node} sees both nodes online", lambda: lab.sh(node, "crm_mon", "-1", "--output-as=xml", check=False).count(' online="true"') == 2)
+        lab.sh(node, "crm_resource", "--wait")
+
+
 def is_told(lab, client, login, move):
     """Only what has come over the address counts: it is gone when the move is over."""
+    wait_until_settled(lab)
     holder = lab.wait_one_owner()
-    with tempfile.TemporaryFile("w+") as told:
-        words = [*client.words, "-H", f"Cookie: {login.cookie}", "-H", f"X-Relevo-Key: {login.key}", f"https://{VIP}:2224/relevo/v1/live"]
-        with subprocess.Popen(words, stdout=told) as curl:
-            def said():
-                told.seek(0)
-                return told.read()
-            wait_until("the state of a cluster that runs", lambda: '"id":"VIP"' in said())
+    successor = next(node for node in lab.nodes() if node != holder)
+    announcement = f'"moves_to":"{successor}'
+    words = [*client.words, "-H", f"Cookie: {login.cookie}", "-H", f"X-Relevo-Key: {login.key}", f"https://{VIP}:2224/relevo/v1/live"]
+    with tempfile.NamedTemporaryFile() as output, subprocess.Popen(words, stdout=output) as curl:
+        def received() -> str:
+            # curl shares the offset of `output`. After a seek on it, curl would overwrite earlier events.
+            return Path(output.name).read_bytes().decode(errors="replace").partition("\r\n\r\n")[2]
+        try:
+            wait_until("the state of a cluster that runs", lambda: '"id":"VIP"' in received())
             back = move(lab, holder)
-            successor = next(node for node in lab.nodes() if node != holder)
             lab.wait_owner(successor)
-            text = said()
+            # The event can still be in the socket buffer of curl. The old node can no longer send anything.
+            with contextlib.suppress(AssertionError):
+                wait_until("curl has written the announcement", lambda: announcement in received(), 10)
+            text = received()
+        finally:
             curl.terminate()
+    api_schema.validate_stream(text)
     back()
-    for node in lab.nodes():
-        lab.sh(node, "crm_resource", "--wait")
-    return '"moves_to":"' + successor in text
+    return announcement in text
 
 
 def test():

@@ -10,6 +10,7 @@ import sys
 import time
 
 import api_schema
+import api_schema
 from kit import VIP, Client, Login, changes, cluster, routes_of_the_guide
 from labkit import Lab, expect, main, wait_until
 
@@ -227,6 +228,8 @@ def check_lost_clients(lab, client, login):
         for page in pages:
             page.kill()
             page.wait()
+    for page in pages:
+        api_schema.validate_stream(page.stdout.read().decode(errors="replace").partition("\r\n\r\n")[2])
 
 
 def check_slow_clients(lab, key):

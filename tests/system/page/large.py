@@ -1,4 +1,7 @@
-"""Checks the web UI with 2,000 resources. The browser gets a generated state, because 2,000 real agents would take minutes."""
+"""Checks the web UI with 2,000 resources. The browser gets a generated state, because 2,000 real agents would take minutes.
+
+tests/bench/web measures the web UI with real resources.
+"""
 from chromium import Chromium
 from labkit import expect
 from reading import go
@@ -33,6 +36,9 @@ def draws_one_page_of_many_resources(browser: Chromium) -> None:
     browser.click_text("Expand all")
     browser.click_text("Next")
     browser.wait_text("51–100 of 2,200", ".pager")
+    for first in ("app-1000", "group-199", "group-0"):
+        browser.click_text("Resource", "thead")
+        expect(browser.text(".resources tbody a") == first, f"a click on the column header changes the order, and shows {first} first")
     browser.fill("[type=search]", "app-1999")
     expect(browser.run("document.querySelectorAll('.resources tbody tr').length") == 1, "a search finds the last resource")
     browser.fill("[type=search]", "")

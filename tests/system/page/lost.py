@@ -6,10 +6,8 @@ import re
 
 import reading
 from chromium import Chromium
-from kit import cluster
+from kit import OWN, cluster
 from labkit import expect, main, wait_until
-
-OWN = "https://172.31.0.11:2224"
 
 # The distinct digests of the same preview over four seconds, which is longer than one retry of the fence device.
 CONFIRMATION_DIGESTS = """(async () => {
@@ -41,11 +39,14 @@ def confirm(browser, node, warning):
 
 
 def fences_what_hangs(lab, browser):
-    lab.sh("nodo1", "pcs", "stonith", "create", "power", "fence_relevo_lab")
+    lab.sh("nodo1", "pcs", "stonith", "create", "power", "fence_relevo_lab", "--wait")
     head = "[data-node='nodo3.example.com']"
     open_map(browser)
     browser.wait("a way to fence what counts as online", f"document.querySelector(`{head} .good`) && document.querySelector(`{head} [aria-label^='Fence']`)")
     lab.lab("pause", "nodo3")
+    # The loss of the node can change the plan, and the server would then refuse the confirmation of an earlier preview.
+    browser.wait_text("offline", head)
+    lab.sh("nodo1", "crm_resource", "--wait")
     browser.wait("a way to fence it", f"document.querySelector(`{head} [aria-label^='Fence']`)")
     reading.picture(browser, "fence")
     browser.click(f"{head} [aria-label^='Fence']")
@@ -125,17 +126,11 @@ def says_how_old_it_is(lab, browser):
 
 
 def rests_while_hidden(browser):
-    """A browser has six connections to a host. The half minute until then passes at once."""
-    turn = """((isHidden) => {
-      const real = window.setTimeout;
-      window.setTimeout = (then) => real(then, 0);
-      Object.defineProperty(document, 'hidden', {value: isHidden, configurable: true});
-      document.dispatchEvent(new Event('visibilitychange'));
-      window.setTimeout = real; })"""
-    browser.run(f"{turn}(true)")
+    """A browser has six connections to a host."""
+    reading.set_hidden(browser, True)
     browser.wait("nothing to be heard any more", "document.querySelector('.live.stale')")
     expect(browser.run("!document.querySelector('.verdict.good')"), "the header is not green while the data is out of date")
-    browser.run(f"{turn}(false)")
+    reading.set_hidden(browser, False)
     browser.wait("the page to be live again", "!document.querySelector('.lost, .live.stale')")
     expect(True, "a page that nobody looks at closes its stream, and catches up when it is shown")
 

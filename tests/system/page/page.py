@@ -275,11 +275,11 @@ def tells_faults_at_fields(browser):
 
 def changes_options(browser):
     go(browser, "resource/VIP")
-    field = "document.getElementById('field-resource-stickiness')"
+    field = "document.getElementById('meta-resource-stickiness')"
     browser.wait("what the cluster can be told of it", field)
     browser.run(f"{field}.closest('details')?.setAttribute('open', ''); {field}.focus()")
     browser.type("50")
-    browser.click("form:has(#field-resource-stickiness) > .main")
+    browser.click("form:has(#meta-resource-stickiness) > .main")
     browser.wait_text("pcs resource meta VIP resource-stickiness=50", "dialog")
     browser.press("Escape")
     # It gives the keyboard back to where it was.
@@ -442,7 +442,7 @@ def shows_all_and_changes_nothing(lab, browser):
     browser.wait("the cluster state", "document.querySelector('.verdict')")
     for view in ("overview", "resources", "nodes", "constraints", "fencing", "settings/properties", "settings/alerts", "settings/tokens", "resource/VIP"):
         go(browser, view)
-        open_for_changes = browser.run("[...document.querySelectorAll('main :is(button:not(.spans *, .pager *), input:not([readonly], [type=search]), select:enabled)')].map((one) => one.outerHTML)")
+        open_for_changes = browser.run("[...document.querySelectorAll('main :is(button:not(.spans *, .pager *, .sort), input:not([readonly], [type=search]), select:enabled)')].map((one) => one.outerHTML)")
         expect(open_for_changes == [], f"a viewer finds nothing to change in {view} {open_for_changes or ''}")
 
 

@@ -2,12 +2,14 @@
 import json
 import os
 
+from chromium import Chromium
 from kit import ADDRESS, PASSWORD
 from labkit import expect
 from rules import read_words
 from skips import skip_part
 
 VIEWS = ("overview", "nodes", "events", "resource/VIP", "new")
+SUBMIT = "dialog footer .main"
 MARKUP = "<img src=x onerror=document.title=1>"
 WEB = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../../cli/hostd/web")
 
@@ -71,6 +73,26 @@ def go(browser, view):
     browser.run(f"location.hash = '#/{view}'")
     browser.wait(f"the view {view}", f"""document.querySelector('main[data-view="{view}"]:not(:has([aria-busy])) h1')
       && document.querySelector('{READY.get(view.split('/')[0], 'main')}')""", 40)
+
+
+def confirm(browser: Chromium, command: str) -> None:
+    """Applies the change in the preview, which must show this equivalent command."""
+    browser.wait_text(command, "dialog .same")
+    browser.click(SUBMIT)
+    browser.wait(f"'{command}' to finish", "document.querySelector('dialog .outcome .good')", 30)
+    browser.click(SUBMIT)
+    browser.wait("the dialog to close", "!document.querySelector('dialog')")
+
+
+def set_hidden(browser: Chromium, is_hidden: bool) -> None:
+    """Hides or shows the tab. A hidden tab closes its stream at once, instead of after 30 seconds."""
+    turn = """((isHidden) => {
+      const real = window.setTimeout;
+      window.setTimeout = (then) => real(then, 0);
+      Object.defineProperty(document, 'hidden', {value: isHidden, configurable: true});
+      document.dispatchEvent(new Event('visibilitychange'));
+      window.setTimeout = real; })"""
+    browser.run(f"{turn}({json.dumps(is_hidden)})")
 
 
 def picture(browser, name):

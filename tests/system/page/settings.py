@@ -4,27 +4,15 @@ from pathlib import Path
 
 import reading
 from chromium import Chromium
-from kit import Client, changes, cluster
+from kit import OWN, Client, changes, cluster
 from labkit import Lab, expect, main, wait_until
-from reading import go
-
-OWN = "https://172.31.0.11:2224"
-SUBMIT = "dialog footer .main"
+from reading import SUBMIT, confirm, go
 
 
 def submit_form(browser: Chromium, **values: str) -> None:
     for name, value in values.items():
         browser.fill(f"#input-{name}", value)
     browser.click(SUBMIT)
-
-
-def confirm(browser: Chromium, command: str) -> None:
-    """Applies the change in the preview, which must show this equivalent command."""
-    browser.wait_text(command, "dialog .same")
-    browser.click(SUBMIT)
-    browser.wait(f"'{command}' to finish", "document.querySelector('dialog .outcome .good')", 30)
-    browser.click(SUBMIT)
-    browser.wait("the dialog to close", "!document.querySelector('dialog')")
 
 
 def configuration(lab: Lab) -> str:

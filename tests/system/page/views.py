@@ -7,11 +7,10 @@ import re
 import large
 import reading
 from chromium import Chromium
-from kit import cluster
+from kit import OWN, cluster
 from labkit import Lab, expect, main
 from reading import go
 
-OWN = "https://172.31.0.11:2224"
 VIEWS = ("overview", "resources", "nodes", "constraints", "fencing", "events", "failovers", "resource/web", "new",
          *(f"settings/{tab}" for tab in ("properties", "alerts", "users", "tokens", "hosts", "backup", "doctor")))
 LOOKS = (("light", "light", (1280, 1030)), ("dark", "dark", (1280, 1030)), ("phone", "light", (360, 740)))
@@ -83,8 +82,9 @@ def failure_stays_visible_until_cleanup(lab: Lab, browser: Chromium) -> None:
     expect(browser.run("!document.querySelector('.verdict.good')"), "the header is not green after the recovery, because the failure is not cleared")
     for colours in ("dark", "light"):
         set_look(browser, colours, browser.size)
-        reading.look(browser, f"failure-{colours}")
+        browser.run("document.activeElement.blur()")
         reading.picture(browser, f"failure-{colours}")
+        reading.look(browser, f"failure-{colours}")
     lab.sh("nodo1", "pcs", "resource", "meta", "shop", "resource-stickiness=200")
     lab.sh("nodo1", "pcs", "resource", "cleanup", "web")
     browser.wait("a green header after the cleanup", "document.querySelector('.verdict.good')")
@@ -118,6 +118,8 @@ def check_looks(browser: Chromium, name: str) -> None:
         browser.run("document.activeElement.closest('dialog') || document.activeElement.blur()")
         reading.picture(browser, f"{name}-{look}")
         reading.look(browser, f"{name}-{look}")
+        wrapped = browser.run("[...document.querySelectorAll('.nodes .acts')].filter((one) => one.firstChild.offsetTop !== one.lastChild.offsetTop).length")
+        assert not wrapped, f"{name}-{look}: the buttons of a node do not fit on one line"
         clipped = browser.run("[...document.querySelectorAll('.panel')].filter((one) => one.scrollWidth > one.clientWidth).map((one) => one.innerText)")
         assert not clipped, f"{name}-{look}: these panels are wider than the window: {clipped}"
 
