@@ -97,7 +97,9 @@ IncidentTracker::State* IncidentTracker::on_node_fault(const Event& event) {
 IncidentTracker::State* IncidentTracker::find_for_operation(const Event& event, bool is_activation) {
   const auto is_current = [&](const State& state) {
     const auto pause = event.began_ms - state.last_ms;
-    if (state.stage == Stage::finishing) return is_activation && pause <= transition_pause_ms;
+    // The stops of a recovery continue after an unrelated change, as when a group stops one member at a time.
+    if (state.stage == Stage::finishing)
+      return (is_activation || !state.inactive_resources.empty()) && pause <= transition_pause_ms;
     return state.stage == Stage::recovering &&
            pause <= (is_activation && state.awaits_takeover ? start_window_ms : cause_window_ms);
   };

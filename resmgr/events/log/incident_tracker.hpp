@@ -26,7 +26,7 @@ class IncidentTracker {
  private:
   enum class Stage {
     recovering,  ///< every operation belongs to the incident
-    finishing,   ///< something else can cause operations; only starts that follow without a pause belong to it
+    finishing,   ///< something else can cause operations; only those that continue the recovery at once belong to it
     closed,
   };
   struct State {

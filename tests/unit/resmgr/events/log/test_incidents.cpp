@@ -115,6 +115,12 @@ TEST_CASE("a change during the stop is not its cause") {
   CHECK(analyze_history(history).failovers.at(0).cause_entry == 1U);
 }
 
+TEST_CASE("a change does not become the cause of a recovery that is still stopping a group") {
+  CHECK(summary({at(0, started("n1")), at(10, started("n1", "slow")), at(5000, failed("monitor", "n1")),
+                 set_at(6000, "mail", "priority"), at(8000, stopped("n1", "slow"), 2990), at(8010, stopped("n1"), 5),
+                 at(8030, started("n2"), 10)}) == "vip n1>n2 resource_failed [5000] 0+0+3010+20;");
+}
+
 TEST_CASE("fencing after a completed recovery is a new incident") {
   CHECK(analyze_history(
             {at(0, failed("monitor", "n1")), at(10, stopped("n1")), at(20, started("n1")), at(900, fencing())})
