@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 
 #include "common/base/text.hpp"
 #include "common/message/codes/status.hpp"
@@ -49,14 +50,28 @@ NodeRow node_row(const NodeLine& node, const std::string& domain) {
   return row;
 }
 
+/// The definition and the operation histories of one primitive.
+struct PrimitiveData {
+  pugi::xml_node element;
+  std::vector<const HistoryLine*> histories;
+};
+
+/// Indexes the primitives by ID. A search for each row would take quadratic time.
+std::map<std::string, PrimitiveData> index_primitives(const ClusterView& cluster, const cib::Document& document) {
+  std::map<std::string, PrimitiveData> index;
+  for (const auto& found : document.section("resources").select_nodes("descendant::primitive"))
+    index[found.node().attribute("id").value()].element = found.node();
+  for (const auto& history : cluster.history)
+    index[history.resource.substr(0, history.resource.find(':'))].histories.push_back(&history);
+  return index;
+}
+
 /// Returns the time of the last successful start, promotion or migration on the resource's current nodes, or 0.
-std::int64_t since(const ClusterView& cluster, const ResourceLine& resource) {
-  const auto recorded = resource.id.substr(0, resource.id.find(':'));
+std::int64_t since(const PrimitiveData& primitive, const ResourceLine& resource) {
   std::int64_t at = 0;
-  for (const auto& history : cluster.history) {
-    if (history.resource.substr(0, history.resource.find(':')) != recorded) continue;
-    if (std::find(resource.nodes.begin(), resource.nodes.end(), history.node) == resource.nodes.end()) continue;
-    for (const auto& operation : history.operations)
+  for (const auto* history : primitive.histories) {
+    if (std::find(resource.nodes.begin(), resource.nodes.end(), history->node) == resource.nodes.end()) continue;
+    for (const auto& operation : history->operations)
       if (operation.rc == model::ocf_ok &&
           (operation.task == "start" || operation.task == "promote" || operation.task == "migrate_from"))
         at = std::max(at, operation.at);
@@ -79,9 +94,7 @@ UserMessage failure_of(const ClusterView& cluster, const ResourceLine& line) {
 }
 
 /// Returns the resource's `ip` parameter with its netmask, or else the agent type.
-std::string address_or_agent(const ResourceLine& resource, const cib::Document& document) {
-  const auto element =
-      xml::find(document.section("resources"), "primitive", resource.id.substr(0, resource.id.find(':')));
+std::string address_or_agent(const ResourceLine& resource, const pugi::xml_node& element) {
   std::string ip, prefix;
   for (const auto& set : element.children("instance_attributes"))
     for (const auto& pair : set.children("nvpair")) {
@@ -93,15 +106,15 @@ std::string address_or_agent(const ResourceLine& resource, const cib::Document& 
   return last == std::string::npos ? resource.agent : resource.agent.substr(last + 1);
 }
 
-ResourceRow resource_row(const ClusterView& cluster, const ResourceLine& resource, const cib::Document& document,
+ResourceRow resource_row(const ClusterView& cluster, const ResourceLine& resource, const PrimitiveData& primitive,
                          const std::string& domain) {
   ResourceRow row;
   row.id = resource.id;
   row.node = strip_domain(join(resource.nodes, " "), domain);
   row.state = resource.role_or_pending();
   row.row_style = resource.nodes.empty() ? RowStyle::warning : RowStyle::good;
-  row.since = since(cluster, resource);
-  row.detail = verbatim(address_or_agent(resource, document));
+  row.since = since(primitive, resource);
+  row.detail = verbatim(address_or_agent(resource, primitive.element));
   if (resource.disabled && resource.nodes.empty()) row.state = "disabled";
   if (!resource.pending.empty()) row.row_style = RowStyle::warning;
   if (!resource.managed) row.detail = msg::status::unmanaged(row.detail), row.row_style = RowStyle::warning;
@@ -151,8 +164,10 @@ Dashboard make_dashboard(const ClusterView& cluster, const cib::Document& docume
     dashboard.nodes.push_back(node_row(node, domain));
     dashboard.online += node.online ? 1 : 0;
   }
+  auto primitives = index_primitives(cluster, document);
   for (const auto& resource : cluster.resources)
-    dashboard.resources.push_back(resource_row(cluster, resource, document, domain));
+    dashboard.resources.push_back(
+        resource_row(cluster, resource, primitives[resource.id.substr(0, resource.id.find(':'))], domain));
   const auto by_severity = [](const auto& a, const auto& b) {
     const auto rank = [](RowStyle row_style) {
       return row_style == RowStyle::bad ? 0 : row_style == RowStyle::warning ? 1 : 2;

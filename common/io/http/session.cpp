@@ -65,7 +65,9 @@ class Session : public std::enable_shared_from_this<Session> {
   }
   void begin(const HttpResponse& head) { write(head_text(head, "transfer-encoding: chunked\r\n")); }
   bool push(std::string_view piece) {
-    if (closed_ || queued_ > max_queued_bytes) return false;
+    // The state of a large cluster exceeds the limit by itself. A client that is still reading it is not too slow.
+    largest_piece_ = std::max(largest_piece_, piece.size());
+    if (closed_ || queued_ > max_queued_bytes + 2 * largest_piece_) return false;
     if (!piece.empty()) write(fmt::format("{:x}\r\n{}\r\n", piece.size(), piece));
     return true;
   }
@@ -215,7 +217,7 @@ class Session : public std::enable_shared_from_this<Session> {
   std::array<char, 16384> chunk_{};
   std::string in_;
   std::deque<std::string> out_;
-  std::size_t queued_ = 0, length_ = 0;
+  std::size_t queued_ = 0, largest_piece_ = 0, length_ = 0;
   std::optional<HttpRequest> request_;  ///< the request whose body is being received
   std::function<void()> on_disconnect_;
   bool reading_ = false, busy_ = false, closed_ = false, closing_ = false, is_last_request_ = false, is_head_ = false,
