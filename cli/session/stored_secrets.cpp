@@ -17,6 +17,12 @@ std::string_view stored_form(const cib::Document& document, std::string_view res
 
 }  // namespace
 
+std::string secret_from_file(std::string text) {
+  if (text.starts_with("\xEF\xBB\xBF")) text.erase(0, 3);
+  if (text.ends_with('\n')) text.resize(text.size() - (text.ends_with("\r\n") ? 2 : 1));
+  return text;
+}
+
 Status share_secret_keys(Session& session, const secrets::Keys& keys) {
   if (!session.live()) return fail(ErrorKind::unsupported, msg::secret::needs_cluster());
   const auto answer = session.client().request({{"op", "secret_keys"}, {"keys", keys}});

@@ -10,6 +10,9 @@
 
 namespace relevo::cli::session {
 
+/// Returns the value in a file, without the byte order mark and the final line break that an editor may have added.
+[[nodiscard]] std::string secret_from_file(std::string text);
+
 /// Sends keys to all online nodes. Each node stores them before it acknowledges the next change of the configuration.
 /// Errors: unsupported, for a CIB file or while a member runs an older release; permission.
 Status share_secret_keys(Session& session, const secrets::Keys& keys);

@@ -11,6 +11,7 @@
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/resource_settings.hpp"
 #include "resmgr/model/cluster_options.hpp"
+#include "resmgr/model/stored_secret.hpp"
 
 namespace relevo::edit {
 namespace {
@@ -104,7 +105,9 @@ void check_parameters(const EditContext& context, const std::string& resource, c
   for (const auto& parameter : metadata.parameters) {
     const auto value = value_or(parameters, parameter.name);
     // check_address() reports a duplicate virtual IP.
-    if (!parameter.unique || value.empty() || is_virtual_address(agent, parameter.name)) continue;
+    if (!parameter.unique || value.empty() || value == model::secret_placeholder ||
+        is_virtual_address(agent, parameter.name))
+      continue;
     const auto duplicates = resources_with_value(context.document, resource, agent, parameter.name, value);
     if (!duplicates.empty())
       change.add_forceable_error(

@@ -1,4 +1,4 @@
 relevo_library(cli_commands_secret SHELL DEPS relevo_cli_session relevo_cli_support relevo_common_base relevo_common_io
-  relevo_common_xml relevo_resmgr_cib relevo_resmgr_edit relevo_resmgr_model relevo_resmgr_secrets
+  relevo_common_xml relevo_resmgr_cib relevo_resmgr_edit relevo_resmgr_metadata relevo_resmgr_model relevo_resmgr_secrets
   relevo_resmgr_secrets_store)
 target_compile_definitions(relevo_cli_commands_secret PRIVATE RELEVO_VERSION="${PROJECT_VERSION}")

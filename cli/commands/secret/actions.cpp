@@ -11,6 +11,8 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
 #include "resmgr/edit/lookup.hpp"
+#include "resmgr/edit/parameters.hpp"
+#include "resmgr/metadata/resource_agents.hpp"
 #include "resmgr/model/text_validation.hpp"
 #include "resmgr/secrets/parameters.hpp"
 #include "resmgr/secrets/store/key_files.hpp"
@@ -59,6 +61,20 @@ Status change_parameter(const Request& request, const StateBuilder& build) {
   });
 }
 
+/// A mistyped name would store the new password and leave the real one unchanged.
+Status check_parameter_name(const cib::Document& document, pugi::xml_node primitive, const Request& request) {
+  if (request.value_only || secrets::secret_parameters(primitive).contains(request.parameter)) return {};
+  const auto base = xml::child(document.section("resources"), "template", xml::attribute_or(primitive, "template"));
+  const auto agent = edit::agent_of(base ? base : primitive);
+  const auto known = metadata::ask_agent(agent);
+  if (!known) return {};  // this node may not have the agent
+  edit::EditResult result;
+  edit::check_parameters({document, request.force}, request.resource, agent, *known,
+                         {{request.parameter, std::string(model::secret_placeholder)}}, false, result);
+  for (const auto& warning : result.warnings) print_warning(warning);
+  return result.errors.empty() ? Status() : fail(ErrorKind::invalid, result.errors.front());
+}
+
 Result<NewState> encrypted_state(Session& session, pugi::xml_node primitive, const Request& request,
                                  const std::string& value) {
   auto encrypted = session::encrypt_secret(session, io::find_root(request.root), primitive, request.parameter, value);
@@ -89,7 +105,8 @@ Result<std::string> current_value(const Request& request) {
 }  // namespace
 
 Status set_secret(const Request& request) {
-  return change_parameter(request, [&](Session& session, pugi::xml_node primitive) {
+  return change_parameter(request, [&](Session& session, pugi::xml_node primitive) -> Result<NewState> {
+    if (auto known = check_parameter_name(session.document(), primitive, request); !known) return pass(known.error());
     return encrypted_state(session, primitive, request, request.value);
   });
 }

@@ -11,6 +11,7 @@ namespace relevo::cli::secret {
 struct Request {
   std::string root, resource, parameter, value;
   bool value_only = false;  ///< -C: the parameter itself is neither checked nor changed
+  bool force = false;       ///< an unknown parameter causes only a warning
 };
 
 /// Stores the value and sets the parameter to the placeholder, in one change.

@@ -8,6 +8,7 @@
 #include <cstdio>
 
 #include "cli/commands/secret/actions.hpp"
+#include "cli/session/stored_secrets.hpp"
 #include "cli/support/commands.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
@@ -53,15 +54,14 @@ Status require_root(const Request& request) {
   return fail(ErrorKind::permission, msg::secret::needs_root());
 }
 
-/// Returns the standard input without its final line break.
+/// Prompts for the value, or reads it from standard input.
 Result<std::string> read_value() {
   if (::isatty(STDIN_FILENO) == 1) return prompt_line("Value: ", true);
-  // The buffer has room for a line break and one more byte, so a value that is too long is still too long.
-  std::string value(secrets::max_value_bytes + 2, '\0');
+  // The buffer has room for a byte order mark, CRLF and one more byte, so a value that is too long stays too long.
+  std::string value(secrets::max_value_bytes + 6, '\0');
   value.resize(std::fread(value.data(), 1, value.size(), stdin));
   if (std::ferror(stdin) != 0) return fail(msg::secret::input_unreadable());
-  if (value.ends_with('\n')) value.pop_back();
-  return value;
+  return session::secret_from_file(std::move(value));
 }
 
 int run_subcommand(const Subcommand& command, const Words& args) {
@@ -72,10 +72,12 @@ int run_subcommand(const Subcommand& command, const Words& args) {
       program + (command.names_parameter ? " RESOURCE PARAMETER" : ""),
       fmt::format("{}.{}", command.summary,
                   takes_value ? "\nThe value is read from standard input. A new value restarts the resource." : ""));
+  if (takes_value) options.flag("--force", "Accept a parameter that the agent does not list", request.force);
   if (command.accepts_value_only) options.flag("-C,--value-only", value_only_help, request.value_only);
   options.value("--root", "DIR", root_help, request.root);
   Words words;
   if (const auto early_exit = options.parse_or_end(args, words)) return *early_exit;
+  if (takes_value && words.size() == 3) return print_usage_error(msg::secret::value_as_argument());
   // The error does not quote the words, because an extra one may be a secret.
   if (words.size() != (command.names_parameter ? 2 : 0))
     return print_usage_error(msg::secret::wrong_arguments(program));
@@ -106,6 +108,7 @@ int run(const Words& args) { return run_command("relevo secret", command_table()
 
 int run_cibsecret(const Words& args) {
   Request request;
+  request.force = true;  // Pacemaker's tool accepts any parameter
   bool wants_version = false;
   Options options(
       "cibsecret [-C] COMMAND [RESOURCE PARAMETER [VALUE]]",

@@ -87,7 +87,7 @@ const std::map<std::string, std::string>& unsupported_commands() {
                                                         {"corosync pull", "crm corosync reload"},
                                                         {"corosync push", "crm corosync reload"},
                                                         {"maintenance action", "pcs resource debug-start"},
-                                                        {"resource secret", "crm resource param"}};
+                                                        {"resource secret", "relevo secret"}};
   return table;
 }
 

@@ -115,11 +115,13 @@ def bad_input_is_refused(lab: SecretLab) -> None:
     lab.expect_refusal("relevo secret set db login", "empty", "\n")
     lab.expect_refusal("relevo secret set db login", "longer than 64 KiB", "x" * 65537)
     lab.expect_refusal("relevo secret set power login", "line break", "a\nb")
+    lab.expect_refusal("relevo secret set db logn", "--force", "x")
+    lab.expect_refusal("relevo secret set db login x", "standard input")
     lab.expect_refusal("cibsecret -C stash db login", "does not accept -C")
     lab.expect_refusal(f"{AS_HACLUSTER} relevo secret get db login", "only root")
     lab.expect_refusal(f"{AS_HACLUSTER} relevo secret set db login --root /.", "only root", "x")
     expect(lab.script("nodo1", "cibadmin -Q -o resources") == before, "the refused commands have changed nothing")
-    lab.script("nodo1", "relevo secret set db login", "x" * 65536)
+    lab.script("nodo1", "relevo secret set db login", "\ufeff" + "x" * 65536 + "\r\n")
     lab.expect_call("nodo3", "db start", "x" * 65536)
 
 
