@@ -4,12 +4,16 @@
 #include <algorithm>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/edit.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/manifest.hpp"
+#include "common/message/codes/model.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/limits.hpp"
 #include "resmgr/cib/sections.hpp"
 #include "resmgr/cib/validate.hpp"
+#include "resmgr/edit/clones.hpp"
+#include "resmgr/edit/defaults.hpp"
 #include "resmgr/edit/fence_devices.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/operations.hpp"
@@ -21,6 +25,8 @@
 #include "resmgr/manifest/merge.hpp"
 #include "resmgr/manifest/state/compare.hpp"
 #include "resmgr/manifest/state/references.hpp"
+#include "resmgr/model/cluster_options.hpp"
+#include "resmgr/model/meta_attributes.hpp"
 #include "resmgr/model/stored_secret.hpp"
 
 namespace relevo::manifest {
@@ -94,7 +100,8 @@ class ResultChecker {
       problems_.error(manifest_.line_of(element),
                       unknown_node(object.key.name, edit::node_names(comparison_.old_document)));
     if (kind == Kind::constraint) check_node_name(element, "node");
-    if (kind == Kind::fencing_level) check_node_name(element, "target");
+    if (kind == Kind::fencing_level) check_level(element);
+    if (has_tag(element, {"clone"}) && !invalid_.contains(object.key)) check_clone(object);
     if (kind != Kind::resource) return;
     if (canonical_text(element.child("operations")) != canonical_text(old.child("operations")))
       check_operations(element);
@@ -115,33 +122,87 @@ class ResultChecker {
       invalid_.insert(object.key);
       return problems_.error(line, msg::general::context(element.attribute("id").value(), valid.error().message));
     }
-    if (!element.attribute("rsc-pattern") && !element.attribute("target-pattern")) return;
+    if (!element.attribute("rsc-pattern") && !element.attribute("target-pattern") && object.key.kind != Kind::acl_role)
+      return;
     const cib::Document alone;
-    cib::ensure_section(alone.root(), section_of(object.key.kind)).append_copy(element).remove_children();
+    auto copy = cib::ensure_section(alone.root(), section_of(object.key.kind)).append_copy(element);
+    if (object.key.kind != Kind::acl_role) copy.remove_children();
     for (const auto& violation : cib::limit_violations(alone)) problems_.error(line, violation);
   }
 
   /// Checks the properties and meta attributes that have a new value.
   void check_pairs(const Object& object, const pugi::xml_node& old) {
-    const auto kind = object.key.kind;
     IdSet unchanged;
     for (const auto& pair : subtree(old))
       if (has_tag(pair, {"nvpair"})) unchanged.insert(canonical_text(pair));
     for (const auto& pair : subtree(object.element)) {
       if (problems_.error_count() > Problems::max_errors) return;
-      const std::string name = pair.attribute("name").value(), value = pair.attribute("value").value();
       if (!has_tag(pair, {"nvpair"}) || unchanged.contains(canonical_text(pair))) continue;
-      const bool is_meta = kind == Kind::resource && has_tag(pair.parent(), {"meta_attributes"}) &&
-                           pair.parent().parent() == object.element;
-      edit::EditResult result;
-      if (is_maintained_by_cluster(kind, name))
-        result.add_error(msg::manifest::reserved_name(name));
-      else if (kind == Kind::properties && !value.empty())
-        result = edit::set_properties(context_, {{name, value}});
-      else if (is_meta || kind == Kind::resource_defaults || kind == Kind::resource_defaults_set)
-        edit::warn_about_meta({{name, value}}, result);
-      problems_.add(manifest_.line_of(pair), result);
+      problems_.add(manifest_.line_of(pair),
+                    check_pair(object, pair.parent(), pair.attribute("name").value(), pair.attribute("value").value()));
     }
+  }
+
+  [[nodiscard]] edit::EditResult check_pair(const Object& object, const pugi::xml_node& set, const std::string& name,
+                                            const std::string& value) const {
+    const auto kind = object.key.kind;
+    const bool is_meta = kind == Kind::resource && has_tag(set, {"meta_attributes"}) && set.parent() == object.element;
+    edit::EditResult result;
+    if (is_maintained_by_cluster(kind, name)) {
+      result.add_error(msg::manifest::reserved_name(name));
+    } else if (value.empty()) {
+      return result;
+    } else if (kind == Kind::properties) {
+      return edit::set_properties(context_, {{name, value}});
+    } else if (has_tag(set, {"utilization"}) && !parse_int(trim(value))) {
+      result.add_forceable_error(context_, msg::edit::utilization_not_integer(name, value));
+    } else if (is_meta || kind == Kind::resource_defaults || kind == Kind::resource_defaults_set) {
+      edit::warn_about_meta({{name, value}}, result);
+      // The scheduler accepts more spellings than pcs, such as `stopped`.
+      const auto* option = model::find_option(model::meta_attributes(), name);
+      if (option != nullptr && model::check_configured(*option, value)) return result;
+    } else if (kind == Kind::operation_defaults || kind == Kind::operation_defaults_set) {
+      const cib::Document empty;
+      result = edit::update_defaults({empty}, edit::DefaultsKind::operations, {{name, value}});
+    }
+    // pcs only warns about an invalid value. An apply often runs unattended, so it refuses the value.
+    for (const auto& warning : std::exchange(result.warnings, {})) {
+      if (warning.is_any_of({msg::model::invalid_value, msg::model::invalid_choice}))
+        result.add_forceable_error(context_, warning);
+      else if (!warning.is(msg::edit::defaults_do_not_override))
+        result.warnings.push_back(warning);
+    }
+    return result;
+  }
+
+  /// A removed property returns to its default, which can be as harmful as a new value.
+  void check_removed_properties() {
+    const auto remaining = edit::properties(context_.document);
+    for (const auto& [name, value] : edit::properties(comparison_.old_document))
+      if (const auto* option = model::find_option(model::cluster_options(), name);
+          option != nullptr && option->has_effect && !remaining.contains(name) && !option->default_value.empty() &&
+          value != option->default_value)
+        problems_.add(0, edit::set_properties(context_, {{name, std::string(option->default_value)}}));
+  }
+
+  void check_level(const pugi::xml_node& level) {
+    check_node_name(level, "target");
+    for (const auto& id : split(level.attribute("devices").value(), ','))
+      if (const auto* device = comparison_.new_objects.find({Kind::resource, id});
+          device != nullptr && !device->element.attribute("template") &&
+          xml::attribute(device->element, "class") != "stonith")
+        add_forceable(manifest_.line_of(level, "devices"), msg::edit::fence_devices_missing(id));
+  }
+
+  void check_clone(const Object& clone) {
+    const auto written = comparison_.new_elements.find(clone.key);
+    if (written == comparison_.new_elements.end() || !options_.load_metadata) return;
+    edit::EditResult result;
+    edit::check_clone_options(context_, written->second, edit::configured_pairs(clone.element, "meta_attributes"),
+                              options_.load_metadata, result);
+    const auto line = manifest_.line_of(clone.element);
+    for (const auto& error : result.errors) add_forceable(line, edit::without_force_hint(error));
+    for (const auto& warning : result.warnings) problems_.warning(line, warning);
   }
 
   [[nodiscard]] UserMessage unknown_node(std::string_view name, const std::vector<std::string>& known) const {
@@ -219,6 +280,7 @@ class ResultChecker {
 
   /// Finds duplicate IDs and references to an element of the wrong type.
   void check_whole_document() {
+    check_removed_properties();
     edit::EditResult result;
     edit::warn_if_no_fence_device_remains(comparison_.old_document, context_.document, result);
     problems_.add(0, result);

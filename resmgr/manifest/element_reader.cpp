@@ -8,6 +8,7 @@
 #include "common/message/codes/manifest.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/validate.hpp"
+#include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/rule_parser.hpp"
 #include "resmgr/model/stored_secret.hpp"
 
@@ -68,6 +69,12 @@ void check_keys(const Value& map, const std::vector<std::string>& known, Problem
                      msg::manifest::unknown_key(entry.key, problems.suggestion(entry.key, known), join(known, ", ")));
 }
 
+std::string full_node_name(const cib::Document& document, const std::string& name) {
+  std::string full = edit::find_node(document, name).value_or(pugi::xml_node()).attribute("uname").value();
+  if (!full.starts_with(name + ".") || edit::is_remote_node(document, name)) return name;
+  return full;
+}
+
 pugi::xml_node ElementReader::append(pugi::xml_node parent, const char* tag, const Value& source) {
   if (std::string_view(tag) == "op")
     parent = parent.child("operations") ? parent.child("operations") : parent.append_child("operations");
@@ -126,7 +133,8 @@ void ElementReader::read_field(pugi::xml_node element, const Field& field, const
 
 void ElementReader::read_attribute(pugi::xml_node element, const char* name, const Value& value) {
   if (!expect_text(value, problems_)) return;
-  xml::set_attribute(element, name, value.text);
+  const bool is_node = std::string_view(name) == "node" || std::string_view(name) == "target";
+  xml::set_attribute(element, name, is_node ? full_node_name(target_, value.text) : value.text);
   manifest_.lines[{element, name}] = value.line;
   // The schema check stops at the first mistake, so it gets an element with only this attribute.
   const auto& rule = *cib::type_named(schema_type(element.name())).attribute(name);

@@ -14,6 +14,9 @@ bool expect_text(const Value& value, Problems& problems);
 /// Reports each key of the map that is not in `known`.
 void check_keys(const Value& map, const std::vector<std::string>& known, Problems& problems);
 
+/// Expands an unambiguous short node name, as pcs does. Returns any other name unchanged.
+[[nodiscard]] std::string full_node_name(const cib::Document& document, const std::string& name);
+
 class ElementReader {
  public:
   ElementReader(const Object& object, const cib::Document& target, Manifest& manifest, Problems& problems)

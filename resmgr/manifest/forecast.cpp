@@ -5,10 +5,14 @@
 
 #include "common/base/text.hpp"
 #include "common/message/codes/manifest.hpp"
+#include "common/message/codes/secret.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/notices.hpp"
 #include "resmgr/explain/simulate.hpp"
+#include "resmgr/explain/verify.hpp"
 #include "resmgr/manifest/state/revert.hpp"
 #include "resmgr/manifest/stop_step.hpp"
+#include "resmgr/model/secret.hpp"
 
 namespace relevo::manifest {
 namespace {
@@ -78,7 +82,30 @@ Result<RunningResources> finally_running(const cib::Document& document, LocalTim
   return running_resources(simulated->document, now);
 }
 
+std::vector<explain::Finding> verify_configuration(const cib::Document& document, LocalTime now) {
+  const auto copy = document.clone();
+  copy.root().remove_child("status");
+  return explain::verify(xml::print(copy.root()), now);
+}
+
 }  // namespace
+
+std::vector<UserMessage> all_warnings(const cib::Document& current, const ApplyPlan& plan, LocalTime now) {
+  auto warnings = plan.warnings;
+  // In safe mode, evaluating the configuration could crash this process too.
+  if (plan.differences.empty() || cib::has_notice(current, cib::safe_mode_notice)) return warnings;
+  IdSet known;
+  for (const auto& finding : verify_configuration(current, now)) known.insert(finding.message.text());
+  for (const auto& finding : verify_configuration(plan.document, now)) {
+    const auto text = finding.message.text();
+    const auto is_same = [&](const UserMessage& warning) { return warning.text().ends_with(text); };
+    // A preview has not encrypted the new secrets yet.
+    if (known.insert(text).second && !finding.message.is(msg::secret::value_missing) &&
+        std::ranges::none_of(plan.warnings, is_same))
+      warnings.push_back(model::without_embedded_secrets(finding.message));
+  }
+  return warnings;
+}
 
 Result<Forecast> forecast(const cib::Document& current, const ApplyPlan& plan, LocalTime now) {
   Forecast result;

@@ -26,6 +26,9 @@ struct Forecast {
 /// Simulates the apply. Fails if a removed resource cannot be stopped, for example because it is unmanaged.
 Result<Forecast> forecast(const cib::Document& current, const ApplyPlan& plan, LocalTime now);
 
+/// Returns the warnings of the plan, and the findings of crm_verify that the change would add.
+[[nodiscard]] std::vector<UserMessage> all_warnings(const cib::Document& current, const ApplyPlan& plan, LocalTime now);
+
 /// Returns what must be running for the change to count as successful.
 ///
 /// That is everything that the scheduler would start. It also includes a new, changed or previously running resource

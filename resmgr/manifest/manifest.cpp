@@ -41,6 +41,9 @@ Result<ApplyPlan> plan_apply(const cib::Document& current, std::string_view text
   check_result({current, old_objects, plan.document, new_objects, elements}, manifest, safe_options, problems);
   if (problems.error_count() != 0) return problems.failure();
   plan.warnings = problems.warnings();
+  for (const auto& object : new_objects)
+    if (is_prunable(object.key) && manifest.objects.find(object.key) == nullptr)
+      plan.unlisted.push_back(object.key.name);
   plan.differences = describe_differences(old_objects, new_objects, safe_options.load_metadata);
   if (!options.compare_only && pending_rollback(current))
     return fail(ErrorKind::try_again, msg::manifest::rollback_pending());

@@ -53,6 +53,7 @@ struct ApplyPlan {
   std::vector<Difference> differences{};
   std::vector<std::string> removed_resources{};  ///< the primitives and bundles that must stop first
   std::vector<UserMessage> warnings{};
+  std::vector<std::string> unlisted{};  ///< the objects that only `prune` would remove
 };
 
 /// Compares a manifest with a CIB. Errors: invalid, with one line for each mistake; try_again, if a rollback is

@@ -66,7 +66,7 @@ class Merger {
  private:
   [[nodiscard]] bool is_removed(const Key& key) const {
     if (key.kind == Kind::record || is_permanent(key.kind) || manifest_.objects.find(key) != nullptr) return false;
-    return ownership_.owns(key) || (options_.prune && !is_temporary_constraint(key));
+    return ownership_.owns(key) || (options_.prune && is_prunable(key));
   }
 
   /// Returns whether a shared setting that the manifest does not list remains.
@@ -164,6 +164,10 @@ class Merger {
 bool is_maintained_by_cluster(Kind kind, std::string_view name) {
   if (kind == Kind::properties) return edit::cluster_maintained_properties().contains(std::string(name));
   return kind == Kind::resource && name.starts_with(model::secret_attribute_prefix);
+}
+
+bool is_prunable(const Key& key) {
+  return key.kind != Kind::record && !is_permanent(key.kind) && !is_temporary_constraint(key);
 }
 
 Objects merge(const Objects& current, const Manifest& manifest, const Ownership& ownership, const ApplyOptions& options,

@@ -39,7 +39,8 @@ class SectionReader {
   }
 
   void read_one(const Section& section, const Value& value) {
-    const Key key{section.kind, is_main_set(section.kind) ? "" : value.key};
+    Key key{section.kind, is_main_set(section.kind) ? "" : value.key};
+    if (key.kind == Kind::node) key.name = full_node_name(target_, key.name);
     const auto errors = problems_.error_count();
     if (value.find("xml") != nullptr)
       read_named_xml(key, value);

@@ -14,6 +14,17 @@
 namespace relevo::manifest {
 namespace {
 
+/// Returns the first line up to `last` that is indented with a tab or a no-break space. libyaml names neither.
+std::optional<std::size_t> misindented_line(std::string_view text, std::size_t last) {
+  for (std::size_t number = 1; number <= last && !text.empty(); ++number) {
+    text.remove_prefix(std::min(text.find_first_not_of(' '), text.size()));
+    // A tab is valid in some places, such as the indentation of JSON, so it counts only on the line of the error.
+    if (text.starts_with("\xC2\xA0") || (number == last && text.starts_with('\t'))) return number;
+    text.remove_prefix(std::min(text.find('\n'), text.size() - 1) + 1);
+  }
+  return std::nullopt;
+}
+
 /// Makes one pass over a text, with either check_tokens() or read_document().
 class YamlParser {
  public:
@@ -50,7 +61,15 @@ class YamlParser {
     if (!advance(2)) return false;
     if (event_.type == YAML_STREAM_END_EVENT) return true;
     if (!advance() || !read_value(root, 1) || !advance(2)) return false;
-    return event_.type == YAML_STREAM_END_EVENT || reject(line(), msg::manifest::second_document());
+    // Templates often end with a separator, which begins an empty document.
+    while (event_.type != YAML_STREAM_END_EVENT) {
+      const auto separator = line();
+      if (!advance()) return false;
+      if (event_.type != YAML_SCALAR_EVENT || event_.data.scalar.length != 0)
+        return reject(separator, msg::manifest::second_document());
+      if (!advance(2)) return false;
+    }
+    return true;
   }
 
  private:
@@ -70,6 +89,9 @@ class YamlParser {
       const std::string_view problem = parser_.problem != nullptr ? parser_.problem : "";
       if (parser_.error == YAML_READER_ERROR)
         return reject(xml::line_at(text_, parser_.problem_offset), msg::manifest::invalid_encoding(problem));
+      if (const auto at = misindented_line(text_, parser_.problem_mark.line + 1);
+          at && parser_.error == YAML_SCANNER_ERROR)
+        return reject(*at, msg::manifest::invalid_indentation());
       const auto start = parser_.context != nullptr ? parser_.context_mark : parser_.problem_mark;
       return reject(parser_.problem_mark.line + 1, msg::manifest::invalid_yaml(problem, start.line + 1));
     }

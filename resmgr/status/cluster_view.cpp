@@ -11,16 +11,19 @@
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/event.hpp"
+#include "common/message/codes/rollback.hpp"
 #include "common/message/codes/status.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/client_name.hpp"
 #include "resmgr/cib/notices.hpp"
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/fencer/fencer.hpp"
+#include "resmgr/manifest/state/rollback.hpp"
 #include "resmgr/model/secret.hpp"
 #include "resmgr/scheduler/holds/absent_nodes.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
 #include "resmgr/scheduler/scheduler.hpp"
+#include "resmgr/status/time_format.hpp"
 
 namespace relevo::status {
 namespace {
@@ -82,7 +85,8 @@ void put_options(ClusterView& cluster, const cib::Document& document, const Clus
   cluster.cluster_name = cib::text_option(document, "cluster-name");
   if (const auto version = cib::property(document, "dc-version")) cluster.dc_version = *version;
   cluster.fencing_enabled = options.fencing;
-  cluster.has_fence_device = cib::assumes_self_reset(document) || std::any_of(facts.resources.begin(), facts.resources.end(),
+  cluster.has_fence_device = cib::assumes_self_reset(document) ||
+                             std::any_of(facts.resources.begin(), facts.resources.end(),
                                          [](const auto& one) { return one.is_fence_device() && !one.orphan; });
   cluster.maintenance_mode = options.maintenance;
   cluster.symmetric = options.symmetric;
@@ -168,6 +172,8 @@ Result<ClusterView> build(const cib::Document& document, const resmgr::Snapshot&
     cluster.warnings.push_back(
         msg::status::probe_refused(probe.resource, probe.node, model::without_embedded_secrets(probe.reason)));
   for (auto& notice : cib::notices(document)) cluster.warnings.push_back(std::move(notice));
+  if (const auto rollback = manifest::pending_rollback(document))
+    cluster.warnings.push_back(msg::rollback::pending(format_timestamp(rollback->deadline.seconds)));
   cluster.watchdogs = cib::node_watchdogs(document);
   for (auto& warning : cib::watchdog_state_warnings(document)) cluster.warnings.push_back(std::move(warning));
   put_moved(cluster, document, facts);

@@ -26,7 +26,7 @@ std::string render_takeover(const std::vector<takeover::Readiness>& all) {
   std::string text = "Failover Readiness:\n";
   for (const auto& one : all)
     text += fmt::format("  * {}: {} ({})\n", one.resource, takeover::verdict_name(one.verdict), one.reason);
-  return all.empty() ? text + "  * No resources to assess\n" : text;
+  return all.empty() ? text + "  * No resource is active\n" : text;
 }
 
 }  // namespace relevo::status

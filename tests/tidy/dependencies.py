@@ -121,7 +121,7 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "resmgr/metadata": [*COMMON, "resmgr/secrets/store", *MODEL, "resmgr/edit"],
     "resmgr/status/pacemaker": [*SCHEDULER, "resmgr/explain"],
     "resmgr/status": [*COMMON, "resmgr/takeover", *SCHEDULER, "resmgr/client", "resmgr/planner", "resmgr/fencer", "resmgr/events/log",
-                      "resmgr/explain", "resmgr/status/pacemaker"],
+                      "resmgr/explain", "resmgr/manifest/state", "resmgr/status/pacemaker"],
     # Shared by the front ends
     "cli/support": COMMON,
     "cli/terminal": COMMON,

@@ -9,6 +9,7 @@
 #include "cli/commands/apply/report.hpp"
 #include "cli/session/address_conflicts.hpp"
 #include "cli/session/cib_input.hpp"
+#include "cli/session/partial_view.hpp"
 #include "cli/session/plan_footer.hpp"
 #include "cli/session/secrets.hpp"
 #include "cli/session/stored_secrets.hpp"
@@ -17,9 +18,12 @@
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
+#include "common/io/local_time.hpp"
 #include "common/message/codes/manifest.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/properties.hpp"
 #include "resmgr/client/access.hpp"
+#include "resmgr/manifest/forecast.hpp"
 #include "resmgr/metadata/resource_agents.hpp"
 #include "resmgr/secrets/parameters.hpp"
 
@@ -37,7 +41,7 @@ struct Request {
 };
 
 void add_source_options(Options& options, session::CibSource& source) {
-  options.value("-f,--cib-file", "CIB", "Use a CIB file instead of the running cluster", source.file);
+  options.value("-f,--cib-file", "FILE", "Use a CIB file instead of the running cluster", source.file);
   options.value("--root", "DIR", "Use DIR instead of / as the root directory", source.root);
 }
 
@@ -51,8 +55,7 @@ manifest::SecretLoader secret_loader(session::Session& session, const Request& r
                                         const std::string& path) -> Result<std::string> {
     auto value = io::read_file(std::filesystem::path(request.file).parent_path() / path, manifest::max_manifest_bytes);
     if (!value) return value;
-    if (value->starts_with("\xEF\xBB\xBF")) value->erase(0, 3);
-    if (value->ends_with('\n')) value->resize(value->size() - (value->ends_with("\r\n") ? 2 : 1));
+    value = session::secret_from_file(*value);
     if (auto valid = secrets::check_secret(primitive, parameter, *value); !valid) return pass(valid.error());
     const auto root = io::find_root(request.source.root);
     const auto id = xml::attribute_or(primitive, "id");
@@ -98,7 +101,8 @@ Result<int> apply_file(session::Session& session, const Request& request) {
   if (!times) return pass(times.error());
   const auto text = session::read_input(request.file);
   if (!text) return pass(text.error());
-  manifest::ApplyOptions options{request.file, request.prune, request.force || request.check, session.live(),
+  manifest::ApplyOptions options{request.file == "-" ? "standard input" : request.file, request.prune,
+                                 request.force || request.check, session.live(),
                                  session::with_metadata_cache(metadata::ask_agent)};
   options.load_secret = secret_loader(session, request, /*encrypts=*/false);
   options.track_ownership = request.check || may_write_records(session, request);
@@ -109,9 +113,12 @@ Result<int> apply_file(session::Session& session, const Request& request) {
 
   const auto plan = manifest::plan_apply(session.document(), *text, options);
   if (!plan) return pass(plan.error());
-  for (const auto& warning : plan->warnings) print_warning(warning);
+  if (times->rollback_after && !plan->differences.empty() && cib::bool_option(plan->document, "maintenance-mode"))
+    return fail(ErrorKind::invalid, msg::manifest::rollback_in_maintenance());
+  for (const auto& warning : manifest::all_warnings(session.document(), *plan, io::local_now())) print_warning(warning);
   if (!options.track_ownership) print_warning(msg::manifest::not_tracked());
-  print_differences(session, request.file, *plan, /*with_authors=*/request.check);
+  print_differences(session, options.file_name, *plan, /*with_authors=*/request.check);
+  print_unlisted(*plan);
   if (request.check) return plan->differences.empty() ? exit_ok : exit_drift;
   const auto is_disruptive =
       !plan->differences.empty() && (session.live() || request.plan) ? print_forecast(session, *plan) : false;
@@ -189,8 +196,9 @@ int run_export(const std::vector<std::string>& args) {
                   "  relevo export > cluster.yaml");
   add_source_options(options, source);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
-  const auto session = open_session(source);
+  auto session = open_session(source);
   if (!session) return print_error(session.error(), start_hint(session.error()));
+  if (session->live()) session::warn_about_partial_view(session->client());
   const auto written = session::write_output("-", manifest::export_manifest(session->document()));
   return written ? exit_ok : print_error(written.error());
 }

@@ -2,6 +2,7 @@
 // The resource managers perform a rollback. This command only waits for it.
 #include "cli/commands/apply/commit.hpp"
 
+#include "cli/support/interrupt.hpp"
 #include "cli/support/output.hpp"
 #include "cli/support/process.hpp"
 #include "common/base/text.hpp"
@@ -53,6 +54,8 @@ class Commit {
         return sent;
     if (!plan_.differences.empty()) say("The configuration was changed.");
     if (!times_.wait && !times_.rollback_after) return {};
+    print_on_interrupt(times_.rollback_after ? msg::manifest::interrupted_with_rollback()
+                                             : msg::manifest::interrupted_while_waiting());
     if (auto ended = times_.rollback_after ? wait_for_rollback() : wait_until_idle(times_.limit); !ended) return ended;
     if (const auto missing = missing_resources(); !missing.empty()) return fail(msg::manifest::not_started(missing));
     say("All resources that should run have started.");
@@ -91,6 +94,8 @@ class Commit {
   Status stop_and_apply() {
     const auto stop = manifest::StopStep::make(base_, plan_);
     if (!stop) return pass(stop.error());
+    print_on_interrupt(times_.rollback_after ? msg::manifest::interrupted_with_rollback()
+                                             : msg::manifest::interrupted_while_stopping());
     say("Stopping {}...", resources_to_stop());
     if (auto sent = send(stop->disabled(), Stage::preparing); !sent) return sent;
     auto done = wait_and_plan_again(*stop);

@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/support/output.hpp"
+#include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/change.hpp"
 #include "resmgr/cib/notices.hpp"
@@ -62,6 +63,17 @@ void print_differences(session::Session& session, const std::string& file, const
                                  : fmt::format("{}@{} via {}", change->user, change->origin, change->client),
           status::format_timestamp(change->at.seconds));
   }
+}
+
+void print_unlisted(const manifest::ApplyPlan& plan) {
+  constexpr std::size_t max_names = 5;
+  if (plan.unlisted.empty()) return;
+  auto names = plan.unlisted;
+  if (names.size() > max_names) {
+    names.resize(max_names);
+    names.back() += fmt::format(" and {} more", plan.unlisted.size() - max_names);
+  }
+  say("Not in the file, and kept unless --prune is given: {}", join(names, ", "));
 }
 
 Result<bool> print_forecast(const session::Session& session, const manifest::ApplyPlan& plan) {

@@ -91,6 +91,7 @@ struct ConfigHandler::Step {
     if (!planned) return pass(planned.error());
     const auto actions = predicted_actions(*read, planned->document, now, holds);
     if (!actions) return pass(actions.error());
+    planned->warnings = manifest::all_warnings(*read, *planned, now);
     summary = summary_of(*planned, *actions);
     operations = planned->operations;
     if (manifest::resources_to_stop(*read, *planned, now).empty()) return {};

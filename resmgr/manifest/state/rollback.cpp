@@ -20,7 +20,7 @@ using Stage = PendingRollback::Stage;
 
 constexpr std::string_view rollback_record_prefix = "relevo-apply-rollback-";
 constexpr Stage all_stages[] = {Stage::preparing, Stage::applied, Stage::reverting};
-/// The other nodes act this long after the deadline, because the DC may run a release that has no rollback.
+/// The other nodes revert this long after the deadline, because the DC may run a release that has no rollback.
 constexpr std::int64_t other_node_delay_seconds = 5;
 /// The cluster can still appear idle just after a change. After this time, idle means that no stop will follow.
 constexpr std::int64_t stop_delay_seconds = 5;
@@ -151,9 +151,8 @@ std::optional<RollbackStep> next_rollback_step(const cib::Document& document, co
   auto rollback = pending_rollback(document);
   // In safe mode, evaluating the configuration would crash this process again.
   if (!rollback || cib::has_notice(document, cib::safe_mode_notice)) return std::nullopt;
-  if (!context.is_dc && context.now.at.seconds - other_node_delay_seconds < rollback->deadline.seconds)
-    return std::nullopt;
-  const bool is_due = rollback->stage == Stage::reverting || context.now.at >= rollback->deadline;
+  const bool is_due = context.is_dc ? rollback->stage == Stage::reverting || context.now.at >= rollback->deadline
+                                    : context.now.at.seconds - other_node_delay_seconds >= rollback->deadline.seconds;
   if (rollback->stage == Stage::applied && (is_due || context.is_idle)) {
     const auto missing = missing_resources(document, rollback->expected, context.now);
     if (missing.empty())

@@ -3,7 +3,10 @@
 
 #include "common/message/codes/edit.hpp"
 #include "common/message/codes/manifest.hpp"
+#include "common/message/codes/model.hpp"
+#include "resmgr/manifest/forecast.hpp"
 #include "resmgr/manifest/state/ownership.hpp"
+#include "resmgr/manifest/stop_step.hpp"
 #include "tests/unit/resmgr/manifest/cluster.hpp"
 
 namespace relevo::manifest::test {
@@ -15,7 +18,7 @@ TEST_CASE_METHOD(Cluster, "a manifest with every key is exported as it was writt
   change(value_of(plan_apply(cib, text, options)).operations);
   CHECK(export_manifest(cib) == text);
   CHECK(count_drifted(cib) == 0);
-  for (const auto& variant : {text, "\xEF\xBB\xBF" + text, join(split(text, '\n'), "\r\n")})
+  for (const auto& variant : {text, text + "---\n", "\xEF\xBB\xBF" + text, join(split(text, '\n'), "\r\n")})
     CHECK(value_of(plan_apply(cib, variant, options)).operations.empty());
 }
 
@@ -64,6 +67,13 @@ TEST_CASE_METHOD(Cluster, "malformed and oversized input is refused with its cau
       {"relevo: &a 1", m::anchor_or_tag},
       {"relevo: !!int 1", m::anchor_or_tag},
       {"relevo: 1\n---\nrelevo: 1", m::second_document},
+      {"tags:\n\ta: [b]", m::invalid_indentation},
+      {"relevo: 1\ntags:\n\xC2\xA0\xC2\xA0x: y\n  z: y", m::invalid_indentation},
+      {"nodes: {node1: {utilization: {cpu: many}}}", msg::edit::utilization_not_integer},
+      {"defaults: {operations: {timeout: soon}}", msg::model::invalid_value},
+      {"resources: {a: {agent: 'lsb:a', meta: {target-role: Stoped}}}", msg::model::invalid_choice},
+      {"resources: {a: {agent: 'lsb:a'}}\nfencing: {levels: {l: {level: 1, target: node1, devices: [a]}}}",
+       msg::edit::fence_devices_missing},
       {"relevo: [1", m::invalid_yaml},
       {"relevo: \xF1x", m::invalid_encoding},
       {R"(relevo: "\0")", m::control_character},
@@ -97,10 +107,49 @@ TEST_CASE_METHOD(Cluster, "parameters are checked against the agent's metadata")
   CHECK(!refused.find(msg::edit::parameter_not_unique).empty());
   CHECK(!refused.find(msg::edit::unknown_parameter).empty());
   CHECK(!errors("resources: {a: {agent: 'lsb:../a'}}").find(msg::manifest::agent_has_path).empty());
+  CHECK(errors("relevo: 1\nresources: {a: {agent: 'lsb:a'}}\nclones: {c: {resource: a, meta: {promotable: true}}}")
+            .text()
+            .starts_with("config:3: "));
+  // Two secrets are not duplicates.
+  apply("resources: {a: {agent: 'lsb:a', params: {state: 'lrm://'}}, b: {agent: 'lsb:a', params: {state: 'lrm://'}}}");
+}
+
+TEST_CASE_METHOD(Cluster, "an invalid XPath is reported with its line") {
+  CHECK(errors("relevo: 1\nacls: {roles: {r: [{kind: read, xpath: '//['}]}}").text().starts_with("config:2: "));
+}
+
+TEST_CASE_METHOD(Cluster, "a change warns about the problems that it adds") {
+  const std::string cycle =
+      "resources: {a: {agent: 'lsb:a'}, b: {agent: 'lsb:b'}}\n"
+      "constraints: {ab: {order: a, then: b}, ba: {order: b, then: a}}\n";
+  CHECK(!all_warnings(cib, plan(cycle), start_time).empty());
+  apply(cycle);
+  CHECK(all_warnings(cib, plan(cycle + "tags: {t: [a]}"), start_time).empty());
+  options.prune = options.live = true;
+  CHECK(!join_messages(plan(cycle).warnings, "\n").find(msg::edit::no_fence_device).empty());
+}
+
+TEST_CASE_METHOD(Cluster, "a short node name selects the node") {
+  create(R"(<node id="3" uname="db.example.com"/>)");
+  const std::string file =
+      "nodes: {db: {attributes: {a: b}}}\nresources: {a: {agent: 'lsb:a'}}\n"
+      "constraints: {home: {location: a, node: db}}";
+  apply(file);
+  CHECK(exports("node: db.example.com"));
+  CHECK(plan(file).operations.empty());
+}
+
+TEST_CASE_METHOD(Cluster, "a removed resource is disabled first even if it has not started yet") {
+  apply("resources: {old: {agent: 'lsb:a'}}");
+  const auto renamed = plan("resources: {new: {agent: 'lsb:a'}}");
+  CHECK(resources_to_stop(cib, renamed, start_time) == std::vector<std::string>{"old"});
+  change({replace_configuration(value_of(StopStep::make(cib, renamed)).disabled())});
+  CHECK(resources_to_stop(cib, renamed, start_time).empty());
 }
 
 TEST_CASE_METHOD(Cluster, "only what an apply created is removed without --prune") {
   create(R"(<primitive id="manual" class="lsb" type="a"/>)");
+  CHECK(plan("").unlisted == std::vector<std::string>{"manual"});
   apply("properties: {batch-limit: 3}\nresources: {a: {agent: 'lsb:a'}, manual: {agent: 'lsb:b'}}");
   CHECK(differences("") == "unset properties.batch-limit (currently '3')\nremove resources.a");
   create(R"(<rsc_location id="theirs" rsc="a" node="node1" score="1"/>)");
@@ -124,7 +173,7 @@ TEST_CASE_METHOD(Cluster, "standby, maintenance, bans and target-role are drift 
   apply("resources: {a: {agent: 'lsb:a', meta: {priority: 1}}}");
   CHECK(exports("meta: {priority: 1, target-role: Stopped}"));
   CHECK(exports("attributes: {standby: on}"));
-  apply("resources: {a: {agent: 'lsb:a', meta: {target-role: Started}}}");
+  apply("resources: {a: {agent: 'lsb:a', meta: {target-role: started}}}");
   change(cib::edit::set_meta_attribute(cib, "a", "target-role", "Stopped"));
   CHECK(count_drifted(cib) == 1);
   CHECK(differences("") == "remove resources.a\nremove constraints.cli-ban-a-on-node1");
