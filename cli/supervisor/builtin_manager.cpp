@@ -1,6 +1,8 @@
 // Starts the supervisor as a background process, asks it to stop, and interprets its state file.
 #include "cli/supervisor/builtin_manager.hpp"
 
+#include <unistd.h>
+
 #include <csignal>
 #include <filesystem>
 
@@ -24,6 +26,8 @@ constexpr std::uint32_t quick_deaths_of_failed_start = 4;
 Status start_supervisor(const io::Root& root, bool stop_only) {
   for (const auto& directory : {root.run_dir(), root.log_dir()})
     if (auto made = io::make_directories(directory, 0755); !made) return made;
+  if (::access(root.run_dir().c_str(), W_OK) != 0 && errno == EACCES)
+    return fail(ErrorKind::permission, msg::supervisor::run_directory_denied(root.run_dir()));
   const auto log_path = root.log_dir() + "/supervisor.log";
   const auto log = open_log(log_path);
   const int output = log.valid() ? log.get() : io::null_device;

@@ -25,6 +25,7 @@
 #include "common/io/heartbeat_timeout.hpp"
 #include "common/io/installation.hpp"
 #include "common/io/program.hpp"
+#include "common/message/codes/general.hpp"
 #include "common/message/codes/supervisor.hpp"
 
 namespace relevo::cli::supervisor {
@@ -81,9 +82,9 @@ class Supervisor {
     Clock::time_point started{};
     Clock::time_point due{};  ///< when to start it, while it is not running
     bool wanted = true;
-    bool leaves = false;                 ///< it said that it ends, so nobody wants it back
-    bool killed = false;                 ///< because it hung
-    io::Fd end;                          ///< readable at its end; only of one that an earlier supervisor started
+    bool leaves = false;  ///< it said that it ends, so nobody wants it back
+    bool killed = false;  ///< because it hung
+    io::Fd end;           ///< readable at its end; only of one that an earlier supervisor started
     std::optional<io::HeartbeatTimeout> silence;  ///< since its first sign of life
   };
 
@@ -372,7 +373,8 @@ int supervise_main(const std::vector<std::string>& args) {
   for (const auto& folder : {root.run_dir(), root.log_dir()})
     if (auto made = io::make_directories(folder, 0755); !made) return print_error(made.error());
   const io::Fd lock(::open(supervisor_lock(root).c_str(), O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600));
-  if (!lock.valid() || ::flock(lock.get(), stand_in ? LOCK_EX : LOCK_EX | LOCK_NB) != 0)
+  if (!lock.valid()) return print_error(Error(msg::general::context(supervisor_lock(root), io::errno_text(errno))));
+  if (::flock(lock.get(), stand_in ? LOCK_EX : LOCK_EX | LOCK_NB) != 0)
     return print_error({msg::supervisor::already_running(), ErrorKind::exists});
   if (stand_in && !io::file_exists(supervisor_file(root))) return exit_ok;  // it ended in order
   ::prctl(PR_SET_NAME, "relevo-super");

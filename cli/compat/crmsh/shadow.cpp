@@ -89,9 +89,9 @@ int reset_shadow(const Words& words) {
 
 int show_difference() {
   if (active_shadow() == live) return report_error(msg::crm::no_active_shadow());
-  // A nonzero exit code can also mean that the CIBs differ.
-  (void)with_live_cib([] { return cib_admin::show_shadow_difference({active_shadow()}); });
-  return 0;
+  const int code = with_live_cib([] { return cib_admin::show_shadow_difference({active_shadow()}); });
+  // The code 1 means that the CIBs differ.
+  return code > 1 ? 1 : 0;
 }
 
 int list_shadows() {
