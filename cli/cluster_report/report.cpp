@@ -1,6 +1,8 @@
 // Selects the period, collects the hosts in parallel, and writes the archive.
 #include "cli/cluster_report/report.hpp"
 
+#include <unistd.h>
+
 #include <fmt/chrono.h>
 
 #include <ctime>
@@ -18,6 +20,7 @@
 #include "cli/support/process.hpp"
 #include "common/base/text.hpp"
 #include "common/io/child.hpp"
+#include "common/io/fd.hpp"
 #include "common/io/file.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/cluster_report.hpp"
@@ -26,6 +29,7 @@
 #include "resmgr/client/protocol.hpp"
 #include "resmgr/events/log/file/file.hpp"
 #include "resmgr/events/log/incidents.hpp"
+#include "resmgr/rules/date.hpp"
 
 namespace relevo::cli::cluster_report {
 namespace {
@@ -42,9 +46,14 @@ Result<std::int64_t> parse_time(const std::string& text, std::int64_t fallback) 
     auto parts = io::local_calendar(WallTime{std::time(nullptr)});
     parts.tm_hour = parts.tm_min = parts.tm_sec = 0;
     parts.tm_isdst = -1;
-    if (const char* rest = ::strptime(text.c_str(), form, &parts); rest != nullptr && *rest == '\0')
-      return std::mktime(&parts);
+    if (const char* rest = ::strptime(text.c_str(), form, &parts); rest == nullptr || *rest != '\0') continue;
+    const int day = parts.tm_mday;
+    if (const auto time = std::mktime(&parts); parts.tm_mday == day)
+      return time;  // mktime() turns February 30 into March 2
   }
+  // Other commands print ISO 8601 times. Without a zone, the offset is the one in effect on that date.
+  if (const auto utc = rules::parse_date(text))
+    return rules::parse_date(text, io::utc_offset(*utc)).value_or(*utc).seconds;
   return fail(ErrorKind::invalid, msg::pcs::invalid_report_time(text));
 }
 
@@ -71,7 +80,8 @@ Result<Selection> selection_of(const io::Root& root, const Request& request) {
   const std::size_t max_bytes = megabytes * megabyte - summary_reserve;
   if (request.incident.empty()) {
     const auto now = std::time(nullptr);
-    const auto from = parse_time(request.from, now - 24L * 3600), to = parse_time(request.to, now);
+    const auto to = parse_time(request.to, now),
+               from = parse_time(request.from, std::min<std::int64_t>(to.value_or(now), now) - 24L * 3600);
     if (!from || !to) return pass((from ? to : from).error());
     if (*to < *from) return fail(ErrorKind::invalid, msg::pcs::report_period_reversed());
     return Selection{*from * 1000, *to * 1000 + 999, max_bytes};
@@ -85,6 +95,16 @@ Result<Selection> selection_of(const io::Root& root, const Request& request) {
     if (incident.id == request.incident)
       return Selection{incident.began_ms - incident_margin_ms, incident.ended_ms + incident_margin_ms, max_bytes};
   return fail(ErrorKind::not_found, msg::cluster_report::incident_unknown(request.incident));
+}
+
+/// Collecting can take minutes, so the destination is checked first.
+Status check_destination(const std::string& file) {
+  const std::filesystem::path path = file;
+  const bool has_name = path.filename() != archive_name("");
+  if (has_name && ::access((path.parent_path() / ".").c_str(), W_OK) == 0) return {};
+  const int error = has_name ? errno : EISDIR;
+  return fail(ErrorKind::invalid,
+              msg::cluster_report::cannot_write(has_name ? file : path.parent_path().string(), io::errno_text(error)));
 }
 
 struct Collection {
@@ -176,7 +196,7 @@ std::optional<int> parse_request(const std::string& usage, const std::vector<std
                   "Passwords and keys are omitted. A host that is silent for 30 seconds is listed as missing.\n\n"
                   "Example:\n"
                   "  relevo report /var/tmp/outage --from '2026-12-24 18:00'");
-  options.value("-f,--from", "TIME", "Include logs from TIME (default: 24 hours ago)", request.from);
+  options.value("-f,--from", "TIME", "Include logs from TIME (default: 24 hours before --to)", request.from);
   options.value("-t,--to", "TIME", "Include logs up to TIME (default: now)", request.to);
   options.value("--incident", "ID", "Include logs from 5 minutes before to 5 minutes after an incident",
                 request.incident);
@@ -195,6 +215,7 @@ Status write_report(const Request& request) {
   if (auto allowed = resmgr::require_right(root, resmgr::Right::read_all); !allowed) return allowed;
   const auto file = archive_name(request.file);
   if (io::file_exists(file) && !request.overwrite) return fail(ErrorKind::invalid, msg::cluster_report::exists(file));
+  if (auto usable = check_destination(file); !usable) return usable;
   const auto selection = selection_of(root, request);
   if (!selection) return pass(selection.error());
   auto all = collect(root, *selection, request.local);

@@ -58,7 +58,14 @@ Finding finding_without_problems(const Input& input, const Check& check) {
     return {id, Grade::pass, "", "", msg::doctor::no_cluster(), {}};
   if ((needs_cib && !input.cib) || (needs_status && !input.is_live))
     return {id, Grade::warn, "", "", msg::doctor::needs_running_cluster(), msg::doctor::fix_stopped()};
-  return {id, Grade::pass, "", "", check.pass_evidence(), {}};
+  const bool needs_peer = id == "hosts.clock" || id == "hosts.version" || id == "network.ports" ||
+                          id == "network.icmp" || id == "network.mtu";
+  return {id,
+          Grade::pass,
+          "",
+          "",
+          needs_peer && input.hosts.size() == 1 ? msg::doctor::single_host() : check.pass_evidence(),
+          {}};
 }
 
 }  // namespace

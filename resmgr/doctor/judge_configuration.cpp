@@ -14,6 +14,9 @@ namespace relevo::doctor {
 namespace {
 
 void judge_node_loss(const Input& input, scheduler::ClusterState cluster, Findings& out) {
+  if (!cluster.quorum && cluster.options.no_quorum != scheduler::QuorumPolicy::ignore)
+    out.push_back(
+        {"configuration.node-loss", Grade::fail, "", "", msg::doctor::no_quorum(), msg::doctor::fix_no_quorum()});
   // The area `takeover` has newer results than the published ones.
   for (auto& node : cluster.nodes)
     std::erase_if(node.attributes, [](const auto& attribute) { return attribute.name == takeover::record_attribute; });

@@ -1,6 +1,8 @@
 // Argument parsing and output for `relevo token` and `relevo api`.
 #include "cli/commands/api/api.hpp"
 
+#include <unistd.h>
+
 #include <algorithm>
 
 #include <fmt/chrono.h>
@@ -53,6 +55,8 @@ int create_token(const Args& args) {
   const auto answer = send_token_request(root, request);
   if (!answer) return print_error(answer.error());
   print_line(text_of(*answer, "token"));
+  if (std::ferror(stdout) != 0) return print_error(Error(msg::http_api::token_not_printed(names.front())));
+  if (::isatty(STDERR_FILENO) == 1) fmt::print(stderr, "Expires: {}\n", time_text(*answer, "expires"));
   if (const auto hosts = unreachable_hosts(*answer); !hosts.empty())
     print_warning(msg::http_api::token_not_distributed(hosts));
   return exit_ok;

@@ -11,6 +11,7 @@
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
+#include "common/base/text.hpp"
 #include "common/message/codes/doctor.hpp"
 #include "resmgr/client/protocol.hpp"
 
@@ -20,9 +21,9 @@ namespace {
 using relevo::doctor::Grade;
 using resmgr::text_of;
 
-void print_findings(const nlohmann::json& findings) {
+void print_findings(const nlohmann::json& report) {
   std::map<std::string, int> counts;
-  for (const auto& one : findings) {
+  for (const auto& one : report.at("findings")) {
     const auto status = text_of(one, "status"), host = text_of(one, "host"), resource = text_of(one, "resource");
     const auto subject = fmt::format("{}{}{}", resource, resource.empty() || host.empty() ? "" : " on ", host);
     say("{}  {:<24} {}{}{}", status, text_of(one, "id"), subject, subject.empty() ? "" : ": ",
@@ -30,31 +31,35 @@ void print_findings(const nlohmann::json& findings) {
     if (const auto remedy = text_of(one, "remedy"); !remedy.empty()) say("{:31}{}", "", remedy);
     ++counts[status];
   }
-  say("\n{} PASS, {} WARN, {} FAIL", counts["PASS"], counts["WARN"], counts["FAIL"]);
+  say("\nHosts: {}", join(report.value("hosts", std::vector<std::string>()), ", "));
+  say("{} PASS, {} WARN, {} FAIL", counts["PASS"], counts["WARN"], counts["FAIL"]);
 }
 
 }  // namespace
 
 int run(const std::vector<std::string>& args) {
-  std::string root, only;
+  std::string root;
+  std::vector<std::string> only;
   bool as_json = false, record = false;
   Options options("relevo doctor [--only ID] [--json] [--record]",
                   "Check all hosts for problems that could prevent a failover.\n"
                   "The exit status is 0 if all checks pass, 1 after a warning, and 2 after a failure.\n\n"
                   "Example:\n"
                   "  relevo doctor --only takeover");
-  options.value("--only", "ID", "Run one check, or one area: hosts, network, takeover, fencing or configuration", only);
+  options.values("--only", "ID", "Run one check, or one area: hosts, network, takeover, fencing or configuration",
+                 only);
   options.flag("--json", "Print the findings as JSON", as_json);
   options.flag("--record", "Update the takeover results that the status and the metrics show", record);
   options.value("--root", "DIR", "Use DIR instead of / as the root directory", root);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
-  auto report = run_checks(io::find_root(root), only, record);
+  if (only.size() > 1) return print_usage_error(msg::doctor::only_repeated());
+  auto report = run_checks(io::find_root(root), only.empty() ? "" : only.front(), record);
   // An error must not have the exit code of a warning.
   if (!report) return std::max(print_error(report.error()), static_cast<int>(Grade::fail));
   if (as_json)
     print_json(*report);
   else
-    print_findings((*report)["findings"]);
+    print_findings(*report);
   for (const auto grade : {Grade::pass, Grade::warn})
     if (text_of(*report, "status") == grade_name(grade)) return static_cast<int>(grade);
   return static_cast<int>(Grade::fail);

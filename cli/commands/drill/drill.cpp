@@ -20,6 +20,7 @@
 #include "common/io/local_time.hpp"
 #include "common/log/structured/journal_sender.hpp"
 #include "common/message/codes/drill.hpp"
+#include "resmgr/edit/lookup.hpp"
 #include "resmgr/events/log/file/file.hpp"
 #include "resmgr/events/log/journal_fields.hpp"
 #include "resmgr/model/digest.hpp"
@@ -142,11 +143,13 @@ int perform(session::Session& session, const Request& request, const Plan& plan)
   return code;
 }
 
-int plan_and_perform(const Request& request, bool only_plan, bool skip_question) {
+int plan_and_perform(Request request, bool only_plan, bool skip_question) {
   if (::geteuid() != 0) return print_error({msg::drill::refused(msg::drill::needs_root()), ErrorKind::permission});
   if (!session::selected_file().empty()) return refuse(msg::drill::needs_cluster());
   auto session = session::Session::open({"", request.root});
   if (!session) return print_error(session.error(), start_hint(session.error()));
+  if (const auto node = edit::find_node(session->document(), request.to); node && !request.to.empty())
+    request.to = node->attribute("uname").value();
   const auto plan = make_plan(session->document(), session->snapshot(), request,
                               unique_id(session->snapshot().local_node), io::local_now());
   if (!plan) return refuse(plan.error().reason);
@@ -191,7 +194,7 @@ int run(const std::vector<std::string>& args) {
   if (!request.probe.empty())
     if (const auto target = hostd::protocol::parse_probe_target(request.probe); !target)
       return print_usage_error(target.error().reason);
-  return plan_and_perform(request, only_plan, skip_question);
+  return plan_and_perform(std::move(request), only_plan, skip_question);
 }
 
 }  // namespace relevo::cli::drill

@@ -49,6 +49,7 @@ int run_health(const std::vector<std::string>& args) {
   std::string path = quorum ? "quorum" : live ? "live" : "node";
   if (!ids.empty()) path = "resource/" + ids[0] + (promoted ? "/promoted" : unpromoted ? "/unpromoted" : "");
   const auto health = request_health(io::find_root(root), path);
+  if (!health && health.error().kind == ErrorKind::permission) return print_error(health.error());
   print_line(model::health_word(health.value_or(model::Health::unavailable)));
   if (!health) print_error(health.error());
   if (health == model::Health::unknown) return print_usage_error(msg::metrics::resource_unknown(ids.at(0)));

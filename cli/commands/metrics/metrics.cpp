@@ -33,9 +33,9 @@ void print_status(const nlohmann::json& status) {
   }
 }
 
-bool has_host_in_state(const nlohmann::json& status, std::string_view state) {
+bool has_host_with(const nlohmann::json& status, const char* member, std::string_view value) {
   const auto& hosts = status.at("hosts");
-  return std::any_of(hosts.begin(), hosts.end(), [&](const auto& host) { return text_of(host, "state") == state; });
+  return std::any_of(hosts.begin(), hosts.end(), [&](const auto& host) { return text_of(host, member) == value; });
 }
 
 int change_settings(const std::string& root, const nlohmann::json& settings) {
@@ -44,7 +44,10 @@ int change_settings(const std::string& root, const nlohmann::json& settings) {
   print_status(*status);
   for (const auto& host : status->at("hosts"))
     if (text_of(host, "state") == "unknown") print_warning(msg::metrics::host_not_updated(text_of(host, "name")));
-  return has_host_in_state(*status, "failed") ? exit_failed : exit_ok;
+  if (settings.is_object() && !has_host_with(*status, "state", "unknown"))
+    for (const auto& address : settings.value("listen", Args()))
+      if (!has_host_with(*status, "address", address)) print_warning(msg::metrics::address_unused(address));
+  return has_host_with(*status, "state", "failed") ? exit_failed : exit_ok;
 }
 
 int enable(const Args& args) {
@@ -102,7 +105,8 @@ int show_status(const Args& args) {
     print_json(*status);
   else
     print_status(*status);
-  return has_host_in_state(*status, "failed") || has_host_in_state(*status, "unknown") ? exit_failed : exit_ok;
+  return has_host_with(*status, "state", "failed") || has_host_with(*status, "state", "unknown") ? exit_failed
+                                                                                                 : exit_ok;
 }
 
 }  // namespace

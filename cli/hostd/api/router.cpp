@@ -237,9 +237,9 @@ void Router::dispatch(const AuthenticatedUser& caller, const Call& call) {
     case Endpoint::alerts:
       return respond_with_list(list_alerts);
     case Endpoint::doctor:
-      return run_admin_request(caller, channel, "doctor", json::object(), [channel](const json& report) {
-        channel.answer(json_response(with_translatable_findings(report)));
-      });
+      return run_admin_request(
+          caller, channel, "doctor", {{"only", call.target.value("only")}},
+          [channel](const json& report) { channel.answer(json_response(with_translatable_findings(report))); });
     case Endpoint::explain:
       return view.changes.respond_with_query(channel, [=](const ParsedSnapshot& parsed) {
         return explanation_of(parsed.document, name, now, parsed.snapshot.holds);

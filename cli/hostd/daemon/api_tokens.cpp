@@ -51,7 +51,8 @@ Result<WallTime> parse_token_expiry(std::string_view lifetime, WallTime now) {
   const auto text = lifetime.ends_with('d') ? "P" + std::string(lifetime.substr(0, lifetime.size() - 1)) + "D"
                                             : std::string(lifetime);
   const auto duration = lifetime.size() <= max_lifetime_length ? parse_duration(text) : std::nullopt;
-  if (!duration || *duration < 1s || *duration > max_token_lifetime)
+  // A number without a unit would count as seconds, although the user probably means days.
+  if (!duration || parse_uint(trim(lifetime)) || *duration < 1s || *duration > max_token_lifetime)
     return fail(ErrorKind::invalid, msg::http_api::token_lifetime_invalid());
   return WallTime{now.seconds + std::chrono::ceil<std::chrono::seconds>(*duration).count()};
 }

@@ -3,6 +3,9 @@
 
 #include <memory>
 
+#include "cli/hostd/protocol/probe_target.hpp"
+#include "cli/hostd/protocol/report_requests.hpp"
+#include "common/message/codes/doctor.hpp"
 #include "common/message/codes/hostd.hpp"
 
 namespace relevo::cli::hostd {
@@ -18,6 +21,13 @@ void HostClient::request(const std::string& name, const std::string& operation, 
     return loop_.post([responder, name] { responder.end(error_reply(404, msg::hostd::host_unknown(name))); });
   if (to.address.empty())
     return loop_.post([responder, name] { responder.end(error_reply(404, msg::hostd::address_unknown(name))); });
+  if (operation.starts_with("metrics-") || operation == protocol::report_request ||
+      operation == protocol::probe_request)
+    responder.end = [end = std::move(responder.end)](Reply reply) {
+      // An earlier release lacks these requests. Its error has no code, and does not say what is wrong.
+      end(reply.status == 404 && reply.reason().code().empty() ? error_reply(404, msg::doctor::host_too_old())
+                                                               : std::move(reply));
+    };
   peers_.request(to, operation, args, limit, std::move(responder));
 }
 

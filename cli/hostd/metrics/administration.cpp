@@ -42,8 +42,11 @@ bool Service::serve_host(const std::string& operation, const nlohmann::json& arg
 
 Status Service::check_settings(const nlohmann::json& settings) {
   const auto address = first_usable_address(settings, [this](Address candidate) -> Status {
-    // The current listener will release its port, so only the address is tested then.
-    if (listener_ && listener_->port() == candidate.port) candidate.port = 0;
+    // Port 0 is always free, so this tests only the address.
+    auto any_port = candidate;
+    any_port.port = 0;
+    if (!Listener::open(services_.loop, any_port, false, {})) return fail(msg::metrics::address_not_local());
+    if (listener_ && listener_->port() == candidate.port) return {};  // the current listener will release its port
     if (const auto opened = Listener::open(services_.loop, candidate, false, {}); !opened) return pass(opened.error());
     return {};
   });

@@ -14,6 +14,9 @@ def nodes_of(lab: Lab, resource: str) -> list[str]:
 
 def check_tokens(lab: Lab, client: Client, admin: Caller) -> None:
     brief = with_new_token(lab, client, "brief", "viewer", "--expires", "1s")
+    expect(admin.fetch("doctor?only=hosts.version")["findings"][0]["id"] == "hosts.version", "a request can select one check")
+    lab.sh("nodo1", "sh", "-c", "! relevo token create unitless --role viewer --expires 90 && ! relevo token create lost --role viewer > /dev/full")
+    wait_until("latency is sampled without a live stream", lambda: admin.fetch("latency")["links"])
     viewer = with_new_token(lab, client, "dashboard", "viewer")
     secret = str(viewer.headers["Authorization"]).split()[1]
     expect(re.fullmatch("relevo_[0-9a-f]{64}", secret), "the command prints only the token")

@@ -1,4 +1,4 @@
-"""Plants one fault for each check of `relevo doctor`. The argument selects the part: `resources` or `hosts`."""
+"""Plants one fault for each check of `relevo doctor`. The argument selects the part: `resources`, `hosts` or `arbiter`."""
 import json
 import os
 import signal
@@ -7,6 +7,7 @@ import time
 from typing import Any
 
 from labkit import RELEVO, VIP, Lab, expect, main, run, wait_until
+from metrics_client import client_network, scrape, wait_for_hosts
 from skips import need_program
 from systemd_lab import shell, wait_idle, write_file
 
@@ -242,4 +243,19 @@ def test_hosts() -> None:
             step(lab)
 
 
-main({"resources": test_resources, "hosts": test_hosts}[sys.argv[1]])
+def test_arbiter() -> None:
+    series = 'relevo_resource_takeover_ready{resource="VIP"}'
+    with Lab(nodes=2, vip=f"{VIP}/16") as lab, lab.add_arbiter() as arbiter, client_network(lab):
+        try:
+            wait_for_hosts(lab)
+            configure(lab, "relevo metrics enable; relevo quorum device update timeout=3000")
+            wait_until("a failover would work", lambda: verdict(lab, "VIP") == "unchecked" and scrape("nodo1").get(series) == 1)
+            os.kill(lab.pid_of("client", "relevo-arbiter"), signal.SIGKILL)
+        finally:
+            arbiter.terminate()
+        wait_until("the status has noticed the loss of the arbiter", lambda: verdict(lab, "VIP") == "blocked", 60, 0.3)
+        expect(scrape("nodo1")[series] == 0, "the metric agrees with the status")
+        finds(doctor(lab, "--only", "configuration"), "configuration.node-loss", "FAIL", text="arbiter")
+
+
+main({"resources": test_resources, "hosts": test_hosts, "arbiter": test_arbiter}[sys.argv[1]])
