@@ -158,9 +158,10 @@ class ResultChecker {
       result.add_forceable_error(context_, msg::edit::utilization_not_integer(name, value));
     } else if (is_meta || kind == Kind::resource_defaults || kind == Kind::resource_defaults_set) {
       edit::warn_about_meta({{name, value}}, result);
-      // The scheduler accepts more spellings than pcs, such as `stopped`.
+      // The scheduler ignores the case of a value such as `stopped`.
       const auto* option = model::find_option(model::meta_attributes(), name);
-      if (option != nullptr && model::check_configured(*option, value)) return result;
+      if (option != nullptr && std::ranges::count(split(to_lower(option->choices), '|'), to_lower(value)) != 0)
+        return result;
     } else if (kind == Kind::operation_defaults || kind == Kind::operation_defaults_set) {
       const cib::Document empty;
       result = edit::update_defaults({empty}, edit::DefaultsKind::operations, {{name, value}});

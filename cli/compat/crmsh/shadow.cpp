@@ -89,9 +89,10 @@ int reset_shadow(const Words& words) {
 
 int show_difference() {
   if (active_shadow() == live) return report_error(msg::crm::no_active_shadow());
-  const int code = with_live_cib([] { return cib_admin::show_shadow_difference({active_shadow()}); });
-  // The code 1 means that the CIBs differ.
-  return code > 1 ? 1 : 0;
+  return with_live_cib([] {
+    const int code = cib_admin::show_shadow_difference({active_shadow()});
+    return code == 1 ? 0 : code;  // 1 means that the CIBs differ
+  });
 }
 
 int list_shadows() {

@@ -248,7 +248,7 @@ def test_arbiter() -> None:
     with Lab(nodes=2, vip=f"{VIP}/16") as lab, lab.add_arbiter() as arbiter, client_network(lab):
         try:
             wait_for_hosts(lab)
-            configure(lab, "relevo metrics enable; relevo quorum device update timeout=3000")
+            configure(lab, "relevo metrics enable")
             wait_until("a failover would work", lambda: verdict(lab, "VIP") == "unchecked" and scrape("nodo1").get(series) == 1)
             os.kill(lab.pid_of("client", "relevo-arbiter"), signal.SIGKILL)
         finally:

@@ -35,6 +35,12 @@ def test() -> None:
         lab.sh("nodo1", "sh", "-ec", 'echo "$0" > /etc/init.d/slow; chmod +x /etc/init.d/slow', SERVICE)
         lab.sh("nodo1", "sh", "-ec", "pcs resource create slow lsb:slow op stop timeout=120s --wait=60")
 
+        original = admin.send("config").body
+        answer = put_with_concurrent_change(lab, admin, document, "crm_attribute --node $(crm_node -n) --name maintenance --update false")
+        expect(outcome(answer) == "200", "an attribute that an agent writes during the stop does not abort the change")
+        admin.fetch("config?prune=1", original, method="PUT")
+        lab.sh("nodo1", "sh", "-ec", "crm_attribute --node $(crm_node -n) --name maintenance --delete; crm_resource --wait")
+
         answer = put_with_concurrent_change(lab, admin, document, "pcs property set batch-limit=7")
         current = admin.send("config").body
         expect(outcome(answer) == "409 changed", "a concurrent change of another object gives 'changed'")
