@@ -11,6 +11,7 @@ import sys
 from collections.abc import Callable
 from typing import Any
 
+from api_schema import validate_response
 from labkit import BIN, RELEVO, Lab, main
 from metrics_client import wait_for_hosts
 
@@ -99,7 +100,9 @@ def assign_role(user: str, role: str) -> None:
     connection = http.client.HTTPSConnection("127.0.0.1", 2224, timeout=60, context=tls)
     connection.request("POST", "/relevo/v1/roles", json.dumps({"user": user, "role": role}), {"Authorization": f"Bearer {token}"})
     response = connection.getresponse()
-    assert response.status == 200, f"cannot assign the role: {response.read()!r}"
+    body = response.read().decode()
+    assert response.status == 200, f"cannot assign the role: {body}"
+    validate_response("POST", "/relevo/v1/roles", None, response.status, response.getheader("Content-Type", ""), body)
     succeed("root", "relevo token revoke roles")
 
 

@@ -1,6 +1,7 @@
 """A lab whose cluster is created with `pcs cluster setup`, as on real hosts."""
 import ssl
 
+from api_schema import PREFIX, validate_response
 from labkit import RELEVO, Lab, run, wait_until
 from metrics_client import address_of, client_network, fetch
 
@@ -32,7 +33,10 @@ class OperationsLab(Lab):
         tls = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         tls.check_hostname, tls.verify_mode = False, ssl.CERT_NONE
         with client_network(self):
-            return int(fetch(node, f"/relevo/v1/{path}", API_PORT, tls=tls, token=token)[0])
+            status, body = fetch(node, PREFIX + path, API_PORT, tls=tls, token=token)
+        if status:
+            validate_response("GET", PREFIX + path, None, status, "application/json", body)
+        return int(status)
 
     def metrics_status(self, node: str, path: str = "/metrics", token: str = "") -> int:
         """Returns the HTTP status of a request to the metrics port, or 0 if the port is closed."""
