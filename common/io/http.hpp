@@ -43,7 +43,7 @@ class HttpExchange {
   /// Begins a streamed response instead of answer(). It sends the headers, and push() sends the body until end().
   void begin(HttpResponse head) const;
   /// Sends a piece of a streamed response. Returns false, and drops the piece, if the client has disconnected or has
-  /// more than 256 KiB waiting to be sent.
+  /// fallen behind by more than 256 KiB plus twice the largest piece.
   bool push(std::string_view piece) const;
   /// Completes a streamed response.
   void end() const;

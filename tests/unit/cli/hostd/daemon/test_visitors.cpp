@@ -208,3 +208,25 @@ TEST_CASE("client limits: a peer that sends nothing after the TLS handshake is d
   (*silent)->start({{}, {}, [&](const UserMessage&) { is_out = true; }});
   run_until(loop, [&] { return is_out; });
 }
+
+TEST_CASE("client limits: a stream continues after a large piece, but its backlog is limited", "[hostd]") {
+  io::Loop loop;
+  Neighbour host(loop, "nodo1");
+  std::vector<io::HttpExchange> streams;
+  host.browse = [&](const io::HttpRequest&, const io::HttpExchange& exchange) { streams.push_back(exchange); };
+  host.start();
+  std::unique_ptr<Visitor> visitor;
+  beside(loop, [&] {
+    visitor = std::make_unique<Visitor>(host.port());
+    visitor->send(plain);
+  });
+  run_until(loop, [&] { return !streams.empty(); });
+  const auto& stream = streams.at(0);
+  stream.begin({});
+  const std::string large(1U << 20, 'x');
+  CHECK(stream.push(large));
+  CHECK(stream.push("small"));
+  int accepted = 0;
+  while (accepted < 50 && stream.push(large)) ++accepted;
+  CHECK(accepted < 50);
+}
