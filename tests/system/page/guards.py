@@ -10,7 +10,6 @@ import sys
 import time
 
 import api_schema
-import api_schema
 from kit import VIP, Client, Login, changes, cluster, routes_of_the_guide
 from labkit import Lab, expect, main, wait_until
 
