@@ -82,10 +82,10 @@ class Supervisor {
     Clock::time_point started{};
     Clock::time_point due{};  ///< when to start it, while it is not running
     bool wanted = true;
-    bool leaves = false;  ///< it said that it ends, so nobody wants it back
+    bool leaves = false;  ///< announced its shutdown, so it is not restarted
     bool killed = false;  ///< because it hung
-    io::Fd end;           ///< readable at its end; only of one that an earlier supervisor started
-    std::optional<io::HeartbeatTimeout> silence;  ///< since its first sign of life
+    io::Fd end;           ///< readable on exit; set only for a daemon from an earlier supervisor
+    std::optional<io::HeartbeatTimeout> silence;  ///< runs from the first heartbeat
   };
 
   void block_signals() {

@@ -29,7 +29,7 @@ def stopped(lab, holder):
 
 
 def wait_until_settled(lab: Lab) -> None:
-    """A node that has not joined yet is no failover target, although the cluster can be idle without it."""
+    """A node that has not joined yet is not a failover target, even if the cluster is already idle."""
     for node in lab.nodes():
         wait_until(f"{node} sees both nodes online", lambda: lab.sh(node, "crm_mon", "-1", "--output-as=xml", check=False).count(' online="true"') == 2)
         lab.sh(node, "crm_resource", "--wait")
