@@ -26,7 +26,7 @@
 #include "common/message/codes/cluster_report.hpp"
 #include "common/message/codes/pcs.hpp"
 #include "resmgr/client/access.hpp"
-#include "resmgr/client/protocol.hpp"
+#include "resmgr/client/client.hpp"
 #include "resmgr/events/log/file/file.hpp"
 #include "resmgr/events/log/incidents.hpp"
 #include "resmgr/rules/date.hpp"
@@ -68,9 +68,7 @@ Result<std::string> read_history(const io::Root& root) {
   if (range.error().kind == ErrorKind::not_found) return std::string();
   auto client = session::connect_to_cluster(root.prefix);
   if (!client) return pass(range.error());
-  const auto answer = client->request({{"op", "history"}});
-  if (!answer) return pass(answer.error());
-  return resmgr::text_of(*answer, "text");
+  return client->history();
 }
 
 Result<Selection> selection_of(const io::Root& root, const Request& request) {

@@ -60,10 +60,9 @@ Status publish(const io::Root& root, const LocalWork& work, const std::map<std::
   if (!cib.is_idle) return fail(ErrorKind::try_again, msg::doctor::cluster_busy());
   auto client = resmgr::Client::connect(root.resmgr_socket(), daemon_timeout);
   if (!client) return pass(client.error());
-  nlohmann::json request{{"op", "attribute"}, {"node", cib.node}, {"name", takeover::record_attribute}};
-  if (!record.empty()) request["value"] = takeover::encode_record(record);
-  const auto reply = client->request(request);
-  return reply ? Status() : pass(reply.error());
+  resmgr::AttributeUpdate update{cib.node, std::string(takeover::record_attribute)};
+  if (!record.empty()) update.value = takeover::encode_record(record);
+  return client->update_attribute(update);
 }
 
 void gather_free_space(const io::Root& root, HostFacts& facts) {

@@ -5,7 +5,6 @@
 #include <ctime>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 #include "cli/session/cib_input.hpp"
 #include "cli/session/file_access.hpp"
@@ -21,7 +20,6 @@
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/limits.hpp"
 #include "resmgr/cib/offline/file_change.hpp"
-#include "resmgr/client/protocol.hpp"
 #include "resmgr/status/plan_text.hpp"
 
 namespace relevo::cli::session {
@@ -89,16 +87,9 @@ Status Session::refresh() {
 }
 
 Status Session::read_cluster() {
-  // Client::snapshot() would drop the private attributes, which are in the same answer.
-  auto answer = client_->request({{"op", "snapshot"}});
-  if (!answer) return pass(answer.error());
-  const auto& snapshot = (*answer)["snapshot"];
-  snapshot_ = resmgr::snapshot_from(snapshot);
-  private_attributes_.clear();
-  if (const auto listed = snapshot.find("private_attributes"); listed != snapshot.end())
-    for (const auto& one : *listed)
-      private_attributes_.push_back(
-          {resmgr::text_of(one, "node"), resmgr::text_of(one, "name"), resmgr::text_of(one, "value")});
+  auto snapshot = client_->snapshot();
+  if (!snapshot) return pass(snapshot.error());
+  snapshot_ = std::move(*snapshot);
   return {};
 }
 
@@ -200,12 +191,7 @@ Status Session::set_transient(const std::string& node, const std::string& name, 
                               std::chrono::milliseconds delay, bool is_private) {
   if (!client_ && is_private) return fail(ErrorKind::unsupported, msg::pacemaker_tool::private_attribute_in_file());
   if (!client_) return set_transient_in_file(node, name, value);
-  nlohmann::json request{{"op", "attribute"}, {"node", node}, {"name", name}};
-  if (value) request["value"] = *value;
-  if (is_private) request["private"] = true;
-  if (delay.count() > 0) request["delay_ms"] = static_cast<std::uint64_t>(delay.count());
-  auto answer = client_->request(request);
-  return answer ? Status{} : pass(answer.error());
+  return client_->update_attribute({node, name, value, delay, is_private});
 }
 
 Status Session::set_transient_in_file(const std::string& node, const std::string& name,

@@ -12,7 +12,6 @@
 #include "cli/session/cib_source.hpp"
 #include "common/io/root.hpp"
 #include "resmgr/cib/apply.hpp"
-#include "resmgr/cib/attributes/private.hpp"
 #include "resmgr/cib/client_name.hpp"
 #include "resmgr/cib/document.hpp"
 #include "resmgr/cib/guarded_change.hpp"
@@ -47,10 +46,6 @@ class Session {
   [[nodiscard]] const cib::Document& document() const { return document_; }
   /// Returns the cluster state that was read together with document(). For a file, only Snapshot::cib is set.
   [[nodiscard]] const resmgr::Snapshot& snapshot() const { return snapshot_; }
-  /// Returns the private attributes of all nodes. A file has none.
-  [[nodiscard]] const std::vector<attributes::PrivateAttribute>& private_attributes() const {
-    return private_attributes_;
-  }
   /// Returns whether the session uses the running cluster instead of a file.
   [[nodiscard]] bool live() const { return client_.has_value(); }
   /// Returns the connection to the resource manager. Requires live().
@@ -103,7 +98,6 @@ class Session {
   std::string file_;
   FileConvention convention_ = FileConvention::pcs;
   resmgr::Snapshot snapshot_;
-  std::vector<attributes::PrivateAttribute> private_attributes_;
   cib::Document document_;
   cib::CommandSteps steps_;
 };

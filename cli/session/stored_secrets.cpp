@@ -1,8 +1,6 @@
 // Combines the key files of this node with the CIB of a session.
 #include "cli/session/stored_secrets.hpp"
 
-#include <nlohmann/json.hpp>
-
 #include "common/message/codes/secret.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/secrets/parameters.hpp"
@@ -25,7 +23,7 @@ std::string secret_from_file(std::string text) {
 
 Status share_secret_keys(Session& session, const secrets::Keys& keys) {
   if (!session.live()) return fail(ErrorKind::unsupported, msg::secret::needs_cluster());
-  const auto answer = session.client().request({{"op", "secret_keys"}, {"keys", keys}});
+  const auto answer = session.client().share_secret_keys(keys);
   if (answer) return {};
   // A daemon of an earlier release does not know the request, and sends its errors without a code.
   if (answer.error().kind == ErrorKind::invalid && answer.error().reason.code().empty())

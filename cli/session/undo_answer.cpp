@@ -2,18 +2,14 @@
 #include "cli/session/undo_answer.hpp"
 
 #include "common/message/codes/history.hpp"
-#include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::session {
 
-Result<events::Undo> undo_from(const nlohmann::json& answer) {
-  auto change = resmgr::change_from(answer.value("change", nlohmann::json::object()));
-  auto entries = events::decode(resmgr::text_of(answer, "entry") + "\n");
-  if (!change || entries.empty()) return fail(ErrorKind::invalid, msg::history::undo_patch_invalid());
-  events::Undo undo{
-      std::move(entries.front()), std::move(change->operations), {}, resmgr::flag_of(answer, "changes_nothing")};
-  for (const auto& object : answer.value("deletes", std::vector<std::string>()))
-    undo.deletes.push_back(verbatim(object));
+Result<events::Undo> undo_from(resmgr::UndoAnswer answer) {
+  auto entries = events::decode(answer.entry + "\n");
+  if (entries.empty()) return fail(ErrorKind::invalid, msg::history::undo_patch_invalid());
+  events::Undo undo{std::move(entries.front()), std::move(answer.operations), {}, answer.changes_nothing};
+  for (const auto& object : answer.deletes) undo.deletes.push_back(verbatim(object));
   return undo;
 }
 

@@ -72,7 +72,7 @@ RingSummary summarize(const nlohmann::json& report) {
 
 bool resmgr_answers(const io::Root& root) {
   auto client = resmgr::Client::connect(root.resmgr_socket(), std::chrono::seconds(3));
-  return client && client->request({{"op", "ping"}}).has_value();
+  return client && client->ping().has_value();
 }
 
 bool resmgr_has_quorum(const io::Root& root) {

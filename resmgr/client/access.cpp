@@ -24,10 +24,6 @@ constexpr std::array<const char*, 5> right_names{"read", "read_all", "write_reso
 /// Longer than the resource manager waits for a group lookup.
 constexpr auto access_timeout = std::chrono::seconds(10);
 
-nlohmann::json access_request(Right right, const std::string& resource) {
-  return {{"op", "access"}, {"right", right_names.at(static_cast<std::size_t>(right))}, {"resource", resource}};
-}
-
 Status cannot_check(const std::string& user) { return fail(ErrorKind::permission, msg::acl::cannot_check(user)); }
 
 /// One open request of check_right(). Its timer owns it.
@@ -47,6 +43,12 @@ struct RightQuery {
 
 }  // namespace
 
+nlohmann::json access_request(Right right, const std::optional<std::string>& resource) {
+  nlohmann::json request{{"op", "access"}, {"right", right_names.at(static_cast<std::size_t>(right))}};
+  if (resource) request["resource"] = *resource;
+  return request;
+}
+
 std::optional<Right> parse_right(std::string_view name) {
   for (std::size_t i = 0; i < right_names.size(); ++i)
     if (name == right_names[i]) return static_cast<Right>(i);
@@ -61,7 +63,7 @@ Status require_right(const io::Root& root, Right right, const std::string& resou
   auto client = Client::connect(root.resmgr_socket(), access_timeout);
   if (!client && client.error().kind == ErrorKind::permission) return pass(client.error());
   if (!io::file_exists(io::acl_marker_path(root))) return {};
-  const auto answer = client ? client->request(access_request(right, resource)) : pass(client.error());
+  const auto answer = client ? client->check_access(right, resource) : pass(client.error());
   if (answer) return {};
   if (answer.error().kind == ErrorKind::permission) return pass(answer.error());
   const auto user = look_up_name(::geteuid()).value_or(std::to_string(::geteuid()));
@@ -88,7 +90,7 @@ void check_right(io::Loop& loop, const io::Root& root, const std::string& user, 
         finish(answer && answer->contains("error") ? pass(error_from((*answer)["error"])) : cannot_check(user));
       },
       [finish, user](const UserMessage&) { finish(cannot_check(user)); });
-  auto request = access_request(right, {});
+  auto request = access_request(right, "");
   request["as_user"] = user;
   query->connection->send(frame_request, as_bytes(write_json(request)));
 }

@@ -9,6 +9,8 @@
 #include <string>
 #include <string_view>
 
+#include <nlohmann/json_fwd.hpp>
+
 #include "common/base/result.hpp"
 #include "common/io/loop.hpp"
 #include "common/io/root.hpp"
@@ -23,6 +25,8 @@ enum class Right : std::uint8_t {
   write_cib,       ///< write access to /cib
   exempt,          ///< no permission grants this right
 };
+/// Returns the request `access` without its id.
+[[nodiscard]] nlohmann::json access_request(Right right, const std::optional<std::string>& resource);
 /// Returns the right that an `access` request names.
 [[nodiscard]] std::optional<Right> parse_right(std::string_view name);
 

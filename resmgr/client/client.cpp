@@ -38,6 +38,12 @@ struct Client::Impl {
     }
   }
 
+  /// Sends a request whose answer has no content.
+  Status run(json request) {
+    const auto answer = call(std::move(request), timeout);
+    return answer ? Status{} : pass(answer.error());
+  }
+
   static Error explain(Error error, const json& request) {
     if (error.kind != ErrorKind::timeout && error.kind != ErrorKind::not_connected) return error;
     const auto op = text_of(request, "op");
@@ -61,11 +67,6 @@ Result<Client> Client::connect(const std::string& socket_path, Duration timeout)
   }
   const auto limit = std::chrono::duration_cast<std::chrono::milliseconds>(timeout);
   return Client(std::make_unique<Impl>(Impl{std::move(*line), limit}));
-}
-
-Result<json> Client::request(const json& request) {
-  if (!request.is_object()) return fail(ErrorKind::invalid, msg::client::request_not_object());
-  return impl_->call(request, impl_->timeout);
 }
 
 Result<Snapshot> Client::snapshot() {
@@ -100,8 +101,7 @@ Result<Fence> Client::fence(const FenceOrder& order) {
 }
 
 Status Client::forget_failed_fences(const std::string& node) {
-  const auto answer = impl_->call({{"op", "fence_cleanup"}, {"node", node}}, impl_->timeout);
-  return answer ? Status{} : pass(answer.error());
+  return impl_->run({{"op", "fence_cleanup"}, {"node", node}});
 }
 
 Status Client::wait_idle(Duration limit) {
@@ -133,6 +133,34 @@ Status Client::watch(const std::function<bool(const Snapshot&)>& on_change, int 
     if (!on_change(*snapshot)) return {};
     previous_cib = std::move(snapshot->cib);
   }
+}
+
+Status Client::ping() { return impl_->run({{"op", "ping"}}); }
+
+Status Client::update_attribute(const AttributeUpdate& update) { return impl_->run(to_json(update)); }
+
+Status Client::share_secret_keys(const std::set<std::string>& keys) {
+  return impl_->run({{"op", "secret_keys"}, {"keys", keys}});
+}
+
+Status Client::check_access(Right right, const std::optional<std::string>& resource) {
+  return impl_->run(access_request(right, resource));
+}
+
+Result<std::string> Client::history() {
+  const auto answer = impl_->call({{"op", "history"}}, impl_->timeout);
+  if (!answer) return pass(answer.error());
+  return text_of(*answer, "text");
+}
+
+Result<UndoAnswer> Client::plan_undo() {
+  return impl_->call({{"op", "plan_undo"}}, impl_->timeout).and_then(undo_answer_from);
+}
+
+Result<model::Health> Client::health(const std::string& path) {
+  const auto answer = impl_->call({{"op", "health"}, {"checks", json::array({path})}}, impl_->timeout);
+  if (!answer) return pass(answer.error());
+  return health_from(*answer);
 }
 
 }  // namespace relevo::resmgr

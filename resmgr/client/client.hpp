@@ -1,17 +1,20 @@
-// How tools talk to relevo-resmgrd: JSON requests and answers over the local socket, and events for live views.
+// Typed calls to relevo-resmgrd over its local socket, and events for live views. protocol.hpp has the JSON encoding.
 #pragma once
 
 #include <functional>
 #include <memory>
+#include <optional>
+#include <set>
 #include <string>
 #include <vector>
-
-#include <nlohmann/json_fwd.hpp>
 
 #include "common/base/result.hpp"
 #include "common/io/loop.hpp"
 #include "resmgr/cib/apply.hpp"
+#include "resmgr/cib/attributes/private.hpp"
+#include "resmgr/client/access.hpp"
 #include "resmgr/model/fence.hpp"
+#include "resmgr/model/health.hpp"
 #include "resmgr/model/holds.hpp"
 
 namespace relevo::resmgr {
@@ -31,6 +34,23 @@ struct Snapshot {
   bool idle = false;       ///< no transition is running and nothing is pending
   std::vector<Fence> fences{};  ///< what was fenced, the newest first, at most 500
   model::Holds holds{};         ///< the volatile holds that the node knows; earlier releases send none
+  std::vector<attributes::PrivateAttribute> private_attributes{};  ///< of all nodes; they are not in `cib`
+};
+
+/// A request to set or remove a transient node attribute.
+struct AttributeUpdate {
+  std::string node, name;
+  std::optional<std::string> value{};  ///< no value removes the attribute
+  std::chrono::milliseconds delay{};   ///< the scheduler reacts after this time
+  bool is_private = false;             ///< a new attribute stays out of the CIB
+};
+
+/// The undo of the last configuration change, as the resource manager sends it. events::Undo describes the members.
+struct UndoAnswer {
+  std::string entry;  ///< the change that is reverted, as a line of the event history
+  std::vector<cib::Operation> operations;
+  std::vector<std::string> deletes;
+  bool changes_nothing = false;
 };
 
 /// A blocking connection for command line tools. Each call waits at most `timeout` and then gives ErrorKind::timeout,
@@ -61,8 +81,21 @@ class Client {
   /// or `wake_fd` (if >= 0) becomes readable, then also calls `on_wake`; false from it ends the call too.
   Status watch(const std::function<bool(const Snapshot&)>& on_change, int wake_fd = -1,
                const std::function<bool()>& on_wake = {});
-  /// Any other request: {"op": ...}; the answer's "error" has become an Error.
-  Result<nlohmann::json> request(const nlohmann::json& request);
+  /// Succeeds if the resource manager answers.
+  Status ping();
+  /// Sets or removes a transient node attribute. It needs no quorum.
+  Status update_attribute(const AttributeUpdate& update);
+  /// Sends the keys that encrypt secret parameters to the other nodes. Errors: permission; invalid, from an earlier
+  /// release.
+  Status share_secret_keys(const std::set<std::string>& keys);
+  /// Succeeds if the ACLs give the caller the right. Errors: permission.
+  Status check_access(Right right, const std::optional<std::string>& resource = {});
+  /// Returns the end of the event history, with the entries that the caller may read. events::decode() parses it.
+  Result<std::string> history();
+  /// Returns the undo of the last configuration change. It changes nothing.
+  Result<UndoAnswer> plan_undo();
+  /// Runs one health check on this node. model::parse_health_check() defines the paths.
+  Result<model::Health> health(const std::string& path);
 
  private:
   struct Impl;

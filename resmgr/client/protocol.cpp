@@ -9,6 +9,7 @@
 
 #include "common/message/codec.hpp"
 #include "common/message/codes/client.hpp"
+#include "common/message/codes/history.hpp"
 #include "common/xml/chars.hpp"
 
 namespace relevo::resmgr {
@@ -80,12 +81,17 @@ json holds_json(const model::Holds& holds) {
 }
 
 /// Returns the strings in an array member, and ignores its other elements.
-std::set<std::string> names_in(const json& object, const char* name) {
-  std::set<std::string> names;
+std::vector<std::string> strings_in(const json& object, const char* name) {
+  std::vector<std::string> strings;
   if (const auto* array = member(object, name); array != nullptr && array->is_array())
     for (const auto& item : *array)
-      if (item.is_string()) names.insert(item.get<std::string>());
-  return names;
+      if (item.is_string()) strings.push_back(item.get<std::string>());
+  return strings;
+}
+
+std::set<std::string> names_in(const json& object, const char* name) {
+  const auto names = strings_in(object, name);
+  return {names.begin(), names.end()};
 }
 
 model::Holds holds_from(const json& value) {
@@ -225,6 +231,8 @@ json to_json(const Snapshot& snapshot) {
            {"fences", std::move(fences)}};
   put_message(out, "quorum_reason", "typed_quorum_reason", snapshot.quorum_reason);
   if (snapshot.holds != model::Holds{}) out["holds"] = holds_json(snapshot.holds);
+  for (const auto& [node, name, value] : snapshot.private_attributes)
+    out["private_attributes"].push_back({{"node", node}, {"name", name}, {"value", value}});
   return out;
 }
 
@@ -240,6 +248,9 @@ Snapshot snapshot_from(const json& value) {
   if (const auto* fences = member(value, "fences"); fences != nullptr && fences->is_array())
     for (const auto& fence : *fences) snapshot.fences.push_back(fence_from(fence));
   if (const auto* holds = member(value, "holds")) snapshot.holds = holds_from(*holds);
+  if (const auto* listed = member(value, "private_attributes"); listed != nullptr && listed->is_array())
+    for (const auto& one : *listed)
+      snapshot.private_attributes.push_back({text_of(one, "node"), text_of(one, "name"), text_of(one, "value")});
   return snapshot;
 }
 
@@ -300,6 +311,26 @@ Result<FenceOrder> fence_order_from(const json& value) {
     return fail(ErrorKind::invalid, msg::client::negative_fence_time());
   order.client = text_of(value, "client");
   return order;
+}
+
+json to_json(const AttributeUpdate& update) {
+  json request{{"op", "attribute"}, {"node", update.node}, {"name", update.name}};
+  if (update.value) request["value"] = *update.value;
+  if (update.is_private) request["private"] = true;
+  if (update.delay.count() > 0) request["delay_ms"] = static_cast<std::uint64_t>(update.delay.count());
+  return request;
+}
+
+Result<UndoAnswer> undo_answer_from(const json& answer) {
+  auto change = change_from(answer.value("change", json::object()));
+  if (!change) return fail(ErrorKind::invalid, msg::history::undo_patch_invalid());
+  return UndoAnswer{text_of(answer, "entry"), std::move(change->operations), strings_in(answer, "deletes"),
+                    flag_of(answer, "changes_nothing")};
+}
+
+model::Health health_from(const json& answer) {
+  const auto results = strings_in(answer, "results");
+  return results.empty() ? model::Health::unavailable : model::health_from_word(results.front());
 }
 
 json to_json(const Error& error) {

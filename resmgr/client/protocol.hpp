@@ -47,6 +47,12 @@ Result<cib::Change> change_from(const nlohmann::json& value);
 [[nodiscard]] nlohmann::json to_json(const FenceOrder& order);
 /// Errors: invalid, naming the member.
 Result<FenceOrder> fence_order_from(const nlohmann::json& value);
+/// Returns the request `attribute` without its id.
+[[nodiscard]] nlohmann::json to_json(const AttributeUpdate& update);
+/// Reads the answer to `plan_undo`. Errors: invalid.
+Result<UndoAnswer> undo_answer_from(const nlohmann::json& answer);
+/// Returns the first result in the answer to `health`, or `unavailable` if it has none.
+[[nodiscard]] model::Health health_from(const nlohmann::json& answer);
 /// Returns the members `kind` and `message` (the English text), and `typed` if the reason has a code.
 [[nodiscard]] nlohmann::json to_json(const Error& error);
 /// Reads the result of to_json(). The reason is verbatim text if `typed` is missing or has an unknown code.

@@ -85,10 +85,9 @@ Result<controller::Request> request_from(const ReceivedRequest& received, const 
 
 json snapshot_json(controller::Snapshot s) {
   auto out = to_json(Snapshot{{}, std::move(s.local_node), std::move(s.dc), s.quorate,
-                              std::move(s.quorum_reason), s.synced, s.idle, std::move(s.fences), std::move(s.holds)});
+                              std::move(s.quorum_reason), s.synced, s.idle, std::move(s.fences), std::move(s.holds),
+                              std::move(s.private_attributes)});
   out["cib"] = std::move(s.cib);  // to_json() would copy it
-  for (const auto& [node, name, value] : s.private_attributes)
-    out["private_attributes"].push_back({{"node", node}, {"name", name}, {"value", value}});
   return out;
 }
 

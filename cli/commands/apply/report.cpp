@@ -1,14 +1,11 @@
 // The output of --plan and --check. The resource manager filters the history by the ACLs of the user.
 #include "cli/commands/apply/report.hpp"
 
-#include <nlohmann/json.hpp>
-
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/change.hpp"
 #include "resmgr/cib/notices.hpp"
-#include "resmgr/client/protocol.hpp"
 #include "resmgr/events/log/event_log.hpp"
 #include "resmgr/events/log/legacy_text.hpp"
 #include "resmgr/manifest/forecast.hpp"
@@ -19,9 +16,9 @@ namespace relevo::cli::apply_commands {
 namespace {
 
 std::vector<events::Entry> read_changes(session::Session& session) {
-  const auto answer = session.client().request({{"op", "history"}});
-  if (!answer) print_warning(answer.error().reason);
-  auto entries = events::decode(answer ? resmgr::text_of(*answer, "text") : "");
+  const auto text = session.client().history();
+  if (!text) print_warning(text.error().reason);
+  auto entries = events::decode(text.value_or(""));
   std::erase_if(entries, [](const events::Entry& entry) { return entry.version.empty(); });
   return entries;
 }

@@ -23,7 +23,7 @@
 #include "common/message/codes/history.hpp"
 #include "common/message/codes/journal.hpp"
 #include "resmgr/cib/notices.hpp"
-#include "resmgr/client/protocol.hpp"
+#include "resmgr/client/client.hpp"
 #include "resmgr/events/log/event_log.hpp"
 #include "resmgr/events/log/file/file.hpp"
 #include "resmgr/events/log/incidents.hpp"
@@ -63,15 +63,13 @@ bool needs_resource_manager(const io::Root& root) {
 Result<Entries> request_history(const io::Root& root) {
   auto client = resmgr::Client::connect(root.resmgr_socket());
   if (!client) return fail(ErrorKind::permission, msg::history::needs_root());
-  const auto answer = client->request({{"op", "history"}});
-  if (!answer) return pass(answer.error());
-  return events::decode(resmgr::text_of(*answer, "text"));
+  const auto text = client->history();
+  if (!text) return pass(text.error());
+  return events::decode(*text);
 }
 
 Result<events::Undo> request_undo(session::Session& session) {
-  const auto answer = session.client().request({{"op", "plan_undo"}});
-  if (!answer) return pass(answer.error());
-  return session::undo_from(*answer);
+  return session.client().plan_undo().and_then(session::undo_from);
 }
 
 /// Returns the CIB whose agents tell which parameters are private. Only root can read the stored one.

@@ -4,8 +4,6 @@
 #include <algorithm>
 #include <array>
 
-#include <nlohmann/json.hpp>
-
 #include "cli/commands/metrics/metrics.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
@@ -20,9 +18,7 @@ namespace {
 Result<model::Health> request_health(const io::Root& root, const std::string& path) {
   auto client = resmgr::Client::connect(root.resmgr_socket(), 1s);
   if (!client) return pass(client.error());
-  const auto reply = client->request({{"op", "health"}, {"checks", nlohmann::json::array({path})}});
-  if (!reply) return pass(reply.error());
-  return model::health_from_word(reply->at("results").at(0).get<std::string>());
+  return client->health(path);
 }
 
 }  // namespace

@@ -35,7 +35,7 @@ std::map<std::string, TransientValues> transient_attributes(const session::Sessi
         by_node[state.attribute("uname").value()].emplace(
             xml::attribute_or(nvpair, "name"),
             TransientValue{nvpair.attribute("value").value(), std::string_view(set.name()) == "utilization"});
-  for (const auto& attribute : session.private_attributes())
+  for (const auto& attribute : session.snapshot().private_attributes)
     by_node[attribute.node][attribute.name] = {attribute.value};
   return by_node;
 }

@@ -91,7 +91,7 @@ void ChangeHandler::prepare(ChangeRequest request, const std::string& address, O
             plan_with(request, *snapshot, journal, address, done);
           });
         cluster_.request({{"op", "plan_undo"}}, request_timeout, [=, this](const Result<json>& answer) {
-          const auto undo = answer.and_then(session::undo_from);
+          const auto undo = answer.and_then(resmgr::undo_answer_from).and_then(session::undo_from);
           if (!undo) return done(pass(undo.error()));
           plan_with(request, *snapshot, publisher_.journal(), address, done, *undo);
         });

@@ -129,3 +129,52 @@ TEST_CASE("protocol: a snapshot carries its holds, and one from an earlier relea
   sent.erase("holds");
   CHECK((snapshot_from(sent).holds == model::Holds{}));
 }
+
+TEST_CASE("protocol: a snapshot has the member private_attributes only if there are any", "[client]") {
+  Snapshot snapshot;
+  CHECK_FALSE(to_json(snapshot).contains("private_attributes"));
+  CHECK(snapshot_from(to_json(snapshot)).private_attributes.empty());
+  snapshot.private_attributes = {{"n1", "lag", "5"}};
+  const auto sent = to_json(snapshot);
+  CHECK(write_json(sent.at("private_attributes")) == R"([{"name":"lag","node":"n1","value":"5"}])");
+  CHECK(to_json(snapshot_from(sent)) == sent);
+}
+
+TEST_CASE("protocol: an attribute request omits the members that are not set", "[client]") {
+  CHECK(write_json(to_json(AttributeUpdate{"n1", "lag"})) == R"({"name":"lag","node":"n1","op":"attribute"})");
+  CHECK(write_json(to_json(AttributeUpdate{"n1", "lag", "", std::chrono::seconds(2), true})) ==
+        R"({"delay_ms":2000,"name":"lag","node":"n1","op":"attribute","private":true,"value":""})");
+}
+
+TEST_CASE("protocol: an access request has the member resource only if one is given", "[client]") {
+  CHECK(write_json(access_request(Right::read_all, std::nullopt)) == R"({"op":"access","right":"read_all"})");
+  CHECK(write_json(access_request(Right::write_resource, "")) ==
+        R"({"op":"access","resource":"","right":"write_resource"})");
+}
+
+TEST_CASE("protocol: an undo answer requires only its change", "[client]") {
+  auto answer = *read_json(R"({"change": {"operations": [{"verb": "bump"}]}, "entry": "line",
+                               "deletes": ["web", "db"], "changes_nothing": true})");
+  const auto full = undo_answer_from(answer);
+  REQUIRE(full.has_value());
+  CHECK(full->entry == "line");
+  CHECK(full->operations.size() == 1);
+  CHECK(full->deletes == std::vector<std::string>{"web", "db"});
+  CHECK(full->changes_nothing);
+
+  answer.erase("deletes");
+  answer.erase("changes_nothing");
+  const auto minimal = undo_answer_from(answer);
+  REQUIRE(minimal.has_value());
+  CHECK(minimal->deletes.empty());
+  CHECK_FALSE(minimal->changes_nothing);
+
+  answer.erase("change");
+  CHECK_FALSE(undo_answer_from(answer).has_value());
+}
+
+TEST_CASE("protocol: a health answer without a result means unavailable", "[client]") {
+  CHECK(health_from(*read_json(R"({"results": ["ok"]})")) == model::Health::ok);
+  CHECK(health_from(*read_json(R"({"results": []})")) == model::Health::unavailable);
+  CHECK(health_from(json::object()) == model::Health::unavailable);
+}
