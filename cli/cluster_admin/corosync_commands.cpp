@@ -69,9 +69,7 @@ int reload_corosync_conf(const std::string& root) {
 int show_cmap_keys(const CmapRequest& request) {
   const auto daemon = connect_as_cmapctl(request.root);
   if (!daemon) return 1;
-  const auto report = daemon->report(request.statistics ? "cmap-stats" : "cmap");
-  if (!report) return report_tool_error("corosync-cmapctl", report.error());
-  const auto entries = reports::read_cmap(*report);
+  const auto entries = reports::query_cmap(*daemon, request.statistics);
   if (!entries) return report_tool_error("corosync-cmapctl", entries.error());
   int code = 0;
   for (const auto& key : request.keys) {

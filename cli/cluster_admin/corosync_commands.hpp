@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/session/membership_query.hpp"
+#include "cli/supervisor/membership_query.hpp"
 
 namespace relevo::cli::cluster_admin {
 

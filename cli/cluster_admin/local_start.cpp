@@ -43,11 +43,10 @@ Status check_can_start(const io::Root& root, const supervisor::ServiceManager& m
 
 /// Returns whether both daemons are operational. Errors: the other nodes have rejected this node.
 Result<bool> is_up(const io::Root& root) {
-  const auto report = supervisor::ask_ring(root, 1s);
-  if (!report) return false;
-  const auto ring = supervisor::summarize(*report);
-  if (ring.state == "left" && !ring.troubles.empty()) return fail(msg::cluster::join_failed(ring.troubles.front()));
-  return ring.state == "operational" && supervisor::resmgr_answers(root);
+  const auto ring = supervisor::ask_ring_summary(root, 1s);
+  if (!ring) return false;
+  if (ring->state == "left" && !ring->troubles.empty()) return fail(msg::cluster::join_failed(ring->troubles.front()));
+  return ring->state == "operational" && supervisor::resmgr_answers(root);
 }
 
 /// Waits until the node has joined the nodes that are running.
@@ -58,11 +57,10 @@ void wait_until_joined(const io::Root& root) {
   constexpr auto discovery_time = 500ms;  // a running node answers well within this time
   const auto discovery_end = std::chrono::steady_clock::now() + discovery_time;
   const auto has_joined = [&] {
-    const auto report = supervisor::ask_ring(root, 1s);
-    if (interrupted != 0 || !report) return true;
-    const auto ring = supervisor::summarize(*report);
-    if (ring.state != "operational" || ring.has_joining_peer) return false;
-    if (ring.quorate) return supervisor::resmgr_has_quorum(root);
+    const auto ring = supervisor::ask_ring_summary(root, 1s);
+    if (interrupted != 0 || !ring) return true;
+    if (ring->state != "operational" || ring->has_joining_peer) return false;
+    if (ring->quorate) return supervisor::resmgr_has_quorum(root);
     return std::chrono::steady_clock::now() >= discovery_end;
   };
   (void)wait_until(has_joined, 5s, 20ms);

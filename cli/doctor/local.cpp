@@ -5,7 +5,7 @@
 
 #include "cli/doctor/agents.hpp"
 #include "cli/doctor/network.hpp"
-#include "cli/session/membership_query.hpp"
+#include "cli/supervisor/membership_query.hpp"
 #include "cli/supervisor/running.hpp"
 #include "cli/supervisor/service_manager.hpp"
 #include "cli/support/process.hpp"

@@ -36,15 +36,14 @@ std::string nodes_text(const status::ClusterView& cluster, const cib::Document& 
 /// Prints the nodes as the membership daemon sees them.
 Status print_corosync_nodes(const session::CibSource& source) {
   if (auto ok = session::need_live(source); !ok) return ok;
-  const auto report = supervisor::ask_ring(io::find_root(source.root), std::chrono::seconds(5));
-  if (!report) return pass(report.error());
-  const auto ring = supervisor::summarize(*report);
+  const auto ring = supervisor::ask_ring_summary(io::find_root(source.root), std::chrono::seconds(5));
+  if (!ring) return pass(ring.error());
   const auto line = [](const char* title, const std::vector<std::string>& names) {
     fmt::print(" {}:{}{}\n", title, names.empty() ? "" : " ", join(names, " "));
   };
   fmt::print("Corosync Nodes:\n");
-  line("Online", ring.members);
-  line("Offline", ring.missing);
+  line("Online", ring->members);
+  line("Offline", ring->missing);
   return {};
 }
 

@@ -20,6 +20,10 @@ Result<CmapEntries> read_cmap(const nlohmann::json& report) {
   return out;
 }
 
+Result<CmapEntries> query_cmap(RingDaemon& daemon, bool statistics) {
+  return daemon.report(statistics ? "cmap-stats" : "cmap").and_then(read_cmap);
+}
+
 std::string cmap_line(const std::string& key, const CmapEntry& entry, bool value_only) {
   if (value_only) return entry.value + "\n";
   return fmt::format("{} ({}) = {}\n", key, entry.type, entry.value);

@@ -5,6 +5,7 @@
 #include <nlohmann/json_fwd.hpp>
 #include <string>
 
+#include "cli/supervisor/membership_query.hpp"
 #include "common/base/result.hpp"
 
 namespace relevo::cli::reports {
@@ -20,6 +21,8 @@ using CmapEntries = std::map<std::string, CmapEntry>;
 
 /// Parses the report `cmap` or `cmap-stats`. Errors: invalid, if an entry has no type or no value.
 Result<CmapEntries> read_cmap(const nlohmann::json& report);
+/// Asks the membership daemon for its configuration keys or its statistics, and parses them.
+Result<CmapEntries> query_cmap(RingDaemon& daemon, bool statistics);
 
 /// Returns the line `KEY (TYPE) = VALUE`, or only the value.
 [[nodiscard]] std::string cmap_line(const std::string& key, const CmapEntry& entry, bool value_only = false);

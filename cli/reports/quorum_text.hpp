@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "cli/session/membership_query.hpp"
+#include "cli/supervisor/membership_query.hpp"
 #include "common/base/result.hpp"
 
 namespace relevo::cli::reports {

@@ -71,14 +71,13 @@ Result<Cluster> read_cluster(const io::Root& root) {
   const auto config = file ? config::parse_cluster_config(file->text, file->path) : pass(file.error());
   if (!config) return pass(config.error());
   Cluster cluster{root, *file, *config};
-  const auto ring = supervisor::ask_ring(root, daemon_timeout);
+  const auto ring = supervisor::ask_ring_summary(root, daemon_timeout);
   if (!ring && ring.error().kind == ErrorKind::not_connected) return cluster;
   if (!ring) return pass(ring.error());
   const auto state = query_state(root);
   // The daemon of an earlier release rejects the report, and has no watchdog fencing.
   if (!state && (cluster.is_enabled() || state.error().kind == ErrorKind::timeout)) return pass(state.error());
-  const auto summary = supervisor::summarize(*ring);
-  cluster.live = LiveState{summary.node, summary.members, summary.quorate, state.value_or(watchdog::State{})};
+  cluster.live = LiveState{ring->node, ring->members, ring->quorate, state.value_or(watchdog::State{})};
   return cluster;
 }
 

@@ -4,7 +4,7 @@
 #include <sys/stat.h>
 
 #include "cli/session/fencing_layout.hpp"
-#include "cli/session/membership_query.hpp"
+#include "cli/supervisor/membership_query.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "common/config/cluster_config.hpp"
 #include "common/config/normalize_text.hpp"

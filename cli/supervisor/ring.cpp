@@ -70,6 +70,10 @@ RingSummary summarize(const nlohmann::json& report) {
   return summary;
 }
 
+Result<RingSummary> ask_ring_summary(const io::Root& root, Duration limit) {
+  return ask_ring(root, limit).map(summarize);
+}
+
 bool resmgr_answers(const io::Root& root) {
   auto client = resmgr::Client::connect(root.resmgr_socket(), std::chrono::seconds(3));
   return client && client->ping().has_value();

@@ -34,6 +34,8 @@ struct RingSummary {
   std::vector<UserMessage> troubles;  ///< the problems that the daemon reports
 };
 [[nodiscard]] RingSummary summarize(const nlohmann::json& report);
+/// Returns the summary of ask_ring(), with the same errors. The caller needs no JSON.
+Result<RingSummary> ask_ring_summary(const io::Root& root, Duration limit);
 
 /// The resource manager answers: one that hangs still takes connections.
 [[nodiscard]] bool resmgr_answers(const io::Root& root);

@@ -133,7 +133,7 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "cli/hostd/client": [*COMMON, "resmgr/client", "cli/support", "cli/hostd/protocol", "cli/hostd/settings"],
     "cli/cluster_admin": [*SERVICES, "cli/support", "cli/supervisor", "cli/session", "cli/hostd/protocol",
                           "cli/hostd/client", "cli/reports"],
-    "cli/reports": [*SERVICES, "cli/support", "cli/session"],
+    "cli/reports": [*SERVICES, "cli/support", "cli/supervisor", "cli/session"],
     "cli/cib_admin": [*SERVICES, "cli/support", "cli/session"],
     "cli/node_admin": [*SERVICES, "cli/support", "cli/supervisor", "cli/session", "cli/cib_admin"],
     "cli/resource_admin": [*SERVICES, "cli/support", "cli/session", "cli/cib_admin"],

@@ -56,9 +56,9 @@ Status remove_local_node(const io::Root& root, const std::string& own, Args othe
 /// reinstallation. The configuration then stays unchanged.
 bool replaces_offline_node(const io::Root& root, const std::string& name, const Args& addresses) {
   const auto config = supervisor::check_config(root);
-  const auto ring = supervisor::ask_ring(root, 5s);
+  const auto ring = supervisor::ask_ring_summary(root, 5s);
   if (!config || !ring) return false;
-  const auto missing = supervisor::summarize(*ring).missing;
+  const auto& missing = ring->missing;
   return std::find(missing.begin(), missing.end(), name) != missing.end() &&
          std::any_of(config->nodes.begin(), config->nodes.end(),
                      [&](const auto& node) { return node.name == name && node.addresses == addresses; });

@@ -52,8 +52,8 @@ Status restart_resmgrd(const io::Root& root) {
 }
 
 Status restart_daemons(const io::Root& root) {
-  const auto ring = supervisor::ask_ring(root, 5s);
-  const auto members = ring ? supervisor::summarize(*ring).members : Args{};
+  const auto ring = supervisor::ask_ring_summary(root, 5s);
+  const auto members = ring ? ring->members : Args{};
   if (auto restart_status = restart_resmgrd(root); !restart_status) return restart_status;
   for (const auto* verb : {"stop", "start"})
     if (const auto done = run_relevo({"cluster", verb}); !done) return pass(done.error());

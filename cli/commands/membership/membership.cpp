@@ -6,7 +6,7 @@
 #include "cli/cluster_admin/reload.hpp"
 #include "cli/commands/membership/top.hpp"
 #include "cli/commands/membership/view.hpp"
-#include "cli/session/membership_query.hpp"
+#include "cli/supervisor/membership_query.hpp"
 #include "cli/support/commands.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"

@@ -4,7 +4,7 @@
 #include "cli/commands/quorum/device.hpp"
 #include "cli/commands/quorum/device_text.hpp"
 #include "cli/reports/cmap.hpp"
-#include "cli/session/membership_query.hpp"
+#include "cli/supervisor/membership_query.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"

@@ -5,8 +5,6 @@
 #include <algorithm>
 #include <cstdio>
 
-#include <nlohmann/json.hpp>
-
 #include "cli/cluster_admin/corosync_commands.hpp"
 #include "cli/compat/corosync/cmap_text.hpp"
 #include "cli/compat/corosync/programs.hpp"
@@ -78,11 +76,7 @@ class Tool {
   }
 
  private:
-  Result<CmapEntries> entries() {
-    const auto report = daemon_.report(stats_ ? "cmap-stats" : "cmap");
-    if (!report) return pass(report.error());
-    return reports::read_cmap(*report);
-  }
+  Result<CmapEntries> entries() { return reports::query_cmap(daemon_, stats_); }
 
   int command(const std::string& text) {
     const auto done = daemon_.command(text);

@@ -1,12 +1,12 @@
 // crm_verify: is this CIB valid, and does it say what was meant; see programs.hpp. What is found is found in resmgr;
 // here are the field's words, options and exit codes.
 #include <cstdlib>
-#include <nlohmann/json.hpp>
 
 #include "cli/cib_admin/verify.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
 #include "cli/compat/pacemaker/tools.hpp"
 #include "cli/session/cib_input.hpp"
+#include "cli/support/findings_json.hpp"
 #include "cli/support/pacemaker_exit.hpp"
 #include "cli/support/tool_output.hpp"
 #include "common/xml/parse.hpp"
@@ -50,19 +50,11 @@ Verdict check(const std::string& text, const tool::Arguments& arguments) {
                                      : cib_admin::verify_text(text);
 }
 
-std::string as_data(const Verdict& ending) {
-  auto notes = nlohmann::json::array();
-  for (const auto& note : ending.notes)
-    notes.push_back({{"level", note.level == Level::error ? "error" : "warning"}, {"text", note.message.text()}});
-  const nlohmann::json all{{"code", ending.code}, {"message", exit_text(ending.code)}, {"findings", std::move(notes)}};
-  return all.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + "\n";
-}
-
 int verify(const tool::Arguments& arguments) {
   const auto text = text_of(arguments);
   const auto verdict = text ? check(*text, arguments) : text.error();
   if (!arguments.has("quiet")) cib_admin::print_verdict(verdict, arguments.count("verbose"));
-  if (arguments.value("output-as") == "json") write_text(as_data(verdict));
+  if (arguments.value("output-as") == "json") write_text(findings_json(verdict.code, verdict.notes));
   if (xml_result() && verdict.code != exit_ok) {
     for (const auto& note : verdict.notes)
       write_error(fmt::format("{}: {}", note.level == Level::error ? "error" : "warning", note.message));

@@ -13,8 +13,8 @@
 #include "cli/compat/pcs/status_filter.hpp"
 #include "cli/node_admin/node_status.hpp"
 #include "cli/reports/quorum_text.hpp"
-#include "cli/session/membership_query.hpp"
 #include "cli/session/session.hpp"
+#include "cli/supervisor/membership_query.hpp"
 #include "cli/supervisor/ring.hpp"
 #include "common/base/text.hpp"
 #include "common/config/edit/link_list.hpp"
@@ -146,15 +146,14 @@ Status full_status(const Arguments& arguments) {
 /// No other daemon than the cluster's own has to be reached on a node.
 Status reachable_nodes(const Arguments& arguments) {
   if (auto ok = need_live(arguments); !ok) return ok;
-  const auto report = supervisor::ask_ring(io::find_root(arguments.root), std::chrono::seconds(5));
-  if (!report) return pass(report.error());
-  const auto ring = supervisor::summarize(*report);
-  auto known = ring.members;
-  known.insert(known.end(), ring.missing.begin(), ring.missing.end());
+  const auto ring = supervisor::ask_ring_summary(io::find_root(arguments.root), std::chrono::seconds(5));
+  if (!ring) return pass(ring.error());
+  auto known = ring->members;
+  known.insert(known.end(), ring->missing.begin(), ring->missing.end());
   for (const auto& name : arguments.empty() ? known : arguments.words) {
     const auto node = std::ranges::find_if(known, [&](const auto& one) { return (one + ".").starts_with(name + "."); });
     if (node == known.end()) return fail(ErrorKind::not_found, msg::hosts::node_not_in_cluster(name));
-    fmt::print("  {}: {}\n", *node, std::ranges::count(ring.members, *node) != 0 ? "Online" : "Offline");
+    fmt::print("  {}: {}\n", *node, std::ranges::count(ring->members, *node) != 0 ? "Online" : "Offline");
   }
   return {};
 }

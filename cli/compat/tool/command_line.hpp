@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "cli/compat/tool/arguments.hpp"
-#include "cli/session/membership_query.hpp"
+#include "cli/supervisor/membership_query.hpp"
 
 namespace relevo::cli::tool {
 

@@ -1,5 +1,5 @@
 // The loop that runs while a question waits for its answer; see membership_query.hpp.
-#include "cli/session/membership_query.hpp"
+#include "cli/supervisor/membership_query.hpp"
 
 #include <csignal>
 #include <nlohmann/json.hpp>
