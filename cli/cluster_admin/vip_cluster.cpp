@@ -9,6 +9,8 @@
 #include <array>
 #include <memory>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/cluster_admin/membership_check.hpp"
 #include "cli/cluster_admin/new_cluster.hpp"
 #include "cli/hostd/client/client.hpp"

@@ -7,6 +7,8 @@
 #include <cstdio>
 #include <vector>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/client/client.hpp"
 #include "common/message/codes/hosts.hpp"
 

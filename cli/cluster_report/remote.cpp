@@ -1,6 +1,8 @@
 // The client of cli/hostd/protocol/report_requests.hpp.
 #include "cli/cluster_report/remote.hpp"
 
+#include <nlohmann/json.hpp>
+
 #include "cli/doctor/parallel.hpp"
 #include "cli/hostd/client/client.hpp"
 #include "cli/hostd/protocol/report_requests.hpp"

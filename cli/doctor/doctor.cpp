@@ -3,6 +3,8 @@
 
 #include <unistd.h>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/doctor/codec.hpp"
 #include "cli/doctor/local.hpp"
 #include "cli/doctor/parallel.hpp"

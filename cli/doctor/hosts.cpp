@@ -3,6 +3,8 @@
 
 #include <sys/utsname.h>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/doctor/codec.hpp"
 #include "cli/doctor/parallel.hpp"
 #include "cli/hostd/client/client.hpp"

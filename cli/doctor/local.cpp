@@ -3,6 +3,8 @@
 
 #include <filesystem>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/doctor/agents.hpp"
 #include "cli/doctor/network.hpp"
 #include "cli/supervisor/membership_query.hpp"

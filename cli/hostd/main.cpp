@@ -16,6 +16,8 @@
 #include <functional>
 #include <optional>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/daemon/host.hpp"
 #include "cli/hostd/daemon/web_ui.hpp"
 #include "cli/hostd/helper/helper.hpp"

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include <nlohmann/json.hpp>
+
 #include "common/io/loop.hpp"
 #include "common/message/codes/supervisor.hpp"
 #include "resmgr/cib/notices.hpp"

@@ -1,30 +1,15 @@
 // Reads the stalls that the membership daemon has recorded.
 #pragma once
 
-#include <algorithm>
+#include <cstdint>
 
-#include <fmt/format.h>
-#include <nlohmann/json.hpp>
+#include <nlohmann/json_fwd.hpp>
 
-#include "common/base/text.hpp"
+#include "common/base/time.hpp"
 
 namespace relevo::cli {
 
 /// Returns the longest stall within `window` before `now`. `statistics` is the daemon's report `cmap-stats`.
-[[nodiscard]] inline std::int64_t longest_stall_ms(const nlohmann::json& statistics, WallTime now, Duration window) {
-  std::int64_t longest = 0;
-  for (int i = 0;; ++i) {
-    const auto read = [&](const char* name) -> std::int64_t {
-      const auto entry = statistics.find(fmt::format("stats.schedmiss.{}.{}", i, name));
-      if (entry == statistics.end() || !entry->contains("value") || !entry->at("value").is_string()) return 0;
-      const auto text = entry->at("value").get<std::string>();
-      return parse_int(text.substr(0, text.find('.'))).value_or(0);
-    };
-    // The newest stall is first.
-    const auto at_ms = read("timestamp");
-    if (at_ms == 0 || at_ms < now.seconds * 1000 - to_ms(window)) return longest;
-    longest = std::max(longest, read("delay"));
-  }
-}
+[[nodiscard]] std::int64_t longest_stall_ms(const nlohmann::json& statistics, WallTime now, Duration window);
 
 }  // namespace relevo::cli

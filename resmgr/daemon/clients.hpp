@@ -7,6 +7,8 @@
 #include <set>
 #include <string>
 
+#include <nlohmann/json_fwd.hpp>
+
 #include "common/io/loop.hpp"
 #include "common/io/root.hpp"
 #include "common/io/unix_socket.hpp"

@@ -1,6 +1,8 @@
 // Maps each request type to its check in resmgr/access.
 #include "resmgr/daemon/restricted_requests.hpp"
 
+#include <nlohmann/json.hpp>
+
 #include "common/message/codes/acl.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/access/authorize.hpp"

@@ -29,6 +29,19 @@ MAY_FORK = {
     "cli/lab/start_cluster.cpp": "enters several lab hosts in parallel",
 }
 
+# The headers that may include nlohmann/json.hpp, each with the type that has a JSON value as a member. The library
+# adds seconds to the compilation of every file that includes it.
+MAY_INCLUDE_JSON = {
+    "cli/hostd/api/change_request.hpp": "ChangeRequest",
+    "cli/hostd/api/preview.hpp": "Preview",
+    "cli/hostd/api/said.hpp": "MessageIndex",
+    "cli/hostd/api/state_publisher.hpp": "StatePublisher",
+    "cli/hostd/core/reply.hpp": "Reply",
+    "cli/hostd/daemon/shared_store.hpp": "SharedStore::Entry",
+    "cli/hostd/metrics/render/render.hpp": "Scrape",
+    "cli/hostd/metrics/service.hpp": "Service",
+}
+
 # Pattern, where it is allowed, what to use instead.
 BANNED = [
     (r"\b(?:system|popen|wordexp)\s*\(", (), "io::Child or io::run_and_wait"),
@@ -80,6 +93,8 @@ def check_file(path, text):
             for pattern, allowed, instead in BANNED:
                 if re.search(pattern, code) and not path.startswith(tuple(allowed)):
                     yield number, f"'{re.search(pattern, code).group(0).strip()}' is banned here: use {instead}"
+            if path.endswith(".hpp") and path not in MAY_INCLUDE_JSON and re.match(r'\s*#include [<"]nlohmann/json\.hpp', line):
+                yield number, "a header may not include nlohmann/json.hpp: use json_fwd.hpp, and move the code to a .cpp file"
 
 
 def check_tree(root):

@@ -16,8 +16,12 @@ BAD = [
     ("cli/compat/pcs/a.cpp", "thread_local int who;\n"),
     ("cli/compat/pcs/a.cpp", "// TODO: later\n"),
     ("resmgr/status/a.cpp", 'auto x = cib::property(document, "no-quorum-policy").value_or("stop");\n'),
+    ("cli/hostd/api/a.hpp", "#pragma once\n#include <nlohmann/json.hpp>\n"),
 ]
 GOOD = [
+    ("cli/hostd/api/a.hpp", "#pragma once\n#include <nlohmann/json_fwd.hpp>\n"),
+    ("cli/hostd/api/a.cpp", "#include <nlohmann/json.hpp>\n"),
+    ("cli/hostd/core/reply.hpp", "#pragma once\n#include <nlohmann/json.hpp>\n"),
     ("cli/lab/enter.cpp", "const auto child = ::fork();\n"),
     ("common/io/program.cpp", "::execve(path, argv, envp);\n"),
     ("resmgr/cib/a.cpp", "Document Document::clone() const { return make(rng.fork(1)); }\n"),

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include <fmt/chrono.h>
+#include <nlohmann/json.hpp>
 
 #include "cli/hostd/client/client.hpp"
 #include "cli/hostd/schema/openapi.hpp"

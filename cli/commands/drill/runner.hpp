@@ -6,6 +6,8 @@
 #include <set>
 #include <string>
 
+#include <nlohmann/json_fwd.hpp>
+
 #include "cli/commands/drill/measurement.hpp"
 #include "cli/commands/drill/plan.hpp"
 #include "cli/session/session.hpp"

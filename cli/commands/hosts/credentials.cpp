@@ -4,6 +4,8 @@
 
 #include <ctime>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/client/client.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"

@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <filesystem>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/client/client.hpp"
 #include "cli/support/output.hpp"
 #include "cli/support/process.hpp"

@@ -1,6 +1,8 @@
 // Host name lookups for the commands that act on several hosts.
 #include "cli/commands/hosts/names.hpp"
 
+#include <nlohmann/json.hpp>
+
 #include "cli/supervisor/preflight.hpp"
 #include "cli/supervisor/running.hpp"
 #include "common/config/cluster_config.hpp"

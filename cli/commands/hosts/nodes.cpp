@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/cluster_admin/membership_check.hpp"
 #include "cli/commands/hosts/default_address.hpp"
 #include "cli/commands/hosts/names.hpp"

@@ -2,6 +2,8 @@
 // docs/guide/upgrade.md.
 #include "cli/commands/hosts/renew.hpp"
 
+#include <nlohmann/json.hpp>
+
 #include "cli/cluster_admin/membership_check.hpp"
 #include "cli/commands/hosts/hostd_restart.hpp"
 #include "cli/commands/hosts/names.hpp"

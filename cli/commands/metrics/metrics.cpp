@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/client/client.hpp"
 #include "cli/hostd/protocol/metrics_address.hpp"
 #include "cli/support/commands.hpp"

@@ -3,6 +3,8 @@
 
 #include <utility>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/api/responses.hpp"
 #include "common/message/codes/http_api.hpp"
 

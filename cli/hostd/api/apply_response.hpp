@@ -4,6 +4,8 @@
 #include <memory>
 #include <string>
 
+#include <nlohmann/json_fwd.hpp>
+
 #include "cli/hostd/api/resmgr_connection.hpp"
 #include "cli/hostd/api/response_channel.hpp"
 #include "common/io/loop.hpp"

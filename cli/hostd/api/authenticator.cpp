@@ -7,6 +7,8 @@
 
 #include <algorithm>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/api/responses.hpp"
 #include "cli/hostd/core/identity.hpp"
 #include "cli/hostd/daemon/system_accounts.hpp"

@@ -1,6 +1,8 @@
 // Plans, authorizes and applies the changes that the web UI requests, and runs its queries on a worker thread.
 #include "cli/hostd/api/change_handler.hpp"
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/api/preview.hpp"
 #include "cli/hostd/api/responses.hpp"
 #include "cli/hostd/core/reply.hpp"

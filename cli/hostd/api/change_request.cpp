@@ -5,6 +5,7 @@
 #include <iterator>
 
 #include <fmt/format.h>
+#include <nlohmann/json.hpp>
 
 #include "cli/hostd/api/constraints.hpp"
 #include "cli/hostd/api/fields.hpp"

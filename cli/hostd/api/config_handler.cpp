@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <set>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/api/preview.hpp"
 #include "cli/hostd/api/responses.hpp"
 #include "cli/session/address_conflicts.hpp"

@@ -4,6 +4,7 @@
 #include <array>
 
 #include <fmt/format.h>
+#include <nlohmann/json.hpp>
 
 #include "common/base/text.hpp"
 #include "common/message/codes/api.hpp"

@@ -6,6 +6,7 @@
 #include <set>
 
 #include <fmt/format.h>
+#include <nlohmann/json.hpp>
 
 #include "cli/hostd/api/moves.hpp"
 #include "cli/hostd/api/said.hpp"

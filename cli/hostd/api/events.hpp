@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include <nlohmann/json.hpp>
+#include <nlohmann/json_fwd.hpp>
 
 #include "resmgr/events/log/event_log.hpp"
 #include "resmgr/model/secret.hpp"

@@ -6,6 +6,8 @@
 
 #include <utility>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/api/responses.hpp"
 #include "cli/hostd/core/identity.hpp"
 #include "cli/hostd/core/reply.hpp"

@@ -1,6 +1,8 @@
 // Records link reports, and discards the samples that have expired.
 #include "cli/hostd/api/latency.hpp"
 
+#include <nlohmann/json.hpp>
+
 namespace relevo::cli::hostd::api {
 namespace {
 

@@ -1,6 +1,8 @@
 // The next request follows the reply, so requests never accumulate while a daemon hangs.
 #include "cli/hostd/api/latency_sampler.hpp"
 
+#include <nlohmann/json.hpp>
+
 namespace relevo::cli::hostd::api {
 
 void LatencySampler::schedule() {

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include <nlohmann/json.hpp>
+
 #include "common/message/codes/api.hpp"
 
 namespace relevo::cli::hostd::api {

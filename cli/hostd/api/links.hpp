@@ -1,7 +1,7 @@
 // Adds the state of the cluster links, as this node measures it, to the cluster state of the web UI. Pure.
 #pragma once
 
-#include <nlohmann/json.hpp>
+#include <nlohmann/json_fwd.hpp>
 #include <string_view>
 
 namespace relevo::cli::hostd::api {

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include <nlohmann/json.hpp>
+
 #include "common/message/codes/api.hpp"
 #include "common/message/codes/event.hpp"
 #include "resmgr/model/meta_attributes.hpp"

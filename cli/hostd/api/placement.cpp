@@ -5,6 +5,8 @@
 #include <optional>
 #include <string>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/api/moves.hpp"
 #include "common/message/codes/event.hpp"
 #include "resmgr/events/log/incidents.hpp"

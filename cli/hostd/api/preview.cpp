@@ -6,6 +6,7 @@
 #include <set>
 
 #include <fmt/format.h>
+#include <nlohmann/json.hpp>
 
 #include "cli/hostd/api/forecast.hpp"
 #include "common/base/text.hpp"

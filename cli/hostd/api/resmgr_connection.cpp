@@ -1,6 +1,8 @@
 // Matches the replies of the resource manager to pending requests.
 #include "cli/hostd/api/resmgr_connection.hpp"
 
+#include <nlohmann/json.hpp>
+
 #include "common/message/codes/api.hpp"
 #include "resmgr/client/protocol.hpp"
 

@@ -2,6 +2,7 @@
 #include "cli/hostd/api/responses.hpp"
 
 #include <fmt/format.h>
+#include <nlohmann/json.hpp>
 
 namespace relevo::cli::hostd::api {
 namespace {

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/api/authenticator.hpp"
 #include "cli/hostd/api/change_handler.hpp"
 #include "cli/hostd/api/details.hpp"

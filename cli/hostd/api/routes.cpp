@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <set>
 
+#include <nlohmann/json.hpp>
+
 #include "common/base/text.hpp"
 #include "common/message/codes/api.hpp"
 

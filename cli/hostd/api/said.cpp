@@ -3,6 +3,8 @@
 
 #include <string_view>
 
+#include <nlohmann/json.hpp>
+
 #include "common/message/catalogue.hpp"
 #include "common/message/codec.hpp"
 #include "common/message/codes/api.hpp"

@@ -2,6 +2,7 @@
 #include "cli/hostd/api/settings_lists.hpp"
 
 #include <fmt/format.h>
+#include <nlohmann/json.hpp>
 
 #include "cli/hostd/api/constraints.hpp"
 #include "cli/hostd/api/fields.hpp"

@@ -7,6 +7,8 @@
 #include <optional>
 #include <set>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/api/events.hpp"
 #include "cli/hostd/api/moves.hpp"
 #include "cli/hostd/api/said.hpp"

@@ -3,6 +3,8 @@
 
 #include <map>
 
+#include <nlohmann/json.hpp>
+
 namespace relevo::cli::hostd::api {
 namespace {
 

@@ -2,7 +2,7 @@
 // state changes at a time. Pure.
 #pragma once
 
-#include <nlohmann/json.hpp>
+#include <nlohmann/json_fwd.hpp>
 
 namespace relevo::cli::hostd::api {
 

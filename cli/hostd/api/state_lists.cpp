@@ -1,6 +1,8 @@
 // Serializes the groups and clones, and the fence history.
 #include "cli/hostd/api/state_lists.hpp"
 
+#include <nlohmann/json.hpp>
+
 #include "resmgr/model/secret.hpp"
 
 namespace relevo::cli::hostd::api {

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <array>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/api/links.hpp"
 #include "cli/hostd/api/responses.hpp"
 #include "cli/hostd/api/state_diff.hpp"

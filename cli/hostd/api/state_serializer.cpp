@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <functional>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/api/state.hpp"
 #include "common/config/cluster_config.hpp"
 #include "common/io/file.hpp"

@@ -1,6 +1,8 @@
 // A blocking client for the local socket of relevo-hostd.
 #include "cli/hostd/client/client.hpp"
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/protocol/stored_message.hpp"
 #include "cli/hostd/protocol/wire.hpp"
 #include "cli/hostd/settings/settings.hpp"

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <string_view>
 
+#include <nlohmann/json.hpp>
+
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/hostd.hpp"
 

@@ -1,6 +1,8 @@
 // Applies a token request to the shared data, and distributes the change.
 #include "cli/hostd/daemon/api_token_requests.hpp"
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/daemon/api_tokens.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/hostd.hpp"

@@ -8,6 +8,8 @@
 #include <cctype>
 #include <vector>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/core/identity.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/http_api.hpp"

@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include <nlohmann/json.hpp>
+#include <nlohmann/json_fwd.hpp>
 
 #include "cli/hostd/daemon/tokens.hpp"
 #include "cli/hostd/daemon/web_ui.hpp"

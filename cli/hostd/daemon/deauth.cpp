@@ -4,6 +4,8 @@
 #include <string>
 #include <vector>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/core/identity.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/hostd.hpp"

@@ -12,6 +12,8 @@
 #include <thread>
 #include <vector>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/daemon/probe_attempt.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/drill.hpp"

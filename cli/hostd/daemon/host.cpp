@@ -4,6 +4,8 @@
 
 #include <utility>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/daemon/api_token_requests.hpp"
 #include "cli/hostd/daemon/deauth.hpp"
 #include "cli/hostd/daemon/tokens.hpp"

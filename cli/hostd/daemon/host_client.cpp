@@ -3,6 +3,8 @@
 
 #include <memory>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/protocol/probe_target.hpp"
 #include "cli/hostd/protocol/report_requests.hpp"
 #include "common/message/codes/doctor.hpp"

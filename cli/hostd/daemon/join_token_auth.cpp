@@ -1,6 +1,8 @@
 // Sends and checks the requests between the inviting host and the joining host.
 #include "cli/hostd/daemon/join_token_auth.hpp"
 
+#include <nlohmann/json.hpp>
+
 #include "common/message/codes/hostd.hpp"
 #include "resmgr/client/protocol.hpp"
 

@@ -3,6 +3,8 @@
 
 #include <pwd.h>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/daemon/system_accounts.hpp"
 #include "common/message/codes/hostd.hpp"
 #include "resmgr/client/access.hpp"

@@ -6,6 +6,8 @@
 #include <set>
 #include <utility>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/helper/coordinated_stop.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/hostd.hpp"

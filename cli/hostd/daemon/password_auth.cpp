@@ -7,6 +7,8 @@
 #include <utility>
 #include <vector>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/core/identity.hpp"
 #include "cli/hostd/daemon/host_client.hpp"
 #include "common/message/codes/hostd.hpp"

@@ -2,6 +2,8 @@
 // own key and signature and then the request. The server answers with progress lines and a final reply.
 #include "cli/hostd/daemon/peers.hpp"
 
+#include <nlohmann/json.hpp>
+
 #include "common/message/codes/hostd.hpp"
 #include "resmgr/client/protocol.hpp"
 

@@ -3,6 +3,8 @@
 
 #include <utility>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/daemon/fan_out.hpp"
 #include "cli/hostd/daemon/host_client.hpp"
 #include "resmgr/client/protocol.hpp"

@@ -10,6 +10,8 @@
 #include <filesystem>
 #include <set>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/core/identity.hpp"
 #include "cli/hostd/protocol/loopback.hpp"
 #include "common/base/address.hpp"

@@ -1,6 +1,8 @@
 // Queries the outcome of a prepared setup, and passes it to the helper.
 #include "cli/hostd/daemon/setup_recovery.hpp"
 
+#include <nlohmann/json.hpp>
+
 #include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hostd {

@@ -3,6 +3,8 @@
 
 #include <utility>
 
+#include <nlohmann/json.hpp>
+
 #include "common/io/file.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/hostd.hpp"

@@ -1,6 +1,8 @@
 // Serialization and merging of the data that all hosts share.
 #include "cli/hostd/daemon/shared_store.hpp"
 
+#include <nlohmann/json.hpp>
+
 #include "common/message/codes/hostd.hpp"
 #include "resmgr/client/protocol.hpp"
 

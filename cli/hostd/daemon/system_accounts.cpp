@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <utility>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/helper/pam_check.hpp"
 #include "resmgr/client/protocol.hpp"
 

@@ -6,7 +6,7 @@
 #include <memory>
 #include <string>
 
-#include <nlohmann/json.hpp>
+#include <nlohmann/json_fwd.hpp>
 
 #include "cli/hostd/daemon/accounts.hpp"
 #include "cli/hostd/daemon/login_limiter.hpp"

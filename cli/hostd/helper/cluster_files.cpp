@@ -4,6 +4,8 @@
 #include <filesystem>
 #include <optional>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/supervisor/preflight.hpp"
 #include "common/config/cluster_config.hpp"
 #include "common/io/file.hpp"

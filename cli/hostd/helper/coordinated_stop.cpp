@@ -7,6 +7,8 @@
 #include <algorithm>
 #include <set>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/core/reply.hpp"
 #include "cli/supervisor/running.hpp"
 #include "common/io/file.hpp"

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/protocol/doctor_requests.hpp"
 #include "cli/supervisor/running.hpp"
 #include "common/io/file.hpp"

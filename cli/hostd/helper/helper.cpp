@@ -8,6 +8,8 @@
 #include <algorithm>
 #include <filesystem>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/core/identity.hpp"
 #include "cli/hostd/helper/cluster_files.hpp"
 #include "cli/hostd/helper/history_requests.hpp"

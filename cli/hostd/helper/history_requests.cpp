@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/supervisor/preflight.hpp"
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"

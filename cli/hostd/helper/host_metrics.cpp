@@ -10,6 +10,8 @@
 #include <map>
 #include <thread>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/supervisor/preflight.hpp"
 #include "cli/support/replaced_program.hpp"
 #include "cli/support/stalls.hpp"

@@ -5,6 +5,8 @@
 
 #include <memory>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/supervisor/ring.hpp"
 #include "cli/support/replaced_program.hpp"
 #include "cli/support/resolve.hpp"

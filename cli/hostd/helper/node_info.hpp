@@ -1,7 +1,7 @@
 // Information about a host that commands use to verify their result. Items that are slow to collect must be requested.
 #pragma once
 
-#include <nlohmann/json.hpp>
+#include <nlohmann/json_fwd.hpp>
 
 #include "cli/hostd/core/reply.hpp"
 #include "common/io/loop.hpp"

@@ -13,6 +13,8 @@
 #include <cstdlib>
 #include <cstring>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
 #include "common/io/child.hpp"

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/protocol/report_requests.hpp"
 #include "common/message/codes/cluster_report.hpp"
 #include "resmgr/client/protocol.hpp"

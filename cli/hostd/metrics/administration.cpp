@@ -1,4 +1,6 @@
 // Changes and reports the settings on all hosts. A change is stored only if each reachable host can open the port.
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/metrics/service.hpp"
 #include "common/message/codes/metrics.hpp"
 #include "resmgr/client/protocol.hpp"

@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <ctime>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/api/state_serializer.hpp"
 #include "cli/hostd/metrics/render/render.hpp"
 #include "common/io/local_time.hpp"

@@ -1,6 +1,8 @@
 // Sends batches of checks, and passes each result to its callback.
 #include "cli/hostd/metrics/health_checker.hpp"
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/core/reply.hpp"
 #include "resmgr/client/protocol.hpp"
 

@@ -1,6 +1,8 @@
 // Keeps the port in the configured state, and routes its requests.
 #include "cli/hostd/metrics/service.hpp"
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/daemon/api_tokens.hpp"
 #include "cli/hostd/protocol/metrics_address.hpp"
 #include "common/log/log.hpp"

@@ -7,6 +7,8 @@
 #include <memory>
 #include <string>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/daemon/host.hpp"
 #include "cli/hostd/daemon/web_ui.hpp"
 #include "cli/hostd/metrics/collector.hpp"

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/api/routes.hpp"
 #include "cli/hostd/api/state_serializer.hpp"
 #include "cli/hostd/core/identity.hpp"

@@ -1,6 +1,8 @@
 // Converts the state of this host to the JSON formats of pcsd.
 #include "cli/hostd/pcsd/responses.hpp"
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/api/responses.hpp"
 #include "resmgr/client/protocol.hpp"
 

@@ -4,6 +4,8 @@
 #include <cstdlib>
 #include <string>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/api/routes.hpp"
 #include "cli/hostd/api/session.hpp"
 #include "cli/hostd/pcsd/routes.hpp"

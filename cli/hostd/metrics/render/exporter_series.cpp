@@ -1,6 +1,8 @@
 // Writes the series of ha_cluster_exporter, with the names and labels of its document "Metrics specification".
 #include <limits>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/metrics/render/series.hpp"
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"

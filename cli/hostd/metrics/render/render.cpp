@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <functional>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/metrics/render/series.hpp"
 #include "resmgr/cib/notices.hpp"
 #include "resmgr/manifest/state/ownership.hpp"

@@ -1,6 +1,8 @@
 // Writes one set of series for each primitive. The instances of a clone are added up.
 #include <algorithm>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/metrics/render/series.hpp"
 
 namespace relevo::cli::hostd::metrics {

@@ -1,5 +1,6 @@
 // Randomized test of the web UI's incremental state updates. Applying each update must reproduce the full state.
 #include <catch2/catch.hpp>
+#include <nlohmann/json.hpp>
 
 #include "cli/hostd/api/state_diff.hpp"
 #include "common/base/rng.hpp"

@@ -12,6 +12,8 @@
 #include <string>
 #include <vector>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/api/router.hpp"
 #include "common/io/unix_socket.hpp"
 #include "resmgr/client/protocol.hpp"

@@ -11,6 +11,8 @@
 #include <string>
 #include <vector>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/hostd/daemon/host.hpp"
 #include "common/io/file.hpp"
 #include "common/io/unix_socket.hpp"
