@@ -19,15 +19,45 @@ cib::Change change_of(std::vector<cib::Operation> operations) {
 
 }  // namespace
 
+std::vector<World::Action> World::episode_actions(Host& host, const Step& step) {
+  return {
+      {"wait", [this, time = step.time] { advance(time); }},
+      {"settle", [this] { settle(); }},
+      {"send changes", [this, changes = step.count, time = step.time] { send_changes(changes, time); }},
+      {"let agents fail",
+       [this] {
+         agents_may_fail_ = true;
+         if (!scenario_.has_fencing()) failure_injected_ = true;  // an expired lease is a failure
+       }},
+      {"reset agent times",
+       [this] {
+         for (auto* node : nodes_) node->agent_time.reset();
+       }},
+      {"allow stops", [this] { harmless_fault_.clear(); }},
+      {"long isolation",
+       [this, &host] {
+         record_fault("long isolation", &host);
+         host.side = 1;
+         network_changed();
+       }},
+      {"standby with slow agents",
+       [this, &host] {
+         host.agent_time = 100s;
+         configure({set_standby(host.id.value, true)});
+       }},
+      {"permanent host failure", [this, &host] { fail_permanently(host); }},
+      {"add node", [this, &host] { add_node(host); }},
+      {"remove node", [this, &host] { remove_node(host); }},
+      {"restart the clone", [this] { restart_clone(); }},
+  };
+}
+
 void World::run_episode() {
   // Random faults rarely cut off a running node for long enough, although that is the main case for a watchdog.
   if (scenario_.has_watchdog() && rng_.chance(1, 2)) {
-    auto& host = random_host();
-    record_fault("long isolation", &host);
-    host.side = 1;
-    network_changed();
-    advance(between(5s, 40s));
-    return settle();
+    run_step({"long isolation", random_host().id.value});
+    run_step({.action = "wait", .time = between(5s, 40s)});
+    return run_step({"settle"});
   }
   const auto choice = rng_.below(100);
   if (choice < 10)
@@ -43,48 +73,51 @@ void World::run_episode() {
   else
     clone_restart_episode();
   // A long run also has quiet periods, in which only timers and monitors act.
-  advance(between(0s, scenario_.duration / 6));
+  run_step({.action = "wait", .time = between(0s, scenario_.duration / 6)});
 }
 
 void World::fault_episode(std::uint64_t faults) {
-  agents_may_fail_ = true;
-  if (!scenario_.has_fencing()) failure_injected_ = true;  // an expired lease is a failure
+  run_step({"let agents fail"});
   const bool dense = scenario_.duration == 0s;
   for (std::uint64_t i = 0; i < faults && !failed(); ++i) {
     const auto gap = dense || rng_.chance(1, 2) ? between(100ms, 2500ms) : outage_time();
-    send_changes(dense ? 8 : 3, std::min<Duration>(gap, 10s));
-    advance(between(0ms, 20ms));
+    run_step({.action = "send changes", .time = std::min<Duration>(gap, 10s), .count = dense ? 8U : 3U});
+    run_step({.action = "wait", .time = between(0ms, 20ms)});
     inject_fault();
-    advance(gap);
+    run_step({.action = "wait", .time = gap});
   }
   const auto rest = dense ? 10s : outage_time() + between(0s, 30s);
-  if (!dense) send_changes(2, rest);
-  advance(rest);
-  for (auto* host : nodes_) host->agent_time.reset();
-  settle();
+  if (!dense) run_step({.action = "send changes", .time = rest, .count = 2});
+  run_step({.action = "wait", .time = rest});
+  run_step({"reset agent times"});
+  run_step({"settle"});
 }
 
 void World::short_disturbance_episode() {
   // Timers that the previous episode started must have ended.
-  advance(15s);
-  settle();
+  run_step({.action = "wait", .time = 15s});
+  run_step({"settle"});
   if (failed()) return;
   inject_short_disturbance();
-  send_changes(2, 3s);
-  advance(15s);
-  settle();
-  harmless_fault_.clear();
+  run_step({.action = "send changes", .time = 3s, .count = 2});
+  run_step({.action = "wait", .time = 15s});
+  run_step({"settle"});
+  run_step({"allow stops"});
 }
 
 /// One host dies, often in the middle of an operation, and stays down. The others must take over without waiting for
 /// the timeout of that operation, and must not count it as a failure.
 void World::failover_episode() {
-  auto& host = random_host();
+  const auto node = random_host().id.value;
   if (rng_.chance(1, 2) || !scenario_.has_fencing()) {
-    host.agent_time = 100s;
-    configure({set_standby(host.id.value, true)});
-    advance(between(1200ms, 4s));
+    run_step({"standby with slow agents", node});
+    run_step({.action = "wait", .time = between(1200ms, 4s)});
   }
+  run_step({"permanent host failure", node});
+  run_step({"settle"});
+}
+
+void World::fail_permanently(Host& host) {
   record_fault("permanent host failure", &host);
   count("failovers");
   host.broken = true;
@@ -97,16 +130,12 @@ void World::failover_episode() {
     advance(100s);  // longer than the operation's timeout plus cluster-delay
   }
   host.agent_time.reset();
-  settle();
 }
 
 void World::node_list_episode() {
-  auto& spare = hosts_.rbegin()->second;
-  if (spare.in_node_list)
-    remove_node(spare);
-  else
-    add_node(spare);
-  settle();
+  const auto& spare = hosts_.rbegin()->second;
+  run_step({spare.in_node_list ? "remove node" : "add node", spare.id.value});
+  run_step({"settle"});
 }
 
 /// As `pcs cluster node add`: the node list changes first, and the cluster starts on the new node later.
@@ -119,7 +148,7 @@ void World::add_node(Host& host) {
   nodes_.push_back(&host);
   bus_.add_node(host.id);
   send_changes(2, 3s);
-  advance(outage_time());
+  advance(choose("down", outage_time()));
 }
 
 /// As `pcs cluster node remove`: the node stops, the node list changes, and the CIB forgets the node.
@@ -145,8 +174,13 @@ void World::remove_node(Host& host) {
   advance(30s);
 }
 
-/// The instances often start at the same moment, so that their promotion scores arrive while the DC is planning.
 void World::clone_restart_episode() {
+  run_step({"restart the clone"});
+  run_step({"settle"});
+}
+
+/// The instances often start at the same moment, so that their promotion scores arrive while the DC is planning.
+void World::restart_clone() {
   log("the clone is disabled and enabled");
   count("clone starts");
   configure({set_clone_enabled(false)});
@@ -156,14 +190,13 @@ void World::clone_restart_episode() {
     return cluster_obstacle();
   });
   if (rng_.chance(3, 4)) {
-    const auto time = between(0ms, 600ms);
+    const auto time = choose("agent-time", between(0ms, 600ms));
     for (auto* host : nodes_) host->agent_time = time;
   }
-  settle();
 }
 
-void World::send_changes(int changes, Duration within) {
-  for (int i = 0; i < changes; ++i)
+void World::send_changes(std::uint64_t changes, Duration within) {
+  for (std::uint64_t i = 0; i < changes; ++i)
     after(between(0s, within), [this] {
       auto& host = random_host();
       if (!host.process || std::exchange(host.process->change_pending, true)) return;

@@ -19,31 +19,25 @@ Duration World::outage_time() {
   return range == 0 ? between(100ms, 3s) : range == 1 ? between(2500ms, 5s) : between(3s, range == 2 ? 20s : 200s);
 }
 
-void World::inject_fault() {
-  auto& host = random_host();
-  struct Fault {
-    std::string_view name;
-    std::uint64_t weight;
-    Event inject;
-  };
+std::vector<World::Fault> World::faults_of(Host& host) {
   const std::uint64_t with_fencing = scenario_.has_fencing() ? 1 : 0;
   const std::uint64_t with_watchdog = scenario_.has_watchdog() ? 1 : 0;
-  const std::vector<Fault> faults{
+  return {
       {"power loss", 10, [&] { lose_power(host); }},
       {"kernel crash", 8, [&] { crash_kernel(host); }},
       {"power loss of all nodes", 3, [&] { std::ranges::for_each(nodes_, [this](Host* one) { lose_power(*one); }); }},
       {"network partition", 16, [&] { partition_network(); }},
-      {"switch outage", 5, [&] { switch_outage(outage_time()); }},
-      {"host pause", 8 * with_fencing, [&] { pause_host(host, std::min<Duration>(outage_time(), 40s)); }},
-      {"relevo-resmgrd pause", 4, [&] { pause_process(host, between(300ms, 4s)); }},
+      {"switch outage", 5, [&] { switch_outage(choose("down", outage_time())); }},
+      {"host pause", 8 * with_fencing, [&] { pause_host(host, choose("pause", std::min<Duration>(outage_time(), 40s))); }},
+      {"relevo-resmgrd pause", 4, [&] { pause_process(host, choose("pause", between(300ms, 4s))); }},
       {"relevo-resmgrd kill", 12,
-       [&] { restart_process(host, rng_.chance(1, 4) ? between(2500ms, 6s) : between(20ms, 500ms)); }},
+       [&] { restart_process(host, choose("down", rng_.chance(1, 4) ? between(2500ms, 6s) : between(20ms, 500ms))); }},
       {"relevo-resmgrd kill during an operation", 8, [&] { kill_during_operation(host); }},
       {"isolation", 8 * with_fencing, [&] { fault_during_fence(host); }},
       {"relevo-membershipd kill", 9,
        [&] {
          kill_membership(host);
-         in_episode(between(50ms, 1s), [this, &host] { start_membership(host); });
+         in_episode(choose("down", between(50ms, 1s)), [this, &host] { start_membership(host); });
        }},
       {"service crash", 10, [&] { break_service(host); }},
       {"cluster stop", 4, [&] { request(host, controller::StopRequest{}); }},
@@ -65,54 +59,50 @@ void World::inject_fault() {
          in_episode(between(0s, 1s), [this, &host] { fault_during_fence(host); });
        }},
   };
+}
+
+void World::inject_fault() {
+  auto& host = random_host();
+  const auto faults = faults_of(host);
   std::uint64_t total = 0;
   for (const auto& fault : faults) total += fault.weight;
   auto choice = rng_.below(total);
   for (const auto& fault : faults) {
-    if (choice < fault.weight) {
-      record_fault(fault.name, &host);
-      return fault.inject();
-    }
+    if (choice < fault.weight) return run_step({std::string(fault.name), host.id.value});
     choice -= fault.weight;
   }
+}
+
+std::vector<World::Action> World::short_disturbances_of(Host& host, Duration time) {
+  return {
+      {"a host pause", [this, &host, time] { pause_host(host, time); }},
+      {"a switch outage", [this, time] { switch_outage(time); }},
+      {"an outage of one link",
+       [this, &host, time] {
+         host.side = 1;
+         network_changed();
+         in_episode(time, [this] { heal_network(); });
+       }},
+      {"a pause of relevo-resmgrd", [this, &host, time] { pause_process(host, time); }},
+      {"a restart of relevo-resmgrd", [this, &host, time] { restart_process(host, time); }},
+      {"a restart of every relevo-resmgrd",
+       [this, time] {
+         for (auto* node : nodes_) restart_process(*node, choose("down", between(time / 2, time)));
+       }},
+  };
 }
 
 void World::inject_short_disturbance() {
   auto& host = random_host();
   const Duration time = rng_.chance(1, 3) ? 2s : between(50ms, 2s);
-  const auto begin = [&](std::string_view name) {
-    harmless_fault_ = fmt::format("{} of {} ms", name, to_ms(time));
-    record_fault(harmless_fault_, &host);
-    count("short disturbances");
-  };
-  switch (rng_.below(6)) {
-    case 0:
-      begin("a host pause");
-      return pause_host(host, time);
-    case 1:
-      begin("a switch outage");
-      return switch_outage(time);
-    case 2:
-      begin("an outage of one link");
-      host.side = 1;
-      network_changed();
-      return in_episode(time, [this] { heal_network(); });
-    case 3:
-      begin("a pause of relevo-resmgrd");
-      return pause_process(host, time);
-    case 4:
-      begin("a restart of relevo-resmgrd");
-      return restart_process(host, time);
-    default:
-      begin("a restart of every relevo-resmgrd");
-      for (auto* node : nodes_) restart_process(*node, between(time / 2, time));
-  }
+  const auto disturbances = short_disturbances_of(host, time);
+  run_step({std::string(disturbances.at(rng_.below(disturbances.size())).name), host.id.value, time});
 }
 
 void World::lose_power(Host& host) {
   set_switch(host, host.switched_on, false);
   host.board_dead = scenario_.has_fencing() && rng_.chance(1, 4);
-  in_episode(outage_time(), [this, &host] {
+  in_episode(choose("down", outage_time()), [this, &host] {
     host.board_dead = false;
     set_switch(host, host.switched_on, true);
   });
@@ -121,13 +111,13 @@ void World::lose_power(Host& host) {
 /// The host keeps its power, so the fence device reports it as on.
 void World::crash_kernel(Host& host) {
   crash_host(host);
-  in_episode(rng_.chance(1, 2) ? 0s : outage_time(), [this, &host] { begin_boot(host); });
+  in_episode(choose("down", rng_.chance(1, 2) ? 0s : outage_time()), [this, &host] { begin_boot(host); });
 }
 
 void World::partition_network() {
-  for (auto* host : nodes_) host->side = static_cast<int>(rng_.below(2));
+  for (auto* host : nodes_) host->side = static_cast<int>(choose("side", rng_.below(2)));
   network_changed();
-  in_episode(outage_time(), [this] { heal_network(); });
+  in_episode(choose("down", outage_time()), [this] { heal_network(); });
 }
 
 void World::switch_outage(Duration time) {
@@ -144,11 +134,11 @@ void World::restart_process(Host& host, Duration after_time) {
 /// Moves resources with slow agents, and kills a daemon in the middle of one of the operations. The placement often
 /// changes again at that moment, so that the cluster wants the resource elsewhere while the old agent still works.
 void World::kill_during_operation(Host& source) {
-  const auto time = between(500ms, scenario_.has_fencing() ? 15s : 3s);
+  const auto time = choose("agent-time", between(500ms, scenario_.has_fencing() ? 15s : 3s));
   for (auto* host : nodes_) host->agent_time = time;
   configure({set_standby(source.id.value, true)});
   constexpr std::array actions{"start", "start", "stop", "promote", "demote"};
-  const auto is_wanted = [action = actions.at(rng_.below(actions.size()))](const AgentRun& run) {
+  const auto is_wanted = [action = actions.at(choose("operation", rng_.below(actions.size())))](const AgentRun& run) {
     return run.action == action;
   };
   when_agent_runs(is_wanted, [this, &source](Host& host) {
@@ -168,7 +158,7 @@ void World::fault_during_fence(Host& target) {
   const auto is_fence = [](const AgentRun& run) { return run.action == "off" || run.action == "reboot"; };
   const auto disturb = [this](Host& caller) {
     record_fault("a second fault during the fence call", &caller);
-    switch (rng_.below(5)) {
+    switch (choose("second-fault", rng_.below(5))) {
       case 0:
         return configure({set_standby(caller.id.value, true)});
       case 1:
@@ -176,7 +166,7 @@ void World::fault_during_fence(Host& target) {
       case 2:
         return lose_power(caller);
       case 3:
-        return switch_outage(outage_time());
+        return switch_outage(choose("down", outage_time()));
       default:
         return heal_network();
     }
@@ -210,7 +200,7 @@ void World::break_service(Host& host) {
 
 void World::fill_disk(Host& host) {
   host.disk.full = true;
-  in_episode(between(500ms, 6s), [this, &host] {
+  in_episode(choose("full", between(500ms, 6s)), [this, &host] {
     log("the disk of {} has space again", host.name);
     host.disk.full = false;
   });

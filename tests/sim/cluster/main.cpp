@@ -2,12 +2,15 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <fstream>
 #include <mutex>
+#include <sstream>
 #include <string>
 #include <thread>
 #include <vector>
 
 #include "common/base/text.hpp"
+#include "tests/sim/cluster/scenario_file.hpp"
 #include "tests/sim/cluster/world.hpp"
 
 namespace {
@@ -18,6 +21,7 @@ using namespace relevo::sim;
 constexpr int exit_usage = 2, exit_violation = 3, exit_nothing_proven = 4;
 
 constexpr const char* usage = R"(Usage: relevo_sim_cluster [OPTION]... FIRST_SEED [LAST_SEED]
+   or: relevo_sim_cluster [OPTION]... --scenario FILE
 Simulate one cluster for each seed, inject faults, and check the cluster's safety.
 
   --fencing         Simulate clusters with fencing, services and a promotable clone.
@@ -31,6 +35,8 @@ Simulate one cluster for each seed, inject faults, and check the cluster's safet
   --ignore CHECKS   Count the violations of these checks and continue. Give names with commas, or "all".
   --twice           Run each seed twice and compare the traces.
   --plant BUG       Plant a bug, and succeed only if the matching check detects it.
+  --store FILE      Run one seed, and write its setup and its steps to a scenario file.
+  --scenario FILE   Replay a scenario file instead of drawing a cluster from a seed.
 )";
 
 struct Plant {
@@ -62,6 +68,8 @@ struct Options {
   bool fencing = false, watchdog = false, long_run = false, trace = false, twice = false;
   std::set<Check> ignored;
   const Plant* plant = nullptr;
+  std::string store_file, scenario_file;
+  std::optional<Scenario> stored;  ///< the content of `scenario_file`
 };
 
 bool parse_checks(const std::string& names, std::set<Check>& checks) {
@@ -93,12 +101,22 @@ std::optional<Options> parse_options(const std::vector<std::string>& args) {
       return std::nullopt;
     } else if (const auto number = parse_uint(args[i]); number && *number > 0 && numbers.contains(arg)) {
       *numbers.at(arg) = *number;
+    } else if (arg == "--store") {
+      options.store_file = args[i];
+    } else if (arg == "--scenario") {
+      options.scenario_file = args[i];
     } else if (arg == "--plant") {
       options.plant = std::ranges::find(plants, args[i], &Plant::name);
       if (options.plant == plants.end()) return std::nullopt;
     } else if (arg != "--ignore" || !parse_checks(args[i], options.ignored)) {
       return std::nullopt;
     }
+  }
+  const bool runs_many = seeds.size() > 1 || options.hours > 0;
+  if (!options.store_file.empty() && (runs_many || options.twice || options.plant != nullptr)) return std::nullopt;
+  if (!options.scenario_file.empty()) {
+    const bool draws = !seeds.empty() || options.fencing || options.watchdog || options.long_run || options.hours > 0 || options.promotions > 0;
+    return draws ? std::nullopt : std::optional(options);
   }
   if (seeds.empty() || seeds.size() > 2 || seeds.front() > seeds.back()) return std::nullopt;
   options.first = seeds.front();
@@ -108,8 +126,19 @@ std::optional<Options> parse_options(const std::vector<std::string>& args) {
   return options;
 }
 
+Result<Scenario> load_scenario(const std::string& path) {
+  std::ostringstream text;
+  text << std::ifstream(path).rdbuf();
+  auto scenario = parse_scenario(text.str());
+  if (!scenario) return scenario;
+  World world(*scenario);
+  if (const auto* step = world.find_invalid_step())
+    return fail(verbatim(fmt::format("the step '{}' names an unknown action or node", step->action)));
+  return scenario;
+}
+
 Scenario scenario_of(const Options& options, std::uint64_t seed) {
-  auto scenario = options.promotions > 0 ? promotion_scenario(seed, options.promotions)
+  auto scenario = options.stored ? *options.stored : options.promotions > 0 ? promotion_scenario(seed, options.promotions)
                                          : options.watchdog ? watchdog_scenario(seed, options.long_run) : draw_scenario(seed, options.fencing, options.long_run);
   scenario.trace = options.trace ? Trace::print : options.twice ? Trace::digest : Trace::off;
   scenario.ignored = options.ignored;
@@ -122,6 +151,7 @@ std::string replay_command(const Options& options, std::uint64_t seed) {
   if (options.long_run) command += " --long";
   if (options.promotions > 0) command += fmt::format(" --promotions {}", options.promotions);
   for (const auto check : options.ignored) command += fmt::format(" --ignore {}", name_of(check));
+  if (options.stored) return fmt::format("{} --scenario {}", command, options.scenario_file);
   return fmt::format("{} {}", command, seed);
 }
 
@@ -209,6 +239,17 @@ int run_planted(const Options& options) {
   return exit_nothing_proven;
 }
 
+int run_and_store(const Options& options) {
+  const auto scenario = scenario_of(options, options.first);
+  const auto report = World(scenario).run();
+  Totals().add(scenario, report);  // prints the violation
+  if (!(std::ofstream(options.store_file) << format_scenario(scenario, report.steps) << std::flush)) {
+    fmt::print(stderr, "Cannot write {}. Check that its directory exists and is writable.\n", options.store_file);
+    return exit_usage;
+  }
+  return report.violation ? exit_violation : 0;
+}
+
 int run_twice(const Options& options) {
   for (auto seed = options.first; seed <= options.last; ++seed) {
     const auto scenario = scenario_of(options, seed);
@@ -222,7 +263,7 @@ int run_twice(const Options& options) {
 }  // namespace
 
 int main(int argc, char** argv) {
-  const auto options = parse_options({argv + 1, argv + argc});
+  auto options = parse_options({argv + 1, argv + argc});
   if (!options) {
     fmt::print(stderr, "{}\nChecks:", usage);
     for (const auto name : check_names) fmt::print(stderr, " {}", name);
@@ -231,6 +272,16 @@ int main(int argc, char** argv) {
     fmt::print(stderr, "\n");
     return exit_usage;
   }
+  if (!options->scenario_file.empty()) {
+    const auto scenario = load_scenario(options->scenario_file);
+    if (!scenario) {
+      fmt::print(stderr, "Cannot replay {}: {}\n", options->scenario_file, scenario.error().message);
+      return exit_usage;
+    }
+    options->stored = *scenario;
+    options->first = options->last = scenario->seed;
+  }
+  if (!options->store_file.empty()) return run_and_store(*options);
   if (options->plant != nullptr) return run_planted(*options);
   return options->twice ? run_twice(*options) : run_seeds(*options);
 }

@@ -7,8 +7,10 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "common/base/time.hpp"
+#include "tests/sim/cluster/step.hpp"
 
 namespace relevo::sim {
 
@@ -55,6 +57,7 @@ struct Report {
   std::optional<Violation> violation;  ///< the first one that was not ignored; it ends the run
   std::map<Check, std::uint64_t> ignored;
   Counters counters;
+  std::vector<Step> steps;  ///< what the run did, for a scenario file
   Duration simulated{0};
   std::uint64_t trace_digest = 0xcbf29ce484222325ULL;
 };

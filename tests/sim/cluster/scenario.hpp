@@ -1,5 +1,5 @@
 // The description of one simulated cluster: its size, resources, fence devices and timing. All of it follows from a
-// seed.
+// seed, or from a scenario file.
 #pragma once
 
 #include <cstdint>
@@ -60,6 +60,8 @@ struct AgentBehavior {
   std::uint64_t device_fails = 0;
 };
 
+/// Stored scenarios depend on the defaults. Give a new setting a default that changes nothing, and add it to
+/// scenario_file.cpp.
 struct Scenario {
   std::uint64_t seed = 1;
   std::size_t nodes = 3;
@@ -78,6 +80,7 @@ struct Scenario {
   Duration duration = 10min;  ///< no new fault episode begins after this time
   Workload workload = Workload::faults;
   std::uint64_t promotions = 0;
+  std::vector<Step> steps;  ///< from a scenario file; if there are none, the run draws them from the seed
 
   PlantedBug bug = PlantedBug::none;
   Trace trace = Trace::off;

@@ -1,5 +1,7 @@
-// Virtual time, the event queue and the trace.
+// Steps, virtual time, the event queue and the trace.
 #include "tests/sim/cluster/world.hpp"
+
+#include <bit>
 
 #include "resmgr/controller/replica/digest.hpp"
 
@@ -21,7 +23,20 @@ World::World(Scenario scenario)
 Report World::run() {
   log("seed {}: {}", scenario_.seed, describe(scenario_));
   if (scenario_.has_watchdog()) report_.counters["resets of healthy nodes"] = 0;
-  settle();
+  if (scenario_.steps.empty())
+    generate_steps();
+  else
+    for (const auto& step : scenario_.steps) {
+      // The generator drew numbers between the steps. A replay skips them by restoring the state.
+      rng_ = Rng(step.random);
+      run_step(step);
+    }
+  report_.simulated = now_.time_since_epoch();
+  return report_;
+}
+
+void World::generate_steps() {
+  run_step({"settle"});
   if (scenario_.workload == Workload::promotions) {
     for (std::uint64_t i = 0; i < scenario_.promotions && !failed(); ++i) clone_restart_episode();
   } else if (scenario_.duration == 0s) {
@@ -31,8 +46,42 @@ Report World::run() {
     const auto end = now_ + scenario_.duration;
     while (now_ < end && !failed()) run_episode();
   }
-  report_.simulated = now_.time_since_epoch();
-  return report_;
+}
+
+void World::run_step(Step step) {
+  unused_choices_ = std::exchange(step.choices, {});
+  step.random = std::bit_cast<std::uint64_t>(rng_);
+  step.began = now_;
+  // The steps after a violation are recorded too, so that the stored episode is complete when the bug is fixed.
+  report_.steps.push_back(step);
+  if (!failed()) find_action(step)();
+}
+
+Event World::find_action(const Step& step) {
+  if (step.node > hosts_.size()) return {};
+  auto& host = hosts_.at(NodeId(std::max(1U, static_cast<std::uint32_t>(step.node))));
+  for (const auto& action : episode_actions(host, step))
+    if (action.name == step.action) return action.run;
+  for (const auto& fault : faults_of(host))
+    if (fault.name == step.action)
+      return [this, &host, fault] {
+        record_fault(fault.name, &host);
+        fault.inject();
+      };
+  for (const auto& disturbance : short_disturbances_of(host, step.time))
+    if (disturbance.name == step.action)
+      return [this, &host, disturbance, time = step.time] {
+        harmless_fault_ = fmt::format("{} of {} ms", disturbance.name, to_ms(time));
+        record_fault(harmless_fault_, &host);
+        count("short disturbances");
+        disturbance.run();
+      };
+  return {};
+}
+
+const Step* World::find_invalid_step() {
+  const auto found = std::ranges::find_if(scenario_.steps, [this](const Step& step) { return !find_action(step); });
+  return found == scenario_.steps.end() ? nullptr : &*found;
 }
 
 void World::after(Duration delay, Event event) { events_.emplace(now_ + delay, std::move(event)); }

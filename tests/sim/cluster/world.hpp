@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <map>
 #include <optional>
 #include <string>
@@ -22,10 +23,42 @@ class World {
   explicit World(Scenario scenario);
   /// Runs the scenario to its end or to the first violation.
   [[nodiscard]] Report run();
+  /// Returns the first stored step whose action or node does not exist, or null.
+  [[nodiscard]] const Step* find_invalid_step();
 
  private:
   using OnAnswer = std::function<void(const controller::Answer&)>;
   using RunId = std::uint64_t;
+  /// Something that a step can do. Scenario files refer to it by name, so its name and its effect must not change.
+  struct Action {
+    std::string_view name;
+    Event run;
+  };
+  struct Fault {
+    std::string_view name;
+    std::uint64_t weight;  ///< how often the generator draws it
+    Event inject;
+  };
+
+  // ---- steps (world.cpp)
+  void generate_steps();
+  /// Records the step and runs it. The generator must change the cluster only through this function.
+  void run_step(Step step);
+  /// Returns an empty function if the step's action or node does not exist.
+  [[nodiscard]] Event find_action(const Step& step);
+  /// Records a random choice in the current step. A replay returns the stored choice instead, if the step has one.
+  template <class T>
+  [[nodiscard]] T choose(const char* name, T drawn) {
+    const auto stored = std::ranges::find_if(unused_choices_, [name](const Choice& choice) {
+      return choice.first == name && std::holds_alternative<T>(choice.second);
+    });
+    if (stored != unused_choices_.end()) {
+      drawn = std::get<T>(stored->second);
+      unused_choices_.erase(stored);
+    }
+    report_.steps.back().choices.emplace_back(name, drawn);
+    return drawn;
+  }
 
   // ---- virtual time and the trace (world.cpp)
   void after(Duration delay, Event event);
@@ -141,6 +174,8 @@ class World {
   void check_reset(const Host& host);
 
   // ---- faults (faults.cpp)
+  [[nodiscard]] std::vector<Fault> faults_of(Host& host);
+  [[nodiscard]] std::vector<Action> short_disturbances_of(Host& host, Duration time);
   void inject_fault();
   void inject_short_disturbance();
   void record_fault(std::string_view name, const Host* host = nullptr);
@@ -161,15 +196,19 @@ class World {
   void request_fence(Host& host);
 
   // ---- the course of a run, and the administrator (episodes.cpp)
+  /// The actions that are neither random faults nor short disturbances.
+  [[nodiscard]] std::vector<Action> episode_actions(Host& host, const Step& step);
   void run_episode();
   void fault_episode(std::uint64_t faults);
   void short_disturbance_episode();
   void failover_episode();
+  void fail_permanently(Host& host);
   void node_list_episode();
   void add_node(Host& host);
   void remove_node(Host& host);
   void clone_restart_episode();
-  void send_changes(int changes, Duration within);
+  void restart_clone();
+  void send_changes(std::uint64_t changes, Duration within);
   /// Sends a change through the first node with quorum. The change may be refused or lost.
   void configure(std::vector<cib::Operation> operations);
   void repair_hosts();
@@ -207,6 +246,7 @@ class World {
 
   Scenario scenario_;
   Report report_;
+  std::vector<Choice> unused_choices_;  ///< the stored choices of the current step
   Rng rng_;
   Bus bus_;
   Instant now_{};
