@@ -6,12 +6,14 @@ The command lines come from grammar/SUBJECT.txt; see templates.py. Each runs in 
 pcs gets "-f cib.xml" unless it has --corosync_conf, and other programs get CIB_file. Use "sh -c" for pipes and variables.
 
 A line matches if our result equals that of one peer. If only one peer accepts the line, it must equal the result of that peer.
-The test fails if fewer than REQUIRED_PERCENT match, if a command crashes, or if a line succeeds with an undocumented different result.
+differences.txt lists the lines that do not match, each under its reason. The test fails if a line differs and is not listed,
+if a listed line matches, if a command crashes, or if a line succeeds with an undocumented different result.
 
 The peers' results are stored in answers/. --record adds the missing ones and prints the peers' output, without running Relevo.
 It needs root on Debian 12, and a Debian 13 tree. docs/TESTING.md describes how to create one.
 """
 import argparse
+import dataclasses
 import json
 import subprocess
 import sys
@@ -22,8 +24,33 @@ from execute import HERE, execute, run_program
 from templates import Case, read_cases
 
 PEERS = ("debian12", "debian13")
-REQUIRED_PERCENT = 95.24  # the share that matches today; the goal is 97
+GUIDE = HERE.parents[2] / "docs/guide"
 Answers = dict[str, dict[str, list[str]]]  # by case, then by peer
+
+
+@dataclasses.dataclass(frozen=True)
+class Difference:
+    """An entry of differences.txt."""
+    exit_codes: list[int]  # of Relevo
+    documented: bool  # whether the manual describes the difference
+
+
+def read_differences() -> dict[str, Difference]:
+    """Returns the known differences by case. Exits if the file is malformed, or quotes text that the manual does not have."""
+    differences, heading = {}, ""
+    for line in (HERE / "differences.txt").read_text(encoding="utf-8").splitlines():
+        word, _, rest = line.partition(" ")
+        if word in ("@reason", "@manual"):
+            heading = word
+            page, _, text = rest.partition(": ")
+            if word == "@manual" and text not in (GUIDE / page).read_text(encoding="utf-8"):
+                sys.exit(f"differences.txt quotes text that docs/guide/{page} does not contain. Update this line: {line}")
+        elif heading and word.isdigit():
+            codes, _, key = line.partition(" | ")
+            differences[key] = Difference([int(code) for code in codes.split()], heading == "@manual")
+        elif line and not line.startswith("#"):
+            sys.exit(f"differences.txt has a line that is neither a reason nor an entry below one. Correct this line: {line}")
+    return differences
 
 
 def read_answers(path: Path) -> Answers:
@@ -65,18 +92,22 @@ def exit_codes(result: list[str]) -> list[int]:
     return [int(word) for word in result[0].split()[1:]]
 
 
-def judge(case: Case, ours: list[str], peers: list[list[str]]) -> str:
-    """Returns "same", "different", or a verdict that starts with "FAILED"."""
+def judge(ours: list[str], peers: list[list[str]], known: Difference | None) -> str:
+    """Returns "same", "known", or a verdict that starts with "FAILED"."""
     if len(peers) != len(PEERS):
         return "FAILED: no recorded answer"
     expected = [result for result in peers if not any(exit_codes(result))] or peers
     if any(code < 0 or code in (134, 136, 139) for code in exit_codes(ours)):
         return "FAILED: crash"
     if ours in expected:
-        return "same"
-    if exit_codes(ours)[-1] == 0 and all(ours[1:] != result[1:] for result in expected) and not case.documented:
-        return "FAILED: success with a different result"
-    return "different"
+        return "FAILED: the line matches now. Remove it from differences.txt" if known else "same"
+    if not known:
+        return "FAILED: the line differs. Correct Relevo, or add the line to differences.txt"
+    if exit_codes(ours) != known.exit_codes:
+        return "FAILED: differences.txt lists another exit status"
+    if exit_codes(ours)[-1] == 0 and all(ours[1:] != result[1:] for result in expected) and not known.documented:
+        return "FAILED: success with a different result that the manual does not describe"
+    return "known"
 
 
 def main() -> int:
@@ -87,7 +118,7 @@ def main() -> int:
     parser.add_argument("--record", type=Path)
     arguments = parser.parse_args()
     search_path = f"{arguments.bin.resolve()}/compat:/usr/bin:/bin"
-    verdicts = []
+    differences, verdicts = read_differences(), []
     for subject in arguments.subjects or sorted(path.stem for path in HERE.glob("grammar/*.txt")):
         cases, answers_path = read_cases(HERE / f"grammar/{subject}.txt"), HERE / f"answers/{subject}.txt"
         if arguments.record:
@@ -98,14 +129,17 @@ def main() -> int:
             with tempfile.TemporaryDirectory() as scratch:
                 ours, output = execute(case.cib, case.line, Path(scratch, "case"), search_path, run_program)
             by_peer = answers.get(case.key, {})
-            verdicts.append(judge(case, ours, list(by_peer.values())))
-            if verdicts[-1] != "same":
+            verdicts.append(judge(ours, list(by_peer.values()), differences.get(case.key)))
+            if verdicts[-1].startswith("FAILED"):
                 print(f"{subject}: {verdicts[-1]}", *format_answer(case, {**by_peer, "relevo": ours}), output[:300], sep="\n")
     if arguments.record:
         return 0
-    same, failed = verdicts.count("same"), sum(verdict.startswith("FAILED") for verdict in verdicts)
-    print(f"{same} of {len(verdicts)} command lines match; {failed} differences are not allowed")
-    return int(not verdicts or failed > 0 or same * 100 < len(verdicts) * REQUIRED_PERCENT)
+    obsolete = differences.keys() - {case.key for path in HERE.glob("grammar/*.txt") for case in read_cases(path)}
+    for key in sorted(obsolete):
+        print(f"FAILED: no template generates this line. Remove it from differences.txt: {key}")
+    failed = len(obsolete) + sum(verdict.startswith("FAILED") for verdict in verdicts)
+    print(f"{verdicts.count('same')} of {len(verdicts)} command lines match; {verdicts.count('known')} known differences; {failed} failures")
+    return int(not verdicts or failed > 0)
 
 
 if __name__ == "__main__":

@@ -6,9 +6,6 @@
                      Draws up to four different lines. Choices may nest, and "\\{", "\\|" and "\\}" are literal.
     1 cibadmin -E --force ;; cibadmin -Q
                      Runs several commands on one file.
-    @differs REGEX => PAGE: TEXT
-                     Matching lines may succeed with a different result, because docs/guide/PAGE contains TEXT.
-                     They still count as different.
 
 Each template is its own random seed, so editing one does not change the lines of the others.
 """
@@ -17,7 +14,6 @@ import random
 import re
 from pathlib import Path
 
-GUIDE = Path(__file__).resolve().parents[3] / "docs/guide"
 INNERMOST_CHOICE = re.compile(r"(?<!\\)\{((?:\\.|[^{}\\])*)\}")
 
 
@@ -25,7 +21,6 @@ INNERMOST_CHOICE = re.compile(r"(?<!\\)\{((?:\\.|[^{}\\])*)\}")
 class Case:
     cib: str
     line: str
-    documented: bool  # whether the manual lists a difference for this line
 
     @property
     def key(self) -> str:
@@ -40,18 +35,13 @@ def draw(template: str, rng: random.Random) -> str:
 
 
 def read_cases(path: Path) -> list[Case]:
-    cib, patterns = "", []
+    cib = ""
     drawn: list[tuple[str, str]] = []
     for line in path.read_text(encoding="utf-8").splitlines():
         word, _, rest = line.partition(" ")
         if word == "@cib":
             cib = rest
-        elif word == "@differs":
-            pattern, reference = rest.split(" => ", 1)
-            page, text = reference.split(": ", 1)
-            if text in (GUIDE / page).read_text(encoding="utf-8"):
-                patterns.append(pattern)
         elif word and not word.startswith("#"):
             rng, count = random.Random(rest), int(word)
             drawn += list(dict.fromkeys((cib, draw(rest, rng)) for _ in range(count * 20)))[:count]
-    return [Case(cib, line, any(re.search(pattern, line) for pattern in patterns)) for cib, line in dict.fromkeys(drawn)]
+    return [Case(cib, line) for cib, line in dict.fromkeys(drawn)]
