@@ -46,21 +46,33 @@ struct FileOutlet::State {
   std::mutex mutex;
   std::condition_variable news;  ///< for both sides
   std::optional<Status> opened;
+  std::function<void(const Error&)> on_late_failure;
   std::string waiting;       ///< whole lines
   std::uint64_t dropped = 0;  ///< lines, since the last that found room
   bool is_writing = false, is_over = false;
+  bool has_given_up = false;  ///< the file cannot be opened, and `on_late_failure` has returned
 
   void run(const std::string& path) {
     const auto fd = open_to_append(path);
     std::unique_lock lock(mutex);
     opened = fd ? Status{} : Status(pass(fd.error()));
     news.notify_all();
-    while (fd) {
+    if (!fd) return give_up(fd.error(), lock);
+    while (true) {
       news.wait(lock, [&] { return is_over || !waiting.empty(); });
       if (waiting.empty()) break;
       write_out(*fd, lock);
     }
-    if (fd) ::close(*fd);
+    ::close(*fd);
+  }
+
+  void give_up(const Error& error, std::unique_lock<std::mutex>& lock) {
+    const auto report = std::move(on_late_failure);
+    lock.unlock();  // the report is a log line, which also comes to this outlet
+    if (report) report(error);
+    lock.lock();
+    has_given_up = true;
+    news.notify_all();
   }
 
   void write_out(int fd, std::unique_lock<std::mutex>& lock) {
@@ -78,19 +90,20 @@ struct FileOutlet::State {
   }
 };
 
-Result<std::shared_ptr<FileOutlet>> FileOutlet::open(const std::string& path) {
-  constexpr auto patience = std::chrono::milliseconds(20);
-  auto state = std::make_shared<State>();
+FileOutlet::FileOutlet(const std::string& path) : state_(std::make_shared<State>()) {
   // Signals belong to the loop's thread.
   sigset_t all, old;
   sigfillset(&all);
   pthread_sigmask(SIG_SETMASK, &all, &old);
-  std::thread([state, path] { state->run(path); }).detach();
+  std::thread([state = state_, path] { state->run(path); }).detach();
   pthread_sigmask(SIG_SETMASK, &old, nullptr);
-  std::unique_lock lock(state->mutex);
-  state->news.wait_for(lock, patience, [&] { return state->opened.has_value(); });
-  if (state->opened && !*state->opened) return pass(state->opened->error());
-  return std::shared_ptr<FileOutlet>(new FileOutlet(state));
+}
+
+Status FileOutlet::wait_until_open(Duration limit, std::function<void(const Error&)> on_late_failure) {
+  std::unique_lock lock(state_->mutex);
+  if (state_->news.wait_for(lock, limit, [&] { return state_->opened.has_value(); })) return *state_->opened;
+  state_->on_late_failure = std::move(on_late_failure);
+  return {};
 }
 
 FileOutlet::~FileOutlet() {
@@ -101,6 +114,7 @@ FileOutlet::~FileOutlet() {
 
 void FileOutlet::write(std::string_view line) {
   const std::lock_guard lock(state_->mutex);
+  if (state_->has_given_up) return;
   if (state_->waiting.size() + line.size() > max_waiting) {
     ++state_->dropped;
     return;
@@ -111,7 +125,9 @@ void FileOutlet::write(std::string_view line) {
 
 bool FileOutlet::settle(Duration limit) {
   std::unique_lock lock(state_->mutex);
-  return state_->news.wait_for(lock, limit, [&] { return state_->waiting.empty() && !state_->is_writing; });
+  const auto is_written = [&] { return state_->opened && *state_->opened && state_->waiting.empty() && !state_->is_writing; };
+  state_->news.wait_for(lock, limit, [&] { return state_->has_given_up || is_written(); });
+  return is_written();
 }
 
 }  // namespace relevo::log

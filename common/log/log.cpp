@@ -105,13 +105,11 @@ class FileSink : public spdlog::sinks::base_sink<spdlog::details::null_mutex> {
 
 /// How long the end of the process waits for the log file.
 constexpr Duration last_words = std::chrono::seconds(1);
+/// How long init() waits for the log file to open. A disk that hangs must not block the daemon.
+constexpr Duration open_wait = std::chrono::milliseconds(20);
 
 /// The one state of the process's log. The helper thread of the loop may write too, hence the mutex.
 struct State {
-  ~State() {
-    if (file) file->settle(last_words);
-    if (journal) journal->flush(std::chrono::milliseconds(100));
-  }
   std::mutex mutex;
   std::shared_ptr<spdlog::logger> logger;
   std::shared_ptr<FileOutlet> file;
@@ -123,8 +121,18 @@ struct State {
   std::size_t next = 0;
 };
 
+/// Flushes the outputs when the process exits. It does not destroy the state, because a log file's thread may still report a failure.
+struct FlushAtExit {
+  ~FlushAtExit() {
+    if (s.file) s.file->settle(last_words);
+    if (s.journal) s.journal->flush(std::chrono::milliseconds(100));
+  }
+  State& s;
+};
+
 State& state() {
-  static State s;
+  static State& s = *new State;
+  static const FlushAtExit flush{s};
   return s;
 }
 
@@ -182,8 +190,8 @@ Status init(const LogConfig& config) {
   const bool journal = config.to_stderr && is_journal(STDERR_FILENO, std::getenv("JOURNAL_STREAM"));
   if (config.to_stderr && !journal) sinks.push_back(std::make_shared<StderrSink>());
   if (config.to_syslog && !journal) sinks.push_back(std::make_shared<SyslogSink>(config.name));
-  const auto file = config.logfile.empty() ? Result<std::shared_ptr<FileOutlet>>(nullptr) : FileOutlet::open(config.logfile);
-  if (file && *file) sinks.push_back(std::make_shared<FileSink>(*file));
+  const auto file = config.logfile.empty() ? nullptr : std::make_shared<FileOutlet>(config.logfile);
+  if (file) sinks.push_back(std::make_shared<FileSink>(file));
   auto logger = std::make_shared<spdlog::logger>(config.name, sinks.begin(), sinks.end());
   logger->set_level(spdlog::level::trace);  // the level is decided before spdlog sees the note
   logger->flush_on(spdlog::level::trace);
@@ -193,11 +201,12 @@ Status init(const LogConfig& config) {
     s.logger = std::move(logger);
     s.logger->set_pattern(line_pattern(s.is_json));
     s.to_journal = journal;
-    s.file = file ? *file : nullptr;
+    s.file = file;
     s.level = config.level;
   }
   set_assert_hook(on_assert);
-  return file ? Status{} : pass(file.error());
+  if (!file) return {};
+  return file->wait_until_open(open_wait, [](const Error& error) { write(Level::warning, error.reason); });
 }
 
 void finish() {

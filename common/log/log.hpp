@@ -24,6 +24,7 @@ struct LogConfig {
 
 /// Opens the outputs; a second call replaces them. Until the first call notices and worse go to standard error.
 /// Errors: the log file cannot be opened. The other outputs then work all the same.
+/// This function does not wait for a slow disk. If opening the file fails later, the other outputs get the error as a warning.
 Status init(const LogConfig& config);
 /// Writes when the level asks for it. The black box takes every note, whatever the level.
 void write(const Note& note);

@@ -38,14 +38,13 @@ TEST_CASE("file outlet: folders are made, and all lines arrive in order behind w
   const auto path = folder.path + "/of/its/own/log";
   std::string expected;
   for (const std::string round : {"first", "second"}) {
-    auto outlet = FileOutlet::open(path);
-    REQUIRE(outlet);
+    FileOutlet outlet(path);
     for (int i = 0; i < 1000; ++i) {
       const auto line = round + " " + std::to_string(i) + "\n";
-      (*outlet)->write(line);
+      outlet.write(line);
       expected += line;
     }
-    CHECK((*outlet)->settle(10s));
+    CHECK(outlet.settle(10s));
   }
   CHECK(content(path) == expected);
 }
@@ -54,13 +53,13 @@ TEST_CASE("file outlet: a disk that takes nothing costs a bounded memory and no 
   const Folder folder;
   const auto path = folder.path + "/pipe";  // opening it waits for a reader, as a disk that hangs does
   REQUIRE(::mkfifo(path.c_str(), 0600) == 0);
-  auto outlet = FileOutlet::open(path);
-  REQUIRE(outlet);
+  auto outlet = std::make_unique<FileOutlet>(path);
+  REQUIRE(outlet->wait_until_open(1ms, {}));
   const std::string line = std::string(1023, 'x') + "\n";
-  for (std::size_t i = 0; i < 2 * FileOutlet::max_waiting / line.size(); ++i) (*outlet)->write(line);
-  CHECK_FALSE((*outlet)->settle(1ms));
+  for (std::size_t i = 0; i < 2 * FileOutlet::max_waiting / line.size(); ++i) outlet->write(line);
+  CHECK_FALSE(outlet->settle(1ms));
   const int reader = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
-  outlet->reset();
+  outlet.reset();
   std::string taken;
   char piece[65536];
   for (ssize_t n = 0; (n = ::read(reader, piece, sizeof piece)) > 0;) taken.append(piece, static_cast<std::size_t>(n));
@@ -70,7 +69,7 @@ TEST_CASE("file outlet: a disk that takes nothing costs a bounded memory and no 
 }
 
 TEST_CASE("file outlet: a file that cannot be opened is an error that names it", "[log]") {
-  const auto outlet = FileOutlet::open("/proc/nonexistent/log");
-  REQUIRE_FALSE(outlet);
-  CHECK_THAT(outlet.error().message, Catch::Contains("/proc/nonexistent/log"));
+  const auto opened = FileOutlet("/proc/nonexistent/log").wait_until_open(60s, {});
+  REQUIRE_FALSE(opened);
+  CHECK_THAT(opened.error().message, Catch::Contains("/proc/nonexistent/log"));
 }

@@ -1,8 +1,10 @@
 // The log: levels, the file, the black box and the rate limit.
+#include <fcntl.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
+#include <atomic>
 #include <catch2/catch.hpp>
 #include <cstdlib>
 
@@ -11,6 +13,29 @@
 #include "tests/unit/common/io/scratch.hpp"
 
 using namespace relevo;
+
+namespace {
+
+constexpr std::string_view hanging_directory = "/proc/hanging-disk";
+std::atomic<bool> disk_hangs = false;
+
+/// Waits up to a minute for `text` to appear in the black box.
+bool is_logged_soon(const std::string& text) {
+  const auto deadline = std::chrono::steady_clock::now() + 60s;
+  while (log::black_box().find(text) == std::string::npos) {
+    if (std::chrono::steady_clock::now() > deadline) return false;
+    ::usleep(1000);
+  }
+  return true;
+}
+
+}  // namespace
+
+/// Replaces mkdir() of the C library, because no ordinary file hangs first and fails later. Other paths work as usual.
+extern "C" int mkdir(const char* path, mode_t mode) noexcept {
+  while (path == hanging_directory && disk_hangs) ::usleep(1000);
+  return ::mkdirat(AT_FDCWD, path, mode);
+}
 
 TEST_CASE("log: the file gets what the level asks for, the black box gets all", "[log]") {
   const Scratch dir;
@@ -78,13 +103,21 @@ TEST_CASE("log: a log file that cannot be opened is an error that names it, and 
   log::LogConfig config;
   config.to_stderr = false;
   config.logfile = "/proc/nonexistent/log";
-  // init() waits only 20 ms for the thread that opens the file. A busy machine may not run that thread in time.
-  auto opened = log::init(config);
-  for (int attempt = 0; opened && attempt < 100; ++attempt) opened = log::init(config);
-  REQUIRE_FALSE(opened);
-  CHECK(opened.error().message.find("/proc/nonexistent/log") != std::string::npos);
+  // The daemons log the error in the same way.
+  if (const auto opened = log::init(config); !opened) log::write(Level::warning, opened.error().reason);
+  CHECK(is_logged_soon("warning: cannot open the log file /proc/nonexistent/log"));
   log::write(Level::error, verbatim("still here"));
   CHECK(log::black_box().find("still here") != std::string::npos);
+}
+
+TEST_CASE("log: a disk that hangs does not block init(), and its later failure is logged", "[log]") {
+  log::LogConfig config;
+  config.to_stderr = false;
+  config.logfile = std::string(hanging_directory) + "/log";
+  disk_hangs = true;
+  CHECK(log::init(config));
+  disk_hangs = false;
+  CHECK(is_logged_soon("warning: cannot open the log file " + config.logfile));
 }
 
 TEST_CASE("rate limit: one in ten seconds for each key, and it tells how many were held back", "[log]") {
