@@ -1,0 +1,205 @@
+"""Runs the long tests of steps.py one at a time, and ends with the line "N passed, N failed, N skipped".
+
+The logs and results.json are in the directory `soak` next to the build directory. A second run on the same commit with the
+same uncommitted changes does not repeat the steps that passed. Any other run starts over.
+The exit status is 1 if a step has failed or the run was interrupted.
+"""
+import argparse
+import contextlib
+import datetime
+import fcntl
+import hashlib
+import json
+import os
+import re
+import shlex
+import shutil
+import signal
+import subprocess
+import sys
+import time
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+from steps import SOURCE, STEPS, Step
+
+SKIP_EXIT_CODE = 77
+# The second form is how run_tests.py lists a skipped test.
+SKIP_LINE = re.compile(r"^\s*(?:[Ss]kipped: *|SKIPPED )(\S.*)$", re.MULTILINE)
+CLEANUP_SECONDS = 120
+PYTHON_PATH = ("tests/support", "tests/system/chaos", "tests/system/mixed")
+Record = dict[str, Any]
+received_signals: list[int] = []
+
+
+def describe_source(source: Path) -> Record:
+    """Returns the commit and a digest of the uncommitted changes. The commit is empty outside a Git checkout."""
+    def git(*words: str) -> bytes:
+        return subprocess.run(["git", *words], cwd=source, capture_output=True, check=True).stdout
+
+    if not (source / ".git").exists():
+        return {"commit": "", "modified": True, "changes": ""}
+    changes = git("diff", "--binary", "HEAD")
+    for name in git("ls-files", "-z", "--others", "--exclude-standard").split(b"\0")[:-1]:
+        path = source / os.fsdecode(name)
+        changes += name + b"\0" + (path.read_bytes() if path.is_file() else b"")
+    return {"commit": git("rev-parse", "HEAD").decode().strip(), "modified": bool(changes), "changes": hashlib.sha256(changes).hexdigest()}
+
+
+def read_earlier_steps(path: Path, tested: Record) -> dict[str, Record]:
+    """Returns the steps of an earlier run, if that run tested the same source."""
+    if not path.exists() or not tested["commit"]:
+        return {}
+    earlier = json.loads(path.read_text(encoding="utf-8"))
+    return dict(earlier["steps"]) if tested.items() <= earlier.items() else {}
+
+
+def write_atomically(path: Path, results: Record) -> None:
+    temporary = path.with_suffix(".new")
+    with temporary.open("w", encoding="utf-8") as file:
+        print(json.dumps(results, indent=2), file=file, flush=True)
+        os.fsync(file.fileno())
+    temporary.replace(path)
+
+
+def wait_for(condition: Callable[[], object], seconds: float) -> None:
+    deadline = time.monotonic() + seconds
+    while not condition() and time.monotonic() < deadline:
+        time.sleep(0.05)
+
+
+def is_group_running(group: int) -> bool:
+    """Returns whether a process group has a live process. Zombies do not count, because a container may never reap them."""
+    for path in Path("/proc").glob("[0-9]*"):
+        with contextlib.suppress(OSError):
+            state, _, its_group = (path / "stat").read_bytes().rpartition(b")")[2].split()[:3]
+            if int(its_group) == group and state != b"Z":
+                return True
+    return False
+
+
+def stop(process: subprocess.Popen[bytes]) -> None:
+    """Stops a step and all that remains of its process group, and gives them time to remove their labs."""
+    # A test stops its own children. If they also got the signal from here, the second one could interrupt their cleanup.
+    process.terminate()
+    wait_for(lambda: process.poll() is not None, CLEANUP_SECONDS)
+    for number in (signal.SIGTERM, signal.SIGKILL):
+        with contextlib.suppress(ProcessLookupError):
+            os.killpg(process.pid, number)
+        wait_for(lambda: not is_group_running(process.pid), CLEANUP_SECONDS)
+    process.wait()
+
+
+def step_environment(build: Path, source: Path) -> dict[str, str]:
+    # Some steps run make, which must not inherit the arguments of `make soak`.
+    inherited = {name: value for name, value in os.environ.items() if name not in ("MAKEFLAGS", "MAKELEVEL", "ONLY")}
+    return {**inherited, "RELEVO_BIN": f"{build}/bin", "RELEVO_TESTS": f"{build}/tests", "PYTHONUNBUFFERED": "1",
+            "PYTHONPATH": ":".join(str(source / directory) for directory in PYTHON_PATH)}
+
+
+def run_step(step: Step, command: str, source: Path, environment: dict[str, str], log: Path) -> tuple[str, str]:
+    """Returns the result of a step and the reason for it."""
+    with log.open("w", encoding="utf-8") as output:
+        if missing := [name for name in step.needs if not shutil.which(name) and not (source / name).exists()]:
+            return "skipped", f"the step needs {', '.join(missing)}"
+        try:
+            # In its own session, the step does not receive the terminal's Ctrl-C. Only stop() sends it signals.
+            process = subprocess.Popen(shlex.split(command), cwd=source, env=environment, stdin=subprocess.DEVNULL,
+                                       stdout=output, stderr=output, start_new_session=True)
+        except OSError as error:
+            return "failed", f"the step did not start: {error}"
+    wait_for(lambda: received_signals or process.poll() is not None, 60 * step.limit_minutes)
+    status = process.poll()
+    stop(process)
+    if status is None:
+        return ("not run", "interrupted") if received_signals else ("failed", f"the step exceeded its limit of {step.limit_minutes:g} minutes")
+    if status not in (0, SKIP_EXIT_CODE):
+        return "failed", f"exit status {status}"
+    if reasons := SKIP_LINE.findall(log.read_text(encoding="utf-8", errors="replace")):
+        return "skipped", "; ".join(dict.fromkeys(reasons))
+    return ("passed", "") if status == 0 else ("failed", 'the step skipped without printing "skipped: REASON"')
+
+
+def format_step(name: str, record: Record) -> str:
+    duration = "" if record["seconds"] is None else datetime.timedelta(seconds=record["seconds"])
+    return f"{record['result']:8} {name:32} {duration!s:>8}  {record['reason']}".rstrip()
+
+
+def print_summary(results: Record, directory: Path) -> None:
+    print(f"\nCommit {results['commit'][:8] or 'unknown'}{', modified' if results['modified'] else ''}. The logs and results.json are in {directory}.")
+    for name, record in results["steps"].items():
+        print(format_step(name, record))
+    outcomes = [record["result"] for record in results["steps"].values()]
+    if "not run" in outcomes:
+        print(f"{outcomes.count('not run')} of {len(outcomes)} steps were not run.")
+    print(", ".join(f"{outcomes.count(result)} {result}" for result in ("passed", "failed", "skipped")))
+
+
+def run_steps(steps: list[Step], selected: list[Step], source: Path, build: Path, directory: Path, restart: bool) -> Record:
+    """Runs the selected steps that have not passed yet. Returns the results of all steps."""
+    path, tested = directory / "results.json", describe_source(source)
+    earlier = {} if restart else read_earlier_steps(path, tested)
+    records: dict[str, Record] = {}
+    for step in steps:
+        command = step.command.replace("{build}", shlex.quote(str(build)))
+        is_known = earlier.get(step.name, {}).get("command") == command
+        records[step.name] = earlier[step.name] if is_known else {"command": command, "result": "not run", "reason": "", "seconds": None, "date": None}
+    results: Record = {**tested, "steps": records}
+    write_atomically(path, results)
+
+    pending = [step for step in selected if records[step.name]["result"] != "passed"]
+    for number, step in enumerate(pending, 1):
+        if received_signals:
+            break
+        record, log = records[step.name], directory / f"{step.name}.log"
+        print(f"[{number}/{len(pending)}] Running {step.name}. The log is {log}.", flush=True)
+        date, started = datetime.datetime.now().astimezone().isoformat(timespec="seconds"), time.monotonic()
+        result, reason = run_step(step, record["command"], source, step_environment(build, source), log)
+        # An interrupted second attempt must not erase a failure.
+        if (result, record["result"]) != ("not run", "failed"):
+            record.update(result=result, reason=reason, seconds=round(time.monotonic() - started), date=date)
+        if results["changes"] and describe_source(source) != tested:
+            results.update(modified=True, changes="")
+            print("Warning: the source changed during the run. The next run starts over.")
+        write_atomically(path, results)
+        print(format_step(step.name, record), flush=True)
+    return results
+
+
+def main(steps: list[Step], source: Path) -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("build", type=Path, help="use the programs of this build directory")
+    parser.add_argument("--only", default="", metavar="REGEX", help="run only the steps whose names match")
+    parser.add_argument("--restart", action="store_true", help="discard all earlier results")
+    parser.add_argument("--list", action="store_true", help="print the steps and their commands, and run nothing")
+    options = parser.parse_args()
+    try:
+        selected = [step for step in steps if re.search(options.only, step.name)]
+    except re.error as error:
+        parser.error(f"'{options.only}' is not a valid regular expression: {error}")
+    if not selected:
+        parser.error(f"no step matches '{options.only}'. Use --list to see the names")
+    if options.list:
+        for step in selected:
+            print(f"{step.name:32} {step.command.replace('{build}', str(options.build))}")
+        return 0
+
+    build = options.build.resolve()
+    directory = build.parent / "soak"
+    directory.mkdir(parents=True, exist_ok=True)
+    for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
+        if signal.getsignal(number) != signal.SIG_IGN:  # nohup ignores SIGHUP
+            signal.signal(number, lambda received, _: received_signals.append(received))
+    with (directory / "lock").open("w", encoding="utf-8") as lock:
+        try:
+            fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except BlockingIOError:
+            sys.exit(f"Cannot start: another soak run uses {directory}. Wait for that run, or stop it.")
+        results = run_steps(steps, selected, source, build, directory, options.restart)
+    print_summary(results, directory)
+    return 1 if received_signals or any(record["result"] == "failed" for record in results["steps"].values()) else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main(STEPS, SOURCE))

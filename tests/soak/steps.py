@@ -1,0 +1,89 @@
+"""The steps of `make soak`, in the order in which they run. soak.py runs them.
+
+A step should take at most about 20 minutes, because an interrupted step starts again from its beginning.
+"""
+import dataclasses
+from pathlib import Path
+
+SOURCE = Path(__file__).resolve().parents[2]
+
+
+@dataclasses.dataclass(frozen=True)
+class Step:
+    name: str
+    command: str  # runs in the source directory; {build} is the build directory
+    limit_minutes: float = 60  # the step is stopped and fails after this time
+    needs: tuple[str, ...] = ()  # the step is skipped if one of these programs or paths is missing
+
+
+SYSTEM = "python3 tests/system"
+CORPUS = "../shared/corpus"
+GUEST_TOOLS = ("qemu-system-x86_64", "/usr/lib/qemu/virtiofsd", "busybox", "cpio")
+FUZZ_TARGETS = sorted(path.name for path in (SOURCE / "tests/fuzz/corpus").iterdir())
+WATCHDOG_CHECKS = ("stalled_feed", "arbiter", "one_disk", "three_disks")
+
+
+def parts(name: str, count: int, command: str) -> list[Step]:
+    """Splits a long run into steps. {part} in the command is the number of the step, from 1."""
+    return [Step(f"{name}.{part}", command.replace("{part}", str(part))) for part in range(1, count + 1)]
+
+
+STEPS = [
+    Step("ctest", "python3 tests/support/run_tests.py {build} --level soak", limit_minutes=120),
+    Step("model", "tests/model/run", needs=("spin", "gcc")),
+    Step("plans.mutations", f"{{build}}/tests/check_plans {CORPUS}/scheduler/xml {CORPUS}/scheduler-3.0/xml --mutations 10000"),
+    Step("plans.differential", "unshare --net python3 tests/scheduler/crm_simulate/differential.py --binary {build}/bin/compat/crm_simulate"),
+
+    # Each part has its own seeds: 1001 and up, 2001 and up, and so on.
+    *parts("simulation.fencing", 8, "{build}/tests/relevo_sim_cluster --fencing --hours 250 --jobs 2 {part}001"),
+    *parts("simulation.watchdog", 10, "{build}/tests/relevo_sim_cluster --watchdog --hours 100 --jobs 2 {part}001"),
+
+    # chaos.py chooses a new seed for each run, and prints it.
+    *parts("chaos.no_fencing", 3, f"{SYSTEM}/chaos/chaos.py --clusters 3,2a,5,2 --rounds 60"),
+    *parts("chaos.fencing", 5, f"{SYSTEM}/chaos/chaos.py --fencing --jobs 5 --rounds 100"),
+    *parts("chaos.watchdog", 3, f"{SYSTEM}/chaos/chaos.py --watchdog --jobs 5 --rounds 100"),
+
+    Step("endurance.power_off", f"{SYSTEM}/endurance/endurance.py power-off 20 default"),
+    Step("endurance.power_off_fast", f"{SYSTEM}/endurance/endurance.py power-off 20 fast"),
+    Step("endurance.one_way", f"{SYSTEM}/endurance/endurance.py one-way 60"),
+    Step("endurance.pulled_link", f"{SYSTEM}/endurance/endurance.py pulled-link 20"),
+    Step("endurance.pauses", f"env SPAN_SECONDS=600 {SYSTEM}/endurance/endurance.py pauses 50"),
+    Step("endurance.key_rotation", f"{SYSTEM}/membership/rotation.py {{build}} 100"),
+
+    Step("drill.gap", f"{SYSTEM}/drill/drill.py gap --strict"),
+
+    Step("fencing.short_disturbances", f"{SYSTEM}/fencing_safety/short_disturbances.py --runs 10"),
+    *parts("fencing.one_primary", 4, f"{SYSTEM}/fencing_safety/one_primary.py --starts 250"),
+    Step("fencing.pending_fences", f"{SYSTEM}/fencing_safety/pending_fences.py"),
+
+    *(step for name, option in (("watchdog", ""), ("watchdog_fast", " --fast")) for step in (
+        *parts(f"{name}.faults", 4, f"{SYSTEM}/watchdog/self_fencing.py --only faults --runs 5{option}"),
+        *(Step(f"{name}.{check}", f"{SYSTEM}/watchdog/self_fencing.py --only {check} --runs 20{option}") for check in WATCHDOG_CHECKS),
+        Step(f"{name}.switch_outage", f"{SYSTEM}/watchdog/self_fencing.py --only switch_outage{option}"))),
+    Step("watchdog.load", f"{SYSTEM}/watchdog/self_fencing.py --only load"),
+    Step("watchdog.short_disturbances", f"{SYSTEM}/watchdog/self_fencing.py --only short_disturbances --runs 20"),
+    Step("watchdog.timeout_and_stop", f"{SYSTEM}/watchdog/self_fencing.py --only longer_timeout clean_stop"),
+    Step("watchdog.earlier_release", f"{SYSTEM}/watchdog/earlier_release.py"),
+    Step("watchdog.sbd_migration", f"{SYSTEM}/sbd/migration.py"),
+
+    *(Step(f"services.{name}", f"{SYSTEM}/databases/databases.py {name}") for name in ("paf", "pgsql", "galera", "redis")),
+    Step("services.web", f"{SYSTEM}/units/web.py --full"),
+
+    Step("clients.lists", f"{SYSTEM}/clients/lists.py"),
+    Step("clients.live_commands", f"{SYSTEM}/clients/live_commands.py"),
+    Step("clients.debian13", f"{SYSTEM}/clients/debian13.py"),
+    Step("clients.crm_round_trip", f"python3 tests/unit/cli/compat/crmsh/round_trip.py {{build}}/bin {CORPUS}/scheduler/xml", needs=(CORPUS,)),
+
+    Step("upgrade.every_order", f"{SYSTEM}/mixed/rolling.py"),
+    Step("install.checkout", f"{SYSTEM}/installed/readme.py checkout"),
+
+    Step("guest.watchdog", "tests/system/keepalived/debian_watchdog.sh {build}", needs=GUEST_TOOLS),
+    Step("guest.load_balancing", "tests/system/keepalived/debian_kernel.sh {build} tests/system/keepalived/balancing.py", needs=GUEST_TOOLS),
+
+    # Each step builds its own fuzzer, so no step can run an outdated one. The first steps also compile the libraries.
+    *(Step(f"fuzz.{target}", f"sh -ec 'cmake --preset fuzz; ninja -C build/fuzz fuzz_{target}; tests/fuzz/run_all.sh build/fuzz 60 {target}'",
+           needs=("clang++-19",)) for target in FUZZ_TARGETS),
+
+    # These steps build and test everything on a new system, so they cannot be shorter.
+    *(Step(f"platforms.{suite}", f"make check-platforms SUITES={suite}", limit_minutes=180) for suite in ("bookworm", "trixie")),
+]

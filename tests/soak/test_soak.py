@@ -1,0 +1,131 @@
+"""Tests soak.py with stand-in steps in a temporary Git repository, and checks the table of real steps."""
+import json
+import re
+import shutil
+import signal
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+from typing import Any
+
+from soak import wait_for
+from steps import SOURCE, STEPS, Step
+
+HERE = Path(__file__).resolve().parent
+# The shell exits at once on SIGTERM. Its child stands in for a test that needs time to remove its lab.
+LAB = """sh -c '(trap "sleep 0.2; rm build/lab; exit 1" TERM; touch build/lab; while :; do sleep 0.1; done) & wait'"""
+
+
+def counted(name: str, script: str = "true") -> Step:
+    """Returns a step that records each of its runs."""
+    return Step(name, f"sh -c 'echo {name} >> build/runs; {script}'")
+
+
+class Runner(unittest.TestCase):
+    def setUp(self) -> None:
+        self.source = Path(tempfile.mkdtemp())
+        self.addCleanup(shutil.rmtree, self.source)
+        (self.source / ".gitignore").write_text("/build/\n")
+        self.git("init")
+        self.git("add", ".")
+        self.git("commit", "-m", "First")
+
+    def git(self, *words: str) -> str:
+        return subprocess.run(["git", "-c", "user.name=Test", "-c", "user.email=test@example.org", *words],
+                              cwd=self.source, capture_output=True, text=True, check=True).stdout.strip()
+
+    def start(self, steps: list[Step], *options: str) -> subprocess.Popen[str]:
+        # A caller that runs in the background passes on an ignored SIGINT.
+        program = ("import signal, sys; from soak import Path, Step, main; signal.signal(signal.SIGINT, signal.SIG_DFL); "
+                   f"sys.exit(main({steps!r}, Path({str(self.source)!r})))")
+        process = subprocess.Popen([sys.executable, "-c", program, self.source / "build/release", *options],
+                                   cwd=HERE, stdout=subprocess.PIPE, text=True)
+        self.addCleanup(process.wait)
+        self.addCleanup(process.terminate)
+        return process
+
+    def soak(self, steps: list[Step], *options: str) -> tuple[int, str]:
+        """Returns the exit status and the last line of a run."""
+        process = self.start(steps, *options)
+        last_line = process.communicate()[0].splitlines()[-1]
+        return process.returncode, last_line
+
+    def results(self) -> Any:
+        return json.loads((self.source / "build/soak/results.json").read_text())
+
+    def outcomes(self) -> list[str]:
+        return [record["result"] for record in self.results()["steps"].values()]
+
+    def runs(self) -> list[str]:
+        return (self.source / "build/runs").read_text().split()
+
+    def test_a_second_run_repeats_only_the_steps_that_did_not_pass(self) -> None:
+        steps = [counted("bad", "echo broken; exit 3"), counted("good")]
+        for _ in range(2):
+            self.assertEqual(self.soak(steps), (1, "1 passed, 1 failed, 0 skipped"))
+        self.assertEqual(self.runs(), ["bad", "good", "bad"])
+        self.assertEqual((self.source / "build/soak/bad.log").read_text(), "broken\n")
+        self.assertEqual((self.results()["commit"], self.results()["modified"]), (self.git("rev-parse", "HEAD"), False))
+
+    def test_another_commit_or_a_restart_starts_over(self) -> None:
+        steps = [counted("good")]
+        self.soak(steps)
+        self.git("commit", "--allow-empty", "-m", "Second")
+        self.soak(steps)
+        self.soak(steps, "--restart")
+        self.assertEqual(len(self.runs()), 3)
+
+    def test_a_modified_tree_resumes_only_with_the_same_changes(self) -> None:
+        for name, text, runs in (("new", "1", 1), ("new", "1", 1), ("new", "2", 2), (".gitignore", "build\n", 3)):
+            (self.source / name).write_text(text)
+            self.soak([counted("good")])
+            self.assertEqual((len(self.runs()), self.results()["modified"]), (runs, True))
+
+    def test_a_change_during_the_run_prevents_resuming(self) -> None:
+        for _ in range(2):
+            self.soak([counted("edit", "touch new")])
+            self.assertTrue(self.results()["modified"])
+            (self.source / "new").unlink()
+        self.assertEqual(len(self.runs()), 2)
+
+    def test_steps_that_are_not_selected_are_shown_as_not_run(self) -> None:
+        self.assertEqual(self.soak([counted("one"), counted("two")], "--only", "two"), (0, "1 passed, 0 failed, 0 skipped"))
+        self.assertEqual(self.outcomes(), ["not run", "passed"])
+
+    def test_a_skip_needs_a_reason_and_never_passes(self) -> None:
+        self.soak([counted("whole", "echo skipped: no disk; exit 77"), counted("part", "echo skipped: no disk"),
+                   counted("ctest", "echo SKIPPED disks: no disk"), Step("tool", "true", needs=("/missing",)),
+                   counted("silent", "exit 77"), counted("bad", "echo skipped: no disk; exit 1"), Step("absent", "/missing")])
+        self.assertEqual(self.outcomes(), ["skipped"] * 4 + ["failed"] * 3)
+
+    def test_a_step_that_exceeds_its_limit_fails_and_the_next_step_runs(self) -> None:
+        self.assertEqual(self.soak([Step("slow", "sleep 600", limit_minutes=0.002), counted("good")]), (1, "1 passed, 1 failed, 0 skipped"))
+
+    def test_a_signal_lets_the_step_clean_up_and_keeps_the_earlier_results(self) -> None:
+        lab = self.source / "build/lab"
+        for number in (signal.SIGINT, signal.SIGTERM):
+            process = self.start([counted("first"), Step("lab", LAB), counted("last")])
+            wait_for(lab.exists, 60)
+            process.send_signal(number)
+            self.assertIn("2 of 3 steps were not run", process.communicate()[0])
+            self.assertEqual((process.returncode, lab.exists()), (1, False))
+            self.assertEqual((self.outcomes(), self.runs()), (["passed", "not run", "not run"], ["first"]))
+
+
+class Table(unittest.TestCase):
+    def test_the_names_are_unique(self) -> None:
+        self.assertEqual(len({step.name for step in STEPS}), len(STEPS))
+
+    def test_every_script_exists(self) -> None:
+        scripts = {script for step in STEPS for script in re.findall(r"(?<![\w/])tests/\S+", step.command)}
+        self.assertIn("tests/system/chaos/chaos.py", scripts)
+        self.assertEqual([script for script in scripts if not (SOURCE / script).is_file()], [])
+
+
+if __name__ == "__main__":
+    if not shutil.which("git"):
+        print("skipped: the program git is missing (package git)")
+        sys.exit(77)
+    unittest.main()
