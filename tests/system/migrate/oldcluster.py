@@ -8,7 +8,7 @@ import sys
 import testhosts
 from installed import WORKER
 from labkit import expect, run, wait_until
-from testhosts import BUILD, HOST, Bed, need_systemd
+from testhosts import BUILD, HOST, INSTALL_LOCK, Bed, need_systemd
 
 SUPPORT = os.path.dirname(os.path.abspath(testhosts.__file__))
 VIP = "172.31.0.100"
@@ -43,7 +43,8 @@ class OldCluster(Bed):
                 f"nodelist {{\n{nodes}}}\nquorum {{\n  provider: corosync_votequorum\n  two_node: {int(self.count == 2)}\n}}\nlogging {{\n  to_syslog: yes\n}}\n")
         key = os.urandom(128).hex()
         for node in self.nodes():
-            self.script(node, f"cmake --install {BUILD} --prefix /usr/local --strip > /dev/null; systemctl daemon-reload")
+            self.script(node, f"flock {INSTALL_LOCK} cmake --install {BUILD} --prefix /usr/local --strip > /dev/null; systemctl daemon-reload",
+                        timeout=900)
             self.script(node, "mkdir -p /etc/corosync /var/log/corosync /usr/lib/ocf/resource.d/test; cat > /etc/corosync/corosync.conf", input=ring)
             self.script(node, "cat > /usr/lib/ocf/resource.d/test/worker; chmod 755 /usr/lib/ocf/resource.d/test/worker", input=WORKER)
             self.script(node, f"umask 077; printf %s {key} > /etc/corosync/authkey; rm -rf /var/lib/pacemaker/cib/*")

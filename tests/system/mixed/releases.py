@@ -14,7 +14,7 @@ from skips import need_shared, skip
 from testhosts import Bed
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-LEVELS = {"6fc7e33": 0, "00b17e40": 1}  # the membership protocol level of each release, oldest first
+LEVELS = {"6fc7e33": 0, "00b17e40": 1, "d7ada0de": 1}  # the membership protocol level of each release, oldest first
 RELEASE = os.environ.get("RELEVO_RELEASE", list(LEVELS)[-1])
 PLACE = "/var/opt/relevo"  # the one tree of a lab's host that is its own and survives a power cycle
 PROGRAMS = ("relevo", "relevo-membershipd", "relevo-resmgrd", "relevo-arbiter")
@@ -38,11 +38,11 @@ logging {{
 NODE = "    node {{\n        ring0_addr: 172.31.0.{host}\n        name: nodo{n}.example.com\n        nodeid: {n}\n    }}\n"
 
 
-def former_release():
-    """Returns the directory with the archives of the release under test."""
+def former_release(name: str = RELEASE) -> str:
+    """Returns the directory with the archives of a release."""
     if place := os.environ.get("RELEVO_RELEASES"):
-        return os.path.abspath(f"{place}/{RELEASE}")
-    return str(need_shared(f"release/{RELEASE}"))
+        return os.path.abspath(f"{place}/{name}")
+    return str(need_shared(f"release/{name}"))
 
 
 def has_lower_level():
@@ -57,11 +57,13 @@ def today():
 
 
 class Programs:
-    """A release unpacked where hosts of a lab can see it."""
+    """A release unpacked where hosts of a lab can see it. A test that needs a release without some feature names that release."""
+
+    def __init__(self, name: str = RELEASE) -> None:
+        self.name = name
 
     def __enter__(self):
-        folder = former_release()
-        self.name = os.path.basename(folder)
+        folder = former_release(self.name)
         self.top = tempfile.mkdtemp(prefix="former-", dir=f"{today()}/tests")
         run("tar", "xJf", f"{folder}/programs.tar.xz", "-C", self.top)
         libraries = run("ldd", *(f"{self.top}/bin/{program}" for program in PROGRAMS), check=False).stdout

@@ -1,13 +1,15 @@
 """Today's build opens what the former release has left on the disks of three hosts: stopped in order, and cut off while it ran.
 
 Everything that was configured is there, the keys are taken, ring numbers go on, and what ran is running once.
+Every node can decrypt the secrets, and has the API tokens and the history of changes.
 """
 import json
 import re
+import tarfile
 import xml.etree.ElementTree as ET
 
 from audit import settle
-from labkit import RELEVO, VIP, expect, main, run
+from labkit import RELEVO, VIP, Lab, expect, main, run, wait_until
 from releases import Hosts, former_release, today
 from truth import Truth
 
@@ -22,6 +24,46 @@ def reserved(hosts, node):
     return int(re.search(r"reserved (\d+)", hosts.sh(node, "sh", "-c", "cat /var/lib/relevo/ringid_?")).group(1))
 
 
+def restart_hostd(hosts: Hosts, node: str) -> None:
+    """Makes relevo-hostd read the restored files. The lab started it before they existed."""
+    before = wait_until("relevo-hostd runs", lambda: hosts.pid_of(node, "relevo-hostd"))
+    hosts.sh(node, "chown", "-R", "relevo-hostd:haclient", "/var/lib/relevo-hostd")
+    Lab.sh(hosts, node, "systemctl", "restart", "relevo-hostd")  # Only the lab's own PATH has its systemctl.
+    wait_until("relevo-hostd has restarted", lambda: hosts.pid_of(node, "relevo-hostd") not in (None, before)
+               and "tokens" in hosts.sh(node, "relevo", "token", "list", "--json", check=False))
+
+
+def stored_text(kind: str, node: str, path: str) -> str:
+    """Returns a file of the stored state, or an empty string if the release does not have that file."""
+    with tarfile.open(f"{former_release()}/{kind}-{node}.tar") as archive:
+        file = archive.extractfile(path) if path in archive.getnames() else None
+        return file.read().decode() if file else ""
+
+
+def check_secrets(hosts: Hosts, kind: str, cib: str) -> None:
+    for primitive in ET.fromstring(cib).iter("primitive"):
+        for pair in primitive.iterfind("instance_attributes/nvpair[@value='lrm://']"):
+            resource, parameter = primitive.get("id"), pair.get("name")
+            values = {hosts.sh(node, "cibsecret", "get", resource, parameter).strip() for node in hosts.nodes()}
+            expect(len(values) == 1 and "" not in values, f"{kind}: all nodes decrypt the secret {parameter} of {resource}")
+            wait_until(f"{resource} has started", lambda: "running on" in hosts.sh("nodo1", "crm_resource", "--locate", "-r", resource))
+
+
+def check_tokens(hosts: Hosts, kind: str, node: str) -> None:
+    # The state has only the hash of each token, so the test cannot log in with one.
+    entries = json.loads(stored_text(kind, node, "var/lib/relevo-hostd/hosts.json") or "{}").get("entries", {})
+    for token in (entry["value"] for name, entry in entries.items() if name.startswith("api-token/") and entry["value"]):
+        listed = json.loads(hosts.sh(node, "relevo", "token", "list", "--json"))["tokens"]
+        expect(any(token.items() <= one.items() for one in listed), f"{kind}: {node} has the API token {token['name']} unchanged")
+
+
+def check_history(hosts: Hosts, kind: str, node: str) -> None:
+    entries = map(json.loads, stored_text(kind, node, "var/lib/relevo/history").splitlines())
+    if stored := {entry["version"] for entry in entries if "version" in entry}:
+        listed = json.loads(hosts.sh(node, "relevo", "history", "--changes", "--json", "-n", "1000"))
+        expect(stored <= {entry["version"] for entry in listed}, f"{kind}: the history of {node} has all {len(stored)} stored changes")
+
+
 def open_state(kind):
     with Hosts(links=2) as hosts:
         epoch = number = 0
@@ -29,6 +71,7 @@ def open_state(kind):
             hosts.install(node, today())
             with open(f"{former_release()}/{kind}-{node}.tar", "rb") as state:  # a host has a /tmp of its own, where it may lie
                 run(RELEVO, "lab", "exec", "--name", hosts.name, node, "--", "tar", "xf", "-", "-C", "/", "--no-same-owner", stdin=state)
+            restart_hostd(hosts, node)
             epoch = max(epoch, int(re.search(r' epoch="(\d+)"', hosts.sh(node, "cat", "/var/lib/relevo/cib/cib.xml")).group(1)))
             number = max(number, reserved(hosts, node))
         saved = hosts.sh("nodo1", "cat", "/var/lib/relevo/cib/cib.xml")
@@ -47,6 +90,10 @@ def open_state(kind):
         ring = json.loads(hosts.sh("nodo1", "relevo", "cluster", "status", "--json"))["ring"]
         expect(int(ring.partition(".")[2], 16) > number, f"{kind}: ring numbers go on, from {number:x} to {ring}")
         expect(" active " in hosts.sh("nodo1", "relevo", "cluster", "key", "list"), f"{kind}: the keys are taken")
+        check_secrets(hosts, kind, saved)
+        for node in hosts.nodes():
+            check_tokens(hosts, kind, node)
+            check_history(hosts, kind, node)
 
 
 def test():

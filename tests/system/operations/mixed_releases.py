@@ -1,4 +1,4 @@
-"""Uses ACLs, apply, doctor, drill, tokens, metrics and reports while the DC runs the previous release, and after its upgrade."""
+"""Uses ACLs, apply, doctor, drill, tokens, metrics and reports while the DC runs a release without them, and after its upgrade."""
 import json
 import os
 
@@ -119,7 +119,7 @@ def check_upgrade(lab: OperationsLab, kept: str, revoked: str) -> None:
 
 
 def test() -> None:
-    with Programs() as previous, OperationsLab(3) as lab:
+    with Programs("00b17e40") as previous, OperationsLab(3) as lab:
         set_up(lab, f"{previous.top}/bin")
         check_apply(lab)
         check_doctor_and_drill(lab)

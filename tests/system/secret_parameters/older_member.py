@@ -1,11 +1,11 @@
-"""No secret can be set while a member runs an earlier release. Such a member can still join a cluster that has keys."""
+"""No secret can be set while a member runs a release without secrets. Such a member can still join a cluster that has keys."""
 from labkit import expect, main, wait_until
 from releases import Programs, today
 from secret_lab import KEYS, SecretLab
 
 
 def test() -> None:
-    with Programs() as former, SecretLab() as lab:
+    with Programs("00b17e40") as former, SecretLab() as lab:
         lab.prepare()
         lab.install("nodo3", former.top)
         lab.start_nodes(*lab.nodes())

@@ -1,4 +1,4 @@
-"""A node of an earlier release blocks enabling the watchdog, and an arbiter of that release supports fencing."""
+"""A node of a release without watchdog fencing blocks enabling the watchdog, and an arbiter of that release supports fencing."""
 import contextlib
 import signal
 import subprocess
@@ -10,7 +10,7 @@ from releases import Programs
 
 
 def test() -> None:
-    with Programs() as earlier, contextlib.ExitStack() as cleanup, armed_cluster(nodes=2, arbiter=True) as cluster:
+    with Programs("00b17e40") as earlier, contextlib.ExitStack() as cleanup, armed_cluster(nodes=2, arbiter=True) as cluster:
         lab = cluster.lab
 
         def replace(host: str, program: str, *arguments: str) -> None:
