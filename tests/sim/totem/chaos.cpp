@@ -5,7 +5,7 @@
 
 #include "tests/sim/totem/world.hpp"
 
-namespace relevo::sim {
+namespace relevo::sim::inline rings {
 namespace {
 
 /// How rough a run is: drawn once, so that some seeds are calm and some are hell.
@@ -224,4 +224,4 @@ RunResult run_seed(std::uint64_t seed, Plant plant, const std::function<void(con
   return Chaos(seed, plant).run(trace);
 }
 
-}  // namespace relevo::sim
+}  // namespace relevo::sim::inline rings

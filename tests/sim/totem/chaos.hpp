@@ -7,7 +7,7 @@
 
 #include "tests/sim/totem/plants.hpp"
 
-namespace relevo::sim {
+namespace relevo::sim::inline rings {
 
 enum class Verdict { good, no_progress, broken };
 
@@ -22,4 +22,4 @@ struct RunResult {
 /// The same seed and plant give the same run, with or without a trace.
 [[nodiscard]] RunResult run_seed(std::uint64_t seed, Plant plant, const std::function<void(const std::string&)>& trace);
 
-}  // namespace relevo::sim
+}  // namespace relevo::sim::inline rings

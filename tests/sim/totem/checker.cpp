@@ -5,7 +5,7 @@
 
 #include "common/base/rng.hpp"
 
-namespace relevo::sim {
+namespace relevo::sim::inline rings {
 
 Bytes message_bytes(MessageId id, std::size_t size) {
   Writer out;
@@ -155,4 +155,4 @@ void Checker::check_passage(Process process, History& history, const Configurati
                   seen.regular.size(), seen.transitional.size());
 }
 
-}  // namespace relevo::sim
+}  // namespace relevo::sim::inline rings

@@ -13,7 +13,7 @@
 
 #include "membership/totem/ring.hpp"
 
-namespace relevo::sim {
+namespace relevo::sim::inline rings {
 
 /// One start of one node: a process of the theory. A restart is another process.
 struct Process {
@@ -120,7 +120,7 @@ class Checker {
   std::uint64_t configurations_ = 0;
 };
 
-}  // namespace relevo::sim
+}  // namespace relevo::sim::inline rings
 
 template <>
 struct fmt::formatter<relevo::sim::Process> : fmt::formatter<std::string> {

@@ -3,7 +3,7 @@
 
 #include "tests/sim/totem/checker.hpp"
 
-namespace relevo::sim {
+namespace relevo::sim::inline rings {
 
 std::size_t Checker::owed() const {
   std::size_t count = 0;
@@ -69,4 +69,4 @@ void Checker::expect_safe(Process witness, NodeId member, const RingId& ring, Me
                     where, ring, process);
 }
 
-}  // namespace relevo::sim
+}  // namespace relevo::sim::inline rings

@@ -4,7 +4,7 @@
 #include "membership/wire/codec.hpp"
 #include "tests/sim/totem/world.hpp"
 
-namespace relevo::sim {
+namespace relevo::sim::inline rings {
 
 /// Every packet goes through the codec. Loss, copies and late arrival strike each receiver on its own.
 void World::transmit(NodeId from, NodeId to, std::shared_ptr<const wire::Packet> packet) {
@@ -163,4 +163,4 @@ std::string describe_event(const totem::Event& event) {
                      delivery.payload.size(), delivery.guarantee == groups::Guarantee::safe ? ", safe" : "");
 }
 
-}  // namespace relevo::sim
+}  // namespace relevo::sim::inline rings

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <array>
 
-namespace relevo::sim {
+namespace relevo::sim::inline rings {
 namespace {
 
 constexpr std::array<std::string_view, 10> names{"none",          "safe-as-agreed",  "skip-recovery",   "early-safe",
@@ -77,4 +77,4 @@ void PlantedBug::change_events(NodeId node, std::vector<totem::Event>& events) {
   }
 }
 
-}  // namespace relevo::sim
+}  // namespace relevo::sim::inline rings

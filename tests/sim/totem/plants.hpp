@@ -9,7 +9,7 @@
 
 #include "membership/totem/ring.hpp"
 
-namespace relevo::sim {
+namespace relevo::sim::inline rings {
 
 enum class Plant {
   none,
@@ -43,4 +43,4 @@ class PlantedBug {
   std::map<std::uint64_t, groups::Guarantee> asked_;
 };
 
-}  // namespace relevo::sim
+}  // namespace relevo::sim::inline rings

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-namespace relevo::sim {
+namespace relevo::sim::inline rings {
 namespace {
 constexpr std::size_t max_backlog = 4000;  // what a socket buffer would hold for a process that does not run
 }
@@ -188,4 +188,4 @@ bool World::is_whole() const {
   return checker_.owed() == 0;
 }
 
-}  // namespace relevo::sim
+}  // namespace relevo::sim::inline rings

@@ -18,7 +18,7 @@
 #include "tests/sim/totem/checker.hpp"
 #include "tests/sim/totem/plants.hpp"
 
-namespace relevo::sim {
+namespace relevo::sim::inline rings {
 
 struct Range {
   Duration low{};
@@ -141,4 +141,4 @@ class World {
 [[nodiscard]] std::string describe(const wire::Packet& packet);
 [[nodiscard]] std::string describe_event(const totem::Event& event);
 
-}  // namespace relevo::sim
+}  // namespace relevo::sim::inline rings

@@ -14,7 +14,7 @@
 #include "membership/seal/keys.hpp"
 #include "tests/support/secrets.hpp"
 
-namespace relevo::test {
+namespace relevo::test::inline key_bus {
 
 inline seal::Keyring ring_of(std::uint8_t id = 10) {
   seal::Keyring ring;
@@ -169,4 +169,4 @@ class Bus {
   std::uint64_t rings_ = 0, boots_ = 0;
 };
 
-}  // namespace relevo::test
+}  // namespace relevo::test::inline key_bus
