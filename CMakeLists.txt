@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(relevo VERSION 0.2.0 LANGUAGES CXX C)
+project(relevo VERSION 0.3.0 LANGUAGES CXX C)
 
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
@@ -28,6 +28,9 @@ list(APPEND CMAKE_MODULE_PATH ${CMAKE_SOURCE_DIR}/packaging/cmake)
 include(RelevoToolchain)
 include(RelevoDependencies)
 include(RelevoLibrary)
+if(RELEVO_TESTS)
+  include(RelevoTests)
+endif()
 
 enable_testing()
 
@@ -43,9 +46,9 @@ if(RELEVO_TESTS)
   add_subdirectory(tests)
 endif()
 
-# What a cluster needs, and what runs on a host besides.
-add_custom_target(relevo_cluster DEPENDS relevo relevo-membershipd relevo-resmgrd
-  agent_heartbeat_IPaddr2 agent_heartbeat_Dummy agent_pacemaker_Dummy)
-add_custom_target(relevo_programs DEPENDS relevo_cluster relevo-arbiter relevo-hostd agent_relevo_tracker relevo-client)
+# What `make demo` runs, what commands on a CIB file need, and everything that is installed.
+add_custom_target(relevo_demo DEPENDS relevo-demo relevo-membershipd relevo-resmgrd agent_heartbeat_IPaddr2)
+add_custom_target(relevo_commands DEPENDS relevo agent_heartbeat_IPaddr2 agent_heartbeat_Dummy agent_pacemaker_Dummy agent_relevo_tracker)
+add_custom_target(relevo_programs DEPENDS relevo_commands relevo-membershipd relevo-resmgrd relevo-arbiter relevo-hostd relevo-client)
 
 include(packaging/install.cmake)

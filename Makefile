@@ -1,10 +1,17 @@
 # Entry points for building, testing and installing Relevo. CMake does the work. `make help` lists the targets.
+# BUILD has the optimized programs, which are installed and packaged.
 BUILD := build/release
 BIN := $(BUILD)/bin
+# The preset of `make demo`, `make test` and `make quick`. The preset "quick" compiles in half the time of "release".
+PRESET ?= quick
+LEVEL ?= user
 JOBS ?= $(shell nproc)
+NINJA ?= ninja
+export NINJA_STATUS ?= [%f of %t steps, %e s] $()
 # If ccache is installed, all checkouts on this machine share its results.
 export CCACHE_BASEDIR := $(CURDIR)
 export CCACHE_NOHASHDIR ?= 1
+export CCACHE_PCH_EXTSUM ?= 1
 export CCACHE_SLOPPINESS ?= locale,pch_defines,time_macros
 export CCACHE_IGNOREOPTIONS ?= --param=ggc-*
 
@@ -22,16 +29,22 @@ GROUPS_deps-lint := lint
 GROUPS_deps-fuzz := fuzz
 GROUPS_deps-peers := peers
 GROUPS_deps-platforms := platforms
+GROUPS_deps-soak := $(GROUPS_deps-services) deb optional peers fuzz guests platforms
 DEPS_TARGETS := deps deps-build deps-tests deps-deb deps-optional deps-lint deps-fuzz deps-peers deps-platforms \
-  deps-services
+  deps-services deps-soak
 DEPENDENCIES := packaging/dependencies.sh
 
-CONFIGURE = [ -f $(BUILD)/build.ninja ] || cmake --preset release -B $(BUILD) -D RELEVO_TESTS=OFF
-CONFIGURE_WITH_TESTS = { [ -f $(BUILD)/build.ninja ] && grep -q '^RELEVO_TESTS:BOOL=ON' $(BUILD)/CMakeCache.txt; } || \
-  cmake --preset release -B $(BUILD) -D RELEVO_TESTS=ON
+# Each takes a preset and its build directory.
+configure = [ -f $(2)/build.ninja ] || cmake --log-level=WARNING --preset $(1) -B $(2) -D RELEVO_TESTS=OFF
+configure_with_tests = { [ -f $(2)/build.ninja ] && grep -q '^RELEVO_TESTS:BOOL=ON' $(2)/CMakeCache.txt; } || \
+  cmake --log-level=WARNING --preset $(1) -B $(2) -D RELEVO_TESTS=ON
+CONFIGURE = $(call configure,release,$(BUILD))
+CONFIGURE_WITH_TESTS = $(call configure_with_tests,release,$(BUILD))
+RUN_TESTS = python3 -B tests/support/run_tests.py --jobs $(JOBS) $(if $(LABS),--labs $(LABS)) \
+  $(if $(ALLOWED_SKIPS),--allowed-skips $(ALLOWED_SKIPS))
 
-.PHONY: all build programs demo test test-services test-sanitizers check-platforms install uninstall deb chaos web-packages web-check \
-  bench lint format verify clean help check-deps $(DEPS_TARGETS)
+.PHONY: all build programs demo test quick soak test-list test-services test-sanitizers build-sanitizers check-platforms install \
+  uninstall deb chaos web-packages web-check bench lint format verify clean help check-deps $(DEPS_TARGETS)
 
 all: build
 
@@ -44,37 +57,57 @@ check-deps:
 # Also builds the tests if Catch2 is installed.
 build: check-deps
 	@if [ -d tests ] && [ -d /usr/include/catch2 ]; then $(CONFIGURE_WITH_TESTS); else $(CONFIGURE); fi
-	@ninja -C $(BUILD) -j$(JOBS)
+	@$(NINJA) -C $(BUILD) -j$(JOBS)
 
+# WITH_TESTS=1 also configures the tests, but does not build them.
 programs: check-deps
-	@$(CONFIGURE)
-	@ninja -C $(BUILD) -j$(JOBS) relevo_programs
+	@$(if $(WITH_TESTS),$(CONFIGURE_WITH_TESTS),$(CONFIGURE))
+	@$(NINJA) -C $(BUILD) -j$(JOBS) relevo_programs
 
-# Builds only the programs that the demonstration runs. `make test` and `make install` reuse them.
+# Builds only what the demonstration runs. `make test` reuses it.
 demo: deps
-	@$(CONFIGURE)
-	@ninja -C $(BUILD) -j$(JOBS) relevo_cluster
-	@$(BIN)/relevo demo
+	@$(call configure,$(PRESET),build/$(PRESET))
+	@echo "Building the demonstration. The first build takes about five minutes on two cores."
+	@$(NINJA) -C build/$(PRESET) -j$(JOBS) relevo_demo
+	@build/$(PRESET)/demo/bin/relevo demo
 
 test: deps-tests
+	@$(call configure_with_tests,$(PRESET),build/$(PRESET))
+	@$(RUN_TESTS) build/$(PRESET) --level $(LEVEL) $(if $(ONLY),--only '$(ONLY)')
+
+quick: check-deps
+	@[ -n '$(T)' ] || { echo "Name the module to test, as in 'make quick T=controller' or 'make quick T=resmgr/cib'." >&2; exit 2; }
+	@$(call configure_with_tests,$(PRESET),build/$(PRESET))
+	@$(RUN_TESTS) build/$(PRESET) --module '$(T)'
+
+test-list: check-deps
+	@$(call configure_with_tests,$(PRESET),build/$(PRESET))
+	@$(RUN_TESTS) build/$(PRESET) --list
+
+soak: deps-soak
 	@$(CONFIGURE_WITH_TESTS)
-	@ninja -C $(BUILD) -j$(JOBS) all relevo_link_tests
-	@python3 tests/support/run_tests.py $(BUILD) $(if $(ALLOWED_SKIPS),--allowed-skips $(ALLOWED_SKIPS)) $(if $(ONLY),-- -R '$(ONLY)')
+	@$(NINJA) -C $(BUILD) -j$(JOBS)
+	@python3 -B tests/soak/soak.py $(BUILD) $(if $(ONLY),--only '$(ONLY)') $(if $(RESTART),--restart)
 
 # Runs each service through all faults. A test that is skipped counts as a failure.
 SERVICE_TESTS := $(foreach name,paf pgsql galera redis,"databases/databases.py $(name)") "units/web.py --full"
 test-services: deps-services
 	@$(CONFIGURE)
-	@ninja -C $(BUILD) -j$(JOBS) relevo_programs
+	@$(NINJA) -C $(BUILD) -j$(JOBS) relevo_programs
 	@failed=; for test in $(SERVICE_TESTS); do \
 	  echo "$$test" | grep -Eq '$(or $(ONLY),.)' || continue; \
 	  echo "== $$test"; \
 	  RELEVO_BIN=$(abspath $(BIN)) PYTHONPATH=tests/support python3 tests/system/$$test || failed="$$failed '$$test'"; \
 	done; [ -z "$$failed" ] || { echo "These tests did not pass:$$failed" >&2; exit 1; }
 
+SANITIZER_TESTS = $(RUN_TESTS) build/asan --level ci --label unit --label short_simulation
 test-sanitizers: deps-tests
-	@tests/support/sanitizers.sh build $(JOBS)
-	@tests/support/sanitizers.sh test $(JOBS)
+	@$(call configure_with_tests,asan,build/asan)
+	@UBSAN_OPTIONS="$${UBSAN_OPTIONS:-print_stacktrace=1}" $(SANITIZER_TESTS)
+
+build-sanitizers:
+	@$(call configure_with_tests,asan,build/asan)
+	@$(SANITIZER_TESTS) --build-only
 
 check-platforms: deps-platforms
 	@tests/platforms/run $(SUITES)
@@ -155,18 +188,22 @@ verify: test
 	@tests/model/run
 
 clean:
-	rm -rf $(BUILD) build/asan
+	rm -rf $(BUILD) build/quick build/asan
 
 help:
 	@echo "Build and install"
-	@echo "  make                  Build everything in $(BUILD). JOBS=N limits the parallel compile jobs."
+	@echo "  make                  Build the optimized programs and the tests in $(BUILD). JOBS=N limits the parallel compile jobs."
+	@echo "  make programs         Build only the programs that are installed, in $(BUILD)."
 	@echo "  make demo             Install missing packages, build, and show a failover on three simulated nodes."
 	@echo "  make install          Install the programs (root). Accepts PREFIX=/usr/local and DESTDIR=."
 	@echo "  make uninstall        Remove the files that 'make install' installed (root)."
 	@echo "  make deb              Build the Debian packages in $(BUILD)/deb."
 	@echo "  make clean            Remove the build directories."
 	@echo "Test"
-	@echo "  make test             Install missing packages, build, and run the tests. ONLY=REGEX selects tests."
+	@echo "  make test             Install missing packages, build, and run the main tests. ONLY=REGEX selects any tests."
+	@echo "  make quick T=NAME     Build and run the tests of one module, such as controller or resmgr/cib."
+	@echo "  make soak             Run all long tests, and resume an interrupted run (root). Accepts ONLY=REGEX and RESTART=1."
+	@echo "  make test-list        List each test with its level: user, ci or soak."
 	@echo "  make test-services    Fail over PostgreSQL, Galera, Redis, nginx and haproxy in labs (root). ONLY=REGEX selects tests."
 	@echo "  make test-sanitizers  Run the unit tests and a short simulation under ASan and UBSan."
 	@echo "  make lint             Check the formatting and run the linters. ONLY=TOOL selects one, such as clang-tidy."
@@ -185,3 +222,4 @@ help:
 	@echo "  make deps-peers       Install Pacemaker, Corosync, pcs and keepalived for comparison tests and benchmarks."
 	@echo "  make deps-lint        Install the formatter and the linters."
 	@echo "  make deps-fuzz        Install the compiler for the fuzzers, and the model checker."
+	@echo "  make deps-soak        Install the dependencies of 'make soak'."

@@ -6,14 +6,13 @@ add_subdirectory(tracker)
 function(relevo_agent provider type)
   set(target agent_${provider}_${type})
   file(GLOB sources CONFIGURE_DEPENDS ocf/resource.d/${provider}/${type}/*.cpp)
-  add_executable(${target} ${sources})
-  target_link_libraries(${target} PRIVATE relevo_agents_lib ${ARGN})
+  relevo_program(${target} SOURCES ${sources} DEPS relevo_agents_lib ${ARGN})
   set_target_properties(${target} PROPERTIES OUTPUT_NAME ${type}
     RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/ocf/resource.d/${provider})
   if(NOT RELEVO_SANITIZE AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     # With the C++ libraries inside, the loader finds two small C ones only: half the time from exec to answer.
     target_sources(${target} PRIVATE static_format.cpp)
-    target_link_options(${target} PRIVATE -static-libstdc++ -static-libgcc -Wl,--as-needed -Wl,--gc-sections)
+    target_link_options(${target} PRIVATE -static-libstdc++ -static-libgcc -Wl,--as-needed)
   endif()
 endfunction()
 
@@ -23,6 +22,5 @@ relevo_agent(pacemaker Dummy)
 
 # It has a process that stays, so it may be larger.
 file(GLOB tracker_sources CONFIGURE_DEPENDS ocf/resource.d/relevo/tracker/*.cpp)
-add_executable(agent_relevo_tracker ${tracker_sources})
-target_link_libraries(agent_relevo_tracker PRIVATE relevo_agents_lib relevo_agents_tracker relevo_common_io relevo_common_net)
+relevo_program(agent_relevo_tracker SOURCES ${tracker_sources} DEPS relevo_agents_lib relevo_agents_tracker relevo_common_io relevo_common_net)
 set_target_properties(agent_relevo_tracker PROPERTIES OUTPUT_NAME tracker RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/ocf/resource.d/relevo)

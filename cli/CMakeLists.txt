@@ -1,13 +1,11 @@
 # The multi-call binary, and the links under the field's names.
-add_executable(relevo main.cpp)
-target_compile_definitions(relevo PRIVATE RELEVO_VERSION="${PROJECT_VERSION}")
-target_link_libraries(relevo PRIVATE relevo_cli_commands_api relevo_cli_commands_apply
+relevo_program(relevo SOURCES main.cpp DEPS relevo_cli_commands_api relevo_cli_commands_apply
   relevo_cli_commands_cluster relevo_cli_commands_doctor relevo_cli_commands_drill relevo_cli_commands_explain
   relevo_cli_commands_history relevo_cli_commands_hosts relevo_cli_commands_membership relevo_cli_commands_mon
   relevo_cli_commands_quorum relevo_cli_commands_report relevo_cli_commands_secret relevo_cli_commands_vip relevo_cli_compat_corosync relevo_cli_compat_crmsh
   relevo_cli_compat_pacemaker relevo_cli_compat_pacemaker_crm_mon relevo_cli_compat_pacemaker_crm_simulate
   relevo_cli_compat_pcs relevo_cli_import_keepalived relevo_cli_import_pacemaker relevo_cli_lab relevo_cli_support
-  relevo_cli_commands_fencing relevo_cli_commands_metrics relevo_cli_compat_sbd relevo_cli_session relevo_common_base relevo_common_io)
+  relevo_cli_commands_fencing relevo_cli_commands_metrics relevo_cli_compat_sbd relevo_cli_session relevo_common_base relevo_common_io relevo_common_version)
 
 # The one list of these names: the program reads it, too.
 set(RELEVO_FIELD_NAMES
@@ -26,3 +24,12 @@ foreach(name IN LISTS RELEVO_FIELD_NAMES)
 endforeach()
 add_custom_command(TARGET relevo POST_BUILD
   COMMAND ${CMAKE_COMMAND} -E make_directory ${compat} ${link_commands} VERBATIM)
+
+# BUILD/demo/bin/relevo. A program looks for the daemons in its own directory, so that directory gets links to them.
+set(demo ${CMAKE_BINARY_DIR}/demo/bin)
+relevo_program(relevo-demo SOURCES demo_main.cpp DEPS relevo_cli_commands_cluster relevo_cli_compat_pcs relevo_cli_lab)
+set_target_properties(relevo-demo PROPERTIES OUTPUT_NAME relevo RUNTIME_OUTPUT_DIRECTORY ${demo})
+file(MAKE_DIRECTORY ${demo})
+foreach(daemon relevo-membershipd relevo-resmgrd)
+  file(CREATE_LINK ../../bin/${daemon} ${demo}/${daemon} SYMBOLIC)
+endforeach()

@@ -45,6 +45,7 @@
 #include "common/io/root.hpp"
 #include "common/message/codes/cli.hpp"
 #include "cli/compat/pcs/command_order.hpp"
+#include "common/version/version.hpp"
 
 namespace relevo::cli {
 namespace {
@@ -258,7 +259,7 @@ int dispatch(const std::string& called_as, const Args& args) {
   session::select_shadow_file();
   if (is_field_name(called_as)) return run_as(called_as, args);
   if (args.size() == 1 && (args[0] == "--version" || args[0] == "version")) {
-    say("relevo {}", RELEVO_VERSION);
+    say("{}", version_line("relevo"));
     return exit_ok;
   }
   return run_command("relevo", verbs(), args, main_help());

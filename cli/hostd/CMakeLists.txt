@@ -1,4 +1,2 @@
-add_executable(relevo-hostd main.cpp)
-target_compile_definitions(relevo-hostd PRIVATE RELEVO_VERSION="${PROJECT_VERSION}")
-target_link_libraries(relevo-hostd PRIVATE relevo_cli_hostd_api relevo_cli_hostd_daemon relevo_cli_hostd_helper
-  relevo_cli_hostd_metrics relevo_cli_hostd_pcsd relevo_common_args)
+relevo_program(relevo-hostd SOURCES main.cpp DEPS relevo_cli_hostd_api relevo_cli_hostd_daemon relevo_cli_hostd_helper
+  relevo_cli_hostd_metrics relevo_cli_hostd_pcsd relevo_common_args relevo_common_version)

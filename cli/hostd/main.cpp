@@ -33,6 +33,7 @@
 #include "common/log/log.hpp"
 #include "common/message/codes/cli.hpp"
 #include "common/message/codes/hostd.hpp"
+#include "common/version/version.hpp"
 
 namespace {
 
@@ -238,7 +239,7 @@ int main(int argc, char** argv) {
   options.text("--root", "DIR", "Use DIR as the root directory (default: RELEVO_ROOT, or /)", root);
   options.text("--listen", "ADDRESS", "Listen on this IP address (default: from hostd.conf, or all addresses)", listen);
   options.port("--port", "Listen on this TCP port (default: from hostd.conf, or 2224)", port);
-  options.version("relevo-hostd " RELEVO_VERSION);
+  options.version(relevo::version_line("relevo-hostd"));
   options.flag("--key", "Print the key fingerprint that 'pcs host auth' shows for this host, and exit", print_key);
   options.choice("--half", "", {"helper", "network"}, process);  // for the systemd units
   options.text("--account", "USER", "", account);                // for verify_account(), as are the next two

@@ -9,6 +9,7 @@
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/lab.hpp"
+#include "common/message/parse_json.hpp"
 
 namespace relevo::cli::lab {
 namespace {
@@ -111,7 +112,7 @@ Result<Faults> load_faults(const Lab& lab) {
   Faults faults;
   const auto text = io::read_file(faults_path(lab), 1U << 20);
   if (!text) return faults;
-  const auto json = nlohmann::json::parse(*text, nullptr, false);
+  const auto json = parse_json(*text);
   if (!json.is_object()) return fail(msg::lab::fault_file_corrupt(faults_path(lab), lab.name));
   const auto list = [&](const char* key) {
     const auto it = json.find(key);

@@ -12,6 +12,7 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/cli.hpp"
 #include "common/message/codes/lab.hpp"
+#include "common/message/parse_json.hpp"
 
 namespace relevo::cli::lab {
 namespace {
@@ -26,7 +27,7 @@ std::vector<Host> nodes_of(const Lab& lab) {
 bool sees_all(const Lab& lab, const Host& host) {
   const auto status = relevo_on(lab, host, {"cluster", "status", "--json"}, std::chrono::seconds(5));
   if (!status) return false;
-  const auto json = nlohmann::json::parse(*status, nullptr, false);
+  const auto json = parse_json(*status);
   return json.is_object() && json.value("quorate", false) && json.value("members_online", 0U) == lab.nodes &&
          json.value("resource_manager", false);
 }

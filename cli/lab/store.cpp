@@ -12,6 +12,7 @@
 
 #include "common/io/file.hpp"
 #include "common/message/codes/lab.hpp"
+#include "common/message/parse_json.hpp"
 
 namespace relevo::cli::lab {
 namespace {
@@ -84,7 +85,7 @@ Status save_machine(const Lab& lab, const Host& host, const Machine& machine) {
 std::optional<Machine> recorded_machine(const std::string& lab, const std::string& host) {
   const auto text = io::read_file(machine_path(lab, host), 1U << 16);
   if (!text) return std::nullopt;
-  const auto json = nlohmann::json::parse(*text, nullptr, false);
+  const auto json = parse_json(*text);
   if (!json.is_object()) return std::nullopt;
   const auto number = [&](const char* key) {
     const auto it = json.find(key);

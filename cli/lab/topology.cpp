@@ -7,6 +7,7 @@
 #include "common/base/address.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/lab.hpp"
+#include "common/message/parse_json.hpp"
 
 namespace relevo::cli::lab {
 
@@ -78,7 +79,7 @@ nlohmann::json to_json(const Lab& lab) {
 }
 
 Result<Lab> lab_from_json(const std::string& text) {
-  const auto json = nlohmann::json::parse(text, nullptr, false);
+  const auto json = parse_json(text);
   if (!json.is_object()) return fail(msg::lab::invalid_description());
   Lab lab;
   const auto number = [&](const char* key, std::uint64_t fallback) {

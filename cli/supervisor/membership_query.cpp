@@ -7,6 +7,7 @@
 #include "common/io/root.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/session.hpp"
+#include "common/message/parse_json.hpp"
 
 namespace relevo::cli {
 
@@ -89,7 +90,7 @@ Result<nlohmann::json> RingDaemon::report(const std::string& what) {
   const auto text = answer_to<std::string>([&](auto handler) { client_->report(what, std::move(handler)); },
                                            msg::session::report_timeout);
   if (!text) return pass(text.error());
-  auto json = nlohmann::json::parse(*text, nullptr, false);
+  auto json = parse_json(*text);
   if (!json.is_object()) return fail(ErrorKind::invalid, msg::session::report_invalid(what));
   return json;
 }

@@ -7,6 +7,7 @@
 
 #include "common/io/loop.hpp"
 #include "common/message/codes/supervisor.hpp"
+#include "common/message/parse_json.hpp"
 #include "resmgr/cib/notices.hpp"
 #include "resmgr/client/client.hpp"
 
@@ -40,7 +41,7 @@ Result<nlohmann::json> ask_ring(const io::Root& root, Duration limit) {
   const auto text = converse(root, limit, msg::supervisor::membership_timed_out(),
                              [](auto& client, const Answered& done) { client.report("status", done); });
   if (!text) return pass(text.error());
-  auto json = nlohmann::json::parse(*text, nullptr, false);
+  auto json = parse_json(*text);
   if (!json.is_object()) return fail(msg::supervisor::membership_report_unreadable());
   return json;
 }

@@ -15,6 +15,7 @@
 #include "common/io/file.hpp"
 #include "common/io/unix_path.hpp"
 #include "common/message/codes/general.hpp"
+#include "common/message/parse_json.hpp"
 
 namespace relevo::cli::supervisor {
 namespace {
@@ -90,7 +91,7 @@ Status write_running(const io::Root& root, const Running& running) {
 std::optional<Running> read_running(const io::Root& root) {
   const auto text = io::read_file(supervisor_file(root), 1U << 16);
   if (!text) return std::nullopt;
-  const auto json = nlohmann::json::parse(*text, nullptr, false);
+  const auto json = parse_json(*text);
   if (!json.is_object()) return std::nullopt;
   Running running;
   running.supervisor = process_in(json);

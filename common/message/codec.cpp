@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "common/message/catalogue.hpp"
+#include "common/message/parse_json.hpp"
 
 namespace relevo {
 namespace {
@@ -50,7 +51,7 @@ std::string encode_message(const UserMessage& message) {
 }
 
 UserMessage decode_message(std::string_view encoded, std::string_view text) {
-  return message_from_json(nlohmann::json::parse(encoded, nullptr, false), text);
+  return message_from_json(parse_json(encoded), text);
 }
 
 }  // namespace relevo

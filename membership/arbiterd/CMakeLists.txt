@@ -4,6 +4,4 @@ relevo_library(membership_arbiterd SHELL SOURCES ${arbiterd_sources}
   DEPS relevo_common_base relevo_common_log relevo_common_io relevo_common_io_tls relevo_membership_arbiter
     nlohmann_json::nlohmann_json PkgConfig::SODIUM)
 
-add_executable(relevo-arbiter main.cpp)
-target_compile_definitions(relevo-arbiter PRIVATE RELEVO_VERSION="${PROJECT_VERSION}")
-target_link_libraries(relevo-arbiter PRIVATE relevo_membership_arbiterd relevo_common_args)
+relevo_program(relevo-arbiter SOURCES main.cpp DEPS relevo_membership_arbiterd relevo_common_args relevo_common_version)

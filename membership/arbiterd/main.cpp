@@ -10,6 +10,7 @@
 #include "common/log/log.hpp"
 #include "common/message/codes/arbiter.hpp"
 #include "common/message/codes/membership.hpp"
+#include "common/version/version.hpp"
 #include "membership/arbiterd/arbiterd.hpp"
 
 namespace {
@@ -88,7 +89,7 @@ int main(int argc, char** argv) {
   bool debug = false, json = false;
   args::OptionGroup options, run_options, status_options;
   options.text("--root", "DIR", "Use DIR as the root directory (default: RELEVO_ROOT, or /)", root);
-  options.version("relevo-arbiter " RELEVO_VERSION);
+  options.version(relevo::version_line("relevo-arbiter"));
   for (auto* group : {&options, &run_options}) {
     group->text("--listen", "ADDRESS", "Listen on this IP address (default: all)", listen);
     group->port("--port", fmt::format("Listen on this TCP port (default: {})", port), port);

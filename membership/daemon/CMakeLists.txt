@@ -5,6 +5,4 @@ relevo_library(membership_daemon SHELL SOURCES ${daemon_sources}
     relevo_common_config_edit relevo_membership_seal relevo_membership_groups relevo_membership_stack
     relevo_membership_client relevo_membership_watchdog_host nlohmann_json::nlohmann_json PkgConfig::SODIUM)
 
-add_executable(relevo-membershipd main.cpp)
-target_compile_definitions(relevo-membershipd PRIVATE RELEVO_VERSION="${PROJECT_VERSION}")
-target_link_libraries(relevo-membershipd PRIVATE relevo_membership_daemon relevo_common_args)
+relevo_program(relevo-membershipd SOURCES main.cpp DEPS relevo_membership_daemon relevo_common_args relevo_common_version)

@@ -15,6 +15,7 @@
 #include "common/log/fields.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/membership.hpp"
+#include "common/version/version.hpp"
 #include "membership/daemon/daemon.hpp"
 #include "membership/daemon/key_file.hpp"
 #include "membership/daemon/priority.hpp"
@@ -110,7 +111,7 @@ int main(int argc, char** argv) {
   options.flag("--debug", "Log debug messages", debug);
   options.flag("-t,--test", "Check the configuration, key and addresses, and exit with status 0 if they are valid",
                only_test);
-  options.version("relevo-membershipd " RELEVO_VERSION);
+  options.version(relevo::version_line("relevo-membershipd"));
   args::DaemonOptions command_line(
       "relevo-membershipd", "Provide cluster membership, messaging and quorum. The daemon runs in the foreground.",
       std::move(options));

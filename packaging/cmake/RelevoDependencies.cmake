@@ -45,6 +45,8 @@ find_package(BZip2 REQUIRED)  # pe-input files are compressed with it
 pkg_check_modules(SODIUM REQUIRED IMPORTED_TARGET libsodium)
 pkg_check_modules(MNL REQUIRED IMPORTED_TARGET libmnl)
 pkg_check_modules(NCURSESW REQUIRED IMPORTED_TARGET ncursesw)
+# The compiler already defines these feature macros. Defining them again would invalidate the precompiled headers.
+set_property(TARGET PkgConfig::NCURSESW PROPERTY INTERFACE_COMPILE_OPTIONS)
 pkg_check_modules(PAM REQUIRED IMPORTED_TARGET pam)
 pkg_check_modules(yaml REQUIRED IMPORTED_TARGET yaml-0.1)
 

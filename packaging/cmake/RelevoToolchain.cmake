@@ -4,6 +4,8 @@ if(NOT CMAKE_BUILD_TYPE)
 endif()
 set(CMAKE_CXX_FLAGS_RELEASE "-O2 -g1")
 set(CMAKE_CXX_FLAGS_DEBUG "-O0 -g")
+# For `make demo`, `make test` and `make quick`. GCC compiles -Og as fast as -O0, and the result is fast enough for a cluster.
+set(CMAKE_CXX_FLAGS_QUICK "-Og")
 
 add_compile_options("-fmacro-prefix-map=${CMAKE_SOURCE_DIR}/=" -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wsign-conversion
   -Wold-style-cast -Wnon-virtual-dtor -Woverloaded-virtual -Wformat=2)
@@ -53,6 +55,7 @@ find_program(MOLD_PROGRAM mold)
 if(MOLD_PROGRAM AND NOT RELEVO_FUZZ)
   add_link_options(-fuse-ld=mold)
 endif()
+add_link_options(LINKER:--gc-sections)  # a program uses few of the JSON members that common/message compiles
 add_compile_definitions(RELEVO_INTERNAL)  # hides what common/base/result.hpp offers only to users of the client library
 set(RELEVO_GENERATED ${CMAKE_BINARY_DIR}/generated)
 include_directories(${CMAKE_SOURCE_DIR} ${RELEVO_GENERATED})

@@ -4,9 +4,7 @@ relevo_library(resmgr_daemon SHELL SOURCES ${sources} DEPS relevo_resmgr_control
   relevo_resmgr_access relevo_resmgr_client relevo_resmgr_events_log relevo_resmgr_events_log_file relevo_membership_client relevo_common_config relevo_common_log relevo_common_net relevo_common_systemd relevo_common_io relevo_common_base
   relevo_resmgr_manifest_state relevo_resmgr_secrets_store nlohmann_json::nlohmann_json)
 
-add_executable(relevo-resmgrd main.cpp)
-target_compile_definitions(relevo-resmgrd PRIVATE RELEVO_VERSION="${PROJECT_VERSION}")
-target_link_libraries(relevo-resmgrd PRIVATE relevo_resmgr_daemon relevo_common_args)
+relevo_program(relevo-resmgrd SOURCES main.cpp DEPS relevo_resmgr_daemon relevo_common_args relevo_common_version)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # As in resmgr/controller: moved variants.
   target_compile_options(relevo_resmgr_daemon PRIVATE -Wno-maybe-uninitialized)

@@ -7,6 +7,7 @@
 #include "common/log/fields.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/resmgrd.hpp"
+#include "common/message/parse_json.hpp"
 #include "resmgr/daemon/daemon.hpp"
 
 namespace relevo::resmgr {
@@ -16,7 +17,7 @@ constexpr auto send_again_after = std::chrono::milliseconds(2);
 
 /// Reads the membership daemon's status report. A daemon of an older release reports no grace, which gives the default.
 FailureGrace failure_grace_in(const std::string& report) {
-  const auto json = nlohmann::json::parse(report, nullptr, false);
+  const auto json = parse_json(report);
   FailureGrace grace;
   if (!json.is_object() || !json.contains("options")) return grace;
   const auto& options = json["options"];

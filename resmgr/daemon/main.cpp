@@ -8,6 +8,7 @@
 #include "common/log/fields.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/resmgrd.hpp"
+#include "common/version/version.hpp"
 #include "resmgr/daemon/actives_file.hpp"
 #include "resmgr/daemon/daemon.hpp"
 
@@ -63,7 +64,7 @@ int main(int argc, char** argv) {
   options.text("--log-level", "LEVEL", "Set the log level: error, warning, notice, info (default), debug or trace",
                level);
   options.text("--log-file", "FILE", "Also write the log to this file", config.logfile);
-  options.version("relevo-resmgrd " RELEVO_VERSION);
+  options.version(relevo::version_line("relevo-resmgrd"));
   options.flag("--left", "List the resources that the daemon left running when it last exited, then exit", only_left);
   relevo::args::DaemonOptions command_line(
       "relevo-resmgrd", "Place, start, monitor and stop the resources of a cluster.", std::move(options));

@@ -1,12 +1,12 @@
 # Checks of README.md, docs/, and the English of the message catalogue and the web UI. docs/CONTRIBUTING.md describes them.
-add_executable(test_docs_tables print_tables.cpp)
-target_link_libraries(test_docs_tables PRIVATE relevo_cli_compat_pcs relevo_resmgr_model nlohmann_json::nlohmann_json)
-set_target_properties(test_docs_tables PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
+relevo_test_program(test_docs_tables SOURCES print_tables.cpp
+  DEPS relevo_cli_compat_pcs relevo_resmgr_model nlohmann_json::nlohmann_json)
 
 set(generate python3 ${CMAKE_CURRENT_SOURCE_DIR}/generate_reference.py ${CMAKE_BINARY_DIR})
 add_custom_target(docs_reference COMMAND ${generate} --write COMMENT "Regenerating the reference pages in docs/guide")
 add_dependencies(docs_reference test_docs_tables relevo_programs)
 add_test(NAME docs.reference COMMAND ${generate})
+set_tests_properties(docs.reference PROPERTIES REQUIRED_FILES $<TARGET_FILE:test_docs_tables>)
 
 foreach(check links wording spelling manual_page checker)
   add_test(NAME docs.${check} COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/check_docs.py ${check})
@@ -17,7 +17,7 @@ endforeach()
 # add_tutorial_test(name page program:package...): runs the commands of a tutorial in a lab.
 function(add_tutorial_test name)
   add_test(NAME docs.tutorial.${name} COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/run_tutorial.py ${ARGN})
-  set_tests_properties(docs.tutorial.${name} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 480 LABELS system RUN_SERIAL TRUE
+  set_tests_properties(docs.tutorial.${name} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 480 LABELS system
     ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")
 endfunction()
 add_tutorial_test(lab lab.md)

@@ -1,10 +1,8 @@
 # The plan checker. It does not link the scheduler, so it cannot share the scheduler's reading of a CIB.
-add_library(relevo_plan_check STATIC cluster.cpp graph.cpp history.cpp mutate.cpp occupancy.cpp plan_check.cpp)
-target_link_libraries(relevo_plan_check PUBLIC relevo_resmgr_cib relevo_common_xml relevo_common_base)
+relevo_test_library(relevo_plan_check SOURCES cluster.cpp graph.cpp history.cpp mutate.cpp occupancy.cpp plan_check.cpp
+  DEPS relevo_resmgr_cib relevo_common_xml relevo_common_base)
 
-add_executable(check_plans check_plans.cpp)
-target_link_libraries(check_plans PRIVATE relevo_plan_check relevo_resmgr_scheduler)
-set_target_properties(check_plans PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
+relevo_test_program(check_plans SOURCES check_plans.cpp DEPS relevo_plan_check relevo_resmgr_scheduler)
 
 relevo_test(plan_check
   SOURCES test_extreme_cibs.cpp test_planted_bugs.cpp test_scheduler_safety.cpp ../scheduler/planner/random_cib.cpp

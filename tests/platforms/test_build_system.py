@@ -1,4 +1,4 @@
-"""Tests the CMake version checks, the package table, and how test results are counted."""
+"""Tests the CMake version checks, the recorded commit, the package table, and how tests are selected and counted."""
 import os
 import re
 import subprocess
@@ -75,11 +75,100 @@ class Packages(InTemporaryDirectory):
             self.assertEqual(set(self.names(os_release)) - words, unused, recipe)
 
 
+class Commit(InTemporaryDirectory):
+    def git(self, *words: str) -> str:
+        return run("git", "-C", self.directory / "checkout", "-c", "user.name=Test", "-c", "user.email=test@example.org", *words).stdout.strip()
+
+    def recorded(self, source: str) -> str:
+        output, tree = self.directory / "commit.inc", self.directory / source
+        run("cmake", "-D", f"SOURCE={tree}", "-D", f"OUTPUT={output}", "-P", tree / self.script)
+        return output.read_text(encoding="utf-8")
+
+    def setUp(self) -> None:
+        super().setUp()
+        self.script = "common/version/write_commit.cmake"
+        for name in (self.script, ".gitattributes"):
+            self.write(f"checkout/{name}", (SOURCE / name).read_text(encoding="utf-8"))
+
+    def test_a_tree_without_git_has_no_commit(self) -> None:
+        self.assertEqual(self.recorded("checkout"), '""\n')
+
+    def test_a_checkout_and_its_archive_have_the_latest_commit(self) -> None:
+        self.git("init")
+        self.git("add", ".")
+        for subject in ("First", "Second"):
+            self.git("commit", "--allow-empty", "-m", subject)
+            expected = f'"{self.git("rev-parse", "HEAD")[:8]}"\n'
+            self.assertEqual(self.recorded("checkout"), expected)
+        self.git("archive", "--prefix=archive/", "-o", "../archive.tar", "HEAD")
+        run("tar", "xf", self.directory / "archive.tar", "-C", self.directory)
+        (self.directory / "commit.inc").unlink()
+        self.assertEqual(self.recorded("archive"), expected)
+
+
+class SharedPrograms(unittest.TestCase):
+    def test_two_test_headers_do_not_define_the_same_class(self) -> None:
+        """The linker would silently use one definition for both."""
+        seen: dict[tuple[str, str], Path] = {}
+        # The cluster simulator is a program of its own.
+        for header in sorted(set(SOURCE.glob("tests/**/*.hpp")) - set(SOURCE.glob("tests/sim/cluster/*"))):
+            namespace = ""
+            for keyword, name in re.findall(r"^(namespace|class|struct) ([\w: ]*?\w)(?: final)?(?: : .*)? \{", header.read_text(encoding="utf-8"), re.MULTILINE):
+                if keyword == "namespace":
+                    namespace = name
+                else:
+                    self.assertEqual(seen.setdefault((namespace, name), header), header, f"{namespace}::{name}")
+
+
+class Selection(InTemporaryDirectory):
+    """Each test of this project needs one file, so the files that exist show which tests were built."""
+
+    def setUp(self) -> None:
+        super().setUp()
+        tests = {"unit_cib": "tests/unit/resmgr/cib", "link.resmgr_cib": "resmgr/cib", "totem": "tests/unit/membership/totem",
+                 "system.kills": "tests/system/cib", "plan_check.mutations": "tests/plan_check"}
+        self.write("CMakeLists.txt", "cmake_minimum_required(VERSION 3.25)\nproject(example NONE)\nenable_testing()\n"
+                   + "".join(f"add_subdirectory({directory})\n" for directory in tests.values()))
+        for name, directory in tests.items():
+            file = f"${{CMAKE_BINARY_DIR}}/built/{name}"
+            self.write(f"{directory}/CMakeLists.txt", f"add_custom_command(OUTPUT {file} COMMAND touch {file})\n"
+                       f"add_custom_target(build_{name} DEPENDS {file})\nadd_test(NAME {name} COMMAND test -f {file})\n"
+                       + ("set_property(DIRECTORY PROPERTY LABELS system)\n" if name.startswith("system.") else ""))
+        self.build = self.directory / "build"
+        run("cmake", "-G", "Ninja", "-S", self.directory, "-B", self.build)
+
+    def assert_selects(self, options: list[str], names: set[str]) -> None:
+        done = run(sys.executable, SOURCE / "tests/support/run_tests.py", self.build, *options)
+        self.assertEqual(done.stdout.splitlines()[-1], f"{len(names)} passed, 0 failed, 0 skipped")
+        self.assertEqual({path.name for path in self.build.glob("built/*")}, names)
+
+    def test_the_default_level_is_user(self) -> None:
+        self.assert_selects([], {"unit_cib", "totem"})
+
+    def test_the_level_ci_includes_the_level_user(self) -> None:
+        self.assert_selects(["--level", "ci"], {"unit_cib", "totem", "link.resmgr_cib", "system.kills"})
+
+    def test_the_level_soak_has_the_other_tests(self) -> None:
+        self.assert_selects(["--level", "soak"], {"plan_check.mutations"})
+
+    def test_a_pattern_selects_from_every_level(self) -> None:
+        self.assert_selects(["--only", "mutations|totem"], {"plan_check.mutations", "totem"})
+
+    def test_a_module_has_no_system_tests(self) -> None:
+        self.assert_selects(["--module", "cib"], {"unit_cib", "link.resmgr_cib"})
+
+    def test_a_failed_build_is_a_failure(self) -> None:
+        self.write("tests/unit/membership/totem/CMakeLists.txt", "add_custom_command(OUTPUT broken COMMAND false)\n"
+                   "add_custom_target(build_totem DEPENDS broken)\nadd_test(NAME totem COMMAND echo ${CMAKE_CURRENT_BINARY_DIR}/broken)\n")
+        done = run(sys.executable, SOURCE / "tests/support/run_tests.py", self.build, "--module", "totem")
+        self.assertEqual((done.returncode, done.stdout.splitlines()[-1]), (1, "0 passed, 1 failed, 0 skipped"))
+
+
 class Counts(InTemporaryDirectory):
     def count(self, scripts: list[str], *options: str | Path, label: str = "") -> tuple[int, str]:
-        """Runs the scripts as tests. All but the first get the label."""
+        """Runs the scripts as tests. The first is a system test, and the others get the label."""
         self.write("CTestTestfile.cmake", "".join(
-            f"add_test(t{n} sh -c [[{script}]])\nset_tests_properties(t{n} PROPERTIES SKIP_RETURN_CODE 77 LABELS [[{label if n else ''}]])\n"
+            f"add_test(t{n} sh -c [[{script}]])\nset_tests_properties(t{n} PROPERTIES SKIP_RETURN_CODE 77 LABELS [[{label if n else 'system'}]])\n"
             for n, script in enumerate(scripts)))
         done = run(sys.executable, SOURCE / "tests/support/run_tests.py", self.directory, *options)
         return done.returncode, done.stdout.splitlines()[-1]

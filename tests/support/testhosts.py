@@ -1,6 +1,7 @@
 """Hosts with a real systemd (tests/support/testhost): two with the installed programs on them, or a bed of bare ones."""
 import atexit
 import contextlib
+import fcntl
 import glob
 import os
 import shutil
@@ -13,6 +14,8 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 HOST = os.path.join(HERE, "testhost")
 NAMES = os.path.join(HERE, "../../packaging/systemd/compat")
 BUILD = os.path.dirname(os.environ["RELEVO_BIN"])
+# `cmake --install` and the package builds write into the build directory. Tests that run at the same time take turns.
+INSTALL_LOCK = f"{BUILD}/install.lock"
 # Nothing that the machine underneath has of a cluster is a new host's.
 CLEAN = "rm -rf /etc/corosync /etc/relevo /var/lib/relevo /var/lib/relevo-hostd /var/log/relevo"
 SOURCE = os.path.abspath(f"{HERE}/../..")
@@ -31,9 +34,12 @@ def need_systemd():
 def todays_package():
     """What `make deb` makes, unless the last one is still good."""
     parts = [*glob.glob(f"{BUILD}/bin/relevo*"), *glob.glob(f"{SOURCE}/packaging/**", recursive=True)]
-    made = glob.glob(f"{BUILD}/deb/relevo_*.deb")
-    if not made or os.path.getmtime(made[0]) < max(map(os.path.getmtime, parts)):
-        run("env", *QUICKLY.split(), "make", "deb", f"BUILD={os.path.relpath(BUILD, SOURCE)}", cwd=SOURCE, timeout=900)
+    with open(INSTALL_LOCK, "w", encoding="ascii") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        made = glob.glob(f"{BUILD}/deb/relevo_*.deb")
+        if not made or os.path.getmtime(made[0]) < max(map(os.path.getmtime, parts)):
+            # The programs are built already. A second ninja must not run while the first one builds the other tests.
+            run("env", *QUICKLY.split(), "NINJA=true", "make", "deb", f"BUILD={os.path.relpath(BUILD, SOURCE)}", cwd=SOURCE, timeout=900)
     return glob.glob(f"{BUILD}/deb/relevo_*.deb")[0]
 
 
@@ -119,7 +125,8 @@ def two_hosts(one, two, addresses, known_names=False):
     """As after `make install`; `addresses` with their prefix length, on eth0. `known_names`: with the units of relevo-compat."""
     with tempfile.TemporaryDirectory() as folder:
         os.chmod(folder, 0o755)  # it becomes the hosts' root
-        run("cmake", "--install", BUILD, "--prefix", "/usr/local", "--strip", env={**os.environ, "DESTDIR": folder})
+        run("flock", INSTALL_LOCK, "cmake", "--install", BUILD, "--prefix", "/usr/local", "--strip",
+            env={**os.environ, "DESTDIR": folder}, timeout=900)
         if known_names:
             shutil.copytree(NAMES, f"{folder}/usr/local/lib/systemd/system", dirs_exist_ok=True)
         try:

@@ -18,7 +18,7 @@ MESSAGES = ["common/message", "common/message/codes"]  # every module may includ
 PURE_COMMON = ["common/base", "common/args", "common/xml", "common/config", "common/config/edit", "common/ipc",
                "common/sbd", "common/watchdog"]
 COMMON = [*PURE_COMMON, "common/io", "common/io/http", "common/io/tls", "common/log", "common/log/structured", "common/net", "common/systemd",
-          "common/sbd/io", "common/watchdog/io"]
+          "common/sbd/io", "common/watchdog/io", "common/version"]
 GROUP_TYPES = "membership/groups/types.hpp"  # plain values that the clients of a process group also use
 MEMBERSHIP_CORES = [f"membership/{name}" for name in
                     ("wire", "seal", "links", "totem", "groups", "quorum", "keys", "reload", "arbiter", "watchdog")]
@@ -50,6 +50,7 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "common/message": [],
     "common/base": [],
     "common/args": ["common/base"],
+    "common/version": [],
     "common/xml": ["common/base"],
     "common/config": ["common/base"],
     "common/config/edit": ["common/base", "common/config"],

@@ -50,7 +50,7 @@ def compiler():
     """How the tree is compiled, without what belongs to one file."""
     entry = next(one for one in json.loads((BUILD / "compile_commands.json").read_text()) if "/relevo.dir/" in one["command"])
     words = shlex.split(entry["command"])
-    return [word for word in words[: words.index("-o")] if not word.startswith(("-D", "-O", "-g"))] + ["-DBOOST_ASIO_NO_DEPRECATED", "-DFMT_SHARED", "-DRELEVO_INTERNAL"]
+    return [word for word in words[: words.index("-Winvalid-pch" if "-Winvalid-pch" in words else "-o")] if not word.startswith(("-D", "-O", "-g"))] + ["-DBOOST_ASIO_NO_DEPRECATED", "-DFMT_SHARED", "-DRELEVO_INTERNAL"]
 
 
 def compile_beforehand(number, names):

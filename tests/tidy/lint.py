@@ -110,8 +110,13 @@ def translation_units(build: Path) -> Iterator[tuple[list[str], list[str]]]:
     """Yields the sources and the compiler flags of each compile command. A unity batch has several sources."""
     for entry in json.loads((build / "compile_commands.json").read_text(encoding="utf-8")):
         file = Path(entry["directory"], entry["file"])
+        if file.name.startswith("cmake_pch."):
+            continue
         sources = INCLUDE.findall(file.read_text(encoding="utf-8")) if file.parent.name == "Unity" else [str(file)]
         words = shlex.split(entry["command"])
+        # Without the precompiled headers, a missing #include is an error.
+        if "-include" in words and words[words.index("-include") + 1].endswith("cmake_pch.hxx"):
+            del words[words.index("-include"):words.index("-include") + 2]
         flags = [word for word in words[1:words.index("-o")] if not word.startswith(("-W", "-O", "-g", "-f", "--param"))]
         yield [os.path.relpath(source) for source in sources], [flag for flag in flags if "_FORTIFY_SOURCE" not in flag]
 

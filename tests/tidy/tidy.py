@@ -40,6 +40,7 @@ MAY_INCLUDE_JSON = {
     "cli/hostd/daemon/shared_store.hpp": "SharedStore::Entry",
     "cli/hostd/metrics/render/render.hpp": "Scrape",
     "cli/hostd/metrics/service.hpp": "Service",
+    "packaging/cmake/precompiled/json.hpp": "none; the build precompiles this header",
 }
 
 # Pattern, where it is allowed, what to use instead.

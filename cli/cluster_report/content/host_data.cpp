@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "common/message/codes/cluster_report.hpp"
+#include "common/message/parse_json.hpp"
 
 namespace relevo::cli::cluster_report {
 namespace {
@@ -80,7 +81,7 @@ std::string encode(const HostData& data) {
 }
 
 std::optional<HostData> decode(std::string_view text) {
-  auto value = json::parse(text, nullptr, false);
+  auto value = parse_json(text);
   if (!value.is_object() || !value["files"].is_object() || !value["records"].is_array()) return std::nullopt;
   HostData data;
   data.logs_cut = value["logs_cut"] == true;

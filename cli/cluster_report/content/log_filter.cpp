@@ -7,6 +7,7 @@
 #include <ranges>
 
 #include "common/base/text.hpp"
+#include "common/message/parse_json.hpp"
 #include "resmgr/model/secret.hpp"
 
 namespace relevo::cli::cluster_report {
@@ -44,7 +45,7 @@ void hide_values(std::string& text, const std::set<std::string>& secrets) {
 /// JSON escapes quotes, so the values of a JSON line are redacted after decoding.
 std::string redact_line(const std::string& line, const std::set<std::string>& secrets) {
   using nlohmann::json;
-  auto object = line.starts_with('{') ? json::parse(line, nullptr, false) : json();
+  auto object = line.starts_with('{') ? parse_json(line) : json();
   if (!object.is_object() || !std::all_of(object.begin(), object.end(), [](const json& v) { return v.is_string(); }))
     return model::without_embedded_secrets(line);
   for (auto& value : object) {

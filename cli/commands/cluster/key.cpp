@@ -15,6 +15,7 @@
 #include "common/io/root.hpp"
 #include "common/message/codes/cluster.hpp"
 #include "common/message/codes/supervisor.hpp"
+#include "common/message/parse_json.hpp"
 
 namespace relevo::cli::cluster {
 namespace {
@@ -27,7 +28,7 @@ Result<nlohmann::json> ask_keys(const io::Root& root) {
       supervisor::converse(root, 5s, msg::cluster::key_request_timed_out(),
                            [](auto& client, const supervisor::Answered& done) { client.report("keys", done); });
   if (!text) return pass(text.error());
-  auto json = nlohmann::json::parse(*text, nullptr, false);
+  auto json = parse_json(*text);
   if (!json.is_object() || !json.contains("keys")) return fail(msg::supervisor::membership_report_unreadable());
   return json;
 }

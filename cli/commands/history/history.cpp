@@ -22,6 +22,7 @@
 #include "common/io/root.hpp"
 #include "common/message/codes/history.hpp"
 #include "common/message/codes/journal.hpp"
+#include "common/message/parse_json.hpp"
 #include "resmgr/cib/notices.hpp"
 #include "resmgr/client/client.hpp"
 #include "resmgr/events/log/event_log.hpp"
@@ -116,7 +117,7 @@ void print(const events::Entry& entry) {
 }
 
 nlohmann::json to_json(const events::Entry& entry) {
-  auto json = nlohmann::json::parse(events::encode(entry));
+  auto json = parse_json(events::encode(entry));
   json.erase(events::codes_member);
   return json;
 }

@@ -14,7 +14,7 @@
 namespace relevo::cli::corosync {
 namespace {
 
-constexpr const char* usage =
+constexpr const char* cfg_usage =
     "Usage: corosync-cfgtool [-i LINK] [-b] -s | -n | -R | -L | -k NODEID | -a NODEID | -H [--force]\n"
     "  -s             Show the links of this node and the nodes that are connected over each link\n"
     "  -b             With -s, print one character per node (n: this node, 3: connected, 1: disconnected)\n"
@@ -29,7 +29,7 @@ constexpr const char* usage =
     "  -h             Show this help and exit\n"
     "  -V             Show the version and exit\n";
 
-const std::vector<tool::Option>& options() {
+const std::vector<tool::Option>& cfg_options() {
   static const std::vector<tool::Option> all{
       {'s', "status"}, {'n', "nodes"}, {'b', "brief"}, {'R', "reload"}, {'L', "reopen"}, {'k', "kill", true},
       {'a', "address", true}, {'H', "shutdown"}, {0, "force"}, {'i', "interface", true}, {'h', "help"}, {'V', "version"},
@@ -37,9 +37,7 @@ const std::vector<tool::Option>& options() {
   return all;
 }
 
-constexpr tool::CommandLine line{"corosync-cfgtool", usage, options, tool::corosync_failed};
-
-int complain(const UserMessage& what) { return line.complain(what); }
+constexpr tool::CommandLine cfg_command{"corosync-cfgtool", cfg_usage, cfg_options, tool::corosync_failed};
 
 /// A node id as the original wants it: zero is none.
 std::optional<std::uint32_t> node_id(const std::string& text) {
@@ -54,7 +52,7 @@ int bad_node_id() {
 }
 
 int show(const Result<std::string>& text) {
-  if (!text) return complain(text.error().reason);
+  if (!text) return cfg_command.complain(text.error().reason);
   fmt::print("{}", *text);
   return 0;
 }
@@ -64,7 +62,7 @@ Status command(RingDaemon& daemon, const std::string& words, const std::string& 
   std::fflush(stdout);
   const auto done = daemon.command(words);
   if (!done) {
-    (void)complain(done.error().reason);
+    (void)cfg_command.complain(done.error().reason);
     return pass(done.error());
   }
   if (!done->empty()) fmt::print(stderr, "{}\n", *done);
@@ -82,7 +80,7 @@ int act(RingDaemon& daemon, const std::string& action, const tool::Arguments& ar
     return code_of(command(daemon, fmt::format("leave-node {}", id), fmt::format("Killing node {}", id), ""));
   }
   const auto report = daemon.report("status");
-  if (!report) return complain(report.error().reason);
+  if (!report) return cfg_command.complain(report.error().reason);
   if (action == "nodes") return show(reports::cfg_nodes(*report));
   const auto addresses = reports::cfg_addresses(*report, *node_id(arguments.value("address")));
   if (addresses || addresses.error().kind != ErrorKind::not_found) return show(addresses);
@@ -94,17 +92,17 @@ int act(RingDaemon& daemon, const std::string& action, const tool::Arguments& ar
 
 int cfgtool(const std::vector<std::string>& args) {
   tool::Arguments arguments;
-  if (const auto ended = line.parse(args, arguments)) return *ended;
+  if (const auto ended = cfg_command.parse(args, arguments)) return *ended;
   tool::warn_of_no_effect(arguments, {"force"});
-  if (arguments.has("version")) return line.show_version();
+  if (arguments.has("version")) return cfg_command.show_version();
   std::string action;
   for (const std::string name : {"status", "nodes", "reload", "reopen", "kill", "address", "shutdown"}) {
     if (!arguments.has(name)) continue;
-    if (!action.empty()) return complain(msg::corosync_tool::conflicting_commands(action, name));
+    if (!action.empty()) return cfg_command.complain(msg::corosync_tool::conflicting_commands(action, name));
     action = name;
   }
-  if (arguments.has("help") || (action.empty() && arguments.words().empty())) return line.show_usage();
-  if (const auto refused = line.refuse_words(arguments)) return *refused;
+  if (arguments.has("help") || (action.empty() && arguments.words().empty())) return cfg_command.show_usage();
+  if (const auto refused = cfg_command.refuse_words(arguments)) return *refused;
   for (const std::string with_id : {"kill", "address"})
     if (action == with_id && !node_id(arguments.value(with_id))) return bad_node_id();
   const auto root = arguments.value("root");

@@ -20,7 +20,7 @@ namespace {
 
 constexpr int look_again_ms = 250;
 
-constexpr const char* usage =
+constexpr const char* cmap_usage =
     "Usage: corosync-cmapctl [-b] [-q] [-m icmap|stats] [COMMAND | PREFIX...]\n"
     "Without a command, list all keys, or the keys that start with PREFIX.\n"
     "Commands:\n"
@@ -44,7 +44,7 @@ constexpr const char* usage =
     "You can set logging.debug (on, off or trace), uidgid.uid.NUMBER and uidgid.gid.NUMBER (1) for this node.\n"
     "All other keys are read-only. To change a setting, edit the configuration file.\n";
 
-const std::vector<tool::Option>& options() {
+const std::vector<tool::Option>& cmap_options() {
   static const std::vector<tool::Option> all{
       {'g', "get"}, {'s', "set"}, {'d', "delete"}, {'D', "delete-prefix"}, {'t', "track", true}, {'T', "track-prefix", true},
       {'p', "load", true}, {'m', "map", true}, {'C', "clear", true}, {'b', "binary"}, {'q', "quiet"}, {'h', "help"},
@@ -52,13 +52,11 @@ const std::vector<tool::Option>& options() {
   return all;
 }
 
-constexpr tool::CommandLine line{"corosync-cmapctl", usage, options, tool::corosync_failed};
+constexpr tool::CommandLine cmap_command{"corosync-cmapctl", cmap_usage, cmap_options, tool::corosync_failed};
 
-int complain(const UserMessage& what) { return line.complain(what); }
-
-class Tool {
+class CmapTool {
  public:
-  Tool(RingDaemon& daemon, const tool::Arguments& arguments)
+  CmapTool(RingDaemon& daemon, const tool::Arguments& arguments)
       : daemon_(daemon), arguments_(arguments), stats_(arguments.value("map", "icmap") == "stats") {}
 
   int run() {
@@ -71,7 +69,7 @@ class Tool {
     if (arguments_.has("delete")) return erase(words, false);
     if (arguments_.has("delete-prefix")) return erase(words, true);
     const auto now = entries();
-    if (!now) return complain(now.error().reason);
+    if (!now) return cmap_command.complain(now.error().reason);
     return list(*now, words);
   }
 
@@ -80,7 +78,7 @@ class Tool {
 
   int command(const std::string& text) {
     const auto done = daemon_.command(text);
-    return done ? 0 : complain(done.error().reason);
+    return done ? 0 : cmap_command.complain(done.error().reason);
   }
 
   int list(const CmapEntries& now, const std::vector<std::string>& prefixes) {
@@ -104,13 +102,13 @@ class Tool {
     if (done) return 0;
     const bool access = done.error().kind == ErrorKind::unsupported;
     fmt::print(stderr, "Failed to set key {}. Error {}\n", key, access ? "CS_ERR_ACCESS" : "CS_ERR_INVALID_PARAM");
-    return complain(done.error().reason);
+    return cmap_command.complain(done.error().reason);
   }
 
   /// Looks at the keys anew: a line of a settings file may have made what the next one deletes.
   int erase(const std::vector<std::string>& keys, bool prefix) {
     const auto now = entries();
-    if (!now) return complain(now.error().reason);
+    if (!now) return cmap_command.complain(now.error().reason);
     int code = 0;
     for (const auto& key : keys) code = std::max(code, prefix ? erase_all(*now, key) : erase_one(*now, key));
     return code;
@@ -122,7 +120,7 @@ class Tool {
     const auto done = order ? daemon_.command(*order) : order;
     if (done) return 0;
     fmt::print(stderr, "Can't delete key {}. Error {}\n", key, done.error().kind == ErrorKind::not_found ? "CS_ERR_NOT_EXIST" : "CS_ERR_ACCESS");
-    return is_there ? complain(done.error().reason) : tool::corosync_failed;
+    return is_there ? cmap_command.complain(done.error().reason) : tool::corosync_failed;
   }
 
   /// Nothing there is nothing to do, as in the original. One that must stay keeps none of the others.
@@ -134,9 +132,9 @@ class Tool {
 
   int load(const std::string& path) {
     const auto text = io::read_file(path, 1U << 20);
-    if (!text) return complain(text.error().reason);
+    if (!text) return cmap_command.complain(text.error().reason);
     const auto settings = read_cmap_settings(*text);
-    if (!settings) return complain(msg::general::context(path, settings.error().reason));
+    if (!settings) return cmap_command.complain(msg::general::context(path, settings.error().reason));
     int code = 0;
     for (const auto& s : *settings) {
       const int one = s.kind == CmapSetting::Kind::set ? set(s.key, s.type, s.value) : erase({s.key}, s.kind == CmapSetting::Kind::erase_prefix);
@@ -147,7 +145,7 @@ class Tool {
 
   int track(const std::string& key, bool prefix) {
     auto before = entries();
-    if (!before) return complain(before.error().reason);
+    if (!before) return cmap_command.complain(before.error().reason);
     fmt::print("Type \"q\" to finish\n");
     std::fflush(stdout);
     for (;;) {
@@ -155,7 +153,7 @@ class Tool {
       char c = 0;
       if (::poll(&input, 1, look_again_ms) > 0 && (::read(STDIN_FILENO, &c, 1) != 1 || c == 'q')) return 0;
       auto now = entries();
-      if (!now) return complain(now.error().reason);
+      if (!now) return cmap_command.complain(now.error().reason);
       fmt::print("{}", cmap_changes(*before, *now, key, prefix));
       std::fflush(stdout);
       before = std::move(now);
@@ -190,7 +188,7 @@ Status check(const tool::Arguments& arguments) {
 
 int cmapctl(const std::vector<std::string>& args) {
   tool::Arguments arguments;
-  if (const auto ended = line.begin(args, arguments)) return *ended;
+  if (const auto ended = cmap_command.begin(args, arguments)) return *ended;
   tool::warn_of_no_effect(arguments, {"binary"});
   if (const auto ok = check(arguments); !ok) {
     fmt::print(stderr, "{}\n", ok.error().message);
@@ -203,7 +201,7 @@ int cmapctl(const std::vector<std::string>& args) {
                                           .root = arguments.value("root")});
   const auto daemon = cluster_admin::connect_as_cmapctl(arguments.value("root"));
   if (!daemon) return tool::corosync_failed;
-  return Tool(*daemon, arguments).run();
+  return CmapTool(*daemon, arguments).run();
 }
 
 }  // namespace relevo::cli::corosync

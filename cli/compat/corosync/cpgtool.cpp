@@ -8,7 +8,7 @@
 namespace relevo::cli::corosync {
 namespace {
 
-constexpr const char* usage =
+constexpr const char* cpg_usage =
     "Usage: corosync-cpgtool [-d DELIMITER] [-e] [-n]\n"
     "  -d DELIMITER   Print one line per group member, with DELIMITER between the fields\n"
     "  -e             Do not escape unprintable characters in group names\n"
@@ -17,29 +17,27 @@ constexpr const char* usage =
     "  -h             Show this help and exit\n"
     "  -V             Show the version and exit\n";
 
-const std::vector<tool::Option>& options() {
+const std::vector<tool::Option>& cpg_options() {
   static const std::vector<tool::Option> all{{'d', "delimiter", true}, {'e', "raw"}, {'n', "names"}, {'h', "help"},
                                        {'V', "version"}, {0, "root", true}};
   return all;
 }
 
-constexpr tool::CommandLine line{"corosync-cpgtool", usage, options, tool::corosync_failed,
+constexpr tool::CommandLine cpg_command{"corosync-cpgtool", cpg_usage, cpg_options, tool::corosync_failed,
                                  "Could not initialize corosync cpg API error {code}"};
-
-int complain(const UserMessage& what) { return line.complain(what); }
 
 }  // namespace
 
 int cpgtool(const std::vector<std::string>& args) {
   tool::Arguments arguments;
-  if (const auto ended = line.begin(args, arguments)) return *ended;
-  if (const auto refused = line.refuse_words(arguments)) return *refused;
-  const auto daemon = line.connect(arguments);
+  if (const auto ended = cpg_command.begin(args, arguments)) return *ended;
+  if (const auto refused = cpg_command.refuse_words(arguments)) return *refused;
+  const auto daemon = cpg_command.connect(arguments);
   if (!daemon) return tool::corosync_failed;
   const auto groups = daemon->groups();
-  if (!groups) return complain(groups.error().reason);
+  if (!groups) return cpg_command.complain(groups.error().reason);
   const auto welcome = daemon->welcome();
-  if (!welcome) return complain(welcome.error().reason);
+  if (!welcome) return cpg_command.complain(welcome.error().reason);
   fmt::print("{}", cpg_text(*groups, welcome->nodes, {arguments.has("names"), arguments.has("raw"), arguments.value("delimiter")}));
   return 0;
 }

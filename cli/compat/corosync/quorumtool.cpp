@@ -16,7 +16,7 @@ using reports::QuorumTextStyle;
 constexpr int quorate = 0;
 constexpr int not_quorate = 2;
 
-constexpr const char* usage =
+constexpr const char* quorum_usage =
     "Usage: corosync-quorumtool [-s | -l | -m | -W q|x | -e VOTES | -v VOTES [-n NODEID] | -f] [-p] [-i] [-a] [-H] [-o "
     "a|n|i]\n"
     "  -s             Show quorum and members (default); exit with 0 if quorate, 2 if not, and 1 on error\n"
@@ -36,7 +36,7 @@ constexpr const char* usage =
     "  -h             Show this help and exit\n"
     "  -V             Show the version and exit\n";
 
-const std::vector<tool::Option>& options() {
+const std::vector<tool::Option>& quorum_options() {
   static const std::vector<tool::Option> all{
       {'s', "status"}, {'l', "list"}, {'p', "parseable"}, {'m', "monitor"}, {'e', "expected", true}, {'i', "addresses"},
       {'a', "all"}, {'H', "hex"}, {'o', "order", true}, {'h', "help"}, {'V', "version"}, {0, "root", true},
@@ -44,10 +44,8 @@ const std::vector<tool::Option>& options() {
   return all;
 }
 
-constexpr tool::CommandLine line{"corosync-quorumtool", usage, options, tool::corosync_failed,
+constexpr tool::CommandLine quorum_command{"corosync-quorumtool", quorum_usage, quorum_options, tool::corosync_failed,
                                  "Cannot initialize CMAP service"};
-
-int complain(const UserMessage& what) { return line.complain(what); }
 
 Result<QuorumTextStyle> style_of(const tool::Arguments& arguments) {
   QuorumTextStyle style;
@@ -65,9 +63,9 @@ Result<QuorumTextStyle> style_of(const tool::Arguments& arguments) {
 }
 
 /// One run against the daemon: asks, prints, ends with an exit code.
-class Tool {
+class QuorumTool {
  public:
-  Tool(RingDaemon& daemon, const tool::Arguments& arguments, const QuorumTextStyle& style)
+  QuorumTool(RingDaemon& daemon, const tool::Arguments& arguments, const QuorumTextStyle& style)
       : daemon_(daemon), arguments_(arguments), style_(style) {}
 
   int run() {
@@ -76,7 +74,7 @@ class Tool {
     if (arguments_.has("watch")) return watch(arguments_.value("watch") == "q");
     if (arguments_.has("monitor")) return monitor();
     const auto text = reports::query_quorum_text(daemon_, style_);
-    if (!text) return complain(text.error().reason);
+    if (!text) return quorum_command.complain(text.error().reason);
     if (arguments_.has("list")) {
       fmt::print("{}", text->members);
       return quorate;
@@ -90,7 +88,7 @@ class Tool {
     const auto done = daemon_.command("expected-votes " + votes);
     if (done) return quorate;
     fmt::print(stderr, "Unable to set expected votes: CS_ERR_INVALID_PARAM\n");
-    return complain(done.error().reason);
+    return quorum_command.complain(done.error().reason);
   }
 
   /// Unlike the original's, these votes stand in the configuration files from then on.
@@ -98,7 +96,7 @@ class Tool {
     auto id = arguments_.value("nodeid");
     if (id.empty()) {
       const auto welcome = daemon_.welcome();
-      if (!welcome) return complain(welcome.error().reason);
+      if (!welcome) return quorum_command.complain(welcome.error().reason);
       id = fmt::format("{}", welcome->local);
     }
     const auto done = daemon_.command(fmt::format("node-votes {} {}", id, votes));
@@ -106,20 +104,20 @@ class Tool {
     if (done) return quorate;
     fmt::print(stderr, "Unable to set votes {} for nodeid: {}: {}\n", votes, id,
                done.error().kind == ErrorKind::not_found ? "CS_ERR_NAME_NOT_FOUND" : "CS_ERR_INVALID_PARAM");
-    return complain(done.error().reason);
+    return quorum_command.complain(done.error().reason);
   }
 
   int monitor() {
     for (std::string last;;) {
       const auto text = reports::query_quorum_text(daemon_, style_);
-      if (!text) return complain(text.error().reason);
+      if (!text) return quorum_command.complain(text.error().reason);
       const auto now = text->status.substr(text->status.find("Quorum provider")) + text->members;
       if (now != last) fmt::print("{}{}", text->status, text->members);
       std::fflush(stdout);
       last = now;
       for (;;) {
         const auto changed = daemon_.wait_for_change(std::chrono::hours(1));
-        if (!changed) return changed.error().kind == ErrorKind::failed ? quorate : complain(changed.error().reason);
+        if (!changed) return changed.error().kind == ErrorKind::failed ? quorate : quorum_command.complain(changed.error().reason);
         if (*changed) break;
       }
     }
@@ -128,13 +126,13 @@ class Tool {
   int watch(bool wanted) {
     for (;;) {
       const auto text = reports::query_quorum_text(daemon_, style_);
-      if (!text) return complain(text.error().reason);
+      if (!text) return quorum_command.complain(text.error().reason);
       if (text->quorate == wanted) {
         fmt::print("{}{}", text->status, text->members);
         return quorate;
       }
       const auto changed = daemon_.wait_for_change(std::chrono::seconds(1));
-      if (!changed) return complain(changed.error().reason);
+      if (!changed) return quorum_command.complain(changed.error().reason);
     }
   }
 
@@ -161,19 +159,19 @@ UserMessage mistake(const tool::Arguments& arguments) {
 
 int quorumtool(const std::vector<std::string>& args) {
   tool::Arguments arguments;
-  if (const auto ended = line.begin(args, arguments)) return *ended;
-  if (const auto refused = line.refuse_words(arguments)) return *refused;
+  if (const auto ended = quorum_command.begin(args, arguments)) return *ended;
+  if (const auto refused = quorum_command.refuse_words(arguments)) return *refused;
   if (const auto wrong = mistake(arguments); !wrong.empty()) {
     fmt::print(stderr, "{}\n", wrong);
     return tool::corosync_failed;
   }
   const auto style = style_of(arguments);
-  if (!style) return complain(style.error().reason);
+  if (!style) return quorum_command.complain(style.error().reason);
   const Duration limit = arguments.has("votes") ? 60s : 10s;  // every member looks at new votes first
-  const auto daemon = line.connect(arguments, limit);
+  const auto daemon = quorum_command.connect(arguments, limit);
   if (!daemon) return tool::corosync_failed;
-  if (arguments.has("force-unregister")) return complain(msg::corosync_tool::unregister_unsupported());
-  return Tool(*daemon, arguments, *style).run();
+  if (arguments.has("force-unregister")) return quorum_command.complain(msg::corosync_tool::unregister_unsupported());
+  return QuorumTool(*daemon, arguments, *style).run();
 }
 
 }  // namespace relevo::cli::corosync

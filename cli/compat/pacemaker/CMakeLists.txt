@@ -1,8 +1,7 @@
-relevo_library(cli_compat_pacemaker SHELL ALONE cibadmin.cpp crm_attribute.cpp crm_node.cpp crm_verify.cpp DEPS
+relevo_library(cli_compat_pacemaker SHELL DEPS
   relevo_cli_cib_admin relevo_cli_compat_tool relevo_cli_node_admin relevo_cli_resource_admin relevo_cli_session
   relevo_cli_support relevo_common_base relevo_common_io relevo_common_xml relevo_resmgr_cib
   relevo_resmgr_cib_attributes relevo_resmgr_client relevo_resmgr_edit relevo_resmgr_explain relevo_resmgr_fencer
   relevo_resmgr_metadata relevo_resmgr_model relevo_resmgr_rules relevo_resmgr_scheduler relevo_resmgr_status
-  relevo_resmgr_cib_acl relevo_resmgr_cib_offline relevo_resmgr_history relevo_resmgr_status_pacemaker
-  nlohmann_json::nlohmann_json)
+  relevo_resmgr_cib_acl relevo_resmgr_cib_offline relevo_resmgr_history relevo_resmgr_status_pacemaker)
 target_compile_definitions(relevo_cli_compat_pacemaker PRIVATE RELEVO_VERSION="${PROJECT_VERSION}")

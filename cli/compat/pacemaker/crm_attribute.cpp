@@ -76,7 +76,7 @@ int list_options(const tool::Arguments& arguments) {
   return exit_ok;
 }
 
-constexpr tool::ToolCommand commands[] = {
+constexpr tool::ToolCommand attribute_commands[] = {
     {{"-G, --query", "Print the value; without -n, print all attributes (default)", "--get-value"},
      "name type node lifetime promotion utilization set-name id pattern default",
      run_attribute_command},
@@ -88,7 +88,7 @@ constexpr tool::ToolCommand commands[] = {
      run_attribute_command},
     {{"-L, --list-options TYPE", "List the cluster properties; TYPE must be cluster"}, "all", list_options}};
 
-constexpr tool::ToolOption options[] = {
+constexpr tool::ToolOption attribute_options[] = {
     {"-n, --name NAME", "Select the attribute by name", "--attr-name"},
     {"-t, --type TYPE",
      "Select the CIB section: crm_config, nodes, status, rsc_defaults or op_defaults\n"
@@ -114,8 +114,8 @@ const tool::Tool crm_attribute_tool{
     .introduction =
         "Usage: crm_attribute [COMMAND] [-n NAME] [options]\n"
         "Show, set or delete a node attribute, a cluster property, or a resource or operation default.",
-    .commands = commands,
-    .options = options,
+    .commands = attribute_commands,
+    .options = attribute_options,
     .default_command = "query"};
 
 int crm_attribute(const std::vector<std::string>& args) { return tool::run(crm_attribute_tool, args); }

@@ -81,7 +81,7 @@ int remove_node(const tool::Arguments& arguments) {
       {.name = arguments.value("remove"), .force = arguments.has("force"), .root = arguments.value("root")});
 }
 
-constexpr tool::ToolCommand commands[] = {
+constexpr tool::ToolCommand node_commands[] = {
     {{"-n, --name", "Print the name of this node"},
      "",
      [](const tool::Arguments& a) { return show_local_node(a, /*as_id=*/false); }},
@@ -101,7 +101,7 @@ constexpr tool::ToolCommand commands[] = {
      "force",
      remove_node}};
 
-constexpr tool::ToolOption options[] = {{"-f, --force", "Confirm --remove"}, quiet_option};
+constexpr tool::ToolOption node_options[] = {{"-f, --force", "Confirm --remove"}, quiet_option};
 
 }  // namespace
 
@@ -109,8 +109,8 @@ const tool::Tool crm_node_tool{.name = "crm_node",
                                .introduction =
                                    "Usage: crm_node COMMAND [options]\n"
                                    "Show node names, node IDs and quorum, or remove a node.",
-                               .commands = commands,
-                               .options = options,
+                               .commands = node_commands,
+                               .options = node_options,
                                .conflict = tool::CommandConflict::last_given,
                                .refused_if_unused = "remove"};
 

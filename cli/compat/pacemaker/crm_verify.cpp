@@ -63,7 +63,7 @@ int verify(const tool::Arguments& arguments) {
   return verdict.code;
 }
 
-constexpr tool::ToolCommand commands[] = {
+constexpr tool::ToolCommand verify_commands[] = {
     {{"-L, --live-check", "Check the CIB of the running cluster"}, "save-xml verbose", verify},
     {{"-x, --xml-file FILE", "Check FILE, which can be compressed with bzip2 (- for standard input)"},
      "save-xml verbose",
@@ -71,7 +71,7 @@ constexpr tool::ToolCommand commands[] = {
     {{"-X, --xml-text XML", "Check the given XML"}, "save-xml verbose", verify},
     {{"-p, --xml-pipe", "Read the CIB from standard input"}, "save-xml verbose", verify}};
 
-constexpr tool::ToolOption options[] = {
+constexpr tool::ToolOption verify_options[] = {
     {"-S, --save-xml FILE", "Save the checked CIB to FILE"},
     {"-V, --verbose", "Show the errors; specify twice to also show warnings"},
     {"-q, --quiet", "Report the result only in the exit status"},
@@ -83,8 +83,8 @@ const tool::Tool crm_verify_tool{.name = "crm_verify",
                                  .introduction =
                                      "Usage: crm_verify COMMAND [options]\n"
                                      "Check a CIB for configuration errors.",
-                                 .commands = commands,
-                                 .options = options,
+                                 .commands = verify_commands,
+                                 .options = verify_options,
                                  .default_command = "xml-pipe",
                                  .conflict = tool::CommandConflict::first_in_table,
                                  .own_format = "json"};

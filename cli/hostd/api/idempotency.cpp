@@ -12,6 +12,7 @@
 #include "cli/hostd/core/identity.hpp"
 #include "cli/hostd/core/reply.hpp"
 #include "common/message/codes/http_api.hpp"
+#include "common/message/parse_json.hpp"
 #include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hostd::api {
@@ -45,7 +46,7 @@ json truncated(json body) {
 }
 
 io::HttpResponse replayed_response(const json& record) {
-  const auto body = json::parse(resmgr::text_of(record, "body"), nullptr, false);
+  const auto body = parse_json(resmgr::text_of(record, "body"));
   auto response = json_response(body, static_cast<unsigned>(resmgr::number_of(record, "status")));
   if (const auto etag = resmgr::text_of(body, "etag"); !etag.empty()) response.headers.emplace_back("ETag", etag);
   response.headers.emplace_back("Idempotency-Replayed", "true");
@@ -99,7 +100,7 @@ void IdempotentRequests::execute_if_unique(const SharedAttempt& attempt) {
   auto recording = attempt->channel;
   recording.answer = [this, attempt, alive = std::weak_ptr(alive_)](io::HttpResponse response) {
     if (alive.expired()) return;
-    const auto body = json::parse(response.body, nullptr, false);
+    const auto body = parse_json(response.body);
     // The body is stored as text, so that its depth does not count against the limit of the shared data's parser.
     const json record{{"request", attempt->fingerprint},
                       {"until", services_.loop.wall().seconds + result_seconds},

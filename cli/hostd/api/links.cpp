@@ -6,12 +6,13 @@
 #include <nlohmann/json.hpp>
 
 #include "common/message/codes/api.hpp"
+#include "common/message/parse_json.hpp"
 
 namespace relevo::cli::hostd::api {
 
 void add_links(nlohmann::json& state, std::string_view report) {
   using nlohmann::json;
-  const auto read = json::parse(report, nullptr, false);
+  const auto read = parse_json(report);
   const auto links = read.is_object() ? read.value("links", json::array()) : json::array();
   for (auto& node : state["nodes"]) {
     std::int64_t all = 0, up = 0, fastest_us = -1;

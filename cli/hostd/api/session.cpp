@@ -9,6 +9,7 @@
 
 #include "common/base/bytes.hpp"
 #include "common/base/text.hpp"
+#include "common/message/parse_json.hpp"
 
 namespace relevo::cli::hostd::api {
 namespace {
@@ -27,7 +28,7 @@ std::string to_text(const Session& session) {
 }
 
 std::optional<Session> from_text(std::string_view text) {
-  const auto json = nlohmann::json::parse(text, nullptr, false);
+  const auto json = parse_json(text);
   if (!json.is_array() || json.size() != 6) return std::nullopt;
   for (std::size_t i = 0; i < json.size(); ++i)
     if (i < 3 ? !json[i].is_string() : !json[i].is_number_integer()) return std::nullopt;

@@ -9,6 +9,7 @@
 #include "cli/hostd/schema/change_types.hpp"
 #include "cli/hostd/schema/route_table.hpp"
 #include "common/base/text.hpp"
+#include "common/message/parse_json.hpp"
 
 namespace relevo::cli::hostd::api {
 namespace {
@@ -105,7 +106,7 @@ json operation_of(const Route& route, const json& definitions) {
 }
 
 std::string generate() {
-  const auto definitions = json::parse(schemas_json());
+  const auto definitions = parse_json(schemas_json());
   json document{{"openapi", "3.1.0"}, {"info", definitions.at("info")}, {"components", definitions.at("components")}};
   for (const auto& type : change_types())
     document["components"]["schemas"]["Change"]["oneOf"].push_back(change_schema(type));

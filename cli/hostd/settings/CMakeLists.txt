@@ -1,2 +1,2 @@
-relevo_library(cli_hostd_settings SHELL ALONE live_settings.cpp DEPS relevo_cli_hostd_protocol relevo_common_base
+relevo_library(cli_hostd_settings SHELL DEPS relevo_cli_hostd_protocol relevo_common_base
   relevo_common_config relevo_common_io relevo_common_log)

@@ -6,6 +6,7 @@
 #include "common/base/text.hpp"
 #include "common/message/codec.hpp"
 #include "common/message/codes/change.hpp"
+#include "common/message/parse_json.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/client_name.hpp"
 #include "resmgr/cib/patch.hpp"
@@ -170,7 +171,7 @@ std::string encode(const Entry& entry) {
 std::vector<Entry> decode(std::string_view text) {
   std::vector<Entry> entries;
   for (const auto& line : split(text, '\n')) {
-    const auto json = nlohmann::json::parse(line, nullptr, false);
+    const auto json = parse_json(line);
     if (!json.is_object()) continue;
     const auto string_field = [&](const char* key) {
       const auto found = json.find(key);

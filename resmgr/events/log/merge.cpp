@@ -16,6 +16,7 @@
 
 #include "common/base/text.hpp"
 #include "common/message/codes/event.hpp"
+#include "common/message/parse_json.hpp"
 #include "resmgr/events/log/event_log.hpp"
 #include "resmgr/events/log/legacy_text.hpp"
 #include "resmgr/model/digest.hpp"
@@ -122,8 +123,8 @@ bool has_codes(const Line& line) {
 /// changed.
 bool adopt_codes(Line& line, const Line& other) {
   if (has_codes(line) || !has_codes(other) || stored_texts(line.entry) != stored_texts(other.entry)) return false;
-  auto json = nlohmann::json::parse(line.text, nullptr, false);
-  const auto source = nlohmann::json::parse(other.text, nullptr, false);
+  auto json = parse_json(line.text);
+  const auto source = parse_json(other.text);
   if (!json.is_object() || !source.contains(codes_member)) return false;
   json[codes_member] = source[codes_member];
   auto text = json.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
@@ -138,7 +139,7 @@ std::vector<Line> read_lines(std::string_view text) {
   std::vector<Line> out;
   for (auto& line : split(text, '\n')) {
     auto read = decode(line);
-    if (read.empty() && !nlohmann::json::accept(line)) continue;
+    if (read.empty() && parse_json(line).is_discarded()) continue;
     if (read.empty()) read.push_back(event_entry(out.empty() ? WallTime{} : out.back().entry.at, {}));
     out.push_back({std::move(line), std::move(read.front())});
   }

@@ -1,3 +1,2 @@
-add_executable(bench_load_relevo load_relevo.cpp)
-target_link_libraries(bench_load_relevo PRIVATE relevo_membership_client)
+relevo_program(bench_load_relevo SOURCES load_relevo.cpp DEPS relevo_membership_client)
 set_target_properties(bench_load_relevo PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bench)

@@ -1,2 +1,1 @@
-add_executable(micro_ring micro_ring.cpp)
-target_link_libraries(micro_ring PRIVATE relevo_membership_totem relevo_membership_wire relevo_common_base)
+relevo_program(micro_ring SOURCES micro_ring.cpp DEPS relevo_membership_totem relevo_membership_wire relevo_common_base)

@@ -4,4 +4,4 @@ foreach(mode file live coverage)
   set_tests_properties(cli.agent_calls.${mode} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 600
     ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")
 endforeach()
-set_tests_properties(cli.agent_calls.live PROPERTIES LABELS system RESOURCE_LOCK lab)
+set_tests_properties(cli.agent_calls.live PROPERTIES LABELS system)

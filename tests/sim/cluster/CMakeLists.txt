@@ -1,9 +1,8 @@
-add_executable(relevo_sim_cluster main.cpp scenario.cpp world.cpp hosts.cpp daemon.cpp network.cpp bus.cpp votes.cpp agents.cpp
+relevo_test_program(relevo_sim_cluster SOURCES main.cpp scenario.cpp scenario_file.cpp world.cpp hosts.cpp daemon.cpp network.cpp bus.cpp votes.cpp agents.cpp
   fence_devices.cpp faults.cpp episodes.cpp checks.cpp explain_check.cpp fence_checks.cpp watchdog_daemon.cpp
-  watchdog_devices.cpp)
-target_link_libraries(relevo_sim_cluster PRIVATE relevo_resmgr_controller relevo_resmgr_explain relevo_plan_check
+  watchdog_devices.cpp
+  DEPS relevo_resmgr_controller relevo_resmgr_explain relevo_plan_check
   relevo_membership_watchdog Threads::Threads)
-set_target_properties(relevo_sim_cluster PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   target_compile_options(relevo_sim_cluster PRIVATE -Wno-maybe-uninitialized)
 endif()
@@ -13,9 +12,11 @@ add_test(NAME "sim_cluster: without fencing, seeds 1 to 100 pass all checks" COM
 add_test(NAME "sim_cluster: without fencing, seeds 101 to 200 pass all checks" COMMAND relevo_sim_cluster 101 200)
 add_test(NAME "sim_cluster: with fencing, seeds 1 to 60 pass all checks" COMMAND relevo_sim_cluster --fencing 1 60)
 add_test(NAME "sim_cluster: with watchdogs, seeds 1 to 24 pass all checks" COMMAND relevo_sim_cluster --watchdog 1 24)
-# Each of these long runs once found a bug.
-foreach(seed 141 183 244 249 260 283 486 613 657 712 766 966 978 1009 1037 1206 10182 10289 10560 11076 11780)
-  add_test(NAME "sim_cluster: the long run of seed ${seed} passes all checks" COMMAND relevo_sim_cluster --fencing --long ${seed})
+# Each stored scenario once found a bug.
+file(GLOB scenarios CONFIGURE_DEPENDS scenarios/*.txt)
+foreach(scenario IN LISTS scenarios)
+  cmake_path(GET scenario STEM name)
+  add_test(NAME "sim_cluster: the scenario ${name} passes all checks" COMMAND relevo_sim_cluster --scenario ${scenario})
 endforeach()
 add_test(NAME "sim_cluster: 1000 starts of a promotable clone never have two primaries"
   COMMAND relevo_sim_cluster --promotions 1000 1)

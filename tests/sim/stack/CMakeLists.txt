@@ -1,11 +1,9 @@
-add_library(relevo_sim_stack_world STATIC world.cpp flow.cpp net.cpp setup.cpp shell.cpp arbiter_host.cpp faults.cpp coverage.cpp
+relevo_test_library(relevo_sim_stack_world SOURCES world.cpp flow.cpp net.cpp setup.cpp shell.cpp arbiter_host.cpp faults.cpp coverage.cpp
   required.cpp check_groups.cpp check_views.cpp cast.cpp story.cpp clients.cpp apply.cpp operators.cpp adversary.cpp standstill.cpp
-  crash.cpp growth.cpp)
-target_link_libraries(relevo_sim_stack_world PUBLIC relevo_membership_stack relevo_membership_arbiter)
+  crash.cpp growth.cpp
+  DEPS relevo_membership_stack relevo_membership_arbiter)
 
-add_executable(relevo-sim-stack main.cpp)
-target_link_libraries(relevo-sim-stack PRIVATE relevo_sim_stack_world)
-set_target_properties(relevo-sim-stack PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
+relevo_test_program(relevo-sim-stack SOURCES main.cpp DEPS relevo_sim_stack_world)
 
 # The coverage of one program's seeds is judged by that program, so the largest part stays in one.
 add_test(NAME sim_stack.seeds_meet_every_kind COMMAND relevo-sim-stack --seeds 1..1500 --coverage)

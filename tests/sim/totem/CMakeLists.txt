@@ -1,7 +1,6 @@
-add_library(relevo_sim_rings STATIC checker.cpp checker_end.cpp plants.cpp world.cpp network.cpp chaos.cpp)
-target_link_libraries(relevo_sim_rings PUBLIC relevo_membership_totem relevo_membership_wire relevo_common_base)
-add_executable(relevo-sim main.cpp)
-target_link_libraries(relevo-sim PRIVATE relevo_sim_rings)
+relevo_test_library(relevo_sim_rings SOURCES checker.cpp checker_end.cpp plants.cpp world.cpp network.cpp chaos.cpp
+  DEPS relevo_membership_totem relevo_membership_wire relevo_common_base)
+relevo_program(relevo-sim SOURCES main.cpp DEPS relevo_sim_rings)
 
 # 2,000 seeds in four parts, so that two cores share them.
 foreach(part IN ITEMS 1..500 501..1000 1001..1500 1501..2000)

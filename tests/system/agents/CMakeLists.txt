@@ -1,8 +1,12 @@
-relevo_test(system_agents ALONE PATHS SOURCES test_ipaddr2.cpp test_announce.cpp test_lease.cpp test_routes.cpp test_runner.cpp test_dummy.cpp hosts.cpp
-  DEPS relevo_resmgr_daemon relevo_resmgr_executor relevo_common_systemd relevo_common_io relevo_common_net relevo_common_base)
-add_dependencies(test_system_agents agent_heartbeat_IPaddr2 agent_heartbeat_Dummy agent_pacemaker_Dummy)
+relevo_test_library(relevo_test_hosts SOURCES hosts.cpp DEPS relevo_common_io Catch2::Catch2)
+target_compile_definitions(relevo_test_hosts PRIVATE RELEVO_BUILD_DIR="${CMAKE_BINARY_DIR}")
+
+relevo_test(system_agents PATHS SOURCES test_ipaddr2.cpp test_routes.cpp test_runner.cpp test_dummy.cpp
+  SEPARATE test_announce.cpp test_lease.cpp
+  DEPS relevo_test_hosts relevo_resmgr_daemon relevo_resmgr_executor relevo_common_systemd relevo_common_io relevo_common_net relevo_common_base)
 set_tests_properties(system_agents PROPERTIES TIMEOUT 120)
 
-relevo_test(system_fence_agents ALONE PATHS SOURCES test_fence_agents.cpp hosts.cpp
-  DEPS relevo_resmgr_daemon relevo_resmgr_executor relevo_common_systemd relevo_common_io relevo_common_net relevo_common_base)
+relevo_test(system_fence_agents PATHS SOURCES test_fence_agents.cpp
+  DEPS relevo_test_hosts relevo_resmgr_daemon relevo_resmgr_executor relevo_common_systemd relevo_common_io relevo_common_net relevo_common_base)
 set_tests_properties(system_fence_agents PROPERTIES TIMEOUT 120 SKIP_RETURN_CODE 77)
+set_tests_properties(system_agents system_fence_agents PROPERTIES ENVIRONMENT RELEVO_BIN=${CMAKE_BINARY_DIR}/bin)  # they run the agents

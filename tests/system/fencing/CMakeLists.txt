@@ -1,5 +1,5 @@
 foreach(test switch fencing real_agents)
   add_test(NAME system.fencing.${test} COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/${test}.py)
-  set_tests_properties(system.fencing.${test} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 300 LABELS system RESOURCE_LOCK lab
+  set_tests_properties(system.fencing.${test} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 300 LABELS system
     ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")
 endforeach()

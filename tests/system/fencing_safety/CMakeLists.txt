@@ -8,5 +8,5 @@ add_test(NAME system.fencing_safety.pending_fences
 add_test(NAME system.fencing_safety.settings COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/settings.py)
 set_tests_properties(system.fencing_safety.short_disturbances system.fencing_safety.one_primary
   system.fencing_safety.pending_fences system.fencing_safety.settings
-  PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 77 LABELS system RESOURCE_LOCK lab
+  PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 77 LABELS system
   ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support:${CMAKE_SOURCE_DIR}/tests/system/chaos:${CMAKE_SOURCE_DIR}/tests/system/page")

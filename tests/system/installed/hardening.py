@@ -38,7 +38,8 @@ def missing_properties(binary: Path) -> list[str]:
 
 
 def check_installed_binaries(build: Path, directory: Path) -> list[str]:
-    output("env", f"DESTDIR={directory}", "cmake", "--install", build, "--prefix", "/usr", "--strip")
+    # The lock is INSTALL_LOCK of tests/support/testhosts.py.
+    output("env", f"DESTDIR={directory}", "flock", build / "install.lock", "cmake", "--install", build, "--prefix", "/usr", "--strip")
     binaries = [path for path in directory.rglob("*") if path.is_file() and not path.is_symlink() and path.read_bytes()[:4] == b"\x7fELF"]
     print(f"checking {len(binaries)} installed binaries")
     findings = [f"{name} is not installed" for name in EXPECTED - {binary.name for binary in binaries}]
@@ -51,7 +52,7 @@ def check_compile_commands(build: Path) -> list[str]:
     for entry in json.loads((build / "compile_commands.json").read_text(encoding="utf-8")):
         words = shlex.split(entry["command"])
         target = words[words.index("-o") + 1]
-        if target.startswith("tests/") or "_linktest.dir/" in target:
+        if target.startswith("tests/") or re.search(r"/relevo_(empty_main|headers_tests)\.dir/", target):
             continue
         for kind, good in (("-O", "-O[23]"), ("-[DU]_FORTIFY_SOURCE", "-D_FORTIFY_SOURCE=[23]"), ("-f(no-)?stack-protector", "-fstack-protector-(strong|all)")):
             last = ["nothing", *(word for word in words if re.match(kind, word))][-1]
@@ -70,8 +71,8 @@ def check_the_checker(directory: Path) -> list[str]:
 
 def main() -> int:
     build = Path(sys.argv[1])
-    if re.search(r"^(CMAKE_BUILD_TYPE:\w+=Debug|RELEVO_SANITIZE:\w+=.+)$", (build / "CMakeCache.txt").read_text(encoding="utf-8"), re.MULTILINE):
-        skip("a release build is needed, but this is a debug or sanitizer build")
+    if re.search(r"^(CMAKE_BUILD_TYPE:\w+=(Debug|Quick)|RELEVO_SANITIZE:\w+=.+)$", (build / "CMakeCache.txt").read_text(encoding="utf-8"), re.MULTILINE):
+        skip("a release build is needed, but this is a quick, debug or sanitizer build")
     with tempfile.TemporaryDirectory() as directory:
         findings = check_installed_binaries(build, Path(directory, "root")) + check_compile_commands(build) + check_the_checker(Path(directory))
     print("\n".join(findings) or "all binaries are optimised and hardened")

@@ -10,7 +10,7 @@ import tempfile
 
 from labkit import BIN, expect, main, run
 from skips import has_program, skip_part
-from testhosts import SOURCE, todays_package
+from testhosts import INSTALL_LOCK, SOURCE, todays_package
 
 BUILD = os.path.dirname(BIN)
 
@@ -22,10 +22,11 @@ def makes_rpm():
         skip_part("the RPM spec file needs a build in build/release")
         return
     with tempfile.TemporaryDirectory() as folder:
-        settings = {"_topdir": folder, "debug_package": "%{nil}", "_binary_payload": "w1.gzdio",
+        # With -n, ninja leaves the build directory to the build of the other tests.
+        settings = {"_smp_mflags": "-n", "_topdir": folder, "debug_package": "%{nil}", "_binary_payload": "w1.gzdio",
                     **{f"systemd_{moment}()": f"{moment} %*" for moment in ("post", "preun", "postun")}}
         defines = [word for name, value in settings.items() for word in ("--define", f"{name} {value}")]
-        run("rpmbuild", "-bb", "--build-in-place", "--nodeps", *defines, "packaging/rpm/relevo.spec", cwd=SOURCE, timeout=900)
+        run("flock", INSTALL_LOCK, "rpmbuild", "-bb", "--build-in-place", "--nodeps", *defines, "packaging/rpm/relevo.spec", cwd=SOURCE, timeout=900)
         made = sorted(glob.glob(f"{folder}/RPMS/*/*.rpm"))
         names = [os.path.basename(file).rsplit("-", 2)[0] for file in made]
         expect(names == ["relevo", "relevo-arbiter", "relevo-devel", "relevo-hostd"], f"rpmbuild makes {', '.join(names)}")

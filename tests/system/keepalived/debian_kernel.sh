@@ -1,4 +1,4 @@
-#!/bin/sh
+#!/bin/bash
 # Runs a system test on a Debian kernel of its own, in an emulator: this machine's may lack ip_vs, and then no keepalived balances load.
 #   tests/system/keepalived/debian_kernel.sh build/release tests/system/keepalived/balancing.py
 # The guest sees this machine's files and changes none. Needs root and the packages qemu-system-x86 and busybox-static. Not part of `make test`: it takes minutes.

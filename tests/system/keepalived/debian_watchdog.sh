@@ -1,4 +1,4 @@
-#!/bin/sh
+#!/bin/bash
 # Tests the kernel's watchdog interface in a QEMU guest with an emulated i6300esb. This machine's watchdog is not used.
 #   tests/system/keepalived/debian_watchdog.sh build/release
 # It has the same requirements as debian_kernel.sh, and is not part of `make test`.

@@ -3,4 +3,3 @@ foreach(name rules scrape health)
   set_tests_properties(system.metrics.${name} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 400 LABELS system
     ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")
 endforeach()
-set_tests_properties(system.metrics.scrape system.metrics.health PROPERTIES RESOURCE_LOCK lab)

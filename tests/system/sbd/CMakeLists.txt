@@ -2,7 +2,6 @@
 add_test(NAME system.sbd.disk_format COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/disk_format.py)
 foreach(part watchdogs disks)
   add_test(NAME system.sbd.${part} COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/commands.py ${part})
-  set_tests_properties(system.sbd.${part} PROPERTIES RESOURCE_LOCK lab)
 endforeach()
 set_tests_properties(system.sbd.disk_format system.sbd.watchdogs system.sbd.disks PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 300
   LABELS system ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")

@@ -1,3 +1,3 @@
 add_test(NAME system.services COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/services.py)
-set_tests_properties(system.services PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 600 LABELS system RESOURCE_LOCK lab COST 90
+set_tests_properties(system.services PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 600 LABELS system
   ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")

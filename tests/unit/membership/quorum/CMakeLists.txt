@@ -1,1 +1,3 @@
-relevo_test(unit_quorum ALONE SOURCES test_quorum.cpp test_exhaustive.cpp test_options.cpp test_versions.cpp test_rule.cpp DEPS relevo_membership_quorum)
+relevo_test(unit_quorum SOURCES test_quorum.cpp
+  SEPARATE test_exhaustive.cpp test_options.cpp test_versions.cpp test_rule.cpp
+  DEPS relevo_membership_quorum)

@@ -1,1 +1,3 @@
-relevo_test(unit_stack ALONE SOURCES test_stack.cpp test_reload.cpp test_keys.cpp test_disk_gate.cpp DEPS relevo_sim_stack_world)
+relevo_test(unit_stack SOURCES test_stack.cpp test_keys.cpp test_disk_gate.cpp
+  SEPARATE test_reload.cpp
+  DEPS relevo_sim_stack_world)

@@ -1,1 +1,3 @@
-relevo_test(unit_rules ALONE SOURCES test_date.cpp test_date_expression.cpp test_unreadable.cpp DEPS relevo_resmgr_rules)
+relevo_test(unit_rules SOURCES test_date.cpp test_unreadable.cpp
+  SEPARATE test_date_expression.cpp
+  DEPS relevo_resmgr_rules)
