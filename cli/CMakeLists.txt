@@ -25,7 +25,7 @@ endforeach()
 add_custom_command(TARGET relevo POST_BUILD
   COMMAND ${CMAKE_COMMAND} -E make_directory ${compat} ${link_commands} VERBATIM)
 
-# BUILD/demo/bin/relevo. A program looks for the daemons in its own directory, so that directory gets links to them.
+# BUILD/demo/bin/relevo. A program finds the daemons and the agents relative to its own directory, so links lead to them.
 set(demo ${CMAKE_BINARY_DIR}/demo/bin)
 relevo_program(relevo-demo SOURCES demo_main.cpp DEPS relevo_cli_commands_cluster relevo_cli_compat_pcs relevo_cli_lab)
 set_target_properties(relevo-demo PROPERTIES OUTPUT_NAME relevo RUNTIME_OUTPUT_DIRECTORY ${demo})
@@ -33,3 +33,4 @@ file(MAKE_DIRECTORY ${demo})
 foreach(daemon relevo-membershipd relevo-resmgrd)
   file(CREATE_LINK ../../bin/${daemon} ${demo}/${daemon} SYMBOLIC)
 endforeach()
+file(CREATE_LINK ../ocf ${CMAKE_BINARY_DIR}/demo/ocf SYMBOLIC)
