@@ -146,11 +146,16 @@ std::vector<Call> Job::enter_level(Instant now) {
         std::find_if(level.begin(), level.end(), [](const Device& d) { return d.unfences || d.self_fencing; });
     if (storage == level.end()) break;
     reasons_.push_back(msg::fencing::no_power_control(storage->id));
+    if (request_.purpose == Purpose::check_power) return fail_power_check();
     levels_.erase(levels_.begin());
   }
   // A device has accepted the target, so the watchdog does not apply to it unless the configuration says so.
   if (has_sent_fence_call_ && !levels_.empty() && std::ranges::any_of(levels_.front(), &Device::is_fallback))
     levels_.erase(levels_.begin());
+  if (levels_.empty() && proof_) {
+    outcome_ = proof_;
+    return {};
+  }
   if (levels_.empty()) {
     if (reasons_.empty()) reasons_.push_back(msg::fencing::no_devices());
     finish(false);
@@ -168,11 +173,29 @@ std::vector<Call> Job::leave_level(Instant now) {
   return enter_level(now);
 }
 
+std::vector<Call> Job::ask_other_devices(Instant now) {
+  proof_ = Outcome{true, join(done_by_, ","), last_node_, join_messages(reasons_, "; ")};
+  std::vector<std::string> asked = done_by_;
+  for (auto& level : std::exchange(levels_, {}))
+    for (auto& device : level) {
+      if (device.unfences || device.self_fencing || std::ranges::count(asked, device.id) > 0) continue;
+      asked.push_back(device.id);
+      levels_.push_back({std::move(device)});
+    }
+  return enter_level(now);
+}
+
+std::vector<Call> Job::fail_power_check() {
+  finish(false);
+  return {};
+}
+
 std::vector<Call> Job::enter_step(Instant now) {
   call_at_.reset();
   if (steps_.empty()) {
     // A failed `on` is harmless after a fence. When restoring power is the whole purpose, the next level is tried.
     if (request_.purpose == Purpose::restore_power && level_failed_) return leave_level(now);
+    if (request_.purpose == Purpose::check_power) return proof_ ? leave_level(now) : ask_other_devices(now);
     finish(!is_withdrawn_);
     return {};
   }
@@ -293,13 +316,20 @@ std::vector<Call> Job::on_result(const std::string& node, const OperationResult&
     }
     return next_step(now);
   }
-  if (ended && step.task == "list" && result.rc == model::ocf_not_running)
-    return fail_step(msg::fencing::target_not_listed(), now);
+  if (ended && step.task == "list" && result.rc == model::ocf_not_running) {
+    if (request_.purpose != Purpose::check_power) return fail_step(msg::fencing::target_not_listed(), now);
+    // A fence would skip this level too, so the next one may give the proof.
+    reasons_.push_back(msg::general::context(device.id, msg::fencing::target_not_listed()));
+    return leave_level(now);
+  }
   return on_failure(reason, now);
 }
 
 std::vector<Call> Job::on_power_status(const std::string& node, const OperationResult& result, Instant now) {
-  if (result.rc == model::ocf_ok) return fail_step(msg::fencing::target_powered_on(), now);
+  if (result.rc == model::ocf_ok) {
+    proof_.reset();  // Rule P1 in docs/internals/safety.md: any "on" cancels the proof.
+    return fail_step(msg::fencing::target_powered_on(), now);
+  }
   // A wrong proof would run resources twice. The result code is not enough, because an executor of an earlier release
   // reports every exit code 2 as "off". Only the mark shows that the executor has validated the device and its output.
   if (result.rc != model::ocf_not_running || !result.operation.meta.contains(model::power_off_mark))
@@ -353,6 +383,8 @@ std::vector<Call> Job::fail_step(const UserMessage& reason, Instant now) {
   call_at_.reset();
   const auto& step = steps_.front();
   reasons_.push_back(msg::general::context(levels_.front()[step.device].id, reason));
+  // Rule P1: a fence could still succeed with this level, so a later level must not give the proof in its place.
+  if (request_.purpose == Purpose::check_power && !proof_) return fail_power_check();
   // A level fences the target only if all its devices succeed, so the remaining steps of this level are dropped.
   if (!step.may_fail) return leave_level(now);
   level_failed_ = true;

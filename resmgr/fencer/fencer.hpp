@@ -21,7 +21,8 @@ namespace relevo::fencer {
 enum class Purpose {
   /// Runs the order's action.
   fence,
-  /// Succeeds only if every device of one level controls the target's power and reports it off. Changes nothing.
+  /// Succeeds only if every device of the level that a fence would use controls the target's power and reports it off,
+  /// and no other device reports it on. Changes nothing.
   check_power,
   /// Switches the target on again after a successful power check.
   restore_power,
@@ -108,6 +109,11 @@ class Job {
   void plan_power_steps(const Level& level);
   std::vector<Call> enter_level(Instant now);
   std::vector<Call> leave_level(Instant now);
+  /// Keeps the proof of the current level, and replaces the later levels with one level for each of their power
+  /// devices.
+  std::vector<Call> ask_other_devices(Instant now);
+  /// Ends a power check without a proof.
+  std::vector<Call> fail_power_check();
   std::vector<Call> enter_step(Instant now);
   std::vector<Call> next_step(Instant now);
   /// Issues the next attempt of the current step.
@@ -146,6 +152,7 @@ class Job {
   std::vector<UserMessage> reasons_;       ///< all errors so far
   std::string last_node_;
   std::optional<Outcome> outcome_;
+  std::optional<Outcome> proof_;  ///< the result of a power check, unless one of the remaining devices reports "on"
 };
 
 }  // namespace relevo::fencer

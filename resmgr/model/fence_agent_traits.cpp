@@ -28,7 +28,8 @@ bool has_unreliable_status(std::string_view type) {
                        "fence_legacy", "fence_sbd", "fence_watchdog"});
   // These report "off" for a machine that they cannot find, or whose state is unknown or changing.
   const bool guesses_off =
-      is_one_of(type, {"fence_gce", "fence_kubevirt", "fence_rhevm", "fence_skalar", "fence_vmware", "fence_zvmip"});
+      is_one_of(type, {"fence_apc_snmp", "fence_cisco_ucs", "fence_gce", "fence_ilo_ssh", "fence_kubevirt",
+                       "fence_rhevm", "fence_skalar", "fence_virsh", "fence_vmware", "fence_zvmip"});
   return reads_no_power_state || guesses_off;
 }
 

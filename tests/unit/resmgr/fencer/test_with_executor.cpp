@@ -124,16 +124,21 @@ TEST_CASE("a power check runs 'status' once, without delay, and never on the tar
   CHECK_FALSE(nodes.outcome.success);
 }
 
-TEST_CASE("a power check succeeds only if every device of one level reports off") {
-  const auto document = cluster(device("bmc") + device("a") + device("b"),
-                                topology(level(1, "target='n2'", "bmc") + level(2, "target='n2'", "a,b")));
-  const bool b_is_off = GENERATE(false, true);
-  Executors nodes;
-  nodes.behaviour = [&](const AgentRun& run) {
-    return run.device == "bmc" ? Exit{1} : run.device == "a" || b_is_off ? is_off : Exit{0, "Status: ON\n"};
-  };
-  CHECK(nodes.run(document, with_purpose(Purpose::check_power)) == "bmc status on n1, a status on n1, b status on n1");
-  CHECK(nodes.outcome.success == b_is_off);
+TEST_CASE("a power check succeeds only if the first level reports off and no device reports on") {
+  const auto document = cluster(device("a") + device("b") + device("spare"),
+                                topology(level(1, "target='n2'", "a,b") + level(2, "target='n2'", "spare")));
+  const std::map<char, Exit> answers{{'0', is_off}, {'1', Exit{0, "Status: ON\n"}}, {'?', Exit{1}}};
+  for (const auto& [a, a_answer] : answers)
+    for (const auto& [b, b_answer] : answers)
+      for (const auto& [spare, spare_answer] : answers) {
+        CAPTURE(a, b, spare);
+        const std::map<std::string, Exit> by_device{{"a", a_answer}, {"b", b_answer}, {"spare", spare_answer}};
+        Executors nodes;
+        nodes.behaviour = [&](const AgentRun& run) { return by_device.at(run.device); };
+        nodes.run(document, with_purpose(Purpose::check_power));
+        CHECK(nodes.outcome.success == (a == '0' && b == '0' && spare != '1'));
+        if (nodes.outcome.success) CHECK(nodes.outcome.devices == "a,b");
+      }
 }
 
 TEST_CASE("a power check accepts only exit code 2, and only if the agent prints no error or usage text") {
@@ -148,7 +153,7 @@ TEST_CASE("a power check accepts only exit code 2, and only if the agent prints 
 }
 
 TEST_CASE("a power check rejects a device that may report a running node as off") {
-  for (const auto* id : {"dummy", "kdump", "sbd", "heuristics_ping", "vmware", "scsi"})
+  for (const auto* id : {"dummy", "kdump", "sbd", "heuristics_ping", "vmware", "virsh", "apc_snmp", "scsi"})
     CHECK_FALSE(proves(id, for_n2, power_switch));
   for (const auto& agent : {fabric_switch, scsi_disk, metadata("on off status"), metadata("on off reboot"),
                             std::string("no XML"), metadata("on off reboot status", "", "status_file")})
