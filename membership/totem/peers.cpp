@@ -9,7 +9,8 @@
 namespace relevo::totem {
 namespace {
 constexpr unsigned max_backoff_level = 5;
-constexpr Duration max_backoff = 2s;  // below the failure grace, or a second short outage would get a node fenced
+// A node that is kept out while its link is up counts as silent. Two short outages could then add up to a fence.
+constexpr Duration max_backoff = 400ms;
 constexpr Duration stable_membership = 10s;  // a member for so long is let in again without waiting
 constexpr Duration first_quarantine = 1s;
 constexpr Duration longest_quarantine = 15s;
