@@ -30,6 +30,7 @@ Status inspect_watchdog(const io::Root& root, const Result<Cluster>& cluster, In
   if (!info) return pass(info.error());
   report.grade = info->grade;
   report.uses_softdog = info->driver == "Software Watchdog";
+  report.may_reset_late = watchdog::may_reset_late(info->driver);
   if (level < Inspection::unused || is_used_by_daemon(root, cluster, path)) return {};
   if (auto unused = check_watchdog_free(root, path); !unused || level < Inspection::probe) return unused;
   const auto granted = probe_watchdog(root, path, report.timeout());

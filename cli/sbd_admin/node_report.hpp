@@ -34,6 +34,7 @@ struct NodeReport {
   std::vector<sbd::Header> headers{};  ///< one for each device
   bool lacks_watchdog = false;         ///< the path does not exist
   bool uses_softdog = false;
+  bool may_reset_late = false;  ///< the driver is not known to reset on time
   watchdog::Grade grade = watchdog::Grade::best_effort;
   std::optional<watchdog::Granted> granted{};  ///< empty if the watchdog was not probed
   UserMessage problem{};                       ///< why the node cannot use the settings

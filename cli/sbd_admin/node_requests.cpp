@@ -37,6 +37,7 @@ json report_json(const NodeReport& report) {
            {"variables", report.variables},
            {"lacks_watchdog", report.lacks_watchdog},
            {"uses_softdog", report.uses_softdog},
+           {"may_reset_late", report.may_reset_late},
            {"hardware", report.grade == watchdog::Grade::hardware}};
   for (const auto& header : report.headers) out["headers"].push_back(sbd::encode_header(header));
   if (report.granted) {
@@ -53,6 +54,7 @@ NodeReport report_from(const json& object) {
                     .variables = variables_in(object),
                     .lacks_watchdog = flag_of(object, "lacks_watchdog"),
                     .uses_softdog = flag_of(object, "uses_softdog"),
+                    .may_reset_late = flag_of(object, "may_reset_late"),
                     .grade = flag_of(object, "hardware") ? watchdog::Grade::hardware : watchdog::Grade::best_effort,
                     .problem = hostd::protocol::stored_message(object, "problem")};
   for (const auto& numbers : member_of(object, "headers")) {

@@ -179,9 +179,9 @@ void print_expected_timing(const config::ClusterConfig& config, const NodeReport
     const bool is_granted = report.granted && report.granted->timeout == timeout;
     is_probed = is_probed && is_granted;
     longest_timeout = std::max(longest_timeout, timeout);
-    takeover = std::max(
-        takeover,
-        watchdog::timing_of(timers, is_granted ? *report.granted : watchdog::Granted{timeout, timeout}).fence_wait);
+    const watchdog::Granted granted{timeout, is_granted ? report.granted->shorter : timeout, report.may_reset_late};
+    takeover = std::max(takeover, watchdog::timing_of(timers, granted).fence_wait);
+    if (report.may_reset_late) print_warning(msg::sbd_command::watchdog_untested(node));
     for (const auto& header : report.headers) takeover = std::max<Duration>(takeover, header.timeouts.msgwait);
   }
   say("Watchdog fencing is enabled. The watchdog timeout is {} s, and the takeover time is {}.",

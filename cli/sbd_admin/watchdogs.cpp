@@ -115,9 +115,9 @@ Error let_watchdog_expire(const io::Root& root, const std::string& path) {
 
 Status load_softdog(const io::Root& root) {
   if (!owns_kernel(root)) return fail(msg::sbd_command::softdog_in_container());
-  // The unit of relevo-hostd does not allow it to load modules itself.
+  // The unit of relevo-hostd does not allow it to load modules itself. modprobe@.service would obey a blacklist.
   const auto loaded = io::file_exists("/run/systemd/system")
-                          ? run_tool("systemctl", {"start", "modprobe@softdog.service"})
+                          ? run_tool("systemd-run", {"--quiet", "--wait", "--collect", "modprobe", "softdog"})
                           : run_tool("modprobe", {"softdog"});
   if (!loaded) return in_context(loaded.error(), "softdog");
   if (!wait_until([] { return io::file_exists("/dev/watchdog"); }, 2s))

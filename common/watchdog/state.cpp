@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <span>
 
 #include "common/base/text.hpp"
 #include "common/message/codes/watchdog.hpp"
@@ -11,12 +12,11 @@
 namespace relevo::watchdog {
 namespace {
 
-using Names = std::array<std::string_view, 3>;
-constexpr Names holdings_names{"nothing", "wanted", "active"};
-constexpr Names action_names{"wait", "reset", "off"};
+constexpr std::array<std::string_view, 4> holdings_names{"nothing", "wanted", "active", "unmanaged"};
+constexpr std::array<std::string_view, 3> action_names{"wait", "reset", "off"};
 
 template <class Enum>
-std::optional<Enum> parse_name(const Names& names, std::string_view word) {
+std::optional<Enum> parse_name(std::span<const std::string_view> names, std::string_view word) {
   const auto found = std::ranges::find(names, word);
   if (found == names.end()) return std::nullopt;
   return static_cast<Enum>(found - names.begin());

@@ -70,7 +70,15 @@ enum class Holdings : std::uint8_t {
   nothing,
   wanted,  ///< none is active, and the resource manager waits for permission to start one
   active,  ///< one is or may be active
+  /// Only unmanaged ones are active, and they will outlive the daemons. The answer confirms that the node has withdrawn
+  /// its promise.
+  unmanaged,
 };
+
+/// Returns whether the answer to this report waits for Output::hold_confirmed of the watchdog core.
+[[nodiscard]] constexpr bool needs_confirmation(Holdings holdings) {
+  return holdings == Holdings::wanted || holdings == Holdings::unmanaged;
+}
 
 /// What a reachable target is told to do. The values are sent between nodes.
 enum class FenceAction : std::uint8_t {

@@ -30,6 +30,10 @@ ClusterTimers timers_of(const config::TotemConfig& totem) {
   return {totem.heartbeat, totem.link_timeout, totem.failure_grace.total};
 }
 
+bool may_reset_late(std::string_view driver) {
+  return driver != "Software Watchdog" && driver != "i6300ESB timer" && driver != "Relevo lab watchdog";
+}
+
 Timing timing_of(const ClusterTimers& timers, const Granted& granted) {
   const Duration timeout = granted.timeout;
   Timing timing;
@@ -44,6 +48,8 @@ Timing timing_of(const ClusterTimers& timers, const Granted& granted) {
         std::max({timing.fence_wait, proof_age + 2 * timeout + reset_allowance, with_clock_drift(2 * timeout)});
   }
   timing.proof_lifetime = timing.fence_wait / 11 * 10;  // the inverse of with_clock_drift()
+  // The delay counts twice. A stalled daemon can make its last feed that much later, and that feed lasts longer too.
+  if (granted.may_reset_late) timing.fence_wait += with_clock_drift(2 * timeout);
   return timing;
 }
 

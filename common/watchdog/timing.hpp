@@ -3,6 +3,7 @@
 
 #include <chrono>
 #include <cstddef>
+#include <string_view>
 
 #include "common/base/result.hpp"
 #include "common/base/time.hpp"
@@ -21,8 +22,13 @@ struct ClusterTimers {
 struct Granted {
   std::chrono::seconds timeout{};
   std::chrono::seconds shorter{};  ///< its answer to a request for one second less; `timeout` if it has no shorter one
+  bool may_reset_late = false;     ///< see may_reset_late()
   bool operator==(const Granted&) const = default;
 };
+
+/// Returns whether a driver with this identity may take twice its timeout to reset the host, as Intel's iTCO does.
+/// That is assumed for every driver that is not known to reset on time.
+[[nodiscard]] bool may_reset_late(std::string_view driver);
 
 /// The times of one node. docs/internals/watchdog.md explains them.
 struct Timing {

@@ -95,6 +95,8 @@ void Protection::advance(bool being_fenced, Instant now, Output& out, Deadline& 
     holdings_ = Holdings::active;
     out.hold_confirmed = true;
   }
+  // Rule P4 in docs/internals/safety.md: the daemons may stop only after no fence can rely on this watchdog.
+  if (holdings_ == Holdings::unmanaged && !is_armed() && !binding_promise().covers()) out.hold_confirmed = true;
   // The resource manager stops reporting, so its last report will be out of date.
   if (!is_enabled()) holdings_.reset();
   drive_device(now, out, next);
@@ -146,7 +148,7 @@ bool Protection::expects_reset(Instant now) const {
 }
 
 bool Protection::wants_watchdog() const {
-  return settings_.enabled && !settings_.paused && !settings_.sbd.watchdog_device.empty();
+  return settings_.enabled && !is_paused() && !settings_.sbd.watchdog_device.empty();
 }
 
 Arming Protection::wanted_arming() const {
@@ -228,7 +230,7 @@ UserMessage Protection::failure(Instant now) const {
 Mode Protection::mode(Instant now) const {
   if (is_armed() && (announced_ == armed_promise() || must_disarm())) return Mode::armed;
   if (!settings_.enabled) return Mode::disabled;
-  if (!wants_watchdog() && !binding_promise().covers()) return settings_.paused ? Mode::paused : Mode::no_device;
+  if (!wants_watchdog() && !binding_promise().covers()) return is_paused() ? Mode::paused : Mode::no_device;
   return failure(now).empty() ? Mode::starting : Mode::failed;
 }
 

@@ -35,7 +35,7 @@ class Protection {
   [[nodiscard]] const std::string& boot_id() const { return boot_id_; }
   [[nodiscard]] bool is_enabled() const { return settings_.enabled || is_armed(); }
   [[nodiscard]] bool is_armed() const { return feeder_.has_value(); }
-  [[nodiscard]] bool holds_nothing() const { return holdings_ && *holdings_ != Holdings::active; }
+  [[nodiscard]] bool holds_nothing() const { return holdings_ == Holdings::nothing || holdings_ == Holdings::wanted; }
   /// Returns whether the node has used up its proof.
   [[nodiscard]] bool expects_reset(Instant now) const;
   /// Returns the state after the last call of advance().
@@ -46,6 +46,7 @@ class Protection {
   [[nodiscard]] Promise armed_promise() const;
   [[nodiscard]] std::optional<Promise> wanted_promise(Instant now) const;
   [[nodiscard]] Arming wanted_arming() const;
+  [[nodiscard]] bool is_paused() const { return settings_.paused || holdings_ == Holdings::unmanaged; }
   [[nodiscard]] bool wants_watchdog() const;
   [[nodiscard]] bool must_disarm() const;
   [[nodiscard]] bool may_arm(Instant now) const;

@@ -171,7 +171,7 @@ struct Output {
   bool ping_arbiter = false;
   std::vector<DiskJob> disk_jobs{};
   std::optional<Promises> store{};  ///< write durably, and answer with Stored
-  bool hold_confirmed = false;      ///< Holdings::wanted has become Holdings::active
+  bool hold_confirmed = false;      ///< Holdings::wanted has become active, or Holdings::unmanaged has no promise left
   std::vector<FenceResult> fence_results{};
   Notes notes{};
 };

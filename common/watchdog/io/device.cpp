@@ -11,6 +11,7 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
+#include <charconv>
 #include <filesystem>
 #include <optional>
 #include <utility>
@@ -42,6 +43,14 @@ std::optional<std::string> sysfs_directory(const io::Root& root, const struct st
   for (const auto& entry : std::filesystem::directory_iterator(watchdogs, ignored))
     if (read_trimmed(entry.path() / "dev") == number) return entry.path().string();
   return std::nullopt;
+}
+
+/// Returns whether the driver has WDIOF_ALARMONLY. Older kernels do not publish the flags, so Intel AMT is named.
+bool is_alarm_only(const std::string& directory, const std::string& driver) {
+  const auto text = read_trimmed(directory + "/options");
+  unsigned options = 0;
+  if (text.starts_with("0x")) std::from_chars(text.data() + 2, text.data() + text.size(), options, 16);
+  return (options & WDIOF_ALARMONLY) != 0 || driver == "iamt_wdt";
 }
 
 bool is_virtual_machine(const io::Root& root) {
@@ -76,6 +85,7 @@ Result<DeviceInfo> inspect_device(const io::Root& root, const std::string& path)
   if (!directory) return fail(ErrorKind::invalid, msg::watchdog::not_a_watchdog(path));
   DeviceInfo info;
   info.driver = read_trimmed(*directory + "/identity");
+  if (is_alarm_only(*directory, info.driver)) return fail(ErrorKind::invalid, msg::watchdog::alarm_only(path));
   info.nowayout = read_trimmed(*directory + "/nowayout") == "1";
   const bool may_be_software = info.driver.empty() || info.driver == "Software Watchdog" || S_ISSOCK(file.st_mode);
   if (!may_be_software && !is_virtual_machine(root)) info.grade = Grade::hardware;
@@ -104,6 +114,9 @@ Result<Device> Device::open(const io::Root& root, const std::string& path) {
 }
 
 Result<Granted> Device::negotiate(seconds wanted) {
+  if (watchdog_info support{};
+      !simulated_ && ::ioctl(fd_.get(), WDIOC_GETSUPPORT, &support) == 0 && (support.options & WDIOF_ALARMONLY) != 0)
+    return fail(ErrorKind::invalid, msg::watchdog::alarm_only(path_));
   // Most drivers reject a timeout below their minimum. Others round it up or down.
   for (auto request = wanted; request <= std::max(wanted + 1s, longest_minimum); ++request) {
     const auto timeout = set_timeout(request);

@@ -20,7 +20,8 @@ struct DeviceInfo {
   bool nowayout = false;  ///< the watchdog cannot be stopped after it has been opened
 };
 
-/// Describes the watchdog at `path` below `root` without opening it. Errors: not_found, invalid (no watchdog).
+/// Describes the watchdog at `path` below `root` without opening it.
+/// Errors: not_found, invalid (no watchdog, or one that only raises an alarm).
 Result<DeviceInfo> inspect_device(const io::Root& root, const std::string& path);
 
 /// An open watchdog. Warning: destroying the object without disarm() leaves the watchdog running.

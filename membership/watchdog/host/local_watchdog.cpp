@@ -4,6 +4,7 @@
 #include <fcntl.h>
 #include <sys/reboot.h>
 #include <sys/stat.h>
+#include <sys/syscall.h>
 #include <unistd.h>
 #include <algorithm>
 #include <cerrno>
@@ -21,12 +22,29 @@ namespace {
 
 Status last_error() { return fail(msg::watchdog::self_fence_failed(io::errno_text(errno))); }
 
+io::Fd open_sysrq() { return io::Fd(::open("/proc/sysrq-trigger", O_WRONLY | O_CLOEXEC)); }
+
 Status trigger_sysrq(sbd::TimeoutAction action) {
   const char* key = "b";
   if (action == sbd::TimeoutAction::off) key = "o";
   if (action == sbd::TimeoutAction::crashdump) key = "c";
-  const io::Fd trigger(::open("/proc/sysrq-trigger", O_WRONLY | O_CLOEXEC));
+  const auto trigger = open_sysrq();
   return trigger.valid() && ::write(trigger.get(), key, 1) == 1 ? Status{} : last_error();
+}
+
+Status call_reboot(bool power_off) {
+  return ::reboot(power_off ? RB_POWER_OFF : RB_AUTOBOOT) == 0 ? Status{} : last_error();
+}
+
+/// Checks that this process can reset its host, which it must do if the watchdog never fires. Resets nothing.
+Status check_self_reset() {
+  if (open_sysrq().valid()) return {};
+  const auto reason = io::errno_text(errno);
+  // The kernel checks the permission first, and then rejects the call for its missing magic numbers.
+  const bool may_reboot = ::syscall(SYS_reboot, 0, 0, 0, nullptr) != 0 && errno == EINVAL;
+  if (!may_reboot) return fail(msg::watchdog::no_self_reset(reason));
+  log::write(Level::warning, msg::watchdog::no_sysrq(reason));
+  return {};
 }
 
 }  // namespace
@@ -36,6 +54,7 @@ LocalWatchdog::LocalWatchdog(io::Root root, std::string boot_id)
   auto record = load_record(record_path(), decode_armed_record);
   if (!record || record->boot_id != boot_id_) return;
   armed_ = std::move(record->armed);
+  armed_->granted.may_reset_late = may_reset_late(armed_->driver);
   adopt(armed_->arming.device);
 }
 
@@ -84,8 +103,10 @@ Result<Armed> LocalWatchdog::set_up(const Arming& arming) {
   if (!info) return pass(info.error());
   if (const auto opened = adopt(arming.device) ? Status{} : open(arming.device); !opened) return pass(opened.error());
   if (const auto kept = replace_keeper(Keeper::Task::hold); !kept) return pass(kept.error());
-  const auto granted = device_->negotiate(arming.wanted);
+  if (const auto able = is_simulated() ? Status{} : check_self_reset(); !able) return pass(able.error());
+  auto granted = device_->negotiate(arming.wanted);
   if (!granted) return pass(granted.error());
+  granted->may_reset_late = may_reset_late(info->driver);
   const ArmedRecord record{boot_id_, {arming, *granted, info->driver, info->grade}};
   if (const auto written = io::write_file_durably(record_path(), as_text(encode(record)), 0600); !written)
     return pass(written.error());
@@ -126,12 +147,12 @@ void LocalWatchdog::disarm() {
 Status LocalWatchdog::fence_host(sbd::TimeoutAction action) {
   const bool power_off = action == sbd::TimeoutAction::off;
   if (is_simulated()) return device_->simulate_reset(power_off);
-  // reboot(2) stops some watchdogs and can then hang, so an armed node never calls it.
-  if (device_) return trigger_sysrq(action);
+  // reboot(2) stops some watchdogs and can then hang, so an armed node calls it only if SysRq has failed.
+  if (device_) return trigger_sysrq(action) ? Status{} : call_reboot(power_off);
   if (armed_) return {};
   if (!root_.prefix.empty()) return fail(msg::watchdog::no_reset_below_root(root_.prefix));
   // In a container, this ends only the container, whereas SysRq would reset its host.
-  return ::reboot(power_off ? RB_POWER_OFF : RB_AUTOBOOT) == 0 ? Status{} : last_error();
+  return call_reboot(power_off);
 }
 
 void LocalWatchdog::save_last_feed(const LastFeed& feed) const {

@@ -91,7 +91,7 @@ void Service::execute(const Command& command, const Reply& reply) {
     answer(self_, canceled);
     replies_[self_] = reply;
     run(*holdings);
-    if (*holdings != Holdings::wanted) answer(self_, {});
+    if (!needs_confirmation(*holdings)) answer(self_, {});
   } else if (const auto* request = std::get_if<FenceRequest>(&command)) {
     if (request->target == self_) return reply(fail(ErrorKind::invalid, msg::watchdog::invalid_target(self_)));
     answer(request->target, canceled);

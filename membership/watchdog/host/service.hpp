@@ -77,7 +77,7 @@ class Service {
   std::map<std::string, DiskWorker> disks_;
   Membership membership_;
   std::optional<State> published_;
-  std::map<NodeId, Reply> replies_;  ///< by fencing target; the entry of the local node waits for Holdings::wanted
+  std::map<NodeId, Reply> replies_;  ///< by fencing target; the entry of the local node waits for a confirmation
   bool stopped_ = false;
 };
 

@@ -159,7 +159,7 @@ void World::run_watchdog_command(Host& host, const watchdog::Command& command, W
     log("  {}: {}", host.name, watchdog::hold_command(*holdings));
     daemon.hold = waiting;
     const bool is_ignored = planted(PlantedBug::holdings_ignored);
-    if (*holdings != watchdog::Holdings::wanted || is_ignored)
+    if (!watchdog::needs_confirmation(*holdings) || is_ignored)
       answer_watchdog_request(host, std::exchange(daemon.hold, {}));
     feed_watchdog(host, is_ignored ? watchdog::Holdings::nothing : *holdings);
   } else if (const auto* fence = std::get_if<watchdog::FenceRequest>(&command)) {

@@ -46,6 +46,35 @@ TEST_CASE("a feed that stalls until just before the expiry causes no overlap, ev
   CHECK(target.resets == 1);
 }
 
+TEST_CASE("a watchdog that resets at its second expiry causes no overlap, even if a feed stalls until then") {
+  World world({.driver_minimum = GENERATE(1s, 3s), .clocks_differ = true, .resets_late = true},
+              GENERATE(range(1U, 7U)));
+  auto& target = world.host(3);
+  target.stall_before_feed = 5295ms;
+  target.stall_after_feed = 1h;
+  while (target.stall_before_feed > 0s) world.run(1ms);
+  CHECK(fence_and_wait(world, 3).status);
+  CHECK(target.resets == 1);
+}
+
+TEST_CASE("a node that leaves unmanaged resources running is neither reset nor counted as fenced") {
+  World world({}, GENERATE(range(1U, 4U)));
+  world.hold(3, Holdings::unmanaged);
+  world.run(1s);
+  world.isolate(3);
+  world.run(20s);
+  CHECK_FALSE(fence_and_wait(world, 3).status);
+  CHECK(world.resets() == 0);
+}
+
+TEST_CASE("a node that cannot withdraw its promise for its unmanaged resources keeps it") {
+  World world({}, GENERATE(range(1U, 4U)));
+  world.isolate(3);
+  world.hold(3, Holdings::unmanaged);
+  CHECK(fence_and_wait(world, 3).status);
+  CHECK(world.host(3).resets == 1);
+}
+
 TEST_CASE("an isolated node survives if it stops its resources soon after the grace period") {
   World world({.timeout = GENERATE(1s, 2s, 3s, 5s), .driver_minimum = GENERATE(1s, 3s)});
   // The first round trip after a feed is a known limit, which docs/internals/watchdog.md describes.

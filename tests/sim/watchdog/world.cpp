@@ -162,7 +162,7 @@ void World::pause_all(bool paused) {
 void World::hold(std::uint32_t node, Holdings holdings) {
   in_daemon(host(node), {}, [this, node, holdings] {
     if (holdings == Holdings::wanted && host(node).active) return;
-    host(node).active = holdings == Holdings::active;
+    host(node).active = holdings == Holdings::active || holdings == Holdings::unmanaged;
     step(host(node), holdings);
   });
 }
@@ -214,7 +214,8 @@ void World::set_alarm(Host& host) {
 
 void World::arm(Host& host, const Arming& arming) {
   const auto timeout = std::max(arming.wanted, layout_.driver_minimum);
-  host.armed = Armed{arming, {timeout, std::max(timeout - 1s, layout_.driver_minimum)}, "simulated"};
+  host.armed =
+      Armed{arming, {timeout, std::max(timeout - 1s, layout_.driver_minimum), layout_.resets_late}, "simulated"};
   set_expiry(host, timeout);
   step(host, *host.armed);
 }
@@ -234,6 +235,7 @@ void World::feed(Host& host, Duration timeout) {
 }
 
 void World::set_expiry(Host& host, Duration timeout) {
+  if (layout_.resets_late) timeout *= 2;
   const auto length = true_length(host, layout_.bug == Bug::slow_watchdog ? timeout * 3 / 2 : timeout);
   host.expiry = now_ + length;
   after(length, [this, &host] {

@@ -40,6 +40,7 @@ struct Layout {
   std::chrono::seconds driver_minimum = 1s;
   bool clocks_differ = false;  ///< each clock is exact or 10% fast
   Bug bug = Bug::none;
+  bool resets_late = false;  ///< the watchdog resets at its second expiry, as Intel's iTCO does
 };
 
 /// One host. Times of the type Duration are true times since the start of the simulation.

@@ -53,6 +53,8 @@ TEST_CASE("the fence wait follows from the granted timeout") {
   CHECK(timing_of(fast, {1s, 1s}).fence_wait == 2600ms);
   CHECK(timing_of(fast, {2s, 1s}).fence_wait == 4600ms);
   CHECK(timing_of(fast, {3s, 3s}).fence_wait == 6600ms);
+  CHECK(timing_of(standard, {3s, 3s, may_reset_late("iTCO_wdt")}).fence_wait == 13200ms);
+  CHECK(timing_of(standard, {3s, 3s, may_reset_late("i6300ESB timer")}).fence_wait == 6600ms);
   CHECK(recommended_timeout(standard) == 3s);
   CHECK(recommended_timeout(fast) == 1s);
   CHECK(minimum_timeout(long_token) == 28s);
