@@ -36,6 +36,10 @@ std::vector<BackupFile> backup_files() {
           {top.corosync_conf(), 0644},
           {top.authkey(), 0400},
           {top.corosync_authkey(), 0400},
+          {"/etc/default/sbd", 0644},
+          {"/etc/sysconfig/sbd", 0644},
+          {"/etc/modules-load.d/relevo-softdog.conf", 0644},
+          {"/etc/relevo/arbiter.token", 0600},
           {top.cib_file(), 0640}};
 }
 
