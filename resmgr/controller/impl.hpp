@@ -15,6 +15,7 @@
 #include "resmgr/controller/local/local.hpp"
 #include "resmgr/controller/local/own_attributes.hpp"
 #include "resmgr/controller/node/alerting.hpp"
+#include "resmgr/controller/node/arrivals.hpp"
 #include "resmgr/controller/node/command_queue.hpp"
 #include "resmgr/controller/node/cut_off_policy.hpp"
 #include "resmgr/controller/node/disk_health.hpp"
@@ -110,6 +111,10 @@ struct Controller::Impl {
 
   // ---- group views and sync rounds (on_membership.cpp, joining.cpp)
   void depart(const groups::Departure& departure, Turn&);
+  /// Applies rule P2 of docs/internals/safety.md.
+  void expire_absences(Turn&);
+  /// Logs that an absent node must be fenced again, and informs the DC.
+  void on_absence_expired(NodeId node, Turn&);
   void begin_round(Turn&);
   void send_hello(Turn&);
   [[nodiscard]] Details details() const;
@@ -140,6 +145,8 @@ struct Controller::Impl {
   /// Reports the operations that the previous process left unsettled, and probes its other resources.
   void resume(Started& input, Turn&);
   void save_restart_state(Turn&);
+  /// Returns whether `departures` has changed and must be saved.
+  bool update_departures();
 
   // ---- this host (on_local.cpp)
   /// Passes an operation to the local executor and records it in the local history.
@@ -170,6 +177,8 @@ struct Controller::Impl {
   std::string boot_id;
   PauseDetector pause{settings.pause_limit};
   SafeMode safe_mode;
+  Departures departures;  ///< as in the restart state
+  bool was_idle = false;  ///< at the last call of update_departures()
 
   // ---- membership and replication
   MembershipConnection membership;
@@ -185,6 +194,7 @@ struct Controller::Impl {
   LocalHistory local;
   OwnAttributes own_attributes;
   UnmanagedResources unmanaged;
+  Arrivals arrivals;
   LinkState links;
   GracePeriod grace;
   CutOffPolicy cut_off{settings.unsynced_limit, settings.no_quorum_limit};
@@ -196,6 +206,7 @@ struct Controller::Impl {
 
   // ---- the DC and fencing
   Leader leader;
+  std::optional<Instant> absences_expired_at;  ///< since when Replica::expired_absences() has not been empty
   Fencing fencing;
   PowerChecks power_checks;
   LocalFenceCalls local_fence_calls;

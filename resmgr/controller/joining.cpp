@@ -19,7 +19,7 @@ std::uint64_t lineage_to_announce(const Replica& replica) {
   const bool has_fenced_peer = std::ranges::any_of(replica.fences().entries(), [](const FenceEntry& entry) {
     return entry.record.state == model::FenceState::success && entry.fenced_incarnation != Incarnation{};
   });
-  return replica.lineage() + (replica.quorum().two_node && has_fenced_peer ? 1 : 0);
+  return replica.lineage() + (replica.quorum().two_node && has_fenced_peer && !replica.has_unseen_peer() ? 1 : 0);
 }
 
 }  // namespace
@@ -68,7 +68,9 @@ void Controller::Impl::heard(const groups::Member& from, Hello&& m, Turn& turn) 
 }
 
 void Controller::Impl::heard(const groups::Member&, GiveUp&& m, Turn& turn) {
-  if (sync.on_give_up(m, membership.me(), replica, turn)) send_hello(turn);
+  if (!sync.on_give_up(m, membership.me(), replica, turn)) return;
+  replica.on_left_behind();
+  send_hello(turn);
 }
 
 void Controller::Impl::heard(const groups::Member& from, Image&& m, Turn& turn) {
@@ -86,6 +88,7 @@ void Controller::Impl::heard(const groups::Member& from, Image&& m, Turn& turn) 
                         turn);
   if (!replica.is_member(membership.me().node)) return react_to_own_fence(turn);
   disk_health.on_state_loaded();
+  for (const auto& [member, hello] : sync.round().hellos()) arrivals.on_hello(hello, node_view());
   // If the winning CIB lacks changes that this node had, the old configuration is saved in a separate file.
   if (!replica.trail().contains(own_trail)) disks.set_apart({apart_file(before), std::move(own_text)});
   log_discarded_configurations(turn);
@@ -110,6 +113,7 @@ void Controller::Impl::end_round(bool newcomer, Turn& turn) {
   disk_health.recheck_notice();
   alerting.recheck_notice();
   unmanaged.invalidate();
+  watchdog_guard.on_synced();
   leader.reset(replica, newcomer, turn.now);
   disks.forget_members();
   configuration_changed();

@@ -34,7 +34,28 @@ void Controller::Impl::on(MembershipLost&& input, Turn& turn) {
   assembler.clear();
   disks.forget_members();
   commands.resend_all();
-  replica.set_members_unsynced();
+  for (const auto node : replica.set_members_unsynced()) on_absence_expired(node, turn);
+}
+
+void Controller::Impl::expire_absences(Turn& turn) {
+  // A change of the membership withdraws quorum for a moment, in which no other partition can start anything.
+  constexpr auto brief_loss = std::chrono::seconds(1);
+  const auto nodes = replica.expired_absences();
+  if (nodes.empty()) return absences_expired_at.reset();
+  if (replica.seniority().size() <= 1) {
+    for (const auto node : nodes)
+      if (replica.expire_absence(node)) on_absence_expired(node, turn);
+    return;
+  }
+  if (!absences_expired_at) absences_expired_at = turn.now;
+  if (!is_dc() || turn.now < *absences_expired_at + brief_loss) return;
+  absences_expired_at.reset();
+  for (const auto node : nodes) send(NodeLost{node}, turn);
+}
+
+void Controller::Impl::on_absence_expired(NodeId node, Turn& turn) {
+  turn.say(Level::warning, msg::event::absence_expired(replica.name_of(node)));
+  leader.on_departure(replica, node, Standing::lost, turn.now);
 }
 
 void Controller::Impl::on(PingAnswered&&, Turn& turn) { pause.on_ping_answered(turn); }
@@ -47,6 +68,7 @@ void Controller::Impl::on(Configuration&& input, Turn& turn) {
     turn.say(Level::warning, msg::event::node_left_ring(replica.name_of(node)));
     leader.on_departure(replica, node, Standing::lost, turn.now);
   }
+  if (!sync.was_synced()) replica.restore_departures(departures);
 }
 
 void Controller::Impl::on(QuorumView&& input, Turn& turn) {

@@ -5,6 +5,7 @@
 #include "resmgr/controller/impl.hpp"
 #include "resmgr/controller/local/limits.hpp"
 #include "resmgr/controller/replica/history.hpp"
+#include "resmgr/controller/replica/migrations.hpp"
 #include "resmgr/executor/fence_agent.hpp"
 #include "resmgr/model/ocf.hpp"
 #include "resmgr/model/placement_reason.hpp"
@@ -101,8 +102,14 @@ void Controller::Impl::heard(const groups::Member& from, OpRequest&& m, Turn& tu
       turn.say(Level::error, msg::event::operation_refused_active(op.task, op.resource, m.node, violation->nodes));
     return leader.on_limit_violation(m, turn.now);
   }
+  if (const auto target = replica.level() >= expiring_proofs_level ? conflicting_arrival(replica.cib(), m) : std::nullopt) {
+    turn.say(Level::warning, msg::event::start_refused_migration(m.operation.resource, m.node, *target));
+    arrivals.on_refused_start(m.operation.resource);
+    return leader.on_limit_violation(m, turn.now);
+  }
   const bool accepted = replica.apply(m);
   leader.on_request(m, accepted, turn.now);
+  if (accepted) arrivals.on_request(m, node_view());
   if (!accepted || watchdog_guard.delays(m, watchdog_daemon, node_view(), turn) || m.node != membership.name()) return;
   if (m.operation.task == "cancel") {
     const auto task = cancelled_task(m.operation);
@@ -128,6 +135,7 @@ void Controller::Impl::heard(const groups::Member& from, OpResult&& m, Turn& tur
   if (replica.name_of(from.node) != m.node && !replica.follows(from)) return;
   const bool unexpected = replica.apply(m);
   const auto& result = m.result;
+  arrivals.on_result(m, node_view());
   if (is_failure(result))
     turn.say(Level::warning, msg::event::operation_failed(result.operation.task, result.operation.resource, m.node,
                                                           failure_cause(result)));
@@ -167,8 +175,12 @@ void Controller::Impl::heard(const groups::Member& from, Checksum&& m, Turn& tur
   divergence.on_checksum(from, m, node_view(), turn);
 }
 
-void Controller::Impl::heard(const groups::Member& from, NodeLost&& m, Turn&) {
-  if (sync.is_synced() && replica.follows(from) && replica.apply(m)) leader.on_declared_lost(m.node);
+void Controller::Impl::heard(const groups::Member& from, NodeLost&& m, Turn& turn) {
+  if (!sync.is_synced() || !replica.follows(from)) return;
+  if (replica.apply(m))
+    leader.on_declared_lost(m.node);
+  else if (replica.expire_absence(m.node))
+    on_absence_expired(m.node, turn);
 }
 
 }  // namespace relevo::controller

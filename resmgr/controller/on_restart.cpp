@@ -10,17 +10,6 @@
 namespace relevo::controller {
 namespace {
 
-/// Returns a probe for a resource that the previous process may have left running.
-executor::Operation probe_of(const executor::Operation& saved) {
-  auto probe = saved;
-  probe.task = "monitor";
-  probe.interval = std::chrono::milliseconds(0);
-  probe.start_delay = std::chrono::milliseconds(0);
-  probe.expected_rc = model::ocf_not_running;
-  probe.transition_key = "0:0:7:00000000-0000-4000-8000-000000000000";
-  return probe;
-}
-
 /// Returns the history entry that stands in for a probe until it ends.
 ///
 /// The scheduler reads a pending probe as "not running, so far". It would stop the dependents of the resource and
@@ -40,6 +29,9 @@ executor::OperationResult last_known_state(const executor::Operation& probe, boo
 void Controller::Impl::resume(Started& input, Turn& turn) {
   own_attributes.restore(std::move(input.previous.attributes));
   unmanaged.restore(std::move(input.previous.unmanaged));
+  departures = std::move(input.previous.departures);
+  if (input.goes_on) leader.set_restarted();
+  if (input.may_run_anything) watchdog_guard.assume_unknown_resources();
   std::set<std::string> active, promoted, interrupted;
   // Each resource counts as active until a result shows otherwise. If the node is cut off, it then stops them all.
   for (const auto& operation : input.remembered) {
@@ -67,7 +59,12 @@ void Controller::Impl::resume(Started& input, Turn& turn) {
     const auto probe = probe_of(operation);
     execute(probe, turn);
     // After a reboot or a clean stop the list is out of date, and the probe stays pending.
-    if (input.goes_on) local.report(last_known_state(probe, promoted.contains(operation.resource), turn.wall));
+    if (!input.goes_on) continue;
+    // The last state of a resource that was migrating to this node is unknown.
+    if (operation.task == "migrate_to")
+      arrivals.restore(operation);
+    else
+      local.report(last_known_state(probe, promoted.contains(operation.resource), turn.wall));
   }
   turn.say(Level::notice, msg::event::probing_after_restart(input.remembered.size()));
 }
@@ -75,8 +72,21 @@ void Controller::Impl::resume(Started& input, Turn& turn) {
 void Controller::Impl::save_restart_state(Turn& turn) {
   const bool operations_changed = local.unsettled().take_changed();
   const bool attributes_changed = own_attributes.take_changed();
-  if (operations_changed || attributes_changed || turn.out.unmanaged)
-    turn.out.restart_state = RestartState{local.unsettled().operations(), own_attributes.values(), unmanaged.names()};
+  if (update_departures() || operations_changed || attributes_changed || turn.out.unmanaged)
+    turn.out.restart_state =
+        RestartState{local.unsettled().operations(), own_attributes.values(), unmanaged.names(), departures};
+  // An agent may have set its promotion score only once, when it started the resource that stays running.
+  if (turn.out.exit && !turn.out.was_fenced && !unmanaged.names().empty())
+    turn.out.kept_attributes = own_attributes.lasting_values();
+}
+
+bool Controller::Impl::update_departures() {
+  if (!sync.is_synced() || replica.quorum().ring != replica.ring().ring) return false;
+  // Reading the history of an absent node is slow in a large cluster, so it is not done in every step.
+  const bool became_idle = !std::exchange(was_idle, replica.is_idle()) && replica.is_idle();
+  if (!became_idle && departures.ring == replica.ring().ring) return false;
+  const auto before = std::exchange(departures, replica.departures());
+  return before != departures && !(before.nodes.empty() && departures.nodes.empty());
 }
 
 }  // namespace relevo::controller

@@ -24,13 +24,16 @@ void Controller::Impl::settle(Turn& turn) {
   update_safe_mode(turn);
   grace.observe(replica, membership.is_connected(), sync.is_synced(), turn.now);
   turn.out.lease_extension = grace.lease_extension();
+  expire_absences(turn);
   advance_watchdog(turn);
   update_local_state(turn);
+  watchdog_guard.publish(watchdog_daemon, node_view(), own_attributes);
   if (!shutdown.is_finished()) membership.join_when_ready(local.is_quiet(), turn);
   watch_round(turn);
   clean_up_link_failures(turn);
   report_repeating_plan(is_dc() ? leader.repeating_action() : std::nullopt, own_attributes, turn);
   commands.serve_own_attributes(stopper.is_stopping(node_view()), node_view(), own_attributes, turn);
+  arrivals.publish(node_view(), own_attributes);
   send_commands(turn);
   lead(turn);
   advance_fencing(turn);
@@ -45,7 +48,7 @@ void Controller::Impl::settle(Turn& turn) {
   if (turn.out.persist) turn.out.persist->secret_keys = secret_keys;
   turn.out.change_number = disks.change_number();
   save_restart_state(turn);
-  watchdog_guard.report(watchdog_daemon, node_view(), own_attributes, turn);
+  watchdog_guard.report(watchdog_daemon, shutdown.has_begun(), node_view(), own_attributes, turn);
   watchers.push_changes(node_view(), turn);
   turn.out.may_renew_leases =
       !pause.is_paused() && !shutdown.is_finished() && cut_off.may_renew_leases(node_view(), turn.now);
@@ -62,6 +65,7 @@ void Controller::Impl::update_safe_mode(Turn& turn) {
 }
 
 void Controller::Impl::update_local_state(Turn& turn) {
+  for (auto& probe : arrivals.advance(watchdog_guard, node_view(), local, turn.now)) execute(std::move(probe), turn);
   turn.out.remember = local.take_changes();
   unmanaged.update(turn.out.remember, node_view(), turn);
   if (!sync.is_synced()) health.invalidate();
@@ -111,7 +115,9 @@ void Controller::Impl::advance_shutdown(Turn& turn) {
   if (!shutdown.is_in_progress()) return;
   const Shutdown::Conditions conditions{
       .is_cut_off = cut_off.is_cut_off(node_view(), turn.now),
-      .has_fence_calls = fencing.has_called_device(replica) || local_fence_calls.has_open_calls()};
+      .has_fence_calls = fencing.has_called_device(replica) || local_fence_calls.has_open_calls(),
+      .has_arrivals = arrivals.has_any(),
+      .awaits_withdrawal = watchdog_guard.awaits_withdrawal(watchdog_daemon, node_view())};
   shutdown.advance(conditions, node_view(), stopper, local, turn);
 }
 
@@ -128,7 +134,7 @@ void Controller::Impl::check_alerts(Turn& turn) {
 }
 
 Duration Controller::Impl::longest_rest() const {
-  const bool is_changing = sync.is_waiting() || shutdown.has_begun() || stopper.has_begun();
+  const bool is_changing = sync.is_waiting() || shutdown.has_begun() || stopper.has_begun() || arrivals.has_any();
   const bool is_calm =
       membership.is_joined() && sync.is_synced() && replica.quorum().quorate && !pause.is_paused() && !is_changing;
   return is_calm ? settings.calm_heartbeat : settings.heartbeat;

@@ -38,11 +38,19 @@ struct NodeName {
 /// Transient node attributes by name.
 using AttributeMap = std::map<std::string, std::string>;
 
+/// The absent nodes that were known to hold nothing in one Totem ring.
+struct Departures {
+  RingId ring{};
+  std::vector<NodeId> nodes{};
+  bool operator==(const Departures&) const = default;
+};
+
 /// What a process saves for its successor in case it dies. It does not survive a reboot or a clean stop.
 struct RestartState {
   std::vector<executor::Operation> unsettled;  ///< see UnsettledOperations
   std::optional<AttributeMap> attributes;      ///< of this node; nothing if the process did not know them
   std::set<std::string> unmanaged;             ///< active resources that the cluster must not stop
+  Departures departures{};
 };
 
 /// Changes to the list of resources that may be active: the new entry of each resource, or nothing if it is inactive.
@@ -73,9 +81,10 @@ struct Started {
   bool goes_on = false;
   std::string boot_id{};  ///< changes when the host boots; empty if unknown
   std::string node_name{};  ///< as the previous process knew it; may be empty
-  RestartState previous{};  ///< the last Output::restart_state; empty unless `goes_on`
+  RestartState previous{};  ///< the last Output::restart_state; only Output::kept_attributes unless `goes_on`
   std::optional<CrashLoop> crash_loop{};  ///< starts the process in safe mode
   std::set<std::string> secret_keys{};    ///< from disk
+  bool may_run_anything = false;          ///< `remembered` may be incomplete, because it could not be stored or read
 };
 /// The membership daemon answered (again).
 struct Connected {
@@ -279,6 +288,9 @@ struct Output {
   ActiveChanges remember;
   /// To be saved before the commands and replies below are performed.
   std::optional<RestartState> restart_state;
+  /// With `exit`: the attributes for the next process of this boot, because unmanaged resources stay running.
+  std::optional<AttributeMap> kept_attributes;
+  bool found_all_resources = false;  ///< the probes have ended the doubt of Started::may_run_anything
   /// All keys for secret parameters. The executor needs them before the commands below.
   std::optional<std::set<std::string>> secret_keys;
   bool left_safe_mode = false;  ///< the crashes that caused it no longer count

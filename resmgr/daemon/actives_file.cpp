@@ -40,6 +40,8 @@ Status replace_private_file(const std::string& path, std::string_view text) {
   return {};
 }
 
+void create_empty_file(const std::string& path) { const std::ofstream file(path, std::ios::trunc); }
+
 Result<Actives> load_actives(const std::string& path) {
   if (!io::file_exists(path)) return Actives{};
   const auto text = io::read_file(path);

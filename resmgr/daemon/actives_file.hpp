@@ -22,6 +22,8 @@ struct Actives {
 [[nodiscard]] Bytes encode(const Actives& actives);
 /// Replaces a file atomically, readable only by its owner and without fsync. Errors: I/O, naming the path.
 Status replace_private_file(const std::string& path, std::string_view text);
+/// Creates or truncates a file. That succeeds on a full file system too.
+void create_empty_file(const std::string& path);
 /// No file gives an empty list. Errors: unreadable content.
 Result<Actives> load_actives(const std::string& path);
 

@@ -54,7 +54,12 @@ Status ActivesJournal::merge() {
   base_digest_.clear();
   journal_.reset();
   const auto content = encode(all);
-  if (auto saved = replace_private_file(path_, as_text(content)); !saved) return saved;
+  if (auto saved = replace_private_file(path_, as_text(content)); !saved) {
+    // Rule P6 in docs/internals/safety.md. An empty file needs no space, and the next process rejects it as damaged.
+    if (!spare_path_.empty() && !replace_private_file(spare_path_, as_text(content))) create_empty_file(spare_path_);
+    return saved;
+  }
+  ::unlink(spare_path_.c_str());
   ::unlink(actives_journal_path(path_).c_str());
   base_digest_ = controller::text_digest(as_text(content));
   needs_merge_ = false;

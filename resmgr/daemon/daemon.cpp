@@ -110,7 +110,14 @@ void Daemon::take_over(controller::Started& started) {
     started.previous = std::move(*previous);
   else
     log::write(Level::error, msg::resmgrd::restart_state_lost(previous.error().reason));
-  auto actives = load_actives(actives_path(root_));
+  if (auto kept = restart_files_.take_kept_attributes(); kept && !started.previous.attributes)
+    started.previous.attributes = std::move(kept);
+  const auto path = restart_files_.current_actives_path(root_);
+  auto actives = load_actives(path);
+  // After a power failure the main file may be damaged too, but then nothing is running.
+  if (!actives && (started.goes_on || path != actives_path(root_)))
+    create_empty_file(restart_files_.unknown_actives_path());
+  started.may_run_anything = io::file_exists(restart_files_.unknown_actives_path());
   if (!actives) {
     log::write(Level::error, msg::resmgrd::active_list_lost(actives.error().reason));
     actives = Actives{};
@@ -191,6 +198,9 @@ void Daemon::perform(controller::Output& output) {
   if (!output.remember.empty()) remember(output.remember);
   if (output.restart_state)
     if (auto saved = restart_files_.save(*output.restart_state); !saved) log::write(Level::error, saved.error().reason);
+  if (output.kept_attributes)
+    if (auto kept = restart_files_.keep_attributes(*output.kept_attributes); !kept) log::write(Level::error, kept.error().reason);
+  if (output.found_all_resources) ::unlink(restart_files_.unknown_actives_path().c_str());
   if (output.secret_keys && runner_) runner_->set_secret_keys(std::move(*output.secret_keys));
   if (output.left_safe_mode) crashes_->reset_count();
   perform_watchdog(output);

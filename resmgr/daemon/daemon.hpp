@@ -94,7 +94,7 @@ class Daemon {
   OperationStatistics statistics_;
   std::optional<std::uint64_t> acl_marker_change_;  ///< the Output::change_number that the ACL marker reflects
   std::unique_ptr<membership::Client> membership_;
-  ActivesJournal actives_{actives_path(root_)};
+  ActivesJournal actives_{actives_path(root_), RestartFiles(root_).spare_actives_path()};
   io::Timer merge_timer_{loop_};
   RestartFiles restart_files_{root_};
   AgentRecords agent_records_{restart_files_.agents_directory()};

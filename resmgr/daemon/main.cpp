@@ -11,6 +11,7 @@
 #include "common/version/version.hpp"
 #include "resmgr/daemon/actives_file.hpp"
 #include "resmgr/daemon/daemon.hpp"
+#include "resmgr/daemon/restart_files.hpp"
 
 namespace {
 
@@ -42,7 +43,8 @@ int run(const std::string& root, const relevo::log::LogConfig& config) {
 
 /// What may still run here by the list of the last run: for `relevo cluster stop`, after the daemons ended.
 int print_left(const std::string& root) {
-  const auto actives = relevo::resmgr::load_actives(relevo::resmgr::actives_path(relevo::io::find_root(root)));
+  const auto top = relevo::io::find_root(root);
+  const auto actives = relevo::resmgr::load_actives(relevo::resmgr::RestartFiles(top).current_actives_path(top));
   if (!actives) {
     fmt::print(stderr, "relevo-resmgrd: {}\n", actives.error().message);
     return 1;

@@ -33,6 +33,10 @@ Bytes encode(const controller::RestartState& state) {
       out.text(value);
     }
   }
+  out.u32(state.departures.ring.rep.value);
+  out.u64(state.departures.ring.seq);
+  out.u32(static_cast<std::uint32_t>(state.departures.nodes.size()));
+  for (const auto node : state.departures.nodes) out.u32(node.value);
   return out.take();
 }
 
@@ -52,6 +56,11 @@ Result<controller::RestartState> decode_restart_state(BytesView bytes) {
       auto name = in.text();
       attributes[std::move(name)] = in.text();
     }
+  }
+  if (in.ok() && !in.done()) {  // Earlier releases end the file here.
+    state.departures.ring.rep = NodeId(in.u32());
+    state.departures.ring.seq = in.u64();
+    for (auto left = in.count(in.u32(), length_size); left > 0; --left) state.departures.nodes.emplace_back(in.u32());
   }
   if (!is_known || !in.ok()) return fail(ErrorKind::invalid, msg::resmgrd::restart_state_damaged());
   return state;
@@ -84,6 +93,21 @@ Result<controller::RestartState> RestartFiles::load() const {
 
 Status RestartFiles::save(const controller::RestartState& state) const {
   return replace_private_file(state_path(), as_text(encode(state)));
+}
+
+std::string RestartFiles::current_actives_path(const io::Root& root) const {
+  return io::file_exists(spare_actives_path()) ? spare_actives_path() : actives_path(root);
+}
+
+Status RestartFiles::keep_attributes(const controller::AttributeMap& attributes) const {
+  return replace_private_file(attributes_path(), as_text(encode(controller::RestartState{{}, attributes, {}})));
+}
+
+std::optional<controller::AttributeMap> RestartFiles::take_kept_attributes() const {
+  const auto text = io::read_file(attributes_path());
+  ::unlink(attributes_path().c_str());
+  if (!text) return std::nullopt;
+  return decode_restart_state(as_bytes(*text)).value_or(controller::RestartState{}).attributes;
 }
 
 void RestartFiles::clear() const {

@@ -1,5 +1,6 @@
-// The files in /run that one resource manager process leaves for the next. They end with a reboot or a clean stop.
-// They are separate from `executor-state`, because older releases refuse that file if it has additional content.
+// The files in /run that one resource manager process leaves for the next. They end with a reboot, and most with a
+// clean stop. They are separate from `executor-state`, because older releases refuse that file if it has additional
+// content.
 #pragma once
 
 #include <string>
@@ -29,16 +30,27 @@ class RestartFiles {
   [[nodiscard]] Result<controller::RestartState> load() const;
   /// Replaces the saved state.
   Status save(const controller::RestartState& state) const;
+  /// Saves node attributes that must outlast a clean stop.
+  Status keep_attributes(const controller::AttributeMap& attributes) const;
+  /// Returns those attributes once.
+  [[nodiscard]] std::optional<controller::AttributeMap> take_kept_attributes() const;
   /// Removes the saved state and the crash record, for a clean stop.
   void clear() const;
 
   [[nodiscard]] std::string agents_directory() const { return directory_ + "/agents"; }
   [[nodiscard]] std::string services_directory() const { return directory_ + "/services"; }
+  /// While this file exists, it replaces `executor-state`, which could not be written.
+  [[nodiscard]] std::string spare_actives_path() const { return directory_ + "/executor-state"; }
+  /// Returns the file that has the current list of active resources.
+  [[nodiscard]] std::string current_actives_path(const io::Root& root) const;
+  /// While this file exists, resources may be running that no list contains.
+  [[nodiscard]] std::string unknown_actives_path() const { return directory_ + "/unknown-resources"; }
   [[nodiscard]] std::string crashes_path() const { return directory_ + "/crashes"; }
 
  private:
   [[nodiscard]] std::string state_path() const { return directory_ + "/state"; }
 
+  [[nodiscard]] std::string attributes_path() const { return directory_ + "/attributes"; }
   std::string directory_;
 };
 

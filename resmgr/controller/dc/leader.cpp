@@ -113,7 +113,12 @@ void Leader::reset(const Replica& replica, bool newcomer, Instant now) {
     const bool leases = replica.is_orphaned(node);
     // A host in the ring of which nothing is known may have lost its resource manager a moment ago.
     const bool unknown = newcomer && replica.is_in_ring(node) && !has_standing(replica.cib(), replica.uuid_of(node));
-    if (member || (stands == Standing::left && !unknown))
+    // With fencing, such a node is fenced before anything starts. Without it, the node needs the guard time to stop.
+    const bool was_just_lost = newcomer && is_restarted_ && !unknown && !replica.is_fencing_enabled() &&
+                               !has_standing(replica.cib(), replica.uuid_of(node));
+    if (was_just_lost)
+      absent_[node] = {now, Standing::lost, false, false, false, grace_applies(grace_, replica), true};
+    else if (member || (stands == Standing::left && !unknown))
       absent_.erase(node);
     else if (known == absent_.end() || (stands == Standing::process_gone && known->second.standing != stands))
       absent_[node] = {now, stands, false, leases, false, grace_applies(grace_, replica), newcomer};

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <optional>
+#include <vector>
 
 #include "common/base/failure_grace.hpp"
 #include "resmgr/controller/replica/replica.hpp"
@@ -36,7 +37,10 @@ class GracePeriod {
     Instant began, ended;
   };
 
+  [[nodiscard]] bool lost_only_stopped_nodes(const Replica& replica) const;
+
   FailureGrace timers_;
+  std::vector<NodeId> members_;            ///< of the last partition with quorum
   Duration length_{}, lease_extension_{};  ///< computed when this node was last a full member
   std::optional<Instant> end_;
   std::optional<Pause> pause_;

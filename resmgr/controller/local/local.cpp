@@ -53,7 +53,7 @@ void LocalHistory::cancelled(const std::string& resource, const std::string& tas
   const auto found = entries_.find(resource);
   if (found == entries_.end()) return;
   auto& entries = found->second;
-  if (interval.count() > 0) {
+  if (interval.count() > 0 || task == "migrate_to") {
     entries.erase(op_history::operation_key(resource, task, interval));
     return;
   }

@@ -126,8 +126,8 @@ bool may_be_unmanaged(const cib::Document& cib) {
 Management read_management(const LocalView& view) {
   const auto cluster = scheduler::read_cluster_state(view.cib, view.now, view.utc_offset);
   const auto node = scheduler::find_node(cluster, name_of(view));
-  if (node && cluster.nodes[*node].maintenance) return {{}, false};
-  Management management{{}, cluster.options.stop_orphans};
+  if (node && cluster.nodes[*node].maintenance) return {{}, false, cluster.changes_at};
+  Management management{{}, cluster.options.stop_orphans, cluster.changes_at};
   for (const auto& instance : cluster.instances) {
     const auto& resource = cluster.resources[instance.resource];
     auto& is_managed = management.configured[std::string(instance.history_name)];

@@ -4,6 +4,7 @@
 
 #include <chrono>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -28,6 +29,7 @@ struct LocalView {
 struct Management {
   std::map<std::string, bool> configured;  ///< whether each known instance is managed
   bool manages_others = true;
+  std::optional<WallTime> changes_at{};  ///< when a rule with a date may next change the result
 
   [[nodiscard]] bool is_managed(const std::string& resource) const {
     const auto found = configured.find(resource);

@@ -33,6 +33,17 @@ void OwnAttributes::restore(std::optional<AttributeMap> values) {
   if (values_) values_->erase(shutdown_attribute);
 }
 
+AttributeMap OwnAttributes::lasting_values() const {
+  auto lasting = values_.value_or(AttributeMap{});
+  // Administrators expect a restart of the cluster services to clear failures, and the requests that they have made.
+  std::erase_if(lasting, [](const auto& entry) {
+    const std::string& name = entry.first;
+    return name.starts_with("fail-count-") || name.starts_with("last-failure-") || name.starts_with('#') ||
+           name == shutdown_attribute || name == "standby" || name == "maintenance" || name == "terminate";
+  });
+  return lasting;
+}
+
 std::optional<std::string> OwnAttributes::value(const std::string& name) const {
   if (const auto written = writes_.find(name); written != writes_.end()) return written->second;
   return values_ ? value_in(*values_, name) : std::nullopt;

@@ -37,6 +37,8 @@ class OwnAttributes {
 
   /// Returns all attributes, or nothing if this process does not know them yet.
   [[nodiscard]] const std::optional<AttributeMap>& values() const { return values_; }
+  /// Returns the attributes that stay true after a clean stop that leaves resources running.
+  [[nodiscard]] AttributeMap lasting_values() const;
   /// Returns one attribute, including local writes.
   [[nodiscard]] std::optional<std::string> value(const std::string& name) const;
   [[nodiscard]] bool has_unconfirmed_writes() const { return !writes_.empty(); }

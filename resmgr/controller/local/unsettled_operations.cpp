@@ -62,6 +62,16 @@ std::vector<executor::Operation> UnsettledOperations::operations() const {
   return all;
 }
 
+executor::Operation probe_of(const executor::Operation& saved) {
+  auto probe = saved;
+  probe.task = "monitor";
+  probe.interval = std::chrono::milliseconds(0);
+  probe.start_delay = std::chrono::milliseconds(0);
+  probe.expected_rc = model::ocf_not_running;
+  probe.transition_key = "0:0:7:00000000-0000-4000-8000-000000000000";
+  return probe;
+}
+
 executor::OperationResult interrupted_result(const executor::Operation& operation, bool may_be_promoted, WallTime now) {
   executor::OperationResult result;
   result.operation = operation;

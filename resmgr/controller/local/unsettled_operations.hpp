@@ -43,4 +43,7 @@ class UnsettledOperations {
 [[nodiscard]] executor::OperationResult interrupted_result(const executor::Operation& operation, bool may_be_promoted,
                                                            WallTime now);
 
+/// Returns a probe for the resource that a saved operation may have left running.
+[[nodiscard]] executor::Operation probe_of(const executor::Operation& saved);
+
 }  // namespace relevo::controller

@@ -13,6 +13,8 @@ namespace relevo::controller {
 namespace {
 /// A shutdown gives up after this many failed attempts of the local stop.
 constexpr int max_stop_attempts = 3;
+/// The withdrawal of a watchdog promise takes one round trip and one disk write, unless too few nodes are online.
+constexpr auto withdrawal_time = std::chrono::seconds(3);
 }  // namespace
 
 void Shutdown::advance(Conditions conditions, const NodeView& node, ResourceStopper& stopper, LocalHistory& history,
@@ -38,8 +40,16 @@ void Shutdown::advance(Conditions conditions, const NodeView& node, ResourceStop
   // The node also waits for a fence device that it has called. Its successor would not know what the device has done,
   // and would call it again.
   const bool is_fencing = can_hand_over && conditions.has_fence_calls;
-  const bool is_drained =
-      !has_resources && history.is_quiet() && recorded && !is_fencing && (is_announced || !can_hand_over);
+  // Rule P5 in docs/internals/safety.md: the history must show what a live migration has left here.
+  const bool is_receiving = (can_hand_over || is_syncing) && conditions.has_arrivals;
+  bool is_drained = !has_resources && history.is_quiet() && recorded && !is_fencing && !is_receiving &&
+                    (is_announced || !can_hand_over);
+  // Rule P4: a node that leaves unmanaged resources running needs the other nodes to withdraw its promise.
+  drained_at_ = is_drained ? std::optional(drained_at_.value_or(turn.now)) : std::nullopt;
+  if (is_drained && conditions.awaits_withdrawal) {
+    is_drained = turn.now >= *drained_at_ + withdrawal_time;
+    if (is_drained) turn.say(Level::warning, msg::event::withdrawal_timed_out());
+  }
   const bool out_of_attempts = has_resources && stopper.has_finished_attempts(max_stop_attempts) && history.is_quiet();
   const bool timed_out = turn.now > *began_ + replica.option("shutdown-escalation");
   if (is_drained || out_of_attempts || timed_out) finish(timed_out, node, turn);

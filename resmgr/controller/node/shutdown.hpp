@@ -14,8 +14,10 @@ class Shutdown {
  public:
   /// What the other parts of the controller contribute to the decisions of advance().
   struct Conditions {
-    bool is_cut_off = false;       ///< see CutOffPolicy::is_cut_off()
-    bool has_fence_calls = false;  ///< this node has called a fence device, and that fence has not ended
+    bool is_cut_off = false;         ///< see CutOffPolicy::is_cut_off()
+    bool has_fence_calls = false;    ///< this node has called a fence device, and that fence has not ended
+    bool has_arrivals = false;       ///< see Arrivals::has_any()
+    bool awaits_withdrawal = false;  ///< see WatchdogGuard::awaits_withdrawal()
   };
 
   /// Begins the shutdown. Does nothing if it has already begun.
@@ -37,6 +39,7 @@ class Shutdown {
   void finish(bool timed_out, const NodeView& node, Turn& turn);
 
   std::optional<Instant> began_;
+  std::optional<Instant> drained_at_;
   bool has_sent_announcement_ = false;
   bool is_finished_ = false;
 };

@@ -111,6 +111,7 @@ void Synchronizer::on_own_fence(Replica& replica) {
 void Synchronizer::drop_out(UserMessage why, Replica& replica) {
   is_synced_ = false;
   replica.begin_sync();
+  replica.on_left_behind();
   round_.end();
   exclusion_reason_ = std::move(why);
   offline_reason_ = exclusion_reason_;

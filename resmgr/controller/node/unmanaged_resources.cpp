@@ -1,6 +1,7 @@
 // Updates the list of unmanaged resources and reports it to the daemon.
 #include "resmgr/controller/node/unmanaged_resources.hpp"
 
+#include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/controller/sync/disks.hpp"
 
 namespace relevo::controller {
@@ -19,12 +20,20 @@ void UnmanagedResources::search(const NodeView& node, WallTime now) {
   if (std::exchange(names_, found) != found) is_reported_ = false;
 }
 
+bool UnmanagedResources::has_expired(WallTime now) const {
+  // The clock can also be set back into a maintenance window, or to a time before it.
+  return evaluated_at_ && (now < *evaluated_at_ || (management_.changes_at && now >= *management_.changes_at));
+}
+
 void UnmanagedResources::update(const ActiveChanges& changes, const NodeView& node, Turn& turn) {
   // Finding the unmanaged resources evaluates the configuration, so safe mode keeps the previous process's result.
   if (!node.in_safe_mode) {
-    const std::pair configuration(node.replica.lineage(), on_disk(node.replica.cib().version()));
-    if (std::exchange(searched_in_, configuration) != configuration || (!changes.empty() && evaluated_at_ != turn.wall))
+    const auto& cib = node.replica.cib();
+    const Inputs inputs{node.replica.lineage(), on_disk(cib.version()),
+                        attributes::transient(cib, node.uuid(), "maintenance"), node.utc_offset};
+    if (searched_in_ != inputs || has_expired(turn.wall) || (!changes.empty() && evaluated_at_ != turn.wall))
       search(node, turn.wall);
+    searched_in_ = inputs;
     for (const auto& [resource, operation] : changes) {
       const bool is_unmanaged = operation && !management_.is_managed(resource);
       if (is_unmanaged ? names_.insert(resource).second : names_.erase(resource) > 0) is_reported_ = false;

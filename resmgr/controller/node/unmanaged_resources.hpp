@@ -13,7 +13,7 @@ namespace relevo::controller {
 
 /// The resources that a local stop and a shutdown leave running.
 ///
-/// The search evaluates the configuration, so it is repeated only when the configuration changes, and once per second
+/// The search evaluates the configuration, so it is repeated only when one of its inputs changes, and once per second
 /// while the active resources change.
 class UnmanagedResources {
  public:
@@ -27,13 +27,24 @@ class UnmanagedResources {
   [[nodiscard]] const std::set<std::string>& names() const { return names_; }
 
  private:
+  /// The inputs of the search, other than the time and the active resources.
+  struct Inputs {
+    std::uint64_t lineage = 0;
+    cib::Version configuration;
+    std::optional<std::string> maintenance;  ///< this node's transient attribute
+    std::chrono::seconds utc_offset{0};
+    bool operator==(const Inputs&) const = default;
+  };
+
   void search(const NodeView& node, WallTime now);
+  /// Returns whether a rule with a date may now have another result than at the last search.
+  [[nodiscard]] bool has_expired(WallTime now) const;
 
   Management management_;
   std::optional<WallTime> evaluated_at_;  ///< the time for which `management_` is valid
   std::set<std::string> names_;
   bool is_reported_ = false;
-  std::optional<std::pair<std::uint64_t, cib::Version>> searched_in_;  ///< the lineage and version of the configuration
+  std::optional<Inputs> searched_in_;
 };
 
 }  // namespace relevo::controller

@@ -12,7 +12,9 @@
 #include "resmgr/cib/attributes/private.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/watchdog.hpp"
+#include "resmgr/cib/withdrawal.hpp"
 #include "resmgr/controller/replica/history.hpp"
+#include "resmgr/controller/replica/migrations.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -23,12 +25,18 @@ std::string migration_attribute(const std::string& resource) {
   return attributes::private_name("watchdog-migration-" + resource);
 }
 
+std::string withdrawal_attribute() { return attributes::private_name(cib::needs_withdrawal_attribute); }
+
+/// Returns the other node of a two-node cluster. A node cannot withdraw its promise after that one has stopped.
+std::optional<NodeId> only_peer(const NodeView& node) {
+  const auto& names = node.replica.names();
+  if (names.size() != 2) return std::nullopt;
+  return names.begin()->first != node.id() ? names.begin()->first : names.rbegin()->first;
+}
+
 /// Returns the node on which a request activates its resource, or an empty string.
 std::string activated_node(const OpRequest& request) {
-  const auto& operation = request.operation;
-  if (operation.task == "start") return request.node;
-  const auto target = operation.meta.find("migrate_target");
-  return operation.task == "migrate_to" && target != operation.meta.end() ? target->second : "";
+  return request.operation.task == "start" ? request.node : migration_target(request.operation);
 }
 
 bool is_migration_target_ready(const OpRequest& request, const Replica& replica) {
@@ -62,6 +70,7 @@ void report_not_executed(const OpRequest& request, const NodeView& node, Turn& t
 
 bool WatchdogGuard::delays(const OpRequest& request, const WatchdogConnection& daemon, const NodeView& node,
                            Turn& turn) {
+  if (migration_target(request.operation) == node.name()) withheld_migrations_.erase(request.operation.resource);
   if (!daemon.is_enabled()) return false;
   const auto& operation = request.operation;
   const bool runs_here = request.node == node.name();
@@ -75,6 +84,7 @@ bool WatchdogGuard::delays(const OpRequest& request, const WatchdogConnection& d
   const auto activated = activated_node(request);
   const bool activates_here = activated == node.name();
   if (activated.empty() || (!runs_here && !activates_here) || !holdings_.needs_fencing(operation)) return false;
+  if (!runs_here) withheld_migrations_.insert(operation.resource);
   delayed_.push_back({request, activates_here, node.replica.may_act()});
   return true;
 }
@@ -102,36 +112,85 @@ std::vector<executor::Operation> WatchdogGuard::release(const WatchdogConnection
                                                         OwnAttributes& own_attributes, Turn& turn) {
   if (daemon.is_enabled()) holdings_.read_configuration(node);
   // No migration is in progress in an idle cluster.
-  if (node.sync.is_synced() && node.replica.may_act() && node.replica.is_idle())
+  if (node.sync.is_synced() && node.replica.may_act() && node.replica.is_idle()) {
     for (const auto& name : accepted_migrations(own_attributes)) own_attributes.write(name, std::nullopt);
+    // The DC has also probed every resource on this node.
+    turn.out.found_all_resources = std::exchange(has_unknown_resources_, false);
+  }
   std::vector<executor::Operation> released;
   for (auto& delayed : std::exchange(delayed_, {})) {
     auto& request = delayed.request;
-    if (is_outdated(delayed, node))
+    if (is_outdated(delayed, node)) {
       report_not_executed(request, node, turn);
-    else if (delayed.activates_here ? !is_guarded(daemon, node) : !is_migration_target_ready(request, node.replica))
+    } else if (delayed.activates_here ? !is_guarded(daemon, node) : !is_migration_target_ready(request, node.replica)) {
       delayed_.push_back(std::move(delayed));
-    else if (request.node == node.name())
+    } else if (request.node == node.name()) {
       released.push_back(std::move(request.operation));
-    else
+    } else {
+      withheld_migrations_.erase(request.operation.resource);
       own_attributes.write(migration_attribute(request.operation.resource), request.operation.transition_key);
+    }
   }
   return released;
 }
 
-void WatchdogGuard::report(WatchdogConnection& daemon, const NodeView& node, const OwnAttributes& own_attributes,
-                           Turn& turn) {
+bool WatchdogGuard::needs_withdrawal(const WatchdogConnection& daemon, const NodeView& node) const {
+  const bool has_withdrawn = reported_ == watchdog::Holdings::unmanaged && !unanswered_;
+  return daemon.is_enabled() && can_withdraw_ && !has_withdrawn && holds_only_unmanaged(node);
+}
+
+bool WatchdogGuard::awaits_withdrawal(const WatchdogConnection& daemon, const NodeView& node) const {
+  if (needs_withdrawal(daemon, node)) return true;
+  const auto& replica = node.replica;
+  return daemon.is_enabled() && std::ranges::any_of(replica.seniority(), [&](const groups::Member& other) {
+           const bool is_withdrawing = replica.is_shutting_down(other.node) || only_peer(node) == other.node;
+           return other.node != node.id() && is_withdrawing &&
+                  attributes::transient(replica.cib(), replica.uuid_of(other.node), withdrawal_attribute());
+         });
+}
+
+bool WatchdogGuard::may_be_stopped_soon(bool is_leaving, const NodeView& node) const {
+  // `pcs cluster stop --all` marks all nodes as shutting down before it stops the first daemon.
+  const auto& replica = node.replica;
+  if (is_leaving || replica.is_shutting_down(node.id())) return true;
+  const auto peer = only_peer(node);
+  if (!peer) return false;
+  return replica.is_member(*peer) ? replica.is_shutting_down(*peer) : reported_ == watchdog::Holdings::unmanaged;
+}
+
+watchdog::Holdings WatchdogGuard::current_holdings(bool is_leaving, const NodeView& node,
+                                                   const OwnAttributes& own_attributes) const {
   using watchdog::Holdings;
-  if (has_exited_) return;
-  if (!daemon.is_enabled()) return reported_.reset();
-  auto current = std::ranges::any_of(delayed_, &Delayed::activates_here) ? Holdings::wanted : Holdings::nothing;
+  const bool is_starting = std::ranges::any_of(delayed_, &Delayed::activates_here);
+  // Rule P4 in docs/internals/safety.md. The watchdog stops with the membership daemon, but the resources do not.
+  if (can_withdraw_ && !is_starting && holds_only_unmanaged(node) && may_be_stopped_soon(is_leaving, node))
+    return Holdings::unmanaged;
+  // Unmanaged resources remain here only with the daemon of an earlier release. If that stayed armed, it could reset
+  // the node while an upgrade restarts it.
+  if (has_exited_) return node.has_to_stop() ? Holdings::active : Holdings::nothing;
+  if (holds_resources(node)) return Holdings::active;
   // The confirmation can arrive before the state that shows the watchdog as armed.
-  const bool is_confirmed = current == Holdings::wanted && reported_ == Holdings::active;
-  if (is_confirmed || holds_resources(node) || !accepted_migrations(own_attributes).empty()) current = Holdings::active;
-  // A node that leaves cleanly is not fenced, so the unmanaged resources that it leaves running need no watchdog.
+  const bool is_confirmed = is_starting && reported_ == Holdings::active;
+  if (is_confirmed || !accepted_migrations(own_attributes).empty()) return Holdings::active;
+  return is_starting ? Holdings::wanted : Holdings::nothing;
+}
+
+void WatchdogGuard::publish(const WatchdogConnection& daemon, const NodeView& node,
+                            OwnAttributes& own_attributes) const {
+  const auto needed = needs_withdrawal(daemon, node) ? std::optional<std::string>("true") : std::nullopt;
+  if (own_attributes.value(withdrawal_attribute()) != needed) own_attributes.write(withdrawal_attribute(), needed);
+}
+
+void WatchdogGuard::report(WatchdogConnection& daemon, bool is_leaving, const NodeView& node,
+                           const OwnAttributes& own_attributes, Turn& turn) {
+  if (has_exited_) return;
+  if (!daemon.is_enabled()) {
+    can_withdraw_ = true;
+    return reported_.reset();
+  }
   has_exited_ = turn.out.exit;
   if (has_exited_) delayed_.clear();
-  if (has_exited_ && turn.out.left_running.empty()) current = Holdings::nothing;
+  const auto current = current_holdings(is_leaving, node, own_attributes);
   if (reported_ == current && !(retry_at_ && turn.now >= *retry_at_)) return;
   reported_ = current;
   retry_at_.reset();
@@ -141,6 +200,7 @@ void WatchdogGuard::report(WatchdogConnection& daemon, const NodeView& node, con
 void WatchdogGuard::on_answer(const WatchdogAnswer& answer, Instant now) {
   if (unanswered_ != answer.id) return;
   if (!answer.error.empty()) {
+    if (reported_ == watchdog::Holdings::unmanaged) can_withdraw_ = false;
     retry_at_ = now + hold_retry_interval;
     return;
   }

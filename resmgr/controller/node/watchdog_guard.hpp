@@ -4,6 +4,8 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
+#include <string>
 #include <vector>
 
 #include "resmgr/controller/local/own_attributes.hpp"
@@ -23,14 +25,29 @@ class WatchdogGuard {
   [[nodiscard]] std::vector<executor::Operation> release(const WatchdogConnection& daemon, const NodeView& node,
                                                          OwnAttributes& own_attributes, Turn& turn);
   /// Reports the holdings if they have changed. Call it after the last change of the local history in a step.
-  void report(WatchdogConnection& daemon, const NodeView& node, const OwnAttributes& own_attributes, Turn& turn);
+  void report(WatchdogConnection& daemon, bool is_leaving, const NodeView& node, const OwnAttributes& own_attributes,
+              Turn& turn);
+  /// Tells the other members whether this node would need them to withdraw its promise.
+  void publish(const WatchdogConnection& daemon, const NodeView& node, OwnAttributes& own_attributes) const;
+  /// Counts every resource as active until the DC has probed this node (rule P6 in docs/internals/safety.md).
+  void assume_unknown_resources() { has_unknown_resources_ = true; }
 
   /// Records a result of the local executor.
   void on_result(const executor::OperationResult& result) { holdings_.on_result(result); }
+  /// Discards what was derived from the configuration, because a sync has replaced it.
+  void on_synced() { holdings_.invalidate(); }
   /// Processes an answer of the membership daemon. Ignores the answers to other commands.
   void on_answer(const WatchdogAnswer& answer, Instant now);
   /// Returns whether a resource that needs fencing is or may be active.
-  [[nodiscard]] bool holds_resources(const NodeView& node) const { return holdings_.has_any(node.local); }
+  [[nodiscard]] bool holds_resources(const NodeView& node) const {
+    return has_unknown_resources_ || holdings_.has_any(node.local);
+  }
+  /// Returns whether this node has not allowed the source to begin the migration of this resource.
+  [[nodiscard]] bool withholds_migration(const std::string& resource) const {
+    return withheld_migrations_.contains(resource);
+  }
+  /// Returns whether this node should not exit yet, because it or another member has to withdraw a promise.
+  [[nodiscard]] bool awaits_withdrawal(const WatchdogConnection& daemon, const NodeView& node) const;
 
  private:
   /// A local start, or a live migration from or to this node.
@@ -41,12 +58,23 @@ class WatchdogGuard {
   };
   [[nodiscard]] static bool is_outdated(const Delayed& delayed, const NodeView& node);
   [[nodiscard]] bool is_guarded(const WatchdogConnection& daemon, const NodeView& node) const;
+  [[nodiscard]] bool holds_only_unmanaged(const NodeView& node) const {
+    return (has_unknown_resources_ || !node.unmanaged.empty()) && !node.has_to_stop() && holds_resources(node);
+  }
+  [[nodiscard]] bool needs_withdrawal(const WatchdogConnection& daemon, const NodeView& node) const;
+  /// Returns whether this is the last chance to withdraw the promise before a clean stop of this node.
+  [[nodiscard]] bool may_be_stopped_soon(bool is_leaving, const NodeView& node) const;
+  [[nodiscard]] watchdog::Holdings current_holdings(bool is_leaving, const NodeView& node,
+                                                    const OwnAttributes& own_attributes) const;
 
   WatchdogHoldings holdings_;
   std::vector<Delayed> delayed_;
   std::optional<watchdog::Holdings> reported_;  ///< empty if this connection has had no report
   std::optional<std::uint64_t> unanswered_;     ///< the ID of the last report, until it is confirmed
   std::optional<Instant> retry_at_;             ///< set if the last report was refused
+  std::set<std::string> withheld_migrations_;
+  bool has_unknown_resources_ = false;
+  bool can_withdraw_ = true;  ///< false if the membership daemon has refused Holdings::unmanaged
   bool has_exited_ = false;
 };
 

@@ -19,6 +19,8 @@ class WatchdogHoldings {
   [[nodiscard]] bool needs_fencing(const executor::Operation& operation) const;
   /// Reads the exempt resources again if the configuration has changed.
   void read_configuration(const NodeView& node);
+  /// Makes read_configuration() read again. Two partitions can give different configurations the same version.
+  void invalidate() { configuration_.reset(); }
   /// Records a result of the local executor.
   void on_result(const executor::OperationResult& result);
   /// Returns whether a resource that needs fencing is or may be active.

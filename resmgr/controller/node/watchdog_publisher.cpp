@@ -43,11 +43,28 @@ const char* published_state(watchdog::Mode mode, bool is_overdue) {
   return "";
 }
 
-bool has_configured_standby(const NodeView& node) {
+bool has_configured_standby(const Replica& replica, NodeId node) {
   const auto is_standby = [](const pugi::xml_node& pair) {
     return xml::attribute_or(pair, "name") == "standby" && parse_bool(xml::attribute_or(pair, "value")).value_or(false);
   };
-  return !xml::child(node.replica.cib().section("nodes"), "node", node.uuid()).find_node(is_standby).empty();
+  return !xml::child(replica.cib().section("nodes"), "node", replica.uuid_of(node)).find_node(is_standby).empty();
+}
+
+/// Returns whether the resets were a fault of this node, and another node can take its place.
+///
+/// The other nodes fence a node only while they have quorum. A fault that all nodes share, such as an outage of the
+/// switch, therefore leaves no fence in the history.
+bool is_only_faulty_node(const NodeView& node, WallTime now) {
+  constexpr std::int64_t hour = 3600;
+  const auto& replica = node.replica;
+  const auto fences = std::ranges::count_if(replica.fences().entries(), [&](const FenceEntry& entry) {
+    const auto& record = entry.record;
+    return record.target == node.name() && record.state == model::FenceState::success && record.action != "on" &&
+           record.at.seconds > now.seconds - hour;
+  });
+  return fences >= resets_before_standby && std::ranges::any_of(replica.seniority(), [&](const groups::Member& other) {
+           return other.node != node.id() && !has_configured_standby(replica, other.node);
+         });
 }
 
 }  // namespace
@@ -56,7 +73,6 @@ void WatchdogPublisher::report_last_reset(const watchdog::State& state, const No
   if (!state.last_reset || std::exchange(has_reported_reset_, true)) return;
   turn.say(Level::warning, msg::self_fencing::was_reset(node.name(), state.last_reset->reason));
   needs_standby_ = state.recent_resets >= resets_before_standby;
-  if (needs_standby_) turn.say(Level::error, msg::self_fencing::standby_after_resets(node.name(), state.recent_resets));
   turn.out.handled_self_reset = !needs_standby_;
 }
 
@@ -75,9 +91,12 @@ cib::NodeWatchdog WatchdogPublisher::describe(const watchdog::NodeState& own, co
 void WatchdogPublisher::publish(const WatchdogConnection& daemon, bool holds_resources, const NodeView& node,
                                 OwnAttributes& own_attributes, Turn& turn) {
   if (!daemon.state()) return;
-  if (needs_standby_ && node.sync.is_synced() && node.replica.may_change() && has_configured_standby(node)) {
-    needs_standby_ = false;
-    turn.out.handled_self_reset = true;
+  if (needs_standby_ && node.sync.is_synced() && node.replica.may_act()) {
+    const bool is_faulty = is_only_faulty_node(node, turn.wall);
+    if (is_faulty && !std::exchange(has_announced_standby_, true))
+      turn.say(Level::error, msg::self_fencing::standby_after_resets(node.name(), daemon.state()->recent_resets));
+    needs_standby_ = is_faulty && !(node.replica.may_change() && has_configured_standby(node.replica, node.id()));
+    turn.out.handled_self_reset = !needs_standby_;
   }
   const auto own = describe(daemon.node(node.id()), node, turn.now);
   const auto blocker = own.start_blocker();

@@ -28,7 +28,8 @@ class WatchdogPublisher {
   std::optional<Instant> arming_since_;  ///< since when the node has had quorum and no armed watchdog
   UserMessage logged_blocker_;
   bool has_reported_reset_ = false;
-  bool needs_standby_ = false;  ///< after repeated resets, until the configuration has the standby
+  bool has_announced_standby_ = false;
+  bool needs_standby_ = false;  ///< after repeated resets, until the standby is configured or found unnecessary
   Instant next_change_;         ///< a change that is still in flight is not repeated before this time
 };
 

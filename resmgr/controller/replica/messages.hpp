@@ -15,7 +15,7 @@ namespace relevo::controller {
 
 /// What a release's resource managers can say to each other and how they compute; a cluster goes by its lowest. 0 is
 /// the first release, which knows no levels. docs/internals/controller.md, "Two releases", tells what each level added.
-inline constexpr std::uint8_t own_level = 3;
+inline constexpr std::uint8_t own_level = 4;
 /// From this one on they fence. Nobody does while a member of an older one is in sync.
 inline constexpr std::uint8_t fencing_level = 2;
 /// From this one on, a pending fence can be cancelled, a fenced process stays out, a device's status counts as proof,
@@ -30,6 +30,9 @@ inline constexpr std::uint8_t typed_reasons_level = 3;
 inline constexpr std::uint8_t any_tag_reference_level = 3;
 /// From this one on, members exchange SecretKeys and decrypt secret parameters.
 inline constexpr std::uint8_t secrets_level = 3;
+/// From this one on, the proof that an absent node holds nothing can expire, a live migration is recorded on its
+/// target, and a member in safe mode ranks last.
+inline constexpr std::uint8_t expiring_proofs_level = 4;
 
 /// A transient node attribute.
 struct AttributeValue {
@@ -132,6 +135,7 @@ struct Idle {
   std::uint64_t position = 0;
 };
 /// The leader waited long enough for a vanished process: its node counts as lost.
+/// From expiring_proofs_level on, it also ends the proof that an absent node holds nothing.
 struct NodeLost {
   NodeId node;
 };

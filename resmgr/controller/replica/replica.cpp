@@ -12,6 +12,7 @@
 #include "resmgr/cib/quorum_exemptions.hpp"
 #include "resmgr/controller/replica/digest.hpp"
 #include "resmgr/controller/replica/history.hpp"
+#include "resmgr/controller/replica/migrations.hpp"
 #include "resmgr/model/feature_set.hpp"
 
 namespace relevo::controller {
@@ -60,14 +61,18 @@ void Replica::forget_removed_nodes() {
   });
 }
 
-void Replica::set_members_unsynced() {
+std::vector<NodeId> Replica::set_members_unsynced() {
+  on_left_behind();
   seniority_.clear();
+  quorum_.quorate = quorum_.in_doubt = false;
+  auto expired = expired_absences();
+  for (const auto node : expired) expire_absence(node);
   established_ = in_sync_ = false;
-  if (currency_ == Currency::shared) currency_ = Currency::unknown;
   idle_ = false;
   ring_ = {};
   together_.clear();
   quorum_ = {};
+  return expired;
 }
 
 std::vector<NodeId> Replica::set_ring(const Configuration& ring) {
@@ -104,6 +109,10 @@ Standing Replica::depart(const groups::Departure& departure) {
   auto now = Standing::lost;
   if (departure.reason == groups::Reason::leave) now = Standing::left;
   if (departure.reason == groups::Reason::process_down && in_ring) now = Standing::process_gone;
+  // Rule P5 in docs/internals/safety.md. A shutdown can time out while a resource is still migrating to the node.
+  if (now == Standing::left && level() >= expiring_proofs_level &&
+      !attributes::transient_names(cib_, uuid_of(node), arrival_attribute("")).empty())
+    now = Standing::lost;
   if (fences_.take_departure_pending(name_of(node))) {
     now = Standing::left;
     mark_fenced(node);

@@ -87,6 +87,21 @@ class Replica {
   /// The fences that ordered events have cancelled since the last call.
   [[nodiscard]] std::vector<CancelledFence> take_cancelled_fences() { return std::exchange(cancelled_fences_, {}); }
 
+  // ---- what is known about absent nodes (replica_absences.cpp)
+  /// Returns the absent nodes that count as stopped, although they can now get quorum without this partition.
+  /// The members can disagree on this, because each one has its own connection to the arbiter.
+  [[nodiscard]] std::vector<NodeId> expired_absences() const;
+  /// Marks such a node as lost, and returns whether it did. If there are other members, NodeLost must order this.
+  bool expire_absence(NodeId node);
+  /// Returns the absent nodes that a restarted process may still trust to hold nothing.
+  [[nodiscard]] Departures departures() const;
+  /// Takes the departures() of the previous process, if the Totem ring is still the same.
+  void restore_departures(const Departures& saved);
+  /// Records that the other members may continue without this process, and acknowledge changes that it never sees.
+  void on_left_behind();
+  /// Returns whether the other of two nodes may have acknowledged changes while this process was not in sync.
+  [[nodiscard]] bool has_unseen_peer() const { return unseen_peer_.has_value(); }
+
   // ---- questions
 
   [[nodiscard]] Image image(std::uint8_t level) const;
@@ -190,7 +205,8 @@ class Replica {
 
   /// The nodes of cluster.conf. A reload changes them on all members at the same place in the order.
   void set_node_list(const std::vector<NodeName>& nodes);
-  void set_members_unsynced();
+  /// The connection to the membership daemon is lost. Returns the nodes whose absence has expired with it.
+  std::vector<NodeId> set_members_unsynced();
   /// A new sync has begun: until load() the members that are known here are those of an older state.
   void begin_sync() { in_sync_ = false; }
 
@@ -228,6 +244,9 @@ class Replica {
   void forget_removed_nodes();
   void take_in(const groups::Member& member, const Hello& hello, bool joined);
   void refresh_absent();
+  [[nodiscard]] bool can_absence_expire(NodeId node) const;
+  /// Moves the members in safe mode to the end of the seniority, so that a healthy member is the DC.
+  void rank_safe_mode_last();
   void mark(NodeId node, Standing standing);
   Answer run(const cib::Change& change, bool& configuration_changed);
   Answer run(const CleanupRequest& cleanup);
@@ -246,6 +265,8 @@ class Replica {
   void review_fences();
   /// What an accepted request leaves in the CIB.
   void write_down(const OpRequest& request, const std::string& uuid);
+  /// Returns whether the node may be the target of a live migration.
+  [[nodiscard]] bool accepts_migration(const std::string& target) const;
   void clean(NodeId node, const NamedResource& named, bool refresh, Cleaned& cleaned);
 
   cib::Document cib_;
@@ -269,6 +290,7 @@ class Replica {
   std::optional<NodeId> still_fencing_peer_;
   /// See track_unseen_peer(). It is not part of the shared state either.
   std::optional<NodeId> unseen_peer_;
+  std::optional<RingId> left_behind_in_;  ///< see on_left_behind(); set until this process is in sync with another one
   cib::Version version_without_peer_;  ///< the version when `unseen_peer_` was set
   bool was_unblocked_ = false;  ///< this node gained quorum alone, because an administrator ended wait_for_all
   bool in_sync_ = false;

@@ -12,6 +12,7 @@
 #include "resmgr/cib/tag_references.hpp"
 #include "resmgr/controller/replica/attribute_changes.hpp"
 #include "resmgr/controller/replica/history.hpp"
+#include "resmgr/controller/replica/migrations.hpp"
 #include "resmgr/controller/replica/replica.hpp"
 #include "resmgr/executor/core.hpp"
 #include "resmgr/model/text_validation.hpp"
@@ -148,6 +149,9 @@ void Replica::clean(NodeId node, const NamedResource& named, bool refresh, Clean
   const auto uuid = uuid_of(node);
   for (const auto& resource : recorded_resources(cib_, uuid)) {
     if (!named.has(resource)) continue;
+    // Only this entry tells the target that the resource may still arrive.
+    if (level() >= expiring_proofs_level && is_member(node) && last_migration(history(), uuid, resource).is_pending())
+      continue;
     if (!refresh && !has_failure(history(), uuid, resource)) continue;
     forget_resource(history(), uuid, resource);
     forget_failures(cib_, uuid, resource);
@@ -177,10 +181,19 @@ bool Replica::apply(const OpRequest& request) {
   if (starts && (is_shutting_down(*node) || (!may_act() && !may_start_without_quorum(op.resource)))) return false;
   if (starts && level() >= safe_fencing_level && is_being_fenced(request.node)) return false;
   if (!is_member(*node)) return false;
+  if (const auto target = migration_target(op); !target.empty() && level() >= expiring_proofs_level) {
+    if (!accepts_migration(target)) return false;
+    attributes::set_transient(cib_, uuid_of(*node_of(target)), arrival_attribute(op.resource), request.node);
+  }
   const auto uuid = uuid_of(*node);
   write_down(request, uuid);
   touch();
   return true;
+}
+
+bool Replica::accepts_migration(const std::string& target) const {
+  const auto node = node_of(target);
+  return node && is_member(*node) && !is_shutting_down(*node) && !is_being_fenced(target);
 }
 
 void Replica::write_down(const OpRequest& request, const std::string& uuid) {
@@ -208,6 +221,14 @@ bool Replica::apply(const OpResult& message) {
   if (level() >= safe_fencing_level && !is_member(*node) && standing(cib_, uuid) == Standing::left) return false;
   record(history(), uuid, message.node, message.result, feature_set(),
          level() >= safe_fencing_level ? KeepPending::after_any_operation : KeepPending::after_probe);
+  if (level() >= expiring_proofs_level) {
+    const auto& op = message.result.operation;
+    if (op.task == "migrate_to" && message.result.status == model::OpStatus::cancelled)
+      history().find(uuid, op.resource).remove(last_migration(history(), uuid, op.resource));
+    const auto arrival = arrival_attribute(op.resource);
+    if (attributes::transient(cib_, uuid, arrival) && settles_arrival(history(), message.result))
+      attributes::remove_transient(cib_, uuid, arrival);
+  }
   const bool counted = count_failure(cib_, uuid, message.result);
   touch();
   return counted || is_failure(message.result);

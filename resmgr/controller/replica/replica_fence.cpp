@@ -85,18 +85,23 @@ void Replica::track_currency() {
 // Detects a process that is alone with the quorum that its membership daemon had before the process started.
 //
 // While the process was down, its peer could acknowledge changes alone. Fencing the peer does not bring them here.
+// The same holds for a process that was disconnected or left out of a sync (rule P7).
 void Replica::track_unseen_peer() {
   if (seniority_.size() > 1 || (unseen_peer_ && !names_.contains(*unseen_peer_))) unseen_peer_.reset();
+  if (in_sync_ && seniority_.size() > 1) left_behind_in_.reset();
   const bool is_alone = quorum_.quorate && quorum_.members.size() == 1 && quorum_.ring == ring_.ring;
   // Without wait_for_all, or after `pcs quorum unblock`, the administrator has chosen to start without the peer.
   if (!is_alone || !quorum_.two_node || !quorum_.wait_for_all || was_unblocked_ || !is_fencing_enabled()) return;
   // If the lineage equals the number of this ring, the previous process has won the fence race in it.
   if (unseen_peer_ || level() < safe_fencing_level || lineage_ == ring_.ring.seq) return;
   for (const auto& [node, name] : names_) {
-    if (node == quorum_.members.front() || has_standing(cib_, uuid_of(node)) || !has_fence_device(cib_)) continue;
+    // A peer that was already absent in this ring cannot have acknowledged anything since.
+    const bool was_seen = has_standing(cib_, uuid_of(node)) && left_behind_in_.value_or(ring_.ring) == ring_.ring;
+    if (node == quorum_.members.front() || was_seen || !has_fence_device(cib_)) continue;
     unseen_peer_ = node;
     version_without_peer_ = cib_.version();
   }
+  left_behind_in_.reset();
 }
 
 cib::Version Replica::ranked_version() const {

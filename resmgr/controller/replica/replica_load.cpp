@@ -72,6 +72,7 @@ Status Replica::load(const Image& image, const groups::Member& chosen, const std
     const bool joined = std::find(old_members.begin(), old_members.end(), member) == old_members.end();
     take_in(member, hello, joined);
   }
+  rank_safe_mode_last();
   refresh_absent();
   review_fences();
   refresh_attributes();
@@ -97,6 +98,14 @@ void Replica::take_in(const groups::Member& member, const Hello& hello, bool joi
       joined && fence != nullptr && may_have_cut_storage(*fence) && level() >= safe_fencing_level)
     attributes::remove_transient(cib_, uuid, "#node-unfenced");
   if (joined) fences_.on_joined(hello.name);
+}
+
+void Replica::rank_safe_mode_last() {
+  // Safe mode begins only when a process starts, so a sync always follows. The DC thus never changes within a plan.
+  if (level() < expiring_proofs_level) return;
+  std::ranges::stable_partition(seniority_, [this](const groups::Member& member) {
+    return !attributes::transient(cib_, uuid_of(member.node), cib::safe_mode_notice);
+  });
 }
 
 void Replica::refresh_absent() {

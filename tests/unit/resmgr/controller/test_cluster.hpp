@@ -32,6 +32,9 @@ class TestCluster {
     std::vector<Reply> replies;
     std::vector<WatchdogCommand> watchdog_commands;
     Duration lease_extension{};
+    RestartState saved;                ///< the last Output::restart_state
+    std::set<std::string> unmanaged;   ///< the last Output::unmanaged
+    std::optional<AttributeMap> kept;  ///< Output::kept_attributes
   };
   /// A call to power a node off, which the device has not answered yet.
   struct FenceCall {
@@ -84,18 +87,47 @@ class TestCluster {
     ++node.boots;
     start_process(id);
   }
-  void start_process(std::uint32_t id) {
+  void start_process(std::uint32_t id, Started started = {}) {
     auto& node = nodes[id];
     node.core = Controller();
     node.exited = node.in_group = false;
     node.view.clear();
-    Started started;
     started.cib = cib::Document::parse(cib_).value();
     started.instance = std::uint64_t{id * 100 + ++node.process} << 32U;
     started.boot_id = fmt::format("boot {}", node.boots);
     feed(id, std::move(started));
     welcome(id);
   }
+  /// Removes the node's process from the group, while the node stays in the Totem ring.
+  void disconnect(std::uint32_t id) {
+    nodes[id].in_group = false;
+    nodes[id].view.clear();
+    change_view(partition_of(id), groups::Reason::process_down);
+  }
+
+  /// Replaces a process that has died with a new one. The Totem ring stays the same.
+  void restart_process(std::uint32_t id, Started started = {}) {
+    disconnect(id);
+    started.goes_on = true;
+    started.previous = nodes[id].saved;
+    start_process(id, std::move(started));
+    form_ring(partition_of(id));
+    deliver();
+  }
+
+  /// Connects the node's process to its membership daemon again.
+  void reconnect(std::uint32_t id) { welcome(id); }
+
+  /// Ends the oldest operation that `slow_task` has kept running.
+  void finish_slow_operation() {
+    auto [id, result] = std::move(slow_results_.front());
+    slow_results_.pop_front();
+    result.last_rc_change = wall();
+    input(id, std::move(result));
+  }
+
+  [[nodiscard]] WallTime wall() const { return {1'700'000'000 + to_ms(now.time_since_epoch()) / 1000}; }
+
   /// Changes cluster.conf to list the nodes n1 to nN. A new node is not started.
   void resize(std::uint32_t size) {
     size_ = size;
@@ -144,6 +176,7 @@ class TestCluster {
   std::vector<std::string> events;
   std::uint32_t arbiter_votes_for = 0;  ///< the node whose partition gets the vote; 0 if there is no arbiter
   bool status_works = true;             ///< else the device cannot tell whether a node is off
+  std::string slow_task;                ///< operations with this task run until finish_slow_operation()
   bool confirms_holdings = true;        ///< the membership daemons answer each report of holdings at once
 
  private:
@@ -158,6 +191,7 @@ class TestCluster {
     result.operation = operation;
     result.rc = rc;
     result.call_id = ++calls_;
+    result.last_rc_change = wall();
     result.status = model::OpStatus::done;
     return result;
   }
@@ -217,11 +251,14 @@ class TestCluster {
   void feed(std::uint32_t id, Input value) {
     auto& node = nodes[id];
     if (!node.powered || node.exited) return;
-    auto out = node.core.step(std::move(value), now, WallTime{1'700'000'000 + to_ms(now.time_since_epoch()) / 1000});
+    auto out = node.core.step(std::move(value), now, wall());
     node.replies.insert(node.replies.end(), out.replies.begin(), out.replies.end());
     node.exited = out.exit;
     node.panicked = node.panicked || out.panic;
     node.lease_extension = out.lease_extension;
+    if (out.restart_state) node.saved = *out.restart_state;
+    if (out.unmanaged) node.unmanaged = *out.unmanaged;
+    if (out.exit) node.kept = out.kept_attributes;
     if (out.join || out.leave) node.in_group = out.join;
     if (out.leave) leavers_.push_back(id);
     if (out.persist) local_.emplace_back(id, Stored{out.persist->ticket, {}});
@@ -260,7 +297,10 @@ class TestCluster {
       if (task == "stop") running.erase(operation.resource);
       if (task == "monitor" && !running.contains(operation.resource)) result.rc = 7;
     }
-    local_.emplace_back(id, std::move(result));
+    if (task == slow_task)
+      slow_results_.emplace_back(id, std::move(result));
+    else
+      local_.emplace_back(id, std::move(result));
   }
 
   [[nodiscard]] Partition partition_of(std::uint32_t id) const {
@@ -295,6 +335,7 @@ class TestCluster {
   int calls_ = 0;
   std::deque<groups::GroupMessage> messages_;
   std::deque<std::pair<std::uint32_t, Input>> local_;
+  std::deque<std::pair<std::uint32_t, executor::OperationResult>> slow_results_;
   std::vector<std::uint32_t> leavers_;
 };
 

@@ -20,15 +20,15 @@ namespace {
 /// Three nodes with armed watchdogs and no fence device.
 class WatchdogCluster : public TestCluster {
  public:
-  WatchdogCluster() : TestCluster(3) {
+  explicit WatchdogCluster(std::uint32_t size = 3) : TestCluster(size) {
     state.enabled = true;
-    for (const auto id : {1U, 2U, 3U}) state.nodes.push_back({NodeId(id), watchdog::Mode::armed, 6s, 3s});
+    for (const auto& [id, node] : nodes) state.nodes.push_back({NodeId(id), watchdog::Mode::armed, 6s, 3s});
     publish();
     change({{cib::Verb::remove, "resources", R"(<primitive id="power"/>)"}});
   }
 
   void publish() {
-    for (const auto id : {1U, 2U, 3U}) input(id, state);
+    for (const auto& [id, node] : nodes) input(id, state);
     pass(100ms);
   }
   [[nodiscard]] cib::Document document() { return cib::Document::parse(nodes[1].core.snapshot().cib).value(); }
@@ -122,12 +122,67 @@ TEST_CASE_METHOD(WatchdogCluster, "a resource with requires=nothing does not cau
   CHECK(last<Holdings>(3) == Holdings::nothing);
 }
 
-TEST_CASE_METHOD(WatchdogCluster, "an unmanaged resource counts until the node leaves cleanly") {
+TEST_CASE_METHOD(WatchdogCluster, "a node that leaves unmanaged resources running first withdraws its promise") {
   REQUIRE_FALSE(refuses("maintenance-mode", "true"));
   CHECK(last<Holdings>(3) == Holdings::active);
+  confirms_holdings = false;
   ask(3, StopRequest{});
-  REQUIRE(nodes[3].exited);
+  pass(1s);
+  CHECK(last<Holdings>(3) == Holdings::unmanaged);
+  CHECK_FALSE(nodes[3].exited);
+  auto expected = Holdings::unmanaged;
+  SECTION("the withdrawal is confirmed") { answer(3); }
+  SECTION("too few nodes confirm it, so the watchdog stays armed") { pass(3s); }
+  SECTION("the membership daemon is of an earlier release") {
+    answer(3, verbatim("unknown command"));
+    expected = Holdings::nothing;
+  }
+  CHECK(nodes[3].exited);
+  CHECK(last<Holdings>(3) == expected);
+}
+
+TEST_CASE("one of two nodes in maintenance mode stays until its peer has withdrawn its promise too") {
+  WatchdogCluster cluster(2);
+  REQUIRE_FALSE(cluster.refuses("maintenance-mode", "true"));
+  cluster.confirms_holdings = false;
+  cluster.ask(2, StopRequest{});
+  cluster.answer(2);
+  CHECK_FALSE(cluster.nodes[2].exited);
+  CHECK(cluster.last<Holdings>(1) == Holdings::unmanaged);
+  cluster.answer(1);
+  CHECK(cluster.nodes[2].exited);
+  cluster.connect({{1}});
+  CHECK(cluster.last<Holdings>(1) == Holdings::unmanaged);
+  REQUIRE_FALSE(cluster.refuses("maintenance-mode", "false"));
+  CHECK(cluster.last<Holdings>(1) == Holdings::active);
+}
+
+TEST_CASE_METHOD(WatchdogCluster, "a process without its list of resources holds resources until they are probed") {
+  set_standby_of_n3("on");
+  connect({{1, 2}, {3}});
+  Started without_list;
+  without_list.may_run_anything = true;
+  restart_process(3, std::move(without_list));
+  publish();
+  pass(2s);
+  CHECK(last<Holdings>(3) == Holdings::active);
+  connect({{1, 2, 3}});
+  pass(1s);
   CHECK(last<Holdings>(3) == Holdings::nothing);
+}
+
+TEST_CASE_METHOD(WatchdogCluster,
+                 "a node that loses quorum through a clean stop begins to stop its resources at once") {
+  ask(3, StopRequest{});
+  connect({{1, 2}});
+  pass(1s);
+  ask(2, StopRequest{});
+  QuorumView lost;  // The membership daemon reports this before the new ring.
+  lost.members = {NodeId(1), NodeId(2)};
+  input(1, lost);
+  connect({{1}});
+  pass(100ms);
+  CHECK(nodes[1].running.empty());
 }
 
 TEST_CASE_METHOD(WatchdogCluster, "a lost node that has stopped its resources may rejoin without a reboot") {
@@ -185,6 +240,13 @@ TEST_CASE_METHOD(WatchdogCluster, "a node that cannot arm keeps its resources, g
 
 TEST_CASE_METHOD(WatchdogCluster,
                  "the third reset within an hour puts a node in standby, until it is cleared manually") {
+  for (int fences = 0; fences < 3; ++fences) {
+    connect({{1, 2}, {3}});
+    pass(4s);
+    answer(1);
+    connect({{1, 2, 3}});
+    pass(1s);
+  }
   auto after_reset = state;
   after_reset.last_reset = watchdog::SelfReset{{}, verbatim("no quorum")};
   after_reset.recent_resets = 2;
@@ -197,6 +259,14 @@ TEST_CASE_METHOD(WatchdogCluster,
   set_standby_of_n3("off");
   input(3, after_reset);
   CHECK(holders("S3") == "n3");
+}
+
+TEST_CASE_METHOD(WatchdogCluster, "resets that all nodes share put no node in standby") {
+  state.last_reset = watchdog::SelfReset{{}, verbatim("no quorum")};
+  state.recent_resets = 3;
+  publish();
+  pass(3s);
+  for (const auto id : {1, 2, 3}) CHECK(holders(fmt::format("S{}", id)) == fmt::format("n{}", id));
 }
 
 TEST_CASE_METHOD(WatchdogCluster, "unsafe properties are refused while watchdog fencing is enabled") {

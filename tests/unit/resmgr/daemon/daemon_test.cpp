@@ -174,8 +174,9 @@ TEST_CASE("restart: the saved state survives a crash, but not a clean stop or a 
 
 TEST_CASE("restart: a truncated state file is an error, and appended fields are ignored", "[restart]") {
   auto bytes = encode(controller::RestartState{{stop_of("db").operation}, controller::AttributeMap{{"a", "1"}}, {}});
+  const auto size_without_departures = bytes.size() - 16;  // as earlier releases write the file
   for (std::size_t size = 0; size < bytes.size(); ++size)
-    CHECK_FALSE(decode_restart_state(BytesView(bytes).first(size)));
+    CHECK(decode_restart_state(BytesView(bytes).first(size)).has_value() == (size == size_without_departures));
   bytes.push_back(1);
   CHECK(decode_restart_state(bytes));
 }

@@ -1,0 +1,109 @@
+// Counts a migrating resource as active on its target, and probes it there if the DC does not complete the migration.
+#include "resmgr/controller/node/arrivals.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include "resmgr/controller/local/unsettled_operations.hpp"
+#include "resmgr/controller/replica/migrations.hpp"
+
+namespace relevo::controller {
+namespace {
+
+/// A probe is repeated after this time if a sync has discarded its result.
+constexpr auto probe_interval = std::chrono::seconds(2);
+
+std::string source_of(const executor::Operation& migration) {
+  const auto source = migration.meta.find("migrate_source");
+  return source != migration.meta.end() ? source->second : std::string();
+}
+
+/// Returns whether the DC can still see the migration, and will therefore order its next step.
+bool is_known_to_scheduler(const std::string& source, const std::string& resource, const Replica& replica) {
+  const auto node = replica.node_of(source);
+  return node && replica.is_member(*node) && last_migration(replica.history(), replica.uuid_of(*node), resource);
+}
+
+bool is_busy(const LocalHistory& history, const std::string& resource) {
+  return std::ranges::any_of(std::array{"migrate_from", "start", "stop", "monitor"},
+                             [&](const char* task) { return history.is_in_flight(resource, task); });
+}
+
+}  // namespace
+
+void Arrivals::on_request(const OpRequest& request, const NodeView& node) {
+  if (migration_target(request.operation) != node.name()) return;
+  auto migration = request.operation;
+  migration.meta["on_node"] = node.name();
+  arrivals_.insert_or_assign(request.operation.resource, Arrival{std::move(migration), request.node});
+}
+
+void Arrivals::restore(const executor::Operation& migration) {
+  arrivals_.insert_or_assign(migration.resource, Arrival{migration, source_of(migration), true});
+}
+
+void Arrivals::on_hello(const Hello& hello, const NodeView& node) {
+  for (const auto& entry : hello.history)
+    if (entry.status == model::OpStatus::pending && !arrivals_.contains(entry.operation.resource))
+      on_request({hello.name, {}, entry.operation}, node);
+}
+
+void Arrivals::on_result(const OpResult& message, const NodeView& node) {
+  const auto& result = message.result;
+  const auto found = arrivals_.find(result.operation.resource);
+  if (found == arrivals_.end()) return;
+  // With members of an earlier release, the history keeps showing a canceled migration as pending.
+  if (result.operation.task == "migrate_to" && result.status == model::OpStatus::cancelled)
+    found->second.is_cancelled = true;
+  else if (message.node == node.name() && settles_arrival(node.replica.history(), result))
+    arrivals_.erase(found);
+}
+
+void Arrivals::on_refused_start(const std::string& resource) {
+  if (const auto found = arrivals_.find(resource); found != arrivals_.end()) found->second.is_abandoned = true;
+}
+
+std::vector<executor::Operation> Arrivals::advance(const WatchdogGuard& guard, const NodeView& node,
+                                                   LocalHistory& history, Instant now) {
+  std::vector<executor::Operation> probes;
+  // The replica of an excluded member would never show the end of a migration, and that member could never rejoin.
+  if (node.sync.is_excluded()) return probes;
+  for (auto& [resource, arrival] : arrivals_) {
+    if (!arrival.is_cancelled && is_migration_running(node.replica.history(), resource)) {
+      // With watchdog fencing, the source waits until this node may hold resources. Counting the resource earlier
+      // would skip that confirmation.
+      arrival.is_counted = arrival.is_counted || !guard.withholds_migration(resource);
+      // A stop or a probe proves nothing while the resource can still arrive.
+      if (arrival.is_counted && !history.is_active(resource)) history.assume_active(arrival.migration);
+    } else if (arrival.is_cancelled ||
+               (now >= arrival.next_probe && needs_probe(arrival, node) && !is_busy(history, resource))) {
+      arrival.next_probe = now + probe_interval;
+      probes.emplace_back(probe_of(arrival.migration)).transition_key = arrival_probe_key;
+    }
+  }
+  std::erase_if(arrivals_, [](const auto& entry) { return entry.second.is_cancelled; });
+  return probes;
+}
+
+bool Arrivals::needs_probe(const Arrival& arrival, const NodeView& node) {
+  // The scheduler would take a probe for the outcome of the migration, and would skip `migrate_from`.
+  return node.sync.is_synced() && (arrival.is_abandoned || node.replica.is_idle() ||
+                                   !is_known_to_scheduler(arrival.source, arrival.migration.resource, node.replica));
+}
+
+void Arrivals::publish(const NodeView& node, OwnAttributes& own_attributes) const {
+  const auto& values = own_attributes.values();
+  if (!values || !node.sync.is_synced()) return;
+  // Members of an earlier release neither read nor remove the attribute.
+  const bool is_shared = node.replica.level() >= expiring_proofs_level;
+  const auto prefix = arrival_attribute("");
+  std::vector<std::string> obsolete;
+  for (auto at = values->lower_bound(prefix); at != values->end() && at->first.starts_with(prefix); ++at)
+    if (!is_shared || !arrivals_.contains(at->first.substr(prefix.size()))) obsolete.push_back(at->first);
+  for (const auto& name : obsolete) own_attributes.write(name, std::nullopt);
+  for (const auto& [resource, arrival] : arrivals_)
+    if (is_shared && !own_attributes.value(arrival_attribute(resource)))
+      own_attributes.write(arrival_attribute(resource), arrival.source);
+}
+
+}  // namespace relevo::controller

@@ -1,0 +1,53 @@
+// Follows the live migrations to this node (rule P5 in docs/internals/safety.md).
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "resmgr/controller/local/own_attributes.hpp"
+#include "resmgr/controller/node/node_view.hpp"
+#include "resmgr/controller/node/watchdog_guard.hpp"
+
+namespace relevo::controller {
+
+/// `migrate_to` runs on the source, but activates the resource on the target. The target therefore counts the resource
+/// as its own until one of its own operations has shown the outcome. A local stop and a shutdown include it.
+class Arrivals {
+ public:
+  /// Examines an accepted request for any node.
+  void on_request(const OpRequest& request, const NodeView& node);
+  /// Continues an arrival that the previous process saved in its list of active resources.
+  void restore(const executor::Operation& migration);
+  /// Finds the migrations in a member's history that were ordered while this process received no messages.
+  void on_hello(const Hello& hello, const NodeView& node);
+  /// Examines a result of any node, after the replica has applied it.
+  void on_result(const OpResult& message, const NodeView& node);
+  /// Records that the DC has tried to start the resource elsewhere, so it will not complete the migration.
+  void on_refused_start(const std::string& resource);
+  /// Adds the arriving resources to `history`. Returns the probes to execute for migrations that were not completed.
+  [[nodiscard]] std::vector<executor::Operation> advance(const WatchdogGuard& guard, const NodeView& node,
+                                                         LocalHistory& history, Instant now);
+  /// Makes this node's attributes match its arrivals. They can differ after a sync.
+  void publish(const NodeView& node, OwnAttributes& own_attributes) const;
+
+  /// Returns whether the outcome of a migration is still unknown.
+  [[nodiscard]] bool has_any() const { return !arrivals_.empty(); }
+
+ private:
+  struct Arrival {
+    executor::Operation migration;
+    std::string source;
+    bool is_counted = false;    ///< the resource has been added to the local history
+    bool is_abandoned = false;  ///< see on_refused_start()
+    bool is_cancelled = false;  ///< the source has not executed `migrate_to`
+    Instant next_probe{};
+  };
+
+  /// Returns whether the DC will not order the next step of a migration that has ended.
+  [[nodiscard]] static bool needs_probe(const Arrival& arrival, const NodeView& node);
+
+  std::map<std::string, Arrival> arrivals_;  ///< by resource
+};
+
+}  // namespace relevo::controller

@@ -1,0 +1,60 @@
+// Reads the progress of a live migration from the operation history.
+#include "resmgr/controller/replica/migrations.hpp"
+
+#include "common/xml/tree.hpp"
+#include "resmgr/cib/attributes/private.hpp"
+#include "resmgr/cib/attributes/transient.hpp"
+#include "resmgr/cib/properties.hpp"
+#include "resmgr/controller/replica/history.hpp"
+#include "resmgr/controller/replica/status.hpp"
+#include "resmgr/history/entry_id.hpp"
+
+namespace relevo::controller {
+
+std::string arrival_attribute(std::string_view resource) {
+  return attributes::private_name("arriving-" + std::string(resource));
+}
+
+std::string migration_target(const executor::Operation& operation) {
+  if (operation.task != "migrate_to") return {};
+  const auto target = operation.meta.find("migrate_target");
+  return target != operation.meta.end() ? target->second : std::string();
+}
+
+op_history::Entry last_migration(HistoryView history, std::string_view uuid, std::string_view resource) {
+  return history.find(uuid, resource).find(op_history::operation_key(resource, "migrate_to", {}));
+}
+
+bool is_migration_running(HistoryView history, std::string_view resource) {
+  const auto& cib = history.cib();
+  for (const auto& state : cib.section("status").children("node_state")) {
+    const auto uuid = xml::attribute_or(state, "id");
+    if (!last_migration(history, uuid, resource).is_pending()) continue;
+    // A lost source may continue until it is fenced. Without fencing, the cluster assumes that it has stopped.
+    const auto source = standing(cib, uuid);
+    if (source == Standing::lost ? cib::bool_option(cib, "stonith-enabled") : source != Standing::left) return true;
+  }
+  return false;
+}
+
+std::optional<std::string> conflicting_arrival(const cib::Document& cib, const OpRequest& request) {
+  if (request.operation.task != "start") return std::nullopt;
+  const auto attribute = arrival_attribute(request.operation.resource);
+  for (const auto& state : cib.section("status").children("node_state")) {
+    const auto node = xml::attribute_or(state, "uname");
+    if (node != request.node && attributes::transient(cib, xml::attribute_or(state, "id"), attribute))
+      return std::string(node);
+  }
+  return std::nullopt;
+}
+
+bool settles_arrival(HistoryView history, const executor::OperationResult& result) {
+  const auto& operation = result.operation;
+  if (result.status == model::OpStatus::pending || result.status == model::OpStatus::cancelled) return false;
+  // The scheduler's own probe does not count, because it may have looked before the resource arrived.
+  const bool shows_state = operation.task == "migrate_from" || operation.task == "start" || operation.task == "stop" ||
+                           operation.transition_key == arrival_probe_key;
+  return shows_state && !is_migration_running(history, operation.resource);
+}
+
+}  // namespace relevo::controller

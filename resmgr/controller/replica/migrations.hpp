@@ -1,0 +1,37 @@
+// Records a live migration on its target, from the moment it is ordered (rule P5 in docs/internals/safety.md).
+//
+// The operation history has `migrate_to` only under the source, and a fence or a cleanup erases it there. The target
+// therefore gets a private transient attribute. While that exists, the resource starts on no other node.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "resmgr/controller/replica/history_index.hpp"
+#include "resmgr/controller/replica/messages.hpp"
+
+namespace relevo::controller {
+
+/// The transition key of the probe that a target runs after a migration has ended without a `migrate_from`.
+inline constexpr std::string_view arrival_probe_key = "0:0:7:00000000-0000-4000-8000-000000000001";
+
+/// Returns the name of the attribute that marks the target of the resource's migration.
+[[nodiscard]] std::string arrival_attribute(std::string_view resource);
+
+/// Returns the target of a `migrate_to`, or an empty string for any other operation.
+[[nodiscard]] std::string migration_target(const executor::Operation& operation);
+
+/// Returns the entry of the resource's last `migrate_to` on a node, which may not exist.
+[[nodiscard]] op_history::Entry last_migration(HistoryView history, std::string_view uuid, std::string_view resource);
+
+/// Returns whether a `migrate_to` of the resource is pending on a node that may still be running it.
+[[nodiscard]] bool is_migration_running(HistoryView history, std::string_view resource);
+
+/// For a start, returns another node on which a live migration may have activated the resource.
+[[nodiscard]] std::optional<std::string> conflicting_arrival(const cib::Document& cib, const OpRequest& request);
+
+/// Returns whether this result of the target shows what the migration has left there. The history then has that fact.
+[[nodiscard]] bool settles_arrival(HistoryView history, const executor::OperationResult& result);
+
+}  // namespace relevo::controller

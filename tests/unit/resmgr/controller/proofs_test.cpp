@@ -1,0 +1,281 @@
+// Clusters of controllers in which a fact that replaces a fence must end or survive. See docs/internals/safety.md.
+#include <catch2/catch.hpp>
+
+#include "tests/unit/resmgr/controller/alone.hpp"
+#include "tests/unit/resmgr/controller/test_cluster.hpp"
+
+using namespace relevo;
+using namespace relevo::controller;
+using namespace relevo::controller::testing;
+using namespace std::chrono_literals;
+
+namespace {
+
+void apply_operation(TestCluster& cluster, cib::Operation operation) {
+  ApplyRequest request;
+  request.change.operations.push_back(std::move(operation));
+  cluster.ask(1, std::move(request));
+  cluster.pass(100ms);
+}
+
+void stop_cleanly(TestCluster& cluster, std::uint32_t id, const TestCluster::Partition& others) {
+  cluster.ask(id, StopRequest{});
+  cluster.pass(100ms);
+  REQUIRE(cluster.nodes[id].exited);
+  cluster.connect({others});
+  cluster.pass(1s);
+}
+
+/// Three nodes. S3 is migrating from n3 to n2, and would otherwise prefer n1.
+class MigratingCluster : public TestCluster {
+ public:
+  MigratingCluster() : TestCluster(3) {
+    apply_operation(*this, {cib::Verb::modify, "resources",
+                            R"(<primitive id="S3"><meta_attributes id="m">
+                               <nvpair id="m1" name="allow-migrate" value="true"/></meta_attributes></primitive>)",
+                            true});
+    slow_task = "migrate_to";
+    prefer("n2", 200);
+    REQUIRE(count("migrate_to S3 on n3") == 1);
+    events.clear();
+  }
+
+  void prefer(const std::string& node, int score) {
+    apply_operation(*this,
+                    {cib::Verb::create, "constraints",
+                     fmt::format(R"(<rsc_location id="to-{0}" rsc="S3" node="{0}" score="{1}"/>)", node, score)});
+  }
+
+  /// The hypervisor moves the guest. The agent on the source has not returned yet.
+  void hand_over() {
+    nodes[3].running.erase("S3");
+    nodes[2].running.insert("S3");
+  }
+
+  /// Lets time pass, and checks that S3 never runs twice.
+  void watch(Duration time) {
+    for (const auto end = now + time; now < end; pass(100ms)) REQUIRE(holders("S3").size() <= 2);
+  }
+};
+
+}  // namespace
+
+TEST_CASE_METHOD(MigratingCluster, "a migration target does not leave before the resource is stopped there") {
+  ask(2, StopRequest{});
+  pass(10s);
+  CHECK_FALSE(nodes[2].exited);
+  hand_over();
+  slow_task.clear();
+  finish_slow_operation();
+  watch(10s);
+  CHECK(nodes[2].exited);
+  CHECK(holders("S3") == "n3");
+}
+
+TEST_CASE_METHOD(MigratingCluster, "a resource that migrated just before its source failed does not start twice") {
+  SECTION("without other events") {}
+  SECTION("after a refresh") { ask(1, CleanupRequest{"S3", "", true}); }
+  SECTION("after a sync") { restart_process(1); }
+  SECTION("with probes disabled") { ask(1, property("enable-startup-probes", "false")); }
+  prefer("n1", 300);
+  hand_over();
+  slow_task.clear();
+  power_off(3);
+  connect({{1, 2}});
+  watch(15s);
+  CAPTURE(events);
+  CHECK(count("start S3") == 0);
+  CHECK(holders("S3") == "n1");
+}
+
+TEST_CASE_METHOD(MigratingCluster, "a restarted migration target learns of the migration from its source") {
+  restart_process(2);
+  pass(1s);
+  ask(2, StopRequest{});
+  pass(10s);
+  CHECK_FALSE(nodes[2].exited);
+}
+
+TEST_CASE_METHOD(MigratingCluster, "a migration target whose shutdown times out is fenced") {
+  ask(1, property("shutdown-escalation", "5s"));
+  ask(2, StopRequest{});
+  pass(10s);
+  REQUIRE(nodes[2].exited);
+  pass(10s);
+  CHECK(count("reboot n2") == 1);
+}
+
+TEST_CASE_METHOD(MigratingCluster, "a migration is completed although the DC waits for another node") {
+  hand_over();
+  connect({{1}, {2, 3}});
+  finish_slow_operation();
+  pass(2900ms);
+  connect({{1, 2, 3}});
+  pass(5s);
+  CHECK(count("migrate_from S3 on n2") == 1);
+}
+
+TEST_CASE_METHOD(MigratingCluster, "a migration whose source fails before the handover ends with a start") {
+  power_off(3);
+  connect({{1, 2}});
+  watch(15s);
+  CHECK(holders("S3") == "n2");
+  CHECK(nodes[1].core.snapshot().idle);
+}
+
+TEST_CASE_METHOD(MigratingCluster, "a migration target that loses quorum stops the resource") {
+  hand_over();
+  connect({{1, 3}, {2}});
+  pass(4s);
+  CHECK_FALSE(nodes[2].running.contains("S3"));
+}
+
+TEST_CASE_METHOD(MigratingCluster, "a migration without faults needs no probe and leaves no attribute") {
+  pass(10s);
+  hand_over();
+  finish_slow_operation();
+  pass(10s);
+  CHECK(events == std::vector<std::string>{"migrate_from S3 on n2", "stop S3 on n3"});
+  CHECK(nodes[1].core.snapshot().private_attributes.empty());
+}
+
+TEST_CASE("a node is fenced again if it could have had the arbiter's vote") {
+  TestCluster cluster(2);
+  cluster.arbiter_votes_for = 1;
+  cluster.connect({{1, 2}});
+  cluster.connect({{1}});
+  cluster.pass(4s);
+  cluster.answer_fence(true);
+  cluster.pass(1s);
+  REQUIRE(cluster.nodes[1].running.contains("S2"));
+
+  cluster.arbiter_votes_for = 2;
+  cluster.connect({{1}});
+  cluster.pass(10s);
+  cluster.events.clear();
+  cluster.arbiter_votes_for = 1;
+  cluster.connect({{1}});
+  cluster.pass(10s);
+  CHECK(cluster.count("start S") == 0);
+  REQUIRE(cluster.fence_calls.size() == 1);
+  cluster.answer_fence(true);
+  cluster.pass(1s);
+  CHECK(cluster.nodes[1].running.contains("S2"));
+}
+
+TEST_CASE("two of four nodes fence the stopped ones only after a lasting loss of the arbiter's vote") {
+  TestCluster cluster(4);
+  cluster.arbiter_votes_for = 1;
+  stop_cleanly(cluster, 4, {1, 2, 3});
+  stop_cleanly(cluster, 3, {1, 2});
+  const auto outage = GENERATE(500ms, 5000ms);
+  cluster.arbiter_votes_for = 3;
+  cluster.connect({{1, 2}});
+  cluster.pass(outage);
+  cluster.arbiter_votes_for = 1;
+  cluster.connect({{1, 2}});
+  cluster.pass(10s);
+  CHECK((cluster.count("reboot") > 0) == (outage > 1s));
+  CHECK(cluster.nodes[1].core.digest() == cluster.nodes[2].core.digest());
+}
+
+TEST_CASE("a majority does not fence a stopped node after it has lost quorum") {
+  TestCluster cluster(3);
+  stop_cleanly(cluster, 3, {1, 2});
+  cluster.connect({{1}, {2}});
+  cluster.pass(10s);
+  cluster.connect({{1, 2}});
+  cluster.pass(30s);
+  CHECK(cluster.count("reboot") == 0);
+  CHECK(cluster.holders("S1") == "n1");
+}
+
+TEST_CASE("a restarted resource manager trusts a clean departure only in the same Totem ring") {
+  TestCluster cluster(2);
+  stop_cleanly(cluster, 2, {1});
+  const bool has_ring_changed = GENERATE(false, true);
+  if (has_ring_changed) {
+    cluster.nodes[1].powered = false;
+    cluster.connect({{1}});
+    cluster.nodes[1].powered = true;
+  }
+  cluster.restart_process(1);
+  cluster.pass(30s);
+  CHECK(cluster.count("reboot n2") == (has_ring_changed ? 1 : 0));
+}
+
+TEST_CASE("without fencing, a restarted resource manager gives an unknown node the guard time") {
+  TestCluster cluster(2, {{"stonith-enabled", "false"}});
+  cluster.arbiter_votes_for = 1;
+  cluster.connect({{1, 2}});
+  cluster.nodes[1].powered = false;
+  cluster.connect({{1}});
+  cluster.nodes[1].powered = true;
+  cluster.restart_process(1);
+  cluster.pass(200ms);
+  CHECK(cluster.count("start S2") == 0);
+  cluster.pass(200ms);
+  CHECK(cluster.count("start S2") == 1);
+}
+
+TEST_CASE("one of two nodes that was disconnected does not outrank the peer that it then fences") {
+  TestCluster cluster(2);
+  cluster.input(2, MembershipLost{verbatim("this process has stalled")});
+  cluster.disconnect(2);
+  cluster.ask(1, property("batch-limit", "7"));
+  cluster.pass(100ms);
+  REQUIRE(std::holds_alternative<cib::Version>(cluster.nodes[1].replies.back().answer));
+  cluster.nodes[1].powered = false;
+  cluster.reconnect(2);
+  cluster.connect({{2}});
+  cluster.pass(10s);
+  REQUIRE(cluster.count("status n1") > 0);
+  cluster.nodes[1].powered = true;
+  cluster.connect({{1, 2}});
+  cluster.pass(1s);
+  CHECK(cluster.nodes[2].core.snapshot().cib.find("batch-limit") != std::string::npos);
+}
+
+TEST_CASE("a member in safe mode is not the DC while a healthy member is in sync") {
+  TestCluster cluster(3);
+  Started crashing;
+  crashing.crash_loop = CrashLoop{{0, 1000, 0}, verbatim("three crashes")};
+  cluster.restart_process(3, std::move(crashing));
+  cluster.pass(1s);
+  for (const auto id : {1U, 2U}) {
+    cluster.restart_process(id);
+    cluster.pass(1s);
+    CHECK(cluster.nodes[3].core.snapshot().dc != "n3");
+  }
+}
+
+TEST_CASE("an isolated node stops its resources after their maintenance has ended") {
+  TestCluster cluster(3);
+  SECTION("a rule with a date ends it") {
+    // The test's clock starts at 2023-11-14 23:13:20.
+    apply_operation(cluster, {cib::Verb::create, "crm_config", R"(<cluster_property_set id="window">
+        <rule id="r" score="0"><date_expression id="d" operation="lt" end="2023-11-14 23:13:30Z"/></rule>
+        <nvpair id="w" name="maintenance-mode" value="true"/></cluster_property_set>)"});
+    CHECK(cluster.nodes[3].unmanaged.contains("S3"));
+    cluster.pass(10s);
+  }
+  SECTION("a transient attribute ends it") {
+    cluster.ask(1, AttributeRequest{"n3", "maintenance", "true"});
+    CHECK(cluster.nodes[3].unmanaged.contains("S3"));
+    cluster.ask(1, property("batch-limit", "7"));
+    cluster.ask(1, AttributeRequest{"n3", "maintenance", std::nullopt});
+  }
+  cluster.connect({{1, 2}, {3}});
+  cluster.pass(4s);
+  CHECK(cluster.holders("S3").empty());
+}
+
+TEST_CASE("promotion scores outlast a clean stop only if resources stay running") {
+  TestCluster cluster(3);
+  cluster.ask(1, AttributeRequest{"n3", "master-db", "10"});
+  cluster.ask(1, AttributeRequest{"n3", "fail-count-db#start_0", "1"});
+  const bool is_in_maintenance = GENERATE(false, true);
+  if (is_in_maintenance) cluster.ask(1, property("maintenance-mode", "true"));
+  stop_cleanly(cluster, 3, {1, 2});
+  CHECK(cluster.nodes[3].kept == (is_in_maintenance ? std::optional(AttributeMap{{"master-db", "10"}}) : std::nullopt));
+}
