@@ -143,7 +143,7 @@ deb:
 uninstall:
 	@[ -f $(DESTDIR)$(PREFIX)/lib/relevo/install_manifest.txt ] || { echo "Relevo is not installed in $(DESTDIR)$(PREFIX). Set PREFIX to the directory of the installation." >&2; exit 1; }
 	@if [ -z "$(DESTDIR)" ]; then \
-	  if pidof $(PREFIX)/sbin/relevo-resmgrd >/dev/null; then $(PREFIX)/bin/relevo cluster stop; fi; \
+	  if pidof $(PREFIX)/sbin/relevo-resmgrd >/dev/null; then $(PREFIX)/bin/relevo cluster stop --force; fi; \
 	  for unit in relevo-hostd relevo-hostd-helper relevo-resmgrd relevo-membershipd relevo-arbiter; do \
 	    known=$$(systemctl show --property=FragmentPath --value $$unit 2>/dev/null); \
 	    if [ -n "$$known" ] && [ "$$known" -ef $(PREFIX)/lib/systemd/system/$$unit.service ]; then systemctl disable --now $$unit 2>/dev/null || true; fi; \

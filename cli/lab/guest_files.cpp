@@ -53,8 +53,9 @@ for unit in $units; do
     start:*:active | enable:relevo-hostd:* | stop:*:inactive) ;;
     restart:relevo-hostd:*) kill $pid ;;  # relevo-keeper restarts it
     *:relevo-hostd:*) echo "Cannot $verb $unit: this service always runs on a lab host." >&2; code=1 ;;
-    start:* | stop:* | enable:* | disable:*) relevo cluster $verb >/dev/null || code=1 ;;
-    restart:*) relevo cluster stop >/dev/null; relevo cluster start >/dev/null || code=1 ;;
+    stop:*) relevo cluster stop --force >/dev/null || code=1 ;;
+    start:* | enable:* | disable:*) relevo cluster $verb >/dev/null || code=1 ;;
+    restart:*) relevo cluster stop --force >/dev/null; relevo cluster start >/dev/null || code=1 ;;
     *) echo "'systemctl $verb' requires a lab that was created with --systemd." >&2; exit 1 ;;
   esac
 done

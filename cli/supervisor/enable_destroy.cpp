@@ -122,8 +122,7 @@ int destroy_main(const std::vector<std::string>& args) {
   const auto destroy_lock = acquire_destroy_lock(root);
   if (any_daemon(what_runs(root))) {
     print_line("Shutting down the cluster on this node...");
-    const auto code =
-        stop_main(prefix.empty() ? std::vector<std::string>{} : std::vector<std::string>{"--root", prefix});
+    const auto code = stop_local_node(root, false);
     // The stop may have failed only because another command stopped the cluster at the same time.
     if (code != exit_ok && any_daemon(what_runs(root))) return code;
   }

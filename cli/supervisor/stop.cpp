@@ -1,4 +1,4 @@
-// Implements `relevo cluster stop`: stops the daemons of this node, and reports the resources that delay the stop.
+// Stops the daemons of this node, and reports the resources that delay the stop.
 #include "cli/supervisor/stop.hpp"
 
 #include "cli/supervisor/running.hpp"
@@ -6,7 +6,6 @@
 #include "cli/supervisor/supervisor.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/interrupt.hpp"
-#include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
 #include "common/io/child.hpp"
@@ -40,23 +39,6 @@ bool wait_for_end(const io::Root& root, const std::function<bool()>& is_over) {
 }
 
 }  // namespace
-
-int stop_main(const std::vector<std::string>& args) {
-  std::string prefix;
-  bool if_running = false;
-  Options options("relevo cluster stop [--if-running] [--root DIR]",
-                  "Move the resources off this node, and then stop its cluster daemons.\n"
-                  "To stop other nodes, pass their names or --all.\n\n"
-                  "Examples:\n"
-                  "  relevo cluster stop\n"
-                  "  relevo cluster stop node2\n"
-                  "  relevo cluster stop --all");
-  options.value("--root", "DIR", "Use DIR instead of / as the root directory", prefix);
-  options.flag("--if-running", "Do not fail if the cluster is already stopped on this node", if_running);
-  options.ignored("--force", "this node stops even if the cluster loses quorum");
-  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
-  return stop_local_node(io::find_root(prefix), if_running);
-}
 
 int stop_local_node(const io::Root& root, bool if_running) {
   print_on_interrupt(msg::supervisor::stop_continues());

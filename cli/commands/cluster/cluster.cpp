@@ -4,9 +4,9 @@
 #include "cli/commands/cluster/key.hpp"
 #include "cli/commands/cluster/start.hpp"
 #include "cli/commands/cluster/status.hpp"
+#include "cli/commands/cluster/stop.hpp"
 #include "cli/supervisor/enable_destroy.hpp"
 #include "cli/supervisor/other_stack.hpp"
-#include "cli/supervisor/stop.hpp"
 #include "cli/supervisor/supervisor.hpp"
 
 namespace relevo::cli::cluster {
@@ -14,7 +14,7 @@ namespace relevo::cli::cluster {
 int run(const std::vector<std::string>& args, const CommandTable& more) {
   CommandTable table = {
       {"start", "Start the cluster on this node, on the named nodes, or on all nodes", start_main},
-      {"stop", "Stop the cluster on this node, on the named nodes, or on all nodes", supervisor::stop_main},
+      {"stop", "Stop the cluster on this node, on the named nodes, or on all nodes", stop_main},
       {"status", "Show the daemons, membership and quorum of this node", status_main},
       {"enable", "Start the cluster automatically at boot", supervisor::enable_main},
       {"disable", "Do not start the cluster at boot", supervisor::disable_main},

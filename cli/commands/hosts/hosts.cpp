@@ -12,12 +12,12 @@
 #include "cli/cluster_admin/config_target.hpp"
 #include "cli/cluster_admin/membership_check.hpp"
 #include "cli/cluster_admin/new_cluster.hpp"
+#include "cli/cluster_admin/stop_check.hpp"
 #include "cli/commands/hosts/credentials.hpp"
 #include "cli/commands/hosts/default_address.hpp"
 #include "cli/commands/hosts/links.hpp"
 #include "cli/commands/hosts/names.hpp"
 #include "cli/commands/hosts/nodes.hpp"
-#include "cli/commands/hosts/quorum_loss.hpp"
 #include "cli/commands/hosts/renew.hpp"
 #include "cli/commands/hosts/setup_arguments.hpp"
 #include "cli/commands/hosts/setup_validation.hpp"
@@ -511,7 +511,7 @@ int cluster_main(const Args& args) {
   if (const auto all_known = check_known(names, known); !all_known)
     return hostd::client::print_errors(all_known.error());
   if (args[0] == "status") return show_clusters(root, names);
-  if (args[0] == "stop" && !all && !force && stop_costs_quorum(prefix, names))
+  if (args[0] == "stop" && !all && !force && cluster_admin::stop_costs_quorum(prefix, names))
     return print_error(Error(msg::hosts::stop_loses_quorum()), msg::hosts::stop_loses_quorum_hint());
   return hostd::client::run_on_hosts(root, args[0], names, seconds);
 }

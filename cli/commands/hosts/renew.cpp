@@ -57,8 +57,9 @@ Status restart_daemons(const io::Root& root) {
   const auto ring = supervisor::ask_ring_summary(root, 5s);
   const auto members = ring ? ring->members : Args{};
   if (auto restart_status = restart_resmgrd(root); !restart_status) return restart_status;
-  for (const auto* verb : {"stop", "start"})
-    if (const auto done = run_relevo({"cluster", verb}); !done) return pass(done.error());
+  // Nothing stops in maintenance mode, and this node is back at once.
+  if (const auto stopped = run_relevo({"cluster", "stop", "--force"}); !stopped) return pass(stopped.error());
+  if (const auto started = run_relevo({"cluster", "start"}); !started) return pass(started.error());
   if (auto joined = cluster_admin::wait_for_members(root, members, cluster_admin::default_join_limit); !joined)
     return joined;
   // Wait until the cluster has probed the resources on this node.

@@ -319,8 +319,13 @@ void Router::start_or_stop_cluster(const AuthenticatedUser& caller, const Call& 
     for (const auto& name : *names) hosts.push_back(host_of_node(known, name).value_or(name));
   }
   log::write(Level::notice, msg::http_api::log_admin_request(caller.session.user, call.match.route->path));
+  // A request without this field stops the nodes in any case, as in earlier releases. Several nodes are first marked as
+  // shutting down, which cannot be undone, so only the stop of one node can be checked.
+  const auto check = call.body.value("check_quorum", json(false));
+  if (!check.is_boolean() || (check.get<bool>() && hosts.size() != 1))
+    return call.channel.answer(error_response(400, "invalid", msg::api::request_check_quorum_invalid()));
   const auto run = [=, this, channel = call.channel] {
-    run_admin_request(caller, channel, "all", {{"verb", verb}, {"hosts", hosts}},
+    run_admin_request(caller, channel, "all", {{"verb", verb}, {"hosts", hosts}, {"check_quorum", check}},
                       [channel](const json& answer) { channel.answer(json_response(answer)); });
   };
   // Stopping one node moves its resources as a standby does, so announce those moves first. Nothing is announced for

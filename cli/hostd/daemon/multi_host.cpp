@@ -43,7 +43,8 @@ void MultiHostCommands::run_on_hosts(const nlohmann::json& args, const Responder
   const auto names = texts_of(args.value("hosts", nlohmann::json()));
   for (const auto& name : names)
     if (*found->start_message != '\0') responder.progress(fmt::format("{}: {}", name, found->start_message));
-  const nlohmann::json command_args{{"wait", resmgr::number_of(args, "wait")}};
+  const nlohmann::json command_args{{"wait", resmgr::number_of(args, "wait")},
+                                    {"check_quorum", resmgr::flag_of(args, "check_quorum")}};
   // `unreachable` has the errors of the hosts that already failed to answer. They are reported and not contacted again.
   const auto run = [this, names, verb, command_args, responder,
                     done = std::string(found->done)](const std::map<std::string, Reply>& unreachable) {

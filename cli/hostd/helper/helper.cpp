@@ -181,7 +181,7 @@ void Helper::on_frame(const std::shared_ptr<io::Connection>& from, const io::Fra
          }});
 }
 
-void Helper::run_cluster_command(const std::string& verb, Responder responder, std::uint64_t wait) {
+void Helper::run_cluster_command(const std::string& verb, Responder responder, std::uint64_t wait, bool checks_quorum) {
   // In a command for several hosts, some are often in the requested state already. That counts as success.
   const auto running = supervisor::what_runs(root_);
   const auto runs = [](const supervisor::DaemonRecord& daemon) { return is_alive(daemon.process); };
@@ -196,6 +196,7 @@ void Helper::run_cluster_command(const std::string& verb, Responder responder, s
       end(supervisor::any_daemon(supervisor::what_runs(root_)) ? reply : Reply{});
     };
   auto command = cluster_command(root_, verb);
+  if (verb == "stop" && !checks_quorum) command.arguments.emplace_back("--force");
   if (verb == "start" && wait != 0) command.arguments.push_back(fmt::format("--wait={}", wait));
   run(std::move(command), std::move(responder));
 }
@@ -320,7 +321,9 @@ void Helper::send_due_rejections() {
 
 void Helper::serve(const std::string& operation, const nlohmann::json& args, Responder responder) {
   for (const auto* verb : {"start", "stop", "enable", "disable", "destroy", "renew"})
-    if (operation == verb) return run_cluster_command(operation, std::move(responder), resmgr::number_of(args, "wait"));
+    if (operation == verb)
+      return run_cluster_command(operation, std::move(responder), resmgr::number_of(args, "wait"),
+                                 resmgr::flag_of(args, "check_quorum"));
   // `adopt` adds the requesting host to this host's cluster, and `release` removes it.
   if (operation == "adopt") {
     const auto name = text_of(args, "name"), address = text_of(args, "address");

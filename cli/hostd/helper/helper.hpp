@@ -36,7 +36,9 @@ class Helper {
   void on_frame(const std::shared_ptr<io::Connection>& from, const io::Frame& frame);
   void serve(const std::string& operation, const nlohmann::json& args, Responder responder);
   /// Runs `relevo cluster VERB`. `wait` is the timeout of a start in seconds; 0 selects the default.
-  void run_cluster_command(const std::string& verb, Responder responder, std::uint64_t wait = 0);
+  /// A stop is forced unless `checks_quorum` is set, because the coordinator has checked all stopping nodes together.
+  void run_cluster_command(const std::string& verb, Responder responder, std::uint64_t wait = 0,
+                           bool checks_quorum = false);
   /// Runs a child process. The reply has its standard output in `text`.
   void run(io::ChildSpec spec, Responder responder);
   /// Stops the local daemons when the coordinator of a coordinated stop has not sent `stop` (see coordinated_stop.hpp).

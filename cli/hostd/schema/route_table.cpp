@@ -61,7 +61,7 @@ std::span<const Route> routes() {
       {Endpoint::cluster, "POST", "cluster/start", Role::admin, Right::write_cib, Effect::changes,
        "Empty", "Start the cluster on nodes", {"nodes"}},
       {Endpoint::cluster, "POST", "cluster/stop", Role::admin, Right::write_cib, Effect::changes,
-       "Empty", "Stop the cluster on nodes", {"nodes"}},
+       "Empty", "Stop the cluster on nodes", {"nodes", "check_quorum"}},
       {Endpoint::roles, "GET", "roles", Role::admin, Right::exempt, Effect::reads,
        "Roles", "List the assigned roles"},
       {Endpoint::assign_role, "POST", "roles", Role::admin, Right::exempt, Effect::changes,

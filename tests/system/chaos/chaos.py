@@ -98,7 +98,7 @@ class Round:
             self.wait(0, self.rng.choice([0, most]))
 
     def stop(self, node):
-        self.run(node, "relevo", "cluster", "stop")
+        self.run(node, "relevo", "cluster", "stop", "--force")
 
     def start(self, node):
         self.run(node, "relevo", "cluster", "start")

@@ -170,7 +170,7 @@ def power_off(times, profile="default"):
     with Lab(nodes=3) as lab:
         if profile != "default":
             for node in lab.nodes():
-                lab.sh(node, "relevo", "cluster", "stop")
+                lab.sh(node, "relevo", "cluster", "stop", "--force")
             set_profile(lab, profile)
             for node in lab.nodes():
                 lab.sh(node, "relevo", "cluster", "start")

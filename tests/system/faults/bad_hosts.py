@@ -26,7 +26,7 @@ def complaints(lab, node):
 
 
 def another_key(lab):
-    run_in(lab, "nodo3", "relevo", "cluster", "stop")
+    run_in(lab, "nodo3", "relevo", "cluster", "stop", "--force")
     wait_until("a ring of two", lambda: "Nodes:            2" in run_in(lab, "nodo1", "corosync-quorumtool", "-s")[1])
     expect(run_in(lab, "nodo3", "relevo", "keygen", "--force")[0] == 0, "nodo3 gets another key")
     before = ring_of(lab, "nodo1")
@@ -36,7 +36,7 @@ def another_key(lab):
     expect(ring_of(lab, "nodo1") == before, "the ring of the others never changed")
     for node in ("nodo1", "nodo3"):
         expect(complaints(lab, node) <= 4, f"{node} says it rarely ({complaints(lab, node)} lines for two peers in 8 s)")
-    run_in(lab, "nodo3", "relevo", "cluster", "stop")
+    run_in(lab, "nodo3", "relevo", "cluster", "stop", "--force")
 
 
 def refuses(lab, what, command, words):

@@ -268,7 +268,7 @@ def a_node_leaves(tool):
 
 
 def no_daemon(tool):
-    tool.lab.sh("nodo2", "relevo", "cluster", "stop")
+    tool.lab.sh("nodo2", "relevo", "cluster", "stop", "--force")
     for words, word in ((["corosync-cfgtool", "-s"], "Could not initialize corosync configuration API error 2"),
                         (["corosync-cmapctl"], "Failed to initialize the cmap API. Error CS_ERR_LIBRARY"),
                         (["corosync-cpgtool"], "Could not initialize corosync cpg API error 2"),

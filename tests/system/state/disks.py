@@ -41,7 +41,7 @@ def read_only_disk(lab):
 
 
 def both_generations_damaged(lab):
-    lab.sh("nodo3", "relevo", "cluster", "stop")
+    lab.sh("nodo3", "relevo", "cluster", "stop", "--force")
     lab.sh("nodo3", "sh", "-c", f"echo torn > {FOLDER}/cib.xml; echo torn > {FOLDER}/cib.xml.1")
     lab.sh("nodo3", "relevo", "cluster", "start")
     settle(lab, lab.nodes())
@@ -56,7 +56,7 @@ def change_on_one_disk_is_saved(lab: Lab) -> None:
         lab.sh(node, "cp", "-a", FOLDER, "/run/previous")
     change(lab, "nodo3", "interrupted")
     for node in reversed(lab.nodes()):
-        lab.sh(node, "relevo", "cluster", "stop")
+        lab.sh(node, "relevo", "cluster", "stop", "--force")
     for node in majority:
         lab.sh(node, "sh", "-ec", f"rm {FOLDER}/*; cp -a /run/previous/. {FOLDER}; relevo cluster start --no-wait")
     settle(lab, majority)

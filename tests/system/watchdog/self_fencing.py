@@ -203,7 +203,7 @@ def clean_stop(_: Options) -> None:
         cluster.start_writer()
         relay = Relay(cluster, "nodo2", 3)
         for node in ("nodo1", "nodo2"):
-            cluster.lab.sh(node, "relevo", "cluster", "stop")
+            cluster.lab.sh(node, "relevo", "cluster", "stop", "--force")
             if node == "nodo1":
                 time.sleep(BEYOND_RESET)
                 expect(not cluster.lab.pid_of(node, "relevo-watchdog"), "a clean stop leaves no process")

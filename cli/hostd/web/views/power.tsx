@@ -35,7 +35,7 @@ export function Power({ node, verb }: { node: string; verb: "start" | "stop" }) 
   const submit = (event: Event) => {
     event.preventDefault();
     if (isOver) close();
-    else void send(`cluster/${verb}`, { nodes: [node] });
+    else void send(`cluster/${verb}`, isStop ? { nodes: [node], check_quorum: true } : { nodes: [node] });
   };
   const word = words[verb];
   return (
