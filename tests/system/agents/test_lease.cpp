@@ -222,6 +222,12 @@ TEST_CASE("lease: an address that goes while it is renewed does not come back", 
     }
     return true;
   };
+  // The kernel dates an address by its ticks, which can lag behind the precise clock on a busy virtual machine.
+  const auto kernel_tick_time = [] {
+    timespec time{};
+    ::clock_gettime(CLOCK_MONOTONIC_COARSE, &time);
+    return std::chrono::seconds(time.tv_sec) + std::chrono::nanoseconds(time.tv_nsec);
+  };
   // By hand, without a word to the lease: some of so many removals fall between a look and its renewal.
   std::atomic<bool> over = false;
   std::atomic<int> returns = 0;
@@ -231,7 +237,7 @@ TEST_CASE("lease: an address that goes while it is renewed does not come back", 
       // comes instead would be too young: the kernel tells birthdays apart by hundredths of a second.
       (void)net::write_lease(state.path(), "vip", record);
       (void)net::add_address(vip, "va");
-      ::usleep(20'000);
+      for (const auto added = kernel_tick_time(); kernel_tick_time() < added + 20ms;) ::usleep(5'000);
       (void)net::extend_address(due, "va");
       ::usleep(i % 10 * 100);
       (void)net::remove_address(vip, "va");
