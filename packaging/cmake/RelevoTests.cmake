@@ -46,7 +46,7 @@ endfunction()
 # relevo_test(name [PATHS] SOURCES ... [SEPARATE ...] DEPS ...): adds a suite of Catch2 test cases, which is compiled as the target test_<name>.
 #
 # The suites below tests/unit/GROUP or tests/GROUP share the program BUILD/tests/test_GROUP, and the tag [suite_<name>] selects one.
-# BUILD/tests/suites/<name> has only this suite. `make quick` builds and runs that program.
+# BUILD/suites/<name> has only this suite. `make quick` builds and runs that program.
 # The SOURCES are compiled together. SEPARATE lists further sources, whose local names conflict with theirs.
 # PATHS defines the directories of the test, the sources and the build. The compiler cache cannot share such an object.
 function(relevo_test name)
@@ -69,7 +69,7 @@ function(relevo_test name)
 
   add_executable(suite_${name} EXCLUDE_FROM_ALL)
   target_link_libraries(suite_${name} PRIVATE test_${name})
-  set_target_properties(suite_${name} PROPERTIES OUTPUT_NAME ${name} RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests/suites)
+  set_target_properties(suite_${name} PROPERTIES OUTPUT_NAME ${name} RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/suites)
 
   cmake_path(RELATIVE_PATH CMAKE_CURRENT_SOURCE_DIR BASE_DIRECTORY ${CMAKE_SOURCE_DIR} OUTPUT_VARIABLE directory)
   string(REGEX REPLACE "^tests/(unit/)?([a-z_]+).*" "\\2" group ${directory})

@@ -78,7 +78,7 @@ class Run:
     def use_own_programs(self, tests: list[Test]) -> None:
         """Makes each Catch2 suite run in a program of its own, so that the other suites of its group are not built."""
         for test in tests:
-            if (program := f"tests/suites/{test.name}") in self.outputs:
+            if (program := f"suites/{test.name}") in self.outputs:
                 test.command[0] = str(self.build / program)
 
     def compile(self, what: str, tests: list[Test], log: IO[str] | None = None) -> bool:
