@@ -290,7 +290,7 @@ struct Output {
   std::optional<RestartState> restart_state;
   /// With `exit`: the attributes for the next process of this boot, because unmanaged resources stay running.
   std::optional<AttributeMap> kept_attributes;
-  bool found_all_resources = false;  ///< the probes have ended the doubt of Started::may_run_anything
+  bool found_all_resources = false;  ///< all resources were probed, so Started::may_run_anything no longer applies
   /// All keys for secret parameters. The executor needs them before the commands below.
   std::optional<std::set<std::string>> secret_keys;
   bool left_safe_mode = false;  ///< the crashes that caused it no longer count

@@ -14,7 +14,7 @@ from soak import wait_for
 from steps import SOURCE, STEPS, Step
 
 HERE = Path(__file__).resolve().parent
-# The shell exits at once on SIGTERM. Its child stands in for a test that needs time to remove its lab.
+# Simulates a test with a slow cleanup. On SIGTERM, the parent shell exits immediately, and its child deletes build/lab 0.2 s later.
 LAB = """sh -c '(trap "sleep 0.2; rm build/lab; exit 1" TERM; touch build/lab; while :; do sleep 0.1; done) & wait'"""
 
 

@@ -29,7 +29,7 @@ struct LocalView {
 struct Management {
   std::map<std::string, bool> configured;  ///< whether each known instance is managed
   bool manages_others = true;
-  std::optional<WallTime> changes_at{};  ///< when a rule with a date may next change the result
+  std::optional<WallTime> changes_at{};  ///< the next time at which a date rule starts or stops applying
 
   [[nodiscard]] bool is_managed(const std::string& resource) const {
     const auto found = configured.find(resource);

@@ -21,7 +21,7 @@ void UnmanagedResources::search(const NodeView& node, WallTime now) {
 }
 
 bool UnmanagedResources::has_expired(WallTime now) const {
-  // The clock can also be set back into a maintenance window, or to a time before it.
+  // A clock that is set backward also invalidates the result, because a maintenance window may apply again.
   return evaluated_at_ && (now < *evaluated_at_ || (management_.changes_at && now >= *management_.changes_at));
 }
 

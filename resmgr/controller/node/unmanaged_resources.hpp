@@ -27,17 +27,17 @@ class UnmanagedResources {
   [[nodiscard]] const std::set<std::string>& names() const { return names_; }
 
  private:
-  /// The inputs of the search, other than the time and the active resources.
+  /// The cache key. Changes of the time and of the active resources are checked separately.
   struct Inputs {
     std::uint64_t lineage = 0;
     cib::Version configuration;
-    std::optional<std::string> maintenance;  ///< this node's transient attribute
+    std::optional<std::string> maintenance;  ///< the value of this node's transient `maintenance` attribute
     std::chrono::seconds utc_offset{0};
     bool operator==(const Inputs&) const = default;
   };
 
   void search(const NodeView& node, WallTime now);
-  /// Returns whether a rule with a date may now have another result than at the last search.
+  /// Returns whether the cached result is out of date, because a date rule may have started or stopped applying.
   [[nodiscard]] bool has_expired(WallTime now) const;
 
   Management management_;

@@ -30,7 +30,7 @@ inline constexpr std::uint8_t typed_reasons_level = 3;
 inline constexpr std::uint8_t any_tag_reference_level = 3;
 /// From this one on, members exchange SecretKeys and decrypt secret parameters.
 inline constexpr std::uint8_t secrets_level = 3;
-/// From this one on, the proof that an absent node holds nothing can expire, a live migration is recorded on its
+/// From this level on, the proof that an absent node holds nothing can expire, a live migration is recorded on its
 /// target, and a member in safe mode ranks last.
 inline constexpr std::uint8_t expiring_proofs_level = 4;
 
@@ -166,7 +166,7 @@ struct Fenced {
   /// Only watchdog fencing was used, so the target may have stopped its resources instead of resetting.
   bool self_fenced = false;
 };
-/// The devices of one fencing level report that a lost node is off.
+/// The fence devices report that a lost node is off (rule P1 in docs/internals/safety.md).
 struct PoweredOff {
   NodeId node;
   RingId ring;                    ///< the devices were asked in this ring

@@ -249,9 +249,9 @@ TEST_CASE("a member in safe mode is not the DC while a healthy member is in sync
   }
 }
 
-TEST_CASE("an isolated node stops its resources after their maintenance has ended") {
+TEST_CASE("an isolated node stops its resources if maintenance mode has ended") {
   TestCluster cluster(3);
-  SECTION("a rule with a date ends it") {
+  SECTION("the maintenance window of a date rule expires") {
     // The test's clock starts at 2023-11-14 23:13:20.
     apply_operation(cluster, {cib::Verb::create, "crm_config", R"(<cluster_property_set id="window">
         <rule id="r" score="0"><date_expression id="d" operation="lt" end="2023-11-14 23:13:30Z"/></rule>
@@ -259,7 +259,7 @@ TEST_CASE("an isolated node stops its resources after their maintenance has ende
     CHECK(cluster.nodes[3].unmanaged.contains("S3"));
     cluster.pass(10s);
   }
-  SECTION("a transient attribute ends it") {
+  SECTION("the node's transient maintenance attribute is deleted") {
     cluster.ask(1, AttributeRequest{"n3", "maintenance", "true"});
     CHECK(cluster.nodes[3].unmanaged.contains("S3"));
     cluster.ask(1, property("batch-limit", "7"));
