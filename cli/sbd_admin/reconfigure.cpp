@@ -14,6 +14,7 @@
 #include "cli/sbd_admin/settings.hpp"
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/sbd.hpp"
 #include "common/message/codes/sbd_command.hpp"
 #include "common/sbd/io/config_file.hpp"
 #include "common/sbd/io/disk.hpp"
@@ -126,12 +127,20 @@ Status reconfigure(const io::Root& root, std::map<std::string, std::string> opti
   sbd::Variables variables;
   if (const auto device = options.extract("watchdog-device")) variables["SBD_WATCHDOG_DEV"] = device.mapped();
   if (options.contains("watchdog-timeout")) variables["SBD_WATCHDOG_TIMEOUT"] = options.at("watchdog-timeout");
+  const auto dump_timeout = options.extract("crashdump-watchdog-timeout");
+  if (dump_timeout) variables["SBD_TIMEOUT_ACTION"] = dump_timeout.mapped().empty() ? "" : "flush,crashdump";
   if (const auto valid = sbd::config_of(variables); !valid) return pass(valid.error());
+  if (dump_timeout && !dump_timeout.mapped().empty() && !parse_uint(dump_timeout.mapped()))
+    return fail(ErrorKind::invalid, msg::sbd::seconds_invalid(dump_timeout.mapped(), 0, sbd::max_timeout.count()));
   const auto cluster = read_active_cluster(root);
   if (!cluster) return pass(cluster.error());
-  const auto changes = for_nodes(cluster->node_names(), variables);
-  const auto reports = check_changes(*cluster, changes, Inspection::unused);
+  auto changes = for_nodes(cluster->node_names(), variables);
+  auto reports = check_changes(*cluster, changes, Inspection::unused);
   if (!reports) return pass(reports.error());
+  // Each node keeps its other options, such as its own slot name.
+  for (auto& [node, report] : *reports)
+    if (dump_timeout)
+      changes[node]["SBD_OPTS"] = sbd::with_crashdump_timeout(report.variables["SBD_OPTS"], dump_timeout.mapped());
   const auto& headers = reports->at(cluster->live->local_node).headers;
   auto timeouts = headers.empty() ? sbd::Timeouts{} : headers.front().timeouts;
   for (const auto& [name, value] : options) {

@@ -19,7 +19,7 @@ Status add_devices(const io::Root& root, const std::vector<std::string>& paths, 
 Status remove_devices(const io::Root& root, const std::vector<std::string>& paths);
 
 /// Sets `watchdog-device` and the options of set_timeout(). A new watchdog timeout implies a msgwait of twice that
-/// time, unless `options` has one.
+/// time, unless `options` has one. `crashdump-watchdog-timeout` enables crash dumps, or disables them if it is empty.
 Status reconfigure(const io::Root& root, std::map<std::string, std::string> options);
 
 }  // namespace relevo::cli::sbd_admin

@@ -50,6 +50,10 @@ std::vector<std::string> list_watchdogs(const io::Root& root) {
   std::vector<std::string> paths;
   for (const auto& entry : entries_of(root.prefix + "/sys/class/watchdog"))
     paths.push_back("/dev/" + entry.filename().string());
+  // A driver such as ipmi_watchdog provides only /dev/watchdog, and has no entry in sysfs.
+  std::error_code ignored;
+  if (std::ranges::count(paths, "/dev/watchdog0") == 0 && fs::is_character_file(root.prefix + "/dev/watchdog", ignored))
+    paths.emplace_back("/dev/watchdog");
   std::ranges::sort(paths);
   return paths;
 }

@@ -83,13 +83,16 @@ Status read_options(const std::string& value, Config& config) {
   const auto options = words(value);
   std::vector<std::string> ignored;
   for (std::size_t i = 0; i < options.size(); ++i) {
-    if (!options[i].starts_with("-n")) {
+    const auto letter = options[i].substr(0, 2);
+    if (letter != "-n" && letter != "-C") {
       ignored.push_back(options[i]);
       continue;
     }
-    config.node_name = options[i].substr(2);
-    if (config.node_name.empty() && i + 1 < options.size()) config.node_name = options[++i];
-    if (auto valid = check_node_name(config.node_name); !valid) return valid;
+    auto argument = options[i].substr(2);
+    if (argument.empty() && i + 1 < options.size()) argument = options[++i];
+    if (letter == "-n") config.node_name = argument;
+    auto valid = letter == "-n" ? check_node_name(argument) : read_seconds(argument, 0s, config.crashdump_timeout);
+    if (!valid) return valid;
   }
   if (!ignored.empty()) config.warnings.push_back(msg::sbd::options_ignored(join(ignored, " ")));
   return {};
@@ -158,6 +161,17 @@ Result<Config> config_of(const Variables& variables) {
 }
 
 Result<Config> parse_config(std::string_view text) { return parse_variables(text).and_then(config_of); }
+
+std::string with_crashdump_timeout(const std::string& options, const std::string& seconds) {
+  std::vector<std::string> kept;
+  bool is_argument = false;
+  for (const auto& word : words(options)) {
+    if (!is_argument && !word.starts_with("-C")) kept.push_back(word);
+    is_argument = word == "-C";
+  }
+  if (!seconds.empty()) kept.push_back("-C " + seconds);
+  return join(kept, " ");
+}
 
 Status check_device_paths(const std::vector<std::string>& devices) {
   if (devices.size() > max_devices)

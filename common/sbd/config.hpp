@@ -28,6 +28,7 @@ struct Config {
   std::chrono::seconds start_delay{0};                   ///< SBD_DELAY_START with a number
   bool flush = true;                                     ///< SBD_TIMEOUT_ACTION
   TimeoutAction timeout_action = TimeoutAction::reboot;  ///< SBD_TIMEOUT_ACTION
+  std::chrono::seconds crashdump_timeout{0};             ///< `-C N` in SBD_OPTS; 0 stops the watchdog for a dump
   std::string node_name{};                               ///< `-n NAME` in SBD_OPTS; empty if it is not set
   std::vector<UserMessage> warnings{};                   ///< one for each setting that has no effect
   bool operator==(const Config&) const = default;
@@ -42,6 +43,9 @@ Result<Variables> parse_variables(std::string_view text);
 Result<Config> config_of(const Variables& variables);
 /// Combines parse_variables() and config_of().
 Result<Config> parse_config(std::string_view text);
+
+/// Returns the value of SBD_OPTS with another `-C` option. An empty `seconds` removes the option.
+[[nodiscard]] std::string with_crashdump_timeout(const std::string& options, const std::string& seconds);
 
 /// Checks that there are at most three devices, and that their paths are absolute and distinct.
 Status check_device_paths(const std::vector<std::string>& devices);

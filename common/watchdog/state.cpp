@@ -13,7 +13,7 @@ namespace relevo::watchdog {
 namespace {
 
 constexpr std::array<std::string_view, 4> holdings_names{"nothing", "wanted", "active", "unmanaged"};
-constexpr std::array<std::string_view, 3> action_names{"wait", "reset", "off"};
+constexpr std::array<std::string_view, 4> action_names{"wait", "reset", "off", "crashdump"};
 
 template <class Enum>
 std::optional<Enum> parse_name(std::span<const std::string_view> names, std::string_view word) {

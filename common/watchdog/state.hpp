@@ -85,6 +85,7 @@ enum class FenceAction : std::uint8_t {
   wait,  ///< the target may stop its resources instead of resetting
   reset,
   off,
+  crashdump,  ///< only the disks carry this request, so it is never sent to a node
 };
 
 /// Asks for proof that a node has reset or holds nothing.

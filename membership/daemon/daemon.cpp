@@ -122,6 +122,14 @@ std::optional<Error> Daemon::step(const stack::Input& input) {
   return refused;
 }
 
+void Daemon::record_quorum(const QuorumView& quorum) {
+  if (quorum.quorate || quorum.in_doubt)
+    had_quorum_in_ = quorum.ring;
+  else if (had_quorum_in_ == quorum.ring)
+    lost_quorum_in_ = quorum.ring;
+  on_quorum_(quorum);
+}
+
 void Daemon::act(stack::Output output) {
   if (failed_) return log::write(output.notes);
   for (const auto& event : output.reload) on_reload_event(event);
@@ -130,7 +138,7 @@ void Daemon::act(stack::Output output) {
   ask_hosts(output.hosts);
   for (const auto& event : output.events) {
     if (const auto* configuration = std::get_if<Configuration>(&event.body)) joins_.take(*configuration);
-    if (const auto* quorum = std::get_if<QuorumView>(&event.body); quorum != nullptr && event.all) on_quorum_(*quorum);
+    if (const auto* quorum = std::get_if<QuorumView>(&event.body); quorum != nullptr && event.all) record_quorum(*quorum);
     sessions_->deliver(event);
   }
   log::write(output.notes);

@@ -60,6 +60,8 @@ class Daemon {
   /// Now, or when the disk has taken a ring number that it or an earlier one follows from.
   void perform(stack::Output output);
   void act(stack::Output output);
+  /// Notes a loss of quorum for the status report, and tells the service manager.
+  void record_quorum(const QuorumView& quorum);
   /// Whether the ring number of this output has yet to be written: that begins then.
   [[nodiscard]] bool must_wait(stack::Output& output);
   void on_durable(const Status& written);
@@ -134,6 +136,7 @@ class Daemon {
   Result<std::string> control_now(const std::string& command);
 
   io::Loop& loop_;
+  std::optional<RingId> had_quorum_in_, lost_quorum_in_;  ///< the last Totem ring in which that happened
   std::function<void(const QuorumView&)> on_quorum_ = [](const QuorumView&) {};
   Setup setup_;
   RingStore store_;

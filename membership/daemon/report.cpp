@@ -118,6 +118,7 @@ Json quorum_json(const QuorumView& q, bool configured, const ShellFacts& facts) 
           {"device_vote", q.device_vote},
           {"device_pending", q.device_pending},
           {"in_doubt", q.in_doubt},
+          {"lost_in_ring", facts.lost_quorum_in_ring},
           {"device_votes", q.device_votes},
           {"device_trouble", facts.arbiter_trouble.text()},
           {"device_has_token", facts.has_arbiter_token},
@@ -217,6 +218,7 @@ std::string status_report(const stack::Status& status, const config::ClusterConf
                     {"configuration", configuration_json(status.configuration)},
                     {"troubles", texts_of(facts.troubles)},
                     {"restart_needed", facts.restart_needed},
+                    {"can_withdraw_promise", true},
                     {"local_programs", facts.local_programs},
                     {"counters", std::move(counters)}};
   return dump(out);

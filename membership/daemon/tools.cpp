@@ -29,6 +29,7 @@ ShellFacts Daemon::shell_facts() const {
   facts.misses.assign(misses_.latest().begin(), misses_.latest().end());
   for (const auto& [link, socket] : sockets_) facts.dropped[link.value] = socket->dropped();
   facts.arbiter_trouble = arbiter_.trouble();
+  facts.lost_quorum_in_ring = lost_quorum_in_ == stack_->status().ring;
   facts.restart_needed = restart_needed_;
   facts.has_arbiter_token = arbiter_.has_token();
   return facts;

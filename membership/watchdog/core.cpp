@@ -33,7 +33,7 @@ void Core::advance() {
   if (out_.self_fence) return;
   advance_fences(next);
   // Clearing a mailbox can overwrite a new fence request. That is harmless only if no node relies on the request.
-  const bool may_clear = protection_.holds_nothing() || (!protection_.is_armed() && !out_.arm);
+  const bool may_clear = protection_.holds_nothing() || (!protection_.is_armed() && !protection_.is_arming());
   disks_.advance(may_clear, protection_.settings().sbd.requires_clean_slot, now_, out_);
   if (!is_enabled()) promises_.keep_only({});
   promises_.advance(now_, out_, next);

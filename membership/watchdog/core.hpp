@@ -44,6 +44,7 @@ class Core {
   void on(const Fed& fed) { protection_.on_fed(fed, now_, out_); }
   void on(const Stored& stored) { promises_.on_stored(stored, now_, out_); }
   void on(const DiskDone& done) { out_.self_fence = disks_.on_done(done, now_, out_); }
+  void on(const Resumed& resumed) { protection_.on_resumed(resumed.suspended, now_); }
   void on(const Tick&) {}
 
   void receive(NodeId from, const VouchRequest& request);

@@ -34,7 +34,7 @@ Instant Feeder::last_feed_due() const { return earliest_expiry_ - 400ms; }
 
 std::optional<std::chrono::seconds> Feeder::decide(Instant proof, bool holds_nothing, Instant now) {
   const bool urgent = now >= last_feed_due();
-  if (now < due() && !urgent) return std::nullopt;
+  if (is_feeding() || (now < due() && !urgent)) return std::nullopt;
   const bool leaves_last_feed = now + timing_.timeout + timing_.last_timeout <= proof + timing_.proof_lifetime;
   const bool worthwhile = urgent || proof >= due() || leaves_last_feed;
   if (holds_nothing || (worthwhile && allows(timing_.timeout, proof, now)))
@@ -44,6 +44,7 @@ std::optional<std::chrono::seconds> Feeder::decide(Instant proof, bool holds_not
   else
     return std::nullopt;
   earliest_expiry_ = now + decided_;
+  expiry_of_feed_ = std::max(latest_expiry_, now) + decided_;
   return decided_;
 }
 
@@ -52,13 +53,13 @@ void Feeder::on_fed(Instant now) {
   latest_expiry_ = std::max(latest_expiry_, now + decided_);
   longest_gap_ = std::max(longest_gap_, now - fed_);
   fed_ = now;
+  expiry_of_feed_.reset();
   inherited_ = false;
 }
 
 void Feeder::add_deadlines(Deadline& next) const {
   next.add(due());
   next.add(last_feed_due());
-  next.add(gives_up_at());
 }
 
 }  // namespace relevo::watchdog

@@ -9,6 +9,9 @@
 
 namespace relevo::watchdog {
 
+/// A node resets itself this long before its watchdog would.
+inline constexpr Duration give_up_margin = 50ms;
+
 /// Guarantees that the watchdog expires at most Timing::proof_lifetime after the last proof.
 ///
 /// The process can stall between a decision and the feed. The feed then still happens before the current expiry,
@@ -30,9 +33,11 @@ class Feeder {
   /// Returns whether `proof` allows at least one more feed.
   [[nodiscard]] bool allows_last_feed(Instant proof, Instant now) const;
   /// Returns whether the watchdog expires within the lifetime of `proof`.
-  [[nodiscard]] bool is_covered_by(Instant proof) const { return latest_expiry_ <= proof + timing_.proof_lifetime; }
+  [[nodiscard]] bool is_covered_by(Instant proof) const { return expiry() <= proof + timing_.proof_lifetime; }
+  /// Returns whether a decided feed has not ended yet.
+  [[nodiscard]] bool is_feeding() const { return expiry_of_feed_.has_value(); }
   /// Returns when the node gives up and performs SBD_TIMEOUT_ACTION, which is just before the watchdog expires.
-  [[nodiscard]] Instant gives_up_at() const { return latest_expiry_ - 50ms; }
+  [[nodiscard]] Instant gives_up_at() const { return expiry() - give_up_margin; }
   void add_deadlines(Deadline& next) const;
 
   [[nodiscard]] const Timing& timing() const { return timing_; }
@@ -42,11 +47,13 @@ class Feeder {
  private:
   [[nodiscard]] bool allows(Duration timeout, Instant proof, Instant now) const;
   [[nodiscard]] Instant last_feed_due() const;
+  [[nodiscard]] Instant expiry() const { return expiry_of_feed_.value_or(latest_expiry_); }
 
   Timing timing_;
   bool inherited_;
   Instant earliest_expiry_, latest_expiry_, fed_;
   std::chrono::seconds decided_{};
+  std::optional<Instant> expiry_of_feed_;  ///< the latest expiry that the feed in progress can cause
   Duration longest_gap_{};
 };
 

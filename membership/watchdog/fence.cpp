@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <set>
 #include <utility>
+#include "common/base/assert.hpp"
 #include "common/message/codes/watchdog.hpp"
 
 namespace relevo::watchdog {
@@ -47,9 +48,14 @@ std::optional<Status> Fence::advance(const Voters& voters, Voucher& voucher, Dis
     write_once(disks);
     voucher.refuse(request_.target, now);
     add_local_silences(voters, voucher, now);
-    if (is_complete(voters, disks)) return Status{};
+    if (is_complete(voters, disks)) {
+      RELEVO_ASSERT(promise_.covers() && wait_ >= promise_.wait, "rule 3: node {} has no promise", request_.target);
+      return Status{};
+    }
     if (now >= next_query()) {
-      voters.send_to_peers(FenceQuery{voters.stamp(now), request_.target, request_.action, boot_id_}, out);
+      // A reset over the network would arrive before the request for a dump on the disks.
+      const auto action = request_.action == FenceAction::crashdump ? FenceAction::wait : request_.action;
+      voters.send_to_peers(FenceQuery{voters.stamp(now), request_.target, action, boot_id_}, out);
       queried_ = now;
     }
     next.add(next_query());
@@ -63,7 +69,9 @@ std::optional<Status> Fence::advance(const Voters& voters, Voucher& voucher, Dis
 
 void Fence::write_once(Disks& disks) {
   if (promise_.disks == 0 || std::exchange(writes_requested_, true)) return;
-  const auto message = request_.action == FenceAction::off ? sbd::MessageType::off : sbd::MessageType::reset;
+  auto message = sbd::MessageType::reset;
+  if (request_.action == FenceAction::off) message = sbd::MessageType::off;
+  if (request_.action == FenceAction::crashdump) message = sbd::MessageType::crashdump;
   disks.request_writes(
       {.kind = DiskJob::Kind::write, .message = message, .target = request_.target, .target_slot = promise_.slot_name});
 }
@@ -91,6 +99,7 @@ bool Fence::was_cut_off_until(Instant end, const Voters& voters, const Disks& di
     const auto before_end = silence.length - with_clock_drift(silence.received - end);
     if (silence.asked >= end && before_end >= wait_ && silence.rules == voters.rules()) silent.insert(voter);
   }
+  // Rule 3: the target had no proof in this period, because every quorum includes a silent voter.
   return silent.contains(voters.self()) && voters.blocks_quorum(silent);
 }
 

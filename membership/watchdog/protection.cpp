@@ -1,8 +1,9 @@
-// The local node's side of watchdog fencing; see protection.hpp.
+// The local node's side of watchdog fencing. The rules are those of docs/internals/watchdog.md.
 #include "membership/watchdog/protection.hpp"
 
 #include <algorithm>
 #include <utility>
+#include "common/base/assert.hpp"
 #include "common/message/codes/watchdog.hpp"
 
 namespace relevo::watchdog {
@@ -53,9 +54,10 @@ void Protection::set_holdings(Holdings holdings, Instant now) {
 
 void Protection::on_armed(const Armed& armed, Instant now, Output& out) {
   const auto timing = timing_of(armed.arming.timers, armed.granted);
+  is_arming_ = false;
   armed_ = armed;
   feeder_.emplace(timing, false, now);
-  out.last_feed = feeder_->last_feed(proof_);
+  out.last_feed = feeder_->last_feed(aged_proof());
   device_error_ = {};
   require_proof(now);
   out.notes.push_back(
@@ -65,6 +67,7 @@ void Protection::on_armed(const Armed& armed, Instant now, Output& out) {
 }
 
 void Protection::on_arm_failed(const UserMessage& reason, Instant now) {
+  is_arming_ = false;
   device_error_ = reason;
   arm_again_at_ = now + arm_retry_interval;
 }
@@ -74,15 +77,23 @@ void Protection::on_fed(const Fed& fed, Instant now, Output& out) {
   if (!fed.error.empty() && device_error_.empty()) out.notes.push_back({Level::error, fed.error});
   device_error_ = fed.error;
   feeder_->on_fed(now);
-  if (fed.error.empty()) out.last_feed = feeder_->last_feed(proof_);
-  if (!feeder_->allows_last_feed(proof_, now)) require_proof(now);
+  if (fed.error.empty()) out.last_feed = feeder_->last_feed(aged_proof());
+  if (!feeder_->allows_last_feed(aged_proof(), now)) require_proof(now);
+}
+
+void Protection::on_resumed(Duration suspended, Instant now) {
+  // The other nodes have counted that time as silence, and may have fenced this node.
+  suspended_ += suspended;
+  resumed_ = wanted_since_ = now;
+  require_proof(now);
 }
 
 void Protection::require_proof(Instant time) { required_proof_ = std::max(required_proof_, time); }
 
 void Protection::advance(bool being_fenced, Instant now, Output& out, Deadline& next) {
   update_promise(now);
-  if (must_disarm() && !binding_promise().covers()) {
+  // Rule 4: another node may rely on the watchdog until a quorum has stored the withdrawal.
+  if (must_disarm() && !binding_promise().covers() && !feeder_->is_feeding()) {
     feeder_.reset();
     out.disarm = true;
     out.notes.push_back({Level::notice, msg::watchdog::disarmed()});
@@ -92,14 +103,20 @@ void Protection::advance(bool being_fenced, Instant now, Output& out, Deadline& 
   if (is_enabled() || out.disarm) request_proof(now, out, next);
   if (is_enabled() && !being_fenced) update_proof();
   if (holdings_ == Holdings::wanted && !being_fenced && may_hold(now)) {
+    RELEVO_ASSERT(!is_enabled() || !binding_promise().covers() || (feeder_ && feeder_->is_covered_by(aged_proof())),
+                  "rule 2: the node gets permission, but could outlive its proof");
     holdings_ = Holdings::active;
     out.hold_confirmed = true;
   }
   // Rule P4 in docs/internals/safety.md: the daemons may stop only after no fence can rely on this watchdog.
-  if (holdings_ == Holdings::unmanaged && !is_armed() && !binding_promise().covers()) out.hold_confirmed = true;
+  if (holdings_ == Holdings::unmanaged && !is_armed() && !is_arming_ && !binding_promise().covers())
+    out.hold_confirmed = true;
   // The resource manager stops reporting, so its last report will be out of date.
   if (!is_enabled()) holdings_.reset();
   drive_device(now, out, next);
+  RELEVO_ASSERT(!out.disarm || !binding_promise().covers(), "rule 4: the node disarms while its promise is binding");
+  RELEVO_ASSERT(!out.feed || holds_nothing() || feeder_->is_covered_by(aged_proof()),
+                "rule 1: the feed outlasts the proof");
 }
 
 void Protection::select_disks() {
@@ -114,6 +131,7 @@ void Protection::select_disks() {
 void Protection::update_proof() {
   proof_ = std::max(proof_, disks_.proof());
   if (disks_.count() == 0 || settings_.sbd.survives_disk_loss) proof_ = std::max(proof_, vouches_.proof(voters_));
+  if (proof_ >= resumed_) suspended_ = {};
 }
 
 void Protection::request_proof(Instant now, Output& out, Deadline& next) {
@@ -133,18 +151,24 @@ void Protection::request_proof(Instant now, Output& out, Deadline& next) {
 
 void Protection::drive_device(Instant now, Output& out, Deadline& next) {
   if (!feeder_) {
-    if (!out.disarm && may_arm(now)) out.arm = wanted_arming();
+    if (out.disarm || is_arming_ || !may_arm(now)) return;
+    out.arm = wanted_arming();
+    is_arming_ = true;
     return;
   }
-  out.feed = feeder_->decide(proof_, holds_nothing(), now);
-  if (!out.feed && now >= feeder_->gives_up_at())
-    out.self_fence = SelfFence{settings_.sbd.timeout_action, msg::watchdog::proof_lost()};
+  out.feed = feeder_->decide(aged_proof(), holds_nothing(), now);
+  auto gives_up_at = feeder_->gives_up_at();
+  // Rule 1. A watchdog that has stood still during a suspend expires too late, so the daemon must act in its place.
+  if (suspended_ > Duration::zero() && !holds_nothing())
+    gives_up_at = std::min(gives_up_at, aged_proof() + feeder_->timing().proof_lifetime - give_up_margin);
+  if (now >= gives_up_at) out.self_fence = SelfFence{settings_.sbd.timeout_action, msg::watchdog::proof_lost()};
   feeder_->add_deadlines(next);
+  next.add(gives_up_at);
 }
 
 bool Protection::expects_reset(Instant now) const {
   return feeder_ && !holds_nothing() && now >= feeder_->due() + retry_interval &&
-         !feeder_->allows_last_feed(proof_, now);
+         !feeder_->allows_last_feed(aged_proof(), now);
 }
 
 bool Protection::wants_watchdog() const {
@@ -177,14 +201,18 @@ bool Protection::may_arm(Instant now) const {
   const auto delay = settings_.sbd.delays_start_by_msgwait ? msgwait : settings_.sbd.start_delay;
   if (delays_start_ && now < started_ + delay) return false;
   // Without a recent proof, the end of a pause would reset every node that is still cut off.
-  return now - proof_ <= std::max(unarmed_request_interval, settings_.timers.link_timeout);
+  return now - aged_proof() <= std::max(unarmed_request_interval, settings_.timers.link_timeout);
 }
 
+/// Rule 2. Until this returns true, any other node may count this node as fenced without waiting.
 bool Protection::may_hold(Instant now) const {
   if (!is_enabled()) return true;
   const auto promise = binding_promise();
+  // Without a watchdog, the node may hold resources only if no other node relies on one.
   if (!feeder_) return !wants_watchdog() && !promise.covers();
+  // The other nodes must know the wait that this watchdog needs. A clear could erase a new fence request.
   if (promise != armed_promise() || mode(now) != Mode::armed || disks_.is_clearing()) return false;
+  // Feeds have needed no proof so far, so the current expiry must be checked against a new one.
   if (proof_ < wanted_since_ || !feeder_->is_covered_by(proof_) || !voters_.may_act()) return false;
   // A node that was fenced while it held nothing must learn of the membership change before it starts anything.
   if (vouches_.ring_vouched_since(wanted_since_, voters_)) return true;
@@ -204,15 +232,21 @@ std::optional<Promise> Protection::wanted_promise(Instant now) const {
 
 bool Protection::is_withdrawing() const { return announced_ && !announced_->covers() && binding_promise().covers(); }
 
+std::optional<Promise> Protection::announcement_for(const std::optional<Promise>& wanted) const {
+  if (!wanted) return std::nullopt;
+  // Rule 4: a binding promise is never changed. It is withdrawn first.
+  if (*wanted != binding_promise()) return Promise{};
+  // A promise that is not on the local disk would be forgotten by the next process.
+  if (wanted->covers() && !promises_.is_stored(voters_.self())) return std::nullopt;
+  return wanted;
+}
+
 void Protection::update_promise(Instant now) {
   const auto self = voters_.self();
   if (is_withdrawing() && vouches_.withdrawal_stored_since(announced_since_, voters_)) promises_.set(self, {});
-  auto announcement = wanted_promise(now);
-  if (announcement && !binding_promise().covers()) promises_.set(self, *announcement);
-  if (announcement && *announcement != binding_promise())
-    announcement = Promise{};
-  else if (announcement && announcement->covers() && !promises_.is_stored(self))
-    announcement.reset();
+  const auto wanted = wanted_promise(now);
+  if (wanted && !binding_promise().covers()) promises_.set(self, *wanted);
+  auto announcement = announcement_for(wanted);
   if (announcement == announced_) return;
   announced_ = std::move(announcement);
   announced_since_ = now;

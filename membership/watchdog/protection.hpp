@@ -26,6 +26,7 @@ class Protection {
   void on_armed(const Armed& armed, Instant now, Output& out);
   void on_arm_failed(const UserMessage& reason, Instant now);
   void on_fed(const Fed& fed, Instant now, Output& out);
+  void on_resumed(Duration suspended, Instant now);
   /// Asks for a proof from `time` or later, until there is one.
   void require_proof(Instant time);
   /// Does what is due. A node that is `being_fenced` accepts no new proof.
@@ -35,6 +36,8 @@ class Protection {
   [[nodiscard]] const std::string& boot_id() const { return boot_id_; }
   [[nodiscard]] bool is_enabled() const { return settings_.enabled || is_armed(); }
   [[nodiscard]] bool is_armed() const { return feeder_.has_value(); }
+  /// Returns whether Output::arm has not been answered yet.
+  [[nodiscard]] bool is_arming() const { return is_arming_; }
   [[nodiscard]] bool holds_nothing() const { return holdings_ == Holdings::nothing || holdings_ == Holdings::wanted; }
   /// Returns whether the node has used up its proof.
   [[nodiscard]] bool expects_reset(Instant now) const;
@@ -43,8 +46,12 @@ class Protection {
 
  private:
   [[nodiscard]] Promise binding_promise() const { return promises_.of(voters_.self()); }
+  /// Returns the time of the last proof on a clock that has also run while the host was suspended.
+  [[nodiscard]] Instant aged_proof() const { return proof_ - suspended_; }
   [[nodiscard]] Promise armed_promise() const;
   [[nodiscard]] std::optional<Promise> wanted_promise(Instant now) const;
+  /// Returns what the other nodes are told: a promise, a withdrawal (an empty promise), or nothing.
+  [[nodiscard]] std::optional<Promise> announcement_for(const std::optional<Promise>& wanted) const;
   [[nodiscard]] Arming wanted_arming() const;
   [[nodiscard]] bool is_paused() const { return settings_.paused || holdings_ == Holdings::unmanaged; }
   [[nodiscard]] bool wants_watchdog() const;
@@ -73,11 +80,14 @@ class Protection {
 
   Armed armed_;  ///< valid while `feeder_` is set
   std::optional<Feeder> feeder_;
+  bool is_arming_ = false;
   UserMessage device_error_;
   Instant arm_again_at_ = long_ago;
 
   Vouches vouches_;
   Instant proof_ = long_ago, required_proof_ = long_ago, requested_ = long_ago;
+  Instant resumed_ = long_ago;
+  Duration suspended_{};  ///< since `proof_`
   std::optional<Promise> announced_;
   Instant announced_since_ = long_ago;
   NodeState state_;

@@ -142,11 +142,16 @@ struct DiskDone {
   UserMessage error{};
 };
 
+/// Input: the host has been suspended. Its clock has stood still for that time, and its watchdog may have too.
+struct Resumed {
+  Duration suspended{};
+};
+
 /// Input: the time of next_deadline() has come.
 struct Tick {};
 
 using Input = std::variant<Settings, Membership, Packet, Holdings, FenceRequest, CancelFence, Armed, ArmFailed, Fed,
-                           Stored, DiskDone, Tick>;
+                           Stored, DiskDone, Resumed, Tick>;
 
 /// Output: the end of a FenceRequest.
 struct FenceResult {
@@ -160,7 +165,8 @@ struct SelfFence {
   UserMessage reason{};
 };
 
-/// What the shell does after a step. The answer to `feed` or `arm` must be the next input.
+/// What the shell does after a step. It uses the device in the order of the outputs. Other inputs may precede the
+/// answer to `feed` or `arm`, and the core asks for no further use of the device until that answer.
 struct Output {
   std::optional<LastFeed> last_feed{};  ///< keep for the next process, and discard before the device is next used
   std::optional<std::chrono::seconds> feed{};  ///< feed once with this timeout, and answer with Fed

@@ -67,7 +67,8 @@ void Core::start_device(Resource& resource, Job job, Turn& turn) {
   auto& run = resource.run.emplace(Run{RunToken{}, std::move(job), turn.now, turn.wall});
   const auto& op = run.job.operation;
   if (op.task == "stop") return end_device(resource, model::ocf_ok, model::OpStatus::done, {}, turn);
-  if (model::is_built_in_fence_agent(op.type)) {
+  // fence_sbd without `devices` stands for the disks in SBD_DEVICE, which only the membership daemon uses.
+  if (model::is_built_in_fence_agent(op.type) || (model::is_sbd_agent(op.type) && !op.parameters.contains("devices"))) {
     const int rc = is_probe(op) && !resource.active ? model::ocf_not_running : model::ocf_ok;
     return end_device(resource, rc, model::OpStatus::done, {}, turn);
   }

@@ -56,7 +56,6 @@ Status configure_sbd(const io::Root& root, const CommandArguments& arguments) {
   std::map<std::string, std::string> options;
   for (const auto& word : arguments.operands) {
     const auto name = word.substr(0, word.find('='));
-    if (name == "crashdump-watchdog-timeout") return fail(msg::sbd_command::crashdump_timeout_unsupported());
     if (word.size() <= name.size() + 1) return fail(msg::sbd_command::value_missing(name));
     if (!options.emplace(name, word.substr(name.size() + 1)).second)
       return fail(msg::sbd_command::option_repeated(name));
@@ -79,8 +78,7 @@ Status purge_sbd_crashdump(const io::Root& root) {
   const auto settings = cluster ? sbd::read_config(root) : pass(cluster.error());
   if (!settings) return pass(settings.error());
   if (settings->timeout_action == sbd::TimeoutAction::crashdump)
-    return sbd_admin::apply_changes(*cluster,
-                                    sbd_admin::for_nodes(cluster->node_names(), {{"SBD_TIMEOUT_ACTION", ""}}));
+    return sbd_admin::reconfigure(root, {{"crashdump-watchdog-timeout", ""}});
   say("SBD is not configured for crash dumps.");
   return {};
 }

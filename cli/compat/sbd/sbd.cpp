@@ -1,6 +1,7 @@
 // Parses the options of `sbd`, and prints the results in its formats.
 #include "cli/compat/sbd/sbd.hpp"
 
+#include <algorithm>
 #include <cstdio>
 #include <cstdlib>
 #include <map>
@@ -32,6 +33,13 @@ struct Request {
 
 Status create(const Request& request) {
   sbd::Timeouts timeouts;
+  if (const char* variable = std::getenv("SBD_WATCHDOG_TIMEOUT");
+      variable != nullptr && request.timeouts.at("watchdog-timeout").empty()) {
+    const auto config = sbd::config_of({{"SBD_WATCHDOG_TIMEOUT", variable}});
+    if (!config) return pass(config.error());
+    timeouts.watchdog = config->watchdog_timeout;
+    timeouts.msgwait = 2 * timeouts.watchdog;
+  }
   for (const auto& [name, value] : request.timeouts)
     if (!value.empty())
       if (auto set = sbd_admin::set_timeout(timeouts, name, value); !set) return set;
@@ -109,6 +117,7 @@ Status execute(Request& request) {
 int run(const std::vector<std::string>& args) {
   Request request;
   bool no_realtime = false, verbose = false;
+  std::string warning_time;
   Options options(usage,
                   "Initialize and inspect SBD devices, and write messages to their slots.\n"
                   "TYPE is test, reset, off, crashdump, exit or clear. The node name LOCAL means this host.\n"
@@ -118,7 +127,7 @@ int run(const std::vector<std::string>& args) {
   options.values("-d", "DEVICE", "Use this SBD device; may be given up to three times (default: $SBD_DEVICE)",
                  request.devices);
   options.value("-n", "NAME", "Use NAME as the name of this host", request.local_name);
-  options.value("-1", "SECONDS", "Set the watchdog timeout for 'create' (default: 5)",
+  options.value("-1", "SECONDS", "Set the watchdog timeout for 'create' (default: $SBD_WATCHDOG_TIMEOUT or 5)",
                 request.timeouts["watchdog-timeout"]);
   options.value("-2", "SECONDS", "Set the slot allocation timeout for 'create' (default: 2)",
                 request.timeouts["allocate-timeout"]);
@@ -128,8 +137,13 @@ int run(const std::vector<std::string>& args) {
   options.number("-I", "Wait at most N seconds for a device (default: 3)", request.io_timeout, 1, 3600);
   options.flag("-R", "Run without real-time priority (default)", no_realtime);
   options.flag("-v", "Print the cause of each failure (default)", verbose);
-  if (const auto ended = options.words(1, 3).parse_or_end(args, request.words))
+  options.ignored("-D", "'sbd' has no debug output");
+  options.value("-5", "SECONDS", "Has no effect, because it concerns only the daemon of the sbd package", warning_time);
+  auto normalized = args;
+  std::ranges::replace_if(normalized, [](const std::string& word) { return word == "-vv" || word == "-vvv"; }, "-v");
+  if (const auto ended = options.words(1, 3).parse_or_end(normalized, request.words))
     return *ended == exit_ok ? exit_ok : exit_failed;
+  if (!warning_time.empty()) warn_no_effect("-5");
   const auto done = execute(request);
   return done ? exit_ok : print_error(Error(done.error().reason));
 }

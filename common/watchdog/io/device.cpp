@@ -117,6 +117,8 @@ Result<Granted> Device::negotiate(seconds wanted) {
   if (watchdog_info support{};
       !simulated_ && ::ioctl(fd_.get(), WDIOC_GETSUPPORT, &support) == 0 && (support.options & WDIOF_ALARMONLY) != 0)
     return fail(ErrorKind::invalid, msg::watchdog::alarm_only(path_));
+  // hpwdt would panic the host 9 s before its timeout. Drivers without a pretimeout reject the call.
+  if (int none = 0; !simulated_) ::ioctl(fd_.get(), WDIOC_SETPRETIMEOUT, &none);
   // Most drivers reject a timeout below their minimum. Others round it up or down.
   for (auto request = wanted; request <= std::max(wanted + 1s, longest_minimum); ++request) {
     const auto timeout = set_timeout(request);

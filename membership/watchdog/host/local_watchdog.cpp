@@ -49,6 +49,11 @@ Status check_self_reset() {
 
 }  // namespace
 
+Status end_armed_host(sbd::TimeoutAction action) {
+  // reboot(2) stops some watchdogs and can then hang, so an armed node calls it only if SysRq has failed.
+  return trigger_sysrq(action) ? Status{} : call_reboot(action == sbd::TimeoutAction::off);
+}
+
 LocalWatchdog::LocalWatchdog(io::Root root, std::string boot_id)
     : root_(std::move(root)), boot_id_(std::move(boot_id)), idle_(io::file_exists(idle_path())) {
   auto record = load_record(record_path(), decode_armed_record);
@@ -133,8 +138,7 @@ void LocalWatchdog::disarm() {
   if (const auto stopped = device_->disarm(); !stopped) {
     log::write(Level::notice, msg::watchdog::fed_until_shutdown(stopped.error().reason));
     // A long timeout tolerates stalls, and lets a shutdown finish after the keeper has been killed.
-    for (const auto timeout : {600s, 120s, 60s, 15s})
-      if (device_->feed(timeout)) break;
+    set_long_timeout();
     if (const auto kept = replace_keeper(Keeper::Task::feed); !kept) log::write(Level::error, kept.error().reason);
   } else if (keeper_) {
     keeper_->stop();
@@ -144,11 +148,18 @@ void LocalWatchdog::disarm() {
   device_.reset();
 }
 
-Status LocalWatchdog::fence_host(sbd::TimeoutAction action) {
+void LocalWatchdog::set_long_timeout() {
+  for (const auto timeout : {600s, 120s, 60s, 15s})
+    if (device_->feed(timeout)) return;
+}
+
+Status LocalWatchdog::fence_host(sbd::TimeoutAction action, std::chrono::seconds dump_timeout) {
   const bool power_off = action == sbd::TimeoutAction::off;
   if (is_simulated()) return device_->simulate_reset(power_off);
-  // reboot(2) stops some watchdogs and can then hang, so an armed node calls it only if SysRq has failed.
-  if (device_) return trigger_sysrq(action) ? Status{} : call_reboot(power_off);
+  // The crash stops all processes, so the host need not reset in time. Without SysRq there is no crash.
+  if (device_ && action == sbd::TimeoutAction::crashdump && open_sysrq().valid())
+    if (!(dump_timeout > 0s ? device_->feed(dump_timeout) : device_->disarm())) set_long_timeout();
+  if (device_) return end_armed_host(action);
   if (armed_) return {};
   if (!root_.prefix.empty()) return fail(msg::watchdog::no_reset_below_root(root_.prefix));
   // In a container, this ends only the container, whereas SysRq would reset its host.

@@ -11,7 +11,12 @@
 
 namespace relevo::watchdog {
 
+/// Resets or powers off a host whose watchdog is armed, without using the watchdog.
+Status end_armed_host(sbd::TimeoutAction action);
+
 /// Owns the device, its keeper process, and the files in /run that describe them.
+///
+/// save_last_feed() and set_idle() use only their files, so they may run while another thread uses the device.
 class LocalWatchdog {
  public:
   /// Adopts a watchdog that an earlier process of this boot has left armed. This does not feed it.
@@ -24,8 +29,9 @@ class LocalWatchdog {
   Status feed(std::chrono::seconds timeout);
   /// Stops the watchdog. If the driver does not allow that, the keeper feeds it from now on.
   void disarm();
-  /// Resets or powers off this host at once.
-  Status fence_host(sbd::TimeoutAction action);
+  /// Resets or powers off this host at once. Before a crash dump, the watchdog gets `dump_timeout`, or stops if that is
+  /// 0.
+  Status fence_host(sbd::TimeoutAction action, std::chrono::seconds dump_timeout);
 
   /// Records a feed for the next process. Any later use of the device first removes the record.
   void save_last_feed(const LastFeed& feed) const;
@@ -45,6 +51,7 @@ class LocalWatchdog {
   Status open(const std::string& path);
   Status replace_keeper(Keeper::Task task);
   Result<Armed> set_up(const Arming& arming);
+  void set_long_timeout();
 
   io::Root root_;
   std::string boot_id_;

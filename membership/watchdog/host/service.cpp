@@ -3,6 +3,7 @@
 
 #include <unistd.h>
 #include <algorithm>
+#include <ctime>
 #include <memory>
 #include <thread>
 #include <utility>
@@ -17,6 +18,20 @@
 #include "membership/watchdog/records.hpp"
 
 namespace relevo::watchdog {
+namespace {
+
+/// Returns how long this host has been suspended since its boot. A delay between the two readings only lowers that.
+Duration time_suspended() {
+  const auto read = [](clockid_t clock) {
+    timespec time{};
+    ::clock_gettime(clock, &time);
+    return std::chrono::seconds(time.tv_sec) + Duration(time.tv_nsec);
+  };
+  const auto since_boot = read(CLOCK_BOOTTIME);
+  return since_boot - read(CLOCK_MONOTONIC);
+}
+
+}  // namespace
 
 Result<sbd::Config> read_settings(const io::Root& root, const config::ClusterConfig& config) {
   if (!config::fencing_of(config).watchdog) return sbd::Config{};
@@ -32,6 +47,11 @@ Service::Service(io::Loop& loop, const io::Root& root, NodeId self, Incarnation 
       self_(self),
       hooks_(std::move(hooks)),
       device_(root, io::boot_id()),
+      worker_(loop),
+      armed_(device_.armed()),
+      is_simulated_(device_.is_simulated()),
+      suspended_(time_suspended()),
+      pause_(loop, root.state_dir() + "/watchdog-pause-ended"),
       resets_(loop, root.state_dir() + "/watchdog-resets", io::boot_id()),
       core_({self, incarnation.value, io::boot_id(), load_record(promises_path(), decode_promises).value_or(Promises{}),
              device_.armed(), device_.load_last_feed()},
@@ -46,7 +66,7 @@ Service::Service(io::Loop& loop, const io::Root& root, NodeId self, Incarnation 
 void Service::configure(const config::ClusterConfig& config) {
   for (const auto& node : config.nodes) names_[node.id] = node.name;
   const auto fencing = config::fencing_of(config);
-  paused_until_ = fencing.watchdog ? fencing.paused_until : std::nullopt;
+  pause_.configure(fencing.watchdog ? fencing.paused_until : std::nullopt);
   settings_.enabled = fencing.watchdog;
   settings_.timers = timers_of(config.totem);
   const auto file = read_settings(root_, config);
@@ -59,7 +79,8 @@ void Service::configure(const config::ClusterConfig& config) {
 }
 
 void Service::apply_settings() {
-  settings_.paused = paused_until_ > loop_.wall();
+  paused_until_ = pause_.update();
+  settings_.paused = paused_until_.has_value();
   run(settings_);
   update_membership();
   watch_pause();
@@ -69,7 +90,7 @@ void Service::apply_settings() {
 /// Polls, because the wall clock can be set.
 void Service::watch_pause() {
   if (!settings_.paused) return pause_timer_.cancel();
-  pause_timer_.after(1s, [this] { paused_until_ > loop_.wall() ? watch_pause() : apply_settings(); });
+  pause_timer_.after(1s, [this] { pause_.update() ? watch_pause() : apply_settings(); });
 }
 
 void Service::check_membership() {
@@ -117,13 +138,25 @@ void Service::step(const Input& input) {
 
 void Service::run(const Input& input) {
   if (stopped_) return;
-  std::vector<Output> outputs;
-  outputs.push_back(core_.step(input, loop_.now()));
-  while (const auto result = operate_device(outputs.back())) outputs.push_back(core_.step(*result, loop_.now()));
+  notice_suspend();
+  step_core(input);
+}
+
+void Service::notice_suspend() {
+  constexpr Duration measurement_error = 10ms;
+  const auto suspended = time_suspended() - suspended_;
+  if (suspended < measurement_error) return;
+  suspended_ += suspended;
+  step_core(Resumed{suspended});
+}
+
+void Service::step_core(const Input& input) {
+  const auto output = core_.step(input, loop_.now());
+  operate_device(output);
   // The file must be gone before the resource manager gets its permission.
   device_.set_idle(core_.holds_nothing());
   if (auto current = state(); current != published_) hooks_.publish(published_.emplace(std::move(current)));
-  for (const auto& output : outputs) perform(output);
+  perform(output);
   track_expected_reset();
   if (const auto deadline = core_.next_deadline())
     alarm_.set(*deadline);
@@ -131,17 +164,26 @@ void Service::run(const Input& input) {
     alarm_.clear();
 }
 
-std::optional<Input> Service::operate_device(const Output& output) {
+void Service::operate_device(const Output& output) {
   if (output.last_feed) device_.save_last_feed(*output.last_feed);
-  if (output.disarm) device_.disarm();
-  if (output.feed) {
-    const auto fed = device_.feed(*output.feed);
-    return Fed{fed ? UserMessage{} : fed.error().reason};
+  if (output.disarm) {
+    armed_.reset();
+    worker_.start([this] { device_.disarm(); }, [] {});
   }
-  if (!output.arm) return std::nullopt;
-  auto armed = device_.arm(*output.arm);
-  if (!armed) return ArmFailed{armed.error().reason};
-  return std::move(*armed);
+  if (output.feed) {
+    const auto fed = std::make_shared<Status>();
+    worker_.start([this, fed, timeout = *output.feed] { *fed = device_.feed(timeout); },
+                  [this, fed] { step(Fed{*fed ? UserMessage{} : fed->error().reason}); });
+  }
+  if (!output.arm) return;
+  const auto armed = std::make_shared<Result<Armed>>();
+  const auto answer = [this, armed] {
+    if (!*armed) return step(ArmFailed{armed->error().reason});
+    armed_ = **armed;
+    is_simulated_ = device_.is_simulated();
+    step(**armed);
+  };
+  worker_.start([this, armed, arming = *output.arm] { *armed = device_.arm(arming); }, answer);
 }
 
 void Service::perform(const Output& output) {
@@ -163,7 +205,7 @@ void Service::start_job(DiskJob job) {
 }
 
 void Service::close_unused_disks() {
-  const auto& used = device_.armed() ? device_.armed()->arming.disks : settings_.sbd.devices;
+  const auto& used = armed_ ? armed_->arming.disks : settings_.sbd.devices;
   std::erase_if(disks_, [&](const auto& disk) { return std::ranges::find(used, disk.first) == used.end(); });
 }
 
@@ -190,13 +232,20 @@ void Service::track_expected_reset() {
 void Service::fence_host(const SelfFence& fence) {
   resets_.expect(fence.reason);
   // A lab host shares its file systems with the machine, so it has nothing to flush.
-  if (settings_.sbd.flush && !device_.is_simulated()) std::thread(::sync).detach();
+  if (settings_.sbd.flush && !is_simulated_) std::thread(::sync).detach();
   resets_.wait_until_saved(200ms);
-  if (const auto fenced = device_.fence_host(fence.action); !fenced) log::write(Level::error, fenced.error().reason);
+  // A driver that hangs must not keep an armed host from resetting itself.
+  const bool is_driver_busy = armed_ && !is_simulated_ && !worker_.wait_until_idle(20ms);
+  if (!is_driver_busy) worker_.wait_until_idle();
+  const auto fenced =
+      is_driver_busy ? end_armed_host(fence.action) : device_.fence_host(fence.action, settings_.sbd.crashdump_timeout);
+  if (!fenced) log::write(Level::error, fenced.error().reason);
 }
 
 void Service::stop() {
-  if (std::exchange(stopped_, true) || !device_.armed()) return;
+  if (std::exchange(stopped_, true)) return;
+  worker_.wait_until_idle();
+  if (!device_.armed()) return;
   if (core_.holds_nothing()) {
     device_.disarm();
     return log::write(Level::notice, msg::watchdog::disarmed());
@@ -207,7 +256,7 @@ void Service::stop() {
 
 State Service::state() const {
   auto current = core_.state();
-  if (settings_.paused) current.paused_until = paused_until_;
+  current.paused_until = paused_until_;
   resets_.describe(current);
   return current;
 }

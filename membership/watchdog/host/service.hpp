@@ -10,8 +10,10 @@
 #include "common/io/loop.hpp"
 #include "common/io/root.hpp"
 #include "membership/watchdog/core.hpp"
+#include "membership/watchdog/host/device_worker.hpp"
 #include "membership/watchdog/host/disk_worker.hpp"
 #include "membership/watchdog/host/local_watchdog.hpp"
+#include "membership/watchdog/host/pause.hpp"
 #include "membership/watchdog/host/reset_history.hpp"
 
 namespace relevo::watchdog {
@@ -53,7 +55,9 @@ class Service {
   void update_membership();
   void step(const Input& input);
   void run(const Input& input);
-  [[nodiscard]] std::optional<Input> operate_device(const Output& output);
+  void notice_suspend();
+  void step_core(const Input& input);
+  void operate_device(const Output& output);
   void perform(const Output& output);
   void start_job(DiskJob job);
   void close_unused_disks();
@@ -67,12 +71,17 @@ class Service {
   NodeId self_;
   ServiceHooks hooks_;
   LocalWatchdog device_;
+  DeviceWorker worker_;         ///< while it has a job, the loop must not use the device
+  std::optional<Armed> armed_;  ///< the loop's copy of LocalWatchdog::armed()
+  bool is_simulated_;
+  Duration suspended_;  ///< since the boot, as far as the core knows
+  Pause pause_;
   ResetHistory resets_;
   Core core_;
   io::Alarm alarm_;
   io::Timer pause_timer_, disk_cleanup_;
   Settings settings_;
-  std::optional<WallTime> paused_until_;
+  std::optional<WallTime> paused_until_;  ///< set during a pause
   std::map<NodeId, std::string> names_;
   std::map<std::string, DiskWorker> disks_;
   Membership membership_;

@@ -36,7 +36,7 @@ void inject_fault(World& world, Rng& rng, const Layout& layout, std::uint32_t ta
   const auto node = rng.chance(1, 2) ? target : any_node(rng, layout);
   auto& host = world.host(node);
   const auto timeout = std::max(layout.timeout, layout.driver_minimum);
-  switch (rng.below(14)) {
+  switch (rng.below(15)) {
     case 0:
       return world.isolate(node);
     case 1:
@@ -70,6 +70,9 @@ void inject_fault(World& world, Rng& rng, const Layout& layout, std::uint32_t ta
     case 12:
       world.longest_delay = 1ms + up_to(rng, 600ms);
       return;
+    case 13:
+      host.driver_delay = up_to(rng, timeout);
+      return;
     default:
       world.power_off(node);
       return world.power_on(node);
@@ -81,6 +84,7 @@ void repair(World& world, const Layout& layout) {
   world.longest_delay = 1ms;
   world.pause_all(false);
   for (std::uint32_t node = 1; node <= layout.nodes; ++node) {
+    world.host(node).driver_delay = {};
     world.host(node).failed_disks.clear();
     world.host(node).hung_disks.clear();
     world.power_on(node);

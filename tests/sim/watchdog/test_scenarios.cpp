@@ -57,6 +57,31 @@ TEST_CASE("a watchdog that resets at its second expiry causes no overlap, even i
   CHECK(target.resets == 1);
 }
 
+TEST_CASE("a driver that needs 0.8 s for each call resets no node, and its node keeps vouching") {
+  World world({}, GENERATE(range(1U, 6U)));
+  world.host(2).driver_delay = 800ms;
+  world.run(10s);
+  world.pause_all(true);
+  world.run(3s);
+  world.pause_all(false);
+  world.run(5s);
+  world.power_off(3);
+  CHECK(fence_and_wait(world, 3).status);
+  CHECK(world.state(2).mode == Mode::armed);
+  CHECK(world.resets() == 0);
+}
+
+TEST_CASE("a resumed node with resources resets itself at once if its proof has expired during the suspend") {
+  World world({});
+  auto& host = world.host(3);
+  const auto suspended = GENERATE(Duration(500ms), Duration(6s));
+  const bool has_resources = GENERATE(false, true);
+  if (!has_resources) world.hold(3, Holdings::nothing);
+  world.run(1s);
+  const auto output = host.core->step(Resumed{suspended}, world.local_time(3));
+  CHECK(output.self_fence.has_value() == (has_resources && suspended == 6s));
+}
+
 TEST_CASE("a node that leaves unmanaged resources running is neither reset nor counted as fenced") {
   World world({}, GENERATE(range(1U, 4U)));
   world.hold(3, Holdings::unmanaged);

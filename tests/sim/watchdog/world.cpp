@@ -71,6 +71,8 @@ void World::input(Host& host, Duration delay, const Input& event) {
   in_daemon(host, delay, [this, &host, event] { step(host, event); });
 }
 
+Instant World::local_time(std::uint32_t node) { return clock_of(host(node), now_); }
+
 void World::power_on(std::uint32_t node) {
   if (std::exchange(host(node).powered, true)) return;
   ++host(node).boots;
@@ -217,6 +219,7 @@ void World::arm(Host& host, const Arming& arming) {
   host.armed =
       Armed{arming, {timeout, std::max(timeout - 1s, layout_.driver_minimum), layout_.resets_late}, "simulated"};
   set_expiry(host, timeout);
+  if (host.driver_delay > 0s) return input(host, host.driver_delay, *host.armed);
   step(host, *host.armed);
 }
 
@@ -228,6 +231,13 @@ void World::feed(Host& host, Duration timeout) {
   if (host.stall_before_feed > 0s) {
     if (layout_.bug == Bug::repeated_feed) set_expiry(host, timeout);
     return stall_before(host.stall_before_feed, [this, &host, timeout] { feed(host, timeout); });
+  }
+  if (host.driver_delay > 0s) {
+    const Duration until_effect(rng_.between(0, host.driver_delay.count()));
+    return in_daemon(host, until_effect, [this, &host, timeout, rest = host.driver_delay - until_effect] {
+      set_expiry(host, timeout);
+      input(host, rest, Fed{});
+    });
   }
   set_expiry(host, timeout);
   if (host.stall_after_feed > 0s) return stall_before(host.stall_after_feed, [this, &host] { step(host, Fed{}); });

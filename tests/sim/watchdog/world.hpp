@@ -67,6 +67,7 @@ struct Host {
   Duration stalled_until{};
   std::vector<std::function<void()>> backlog;        ///< what the daemon does when its stall ends
   Duration stall_before_feed{}, stall_after_feed{};  ///< each applies to the next feed only
+  Duration driver_delay{};                           ///< of each call of the driver. The daemon continues meanwhile
   std::set<std::size_t> failed_disks, hung_disks;
   std::map<NodeId, Duration> fence_requests;
 };
@@ -90,6 +91,8 @@ class World {
   [[nodiscard]] Duration now() const { return now_; }
   [[nodiscard]] Host& host(std::uint32_t node) { return hosts_.at(node - 1); }
   [[nodiscard]] NodeState state(std::uint32_t node) { return *host(node).core->state().find(NodeId(node)); }
+  /// Returns the time on the node's own clock.
+  [[nodiscard]] Instant local_time(std::uint32_t node);
   [[nodiscard]] int resets() const;
 
   void power_on(std::uint32_t node);

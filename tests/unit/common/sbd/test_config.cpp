@@ -41,6 +41,7 @@ TEST_CASE("an invalid SBD setting is an error instead of a default") {
       {"SBD_STARTMODE=never", msg::sbd::choice_invalid},
       {"SBD_PACEMAKER=maybe", msg::sbd::choice_invalid},
       {"SBD_TIMEOUT_ACTION=off,reboot", msg::sbd::timeout_action_invalid},
+      {"SBD_OPTS='-C soon'", msg::sbd::seconds_invalid},
       {"SBD_OPTS=-n", msg::sbd::node_name_invalid}};
   for (const auto& [text, code] : cases) {
     INFO(text);
@@ -53,4 +54,11 @@ TEST_CASE("an invalid SBD setting is an error instead of a default") {
 TEST_CASE("an edit keeps comments, replaces duplicates and quotes values for the shell") {
   CHECK(sbd::with_variables("# about\nA=1\nB=\"two\nlines\"\nA=2\nC=3", {{"A", "/a;$b"}, {"B", ""}, {"D", "4"}}) ==
         "# about\nA=\"/a;\\$b\"\nC=3\nD=4\n");
+}
+
+TEST_CASE("the crash dump timeout is read from SBD_OPTS, and an edit keeps the other options") {
+  CHECK(sbd::parse_config("SBD_OPTS='-C 240'").value().crashdump_timeout == 240s);
+  CHECK(sbd::parse_config("SBD_OPTS=-C60").value().crashdump_timeout == 60s);
+  CHECK(sbd::with_crashdump_timeout("-C 240 -n node1", "60") == "-n node1 -C 60");
+  CHECK(sbd::with_crashdump_timeout("-C240 -n node1", "") == "-n node1");
 }
