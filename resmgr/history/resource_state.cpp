@@ -65,9 +65,10 @@ std::optional<ActiveInstance> certainly_active(ResourceEntries resource) {
 bool may_be_active(ResourceEntries resource) {
   const auto last = resource.last();
   if (last && may_be_active_after(last)) return true;
-  // A live migration to this node does not replace the entry of the last operation.
+  // A live migration to this node does not replace the entry of the last operation. If migrate_from has not succeeded,
+  // the resource may still have arrived.
   const auto arrival = resource.find(operation_key(resource.id(), "migrate_from", {}));
-  return arrival.has_rc(model::ocf_ok) && is_later(arrival, last);
+  return arrival && (arrival.is_pending() || !last || is_later(arrival, last));
 }
 
 bool may_be_promoted(ResourceEntries resource) {

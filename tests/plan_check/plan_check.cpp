@@ -321,7 +321,10 @@ class Checker {
 
   void check_unknown_nodes(const Period& period) {
     const StepId begins = *period.begins;
-    check_lost_nodes(period);
+    // A migration that an earlier plan began has already activated the resource on its target.
+    const auto migrates_now = [&](const auto& node) { return !find("migrate_to", period.name, node.first).empty(); };
+    if (step(begins).task != "migrate_from" || std::ranges::any_of(cluster_.nodes, migrates_now))
+      check_lost_nodes(period);
     const Primitive& primitive = cluster_.primitive(period.name);
     for (const StepId unfence : find("unfence", "", period.node))
       if (requires_fencing(period.name) && !graph_.precedes(unfence, begins))

@@ -83,6 +83,18 @@ TEST_CASE("scheduler: a promotion waits until the other instance is proven to be
   CHECK(CheckedPlan(while_pending).orders("demote db n1", "promote db n2"));
 }
 
+TEST_CASE("scheduler: a node is not unfenced while it has a second copy of a resource") {
+  TestCib cib = promotable({{"promote"}});
+  cib.history["db"]["n2"] = {{"promote"}};
+  cib.add("a");
+  cib.history["a"]["n1"] = cib.history["a"]["n2"] = {{"start"}};
+  cib.add_fence_device("disk", cib.pairs("meta_attributes", {{"provides", "unfencing"}}));
+  CheckedPlan plan(cib);
+  CHECK(plan.orders("stop a n1", "unfence n1"));
+  CHECK(plan.orders("demote db n1", "unfence n1"));
+  CHECK(plan.orders("demote db n1", "unfence n2"));
+}
+
 TEST_CASE("scheduler: a dependent does not start on a pending promotion or stop") {
   TestCib cib = promotable({pending("promote")});
   cib.attributes["n1"]["master-db"] = "20";

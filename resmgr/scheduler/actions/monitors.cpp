@@ -11,6 +11,12 @@
 namespace relevo::scheduler {
 namespace {
 
+/// Returns true if a live migration from the record's node has succeeded or is still running.
+bool has_migrated_away(const ClusterState& cluster, const ResourceHistory& history) {
+  return history.pending == AgentTask::migrate_to ||
+         (history.migrate_to && cluster.entries[*history.migrate_to].result == model::ocf_ok);
+}
+
 /// The call ID that stands for a pending entry that has none yet. It sorts after all real ones.
 constexpr std::int64_t latest_call = std::numeric_limits<std::int64_t>::max();
 std::int64_t call_of(const HistoryEntry& entry) { return entry.awaits_call_id() ? latest_call : entry.call_id; }
@@ -275,6 +281,8 @@ void MonitorBuilder::update_monitors(InstanceIndex i) {
   if (stop_unexpected) after.insert(after.end(), actions.probes.begin(), actions.probes.end());
   after.insert(after.end(), actions.demotes.begin(), actions.demotes.end());
   const ResourceHistory* history = history_at(ctx_.cluster, i, *node);
+  // A monitor would report the resource's absence as a failure.
+  if (history != nullptr && !moved && has_migrated_away(ctx_.cluster, *history)) return;
   for (const OperationIndex o : resource.operations) {
     const Operation& operation = ctx_.cluster.operations[o];
     if (!applies(resource, operation, promoted) || is_duplicate(resource, operation)) continue;

@@ -112,6 +112,8 @@ bool HistoryReplay::is_expired(const HistoryEntry& entry) const {
 void HistoryReplay::apply(EntryIndex at) {
   auto& entry = cluster_.entries[at];
   if (entry.task == AgentTask::notify) return;
+  // An earlier migration away from this node says nothing about a later start here, even if that start has failed.
+  if (entry.task == AgentTask::start || entry.task == AgentTask::migrate_from) history_.migrate_to.reset();
   using Kind = op_history::Outcome::Kind;
   const auto outcome = op_history::outcome_of(entry, entry.task == AgentTask::monitor);
   if (entry.task == AgentTask::other) {
@@ -157,7 +159,6 @@ void HistoryReplay::apply_success(EntryIndex at, int code) {
     case AgentTask::start:
     case AgentTask::migrate_from:
       resolve_failures();
-      history_.migrate_to.reset();
       set_role(code == model::ocf_not_running ? Role::stopped : running_role_);
       history_.banned_here = history_.banned_everywhere = false;
       break;
