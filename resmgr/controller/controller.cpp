@@ -34,6 +34,14 @@ std::string Controller::digest() const { return impl_->replica.digest(); }
 cib::Version Controller::version() const { return impl_->replica.cib().version(); }
 cib::Version Controller::configuration_version() const noexcept { return impl_->safe_mode.configuration_version(); }
 
+std::string_view Controller::find_stale_cache(WallTime wall) const {
+  const auto node = impl_->node_view();
+  if (!impl_->unmanaged.is_cache_current(node, wall)) return "unmanaged resources";
+  if (!impl_->watchdog_guard.is_cache_current(node)) return "resources that need no fencing";
+  if (!impl_->health.is_cache_current(node.replica.cib())) return "primitives of health checks";
+  return node.replica.find_stale_cache();
+}
+
 model::Health Controller::health(const model::HealthCheck& check, Instant now, WallTime wall) {
   const auto node = impl_->node_view();
   const LocalHealth::Conditions conditions{.is_paused = impl_->pause.is_paused(),

@@ -4,6 +4,7 @@
 
 #include <memory>
 #include <optional>
+#include <string_view>
 
 #include "common/base/time.hpp"
 #include "resmgr/controller/types.hpp"
@@ -46,6 +47,9 @@ class Controller {
   [[nodiscard]] bool is_leader() const;
   /// Of the whole replicated state; equal on all members of one synced view after the same message.
   [[nodiscard]] std::string digest() const;
+  /// Compares each cache with a fresh computation, and returns the name of one that differs, or an empty string.
+  /// It is slow, so only the simulator calls it. `wall` is the time of the last step.
+  [[nodiscard]] std::string_view find_stale_cache(WallTime wall) const;
   [[nodiscard]] cib::Version version() const;
   /// Returns the version of the configuration that is being evaluated. A signal handler may call this during step().
   [[nodiscard]] cib::Version configuration_version() const noexcept;

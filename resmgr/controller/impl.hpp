@@ -15,7 +15,7 @@
 #include "resmgr/controller/local/local.hpp"
 #include "resmgr/controller/local/own_attributes.hpp"
 #include "resmgr/controller/node/alerting.hpp"
-#include "resmgr/controller/node/arrivals.hpp"
+#include "resmgr/controller/proofs/arrivals.hpp"
 #include "resmgr/controller/node/command_queue.hpp"
 #include "resmgr/controller/node/cut_off_policy.hpp"
 #include "resmgr/controller/node/disk_health.hpp"
@@ -34,7 +34,7 @@
 #include "resmgr/controller/node/unmanaged_resources.hpp"
 #include "resmgr/controller/node/watchdog_calls.hpp"
 #include "resmgr/controller/node/watchdog_connection.hpp"
-#include "resmgr/controller/node/watchdog_guard.hpp"
+#include "resmgr/controller/proofs/watchdog_guard.hpp"
 #include "resmgr/controller/node/watchdog_publisher.hpp"
 #include "resmgr/controller/node/watchers.hpp"
 #include "resmgr/controller/replica/replica.hpp"
@@ -57,6 +57,7 @@ struct Controller::Impl {
   void on(groups::GroupView&&, Turn&);
   void on(groups::GroupMessage&&, Turn&);
   void on(PingAnswered&&, Turn&);
+  void on(QuorumKept&&, Turn&);
   void on(executor::OperationResult&&, Turn&);
   void on(Stored&&, Turn&);
   void on(ClientRequest&&, Turn&);

@@ -2,6 +2,7 @@
 #include "common/message/codes/controller.hpp"
 #include "common/message/codes/event.hpp"
 #include "resmgr/controller/impl.hpp"
+#include "resmgr/controller/replica/migrations.hpp"
 #include "resmgr/executor/fence_agent.hpp"
 
 namespace relevo::controller {
@@ -46,6 +47,8 @@ void Controller::Impl::on(executor::OperationResult&& result, Turn& turn) {
   // ended, the result of the second is outdated and is not reported.
   const bool is_outdated = local.is_outdated(result);
   if (!executor::is_fence_call(result.operation)) local.ended(result);
+  if (!is_outdated && replica.level() >= expiring_proofs_level && !arrivals.is_unrecorded(result.operation.resource))
+    for (const auto& id : obsolete_migration_entries(result)) local.forget_success(result.operation.resource, id);
   local_fence_calls.ended(result.operation);
   stopper.on_result(result);
   health.on_result(result);

@@ -68,7 +68,11 @@ void Controller::Impl::on(Configuration&& input, Turn& turn) {
     turn.say(Level::warning, msg::event::node_left_ring(replica.name_of(node)));
     leader.on_departure(replica, node, Standing::lost, turn.now);
   }
-  if (!sync.was_synced()) replica.restore_departures(departures);
+  if (!sync.was_synced()) replica.restore_departures(departures, /*has_kept_quorum=*/false);
+}
+
+void Controller::Impl::on(QuorumKept&&, Turn&) {
+  if (!sync.was_synced()) replica.restore_departures(departures, /*has_kept_quorum=*/true);
 }
 
 void Controller::Impl::on(QuorumView&& input, Turn& turn) {

@@ -102,10 +102,17 @@ void Controller::Impl::heard(const groups::Member& from, OpRequest&& m, Turn& tu
       turn.say(Level::error, msg::event::operation_refused_active(op.task, op.resource, m.node, violation->nodes));
     return leader.on_limit_violation(m, turn.now);
   }
-  if (const auto target = replica.level() >= expiring_proofs_level ? conflicting_arrival(replica.cib(), m) : std::nullopt) {
-    turn.say(Level::warning, msg::event::start_refused_migration(m.operation.resource, m.node, *target));
-    arrivals.on_refused_start(m.operation.resource);
-    return leader.on_limit_violation(m, turn.now);
+  if (const auto node = replica.node_of(m.node); node && replica.level() >= expiring_proofs_level) {
+    // The result of the running migration completes the DC's action.
+    if (repeats_running_migration(replica.history(), replica.uuid_of(*node), m.operation))
+      return leader.on_request(m, true, turn.now);
+    if (const auto target = conflicting_arrival(replica.cib(), m)) {
+      if (m.operation.task == "start") {
+        turn.say(Level::warning, msg::event::start_refused_migration(m.operation.resource, m.node, *target));
+        arrivals.on_refused_start(m.operation.resource);
+      }
+      return leader.on_limit_violation(m, turn.now);
+    }
   }
   const bool accepted = replica.apply(m);
   leader.on_request(m, accepted, turn.now);
@@ -135,7 +142,10 @@ void Controller::Impl::heard(const groups::Member& from, OpResult&& m, Turn& tur
   if (replica.name_of(from.node) != m.node && !replica.follows(from)) return;
   const bool unexpected = replica.apply(m);
   const auto& result = m.result;
+  const bool was_arriving = arrivals.has(result.operation.resource);
   arrivals.on_result(m, node_view());
+  if (was_arriving && !arrivals.has(result.operation.resource))
+    WatchdogGuard::end_migration(result.operation.resource, own_attributes);
   if (is_failure(result))
     turn.say(Level::warning, msg::event::operation_failed(result.operation.task, result.operation.resource, m.node,
                                                           failure_cause(result)));

@@ -4,6 +4,7 @@
 #include "common/message/codes/scheduler.hpp"
 #include "resmgr/controller/impl.hpp"
 #include "resmgr/controller/node/attribute_rules.hpp"
+#include "resmgr/controller/proofs/invariants.hpp"
 
 namespace relevo::controller {
 
@@ -52,6 +53,7 @@ void Controller::Impl::settle(Turn& turn) {
   watchers.push_changes(node_view(), turn);
   turn.out.may_renew_leases =
       !pause.is_paused() && !shutdown.is_finished() && cut_off.may_renew_leases(node_view(), turn.now);
+  assert_safety_rules(node_view(), watchdog_guard);
 }
 
 void Controller::Impl::update_safe_mode(Turn& turn) {

@@ -42,6 +42,7 @@ using AttributeMap = std::map<std::string, std::string>;
 struct Departures {
   RingId ring{};
   std::vector<NodeId> nodes{};
+  bool end_with_quorum = false;  ///< the nodes can act without this partition as soon as it has lost quorum
   bool operator==(const Departures&) const = default;
 };
 
@@ -97,6 +98,8 @@ struct MembershipLost {
   UserMessage reason;
 };
 struct PingAnswered {};
+/// The membership daemon has not lost quorum in its current Totem ring. It reports that after Connected.
+struct QuorumKept {};
 /// The interfaces of this host that have a carrier, and the networks that they are in (`172.31.0.11/16`); told when
 /// that changes, and once at the start.
 struct LinksUp {
@@ -177,7 +180,7 @@ struct ClientRequest {
 using Input = std::variant<Tick, Started, Connected, MembershipLost, Configuration, QuorumView, groups::GroupView,
                            groups::GroupMessage, PingAnswered, executor::OperationResult, Stored, ClientRequest,
                            ClientGone, ShutdownRequested, LinksUp, AlertTrouble, FailureGrace, watchdog::State,
- WatchdogAnswer>;
+                           WatchdogAnswer, QuorumKept>;
 
 // ---- what goes out, performed top to bottom
 

@@ -16,8 +16,7 @@ constexpr auto connect_again_after = std::chrono::milliseconds(50);
 constexpr auto send_again_after = std::chrono::milliseconds(2);
 
 /// Reads the membership daemon's status report. A daemon of an older release reports no grace, which gives the default.
-FailureGrace failure_grace_in(const std::string& report) {
-  const auto json = parse_json(report);
+FailureGrace failure_grace_in(const nlohmann::json& json) {
   FailureGrace grace;
   if (!json.is_object() || !json.contains("options")) return grace;
   const auto& options = json["options"];
@@ -29,6 +28,11 @@ FailureGrace failure_grace_in(const std::string& report) {
   read("grace_after_detection_ms", grace.after_detection);
   grace.without_fencing = options.contains("grace_without_fencing") && options["grace_without_fencing"] == true;
   return grace;
+}
+
+/// A daemon of an older release does not report this.
+bool has_kept_quorum(const nlohmann::json& report) {
+  return report.contains("quorum") && report["quorum"].contains("lost_in_ring") && report["quorum"]["lost_in_ring"] == false;
 }
 
 std::string watchdog_command_text(const watchdog::Command& command) {
@@ -91,7 +95,10 @@ void Daemon::on_welcome(const membership::Welcome& welcome) {
   membership_->keep_watch();
   // The welcome is repeated after every reload of cluster.conf.
   membership_->report("status", [this](const Result<std::string>& report) {
-    if (report) feed(failure_grace_in(*report));
+    if (!report) return;
+    const auto json = parse_json(*report);
+    feed(failure_grace_in(json));
+    if (has_kept_quorum(json)) feed(controller::QuorumKept{});
   });
   event_log_.logger().set_cluster_name(welcome.cluster_name);
   const auto is_json = std::make_shared<bool>();

@@ -37,6 +37,7 @@ Bytes encode(const controller::RestartState& state) {
   out.u64(state.departures.ring.seq);
   out.u32(static_cast<std::uint32_t>(state.departures.nodes.size()));
   for (const auto node : state.departures.nodes) out.u32(node.value);
+  out.boolean(state.departures.end_with_quorum);
   return out.take();
 }
 
@@ -61,6 +62,7 @@ Result<controller::RestartState> decode_restart_state(BytesView bytes) {
     state.departures.ring.rep = NodeId(in.u32());
     state.departures.ring.seq = in.u64();
     for (auto left = in.count(in.u32(), length_size); left > 0; --left) state.departures.nodes.emplace_back(in.u32());
+    state.departures.end_with_quorum = in.done() || in.boolean();
   }
   if (!is_known || !in.ok()) return fail(ErrorKind::invalid, msg::resmgrd::restart_state_damaged());
   return state;

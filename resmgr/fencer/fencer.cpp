@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/base/assert.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/fencing.hpp"
 #include "common/message/codes/general.hpp"
@@ -174,6 +175,8 @@ std::vector<Call> Job::leave_level(Instant now) {
 }
 
 std::vector<Call> Job::ask_other_devices(Instant now) {
+  RELEVO_ASSERT(done_by_.size() == levels_.front().size(), "rule P1: only {} of {} devices have reported off",
+                done_by_.size(), levels_.front().size());
   proof_ = Outcome{true, join(done_by_, ","), last_node_, join_messages(reasons_, "; ")};
   std::vector<std::string> asked = done_by_;
   for (auto& level : std::exchange(levels_, {}))

@@ -6,7 +6,7 @@
  * PLANT breaks the rule with that number:
  *   1  a device that a fence would not use proves that a node is off
  *   2  the proof about an absent node survives a loss of quorum
- *   3  a restarted process trusts the saved departures with an arbiter, and in another Totem ring
+ *   3  a restarted process trusts the saved departures in another Totem ring, and after a loss of quorum
  *   4  a node that leaves the resource running disarms its watchdog and keeps its promise
  *   5  a live migration counts only on its source
  *   6  a node whose list of resources was not stored believes that it holds nothing
@@ -38,7 +38,7 @@ byte quorate = ALL;    /* the partition with quorum */
 byte newest = ALL;     /* the members of the last such partition */
 byte trusted[3];       /* for each node: the absent nodes that it believes to hold nothing */
 byte saved[3];         /* for each node: `trusted` in its restart state */
-byte same_ring;        /* its Totem ring has not changed since its process died */
+byte same_ring;        /* it has kept its Totem ring and its quorum since its process died */
 bool maintenance;
 byte source = NONE, target = NONE;  /* of the migration in progress */
 byte i, j, next, state;
@@ -129,7 +129,7 @@ active proctype cluster() {
 
     /* The resource manager dies. Its list of resources may be lost. */
     :: has(up, i) ->
-       saved[i] = (has(quorate, i) && (!MINORITY_ACTS || PLANT == 3) -> trusted[i] : 0);  /* P3 */
+       saved[i] = (has(quorate, i) -> trusted[i] : 0);
        trusted[i] = 0; remove(up, i); add(same_ring, i); remove(quorate, i);
        if :: !is_quorum(quorate) -> quorate = 0 :: else fi;
        if

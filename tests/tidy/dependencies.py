@@ -32,7 +32,7 @@ OPERATION = "resmgr/executor/operation.hpp"
 ENGINE = [*SCHEDULER, "resmgr/cib/attributes", "resmgr/planner", "resmgr/transition", "resmgr/executor", "resmgr/fencer",
           "resmgr/events/alerts", GROUP_TYPES]
 CONTROLLER_INTERFACE = ["resmgr/controller/types.hpp", "resmgr/controller/action_requests.hpp"]
-CONTROLLER_PARTS = [f"resmgr/controller/{name}" for name in ("replica", "sync", "fencing", "local", "dc", "node")]
+CONTROLLER_PARTS = [f"resmgr/controller/{name}" for name in ("replica", "sync", "fencing", "local", "dc", "node", "proofs")]
 SERVICES = [*COMMON, *SCHEDULER, "resmgr/secrets/store", "membership/client", GROUP_TYPES, "resmgr/client", "resmgr/cib/attributes",
             "resmgr/planner", "resmgr/fencer", "resmgr/events/log", "resmgr/events/log/file", "resmgr/events/alerts",
             "resmgr/events/alerts/run", "resmgr/explain", "resmgr/edit", "resmgr/edit/vip", "resmgr/metadata",

@@ -81,6 +81,13 @@ void LocalHistory::forget_failure(const std::string& resource) {
   if (found != entries_.end()) found->second.erase(op_history::last_failure_id(resource));
 }
 
+void LocalHistory::forget_success(const std::string& resource, const std::string& id) {
+  const auto found = entries_.find(resource);
+  if (found == entries_.end()) return;
+  const auto entry = found->second.find(id);
+  if (entry != found->second.end() && entry->second.status == model::OpStatus::done && !is_failure(entry->second)) found->second.erase(entry);
+}
+
 /// What was started is what must be stopped: a promotion or a monitor with parameters of its own does not take its
 /// place.
 void LocalHistory::assume_active(const executor::Operation& operation) {

@@ -31,6 +31,8 @@ class LocalHistory {
   std::vector<executor::Operation> forget(const std::string& resource);
   /// Only the entry of its last failure goes.
   void forget_failure(const std::string& resource);
+  /// Removes the entry with this ID if its operation has succeeded.
+  void forget_success(const std::string& resource, const std::string& id);
   /// An earlier run of the process had this resource perhaps running.
   void assume_active(const executor::Operation& operation);
   /// Adds a history entry that does not come from the executor. The active resources stay as they are.

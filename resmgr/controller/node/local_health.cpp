@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "resmgr/controller/replica/history.hpp"
+#include "resmgr/controller/sync/disks.hpp"
 #include "resmgr/executor/fence_agent.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
 
@@ -79,6 +80,13 @@ const std::vector<std::string>* LocalHealth::primitives_in(const std::string& id
   }
   const auto found = primitives_.find(id);
   return found == primitives_.end() ? nullptr : &found->second;
+}
+
+bool LocalHealth::is_cache_current(const cib::Document& cib) const {
+  if (primitives_version_ != on_disk(cib.version())) return true;
+  std::map<std::string, std::vector<std::string>> fresh;
+  index_primitives(cib.section("resources"), fresh);
+  return fresh == primitives_;
 }
 
 bool LocalHealth::is_node_available(const NodeView& node, Instant now, WallTime wall) {

@@ -36,6 +36,8 @@ class LocalHealth {
   /// Returns whether an instance of the primitive is healthy in this role, and is not about to leave the role.
   [[nodiscard]] bool serves(const std::string& primitive, model::HealthCheck::Kind role,
                             const LocalHistory& history) const;
+  /// Returns false if the next check would use an outdated list of primitives.
+  [[nodiscard]] bool is_cache_current(const cib::Document& cib) const;
 
  private:
   struct NodeState {

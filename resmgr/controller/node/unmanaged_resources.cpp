@@ -20,6 +20,13 @@ void UnmanagedResources::search(const NodeView& node, WallTime now) {
   if (std::exchange(names_, found) != found) is_reported_ = false;
 }
 
+bool UnmanagedResources::is_cache_current(const NodeView& node, WallTime now) const {
+  if (node.in_safe_mode) return true;
+  UnmanagedResources fresh;
+  fresh.search(node, now);
+  return fresh.names_ == names_;
+}
+
 bool UnmanagedResources::has_expired(WallTime now) const {
   // A clock that is set backward also invalidates the result, because a maintenance window may apply again.
   return evaluated_at_ && (now < *evaluated_at_ || (management_.changes_at && now >= *management_.changes_at));

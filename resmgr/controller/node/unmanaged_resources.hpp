@@ -25,6 +25,8 @@ class UnmanagedResources {
   void update(const ActiveChanges& changes, const NodeView& node, Turn& turn);
   /// Returns the IDs of the resources.
   [[nodiscard]] const std::set<std::string>& names() const { return names_; }
+  /// Returns whether names() equals the result of a new search.
+  [[nodiscard]] bool is_cache_current(const NodeView& node, WallTime now) const;
 
  private:
   /// The cache key. Changes of the time and of the active resources are checked separately.

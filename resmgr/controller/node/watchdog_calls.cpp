@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "common/base/text.hpp"
 #include "common/message/codes/controller.hpp"
 #include "common/message/codes/fencing.hpp"
 #include "common/message/codes/self_fencing.hpp"
@@ -32,6 +33,11 @@ UserMessage watchdog_call_refusal(const executor::Operation& call, const Watchdo
   return {};
 }
 
+bool asks_for_crash_dump(const executor::Operation& call) {
+  const auto value = call.parameters.find("crashdump");
+  return model::is_sbd_agent(call.type) && value != call.parameters.end() && parse_bool(value->second).value_or(false);
+}
+
 bool is_watchdog_call_wanted(const executor::Operation& call, const NodeView& node) {
   const auto& replica = node.replica;
   const auto& quorum = replica.quorum();
@@ -46,6 +52,7 @@ bool is_watchdog_call_wanted(const executor::Operation& call, const NodeView& no
 
 watchdog::FenceAction WatchdogCalls::action_for(const OpenCall& call, const Replica& replica, Instant now) const {
   if (call.operation.task == "off") return watchdog::FenceAction::off;
+  if (asks_for_crash_dump(call.operation)) return watchdog::FenceAction::crashdump;
   // A node that is lost or is just rejoining may stop its resources instead of resetting. Any other target has a failed
   // stop or no resource manager, or an administrator wants it rebooted.
   const auto* entry = fence_of_call(call.operation, replica);

@@ -39,6 +39,23 @@ std::vector<op_history::ResourceEntries> HistoryView::instances(op_history::Node
   return found;
 }
 
+bool HistoryView::is_index_current() const {
+  if (index_ == nullptr) return true;
+  for (const auto& state : cib_.section("status").children("node_state")) {
+    const op_history::NodeHistory history(state);
+    const auto indexed = index_->find(history.resource_list());
+    if (indexed == index_->end()) continue;
+    std::size_t count = 0;
+    for (const auto resource : history.resources()) {
+      const auto entry = indexed->second.find(resource.id());
+      if (entry == indexed->second.end() || entry->second.id() != resource.id()) return false;
+      ++count;
+    }
+    if (count != indexed->second.size()) return false;
+  }
+  return true;
+}
+
 op_history::ResourceEntries HistoryView::find_or_create(std::string_view uuid, std::string_view resource) {
   auto history = node(uuid);
   if (!history.create()) return {};

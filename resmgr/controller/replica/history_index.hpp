@@ -32,6 +32,9 @@ class HistoryView {
   [[nodiscard]] std::vector<op_history::ResourceEntries> instances(op_history::NodeHistory history,
                                                                    std::string_view primitive) const;
 
+  /// Returns whether the index lists exactly the resources of each history that it covers.
+  [[nodiscard]] bool is_index_current() const;
+
   /// Like find(), but creates a missing history if the node has a `node_state` element.
   op_history::ResourceEntries find_or_create(std::string_view uuid, std::string_view resource);
   /// Removes the history of a resource. Returns whether it existed.

@@ -37,8 +37,19 @@ bool is_migration_running(HistoryView history, std::string_view resource) {
   return false;
 }
 
+std::vector<std::string> obsolete_migration_entries(const executor::OperationResult& result) {
+  const auto& resource = result.operation.resource;
+  if (result.operation.task != "stop" || result.status != model::OpStatus::done || is_failure(result)) return {};
+  return {op_history::operation_key(resource, "migrate_to", {}),
+          op_history::operation_key(resource, "migrate_from", {})};
+}
+
+bool repeats_running_migration(HistoryView history, std::string_view uuid, const executor::Operation& operation) {
+  return operation.task == "migrate_to" && last_migration(history, uuid, operation.resource).is_pending();
+}
+
 std::optional<std::string> conflicting_arrival(const cib::Document& cib, const OpRequest& request) {
-  if (request.operation.task != "start") return std::nullopt;
+  if (request.operation.task != "start" && request.operation.task != "migrate_to") return std::nullopt;
   const auto attribute = arrival_attribute(request.operation.resource);
   for (const auto& state : cib.section("status").children("node_state")) {
     const auto node = xml::attribute_or(state, "uname");

@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "resmgr/controller/replica/history_index.hpp"
 #include "resmgr/controller/replica/messages.hpp"
@@ -28,7 +29,21 @@ inline constexpr std::string_view arrival_probe_key = "0:0:7:00000000-0000-4000-
 /// Returns whether a `migrate_to` of the resource is pending on a node that may still be running it.
 [[nodiscard]] bool is_migration_running(HistoryView history, std::string_view resource);
 
-/// For a start, returns another node on which a live migration may have activated the resource.
+/// Returns the IDs of the entries of earlier migrations that this result makes obsolete on its own node.
+///
+/// The scheduler can match the two halves of a migration only by the clocks of two nodes. It would take an old entry
+/// for a half of the next migration, so a successful stop removes both kinds. The target's attribute covers a migration
+/// that is still incomplete. The caller keeps a failed entry, because nothing else records that failure.
+[[nodiscard]] std::vector<std::string> obsolete_migration_entries(const executor::OperationResult& result);
+
+/// Returns whether the request is a `migrate_to` that its node is already running.
+///
+/// After a sync, the DC orders a pending migration again. A second run could activate the resource on the target after
+/// the result of the first run has ended the arrival there.
+[[nodiscard]] bool repeats_running_migration(HistoryView history, std::string_view uuid,
+                                             const executor::Operation& operation);
+
+/// For a start or a `migrate_to`, returns another node on which a live migration may have activated the resource.
 [[nodiscard]] std::optional<std::string> conflicting_arrival(const cib::Document& cib, const OpRequest& request);
 
 /// Returns whether this result of the target shows what the migration has left there. The history then has that fact.

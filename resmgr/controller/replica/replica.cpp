@@ -12,7 +12,6 @@
 #include "resmgr/cib/quorum_exemptions.hpp"
 #include "resmgr/controller/replica/digest.hpp"
 #include "resmgr/controller/replica/history.hpp"
-#include "resmgr/controller/replica/migrations.hpp"
 #include "resmgr/model/feature_set.hpp"
 
 namespace relevo::controller {
@@ -100,34 +99,6 @@ bool Replica::set_quorum(const QuorumView& quorum) {
   const bool changed = refresh_rights();
   if (!quorum_.quorate) review_fences();
   return changed;
-}
-
-Standing Replica::depart(const groups::Departure& departure) {
-  const auto node = departure.member.node;
-  std::erase(seniority_, departure.member);
-  const bool in_ring = is_in_ring(node);
-  auto now = Standing::lost;
-  if (departure.reason == groups::Reason::leave) now = Standing::left;
-  if (departure.reason == groups::Reason::process_down && in_ring) now = Standing::process_gone;
-  // Rule P5 in docs/internals/safety.md. A shutdown can time out while a resource is still migrating to the node.
-  if (now == Standing::left && level() >= expiring_proofs_level &&
-      !attributes::transient_names(cib_, uuid_of(node), arrival_attribute("")).empty())
-    now = Standing::lost;
-  if (fences_.take_departure_pending(name_of(node))) {
-    now = Standing::left;
-    mark_fenced(node);
-  }
-  mark(node, now);
-  touch();
-  refresh_rights();
-  refresh_attributes();
-  return now;
-}
-
-void Replica::mark(NodeId node, Standing standing) {
-  const auto uuid = uuid_of(node);
-  set_standing(cib_, uuid, name_of(node), standing);
-  if (standing == Standing::left || standing == Standing::lost) attributes::clear_transient(cib_, uuid);
 }
 
 std::uint32_t Replica::votes_of(const std::vector<groups::Member>& members) const {
@@ -239,6 +210,18 @@ const Replica::Exemptions& Replica::exemptions() const {
   return *exemptions_;
 }
 
+std::string_view Replica::find_stale_cache() const {
+  if (has_watchdog_ != cib::bool_option(cib_, "have-watchdog") ||
+      no_quorum_policy_ != cib::text_option(cib_, "no-quorum-policy") ||
+      fencing_enabled_ != cib::bool_option(cib_, "stonith-enabled"))
+    return "cluster properties";
+  const bool two_node = has_no_tie_breaker(quorum_);
+  if (exemptions().covers_all != cib::are_all_exempt_from_quorum(cib_, two_node) ||
+      exemptions().resources != cib::resources_exempt_from_quorum(cib_, two_node))
+    return "resources that need no quorum";
+  return history().is_index_current() ? "" : "history index";
+}
+
 const std::set<std::string>& Replica::exempt_resources() const {
   static const std::set<std::string> none;
   // Earlier releases know no exemptions, and all replicas must accept the same starts. While the vote of a
@@ -273,7 +256,7 @@ bool Replica::ensure_nodes(bool are_new) {
     if (!ensure_node(cib_, node, name)) continue;
     added = true;
     // Without a node_state it would count as never seen, and startup fencing would power it off.
-    if (are_new && !has_standing(cib_, uuid_of(node))) mark(node, Standing::left);
+    if (are_new && !has_standing(cib_, uuid_of(node))) mark_stopped(node, Evidence::never_started);
   }
   return added;
 }

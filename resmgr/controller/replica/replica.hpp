@@ -87,7 +87,7 @@ class Replica {
   /// The fences that ordered events have cancelled since the last call.
   [[nodiscard]] std::vector<CancelledFence> take_cancelled_fences() { return std::exchange(cancelled_fences_, {}); }
 
-  // ---- what is known about absent nodes (replica_absences.cpp)
+  // ---- what is known about absent nodes (proofs/absences.cpp)
   /// Returns the absent nodes that count as stopped, although they can now get quorum without this partition.
   /// The members can disagree on this, because each one has its own connection to the arbiter.
   [[nodiscard]] std::vector<NodeId> expired_absences() const;
@@ -96,7 +96,8 @@ class Replica {
   /// Returns the absent nodes that a restarted process may still trust to hold nothing.
   [[nodiscard]] Departures departures() const;
   /// Takes the departures() of the previous process, if the Totem ring is still the same.
-  void restore_departures(const Departures& saved);
+  /// `has_kept_quorum` means that the membership daemon has not lost quorum in that ring.
+  void restore_departures(const Departures& saved, bool has_kept_quorum);
   /// Records that the other members may continue without this process, and acknowledge changes that it never sees.
   void on_left_behind();
   /// Returns whether the other of two nodes may have acknowledged changes while this process was not in sync.
@@ -182,6 +183,8 @@ class Replica {
   /// Counts everything that may need a plan.
   [[nodiscard]] std::uint64_t position() const { return position_; }
   [[nodiscard]] std::string digest() const;
+  /// Returns the name of a cache that differs from a fresh computation, or an empty string.
+  [[nodiscard]] std::string_view find_stale_cache() const;
   /// What belongs on disk, and its fingerprint.
   [[nodiscard]] std::string disk_text() const { return cib_.disk_text(); }
 
@@ -247,7 +250,14 @@ class Replica {
   [[nodiscard]] bool can_absence_expire(NodeId node) const;
   /// Moves the members in safe mode to the end of the seniority, so that a healthy member is the DC.
   void rank_safe_mode_last();
+  /// Why an absent node is known to hold nothing.
+  enum class Evidence : std::uint8_t { fenced, left_cleanly, never_started, saved_departure };
+  /// Records that a node is absent and may still run resources.
   void mark(NodeId node, Standing standing);
+  /// Records that a node is absent and needs no fence. No other function does that.
+  void mark_stopped(NodeId node, Evidence evidence);
+  [[nodiscard]] bool is_migration_target(NodeId node) const;
+  [[nodiscard]] bool has_fence_device() const;
   Answer run(const cib::Change& change, bool& configuration_changed);
   Answer run(const CleanupRequest& cleanup);
   Answer run(const AttributeRequest& attribute);
@@ -265,6 +275,7 @@ class Replica {
   void review_fences();
   /// What an accepted request leaves in the CIB.
   void write_down(const OpRequest& request, const std::string& uuid);
+  [[nodiscard]] bool is_repeated_last_stop(const OpRequest& request, const std::string& uuid);
   /// Returns whether the node may be the target of a live migration.
   [[nodiscard]] bool accepts_migration(const std::string& target) const;
   void clean(NodeId node, const NamedResource& named, bool refresh, Cleaned& cleaned);

@@ -12,6 +12,8 @@
 #include "resmgr/cib/tag_references.hpp"
 #include "resmgr/controller/replica/attribute_changes.hpp"
 #include "resmgr/controller/replica/history.hpp"
+#include "resmgr/history/resource_state.hpp"
+#include "resmgr/model/ocf.hpp"
 #include "resmgr/controller/replica/migrations.hpp"
 #include "resmgr/controller/replica/replica.hpp"
 #include "resmgr/executor/core.hpp"
@@ -196,6 +198,13 @@ bool Replica::accepts_migration(const std::string& target) const {
   return node && is_member(*node) && !is_shutting_down(*node) && !is_being_fenced(target);
 }
 
+// A new DC repeats a pending stop. If the first one has ended, the node may leave before it answers again, and a
+// pending entry would get it fenced.
+bool Replica::is_repeated_last_stop(const OpRequest& request, const std::string& uuid) {
+  return level() >= expiring_proofs_level && request.operation.task == "stop" && is_shutting_down(*node_of(request.node)) &&
+         !op_history::may_be_active(history().find(uuid, request.operation.resource));
+}
+
 void Replica::write_down(const OpRequest& request, const std::string& uuid) {
   const auto& op = request.operation;
   if (op.task == "cancel") {
@@ -205,7 +214,7 @@ void Replica::write_down(const OpRequest& request, const std::string& uuid) {
     forget_last_failure(history(), uuid, op.resource);
   } else if (op.task == forget_task) {
     forget_resource(history(), uuid, op.resource);
-  } else {
+  } else if (!is_repeated_last_stop(request, uuid)) {
     // The executor ends them without a result. The next plan must see that they have to be started again.
     if (level() >= safe_fencing_level && executor::ends_recurring(op.task))
       forget_all_recurring(history(), uuid, op.resource);
@@ -225,6 +234,10 @@ bool Replica::apply(const OpResult& message) {
     const auto& op = message.result.operation;
     if (op.task == "migrate_to" && message.result.status == model::OpStatus::cancelled)
       history().find(uuid, op.resource).remove(last_migration(history(), uuid, op.resource));
+    for (const auto& id : obsolete_migration_entries(message.result)) {
+      auto entries = history().find(uuid, op.resource);
+      if (const auto entry = entries.find(id); entry.status() == model::OpStatus::done && entry.rc() == model::ocf_ok) entries.remove(entry);
+    }
     const auto arrival = arrival_attribute(op.resource);
     if (attributes::transient(cib_, uuid, arrival) && settles_arrival(history(), message.result))
       attributes::remove_transient(cib_, uuid, arrival);

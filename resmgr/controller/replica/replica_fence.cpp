@@ -32,11 +32,6 @@ bool is_within_tolerance(const FenceEntry& entry, const FenceRequest& request) {
          request.order.tolerance.count() > 0 && age <= request.order.tolerance;
 }
 
-bool has_fence_device(const cib::Document& cib) {
-  const auto is_device = [](const pugi::xml_node& node) { return xml::attribute_or(node, "class") == "stonith"; };
-  return !cib.section("resources").find_node(is_device).empty() || cib::assumes_self_reset(cib);
-}
-
 }  // namespace
 
 // With two_node, both halves of a split keep quorum, and each tries to fence the other. The loser's changes would be
@@ -51,15 +46,20 @@ std::optional<NodeId> Replica::unfenced_peer() const {
     const auto uuid = uuid_of(node);
     const bool may_be_active = has_standing(cib_, uuid) ? standing(cib_, uuid) != Standing::left : unseen_may_act;
     // Without a device the wait would never end, and no device could be added.
-    if (may_be_active && has_fence_device(cib_)) return node;
+    if (may_be_active && has_fence_device()) return node;
   }
   return std::nullopt;
+}
+
+bool Replica::has_fence_device() const {
+  const auto is_device = [](const pugi::xml_node& node) { return xml::attribute_or(node, "class") == "stonith"; };
+  return !cib_.section("resources").find_node(is_device).empty() || cib::assumes_self_reset(cib_);
 }
 
 bool Replica::is_alone_with_arbiter() const {
   if (!quorum_.device_configured || quorum_.members.size() != 1 || votes_of_nodes() != 2) return false;
   // A node with a new disk has an empty CIB, which does not show the fence devices of its cluster.
-  const bool may_have_device = !is_proven(quorum_.members.front()) || has_fence_device(cib_);
+  const bool may_have_device = !is_proven(quorum_.members.front()) || has_fence_device();
   return level() >= safe_fencing_level && is_fencing_enabled() && may_have_device;
 }
 
@@ -80,28 +80,6 @@ void Replica::track_currency() {
   if (currency_ == Currency::shared || lineage_ == ring_.ring.seq) currency_ = Currency::newest;
   // The peer may still store attributes on its own, and its version must not outrank this one.
   if (currency_ == Currency::newest) lineage_ = std::max(lineage_, ring_.ring.seq);
-}
-
-// Detects a process that is alone with the quorum that its membership daemon had before the process started.
-//
-// While the process was down, its peer could acknowledge changes alone. Fencing the peer does not bring them here.
-// The same holds for a process that was disconnected or left out of a sync (rule P7).
-void Replica::track_unseen_peer() {
-  if (seniority_.size() > 1 || (unseen_peer_ && !names_.contains(*unseen_peer_))) unseen_peer_.reset();
-  if (in_sync_ && seniority_.size() > 1) left_behind_in_.reset();
-  const bool is_alone = quorum_.quorate && quorum_.members.size() == 1 && quorum_.ring == ring_.ring;
-  // Without wait_for_all, or after `pcs quorum unblock`, the administrator has chosen to start without the peer.
-  if (!is_alone || !quorum_.two_node || !quorum_.wait_for_all || was_unblocked_ || !is_fencing_enabled()) return;
-  // If the lineage equals the number of this ring, the previous process has won the fence race in it.
-  if (unseen_peer_ || level() < safe_fencing_level || lineage_ == ring_.ring.seq) return;
-  for (const auto& [node, name] : names_) {
-    // A peer that was already absent in this ring cannot have acknowledged anything since.
-    const bool was_seen = has_standing(cib_, uuid_of(node)) && left_behind_in_.value_or(ring_.ring) == ring_.ring;
-    if (node == quorum_.members.front() || was_seen || !has_fence_device(cib_)) continue;
-    unseen_peer_ = node;
-    version_without_peer_ = cib_.version();
-  }
-  left_behind_in_.reset();
 }
 
 cib::Version Replica::ranked_version() const {
@@ -401,20 +379,6 @@ bool Replica::can_still_fence(NodeId peer, const Fenced& fenced) const {
   return std::ranges::any_of(
       fencer::fencing_levels_for(cib_, {own_name, false, {peer_name}}, fenced.at).levels,
       [&](const fencer::Level& devices) { return std::ranges::all_of(devices, controls_power); });
-}
-
-void Replica::mark_fenced(NodeId node) {
-  // The halves of a two-node cluster have no member in common, so normally neither raises the lineage. The winner of
-  // the fence race may: a peer that was in sync has acknowledged no change since the split (see unfenced_peer()), so
-  // nothing is lost if this configuration outranks the peer's. That does not hold for a peer that was never seen,
-  // whose configuration may be newer, or for a peer that can still win the race.
-  const bool wins_race = quorum_.two_node && level() >= safe_fencing_level && has_standing(cib_, uuid_of(node));
-  if (wins_race && !still_fencing_peer_ && !unseen_peer_ && in_sync_ && !is_in_ring(node))
-    lineage_ = std::max(lineage_, ring_.ring.seq);
-  // The scheduler recovers the node's resources once the node is cleanly down and has no operation history.
-  mark(node, Standing::left);
-  history().erase(uuid_of(node));
-  orphaned_.erase(node);
 }
 
 Answer Replica::run(const FenceCleanupRequest& cleanup) {

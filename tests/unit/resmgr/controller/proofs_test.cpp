@@ -139,6 +139,77 @@ TEST_CASE_METHOD(MigratingCluster, "a migration without faults needs no probe an
   CHECK(nodes[1].core.snapshot().private_attributes.empty());
 }
 
+TEST_CASE_METHOD(MigratingCluster, "a resource can migrate back within the same second") {
+  hand_over();
+  finish_slow_operation();
+  prefer("n3", 300);
+  nodes[2].running.erase("S3");
+  nodes[3].running.insert("S3");
+  finish_slow_operation();
+  ask(1, property("batch-limit", "7"));
+  pass(10s);
+  CHECK(events == std::vector<std::string>{"migrate_from S3 on n2", "stop S3 on n3", "migrate_to S3 on n2",
+                                           "migrate_from S3 on n3", "stop S3 on n2"});
+  CHECK(nodes[1].core.snapshot().cib.find("S3_migrate_to_0") == std::string::npos);
+}
+
+TEST_CASE_METHOD(MigratingCluster, "a pending migration does not run again after a sync") {
+  restart_process(1);
+  pass(5s);
+  hand_over();
+  finish_slow_operation();
+  watch(10s);
+  CHECK(count("migrate_to") == 0);
+  CHECK(count("migrate_from S3 on n2") == 1);
+  CHECK(nodes[1].core.snapshot().idle);
+}
+
+TEST_CASE_METHOD(MigratingCluster, "on-fail=stop of a failed migration outlasts the recovery") {
+  apply_operation(*this, {cib::Verb::modify, "resources", R"(<primitive id="S3"><operations>
+      <op id="o" name="migrate_to" interval="0" on-fail="stop"/></operations></primitive>)",
+                          true});
+  finish_slow_operation(1);
+  pass(10s);
+  CHECK(count("stop S3 on n3") == 1);
+  CHECK(holders("S3").empty());
+}
+
+TEST_CASE_METHOD(MigratingCluster, "no monitor is started behind a pending migration") {
+  apply_operation(*this, {cib::Verb::remove, "constraints", R"(<rsc_location id="to-n2"/>)"});
+  apply_operation(
+      *this,
+      {cib::Verb::modify, "resources",
+       R"(<primitive id="S3"><operations><op id="o" name="monitor" interval="9s"/></operations></primitive>)", true});
+  CHECK(count("monitor S3") == 0);
+}
+
+TEST_CASE("a migration does not begin before its target has recorded it") {
+  TestCluster cluster(3);
+  apply_operation(cluster, {cib::Verb::modify, "resources", R"(<primitive id="S3"><meta_attributes id="m">
+      <nvpair id="m1" name="allow-migrate" value="true"/></meta_attributes></primitive>)",
+                            true});
+  cluster.nodes[2].powered = false;  // its process reads no message any more, and will die
+  apply_operation(cluster,
+                  {cib::Verb::create, "constraints", R"(<rsc_location id="to-n2" rsc="S3" node="n2" score="200"/>)"});
+  REQUIRE(cluster.nodes[1].core.snapshot().cib.find("S3_migrate_to_0") != std::string::npos);
+  CHECK(cluster.count("migrate_to") == 0);
+  cluster.nodes[2].powered = true;
+  cluster.restart_process(2);
+  cluster.pass(10s);
+  CHECK(cluster.holders("S3") == "n2");
+}
+
+TEST_CASE("with an arbiter, a restarted resource manager trusts a clean departure only if quorum was kept") {
+  TestCluster cluster(2);
+  cluster.arbiter_votes_for = 1;
+  cluster.connect({{1, 2}});
+  stop_cleanly(cluster, 2, {1});
+  cluster.has_kept_quorum = GENERATE(false, true);
+  cluster.restart_process(1);
+  cluster.pass(30s);
+  CHECK(cluster.count("reboot n2") == (cluster.has_kept_quorum ? 0 : 1));
+}
+
 TEST_CASE("a node is fenced again if it could have had the arbiter's vote") {
   TestCluster cluster(2);
   cluster.arbiter_votes_for = 1;

@@ -119,10 +119,11 @@ class TestCluster {
   void reconnect(std::uint32_t id) { welcome(id); }
 
   /// Ends the oldest operation that `slow_task` has kept running.
-  void finish_slow_operation() {
+  void finish_slow_operation(std::optional<int> rc = std::nullopt) {
     auto [id, result] = std::move(slow_results_.front());
     slow_results_.pop_front();
     result.last_rc_change = wall();
+    result.rc = rc.value_or(result.rc);
     input(id, std::move(result));
   }
 
@@ -175,6 +176,7 @@ class TestCluster {
   std::deque<FenceCall> fence_calls;
   std::vector<std::string> events;
   std::uint32_t arbiter_votes_for = 0;  ///< the node whose partition gets the vote; 0 if there is no arbiter
+  bool has_kept_quorum = false;         ///< the membership daemons report QuorumKept
   bool status_works = true;             ///< else the device cannot tell whether a node is off
   std::string slow_task;                ///< operations with this task run until finish_slow_operation()
   bool confirms_holdings = true;        ///< the membership daemons answer each report of holdings at once
@@ -227,6 +229,7 @@ class TestCluster {
     for (const auto id : partition) {
       feed(id, Configuration{Configuration::Kind::regular, ring, quorum.members});
       feed(id, quorum);
+      if (has_kept_quorum) feed(id, QuorumKept{});
     }
     change_view(partition, groups::Reason::node_down);
   }

@@ -116,6 +116,18 @@ TEST_CASE_METHOD(WatchdogCluster, "a live migration waits until its target is gu
   CHECK(last<Holdings>(3) == Holdings::nothing);
 }
 
+TEST_CASE_METHOD(WatchdogCluster, "a node holds nothing after it has stopped a resource that had just migrated to it") {
+  set_meta_of_s3("allow-migrate", "true");
+  set_standby_of_n3("on");
+  slow_task = "stop";  // the stop on the source keeps the cluster from becoming idle
+  set_standby_of_n3("off");
+  REQUIRE(count("migrate_from S3 on n3") == 1);
+  slow_task.clear();
+  connect({{1, 2}, {3}});
+  pass(4s);
+  CHECK(last<Holdings>(3) == Holdings::nothing);
+}
+
 TEST_CASE_METHOD(WatchdogCluster, "a resource with requires=nothing does not cause a reset") {
   set_meta_of_s3("requires", "nothing");
   CHECK(holders("S3") == "n3");
@@ -135,7 +147,7 @@ TEST_CASE_METHOD(WatchdogCluster, "a node that leaves unmanaged resources runnin
   SECTION("too few nodes confirm it, so the watchdog stays armed") { pass(3s); }
   SECTION("the membership daemon is of an earlier release") {
     answer(3, verbatim("unknown command"));
-    expected = Holdings::nothing;
+    expected = Holdings::active;
   }
   CHECK(nodes[3].exited);
   CHECK(last<Holdings>(3) == expected);

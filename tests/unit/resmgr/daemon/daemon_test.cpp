@@ -9,6 +9,7 @@
 #include <csignal>
 #include <filesystem>
 #include <fstream>
+#include <set>
 
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
@@ -174,9 +175,10 @@ TEST_CASE("restart: the saved state survives a crash, but not a clean stop or a 
 
 TEST_CASE("restart: a truncated state file is an error, and appended fields are ignored", "[restart]") {
   auto bytes = encode(controller::RestartState{{stop_of("db").operation}, controller::AttributeMap{{"a", "1"}}, {}});
-  const auto size_without_departures = bytes.size() - 16;  // as earlier releases write the file
+  // Earlier versions end the file before the departures, or before their last field.
+  const std::set<std::size_t> earlier_sizes{bytes.size() - 17, bytes.size() - 1};
   for (std::size_t size = 0; size < bytes.size(); ++size)
-    CHECK(decode_restart_state(BytesView(bytes).first(size)).has_value() == (size == size_without_departures));
+    CHECK(decode_restart_state(BytesView(bytes).first(size)).has_value() == earlier_sizes.contains(size));
   bytes.push_back(1);
   CHECK(decode_restart_state(bytes));
 }

@@ -10,7 +10,7 @@
 
 #include "resmgr/controller/local/own_attributes.hpp"
 #include "resmgr/controller/node/watchdog_connection.hpp"
-#include "resmgr/controller/node/watchdog_holdings.hpp"
+#include "resmgr/controller/proofs/watchdog_holdings.hpp"
 
 namespace relevo::controller {
 
@@ -32,6 +32,8 @@ class WatchdogGuard {
   /// Counts every resource as active until the DC has probed this node (rule P6 in docs/internals/safety.md).
   void assume_unknown_resources() { has_unknown_resources_ = true; }
 
+  /// Stops counting a migration to this node as a holding, because the local history now has its outcome.
+  static void end_migration(const std::string& resource, OwnAttributes& own_attributes);
   /// Records a result of the local executor.
   void on_result(const executor::OperationResult& result) { holdings_.on_result(result); }
   /// Discards what was derived from the configuration, because a sync has replaced it.
@@ -48,6 +50,10 @@ class WatchdogGuard {
   }
   /// Returns whether this node should not exit yet, because it or another member has to withdraw a promise.
   [[nodiscard]] bool awaits_withdrawal(const WatchdogConnection& daemon, const NodeView& node) const;
+  /// Returns false if the last report says that this node holds nothing, although it may hold a resource.
+  [[nodiscard]] bool is_report_true(const NodeView& node) const;
+  /// Returns whether the cached exemptions equal a fresh computation.
+  [[nodiscard]] bool is_cache_current(const NodeView& node) const { return holdings_.is_cache_current(node); }
 
  private:
   /// A local start, or a live migration from or to this node.
@@ -60,6 +66,9 @@ class WatchdogGuard {
   [[nodiscard]] bool is_guarded(const WatchdogConnection& daemon, const NodeView& node) const;
   [[nodiscard]] bool holds_only_unmanaged(const NodeView& node) const {
     return (has_unknown_resources_ || !node.unmanaged.empty()) && !node.has_to_stop() && holds_resources(node);
+  }
+  [[nodiscard]] bool leaves_resources(const NodeView& node) const {
+    return node.has_to_stop() || holds_only_unmanaged(node);
   }
   [[nodiscard]] bool needs_withdrawal(const WatchdogConnection& daemon, const NodeView& node) const;
   /// Returns whether this is the last chance to withdraw the promise before a clean stop of this node.

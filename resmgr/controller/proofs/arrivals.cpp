@@ -1,5 +1,5 @@
 // Counts a migrating resource as active on its target, and probes it there if the DC does not complete the migration.
-#include "resmgr/controller/node/arrivals.hpp"
+#include "resmgr/controller/proofs/arrivals.hpp"
 
 #include <algorithm>
 #include <array>
@@ -32,6 +32,10 @@ bool is_busy(const LocalHistory& history, const std::string& resource) {
 }  // namespace
 
 void Arrivals::on_request(const OpRequest& request, const NodeView& node) {
+  if (request.node == node.name() && request.operation.task == "migrate_to") {
+    unrecorded_.erase(request.operation.resource);
+    if (node.replica.level() < expiring_proofs_level) unrecorded_.insert(request.operation.resource);
+  }
   if (migration_target(request.operation) != node.name()) return;
   auto migration = request.operation;
   migration.meta["on_node"] = node.name();

@@ -21,6 +21,8 @@ class WatchdogHoldings {
   void read_configuration(const NodeView& node);
   /// Makes read_configuration() read again. Two partitions can give different configurations the same version.
   void invalidate() { configuration_.reset(); }
+  /// Returns false if read_configuration() would keep exemptions that differ from a fresh computation.
+  [[nodiscard]] bool is_cache_current(const NodeView& node) const;
   /// Records a result of the local executor.
   void on_result(const executor::OperationResult& result);
   /// Returns whether a resource that needs fencing is or may be active.

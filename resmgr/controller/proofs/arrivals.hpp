@@ -2,12 +2,13 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "resmgr/controller/local/own_attributes.hpp"
 #include "resmgr/controller/node/node_view.hpp"
-#include "resmgr/controller/node/watchdog_guard.hpp"
+#include "resmgr/controller/proofs/watchdog_guard.hpp"
 
 namespace relevo::controller {
 
@@ -33,6 +34,10 @@ class Arrivals {
 
   /// Returns whether the outcome of a migration is still unknown.
   [[nodiscard]] bool has_any() const { return !arrivals_.empty(); }
+  [[nodiscard]] bool has(const std::string& resource) const { return arrivals_.contains(resource); }
+  /// Returns whether this node's last migration of the resource was ordered while a member ran an earlier release.
+  /// This node's history may then be the only record of it.
+  [[nodiscard]] bool is_unrecorded(const std::string& resource) const { return unrecorded_.contains(resource); }
 
  private:
   struct Arrival {
@@ -48,6 +53,7 @@ class Arrivals {
   [[nodiscard]] static bool needs_probe(const Arrival& arrival, const NodeView& node);
 
   std::map<std::string, Arrival> arrivals_;  ///< by resource
+  std::set<std::string> unrecorded_;
 };
 
 }  // namespace relevo::controller

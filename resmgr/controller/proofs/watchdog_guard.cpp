@@ -3,7 +3,10 @@
 // `migrate_to` runs on the source but activates the resource on the target. The target therefore obtains the
 // confirmation, and then sets a private attribute for which the source waits. That attribute also counts as a holding,
 // and it survives a restart of the target's resource manager.
-#include "resmgr/controller/node/watchdog_guard.hpp"
+//
+// The source also waits without watchdog fencing (rule P5 in docs/internals/safety.md). A target that has missed the
+// request would otherwise receive a resource that it does not know about.
+#include "resmgr/controller/proofs/watchdog_guard.hpp"
 
 #include <algorithm>
 #include <string>
@@ -42,9 +45,11 @@ std::string activated_node(const OpRequest& request) {
 bool is_migration_target_ready(const OpRequest& request, const Replica& replica) {
   const auto uuid = replica.uuid_of(replica.node_of(activated_node(request)).value_or(NodeId{}));
   const auto& operation = request.operation;
-  return !attributes::transient(replica.cib(), uuid, cib::watchdog_attribute::state) ||
-         attributes::transient(replica.cib(), uuid, migration_attribute(operation.resource)) ==
-             operation.transition_key;
+  // A target of an earlier release answers only if it has a watchdog.
+  const bool answers = replica.level() >= expiring_proofs_level ||
+                       attributes::transient(replica.cib(), uuid, cib::watchdog_attribute::state);
+  return !answers || attributes::transient(replica.cib(), uuid, migration_attribute(operation.resource)) ==
+                         operation.transition_key;
 }
 
 /// Returns the attributes of the migrations that this node has accepted.
@@ -71,7 +76,6 @@ void report_not_executed(const OpRequest& request, const NodeView& node, Turn& t
 bool WatchdogGuard::delays(const OpRequest& request, const WatchdogConnection& daemon, const NodeView& node,
                            Turn& turn) {
   if (migration_target(request.operation) == node.name()) withheld_migrations_.erase(request.operation.resource);
-  if (!daemon.is_enabled()) return false;
   const auto& operation = request.operation;
   const bool runs_here = request.node == node.name();
   // A delayed start must not run after the stop that was ordered behind it.
@@ -83,7 +87,9 @@ bool WatchdogGuard::delays(const OpRequest& request, const WatchdogConnection& d
   });
   const auto activated = activated_node(request);
   const bool activates_here = activated == node.name();
-  if (activated.empty() || (!runs_here && !activates_here) || !holdings_.needs_fencing(operation)) return false;
+  if (activated.empty() || (!runs_here && !activates_here)) return false;
+  const bool needs_answer = operation.task == "migrate_to" && node.replica.level() >= expiring_proofs_level;
+  if (!needs_answer && !(daemon.is_enabled() && holdings_.needs_fencing(operation))) return false;
   if (!runs_here) withheld_migrations_.insert(operation.resource);
   delayed_.push_back({request, activates_here, node.replica.may_act()});
   return true;
@@ -134,13 +140,18 @@ std::vector<executor::Operation> WatchdogGuard::release(const WatchdogConnection
   return released;
 }
 
+void WatchdogGuard::end_migration(const std::string& resource, OwnAttributes& own_attributes) {
+  if (const auto name = migration_attribute(resource); own_attributes.value(name))
+    own_attributes.write(name, std::nullopt);
+}
+
 bool WatchdogGuard::needs_withdrawal(const WatchdogConnection& daemon, const NodeView& node) const {
   const bool has_withdrawn = reported_ == watchdog::Holdings::unmanaged && !unanswered_;
-  return daemon.is_enabled() && can_withdraw_ && !has_withdrawn && holds_only_unmanaged(node);
+  return daemon.is_enabled() && !has_withdrawn && holds_only_unmanaged(node);
 }
 
 bool WatchdogGuard::awaits_withdrawal(const WatchdogConnection& daemon, const NodeView& node) const {
-  if (needs_withdrawal(daemon, node)) return true;
+  if (can_withdraw_ && needs_withdrawal(daemon, node)) return true;
   const auto& replica = node.replica;
   return daemon.is_enabled() && std::ranges::any_of(replica.seniority(), [&](const groups::Member& other) {
            const bool is_withdrawing = replica.is_shutting_down(other.node) || only_peer(node) == other.node;
@@ -165,9 +176,8 @@ watchdog::Holdings WatchdogGuard::current_holdings(bool is_leaving, const NodeVi
   // Rule P4 in docs/internals/safety.md. The watchdog stops with the membership daemon, but the resources do not.
   if (can_withdraw_ && !is_starting && holds_only_unmanaged(node) && may_be_stopped_soon(is_leaving, node))
     return Holdings::unmanaged;
-  // Unmanaged resources remain here only with the daemon of an earlier release. If that stayed armed, it could reset
-  // the node while an upgrade restarts it.
-  if (has_exited_) return node.has_to_stop() ? Holdings::active : Holdings::nothing;
+  // The daemon of an earlier release cannot withdraw its promise, so it stays armed for unmanaged resources too.
+  if (has_exited_) return leaves_resources(node) ? Holdings::active : Holdings::nothing;
   if (holds_resources(node)) return Holdings::active;
   // The confirmation can arrive before the state that shows the watchdog as armed.
   const bool is_confirmed = is_starting && reported_ == Holdings::active;
@@ -195,6 +205,11 @@ void WatchdogGuard::report(WatchdogConnection& daemon, bool is_leaving, const No
   reported_ = current;
   retry_at_.reset();
   unanswered_ = daemon.send(current, turn);
+}
+
+bool WatchdogGuard::is_report_true(const NodeView& node) const {
+  if (reported_ != watchdog::Holdings::nothing && reported_ != watchdog::Holdings::wanted) return true;
+  return has_exited_ || !holds_resources(node);
 }
 
 void WatchdogGuard::on_answer(const WatchdogAnswer& answer, Instant now) {

@@ -1,5 +1,5 @@
 // Combines the active resources, the unsettled operations and the failed probes of this node.
-#include "resmgr/controller/node/watchdog_holdings.hpp"
+#include "resmgr/controller/proofs/watchdog_holdings.hpp"
 
 #include <algorithm>
 #include <string_view>
@@ -20,6 +20,16 @@ bool has_meta_attribute_rule(const cib::Document& cib) {
   return !cib.root().child("configuration").find_node(is_conditional).empty();
 }
 
+std::pair<std::uint64_t, cib::Version> configuration_key(const NodeView& node) {
+  return {node.replica.lineage(), on_disk(node.replica.cib().version())};
+}
+
+std::set<std::string> find_exempt_resources(const cib::Document& cib) {
+  // An exemption that depends on a rule may not apply, and a wrong one would allow a second copy.
+  if (has_meta_attribute_rule(cib)) return {};
+  return cib::resources_exempt_from_quorum(cib, /*two_node=*/false);
+}
+
 }  // namespace
 
 bool WatchdogHoldings::is_exempt(const std::string& resource) const {
@@ -31,12 +41,13 @@ bool WatchdogHoldings::needs_fencing(const executor::Operation& operation) const
 }
 
 void WatchdogHoldings::read_configuration(const NodeView& node) {
-  const auto& cib = node.replica.cib();
-  const std::pair configuration(node.replica.lineage(), on_disk(cib.version()));
-  if (std::exchange(configuration_, configuration) == configuration) return;
-  // An exemption that depends on a rule may not apply, and a wrong one would allow a second copy.
-  exempt_.clear();
-  if (!has_meta_attribute_rule(cib)) exempt_ = cib::resources_exempt_from_quorum(cib, /*two_node=*/false);
+  if (configuration_ == configuration_key(node)) return;
+  configuration_ = configuration_key(node);
+  exempt_ = find_exempt_resources(node.replica.cib());
+}
+
+bool WatchdogHoldings::is_cache_current(const NodeView& node) const {
+  return configuration_ != configuration_key(node) || exempt_ == find_exempt_resources(node.replica.cib());
 }
 
 void WatchdogHoldings::on_result(const executor::OperationResult& result) {

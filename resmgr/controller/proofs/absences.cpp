@@ -1,0 +1,160 @@
+// Records that an absent node holds nothing, and decides for how long the replicated state may say so.
+// docs/internals/safety.md states the rules that this file cites.
+#include <algorithm>
+
+#include "common/base/assert.hpp"
+#include "resmgr/cib/attributes/transient.hpp"
+#include "resmgr/controller/replica/migrations.hpp"
+#include "resmgr/controller/replica/replica.hpp"
+#include "resmgr/history/resource_state.hpp"
+
+namespace relevo::controller {
+namespace {
+
+/// Returns whether a partition can have quorum with half of the nodes or fewer, while another one has none.
+///
+/// A majority shares a member with every earlier majority, and that member brings the newer state. These partitions
+/// have no such guarantee.
+bool can_minority_act(const QuorumView& quorum) {
+  return quorum.device_configured || quorum.auto_tie_breaker || quorum.last_man_standing;
+}
+
+bool shows_active_resource(op_history::NodeHistory history) {
+  for (const auto resource : history.resources())
+    if (op_history::may_be_active(resource)) return true;
+  return false;
+}
+
+}  // namespace
+
+bool Replica::is_migration_target(NodeId node) const {
+  return level() >= expiring_proofs_level &&
+         !attributes::transient_names(cib_, uuid_of(node), arrival_attribute("")).empty();
+}
+
+void Replica::mark(NodeId node, Standing standing) {
+  RELEVO_ASSERT(standing != Standing::left, "node {} counts as stopped without evidence", node);
+  const auto uuid = uuid_of(node);
+  set_standing(cib_, uuid, name_of(node), standing);
+  if (standing == Standing::lost) attributes::clear_transient(cib_, uuid);
+}
+
+void Replica::mark_stopped(NodeId node, Evidence evidence) {
+  const auto uuid = uuid_of(node);
+  // Only a fence overrules what the cluster knows about a node.
+  RELEVO_ASSERT(evidence != Evidence::left_cleanly || !is_migration_target(node), "rule P5: node {}", node);
+  RELEVO_ASSERT(evidence == Evidence::fenced || evidence == Evidence::left_cleanly || !has_standing(cib_, uuid),
+                "rule P3: node {}", node);
+  set_standing(cib_, uuid, name_of(node), Standing::left);
+  attributes::clear_transient(cib_, uuid);
+}
+
+Standing Replica::depart(const groups::Departure& departure) {
+  const auto node = departure.member.node;
+  std::erase(seniority_, departure.member);
+  auto now = Standing::left;
+  if (fences_.take_departure_pending(name_of(node))) {
+    mark_fenced(node);
+  } else if (departure.reason == groups::Reason::leave && !is_migration_target(node)) {
+    // Rule P5. A shutdown can time out while a resource is still migrating to the node.
+    mark_stopped(node, Evidence::left_cleanly);
+  } else {
+    const bool is_host_up = departure.reason == groups::Reason::process_down && is_in_ring(node);
+    now = is_host_up ? Standing::process_gone : Standing::lost;
+    mark(node, now);
+  }
+  touch();
+  refresh_rights();
+  refresh_attributes();
+  return now;
+}
+
+void Replica::mark_fenced(NodeId node) {
+  // The halves of a two-node cluster have no member in common, so normally neither raises the lineage. The winner of
+  // the fence race may: a peer that was in sync has acknowledged no change since the split (see unfenced_peer()), so
+  // nothing is lost if this configuration outranks the peer's. That does not hold for a peer that was never seen,
+  // whose configuration may be newer, or for a peer that can still win the race.
+  const bool wins_race = quorum_.two_node && level() >= safe_fencing_level && has_standing(cib_, uuid_of(node));
+  if (wins_race && !still_fencing_peer_ && !unseen_peer_ && in_sync_ && !is_in_ring(node))
+    lineage_ = std::max(lineage_, ring_.ring.seq);
+  // The scheduler recovers the node's resources once the node is cleanly down and has no operation history.
+  mark_stopped(node, Evidence::fenced);
+  history().erase(uuid_of(node));
+  orphaned_.erase(node);
+}
+
+bool Replica::can_absence_expire(NodeId node) const {
+  if (quorum_.quorate || !can_minority_act(quorum_) || level() < expiring_proofs_level) return false;
+  // Without fencing, a lost node counts as stopped too, and the history of its resources would no longer block them.
+  if (!is_fencing_enabled()) return false;
+  // A node in the Totem ring shares this partition's lack of quorum. Its proof expires when it leaves the ring.
+  const auto uuid = uuid_of(node);
+  return !is_in_ring(node) && has_standing(cib_, uuid) && standing(cib_, uuid) == Standing::left;
+}
+
+std::vector<NodeId> Replica::expired_absences() const {
+  // Rule P2. While the arbiter's vote is in doubt, no other partition gets it.
+  std::vector<NodeId> expired;
+  for (const auto& [node, name] : names_)
+    if (!quorum_.in_doubt && can_absence_expire(node)) expired.push_back(node);
+  return expired;
+}
+
+bool Replica::expire_absence(NodeId node) {
+  if (!can_absence_expire(node)) return false;
+  mark(node, Standing::lost);
+  touch();
+  return true;
+}
+
+Departures Replica::departures() const {
+  Departures known{ring_.ring, {}, can_minority_act(quorum_)};
+  if (!may_act()) return known;
+  // The new process would accept changes, although the absent node may have a newer configuration than its disk.
+  const auto has_failed_disk = [this](const groups::Member& member) { return disk_trouble(member.node).has_value(); };
+  if (peer_that_may_be_ahead() || std::ranges::any_of(seniority_, has_failed_disk)) return known;
+  for (const auto& [node, name] : names_) {
+    const auto uuid = uuid_of(node);
+    if (is_in_ring(node) || !has_standing(cib_, uuid) || standing(cib_, uuid) != Standing::left) continue;
+    // The history is not saved, and only it keeps such a resource from starting elsewhere.
+    if (!shows_active_resource(history().node(uuid))) known.nodes.push_back(node);
+  }
+  return known;
+}
+
+void Replica::restore_departures(const Departures& saved, bool has_kept_quorum) {
+  // Rule P3. A node that has returned in the meantime has changed the ring. Rule P2 must also hold for the time in
+  // which no process ran, and only the membership daemon knows about that time.
+  if (saved.ring != ring_.ring || (saved.end_with_quorum && !has_kept_quorum)) return;
+  for (const auto node : saved.nodes)
+    if (names_.contains(node) && !has_standing(cib_, uuid_of(node))) mark_stopped(node, Evidence::saved_departure);
+}
+
+// Detects a process that is alone with the quorum that its membership daemon had before the process started.
+//
+// While the process was down, its peer could acknowledge changes alone. Fencing the peer does not bring them here.
+// The same holds for a process that was disconnected or left out of a sync (rule P7).
+void Replica::track_unseen_peer() {
+  if (seniority_.size() > 1 || (unseen_peer_ && !names_.contains(*unseen_peer_))) unseen_peer_.reset();
+  if (in_sync_ && seniority_.size() > 1) left_behind_in_.reset();
+  const bool is_alone = quorum_.quorate && quorum_.members.size() == 1 && quorum_.ring == ring_.ring;
+  // Without wait_for_all, or after `pcs quorum unblock`, the administrator has chosen to start without the peer.
+  if (!is_alone || !quorum_.two_node || !quorum_.wait_for_all || was_unblocked_ || !is_fencing_enabled()) return;
+  // If the lineage equals the number of this ring, the previous process has won the fence race in it.
+  if (unseen_peer_ || level() < safe_fencing_level || lineage_ == ring_.ring.seq) return;
+  for (const auto& [node, name] : names_) {
+    // A peer that was already absent in this ring cannot have acknowledged anything since.
+    const bool was_seen = has_standing(cib_, uuid_of(node)) && left_behind_in_.value_or(ring_.ring) == ring_.ring;
+    if (node == quorum_.members.front() || was_seen || !has_fence_device()) continue;
+    unseen_peer_ = node;
+    version_without_peer_ = cib_.version();
+  }
+  left_behind_in_.reset();
+}
+
+void Replica::on_left_behind() {
+  if (!left_behind_in_) left_behind_in_ = ring_.ring;
+  if (currency_ == Currency::shared) currency_ = Currency::unknown;
+}
+
+}  // namespace relevo::controller
