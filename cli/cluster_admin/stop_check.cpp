@@ -6,11 +6,15 @@
 
 #include "cli/session/session.hpp"
 #include "cli/supervisor/ring.hpp"
+#include "common/io/local_time.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/cib/quorum_exemptions.hpp"
 #include "resmgr/cib/watchdog.hpp"
 #include "resmgr/cib/withdrawal.hpp"
+#include "resmgr/history/resource_state.hpp"
+#include "resmgr/scheduler/input/cluster_state.hpp"
 
 namespace relevo::cli::cluster_admin {
 namespace {
@@ -38,6 +42,8 @@ bool remaining_nodes_lack_quorum(const nlohmann::json& report, const std::vector
   return any_node_remains && votes < quorum.value("quorum", std::int64_t{0});
 }
 
+bool is_alone(const supervisor::RingSummary& ring) { return ring.members.size() == 1 && !ring.missing.empty(); }
+
 }  // namespace
 
 bool stop_costs_quorum(const std::string& prefix, std::vector<std::string> nodes) {
@@ -61,20 +67,53 @@ bool stop_costs_quorum(const std::string& prefix, std::vector<std::string> nodes
 
 bool stop_causes_reset(const std::string& prefix) {
   const auto root = io::find_root(prefix);
-  const auto ring = supervisor::ask_ring_summary(root, 5s);
-  if (!ring || ring->members.size() != 1 || ring->missing.empty() || !supervisor::resmgr_answers(root)) return false;
+  const auto report = supervisor::ask_ring(root, 5s);
+  if (!report) return false;
+  const auto ring = supervisor::summarize(*report);
+  if (!is_alone(ring) && report->value("can_withdraw_promise", false)) return false;
+  if (!supervisor::resmgr_answers(root)) return false;
   session::CibSource source;
   source.root = prefix;
   const auto session = session::Session::open(source);
   if (!session) return false;
   const auto is_armed = [&](const cib::NodeWatchdog& one) {
-    return one.node == ring->node && one.state == cib::watchdog_state::armed;
+    return one.node == ring.node && one.state == cib::watchdog_state::armed;
   };
   const auto needs_withdrawal = [&](const attributes::PrivateAttribute& one) {
-    return one.node == ring->node && one.name == cib::needs_withdrawal_attribute;
+    return one.node == ring.node && one.name == cib::needs_withdrawal_attribute;
   };
   return std::ranges::any_of(cib::node_watchdogs(session->document()), is_armed) &&
          std::ranges::any_of(session->snapshot().private_attributes, needs_withdrawal);
+}
+
+bool restart_costs_quorum(const std::string& prefix) {
+  const auto report = supervisor::ask_ring(io::find_root(prefix), 5s);
+  return report && is_alone(supervisor::summarize(*report)) &&
+         report->value("quorum", nlohmann::json::object()).value("wait_for_all", false);
+}
+
+std::vector<std::string> resources_left_on(const std::string& prefix, const std::string& node) {
+  session::CibSource source;
+  source.root = prefix;
+  const auto session = session::Session::open(source);
+  if (!session) return {};
+  const auto now = io::local_now();
+  const auto cluster = scheduler::read_cluster_state(session->document(), now.at, now.utc_offset);
+  const auto index = scheduler::find_node(cluster, node);
+  // The caller must decide whether it trusts an unclean node.
+  if (!index || cluster.nodes[*index].unclean) return {};
+  const auto& state = cluster.nodes[*index];
+  const auto is_unmanaged = [&](std::string_view name) {
+    return std::ranges::any_of(cluster.instances, [&](const scheduler::Instance& instance) {
+      return instance.history_name == name && !cluster.resources[instance.resource].options.managed;
+    });
+  };
+  std::vector<std::string> names;
+  for (const auto resource : op_history::NodeHistory(attributes::node_state(session->document(), state.id)).resources())
+    if (op_history::may_be_active(resource) && xml::attribute_or(resource.element(), "class") != "stonith" &&
+        (!state.online || state.maintenance || is_unmanaged(resource.id())))
+      names.emplace_back(resource.id());
+  return names;
 }
 
 }  // namespace relevo::cli::cluster_admin

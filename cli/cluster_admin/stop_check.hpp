@@ -1,4 +1,4 @@
-// Predicts whether stopping some nodes would cost the remaining nodes their quorum, or reset a node.
+// Predicts whether stopping some nodes would cost quorum, reset a node, or leave resources running.
 #pragma once
 
 #include <string>
@@ -14,7 +14,14 @@ namespace relevo::cli::cluster_admin {
 [[nodiscard]] bool stop_costs_quorum(const std::string& prefix, std::vector<std::string> nodes = {});
 
 /// Returns whether stopping this node would leave its watchdog armed. That happens if it runs unmanaged resources, and
-/// no other node is online to store the withdrawal of its promise.
+/// its promise cannot be withdrawn: no other node is online to store that, or the membership daemon is too old.
 [[nodiscard]] bool stop_causes_reset(const std::string& prefix);
+
+/// Returns whether this node is alone, and would wait for the absent nodes after a restart of its daemons.
+[[nodiscard]] bool restart_costs_quorum(const std::string& prefix);
+
+/// Returns the resources that would be active on `node` after a clean stop, because the cluster does not manage them.
+/// For a node that has stopped, these are the resources that it has left running. Empty if the cluster is not running.
+[[nodiscard]] std::vector<std::string> resources_left_on(const std::string& prefix, const std::string& node);
 
 }  // namespace relevo::cli::cluster_admin

@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/cluster_admin/membership_check.hpp"
+#include "cli/cluster_admin/stop_check.hpp"
 #include "cli/commands/hosts/default_address.hpp"
 #include "cli/commands/hosts/names.hpp"
 #include "cli/commands/hosts/quorum_loss.hpp"
@@ -21,6 +22,7 @@
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
+#include "common/base/text.hpp"
 #include "common/config/cluster_config.hpp"
 #include "common/config/edit/node_list.hpp"
 #include "common/message/codes/hosts.hpp"
@@ -163,6 +165,9 @@ int remove(const Args& args) {
   if (const auto runs = check_membership_running(root); !runs) return hostd::client::print_errors(runs.error());
   for (auto& name : names) {
     name = full_name(name, *configured);
+    // The cluster forgets a removed node, and would start a second instance of whatever still runs there.
+    if (const auto left = cluster_admin::resources_left_on(prefix, name); !left.empty())
+      return print_error(Error(msg::hosts::removal_leaves_resources(name, join(left, ", "))));
     if (resmgr::flag_of(known->value(name, nlohmann::json::object()), "is_this") && configured->size() > 1) {
       if (const auto left = remove_local_node(root, name, *configured); !left)
         return hostd::client::print_errors(left.error());

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/cluster_admin/membership_check.hpp"
+#include "cli/cluster_admin/stop_check.hpp"
 #include "cli/commands/hosts/hostd_restart.hpp"
 #include "cli/commands/hosts/names.hpp"
 #include "cli/hostd/client/client.hpp"
@@ -89,6 +90,8 @@ Status restart_in_maintenance_mode(const io::Root& root) {
 Status renew_local_node(const io::Root& root) {
   if (!supervisor::any_daemon(supervisor::what_runs(root)))
     return fail(ErrorKind::not_connected, msg::hosts::renew_not_running());
+  if (cluster_admin::restart_costs_quorum(root.prefix))
+    return fail(ErrorKind::no_quorum, msg::hosts::renew_loses_quorum());
   return sbd_admin::with_fencing_paused(root, [&root] { return restart_in_maintenance_mode(root); });
 }
 
