@@ -26,10 +26,15 @@ void World::spawn_agent(Host& host, const executor::Spawn& spawn) {
   run.is_fence_agent = spawn.klass == "stonith";
   run.recurring = spawn.recurring;
   run.started = now_;
+  if (run.action == "migrate_to")
+    for (const auto& [node, target] : hosts_)
+      if (target.name == spawn.environment.at("OCF_RESKEY_CRM_meta_migrate_target")) run.migration_target = node;
   // The daemon enforces the timeout, so an agent that outlives the daemon has none.
   on_process(host, spawn.timeout, [this, &host, id] { kill_agent(host, id, true); });
   if (run.is_fence_agent)
     begin_fence_agent(host, id, spawn);
+  else if (run.migration_target)
+    begin_migration(host, id);
   else
     begin_operation(host, id);
 }
@@ -141,6 +146,9 @@ void World::apply_operation(Host& host, const AgentRun& run, bool takes_effect) 
     service.primary = service.promoted = false;
   } else if (run.action == "stop" && takes_effect) {
     service = {};
+    if (run.resource == guest) host.incoming_from.reset();
+  } else if (run.migration_target && takes_effect) {
+    hand_over(host, run);
   }
 }
 
@@ -176,7 +184,7 @@ bool World::has_storage_access(const Host& host) const { return !scenario_.has_s
 void World::expire_leases(Host& host) {
   if (scenario_.has_fencing()) return;
   for (auto& [resource, service] : host.services)
-    if (service.lease_ends <= now_) service = {};
+    if (service.lease_ends <= now_ && !host.unmanaged.contains(resource)) service = {};
 }
 
 }  // namespace relevo::sim

@@ -20,10 +20,11 @@ void Bus::kill(NodeId id) {
   if (daemon.ring) daemon.ring->frozen = true;
   ++holds_;
   ++changes_;
-  const bool client_paused = daemon.client_paused;
+  const bool client_paused = daemon.client_paused, reaches_arbiter = daemon.reaches_arbiter;
   daemon = {};
   daemon.id = id;
   daemon.client_paused = client_paused;
+  daemon.reaches_arbiter = reaches_arbiter;
 }
 
 void Bus::pause(NodeId id) {
@@ -37,6 +38,7 @@ void Bus::resume(NodeId id, bool vote_expired) {
   daemon.paused = false;
   if (!arbiter_ || !vote_expired || !daemon.up) return;
   daemon.quorum = count(daemon, {id});
+  daemon.lost_quorum_in = daemon.ring->id;
   hand(daemon, daemon.quorum);
 }
 
@@ -85,6 +87,7 @@ Member Bus::connect(NodeId id) {
   tell_node_list(daemon);
   hand(daemon, Configuration{Configuration::Kind::regular, daemon.ring->id, daemon.ring->members});
   hand(daemon, daemon.quorum);
+  if (arbiter_ && daemon.lost_quorum_in != daemon.ring->id) hand(daemon, controller::QuorumKept{});
   return *daemon.client;
 }
 

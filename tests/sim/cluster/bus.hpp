@@ -61,6 +61,8 @@ struct BusDaemon {
   std::deque<Entry> outbox;
   QuorumView quorum;
   bool saw_all = false;  ///< since it started
+  bool reaches_arbiter = true;
+  std::optional<RingId> lost_quorum_in;  ///< the last ring in which it had quorum and then lost it
   std::uint64_t parting = 0;
   std::optional<Member> client;  ///< the connected local process
   std::deque<Handed> inbox;      ///< for that client
@@ -82,6 +84,10 @@ class Bus {
   /// `vote_expired`: the pause was longer than the lease of the arbiter's vote.
   void resume(NodeId id, bool vote_expired);
   void set_client_paused(NodeId id, bool paused);
+  /// Cuts a daemon off from the arbiter. As after kill(), the caller must call end_hold() later.
+  void lose_arbiter(NodeId id);
+  /// Ends the lease of the vote of a lone node that still cannot reach the arbiter.
+  void expire_vote(NodeId id);
   /// Changes the node list on all running daemons.
   void add_node(NodeId id);
   void remove_node(NodeId id);

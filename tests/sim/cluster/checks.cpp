@@ -1,12 +1,25 @@
 // Checks of resources and of the replicated CIB. The checks of fencing are in fence_checks.cpp.
 #include <algorithm>
+#include <tuple>
+#include <utility>
 
 #include "common/message/codes/event.hpp"
+#include "common/message/codes/self_fencing.hpp"
+#include "resmgr/cib/notices.hpp"
 #include "resmgr/planner/planner.hpp"
 #include "tests/plan_check/plan_check.hpp"
 #include "tests/sim/cluster/world.hpp"
 
 namespace relevo::sim {
+namespace {
+
+std::size_t occurrences(const std::string& text, std::string_view part) {
+  std::size_t count = 0;
+  for (auto at = text.find(part); at != std::string::npos; at = text.find(part, at + 1)) ++count;
+  return count;
+}
+
+}  // namespace
 
 std::uint64_t value_in(const std::string& cib, NodeId id) {
   const auto key = fmt::format("name=\"sim-{}\" value=\"", id);
@@ -20,7 +33,8 @@ std::uint64_t value_in(const std::string& cib, NodeId id) {
 /// Runs whenever a copy becomes active or primary, so no overlap is too short to be found.
 ///
 /// With fencing there is no exception. A copy on a node without access to the shared storage can do no harm and does
-/// not count. Without fencing, both halves of a two-node cluster may act, and a paused node cannot be stopped.
+/// not count. Without fencing, both halves of a two-node cluster may act, a paused node cannot be stopped, and an
+/// isolated node cannot learn that a resource is managed again.
 void World::check_limits(const std::string& resource) {
   if (!scenario_.has_fencing() && nodes_.size() == 2 && !scenario_.arbiter) return;
   std::size_t active = 0, primary = 0;
@@ -29,7 +43,7 @@ void World::check_limits(const std::string& resource) {
     expire_leases(*host);
     const auto found = host->services.find(resource);
     if (found == host->services.end() || !has_storage_access(*host)) continue;
-    if (!scenario_.has_fencing() && now_ < host->unprotected_until) continue;
+    if (!scenario_.has_fencing() && (now_ < host->unprotected_until || host->unmanaged.contains(resource))) continue;
     if (found->second.active) ++active, active_on += " " + host->name;
     if (found->second.primary) ++primary, primary_on += " " + host->name;
   }
@@ -58,6 +72,29 @@ void World::check_note(const Host& host, const Note& note) {
     violation(Check::states_differ, host.name + ": " + note.message.text());
   if (note.message.is(msg::event::operation_refused_active))
     violation(Check::controller_bug, host.name + ": " + note.message.text());
+  if (!note.message.is(msg::self_fencing::standby_after_resets)) return;
+  count("nodes that put themselves in standby");
+  // The other nodes fence a node that is faulty by itself. They cannot fence it after a fault that they share.
+  if (host.evidence.fence_attempts < 3) violation(Check::needless_standby, note.message.text());
+}
+
+/// Runs after each step of a controller.
+void World::check_caches(Host& host, const controller::Output& output) {
+  auto& controller = host.process->controller;
+  // Only a health check fills the cache of primitives.
+  if (output.persist) std::ignore = controller.health({model::HealthCheck::Kind::started, "r1"}, now_, wall());
+  if (const auto cache = controller.find_stale_cache(wall()); !cache.empty())
+    violation(Check::stale_cache, fmt::format("{} on {}", cache, host.name));
+}
+
+/// Runs after each sync.
+void World::check_dc(const Host& host) {
+  if (!host.has_crash_loop || !host.process->controller.is_leader()) return;
+  const auto cib = host.process->controller.snapshot().cib;
+  const auto crashing = std::ranges::count_if(nodes_, [](const Host* node) { return node->has_crash_loop; });
+  const bool is_in_safe_mode = cib.find(cib::safe_mode_notice) != std::string::npos;
+  if (is_in_safe_mode && std::cmp_greater(occurrences(cib, R"(crmd="online")"), crashing))
+    violation(Check::dc_in_safe_mode, host.name + " is the DC, although a healthy node is in sync");
 }
 
 /// Runs when the DC sends a message. The controller does not expose its plan, so the check plans the same CIB again.
@@ -163,6 +200,8 @@ std::string World::placement_obstacle() {
     if (const auto running = copies(fmt::format("r{}", i), &Service::running); running != 1)
       return fmt::format("r{} is running on {} nodes", i, running);
   if (!scenario_.has_fencing()) return {};
+  if (const auto running = copies(guest, &Service::running); scenario_.has_guest() && running != 1)
+    return fmt::format("{} is running on {} nodes", guest, running);
   const auto wanted = scenario_.clone_max > 0 ? std::min(scenario_.clone_max, available) : available;
   if (const auto running = copies(database, &Service::running); running != wanted)
     return fmt::format("{} has {} instances instead of {}", database, running, wanted);

@@ -14,12 +14,19 @@ constexpr controller::ConnectionId client_connection{1};
 void World::feed(Host& host, controller::Input input) {
   if (!host.process || failed()) return;
   auto& process = *host.process;
+  const bool is_tick = std::holds_alternative<controller::Tick>(input);
   auto output = process.controller.step(std::move(input), now_, wall());
   if (!output.multicasts.empty() && process.controller.is_leader()) check_plan(host);
   if (output.planned) check_explanations(host, *output.planned);
+  // Most steps of a long run are ticks of an idle cluster. A stale cache stays stale, so a sample of those finds it.
+  const bool is_idle_tick = is_tick && !output.persist && output.multicasts.empty() && output.commands.empty();
+  if (!is_idle_tick || scenario_.duration < 1h || ++process.idle_ticks % 16 == 0) check_caches(host, output);
   perform(host, output);
   const bool synced = process.controller.is_synced();
-  if (synced && !process.was_synced) check_changes_after_sync(host);
+  if (synced && !process.was_synced) {
+    check_changes_after_sync(host);
+    check_dc(host);
+  }
   process.was_synced = synced;
   set_controller_timer(host);
 }
@@ -51,9 +58,15 @@ void World::perform(Host& host, controller::Output& output) {
     check_note(host, note);
   }
   if (output.persist) store(host, std::move(*output.persist));
-  controller::apply_active_changes(host.remembered, output.remember);
-  if (output.restart_state) host.restart_state = std::move(output.restart_state);
-  if (output.drop_addresses && !scenario_.has_fencing()) host.services.clear();
+  save_for_restart(host, output);
+  if (output.unmanaged) set_unmanaged(host, std::move(*output.unmanaged));
+  if (output.drop_addresses && !scenario_.has_fencing())
+    std::erase_if(host.services, [&](const auto& entry) { return !host.unmanaged.contains(entry.first); });
+  if (output.handled_self_reset) host.watchdog.has_unreported_reset = false;
+  if (output.left_safe_mode)
+    on_process(host, 100ms, [this, &host] {
+      if (host.has_crash_loop) restart_process(host, 50ms);
+    });
   send_to_membership(host, output);
   for (auto& command : output.commands) {
     if (auto* execute = std::get_if<controller::Execute>(&command))
@@ -69,6 +82,25 @@ void World::perform(Host& host, controller::Output& output) {
     on_process(host, 0s, [this, &host] { crash_kernel(host); });
   else if (output.exit)
     exit_process(host, output.left_running);
+}
+
+void World::save_for_restart(Host& host, controller::Output& output) {
+  controller::apply_active_changes(host.remembered, output.remember);
+  if (!output.remember.empty()) host.lost_remembered = host.disk.run_full;
+  if (output.found_all_resources) host.may_run_anything = false;
+  if (output.restart_state || output.kept_attributes) host.lost_attributes = host.disk.run_full;
+  if (host.disk.run_full) return;
+  if (output.restart_state) host.restart_state = std::move(output.restart_state);
+  if (output.kept_attributes) host.kept_attributes = std::move(output.kept_attributes);
+}
+
+void World::set_unmanaged(Host& host, std::set<std::string> resources) {
+  for (const auto& resource : std::exchange(host.unmanaged, std::move(resources))) {
+    if (host.unmanaged.contains(resource)) continue;
+    host.services[resource].lease_ends = now_ + address_lease;
+    // The other nodes may have ended the maintenance first, and without fencing they cannot wait for this node.
+    host.unprotected_until = std::max(host.unprotected_until, now_ + address_lease);
+  }
 }
 
 void World::store(Host& host, controller::Persist persist) {
@@ -98,14 +130,21 @@ void World::send_to_membership(Host& host, controller::Output& output) {
 
 void World::exit_process(Host& host, const std::vector<std::string>& left_running) {
   expire_leases(host);
+  if (!host.unmanaged.empty()) host.evidence.left_resources = true;
   for (const auto& [resource, service] : host.services)
-    if (service.active && has_storage_access(host) && std::ranges::find(left_running, resource) == left_running.end())
+    if (service.active && has_storage_access(host) && !host.unmanaged.contains(resource) && !host.may_run_anything &&
+        std::ranges::find(left_running, resource) == left_running.end())
       violation(Check::controller_bug,
                 fmt::format("{} leaves the cluster without reporting that {} is still active", host.name, resource));
   on_process(host, 100ms, [this, &host] {
     host.restart_state.reset();
+    host.stays_stopped = host.process->stops_cluster;
     kill_process(host);
-    if (scenario_.has_fencing() && rng_.chance(1, 2)) {
+    if (host.stays_stopped) {
+      on_host(host, between(10ms, 100ms), [this, &host] {
+        if (host.stays_stopped) stop_membership(host);
+      });
+    } else if (scenario_.has_fencing() && rng_.chance(1, 2)) {
       crash_host(host);
       in_episode(between(500ms, 4s), [this, &host] { begin_boot(host); });
     } else {

@@ -1,5 +1,5 @@
-// The course of a run. Each episode begins and ends with a settled cluster. The simulated administrator changes the
-// configuration during an episode and repairs the hosts at its end.
+// The course of a run. Each episode begins and ends with a settled cluster. All faults end with their episode, and
+// the administrator then undoes the settings that were meant to be temporary.
 #include <algorithm>
 
 #include "tests/sim/cluster/world.hpp"
@@ -33,7 +33,19 @@ std::vector<World::Action> World::episode_actions(Host& host, const Step& step) 
        [this] {
          for (auto* node : nodes_) node->agent_time.reset();
        }},
-      {"allow stops", [this] { harmless_fault_.clear(); }},
+      {"allow stops",
+       [this] {
+         harmless_fault_.clear();
+         planned_work_.clear();
+       }},
+      {"wait for the administrator",
+       [this] { wait_for([this] { return procedures_ > 0 ? "a command does not end" : ""; }); }},
+      {"planned renewal",
+       [this] {
+         harmless_fault_ = "a renewal of all nodes";
+         renew(nodes_);
+       }},
+      {"planned stop", [this] { stop_for_patching(); }},
       {"long isolation",
        [this, &host] {
          record_fault("long isolation", &host);
@@ -53,6 +65,18 @@ std::vector<World::Action> World::episode_actions(Host& host, const Step& step) 
 }
 
 void World::run_episode() {
+  if (scenario_.administrator && rng_.chance(1, 2)) {
+    const auto choice = rng_.below(10);
+    if (choice < 2)
+      planned_work_episode();
+    else if (choice < 4)
+      recurring_fault_episode();
+    else if (choice < 7 && scenario_.arbiter && nodes_.size() == 2)
+      arbiter_episode();
+    else
+      administration_episode();
+    return;
+  }
   // Random faults rarely cut off a running node for long enough, although that is the main case for a watchdog.
   if (scenario_.has_watchdog() && rng_.chance(1, 2)) {
     run_step({"long isolation", random_host().id.value});
@@ -82,6 +106,7 @@ void World::fault_episode(std::uint64_t faults) {
   for (std::uint64_t i = 0; i < faults && !failed(); ++i) {
     const auto gap = dense || rng_.chance(1, 2) ? between(100ms, 2500ms) : outage_time();
     run_step({.action = "send changes", .time = std::min<Duration>(gap, 10s), .count = dense ? 8U : 3U});
+    if (scenario_.administrator && rng_.chance(1, 2)) run_command();
     run_step({.action = "wait", .time = between(0ms, 20ms)});
     inject_fault();
     run_step({.action = "wait", .time = gap});
@@ -103,6 +128,57 @@ void World::short_disturbance_episode() {
   run_step({.action = "wait", .time = 15s});
   run_step({"settle"});
   run_step({"allow stops"});
+}
+
+/// Commands follow each other closely, so that one often meets the operations of the previous one.
+void World::administration_episode() {
+  run_step({"let agents fail"});
+  for (auto left = rng_.between(3, 8); left > 0 && !failed(); --left) {
+    if (rng_.chance(1, 4))
+      inject_fault();
+    else
+      run_command();
+    const auto gap = rng_.chance(2, 3) ? between(0s, 3s) : outage_time();
+    if (rng_.chance(1, 3)) run_step({.action = "send changes", .time = std::min<Duration>(gap, 10s), .count = 2});
+    run_step({.action = "wait", .time = gap});
+  }
+  run_step({.action = "wait", .time = outage_time() + between(0s, 60s)});
+  run_step({"reset agent times"});
+  run_step({"settle"});
+}
+
+void World::planned_work_episode() {
+  // Timers that the previous episode started must have ended.
+  run_step({.action = "wait", .time = 15s});
+  run_step({"settle"});
+  run_step({rng_.chance(1, 3) ? "planned renewal" : "planned stop"});
+  run_step({"wait for the administrator"});
+  run_step({.action = "wait", .time = 5s});
+  run_step({"settle"});
+  run_step({"allow stops"});
+}
+
+/// The same fault comes back before anyone has looked for its cause.
+void World::recurring_fault_episode() {
+  auto& host = random_host();
+  const auto step = rng_.chance(1, 4) ? Step{"switch outage", host.id.value} : draw_step(faults_of(host), host);
+  for (auto left = rng_.between(3, 5); left > 0 && !failed(); --left) {
+    run_step(step);
+    run_step({.action = "wait", .time = between(10s, 150s)});
+  }
+  run_step({"reset agent times"});
+  run_step({"settle"});
+}
+
+/// The two nodes cannot reach each other, and only one at a time reaches the arbiter.
+void World::arbiter_episode() {
+  run_step({"long isolation", random_host().id.value});
+  for (auto left = rng_.between(2, 5); left > 0 && !failed(); --left) {
+    run_step({.action = "wait", .time = between(2s, 60s)});
+    run_step({"loss of the arbiter", random_host().id.value});
+  }
+  run_step({.action = "wait", .time = 20s});
+  run_step({"settle"});
 }
 
 /// One host dies, often in the middle of an operation, and stays down. The others must take over without waiting for
@@ -134,6 +210,11 @@ void World::fail_permanently(Host& host) {
 
 void World::node_list_episode() {
   const auto& spare = hosts_.rbegin()->second;
+  if (scenario_.administrator) {
+    auto& host = *nodes_.back();
+    run_step(draw_step(settings_of(host), host));
+    run_step({.action = "wait", .time = between(0s, 2s)});
+  }
   run_step({spare.in_node_list ? "remove node" : "add node", spare.id.value});
   run_step({"settle"});
 }
@@ -153,6 +234,8 @@ void World::add_node(Host& host) {
 
 /// As `pcs cluster node remove`: the node stops, the node list changes, and the CIB forgets the node.
 void World::remove_node(Host& host) {
+  // The command refuses a node that would keep a resource running.
+  if (scenario_.administrator && !host.unmanaged.empty()) return;
   record_fault("node removed", &host);
   count("nodes removed");
   host.evidence.just_added = false;
@@ -226,7 +309,8 @@ void World::configure(std::vector<cib::Operation> operations) {
 
 void World::repair_hosts() {
   for (auto* host : nodes_) {
-    host->disk.full = host->board_dead = host->broken = false;
+    host->disk.full = host->disk.run_full = host->board_dead = host->broken = false;
+    host->stays_stopped = host->has_crash_loop = false;
     // A node that a fence call has powered off must stay off until the call has ended.
     const auto is_being_fenced = [host](const auto& caller) {
       return std::ranges::any_of(caller.second.agents,
@@ -261,6 +345,7 @@ void World::repair_configuration() {
     const auto cib = host->process->controller.snapshot().cib;
     const auto contains = [&](const std::string& text) { return cib.find(text) != std::string::npos; };
     if (!contains(R"(id="r0")")) return configure(initial_configuration(scenario_));
+    if (scenario_.administrator) end_temporary_settings(cib);
     std::vector<cib::Operation> operations;
     for (const auto* node : nodes_)
       if (contains(fmt::format(R"(id="nodes-{}-standby" name="standby" value="on")", node->id)))
@@ -275,7 +360,10 @@ void World::settle() {
   if (failed()) return;
   log("all faults end");
   ++episode_;
-  agents_may_fail_ = false;
+  procedures_ = 0;
+  agents_may_fail_ = fallback_devices_lie_ = false;
+  for (auto* host : nodes_)
+    if (!std::exchange(bus_.at(host->id).reaches_arbiter, true)) bus_.note_change();
   heal_network();
   repair_watchdogs();
   repair_hosts();
@@ -288,7 +376,8 @@ void World::settle() {
     if (auto obstacle = cluster_obstacle(); !obstacle.empty()) return obstacle;
     repair_configuration();
     auto reason = unsettled_reason();
-    if (!failure_injected_) return reason;
+    if (scenario_.administrator && reason.empty()) reason = leftover();
+    if (!failure_injected_ || scenario_.administrator) return reason;
     if (!reason.empty() && now_ < next_cleanup) return reason;
     next_cleanup = now_ + 40s;
     log("the administrator cleans up all failures");
@@ -299,10 +388,11 @@ void World::settle() {
   });
   if (failed()) return;
   log("the cluster has settled");
+  if (scenario_.administrator) failure_injected_ = false;
   check_no_false_failure();
   check_changes_kept(nodes_.front()->process->controller.snapshot().cib);
   for (auto* host : nodes_) {
-    host->evidence.requested = host->watchdog.fence_ordered = false;
+    host->evidence.requested = host->evidence.left_resources = host->watchdog.fence_ordered = false;
     host->agent_time.reset();
   }
   digests_.clear();

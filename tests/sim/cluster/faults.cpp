@@ -22,6 +22,9 @@ Duration World::outage_time() {
 std::vector<World::Fault> World::faults_of(Host& host) {
   const std::uint64_t with_fencing = scenario_.has_fencing() ? 1 : 0;
   const std::uint64_t with_watchdog = scenario_.has_watchdog() ? 1 : 0;
+  const std::uint64_t with_administrator = scenario_.administrator ? 1 : 0;
+  const bool has_fallback = scenario_.fencing == Fencing::power_levels || scenario_.fencing == Fencing::storage_levels;
+  const bool has_tie_breaker = scenario_.arbiter && nodes_.size() == 2;
   return {
       {"power loss", 10, [&] { lose_power(host); }},
       {"kernel crash", 8, [&] { crash_kernel(host); }},
@@ -47,7 +50,9 @@ std::vector<World::Fault> World::faults_of(Host& host) {
       {"new disk", 3, [&] { replace_disk(host); }},
       {"manual fence", 4 * with_fencing, [&] { request_fence(host); }},
       {"SBD disk fault", 12 * scenario_.sbd_disks, [&] { break_sbd_disk(host); }},
-      {"fencing pause", 4 * with_watchdog, [&] { set_watchdogs_paused(true); }},
+      {"fencing pause", 4 * with_watchdog, [&] {
+         if (set_watchdogs_paused(true)) in_episode(outage_time(), [this] { set_watchdogs_paused(false); });
+       }},
       {"reboot with a busy watchdog", 4 * with_watchdog,
        [&] {
          host.watchdog.is_busy = true;
@@ -58,31 +63,38 @@ std::vector<World::Fault> World::faults_of(Host& host) {
          host.watchdog.stall_next_feed = between(100ms, 3s);
          in_episode(between(0s, 1s), [this, &host] { fault_during_fence(host); });
        }},
+      {"relevo-resmgrd stall", 3 * with_administrator, [&] { stall_process(host, choose("pause", between(3s, 10s))); }},
+      {"relevo-resmgrd stall, and power loss of another node", 3 * with_administrator,
+       [&] { stall_and_power_loss(host); }},
+      {"crash loop", 3 * with_administrator, [&] { begin_crash_loop(host); }},
+      {"full disk and /run", 5 * with_administrator * with_fencing, [&] { fill_all_disks(host); }},
+      {"wrong power status, and isolation", has_fallback ? 10 * with_administrator : 0,
+       [&] {
+         fallback_devices_lie_ = true;
+         isolate(host, choose("down", outage_time()));
+       }},
+      {"loss of the arbiter", has_tie_breaker ? 10 * with_administrator : 0, [&] { lose_arbiter(host); }},
   };
+}
+
+Step World::draw_step(const std::vector<Fault>& table, const Host& host) {
+  std::uint64_t total = 0;
+  for (const auto& entry : table) total += entry.weight;
+  auto entry = table.begin();
+  for (auto choice = rng_.below(total); choice >= entry->weight; ++entry) choice -= entry->weight;
+  return {std::string(entry->name), host.id.value};
 }
 
 void World::inject_fault() {
   auto& host = random_host();
-  const auto faults = faults_of(host);
-  std::uint64_t total = 0;
-  for (const auto& fault : faults) total += fault.weight;
-  auto choice = rng_.below(total);
-  for (const auto& fault : faults) {
-    if (choice < fault.weight) return run_step({std::string(fault.name), host.id.value});
-    choice -= fault.weight;
-  }
+  run_step(draw_step(faults_of(host), host));
 }
 
 std::vector<World::Action> World::short_disturbances_of(Host& host, Duration time) {
   return {
       {"a host pause", [this, &host, time] { pause_host(host, time); }},
       {"a switch outage", [this, time] { switch_outage(time); }},
-      {"an outage of one link",
-       [this, &host, time] {
-         host.side = 1;
-         network_changed();
-         in_episode(time, [this] { heal_network(); });
-       }},
+      {"an outage of one link", [this, &host, time] { isolate(host, time); }},
       {"a pause of relevo-resmgrd", [this, &host, time] { pause_process(host, time); }},
       {"a restart of relevo-resmgrd", [this, &host, time] { restart_process(host, time); }},
       {"a restart of every relevo-resmgrd",
@@ -118,6 +130,29 @@ void World::partition_network() {
   for (auto* host : nodes_) host->side = static_cast<int>(choose("side", rng_.below(2)));
   network_changed();
   in_episode(choose("down", outage_time()), [this] { heal_network(); });
+}
+
+void World::isolate(Host& host, Duration time) {
+  host.side = 1;
+  network_changed();
+  in_episode(time, [this] { heal_network(); });
+}
+
+void World::stall_and_power_loss(Host& host) {
+  const auto time = choose("pause", between(3s, 10s));
+  stall_process(host, time);
+  send_changes(6, time);
+  in_episode(between(time / 2, time), [this, &host] {
+    auto& other = host.id == nodes_.front()->id ? *nodes_.back() : *nodes_.front();
+    record_fault("power loss", &other);
+    lose_power(other);
+  });
+}
+
+void World::begin_crash_loop(Host& host) {
+  if (!host.process || host.paused) return;
+  host.has_crash_loop = true;
+  restart_process(host, between(50ms, 500ms));
 }
 
 void World::switch_outage(Duration time) {
@@ -206,6 +241,19 @@ void World::fill_disk(Host& host) {
   });
 }
 
+/// The resource manager cannot store which resources it runs. It often dies in that time, and is then cut off.
+void World::fill_all_disks(Host& host) {
+  const auto time = choose("full", outage_time() + 20s);
+  host.disk.full = host.disk.run_full = true;
+  in_episode(time, [&host] { host.disk.full = host.disk.run_full = false; });
+  if (rng_.chance(1, 3)) return;
+  in_episode(between(0s, time), [this, &host] {
+    record_fault("isolation and relevo-resmgrd kill", &host);
+    isolate(host, outage_time());
+    restart_process(host, between(20ms, 500ms));
+  });
+}
+
 void World::replace_disk(Host& host) {
   // No system survives the loss of the only copy of a change.
   if (!others_hold_all_changes(host)) return;
@@ -238,6 +286,7 @@ void World::request_fence(Host& host) {
   fence.order.client = "sim";
   log("an administrator on {} {} {}", host.name, target.up ? "fences" : "confirms the fencing of", target.name);
   if (target.up) target.evidence.requested = true;
+  ++target.evidence.fence_attempts;
   ++host.process->fence_requests;
   request(host, std::move(fence), [&host](const controller::Answer&) { --host.process->fence_requests; });
 }

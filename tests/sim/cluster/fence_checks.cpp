@@ -51,7 +51,8 @@ void World::observe_membership() {
 }
 
 void World::check_fence_call(const Host& caller, const AgentRun& run) {
-  const auto& target = hosts_.at(*run.target);
+  auto& target = hosts_.at(*run.target);
+  ++target.evidence.fence_attempts;
   const auto call = fmt::format("{} calls {} to fence {}", caller.name, run.resource, target.name);
   count("fence calls");
   // A process that was paused reads its backlog in order, and cannot know yet what has happened since.
@@ -61,8 +62,8 @@ void World::check_fence_call(const Host& caller, const AgentRun& run) {
   if (target.evidence.requested) return;
   if (target.evidence.fenced_at_fault == faults_)
     violation(Check::double_fence, call + ", which was fenced successfully and has not rejoined");
-  if (!harmless_fault_.empty())
-    violation(Check::healthy_node_fenced, fmt::format("{} after {}", call, harmless_fault_));
+  if (const auto cause = harmless_fault_ + planned_work_; !cause.empty())
+    violation(Check::healthy_node_fenced, fmt::format("{} after {}", call, cause));
   else if (const auto reason = why_healthy(caller, target); !reason.empty())
     violation(Check::healthy_node_fenced, fmt::format("{}, {}", call, reason));
 }
@@ -76,6 +77,9 @@ std::string World::why_healthy(const Host& caller, const Host& target) {
   const auto aware_since = std::max(contact.since, caller.process ? caller.process->resumed_at : now_);
   if (contact.established && now_ > aware_since + reaction_time)
     return fmt::format("which has been a member for {} ms and has no failed stop", to_ms(now_ - contact.since));
+
+  // No daemon will stop those resources, so waiting for the node would gain nothing.
+  if (target.evidence.left_resources) return {};
 
   // The node that decided may be any member of the caller's partition, so the longest wait among them counts.
   Duration silence{0}, quorum_held{0};

@@ -1,7 +1,8 @@
 // Fence agents and their devices: power switches, management boards, PDUs and shared storage.
 //
 // A call takes some time until the device acts and some more until the agent exits. It can fail before or after the
-// device has acted, or hang. A device never reports success or "off" falsely, unless a bug is planted.
+// device has acted, or hang. A device never reports success falsely, unless a bug is planted. A device of the second
+// fencing level can report "off" falsely.
 #include "common/base/text.hpp"
 #include "tests/sim/cluster/world.hpp"
 
@@ -98,7 +99,10 @@ int World::operate_device(Host& caller, const AgentRun& run) {
   if (&state == &target.switched_on && target.board_dead) return exit_failed;
   if (run.action == "status") {
     count("status queries");
-    return state && !planted(PlantedBug::status_always_off) ? exit_ok : exit_status_off;
+    if (!state) ++target.evidence.fence_attempts;
+    const bool is_fallback = run.resource.starts_with("pdu") || (scenario_.has_storage() && !is_storage);
+    const bool lies = planted(PlantedBug::status_always_off) || (fallback_devices_lie_ && is_fallback);
+    return state && !lies ? exit_ok : exit_status_off;
   }
   log("{} acts: {} {}", run.resource, run.action, target.name);
   if (planted(run.action == "on" ? PlantedBug::unfencing_does_nothing : PlantedBug::device_does_nothing))

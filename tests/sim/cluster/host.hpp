@@ -5,6 +5,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -24,9 +25,11 @@ struct Process {
   executor::Core executor;
   std::optional<Instant> controller_timer, executor_timer;
   int immediate_deadlines = 0;  ///< consecutive steps that asked for the next step at once
+  unsigned idle_ticks = 0;
   bool may_renew_leases = false;
   bool was_synced = false;
   cib::Version checked_version;  ///< of the CIB for which check_plan() ran last
+  bool stops_cluster = false;    ///< the membership daemon stops after this process
   bool paused = false;
   Instant resumed_at;
   std::vector<Event> backlog;                                                       ///< waits for the end of a pause
@@ -40,6 +43,7 @@ struct Disk {
   std::vector<std::string> saved_aside;  ///< the cib.xml.apart-* files
   watchdog::Promises promises;
   bool full = false;
+  bool run_full = false;  ///< /run has no space either
 };
 
 /// The true state of one resource on one host.
@@ -62,6 +66,7 @@ struct AgentRun {
   Instant started;
   std::optional<NodeId> target;  ///< of a fence agent
   bool device_acted = false;
+  std::optional<NodeId> migration_target;
 };
 
 /// Whether one host hears the resource manager of another.
@@ -73,12 +78,14 @@ struct Contact {
 
 /// What the checks remember about a host to decide whether fencing it is justified.
 struct FenceEvidence {
-  bool stop_failed = false;  ///< since the host booted
-  bool requested = false;    ///< by an administrator, since the cluster last settled
-  bool just_added = false;   ///< the host is in the node list and has never started the cluster
+  bool stop_failed = false;     ///< since the host booted
+  bool requested = false;       ///< by an administrator, since the cluster last settled
+  bool left_resources = false;  ///< running after a clean stop, since the cluster last settled
+  bool just_added = false;      ///< the host is in the node list and has never started the cluster
   /// The value of the fault counter at the last successful fence call. Reset when the host rejoins.
   std::optional<std::uint64_t> fenced_at_fault;
   int fences_since_fault = 0;
+  int fence_attempts = 0;  ///< in the whole run, including confirmations and reports that the host is off
   std::optional<Instant> quorate_since;
   Instant quorum_lost_at;
   std::map<NodeId, Contact> contacts;
@@ -112,6 +119,14 @@ struct Host {
   std::vector<executor::Operation> remembered;  ///< the executor-state file, which a boot removes
   /// What a process that dies leaves for the next one. A boot or a clean exit removes it.
   std::optional<controller::RestartState> restart_state;
+  std::optional<controller::AttributeMap> kept_attributes;  ///< for the next process of this boot
+  bool lost_remembered = false;                             ///< the last write of `remembered` has failed
+  bool lost_attributes = false;                             ///< likewise for `restart_state` or `kept_attributes`
+  bool may_run_anything = false;                            ///< see controller::Started
+  bool stays_stopped = false;                               ///< an administrator has stopped the cluster here
+  bool has_crash_loop = false;                              ///< the resource manager crashes unless it is in safe mode
+  std::set<std::string> unmanaged;      ///< as the resource manager last reported them. Their addresses have no lease
+  std::optional<NodeId> incoming_from;  ///< the hypervisor waits for a guest from that host
   std::map<std::uint64_t, AgentRun> agents;
   std::map<std::string, Service> services;
   std::optional<Duration> agent_time;  ///< overrides the random duration of resource agents

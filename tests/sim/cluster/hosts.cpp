@@ -5,12 +5,6 @@
 #include "tests/sim/cluster/world.hpp"
 
 namespace relevo::sim {
-namespace {
-
-/// The arbiter withholds its vote from the others for this long after a node falls silent: the lease plus a quarter.
-constexpr Duration arbiter_hold = 1250ms;
-
-}  // namespace
 
 void World::begin_boot(Host& host) {
   if (host.up || host.booting || host.broken || !host.has_power()) return;
@@ -43,6 +37,11 @@ void World::crash_host(Host& host) {
   host.backlog.clear();
   host.remembered.clear();
   host.restart_state.reset();
+  host.kept_attributes.reset();
+  host.incoming_from.reset();
+  host.unmanaged.clear();
+  host.lost_remembered = host.may_run_anything = host.stays_stopped = host.has_crash_loop = false;
+  host.lost_attributes = host.disk.run_full = host.watchdog.has_unreported_reset = false;
   host.evidence.stop_failed = false;
 }
 
@@ -68,7 +67,7 @@ void World::pause_host(Host& host, Duration time) {
 }
 
 void World::start_membership(Host& host) {
-  if (!host.up || host.paused || !host.in_node_list || bus_.at(host.id).up) return;
+  if (!host.up || host.paused || !host.in_node_list || host.stays_stopped || bus_.at(host.id).up) return;
   bus_.start(host.id);
   start_watchdog(host);
   if (host.process) connect_to_membership(host);
@@ -87,8 +86,13 @@ void World::kill_membership(Host& host) {
   on_process(host, 0s, [this, &host] { feed(host, controller::MembershipLost{verbatim("killed")}); });
 }
 
+void World::stop_membership(Host& host) {
+  if (const auto& daemon = host.watchdog.daemon; daemon && daemon->core.holds_nothing()) host.watchdog.armed.reset();
+  kill_membership(host);
+}
+
 void World::start_process(Host& host) {
-  if (!host.up || host.paused || !host.in_node_list || host.broken || host.process) return;
+  if (!host.up || host.paused || !host.in_node_list || host.broken || host.stays_stopped || host.process) return;
   log("{}: relevo-resmgrd starts", host.name);
   host.process = std::make_unique<Process>(executor::CoreOptions{host.name, std::to_string(host.id.value), {}});
   ++host.generation;
@@ -103,6 +107,10 @@ void World::start_process(Host& host) {
     started.proven = stored.proven;
   }
   started.instance = rng_.next();
+  if (host.has_crash_loop) {
+    const auto version = started.cib.version();
+    started.crash_loop = controller::CrashLoop{{version.admin_epoch, version.epoch, 0}, verbatim("three crashes")};
+  }
   take_over(host, started);
   started.boot_id = std::to_string(host.boot);
   feed(host, std::move(started));
@@ -116,6 +124,15 @@ void World::take_over(Host& host, controller::Started& started) {
   started.goes_on = host.restart_state.has_value();
   if (!started.goes_on) host.restart_state.emplace();
   started.previous = *host.restart_state;
+  if (auto kept = std::exchange(host.kept_attributes, {}); kept && !started.previous.attributes)
+    started.previous.attributes = std::move(kept);
+  // Only the agent can restore a promotion score that could not be stored.
+  if (host.lost_attributes) host.services[database].score_missing = true;
+  if (host.lost_remembered) {
+    host.remembered.clear();
+    host.may_run_anything = true;
+  }
+  started.may_run_anything = host.may_run_anything;
   started.remembered = host.remembered;
   const auto& unsettled = started.previous.unsettled;
   if (started.remembered.empty() && unsettled.empty()) return;
@@ -163,6 +180,23 @@ void World::pause_process(Host& host, Duration time) {
     host.process->resumed_at = now_;
     bus_.set_client_paused(host.id, false);
     for (auto& event : std::exchange(host.process->backlog, {})) event();
+  });
+}
+
+void World::stall_process(Host& host, Duration time) {
+  constexpr Duration silence_limit = 3s;
+  if (!host.process || host.process->paused) return;
+  pause_process(host, time);
+  on_host(host, silence_limit, [this, &host, generation = host.generation] {
+    if (host.generation != generation || !host.process->paused || !bus_.at(host.id).client) return;
+    log("{}: relevo-membershipd closes the connection of relevo-resmgrd", host.name);
+    bus_.disconnect(host.id);
+    on_process(host, 0s, [this, &host] {
+      feed(host, controller::MembershipLost{verbatim("this process has stalled")});
+      on_process(host, 50ms, [this, &host] {
+        if (bus_.at(host.id).up && !bus_.at(host.id).client) connect_to_membership(host);
+      });
+    });
   });
 }
 

@@ -33,6 +33,7 @@ Simulate one cluster for each seed, inject faults, and check the cluster's safet
   --jobs N          Run N clusters at a time.
   --trace           Print every event.
   --ignore CHECKS   Count the violations of these checks and continue. Give names with commas, or "all".
+  --first           Stop after the first cluster with a violation.
   --twice           Run each seed twice and compare the traces.
   --plant BUG       Plant a bug, and succeed only if the matching check detects it.
   --store FILE      Run one seed, and write its setup and its steps to a scenario file.
@@ -65,7 +66,7 @@ constexpr std::array plants{
 
 struct Options {
   std::uint64_t first = 1, last = 1, hours = 0, promotions = 0, jobs = 1;
-  bool fencing = false, watchdog = false, long_run = false, trace = false, twice = false;
+  bool fencing = false, watchdog = false, long_run = false, trace = false, twice = false, stops_early = false;
   std::set<Check> ignored;
   const Plant* plant = nullptr;
   std::string store_file, scenario_file;
@@ -87,6 +88,7 @@ std::optional<Options> parse_options(const std::vector<std::string>& args) {
 {"--watchdog", &options.watchdog},
                                            {"--long", &options.long_run},
                                            {"--trace", &options.trace},
+                                           {"--first", &options.stops_early},
                                            {"--twice", &options.twice}};
   const std::map<std::string, std::uint64_t*> numbers{
       {"--hours", &options.hours}, {"--promotions", &options.promotions}, {"--jobs", &options.jobs}};
@@ -184,6 +186,7 @@ Totals run_clusters(const Options& options) {
   const auto work = [&] {
     std::unique_lock lock(mutex);
     while (options.hours > 0 ? totals.simulated < std::chrono::hours(options.hours) : next_seed <= options.last) {
+      if (options.stops_early && totals.first_failed_seed) return;
       const auto scenario = scenario_of(options, next_seed++);
       lock.unlock();
       const auto report = World(scenario).run();

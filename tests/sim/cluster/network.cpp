@@ -57,6 +57,16 @@ void World::heal_network() {
   network_changed();
 }
 
+void World::lose_arbiter(Host& host) {
+  for (auto* node : nodes_) bus_.at(node->id).reaches_arbiter = true;
+  bus_.lose_arbiter(host.id);
+  after(arbiter_hold * 4 / 5, [this, &host] {
+    ++faults_;  // the loss of the vote justifies another fence
+    bus_.expire_vote(host.id);
+  });
+  after(arbiter_hold, [this] { bus_.end_hold(); });
+}
+
 void World::run_bus() {
   bus_.turn();
   for (auto* host : nodes_) deliver_inbox(*host);

@@ -13,25 +13,11 @@ namespace {
 
 using Pairs = std::map<std::string, std::string>;
 
-cib::Operation modify(const std::string& target, const std::string& xml) {
-  cib::Operation operation;
-  operation.target = target;
-  operation.xml = xml;
-  operation.allow_create = true;
-  return operation;
-}
-
-std::string attribute_set(const std::string& element, const std::string& id, const Pairs& pairs) {
-  auto xml = fmt::format(R"(<{} id="{}">)", element, id);
-  for (const auto& [name, value] : pairs)
-    if (!value.empty()) xml += fmt::format(R"(<nvpair id="{0}-{1}" name="{1}" value="{2}"/>)", id, name, value);
-  return xml + fmt::format("</{}>", element);
-}
-
 std::string service(const std::string& id, const char* interval) {
+  const Pairs meta{{"resource-stickiness", "10"}, {"allow-migrate", id == guest ? "true" : ""}};
   return fmt::format(R"(<primitive id="{0}" class="ocf" provider="heartbeat" type="Dummy">{1}<operations>)"
                      R"(<op id="{0}-monitor" name="monitor" interval="{2}"/></operations></primitive>)",
-                     id, attribute_set("meta_attributes", id + "-meta", {{"resource-stickiness", "10"}}), interval);
+                     id, attribute_set("meta_attributes", id + "-meta", meta), interval);
 }
 
 std::string promotable_clone(const Scenario& scenario) {
@@ -126,6 +112,21 @@ void draw_fencing(Scenario& scenario, Rng& rng) {
 
 }  // namespace
 
+cib::Operation modify(const std::string& target, const std::string& xml) {
+  cib::Operation operation;
+  operation.target = target;
+  operation.xml = xml;
+  operation.allow_create = true;
+  return operation;
+}
+
+std::string attribute_set(const std::string& element, const std::string& id, const Pairs& pairs) {
+  auto xml = fmt::format(R"(<{} id="{}">)", element, id);
+  for (const auto& [name, value] : pairs)
+    if (!value.empty()) xml += fmt::format(R"(<nvpair id="{0}-{1}" name="{1}" value="{2}"/>)", id, name, value);
+  return xml + fmt::format("</{}>", element);
+}
+
 Scenario draw_scenario(std::uint64_t seed, bool fencing, bool long_run) {
   Scenario scenario;
   scenario.seed = seed;
@@ -143,6 +144,7 @@ Scenario draw_scenario(std::uint64_t seed, bool fencing, bool long_run) {
     scenario.duration = 0s;
   }
   if (long_run) scenario.duration = 1h;
+  scenario.administrator = Rng(seed).fork(4).chance(4, 5);
   return scenario;
 }
 
@@ -179,6 +181,7 @@ std::string describe(const Scenario& scenario) {
   if (scenario.has_watchdog())
     text +=
         fmt::format(", {} disks, driver minimum {} s", scenario.sbd_disks, scenario.shortest_watchdog_timeout.count());
+  if (scenario.administrator) text += ", with an administrator";
   if (scenario.fence_action != "reboot") text += ", stonith-action=" + scenario.fence_action;
   if (!scenario.delay_base.empty()) text += ", pcmk_delay_base=" + scenario.delay_base;
   if (!scenario.delay_max.empty()) text += ", pcmk_delay_max=" + scenario.delay_max;
@@ -205,6 +208,11 @@ std::vector<cib::Operation> initial_configuration(const Scenario& scenario) {
         "configuration",
         "<op_defaults>" + attribute_set("meta_attributes", "defaults", {{"timeout", "150s"}}) + "</op_defaults>"));
   }
+  if (scenario.has_guest()) resources += service(guest, interval);
+  if (scenario.administrator) {
+    const auto defaults = attribute_set("meta_attributes", "resource-defaults", {{"failure-timeout", "60s"}});
+    operations.push_back(modify("configuration", "<rsc_defaults>" + defaults + "</rsc_defaults>"));
+  }
   operations.push_back(modify("resources", "<resources>" + resources + "</resources>"));
   if (scenario.fencing == Fencing::power_levels) operations.push_back(fencing_levels("power", "pdu-a,pdu-b"));
   if (scenario.fencing == Fencing::storage_levels) operations.push_back(fencing_levels("storage", "power"));
@@ -216,6 +224,15 @@ cib::Operation set_property(const std::string& name, const std::string& value) {
   return modify("crm_config", "<crm_config>" +
                                   attribute_set("cluster_property_set", "cib-bootstrap-options", {{name, value}}) +
                                   "</crm_config>");
+}
+
+cib::Operation set_maintenance_mode(const std::string& id) {
+  const auto set = attribute_set("cluster_property_set", id, {{"maintenance-mode", "true"}});
+  return modify("crm_config", "<crm_config>" + set + "</crm_config>");
+}
+
+cib::Operation remove_element(const std::string& id) {
+  return {cib::Verb::remove, fmt::format("/cib/configuration//*[@id='{}']", id), "", false, true, true};
 }
 
 cib::Operation set_standby(std::uint32_t node, bool standby) {

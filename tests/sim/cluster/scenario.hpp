@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <set>
 #include <string>
 #include <vector>
@@ -75,6 +76,8 @@ struct Scenario {
   bool group = false;          ///< r1 and r2 form a group
   std::size_t clone_max = 0;   ///< of the promotable clone; 0: one instance on each node
   bool ranked_scores = false;  ///< the promotion score depends on the node
+  /// An administrator uses every changing command, and cleans up no failures. They expire through failure-timeout.
+  bool administrator = false;
   AgentBehavior agents;
   Duration longest_boot = 120s;
   Duration duration = 10min;  ///< no new fault episode begins after this time
@@ -88,6 +91,7 @@ struct Scenario {
 
   [[nodiscard]] bool has_fencing() const { return fencing != Fencing::disabled; }
   [[nodiscard]] bool has_watchdog() const { return fencing >= Fencing::watchdog; }
+  [[nodiscard]] bool has_guest() const { return administrator && has_fencing(); }
   [[nodiscard]] bool has_storage() const { return fencing == Fencing::storage || fencing == Fencing::storage_levels; }
 };
 
@@ -95,6 +99,8 @@ struct Scenario {
 inline constexpr int resource_count = 3;
 /// The primitive of the promotable clone. Only clusters with fencing have it.
 inline constexpr const char* database = "db";
+/// The resource that allows live migration; see Scenario::has_guest().
+inline constexpr const char* guest = "vm";
 /// How long a node may be silent before the cluster may fence it.
 inline constexpr Duration failure_grace = 3s;
 
@@ -109,7 +115,16 @@ inline constexpr Duration failure_grace = 3s;
 
 /// The operations that configure the whole cluster.
 [[nodiscard]] std::vector<cib::Operation> initial_configuration(const Scenario& scenario);
+/// Merges `xml` into the section `target`, and creates what is missing.
+[[nodiscard]] cib::Operation modify(const std::string& target, const std::string& xml);
+/// Returns a set of name-value pairs as XML. A pair with an empty value is left out.
+[[nodiscard]] std::string attribute_set(const std::string& element, const std::string& id,
+                                        const std::map<std::string, std::string>& pairs);
 [[nodiscard]] cib::Operation set_property(const std::string& name, const std::string& value);
+/// Adds a property set with this ID, which enables maintenance mode.
+[[nodiscard]] cib::Operation set_maintenance_mode(const std::string& id);
+/// Removes the element with this ID from the configuration, if it exists.
+[[nodiscard]] cib::Operation remove_element(const std::string& id);
 [[nodiscard]] cib::Operation set_standby(std::uint32_t node, bool standby);
 [[nodiscard]] cib::Operation set_clone_enabled(bool enabled);
 

@@ -32,6 +32,7 @@ void for_each_setting(Scenario& scenario, const auto& visit) {
   visit("group", scenario.group);
   visit("clone-max", scenario.clone_max);
   visit("ranked-scores", scenario.ranked_scores);
+  visit("administrator", scenario.administrator);
   visit("slow-agent-percent", scenario.agents.slow);
   visit("failed-start-percent", scenario.agents.start_fails);
   visit("failed-stop-percent", scenario.agents.stop_fails);

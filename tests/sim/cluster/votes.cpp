@@ -31,7 +31,7 @@ void Bus::set_quorum(BusDaemon& daemon, const std::vector<NodeId>& members, bool
   if (only_withdraw && (view.quorate || !before.quorate)) return;
   // A half that had quorum is in doubt until the arbiter decides. Its resources keep running in the meantime.
   const bool is_half = 2 * members.size() == daemons_.size();
-  view.in_doubt = arbiter_ && is_half && !view.quorate && (before.quorate || before.in_doubt);
+  view.in_doubt = arbiter_ && daemon.reaches_arbiter && is_half && !view.quorate && (before.quorate || before.in_doubt);
   daemon.quorum = view;
   ++changes_;
   hand(daemon, view);
@@ -46,7 +46,7 @@ std::vector<NodeId> Bus::undecided() const {
     if (daemon.ring->frozen || daemon.delivered < daemon.ring->voted) return {};
     const bool is_half = 2 * daemon.ring->members.size() == daemons_.size();
     if (daemon.quorum.quorate && daemon.quorum.device_vote) return {};
-    if (is_half && !daemon.quorum.quorate) waiting.push_back(id);
+    if (is_half && !daemon.quorum.quorate && daemon.reaches_arbiter) waiting.push_back(id);
   }
   return waiting;
 }
@@ -69,8 +69,24 @@ void Bus::arbitrate() {
   say(*winner, true);
 }
 
+void Bus::lose_arbiter(NodeId id) {
+  at(id).reaches_arbiter = false;
+  ++holds_;
+  ++changes_;
+}
+
+void Bus::expire_vote(NodeId id) {
+  auto& daemon = at(id);
+  if (!daemon.up || daemon.reaches_arbiter || (!daemon.quorum.device_vote && !daemon.quorum.in_doubt)) return;
+  if (daemon.quorum.device_vote) daemon.quorum.total_votes -= daemon.quorum.device_votes;
+  take_vote(daemon, false);
+  ++changes_;
+  hand(daemon, daemon.quorum);
+}
+
 void Bus::take_vote(BusDaemon& daemon, bool yes) {
   auto& view = daemon.quorum;
+  if (!yes && (view.quorate || view.in_doubt)) daemon.lost_quorum_in = daemon.ring->id;
   view.in_doubt = false;
   view.device_vote = yes;
   if (yes) view.total_votes += view.device_votes;

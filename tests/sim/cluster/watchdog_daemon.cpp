@@ -16,6 +16,7 @@ void World::start_watchdog(Host& host) {
   if (!own.armed) own.clock_rate = rng_.chance(1, 2) ? 955 : 1050;  // 10 % apart
   const watchdog::Options options{host.id, ++last_id_, std::to_string(host.boot), host.disk.promises, own.armed};
   own.daemon = std::make_unique<WatchdogDaemon>(options, own.local(now_));
+  if (scenario_.administrator && own.armed && own.was_idle) feed_watchdog(host, watchdog::Holdings::nothing);
   configure_watchdog(host);
   update_watchdog_membership(host);
 }
@@ -37,7 +38,7 @@ void World::on_watchdog(Host& host, Duration delay, Event event) {
 /// The arbiter answers a node until it has given its vote to the other half.
 bool World::arbiter_vouches_for(const Host& host) {
   const auto& own = bus_.at(host.id);
-  return scenario_.arbiter && (own.quorum.quorate || own.quorum.in_doubt) &&
+  return scenario_.arbiter && own.reaches_arbiter && (own.quorum.quorate || own.quorum.in_doubt) &&
          std::ranges::none_of(bus_.daemons(), [&](const auto& other) {
            return other.second.quorum.device_vote && !other.second.paused && other.second.ring != own.ring;
          });
@@ -83,6 +84,7 @@ void World::feed_watchdog(Host& host, const watchdog::Input& input) {
   auto* daemon = host.watchdog.daemon.get();
   if (daemon == nullptr || failed()) return;
   auto output = daemon->core.step(input, host.watchdog.local(now_));
+  host.watchdog.was_idle = daemon->core.holds_nothing();
   for (const auto& note : output.notes) log("  {}: {}", host.name, note.message);
   if (output.self_fence) return reset_host(host, output.self_fence->action == sbd::TimeoutAction::off);
   for (auto& packet : output.sends) send_watchdog_packet(host, std::move(packet));
@@ -143,6 +145,12 @@ void World::connect_to_membership(Host& host) {
 void World::publish_watchdog_state(Host& host) {
   auto& daemon = *host.watchdog.daemon;
   auto state = daemon.core.state();
+  const auto& own = host.watchdog;
+  if (own.has_unreported_reset) {
+    state.last_reset = watchdog::SelfReset{{}, verbatim("no proof")};
+    const auto is_recent = [&](Instant reset) { return reset + 1h > own.self_resets.back(); };
+    state.recent_resets = static_cast<std::uint32_t>(std::ranges::count_if(own.self_resets, is_recent));
+  }
   if (daemon.published == state) return;
   daemon.published = state;
   bus_.tell_client(host.id, std::move(state));

@@ -53,7 +53,10 @@ void World::reset_host(Host& host, bool stays_off) {
   log("{} is reset by its watchdog", host.name);
   count("watchdog resets");
   check_reset(host);
+  const bool is_recorded = scenario_.administrator && host.watchdog.daemon && !host.paused;
   set_switch(host, host.switched_on, false);
+  if (is_recorded) host.watchdog.self_resets.push_back(now_);
+  host.watchdog.has_unreported_reset = is_recorded;
   if (!stays_off) set_switch(host, host.switched_on, true);
 }
 
@@ -84,10 +87,10 @@ void World::break_sbd_disk(Host& host) {
   in_episode(outage_time(), [set_paths] { set_paths(DiskPath::working); });
 }
 
-void World::set_watchdogs_paused(bool paused) {
-  if (std::exchange(watchdogs_paused_, paused) == paused) return;
+bool World::set_watchdogs_paused(bool paused) {
+  if (std::exchange(watchdogs_paused_, paused) == paused) return false;
   for (auto* host : nodes_) on_watchdog(*host, between(0ms, 20ms), [this, host] { configure_watchdog(*host); });
-  if (paused) in_episode(outage_time(), [this] { set_watchdogs_paused(false); });
+  return true;
 }
 
 void World::repair_watchdogs() {
@@ -157,7 +160,7 @@ void World::check_reset(const Host& host) {
   const auto& own = host.watchdog;
   const auto ended = own.can_get_proof ? own.outage_ended : now_;
   const bool lacked_proof = now_ <= ended + recovery_time && ended - own.outage_began > tolerated_outage;
-  if (harmless_fault_.empty() && (own.fence_ordered || lacked_proof)) return;
+  if (harmless_fault_.empty() && planned_work_.empty() && (own.fence_ordered || lacked_proof)) return;
   count("resets of healthy nodes");
   violation(Check::healthy_node_reset, fmt::format("{} was reset {} ms after an outage of {} ms", host.name,
                                                    to_ms(now_ - ended), to_ms(ended - own.outage_began)));

@@ -68,6 +68,13 @@ Event World::find_action(const Step& step) {
         record_fault(fault.name, &host);
         fault.inject();
       };
+  for (const auto& command : commands_of(host))
+    if (command.name == step.action)
+      return [this, &host, command] {
+        record_fault(command.name, &host);
+        count("commands");
+        command.inject();
+      };
   for (const auto& disturbance : short_disturbances_of(host, step.time))
     if (disturbance.name == step.action)
       return [this, &host, disturbance, time = step.time] {

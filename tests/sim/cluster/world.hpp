@@ -40,6 +40,12 @@ class World {
     Event inject;
   };
 
+  /// One part of a command that takes time. The next part begins when `is_done` returns true.
+  struct Stage {
+    Event begin;
+    std::function<bool()> is_done;
+  };
+
   // ---- steps (world.cpp)
   void generate_steps();
   /// Records the step and runs it. The generator must change the cluster only through this function.
@@ -90,15 +96,20 @@ class World {
   void pause_host(Host& host, Duration time);
   void start_membership(Host& host);
   void kill_membership(Host& host);
+  void stop_membership(Host& host);
   void start_process(Host& host);
   void take_over(Host& host, controller::Started& started);
   void kill_process(Host& host);
   void pause_process(Host& host, Duration time);
+  /// Pauses the process for so long that its membership daemon closes the connection.
+  void stall_process(Host& host, Duration time);
 
   // ---- what relevo-resmgrd does around its cores (daemon.cpp)
   void feed(Host& host, controller::Input input);
   void set_controller_timer(Host& host);
   void perform(Host& host, controller::Output& output);
+  void save_for_restart(Host& host, controller::Output& output);
+  void set_unmanaged(Host& host, std::set<std::string> resources);
   void store(Host& host, controller::Persist persist);
   void send_to_membership(Host& host, controller::Output& output);
   void exit_process(Host& host, const std::vector<std::string>& left_running);
@@ -111,6 +122,8 @@ class World {
   void network_changed();
   void form_ring(const std::vector<NodeId>& members, Duration delay);
   void heal_network();
+  /// Cuts one of two nodes off from the arbiter, and ends the same fault of the other node.
+  void lose_arbiter(Host& host);
   void run_bus();
   void wake_bus();
   void deliver_inbox(Host& host);
@@ -130,6 +143,11 @@ class World {
   [[nodiscard]] bool fails(std::uint64_t percent) { return agents_may_fail_ && rng_.chance(percent, 100); }
   [[nodiscard]] bool has_storage_access(const Host& host) const;
   void expire_leases(Host& host);
+
+  // ---- live migration (hypervisor.cpp)
+  void begin_migration(Host& source, RunId id);
+  /// Moves the guest to the target of the migration. Returns false if that is no longer possible.
+  bool hand_over(Host& source, const AgentRun& run);
 
   // ---- fence agents and devices (fence_devices.cpp)
   void begin_fence_agent(Host& host, RunId id, const executor::Spawn& spawn);
@@ -163,7 +181,8 @@ class World {
   void reset_host(Host& host, bool stays_off);
   void run_disk_job(Host& host, const watchdog::DiskJob& job);
   void break_sbd_disk(Host& host);
-  void set_watchdogs_paused(bool paused);
+  /// Returns whether the setting has changed.
+  bool set_watchdogs_paused(bool paused);
   void repair_watchdogs();
   /// Clears the host's SBD slots if its status asks the administrator to do so.
   void clear_reported_slots(Host& host);
@@ -176,6 +195,8 @@ class World {
   // ---- faults (faults.cpp)
   [[nodiscard]] std::vector<Fault> faults_of(Host& host);
   [[nodiscard]] std::vector<Action> short_disturbances_of(Host& host, Duration time);
+  /// Draws one entry of a table by its weight.
+  [[nodiscard]] Step draw_step(const std::vector<Fault>& table, const Host& host);
   void inject_fault();
   void inject_short_disturbance();
   void record_fault(std::string_view name, const Host* host = nullptr);
@@ -191,16 +212,52 @@ class World {
   void when_agent_runs(const std::function<bool(const AgentRun&)>& matches, const std::function<void(Host&)>& action);
   void break_service(Host& host);
   void fill_disk(Host& host);
+  void fill_all_disks(Host& host);
   void replace_disk(Host& host);
+  void isolate(Host& host, Duration time);
+  void stall_and_power_loss(Host& host);
+  void begin_crash_loop(Host& host);
   [[nodiscard]] bool others_hold_all_changes(const Host& host) const;
   void request_fence(Host& host);
 
-  // ---- the course of a run, and the administrator (episodes.cpp)
+  // ---- the administrator's commands (administrator.cpp)
+  /// Commands that change only the CIB.
+  [[nodiscard]] std::vector<Fault> settings_of(Host& host);
+  /// Those and all other commands.
+  [[nodiscard]] std::vector<Fault> commands_of(Host& host);
+  void run_command();
+  /// Applies a setting, and removes the element `id` again after some time.
+  void set_for_a_while(const std::string& id, cib::Operation setting);
+  void set_meta_for_a_while(const std::string& name, const std::string& value);
+  void open_maintenance_window();
+  void set_maintenance_attribute(const Host& host, bool is_on);
+  void apply_manifest();
+  /// Undoes what the administrator has set for a while. `cib` is the current CIB.
+  void end_temporary_settings(const std::string& cib);
+  /// Returns a temporary setting or a real failure that the CIB still has, or an empty string.
+  [[nodiscard]] std::string leftover();
+
+  // ---- commands that take several steps (procedures.cpp)
+  /// Runs the stages in turn. The end of the episode abandons the rest.
+  void run_procedure(std::vector<Stage> stages);
+  void continue_procedure(const std::shared_ptr<std::vector<Stage>>& stages, std::size_t index);
+  [[nodiscard]] Stage delay_stage(Duration time);
+  [[nodiscard]] Stage stop_stage(Host& host);
+  [[nodiscard]] Stage start_stage(Host& host);
+  void stop_for_a_while(Host& host, Duration delay);
+  void renew(const std::vector<Host*>& hosts);
+  void stop_for_patching();
+
+  // ---- the course of a run (episodes.cpp)
   /// The actions that are neither random faults nor short disturbances.
   [[nodiscard]] std::vector<Action> episode_actions(Host& host, const Step& step);
   void run_episode();
   void fault_episode(std::uint64_t faults);
   void short_disturbance_episode();
+  void administration_episode();
+  void planned_work_episode();
+  void recurring_fault_episode();
+  void arbiter_episode();
   void failover_episode();
   void fail_permanently(Host& host);
   void node_list_episode();
@@ -222,6 +279,8 @@ class World {
   void check_limits(const std::string& resource);
   void check_operation(Host& host, const AgentRun& run);
   void check_note(const Host& host, const Note& note);
+  void check_caches(Host& host, const controller::Output& output);
+  void check_dc(const Host& host);
   void check_plan(Host& host);
   void check_digest(const Host& host, const Handed& message);
   void check_changes_after_sync(const Host& host);
@@ -260,15 +319,21 @@ class World {
   std::uint64_t plans_ = 0;    ///< counts the plans of all DCs
   std::uint64_t last_id_ = 0;  ///< of requests and agent runs
   std::map<std::tuple<RingId, std::size_t, std::uint64_t>, std::string> digests_;
+  WallTime latest_window_ends_;
+  int procedures_ = 0;         ///< those that have not ended
   bool watchdogs_paused_ = false;
+  bool fallback_devices_lie_ = false;  ///< the devices of the second fencing level report every node as off
   bool bus_sleeps_ = true;
   bool agents_may_fail_ = false;
   bool failure_injected_ = false;  ///< an operation really failed or was interrupted since the last cleanup
   std::string harmless_fault_;     ///< the short disturbance that must cause no stop; empty outside such an episode
+  std::string planned_work_;       ///< likewise, the command that may stop resources, but must cause no fence or reset
 };
 
 /// The lifetime of a virtual IP that is not renewed.
 inline constexpr Duration address_lease = 2s;
+/// The arbiter withholds its vote from the others for this long after a node falls silent: the lease plus a quarter.
+inline constexpr Duration arbiter_hold = 1250ms;
 /// The other nodes cannot tell the death of a process from the loss of its host if both happen within this time.
 inline constexpr Duration simultaneous_within = 700ms;
 

@@ -1,0 +1,111 @@
+"""Measures the cluster simulator: takes one safety fix at a time out of the product, and requires a violation.
+
+Each case compiles one changed source file and links it into a copy of the simulator. The source tree is not changed.
+The simulator gets no hint: it draws its clusters, faults and commands from the seeds, as in any other run.
+"""
+import argparse
+import json
+import shlex
+import subprocess
+import sys
+import tempfile
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+from typing import NamedTuple
+
+SOURCE = Path(__file__).resolve().parents[3]
+SIMULATOR = "tests/relevo_sim_cluster"
+EXIT_VIOLATION = 3
+
+
+class Case(NamedTuple):
+    name: str
+    kind: str  # the simulator's option for the kind of cluster
+    file: str  # below resmgr
+    edits: dict[str, str]  # each key occurs exactly once in the file
+
+
+CASES = [
+    Case("a fallback device proves that a node is off", "--fencing", "fencer/fencer.cpp",
+         {"Purpose::check_power && !proof_) return": "Purpose::check_power && false) return"}),
+    Case("a migration counts only on its source", "--fencing", "controller/replica/migrations.cpp",
+         {'if (operation.task != "migrate_to") return {};': "if (!operation.task.empty()) return {};"}),
+    Case("a stopped node keeps its watchdog promise", "--watchdog", "controller/proofs/watchdog_guard.cpp",
+         {"if (can_withdraw_ && !is_starting": "if (false && !is_starting", "return leaves_resources(node) ?": "return node.has_to_stop() ?"}),
+    Case("a lost list of resources counts as empty", "--watchdog", "controller/on_restart.cpp",
+         {"if (input.may_run_anything)": "if (false)"}),
+    Case("a fence survives a loss of the arbiter's vote", "--watchdog", "controller/proofs/absences.cpp",
+         {"if (quorum_.quorate || !can_minority_act(quorum_)": "if (true || !can_minority_act(quorum_)"}),
+    Case("shared resets put nodes in standby", "--watchdog", "controller/node/watchdog_publisher.cpp",
+         {"is_only_faulty_node(node, turn.wall);": "is_only_faulty_node(node, turn.wall) || true;"}),
+    Case("clean stops begin a grace period", "--watchdog", "controller/local/grace_period.cpp",
+         {"&& lost_only_stopped_nodes(replica))": "&& false)"}),
+    Case("a stalled process outranks its peer", "--fencing", "controller/proofs/absences.cpp",
+         {"if (!left_behind_in_) left_behind_in_ = ring_.ring;": ""}),
+    Case("a renewal forgets promotion scores", "--fencing", "controller/on_restart.cpp",
+         {"if (turn.out.exit && !turn.out.was_fenced": "if (false && !turn.out.was_fenced"}),
+    Case("a restart forgets clean departures", "--fencing", "controller/on_restart.cpp",
+         {"departures = std::move(input.previous.departures);": ""}),
+    Case("a node in safe mode can be the DC", "--fencing", "controller/replica/replica_load.cpp",
+         {"  rank_safe_mode_last();": ""}),
+    Case("the end of a maintenance window is missed", "--fencing", "controller/node/unmanaged_resources.cpp",
+         {"|| has_expired(turn.wall) ": ""}),
+]
+
+
+def replace_option(words: list[str], option: str, value: Path) -> list[str]:
+    return [str(value) if before == option else word for before, word in zip(["", *words], words)]
+
+
+def build_simulator(case: Case, build: Path, work: Path) -> Path:
+    original = SOURCE / "resmgr" / case.file
+    text = original.read_text(encoding="utf-8")
+    for old, new in case.edits.items():
+        if text.count(old) != 1:
+            sys.exit(f"Cannot remove a fix: '{old}' does not occur exactly once in {original}. Update the case '{case.name}'.")
+        text = text.replace(old, new)
+    changed, source, compiled, program = work / original.name, work / "unity.cpp", work / "changed.o", work / "simulator"
+    changed.write_text(text, encoding="utf-8")
+    # The build compiles several source files together, through a generated file that includes them.
+    commands = json.loads((build / "compile_commands.json").read_text(encoding="utf-8"))
+    unity = next(entry for entry in commands if "/Unity/" in entry["file"] and str(original) in Path(entry["file"]).read_text(encoding="utf-8"))
+    source.write_text(Path(unity["file"]).read_text(encoding="utf-8").replace(str(original), str(changed)), encoding="utf-8")
+    compile_words = replace_option(replace_option(shlex.split(unity["command"]), "-c", source), "-o", compiled)
+    subprocess.run([*compile_words, "-w", "-O1"], cwd=build, check=True)
+    link = subprocess.run(["ninja", "-t", "commands", "-s", SIMULATOR], cwd=build, check=True, capture_output=True, text=True).stdout
+    link_words = replace_option([word for word in shlex.split(link) if word not in (":", "&&")], "-o", program)
+    # The linker prefers an object file to the member of a library that defines the same functions.
+    position = link_words.index("-o")
+    subprocess.run([*link_words[:position], str(compiled), *link_words[position:]], cwd=build, check=True)
+    return program
+
+
+def is_found(case: Case, options: argparse.Namespace) -> bool:
+    with tempfile.TemporaryDirectory() as work:
+        program = build_simulator(case, options.build.resolve(), Path(work))
+        done = subprocess.run([program, case.kind, "--first", "--hours", str(options.hours), "1"], capture_output=True, text=True, check=False)
+        lines = (done.stdout or done.stderr).splitlines() or [f"exit status {done.returncode}"]
+        found = done.returncode == EXIT_VIOLATION
+        if found:
+            # A seed that also fails with the fix proves nothing.
+            seed = lines[0].split()[1]
+            found = subprocess.run([options.build / SIMULATOR, case.kind, "--long", seed], capture_output=True, check=False).returncode == 0
+    print(f"{'found ' if found else 'MISSED'} {case.name}\n       {lines[0]}", flush=True)
+    return found
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("build", type=Path, help="use the simulator and the libraries of this build directory")
+    parser.add_argument("--hours", type=int, default=1000, help="give up on a case after this many simulated hours")
+    parser.add_argument("--jobs", type=int, default=2, help="run this many cases at a time")
+    parser.add_argument("--only", default="", metavar="TEXT", help="run only the cases whose names contain this text")
+    options = parser.parse_args()
+    with ThreadPoolExecutor(options.jobs) as pool:
+        results = list(pool.map(lambda case: is_found(case, options), [case for case in CASES if options.only in case.name]))
+    print(f"The simulator found {sum(results)} of {len(results)} removed fixes.")
+    return 0 if results and all(results) else 1
+
+
+if __name__ == "__main__":
+    sys.exit(main())
