@@ -18,10 +18,12 @@ from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 
+import administrator
 import fencing_faults
 from cluster import SERVICES, THINGS, Cluster
 from faults import CAN_MEET, FAULTS, SUPERVISOR
 from fenced_cluster import FencedCluster
+from lab_hosts import now
 from labkit import main
 from watchdog_cluster import WatchdogCluster
 
@@ -205,13 +207,13 @@ def run_round(cluster: Cluster | FencedCluster, kind: str, number: int, options:
     totals = Counter({"rounds": 1})
     changes_before = cluster.changes.count
     if isinstance(cluster, FencedCluster):
-        calls_before = len(cluster.device.calls)
+        calls_before, began = len(cluster.device.calls), now()
         name, story, problems, settled = fencing_faults.run_round(
             cluster, random.Random(f"{options.seed}/{number}"), options.only.split(",") if options.only else [],
             fencing_faults.Slowness(options.slow, options.slowest))
         calls = cluster.device.calls[calls_before:]
         counted, needless = ("watchdog resets", "resets of healthy nodes") if "w" in kind else ("fence calls", "needless fences")
-        totals.update({counted: len(calls), needless: sum(bool(call.problem) for call in calls),
+        totals.update({"live migrations": len(cluster.trace(began, "migrate_from")), counted: len(calls), needless: sum(bool(call.problem) for call in calls),
                        "second copies": sum(problem.startswith("ACTIVE TWICE") for problem in problems)})
     else:
         name, story, problems, settled = strike(cluster, number, options)
@@ -236,6 +238,8 @@ def run_cluster(kind: str, numbers: range, options: argparse.Namespace) -> Count
     remaining = list(numbers)
     while remaining:
         with make_cluster(kind, options) as cluster:
+            if isinstance(cluster, FencedCluster):
+                administrator.prepare(cluster)
             while remaining:
                 result = run_round(cluster, kind, remaining.pop(0), options)
                 totals.update(result)
@@ -290,11 +294,11 @@ def parse_options() -> argparse.Namespace:
     if options.only:
         def knows_faults(kind: str) -> bool:
             disk_faults = fencing_faults.DISK_FAULTS if "d" in kind else []
-            faults = fencing_faults.FAULTS + disk_faults if has_fencing(kind) else FAULTS
+            faults = fencing_faults.FAULTS + administrator.COMMANDS + disk_faults if has_fencing(kind) else FAULTS
             return set(options.only.split(",")) <= {fault.__name__ for fault in faults}
         options.kinds = list(filter(knows_faults, options.kinds))
         if not options.kinds:
-            parser.error(f"none of the clusters has the faults '{options.only}': see faults.py and fencing_faults.py")
+            parser.error(f"none of the clusters has the faults '{options.only}': see faults.py, fencing_faults.py and administrator.py")
     return options
 
 

@@ -15,7 +15,8 @@ def isolating(cluster: FencedCluster, node: str) -> str:
 
 def pause_host(cluster: FencedCluster, node: str, seconds: float) -> None:
     """Stops all processes of a host and drops its packets, as a hypervisor does with a paused virtual machine."""
-    with cluster.hosts.silent([node]):
+    # The host runs for a moment without its network. Of two nodes, either may lose that split.
+    with cluster.hosts.silent(cluster.nodes if len(cluster.nodes) == 2 else [node]):
         cluster.lab.lab("partition", isolating(cluster, node))
         began = now()
         cluster.lab.lab("pause", node, check=False)  # the host may be off
@@ -39,6 +40,15 @@ def packet_loss(cluster: FencedCluster, node: str, percent: float) -> None:
     cluster.lab.lab("heal")
 
 
+def flapping_link(cluster: FencedCluster, node: str, seconds: float) -> None:
+    """Takes one node's link down and up again ten times. The time in which it is up must not count as silence."""
+    for _ in range(10):
+        for verb in ("link-down", "link-up"):
+            began = now()
+            cluster.lab.lab(verb, node)
+            time.sleep(max(0, began + seconds - now()))
+
+
 class Disturbance(NamedTuple):
     name: str
     inject: Callable[[FencedCluster, str, float], None]
@@ -58,4 +68,5 @@ DISTURBANCES = [
     *(Disturbance(f"pause-{seconds:g}s", pause_host, seconds) for seconds in (0.15, 0.3, 0.5, 1, 2)),
     *(Disturbance(f"switch-{seconds:g}s", switch_outage, seconds) for seconds in (0.5, 1, 2)),
     *(Disturbance(f"loss-{percent}%", packet_loss, percent) for percent in (5, 15, 30)),
+    Disturbance("flapping-1s", flapping_link, 1),
 ]

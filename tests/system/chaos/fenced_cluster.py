@@ -6,6 +6,7 @@ import shutil
 import subprocess
 import time
 import xml.etree.ElementTree as ET
+from collections.abc import Callable
 from typing import Any, NamedTuple
 
 from changes import Changes
@@ -15,6 +16,7 @@ from labkit import RELEVO, Lab, undisturbed
 
 AGENTS = os.path.join(os.path.dirname(os.path.abspath(__file__)), "agents")
 DATABASE = "db"  # the primitive of the promotable clone
+GUEST = "guest"  # the service that migrates live
 LOGS = ("membershipd", "resmgrd", "supervisor")
 BAD_LOG_LINE = re.compile(r"\bbug\b|assert|terminate called|Sanitizer|signal (4|6|7|8|11)\b|state differs between this node")
 
@@ -58,6 +60,7 @@ class FencedCluster:
         self.log_offsets: dict[str, int] = {}
         self.min_nodes = 2
         self.restarted: list[str] = []  # the nodes that this round has stopped cleanly
+        self.undo: list[Callable[[], bool]] = []  # each ends a temporary setting of this round, and says if that worked
 
     def __enter__(self) -> "FencedCluster":
         try:
@@ -86,16 +89,19 @@ class FencedCluster:
             arbiter = self.lab.add_arbiter()
             self.cleanup.callback(arbiter.wait)
             self.cleanup.callback(arbiter.terminate)
-        agent = read_text(f"{AGENTS}/fence_chaos").replace("@SOCKET@", self.device.socket_path)
-        for node in self.nodes:
-            path = f"{self.hosts.root(node)}/etc/relevo-lab/fence_chaos"
-            with open(path, "w") as file:
-                file.write(agent.replace("@KIND@", "storage" if self.storage else "power"))
-            os.chmod(path, 0o755)
+        self.install_fence_agent("fence_chaos", "storage" if self.storage else "power")
         self.configure()
         if problems := self.settle():
             self.lab.show_state()
             raise AssertionError(f"the new cluster does not settle: {problems}")
+
+    def install_fence_agent(self, name: str, kind: str) -> None:
+        agent = read_text(f"{AGENTS}/fence_chaos").replace("@SOCKET@", self.device.socket_path).replace("@KIND@", kind)
+        for node in self.nodes:
+            path = f"{self.hosts.root(node)}/etc/relevo-lab/{name}"
+            with open(path, "w") as file:
+                file.write(agent)
+            os.chmod(path, 0o755)
 
     def pcs(self, *words: str) -> None:
         self.lab.sh(self.nodes[0], "pcs", *words)
@@ -121,6 +127,7 @@ class FencedCluster:
     def configure(self) -> None:
         self.configure_fencing()
         self.pcs("property", "set", "stonith-enabled=true", f"stonith-timeout={self.timeout}")
+        self.pcs("resource", "defaults", "update", "failure-timeout=5s")  # no test cleans up a failure
         agent = f"ocf:{self.lab.name}:Lock"
         timeouts = [word for action in ("start", "stop", "promote", "demote")
                     for word in ("op", action, f"timeout={self.timeout}")]
@@ -182,9 +189,12 @@ class FencedCluster:
             return f"only {online} are online"
         return "a fence agent is running" if self.device.active else ""
 
+    def usable_nodes(self) -> int:
+        return len(self.nodes)
+
     def placement_problem(self) -> str:
         wanted = [("started", name, 1) for name in self.services]
-        for state, name, copies in [*wanted, ("started", DATABASE, len(self.nodes)), ("promoted", DATABASE, 1)]:
+        for state, name, copies in [*wanted, ("started", DATABASE, self.usable_nodes()), ("promoted", DATABASE, 1)]:
             if len(nodes := self.nodes_with(state, name)) != copies:
                 return f"{name} is {state} on {nodes or 'no node'}"
         return ""
@@ -210,8 +220,7 @@ class FencedCluster:
             acknowledged = dict(self.changes.acknowledged)
             if not (problem := self.cluster_problem()):
                 if any(pair.get("name", "").startswith("fail-count-") for pair in self.cib.iterfind("status//nvpair")):
-                    problem = "a failure remains after its cleanup"
-                    self.attempt(self.nodes[0], "pcs", "resource", "cleanup")
+                    problem = "a failure has not expired"
                 elif not (problem := self.placement_problem()):
                     return list(self.changes.lost(self.cib, acknowledged))
             time.sleep(0.2)

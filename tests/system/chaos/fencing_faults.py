@@ -10,13 +10,15 @@ import random
 import signal
 import threading
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 
+from administrator import COMMANDS, undo_commands
 from disturbances import DISTURBANCES, pause_host, switch_outage
 from fence_device import Behavior
 from fenced_cluster import DATABASE, FencedCluster
+from fencing_round import Fault, Round
 from lab_hosts import full_name, now
 
 MEMBERSHIP, MANAGER = "relevo-membershipd", "relevo-resmgrd"
@@ -27,59 +29,6 @@ class Slowness:
     """In `percent` of the rounds, an agent, the device or a boot takes between 5 s and `longest` seconds."""
     percent: float
     longest: float
-
-
-class Round:
-    """The cluster and the random numbers of one fault."""
-
-    def __init__(self, cluster: FencedCluster, rng: random.Random) -> None:
-        self.cluster, self.hosts, self.nodes, self.rng = cluster, cluster.hosts, cluster.nodes, rng
-
-    def record(self, text: str) -> None:
-        self.cluster.device.last_fault_at = now()
-        self.cluster.device.history.append((now(), f"FAULT {text}"))
-
-    def outage_time(self) -> float:
-        """Returns a time well below the grace time, near it, or long enough for a fence to begin."""
-        return self.rng.uniform(*self.rng.choice([(0.2, 2), (2.5, 4), (4, 7)]))
-
-    def wait(self, least: float, most: float) -> None:
-        time.sleep(self.rng.uniform(least, most))
-
-    def node(self) -> str:
-        return self.rng.choice(self.nodes)
-
-    def run(self, node: str, *words: str, check: bool = True) -> None:
-        self.record(f"{node}: {' '.join(words)}")
-        done = self.cluster.attempt(node, *words)
-        if check and done.returncode != 0:
-            raise AssertionError(f"{node}: {' '.join(words)}: exit {done.returncode}: {done.stdout}{done.stderr}")
-
-    def power_off(self, node: str) -> None:
-        self.record(f"power loss of {node}")
-        self.hosts.power_off(node)
-
-    def kill(self, node: str, *programs: str) -> None:
-        """Kills daemons and waits until the supervisor has restarted them."""
-        with self.hosts.silent([node]):
-            self.record(f"kill {' and '.join(programs)} on {node}")
-            for program in programs:
-                self.hosts.send_signal(node, program, signal.SIGKILL)
-            time.sleep(0.1)
-            self.wait_for(lambda: not self.hosts.is_up(node) or self.hosts.snapshot(node).get("synced"), 15)
-
-    @staticmethod
-    def wait_for(condition: Callable[[], object], limit: float) -> None:
-        end = now() + limit
-        while not condition() and now() < end:
-            time.sleep(0.05)
-
-    def wait_for_fence_call(self, node: str) -> None:
-        booted_at = self.hosts.booted_at[node]  # a watchdog makes no call, but its reset changes this time
-        self.wait_for(lambda: node in self.cluster.device.active or self.hosts.booted_at[node] != booted_at, 8)
-
-
-Fault = Callable[[Round], None]
 
 
 def power_loss(r: Round) -> None:
@@ -204,9 +153,9 @@ def cluster_restart(r: Round) -> None:
     """Nodes that stop and start cleanly are never silent, so none of them may be fenced."""
     nodes = r.rng.sample(r.nodes, r.rng.randint(1, len(r.nodes)))
     r.cluster.restarted = nodes
-    for verb in ("stop", "start"):
+    for verb in ("stop --force", "start"):
         with ThreadPoolExecutor(len(nodes)) as pool:
-            for done in [pool.submit(r.run, node, "relevo", "cluster", verb) for node in nodes]:
+            for done in [pool.submit(r.run, node, "relevo", "cluster", *verb.split()) for node in nodes]:
                 done.result()
         r.wait(0, 1)
 
@@ -228,6 +177,24 @@ def node_removed_and_added(r: Round) -> None:
     r.run(admin, "pcs", "cluster", "node", "add", full_name(node))
     time.sleep(r.outage_time())
     r.run(node, "relevo", "cluster", "start")
+
+
+def renewal(r: Round) -> None:
+    """The documented upgrade step must disturb nothing."""
+    began = now()
+    r.cluster.authenticate()
+    r.run(r.nodes[0], "relevo", "cluster", "renew", "--all")
+    if problems := r.cluster.settle() + r.cluster.disruptions(began):
+        raise AssertionError("; ".join(problems))
+
+
+def read_only_disk(r: Round) -> None:
+    """A node that cannot store a new ring number leaves the membership until it can."""
+    node, state = r.node(), "/var/lib/relevo"
+    with r.hosts.silent([node]):
+        r.run(node, "mount", "--bind", "-o", "ro", state, state, check=False)
+        time.sleep(r.outage_time())
+        r.run(node, "sh", "-c", f"! mountpoint -q {state} || {{ mount -o remount,bind,rw {state}; umount --lazy {state}; }}", check=False)
 
 
 def short_disturbance(r: Round) -> None:
@@ -271,17 +238,20 @@ def disk_loss_and_partition(r: Round) -> None:
 # Only one fault at a time may use the network, because `relevo lab heal` ends all network faults.
 NETWORK_FAULTS: list[Fault] = [partition, switch_failure, host_pause]
 HOST_FAULTS: list[Fault] = [power_loss, power_loss_of_all_nodes, kernel_crash, daemon_hang, daemon_kill,
-                            daemon_kill_during_fence, manual_fence, standby]
+                            daemon_kill_during_fence, manual_fence, standby, read_only_disk]
 # These need a cluster in which nothing else goes wrong.
 EXCLUSIVE_FAULTS: list[Fault] = [daemon_kill_during_operation, stop_failure, cluster_restart, clone_restart,
-                                 node_removed_and_added, short_disturbance]
+                                 node_removed_and_added, short_disturbance, renewal]
 FAULTS = NETWORK_FAULTS + HOST_FAULTS + EXCLUSIVE_FAULTS
 DISK_FAULTS: list[Fault] = [disk_loss, disk_loss_and_partition]
 
 
 def choose_faults(rng: random.Random, only: list[str], has_disks: bool) -> list[Fault]:
     if only:
-        return [rng.choice([fault for fault in FAULTS + DISK_FAULTS if fault.__name__ in only])]
+        return [rng.choice([fault for fault in FAULTS + DISK_FAULTS + COMMANDS if fault.__name__ in only])]
+    if rng.random() < 0.4:
+        mixed = [*rng.sample(COMMANDS, rng.randint(1, 2)), rng.choice(NETWORK_FAULTS + HOST_FAULTS)]
+        return rng.sample(mixed, len(mixed))
     if has_disks and rng.random() < 0.25:
         return [rng.choice(DISK_FAULTS)]
     if rng.random() < 0.25:
@@ -333,18 +303,10 @@ def run_round(cluster: FencedCluster, rng: random.Random, only: list[str], slown
     for node in cluster.nodes:
         cluster.set_stop_fails(node, False)
     if standby in faults or stop_failure in faults:
-        end_standby(cluster, 60 + 5 * slow_time)
+        cluster.undo.append(lambda: not cluster.cluster_problem()
+                            and cluster.attempt(cluster.nodes[0], "pcs", "node", "unstandby", "--all").returncode == 0)
+    problems += undo_commands(cluster, 60 + 5 * slow_time)
     problems += cluster.settle(60 + 5 * slow_time) + cluster.safety_problems(began)
     cluster.device.requested.clear()
     cluster.restarted = []
     return "+".join(fault.__name__ for fault in faults), cluster.timeline(began), problems, now() - ended
-
-
-def end_standby(cluster: FencedCluster, limit: float) -> None:
-    """Tries until a node accepts the change. If none does, settle() reports the instance that is missing."""
-    end = now() + limit
-    while now() < end:
-        cluster.repair_hosts()
-        if not cluster.cluster_problem() and cluster.attempt(cluster.nodes[0], "pcs", "node", "unstandby", "--all").returncode == 0:
-            return
-        time.sleep(0.3)

@@ -89,8 +89,12 @@ class WatchdogCluster(FencedCluster):
         for node in self.nodes:
             if self.cib.find(f"status/node_state[@uname='{full_name(node)}']//nvpair[@value='armed']") is None:
                 return f"the watchdog of {node} is not armed"
-            standby = self.cib.find(f"configuration/nodes/node[@uname='{full_name(node)}']//nvpair[@name='standby'][@value='on']")
-            if standby is not None and self.resets[node] >= 3:
-                self.attempt(node, "pcs", "node", "unstandby")
-                return f"{node} is in standby after repeated resets"
         return ""
+
+    def usable_nodes(self) -> int:
+        """A node that was fenced three times within an hour stays in standby. The services must run without it."""
+        def is_faulty(node: str) -> bool:
+            path = f"configuration/nodes/node[@uname='{full_name(node)}']//nvpair[@name='standby'][@value='on']"
+            return self.resets[node] >= 3 and self.cib.find(path) is not None
+
+        return sum(not is_faulty(node) for node in self.nodes)

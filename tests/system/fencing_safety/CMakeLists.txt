@@ -1,6 +1,6 @@
 # Short runs. docs/TESTING.md has the options for the long ones.
 add_test(NAME system.fencing_safety.short_disturbances
-  COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/short_disturbances.py --only pause-0.5s pause-2s switch-2s)
+  COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/short_disturbances.py --only pause-0.5s pause-2s switch-2s flapping-1s)
 add_test(NAME system.fencing_safety.one_primary COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/one_primary.py)
 # The other cases wait for the grace period, and the unit test "controller" covers them in virtual time.
 add_test(NAME system.fencing_safety.pending_fences
