@@ -38,6 +38,8 @@ STEPS = [
     *parts("simulation.fencing", 8, "{build}/tests/relevo_sim_cluster --fencing --hours 250 --jobs 2 {part}001"),
     *parts("simulation.watchdog", 10, "{build}/tests/relevo_sim_cluster --watchdog --hours 100 --jobs 2 {part}001"),
 
+    Step("simulation.removed_fixes", "python3 tests/sim/cluster/removed_fixes.py {build}"),
+
     # chaos.py chooses a new seed for each run, and prints it.
     *parts("chaos.no_fencing", 3, f"{SYSTEM}/chaos/chaos.py --clusters 3,2a,5,2 --rounds 60"),
     *parts("chaos.fencing", 5, f"{SYSTEM}/chaos/chaos.py --fencing --jobs 5 --rounds 100"),
@@ -77,6 +79,8 @@ STEPS = [
     Step("upgrade.every_order", f"{SYSTEM}/mixed/rolling.py"),
     Step("install.checkout", f"{SYSTEM}/installed/readme.py checkout"),
 
+    Step("guest.packages", "make deb BUILD={build}"),
+    *(Step(f"guest.{watchdog}", f"python3 tests/guests/self_fencing.py {watchdog}") for watchdog in ("i6300esb", "itco", "softdog")),
     Step("guest.watchdog", "tests/system/keepalived/debian_watchdog.sh {build}", needs=GUEST_TOOLS),
     Step("guest.load_balancing", "tests/system/keepalived/debian_kernel.sh {build} tests/system/keepalived/balancing.py", needs=GUEST_TOOLS),
 

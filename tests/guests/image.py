@@ -1,0 +1,111 @@
+"""Builds what a guest boots: Debian's kernel, and a Debian system with systemd and the packages of `make deb`.
+
+The kernel and the base system are downloaded once into the directory `guests` of the build. Nothing is installed here.
+"""
+import fcntl
+import lzma
+import os
+import re
+import shutil
+import subprocess
+from pathlib import Path
+
+HERE = Path(__file__).resolve().parent
+SOURCE = HERE.parents[1]
+BASE_PACKAGES = "systemd,systemd-sysv,dbus,kmod,iproute2,procps"
+BOOT_MODULES = ["virtio_pci", "virtio_blk", "virtio_net", "virtio_console", "virtio_rng", "crc32c_generic", "ext4"]
+OTHER_MODULES = ["i6300esb", "lpc_ich", "iTCO_wdt", "softdog"]
+RELEVO_PACKAGES = ("relevo", "relevo-hostd", "relevo-compat")
+# These units wait for udev or use time that the emulated processor lacks, and a cluster needs none of them.
+MASKED_UNITS = ["getty.target", "serial-getty@ttyS0.service", "apt-daily.timer", "apt-daily-upgrade.timer", "e2scrub_all.timer",
+                "e2scrub_reap.service", "dpkg-db-backup.timer", "ldconfig.service", "systemd-journal-catalog-update.service"]
+
+
+def output_of(*words: str | Path, cwd: Path | None = None, text: str = "") -> str:
+    done = subprocess.run(words, cwd=cwd, input=text, capture_output=True, text=True, check=False)
+    assert done.returncode == 0, f"{' '.join(map(str, words))}: exit {done.returncode}\n{done.stdout[-3000:]}{done.stderr[-3000:]}"
+    return done.stdout
+
+
+def run_in(tree: Path, command: str, *bindings: str) -> None:
+    output_of(SOURCE / "tests/platforms/enter", tree, command, *bindings)
+
+
+class Image:
+    """The attributes `kernel`, `initramfs` and `disk` are the files for QEMU. A guest must not write to `disk`."""
+
+    def __init__(self, build: Path) -> None:
+        self.cache, self.packages = build / "guests", build / "deb"
+        self.kernel, self.initramfs, self.disk = (self.cache / name for name in ("vmlinux", "initramfs", "root.img"))
+        self.cache.mkdir(exist_ok=True)
+        with (self.cache / "lock").open("w", encoding="utf-8") as lock:
+            fcntl.flock(lock, fcntl.LOCK_EX)
+            if not self.initramfs.exists():
+                self.build_base()
+            inputs = [*self.package_files(), *(HERE / "files").iterdir()]
+            if not self.disk.exists() or self.disk.stat().st_mtime < max(path.stat().st_mtime for path in inputs):
+                self.build_disk()
+
+    def package_files(self) -> list[Path]:
+        files = [path for name in RELEVO_PACKAGES for path in self.packages.glob(f"{name}_*.deb")]
+        assert len(files) == len(RELEVO_PACKAGES), f"{self.packages} lacks the packages of Relevo. Run 'make deb'"
+        return files
+
+    def build_base(self) -> None:
+        """Bootstraps the release of this machine, because the packages were built for it."""
+        base = self.cache / "base"
+        shutil.rmtree(base, ignore_errors=True)
+        mirror = output_of("apt-get", "indextargets", "--format", "$(REPO_URI)", "Origin: Debian", "Label: Debian").split()[0]
+        suite = output_of("sh", "-c", ". /etc/os-release; echo $VERSION_CODENAME").strip()
+        proxy = output_of("apt-config", "dump", "--format", "%v", "Acquire::http::Proxy").strip() or os.environ.get("http_proxy", "")
+        output_of("env", f"http_proxy={proxy}", "debootstrap", "--variant=minbase", f"--include={BASE_PACKAGES}", suite, base, mirror)
+        if proxy:
+            (base / "etc/apt/apt.conf.d/proxy").write_text(f'Acquire::http::Proxy "{proxy}";\n', encoding="utf-8")
+        self.add_kernel(base)
+
+    def add_kernel(self, base: Path) -> None:
+        work = self.cache / "kernel"
+        shutil.rmtree(work, ignore_errors=True)
+        work.mkdir()
+        names = re.findall(r"^\S+", output_of("apt-cache", "search", "--names-only", "^linux-image-[0-9.-]*-amd64-unsigned$"), re.MULTILINE)
+        output_of("apt-get", "download", max(names, key=lambda name: [int(part) for part in re.findall(r"\d+", name)]), cwd=work)
+        output_of("dpkg-deb", "--extract", next(work.glob("*.deb")), work)
+        version = next((work / "lib/modules").iterdir()).name
+        output_of("depmod", "-b", work, version)
+
+        def module_files(modules: list[str]) -> list[Path]:
+            listing = output_of("modprobe", "-C", "/dev/null", "-d", work, "-S", version, "--show-depends", "-a", *modules)
+            return list(dict.fromkeys(Path(path) for path in re.findall(r"^insmod (\S+)", listing, re.MULTILINE)))
+
+        for file in [*module_files(OTHER_MODULES), *work.glob("lib/modules/*/modules.*")]:
+            copy = base / file.relative_to(work)
+            copy.parent.mkdir(parents=True, exist_ok=True)
+            shutil.copy(file, copy)
+        output_of("depmod", "-b", base, version)
+        # The emulated processor would need several seconds to decompress the kernel at each boot.
+        packed = (work / f"boot/vmlinuz-{version}").read_bytes()
+        self.kernel.write_bytes(lzma.LZMADecompressor().decompress(packed[packed.index(b"\xfd7zXZ\0"):]))
+        ram = work / "ram"
+        ram.mkdir()
+        for number, file in enumerate(module_files(BOOT_MODULES)):
+            shutil.copy(file, ram / f"{number:02}.ko")
+        shutil.copy("/bin/busybox", ram)
+        shutil.copy(HERE / "files/init", ram)
+        output_of("cpio", "--create", "--format=newc", "--file", work / "initramfs", cwd=ram, text="\n".join(os.listdir(ram)))
+        (work / "initramfs").rename(self.initramfs)
+        shutil.rmtree(work)
+
+    def build_disk(self) -> None:
+        tree = self.cache / "tree"
+        shutil.rmtree(tree, ignore_errors=True)
+        output_of("cp", "-a", self.cache / "base", tree)
+        (tree / "srv/packages").mkdir()
+        for file in self.package_files():
+            shutil.copy(file, tree / "srv/packages")
+        run_in(tree, f"""apt-get update; apt-get install -y --no-install-recommends /srv/packages/*.deb; apt-get clean
+            cp /srv/files/*.service /etc/systemd/system; cp /srv/files/guest-commands /usr/local/sbin
+            systemctl enable guest-network guest-commands; systemctl mask {' '.join(MASKED_UNITS)}
+            rm -f /etc/hostname /etc/resolv.conf; systemd-machine-id-setup""", f"{HERE}/files:/srv/files:ro")
+        output_of("mke2fs", "-qF", "-t", "ext4", "-E", "lazy_itable_init=0", "-d", tree, self.cache / "new.img", "1G")
+        (self.cache / "new.img").rename(self.disk)
+        shutil.rmtree(tree)
