@@ -55,6 +55,8 @@ class Cluster:
         guest.write_file(f"/usr/lib/ocf/resource.d/{self.lab.name}/Appender", (HERE / "Appender").read_text(encoding="utf-8"), "755")
         guest.write_file("/etc/modules-load.d/hardware.conf", "\n".join(self.watchdog.modules.split()) + "\n")
         guest.write_file("/etc/modprobe.d/blacklist-watchdog.conf", "blacklist softdog\n")  # as on Ubuntu
+        # The third reset within an hour would put the guest in standby, so it forgets its resets at each boot.
+        guest.write_file("/etc/tmpfiles.d/forget-resets.conf", "r! /var/lib/relevo/watchdog-resets\n")
         guest.sh("systemctl restart systemd-modules-load; echo hacluster:secret | chpasswd; systemctl enable --now relevo-hostd")
         for node in ("nodo1", "nodo2"):
             self.lab.sh(node, "sh", "-c", "echo hacluster:secret | chpasswd")
@@ -78,7 +80,6 @@ class Cluster:
 
         self.guest.wait_for_boot()
         wait_until("all watchdogs are armed", is_armed, LIMIT, 1)
-        self.admin("pcs node unstandby --all")  # the third reset within an hour puts a node in standby
         size = self.writes.stat().st_size
         wait_until("the guest runs the resource", lambda: self.writes.read_text(encoding="ascii")[size:].endswith("3" * 20), LIMIT, 0.5)
         self.guest.sh("systemctl is-system-running --wait; sync")
