@@ -46,11 +46,12 @@ class Protection {
 
  private:
   [[nodiscard]] Promise binding_promise() const { return promises_.of(voters_.self()); }
-  /// Returns the time of the last proof on a clock that has also run while the host was suspended.
+  /// Returns the time of the last proof, moved back by the time for which the host was suspended.
   [[nodiscard]] Instant aged_proof() const { return proof_ - suspended_; }
   [[nodiscard]] Promise armed_promise() const;
   [[nodiscard]] std::optional<Promise> wanted_promise(Instant now) const;
-  /// Returns what the other nodes are told: a promise, a withdrawal (an empty promise), or nothing.
+  /// Returns the promise to announce to the other nodes. An empty promise withdraws the current one.
+  /// Returns std::nullopt if `wanted` is unset, or is not yet stored on the local disk.
   [[nodiscard]] std::optional<Promise> announcement_for(const std::optional<Promise>& wanted) const;
   [[nodiscard]] Arming wanted_arming() const;
   [[nodiscard]] bool is_paused() const { return settings_.paused || holdings_ == Holdings::unmanaged; }
