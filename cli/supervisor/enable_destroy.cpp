@@ -104,21 +104,7 @@ io::Fd acquire_destroy_lock(const io::Root& root) {
 int enable_main(const std::vector<std::string>& args) { return enable_disable_main(args, true); }
 int disable_main(const std::vector<std::string>& args) { return enable_disable_main(args, false); }
 
-int destroy_main(const std::vector<std::string>& args) {
-  std::string prefix;
-  Options options(
-      "relevo cluster destroy",
-      "Stop the cluster on this node, and remove its configuration, key and state.\n"
-      "To destroy the cluster on other nodes, pass their names or --all.\n"
-      "The removed files are kept in /var/lib/relevo/destroyed until the next time you run this command.\n"
-      "Warning: this command stops all resources on the affected nodes, and does not ask for confirmation.\n\n"
-      "Examples:\n"
-      "  relevo cluster destroy\n"
-      "  relevo cluster destroy --all");
-  options.ignored("--yes,--force", "this command does not ask for confirmation");
-  options.value("--root", "DIR", "Use DIR instead of / as the root directory", prefix);
-  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
-  const auto root = io::find_root(prefix);
+int destroy_local_node(const io::Root& root) {
   const auto destroy_lock = acquire_destroy_lock(root);
   if (any_daemon(what_runs(root))) {
     print_line("Shutting down the cluster on this node...");

@@ -4,11 +4,15 @@
 #include <string>
 #include <vector>
 
+#include "common/io/root.hpp"
+
 namespace relevo::cli::supervisor {
 
-/// Implement `relevo cluster enable`, `disable` and `destroy`. Each returns the exit code.
+/// Implement `relevo cluster enable` and `disable`. Each returns the exit code.
 int enable_main(const std::vector<std::string>& args);
 int disable_main(const std::vector<std::string>& args);
-int destroy_main(const std::vector<std::string>& args);
+
+/// Stops the cluster on this node, and moves its files to a backup. Returns the exit code.
+int destroy_local_node(const io::Root& root);
 
 }  // namespace relevo::cli::supervisor

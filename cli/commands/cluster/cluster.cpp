@@ -18,7 +18,7 @@ int run(const std::vector<std::string>& args, const CommandTable& more) {
       {"status", "Show the daemons, membership and quorum of this node", status_main},
       {"enable", "Start the cluster automatically at boot", supervisor::enable_main},
       {"disable", "Do not start the cluster at boot", supervisor::disable_main},
-      {"destroy", "Stop the cluster and remove its configuration, key and state", supervisor::destroy_main},
+      {"destroy", "Stop the cluster and remove its configuration, key and state", destroy_main},
       {"key", "List, rotate or retire cluster keys", key_main},
       {"supervise", "", supervisor::supervise_main},
       {"alone", "", supervisor::check_other_stack_main},

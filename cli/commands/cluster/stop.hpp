@@ -1,4 +1,4 @@
-// `relevo cluster stop` without node names.
+// `relevo cluster stop` and `destroy` without node names.
 #pragma once
 
 #include <string>
@@ -6,7 +6,8 @@
 
 namespace relevo::cli::cluster {
 
-/// Runs the command, and returns its exit code.
+/// Each runs its command, and returns the exit code.
 int stop_main(const std::vector<std::string>& args);
+int destroy_main(const std::vector<std::string>& args);
 
 }  // namespace relevo::cli::cluster

@@ -489,10 +489,10 @@ int cluster_main(const Args& args) {
                               "  pcs cluster {0} --all",
                               args[0]));
   options.flag("--all", "Run the command on all nodes of the cluster", all);
-  if (args[0] == "stop")
-    options.flag("--force", "Stop the nodes even if the remaining nodes lose quorum", force);
-  else
-    options.ignored(args[0] == "destroy" ? "--yes,--force" : "--force", "this command does not ask for confirmation");
+  const bool stops_nodes = args[0] == "stop" || args[0] == "destroy";
+  if (stops_nodes) options.flag("--force", "Stop the nodes even if the remaining nodes lose quorum", force);
+  if (args[0] != "stop")
+    options.ignored(stops_nodes ? "--yes" : "--force", "this command does not ask for confirmation");
   options.flag("--wait", "Wait for completion (default); for 'start', --wait=N waits up to N seconds", wait, seconds, 1,
                3600);
   options.value("--root", "DIR", "Use DIR instead of / as the root directory", prefix);
@@ -511,7 +511,7 @@ int cluster_main(const Args& args) {
   if (const auto all_known = check_known(names, known); !all_known)
     return hostd::client::print_errors(all_known.error());
   if (args[0] == "status") return show_clusters(root, names);
-  if (args[0] == "stop" && !all && !force && cluster_admin::stop_costs_quorum(prefix, names))
+  if (stops_nodes && !all && !force && cluster_admin::stop_costs_quorum(prefix, names))
     return print_error(Error(msg::hosts::stop_loses_quorum()), msg::hosts::stop_loses_quorum_hint());
   return hostd::client::run_on_hosts(root, args[0], names, seconds);
 }

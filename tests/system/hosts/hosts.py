@@ -211,6 +211,10 @@ def let_a_third_in(lab):
     wait_until("two votes", lambda: lab.votes("nodo1") == 2)
     refused = typed(lab, "nodo1", "", "pcs", "cluster", "node", "remove", "nodo2", check=False)
     expect(refused.returncode != 0 and "would lose quorum" in refused.stderr and lab.votes("nodo1") == 2, "a node that the quorum depends on is not removed")
+    refused = typed(lab, "nodo1", "", "pcs", "cluster", "destroy", "nodo2", check=False)
+    expect(refused.returncode == 1 and "would lose quorum" in refused.stderr, "the cluster is not destroyed on such a node by name")
+    said = lab.sh("nodo2", "script", "--quiet", "--command", "pcs cluster destroy", "/dev/null", check=False)
+    expect("would lose quorum" in said and lab.votes("nodo1") == 2, "the cluster is not destroyed on such a node from its terminal")
     lab.sh("nodo1", "pcs", "cluster", "stop", "nodo2", "--force")
     wait_until("one is stopped without a question, the second one by force", lambda: lab.votes("nodo1") == 1)
 
