@@ -102,7 +102,7 @@ class Image:
         (tree / "srv/packages").mkdir()
         for file in self.package_files():
             shutil.copy(file, tree / "srv/packages")
-        run_in(tree, f"""apt-get update; apt-get install -y --no-install-recommends /srv/packages/*.deb; apt-get clean
+        run_in(tree, f"""apt-get update; apt-get install -y --no-install-recommends /srv/packages/*.deb strace; apt-get clean
             cp /srv/files/*.service /etc/systemd/system; cp /srv/files/guest-commands /usr/local/sbin
             systemctl enable guest-network guest-commands; systemctl mask {' '.join(MASKED_UNITS)}
             rm -f /etc/hostname /etc/resolv.conf; systemd-machine-id-setup""", f"{HERE}/files:/srv/files:ro")

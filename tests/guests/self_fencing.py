@@ -174,22 +174,31 @@ def package_upgrade(cluster: Cluster) -> None:
     cluster.wait_for_guest()
 
 
-def crash_dump(cluster: Cluster) -> None:
+def crash_dump(cluster: Cluster, preparation: str = "true") -> None:
     """The guest has no crash kernel, so it halts after the crash until the watchdog resets it. softdog could not."""
     if cluster.watchdog.fencing == "softdog":
         print("     softdog does not run after a crash, so this fault does not apply")
         return
     cluster.admin("crm sbd configure crashdump-watchdog-timeout=20")
-    cluster.guest.sh("touch /run/appender.slow; sync")
+    cluster.guest.sh(f"{preparation}; touch /run/appender.slow; sync")
+    seen = len(cluster.guest.console.read_text(errors="replace"))
     cluster.guest.isolate()
     cluster.wait_for_takeover()
-    crashed = "Trigger a crash" in cluster.guest.console.read_text(errors="replace")[-20000:]
+    crashed = "Trigger a crash" in cluster.guest.console.read_text(errors="replace")[seen:]
     expect(crashed and "RESET" not in cluster.guest.events, "the guest has crashed, and has time for a dump after the takeover")
     cluster.wait_for_reset()
     cluster.expect_one_takeover()
 
 
-FAULTS: list[Callable[[Cluster], None]] = [isolation, suspend, package_upgrade, slow_stop, stalled_daemon, clean_reboot, crash_dump]
+def stall_before_crash(cluster: Cluster) -> None:
+    """The call that extends the timeout for the dump takes effect, but does not return. Only that call is made by the main thread."""
+    crash_dump(cluster, """daemon=$(systemctl show --property=MainPID --value relevo-membershipd)
+        systemd-run --quiet strace -o /dev/null -p $daemon -P /dev/watchdog -P /dev/watchdog0 -e trace=ioctl -e inject=ioctl:delay_exit=60s
+        until grep -q '^TracerPid:.[1-9]' /proc/$daemon/status; do sleep 0.2; done""")
+
+
+FAULTS: list[Callable[[Cluster], None]] = [isolation, suspend, package_upgrade, slow_stop, stalled_daemon, clean_reboot, crash_dump,
+                                           stall_before_crash]
 
 
 @contextlib.contextmanager

@@ -17,6 +17,7 @@ MAY_EXEC = {
 # The files that may fork, each with its reason. To run a program, the child process still uses common/io/program.hpp.
 MAY_FORK = {
     "common/io/program.cpp": "detaches a program with an intermediate process",
+    "membership/watchdog/host/local_watchdog.cpp": "crashes the kernel on time, which loading a program could delay",
     "agents/ocf/resource.d/heartbeat/IPaddr2/announcer.cpp": "repeats gratuitous ARP after the agent has exited",
     "agents/ocf/resource.d/heartbeat/IPaddr2/route_guard.cpp": "monitors routes after the agent has exited",
     "cli/commands/drill/exit_guard.cpp": "removes the constraints of a drill after the command was killed",

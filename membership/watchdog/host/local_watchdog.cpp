@@ -2,6 +2,10 @@
 #include "membership/watchdog/host/local_watchdog.hpp"
 
 #include <fcntl.h>
+#include <poll.h>
+#include <sched.h>
+#include <sys/eventfd.h>
+#include <sys/mman.h>
 #include <sys/reboot.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
@@ -10,6 +14,7 @@
 #include <cerrno>
 #include <tuple>
 #include <utility>
+#include "common/io/blocking_wait.hpp"
 #include "common/io/file.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/watchdog.hpp"
@@ -19,6 +24,9 @@
 namespace relevo::watchdog {
 
 namespace {
+
+/// The driver has this long to extend its timeout for a crash dump.
+constexpr Duration crash_delay = 50ms;
 
 Status last_error() { return fail(msg::watchdog::self_fence_failed(io::errno_text(errno))); }
 
@@ -30,6 +38,30 @@ Status trigger_sysrq(sbd::TimeoutAction action) {
   if (action == sbd::TimeoutAction::crashdump) key = "c";
   const auto trigger = open_sysrq();
   return trigger.valid() && ::write(trigger.get(), key, 1) == 1 ? Status{} : last_error();
+}
+
+/// Starts a process that crashes the kernel shortly, even if this one stalls. Returns true once that process is
+/// running.
+bool schedule_crash() {
+  const auto trigger = open_sysrq();
+  const io::Fd is_running(::eventfd(0, EFD_CLOEXEC));
+  if (!trigger.valid() || !is_running.valid()) return false;
+  // The daemon sets SCHED_RESET_ON_FORK, so the child does not inherit its priority.
+  sched_param priority{};
+  ::sched_getparam(0, &priority);
+  const int policy = ::sched_getscheduler(0);
+  const pid_t child = ::fork();
+  if (child == 0) {
+    ::mlockall(MCL_CURRENT | MCL_ONFAULT);
+    io::blocking_wait(1ns);  // loads the code of the real sleep, which must not wait for a disk
+    ::eventfd_write(is_running.get(), 1);
+    io::blocking_wait(crash_delay);
+    ::_exit(::write(trigger.get(), "c", 1) == 1 ? 0 : 1);
+  }
+  if (child < 0) return false;
+  ::sched_setscheduler(child, policy, &priority);
+  pollfd report{is_running.get(), POLLIN, 0};
+  return ::poll(&report, 1, static_cast<int>(to_ms(crash_delay))) == 1;
 }
 
 Status call_reboot(bool power_off) {
@@ -156,8 +188,9 @@ void LocalWatchdog::set_long_timeout() {
 Status LocalWatchdog::fence_host(sbd::TimeoutAction action, std::chrono::seconds dump_timeout) {
   const bool power_off = action == sbd::TimeoutAction::off;
   if (is_simulated()) return device_->simulate_reset(power_off);
-  // The crash stops all processes, so the host need not reset in time. Without SysRq there is no crash.
-  if (device_ && action == sbd::TimeoutAction::crashdump && open_sysrq().valid())
+  // The crash stops all processes, so the host need not reset in time. After the extension, the watchdog no longer
+  // covers a stall of this process or of the driver. The crash must therefore be scheduled first.
+  if (device_ && action == sbd::TimeoutAction::crashdump && schedule_crash())
     if (!(dump_timeout > 0s ? device_->feed(dump_timeout) : device_->disarm())) set_long_timeout();
   if (device_) return end_armed_host(action);
   if (armed_) return {};
