@@ -32,6 +32,7 @@ Details Controller::Impl::details() const {
   mine.trail = replica.trail();
   mine.boot = boot_id;
   mine.has_resources = node_view().has_to_stop();
+  mine.has_unknown_resources = watchdog_guard.has_unknown_resources();
   // With this node's state it stays the oldest member, so no other node calls the device a second time.
   mine.has_called_device = fencing.has_called_device(replica);
   // A process that has just started knows its node's attributes only if its predecessor saved them.

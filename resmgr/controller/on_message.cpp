@@ -6,6 +6,7 @@
 #include "resmgr/controller/local/limits.hpp"
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/controller/replica/migrations.hpp"
+#include "resmgr/model/ocf.hpp"
 #include "resmgr/executor/fence_agent.hpp"
 #include "resmgr/model/ocf.hpp"
 #include "resmgr/model/placement_reason.hpp"
@@ -107,10 +108,12 @@ void Controller::Impl::heard(const groups::Member& from, OpRequest&& m, Turn& tu
     if (repeats_running_migration(replica.history(), replica.uuid_of(*node), m.operation))
       return leader.on_request(m, true, turn.now);
     if (const auto target = conflicting_arrival(replica.cib(), m)) {
-      if (m.operation.task == "start") {
-        turn.say(Level::warning, msg::event::start_refused_migration(m.operation.resource, m.node, *target));
-        arrivals.on_refused_start(m.operation.resource);
-      }
+      const auto& resource = m.operation.resource;
+      const bool is_start = m.operation.task == "start";
+      if (is_start) turn.say(Level::warning, msg::event::start_refused_migration(resource, m.node, *target));
+      // The DC repeats a failed migration if the failure has expired. It then orders no stop on the target.
+      if (is_start || !last_migration(replica.history(), replica.uuid_of(*node), resource).has_rc(model::ocf_ok))
+        arrivals.abandon(resource);
       return leader.on_limit_violation(m, turn.now);
     }
   }
@@ -126,6 +129,8 @@ void Controller::Impl::heard(const groups::Member& from, OpRequest&& m, Turn& tu
     local.forget_failure(m.operation.resource);
   } else if (m.operation.task == forget_task) {
     forget_history(m.operation.resource, turn);
+  } else if (stopper.is_obsolete_monitor(m.operation, node_view())) {
+    send(OpResult{m.node, not_executed(m.operation, turn.wall)}, turn);
   } else {
     execute(std::move(m.operation), turn);
   }

@@ -115,6 +115,8 @@ void Controller::Impl::stop_if_cut_off(Turn& turn) {
 
 void Controller::Impl::advance_shutdown(Turn& turn) {
   if (!shutdown.is_in_progress()) return;
+  // Rule P8 in docs/internals/safety.md. The DC may not repeat the probe of a cleanup before this node leaves.
+  for (const auto& active : local.actives_without_entries()) execute(probe_of(active), turn);
   const Shutdown::Conditions conditions{
       .is_cut_off = cut_off.is_cut_off(node_view(), turn.now),
       .has_fence_calls = fencing.has_called_device(replica) || local_fence_calls.has_open_calls(),

@@ -7,6 +7,7 @@
 
 #include "resmgr/explain/status_writer.hpp"
 #include "resmgr/model/digest.hpp"
+#include "resmgr/model/unfencing_attributes.hpp"
 
 namespace relevo::explain {
 namespace {
@@ -52,7 +53,7 @@ class ActionSimulator {
         if (options_.mark_nodes_down) writer_.node_state(node(action)).attribute("node_fenced").set_value("1");
         return {};
       case Task::unfence:
-        writer_.set_transient(node(action), "#node-unfenced", std::to_string(now_.seconds));
+        writer_.set_transient(node(action), model::unfenced_attribute, std::to_string(now_.seconds));
         return {};
       case Task::shutdown:
         if (options_.mark_nodes_down) writer_.set_down(node(action));

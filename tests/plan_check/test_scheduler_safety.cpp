@@ -18,6 +18,8 @@ class CheckedPlan {
 
   bool has(const std::string& name) { return find_action(plan_, name) != nullptr; }
 
+  bool can_run(const std::string& name) { return has(name) && find_action(plan_, name)->runnable; }
+
   bool orders(const std::string& first, const std::string& then) {
     const auto id = [&](const std::string& name) {
       return static_cast<StepId>(find_action(plan_, name) - plan_.actions.data());
@@ -92,7 +94,68 @@ TEST_CASE("scheduler: a node is not unfenced while it has a second copy of a res
   CheckedPlan plan(cib);
   CHECK(plan.orders("stop a n1", "unfence n1"));
   CHECK(plan.orders("demote db n1", "unfence n1"));
-  CHECK(plan.orders("demote db n1", "unfence n2"));
+}
+
+TEST_CASE("scheduler: a node is not unfenced if maintenance mode keeps its second copy running") {
+  TestCib cib = promotable({{"promote"}});
+  cib.add("a");
+  cib.history["a"]["n1"] = {{"start"}};
+  SECTION("the copy is a second primary") { cib.history["db"]["n2"] = {{"promote"}}; }
+  SECTION("the copy is a primitive") { cib.history["a"]["n2"] = {{"start"}}; }
+  cib.properties["maintenance-mode"] = "true";
+  cib.add_fence_device("disk", cib.pairs("meta_attributes", {{"provides", "unfencing"}}));
+  CheckedPlan plan(cib);
+  CHECK_FALSE(plan.can_run("unfence n2"));
+  CHECK(plan.can_run("unfence n3"));
+}
+
+TEST_CASE("scheduler: no node with an instance beyond clone-max is unfenced before the surplus has stopped") {
+  TestCib cib;
+  cib.add_clone("a", {{"clone-max", "1"}});
+  cib.history["a"]["n1"] = cib.history["a"]["n2"] = {{"start"}};
+  cib.prefer("a-clone", "n1", "100");
+  cib.add_fence_device("disk", cib.pairs("meta_attributes", {{"provides", "unfencing"}}));
+  CheckedPlan plan(cib);
+  CHECK(plan.orders("stop a n2", "unfence n1"));
+  CHECK(plan.orders("stop a n2", "unfence n2"));
+}
+
+TEST_CASE("scheduler: a node with a copy is unfenced only after the probes on the nodes with storage access") {
+  TestCib cib;
+  cib.add("a");
+  cib.history["a"].erase("n1");
+  cib.history["a"]["n2"] = {{"start"}};
+  cib.attributes["n1"]["#node-unfenced"] = "1700000000";
+  cib.add_fence_device("disk", cib.pairs("meta_attributes", {{"provides", "unfencing"}}));
+  CHECK(CheckedPlan(cib).orders("probe a n1", "unfence n2"));
+}
+
+TEST_CASE("scheduler: a node with a copy is unfenced only after an unclean node has been fenced") {
+  TestCib cib;
+  cib.add("a");
+  cib.history["a"]["n2"] = {{"start"}};
+  cib.prefer("a", "n2", "100");
+  cib.lost.insert("n1");
+  cib.add_fence_device("disk", cib.pairs("meta_attributes", {{"provides", "unfencing"}}));
+  CheckedPlan plan(cib);
+  CHECK(plan.orders("fence n1", "unfence n2"));
+  CHECK_FALSE(plan.orders("fence n1", "unfence n3"));
+}
+
+TEST_CASE("scheduler: a node with unknown resources is probed before it is unfenced") {
+  TestCib cib;
+  cib.add("a");
+  cib.history["a"].clear();
+  SECTION("the node has lost its list of resources") { cib.attributes["n1"]["#unknown-resources"] = "true"; }
+  SECTION("the node has lost that list, and probes are disabled") {
+    cib.attributes["n1"]["#unknown-resources"] = "true";
+    cib.properties["enable-startup-probes"] = "false";
+  }
+  SECTION("the node probes a resource that it remembers") { cib.history["a"]["n1"] = {pending("monitor")}; }
+  cib.add_fence_device("disk", cib.pairs("meta_attributes", {{"provides", "unfencing"}}));
+  CheckedPlan plan(cib);
+  CHECK(plan.orders("probe a n1", "unfence n1"));
+  CHECK_FALSE(plan.orders("probe a n2", "unfence n2"));
 }
 
 TEST_CASE("scheduler: a dependent does not start on a pending promotion or stop") {

@@ -53,7 +53,7 @@ void LocalHistory::cancelled(const std::string& resource, const std::string& tas
   const auto found = entries_.find(resource);
   if (found == entries_.end()) return;
   auto& entries = found->second;
-  if (interval.count() > 0 || task == "migrate_to") {
+  if (interval.count() > 0 || op_history::is_migration_step(task)) {
     entries.erase(op_history::operation_key(resource, task, interval));
     return;
   }
@@ -135,6 +135,11 @@ void LocalHistory::learn(const executor::OperationResult& result) {
   const bool seen_down = op.task == "monitor" && result.rc == model::ocf_not_running;
   if (shows_activity(result)) {
     assume_active(op);
+    // After a refresh, the DC takes the parameters of the probe for those of the running resource. The probe after a
+    // restart of this process must report the same ones, or the DC would restart the resource.
+    auto& known = actives_.at(op.resource).operation.parameters;
+    if (!is_recurring(op) && !is_starting(op.resource) && std::exchange(known, op.parameters) != op.parameters)
+      changed_.insert(op.resource);
     if (!is_in_flight(op.resource, "promote")) set_promoted(op.resource, model::means_promoted(result.rc));
   } else if (op.task == "demote" && result.rc == model::ocf_ok && result.status == model::OpStatus::done) {
     set_promoted(op.resource, false);
@@ -144,7 +149,9 @@ void LocalHistory::learn(const executor::OperationResult& result) {
 }
 
 bool LocalHistory::is_outdated(const executor::OperationResult& result) const {
-  return result.operation.task == "stop" && is_starting(result.operation.resource);
+  const auto& op = result.operation;
+  if (op.task == "demote") return !is_failure(result) && is_in_flight(op.resource, "promote");
+  return op.task == "stop" && is_starting(op.resource);
 }
 
 const executor::Operation* LocalHistory::running(const std::string& resource) const {
@@ -203,6 +210,16 @@ std::vector<executor::Operation> LocalHistory::actives() const {
   std::vector<executor::Operation> all;
   for (const auto& [resource, active] : actives_) all.push_back(saved_form(active));
   return all;
+}
+
+std::vector<executor::Operation> LocalHistory::actives_without_entries() const {
+  std::vector<executor::Operation> missing;
+  // The entry of a recurring monitor does not count, because it ends with the process.
+  const auto is_lasting = [](const auto& entry) { return !is_recurring(entry.second.operation); };
+  for (const auto& [resource, active] : actives_)
+    if (const auto found = entries_.find(resource); found == entries_.end() || std::ranges::none_of(found->second, is_lasting))
+      missing.push_back(saved_form(active));
+  return missing;
 }
 
 ActiveChanges LocalHistory::take_changes() {

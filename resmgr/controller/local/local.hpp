@@ -21,7 +21,8 @@ class LocalHistory {
  public:
   /// An operation was handed to the executor.
   void began(const executor::Operation& operation, WallTime at);
-  /// It has been started again since that stop was asked for: the result says nothing of what is there now.
+  /// Returns whether this is a stop with a start queued behind it, or a successful demote with a promote behind it.
+  /// The DC would take that result as permission to start or promote the resource on another node.
   [[nodiscard]] bool is_outdated(const executor::OperationResult& result) const;
   /// Its result came back.
   void ended(const executor::OperationResult& result);
@@ -44,6 +45,8 @@ class LocalHistory {
   /// Resources that are or may be active: the operation that started them, or `promote` where they are or may be
   /// promoted. Its timeout is long enough for every monitor of the resource, because a restarted process probes with it.
   [[nodiscard]] std::vector<executor::Operation> actives() const;
+  /// Returns the part of actives() that the history does not show, because of a cleanup.
+  [[nodiscard]] std::vector<executor::Operation> actives_without_entries() const;
   /// Returns the exit reason of each resource's last failure, as the local executor reported it.
   [[nodiscard]] std::map<std::string, UserMessage> failure_reasons() const;
   [[nodiscard]] bool is_quiet() const { return in_flight_.empty(); }

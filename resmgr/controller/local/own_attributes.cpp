@@ -4,13 +4,13 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/controller/replica/status.hpp"
+#include "resmgr/model/unfencing_attributes.hpp"
 
 namespace relevo::controller {
 namespace {
 
 /// A shutdown request ends with the process that made it.
 constexpr const char* shutdown_attribute = "shutdown";
-constexpr const char* unfenced_attribute = "#node-unfenced";
 
 AttributeMap read_attributes(const cib::Document& cib, std::string_view uuid) {
   AttributeMap values;
@@ -98,7 +98,7 @@ void OwnAttributes::reconcile(const cib::Document& cluster, std::string_view uui
     for (const auto& [name, value] : known)
       if (!values_->contains(name)) adopt(name);
     // The restored values remain true, except that the node may have been fenced from its storage.
-    if (is_restored_) adopt(unfenced_attribute);
+    if (is_restored_) adopt(std::string(model::unfenced_attribute));
     return;
   }
   // The cluster has kept the attributes while the process was down, so its values are newer than the saved ones.

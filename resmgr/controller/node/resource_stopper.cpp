@@ -5,6 +5,7 @@
 
 #include "common/message/codes/event.hpp"
 #include "resmgr/controller/replica/history.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -46,6 +47,11 @@ void ResourceStopper::advance(const UserMessage& why, bool is_cut_off, const Nod
     turn.out.commands.emplace_back(std::move(command));
   }
   if (attempt_.take_addresses_due()) turn.out.drop_addresses = true;
+}
+
+bool ResourceStopper::is_obsolete_monitor(const executor::Operation& operation, const NodeView& node) const {
+  return has_begun() && operation.interval.count() > 0 && operation.expected_rc != model::ocf_not_running &&
+         !node.unmanaged.contains(operation.resource) && node.local.running(operation.resource) == nullptr;
 }
 
 void ResourceStopper::cancel(const NodeView& node, Turn& turn) {

@@ -30,6 +30,8 @@ class ResourceStopper {
   [[nodiscard]] std::optional<Instant> next_deadline(const NodeView& node) const {
     return is_stopping(node) ? attempt_.next_deadline() : std::nullopt;
   }
+  /// Returns whether the DC has requested this monitor before it learned of the local stop. The monitor would fail.
+  [[nodiscard]] bool is_obsolete_monitor(const executor::Operation& operation, const NodeView& node) const;
 
  private:
   LocalStop attempt_;

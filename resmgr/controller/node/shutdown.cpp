@@ -40,9 +40,10 @@ void Shutdown::advance(Conditions conditions, const NodeView& node, ResourceStop
   // The node also waits for a fence device that it has called. Its successor would not know what the device has done,
   // and would call it again.
   const bool is_fencing = can_hand_over && conditions.has_fence_calls;
-  // Rule P5 in docs/internals/safety.md: the history must show what a live migration has left here.
-  const bool is_receiving = (can_hand_over || is_syncing) && conditions.has_arrivals;
-  bool is_drained = !has_resources && history.is_quiet() && recorded && !is_fencing && !is_receiving &&
+  // Rules P5 and P6 in docs/internals/safety.md: the history must show every resource that stays here.
+  const bool awaits_probes =
+      (can_hand_over || is_syncing) && (conditions.has_arrivals || replica.has_incomplete_history(node.id()));
+  bool is_drained = !has_resources && history.is_quiet() && recorded && !is_fencing && !awaits_probes &&
                     (is_announced || !can_hand_over);
   // Rule P4: a node that leaves unmanaged resources running needs the other nodes to withdraw its promise.
   drained_at_ = is_drained ? std::optional(drained_at_.value_or(turn.now)) : std::nullopt;

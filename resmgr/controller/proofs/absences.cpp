@@ -7,6 +7,7 @@
 #include "resmgr/controller/replica/migrations.hpp"
 #include "resmgr/controller/replica/replica.hpp"
 #include "resmgr/history/resource_state.hpp"
+#include "resmgr/model/unfencing_attributes.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -27,9 +28,10 @@ bool shows_active_resource(op_history::NodeHistory history) {
 
 }  // namespace
 
-bool Replica::is_migration_target(NodeId node) const {
-  return level() >= expiring_proofs_level &&
-         !attributes::transient_names(cib_, uuid_of(node), arrival_attribute("")).empty();
+bool Replica::has_incomplete_history(NodeId node) const {
+  const auto uuid = uuid_of(node);
+  return level() >= expiring_proofs_level && (!attributes::transient_names(cib_, uuid, arrival_attribute("")).empty() ||
+                                              attributes::transient(cib_, uuid, model::unknown_resources_attribute));
 }
 
 void Replica::mark(NodeId node, Standing standing) {
@@ -42,7 +44,7 @@ void Replica::mark(NodeId node, Standing standing) {
 void Replica::mark_stopped(NodeId node, Evidence evidence) {
   const auto uuid = uuid_of(node);
   // Only a fence overrules what the cluster knows about a node.
-  RELEVO_ASSERT(evidence != Evidence::left_cleanly || !is_migration_target(node), "rule P5: node {}", node);
+  RELEVO_ASSERT(evidence != Evidence::left_cleanly || !has_incomplete_history(node), "rules P5 and P6: node {}", node);
   RELEVO_ASSERT(evidence == Evidence::fenced || evidence == Evidence::left_cleanly || !has_standing(cib_, uuid),
                 "rule P3: node {}", node);
   set_standing(cib_, uuid, name_of(node), Standing::left);
@@ -55,8 +57,8 @@ Standing Replica::depart(const groups::Departure& departure) {
   auto now = Standing::left;
   if (fences_.take_departure_pending(name_of(node))) {
     mark_fenced(node);
-  } else if (departure.reason == groups::Reason::leave && !is_migration_target(node)) {
-    // Rule P5. A shutdown can time out while a resource is still migrating to the node.
+  } else if (departure.reason == groups::Reason::leave && !has_incomplete_history(node)) {
+    // Rules P5 and P6. A shutdown can end while a resource is still migrating to the node, or before its probes.
     mark_stopped(node, Evidence::left_cleanly);
   } else {
     const bool is_host_up = departure.reason == groups::Reason::process_down && is_in_ring(node);

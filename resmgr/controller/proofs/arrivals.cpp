@@ -63,7 +63,7 @@ void Arrivals::on_result(const OpResult& message, const NodeView& node) {
     arrivals_.erase(found);
 }
 
-void Arrivals::on_refused_start(const std::string& resource) {
+void Arrivals::abandon(const std::string& resource) {
   if (const auto found = arrivals_.find(resource); found != arrivals_.end()) found->second.is_abandoned = true;
 }
 

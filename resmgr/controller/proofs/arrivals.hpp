@@ -24,8 +24,8 @@ class Arrivals {
   void on_hello(const Hello& hello, const NodeView& node);
   /// Examines a result of any node, after the replica has applied it.
   void on_result(const OpResult& message, const NodeView& node);
-  /// Records that the DC has tried to start the resource elsewhere, so it will not complete the migration.
-  void on_refused_start(const std::string& resource);
+  /// Records that the DC has tried to start or migrate the resource again, so it will not complete the migration.
+  void abandon(const std::string& resource);
   /// Adds the arriving resources to `history`. Returns the probes to execute for migrations that were not completed.
   [[nodiscard]] std::vector<executor::Operation> advance(const WatchdogGuard& guard, const NodeView& node,
                                                          LocalHistory& history, Instant now);
@@ -44,7 +44,7 @@ class Arrivals {
     executor::Operation migration;
     std::string source;
     bool is_counted = false;    ///< the resource has been added to the local history
-    bool is_abandoned = false;  ///< see on_refused_start()
+    bool is_abandoned = false;  ///< see abandon()
     bool is_cancelled = false;  ///< the source has not executed `migrate_to`
     Instant next_probe{};
   };

@@ -18,6 +18,7 @@
 #include "resmgr/cib/withdrawal.hpp"
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/controller/replica/migrations.hpp"
+#include "resmgr/model/unfencing_attributes.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -66,9 +67,7 @@ std::vector<std::string> accepted_migrations(const OwnAttributes& own_attributes
 /// Removes the pending entry from the replicated history. A sync does that by itself.
 void report_not_executed(const OpRequest& request, const NodeView& node, Turn& turn) {
   if (request.node != node.name() || !node.sync.is_synced()) return;
-  auto result = pending(request.operation, turn.wall);
-  result.status = model::OpStatus::cancelled;
-  node.send(OpResult{node.name(), std::move(result)}, turn);
+  node.send(OpResult{node.name(), not_executed(request.operation, turn.wall)}, turn);
 }
 
 }  // namespace
@@ -122,6 +121,8 @@ std::vector<executor::Operation> WatchdogGuard::release(const WatchdogConnection
     for (const auto& name : accepted_migrations(own_attributes)) own_attributes.write(name, std::nullopt);
     // The DC has also probed every resource on this node.
     turn.out.found_all_resources = std::exchange(has_unknown_resources_, false);
+    if (const std::string mark(model::unknown_resources_attribute); own_attributes.value(mark))
+      own_attributes.write(mark, std::nullopt);
   }
   std::vector<executor::Operation> released;
   for (auto& delayed : std::exchange(delayed_, {})) {

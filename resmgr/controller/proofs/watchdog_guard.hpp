@@ -31,6 +31,7 @@ class WatchdogGuard {
   void publish(const WatchdogConnection& daemon, const NodeView& node, OwnAttributes& own_attributes) const;
   /// Counts every resource as active until the DC has probed this node (rule P6 in docs/internals/safety.md).
   void assume_unknown_resources() { has_unknown_resources_ = true; }
+  [[nodiscard]] bool has_unknown_resources() const { return has_unknown_resources_; }
 
   /// Stops counting a migration to this node as a holding, because the local history now has its outcome.
   static void end_migration(const std::string& resource, OwnAttributes& own_attributes);

@@ -99,6 +99,12 @@ OperationResult pending(const executor::Operation& operation, WallTime at) {
   return result;
 }
 
+OperationResult not_executed(const executor::Operation& operation, WallTime at) {
+  auto result = pending(operation, at);
+  result.status = OpStatus::cancelled;
+  return result;
+}
+
 void record(HistoryView view, std::string_view uuid, std::string_view node, const OperationResult& result,
             std::string_view feature_set, KeepPending rule) {
   const auto& op = result.operation;

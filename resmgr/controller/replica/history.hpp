@@ -29,6 +29,8 @@ inline constexpr std::string_view clear_failures_task = "clear_failcount", forge
 [[nodiscard]] bool is_failure(const executor::OperationResult& result);
 /// An operation that was asked for and has not ended.
 [[nodiscard]] executor::OperationResult pending(const executor::Operation& operation, WallTime at);
+/// Returns the result that removes the pending entry of an operation which the node has decided not to execute.
+[[nodiscard]] executor::OperationResult not_executed(const executor::Operation& operation, WallTime at);
 
 /// The results that leave the entry of a pending operation in place. All members must use the same rule.
 enum class KeepPending {

@@ -409,6 +409,7 @@ void put(Writer& out, const Details& m) {
   out.text(m.boot);
   out.boolean(m.has_resources);
   out.boolean(m.has_called_device);
+  if (m.level >= expiring_proofs_level) out.boolean(m.has_unknown_resources);
 }
 Result<Message> get_details(Reader& in) {
   Details m;
@@ -430,6 +431,7 @@ Result<Message> get_details(Reader& in) {
   m.boot = in.text(max_name);
   m.has_resources = in.boolean();
   m.has_called_device = in.boolean();
+  if (m.level >= expiring_proofs_level) m.has_unknown_resources = in.boolean();
   return m;
 }
 

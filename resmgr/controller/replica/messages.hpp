@@ -54,6 +54,8 @@ struct Details {
   std::string boot{};              ///< see Incarnation
   bool has_resources = false;      ///< managed resources are or may be active on the sender
   bool has_called_device = false;  ///< the sender's state has a dispatched fence, which must not be forgotten
+  // ---- from expiring_proofs_level on
+  bool has_unknown_resources = false;  ///< the sender may run resources that its history does not show
 };
 
 /// "I am here, and this is what I have": sent by every member after a view with joiners.

@@ -138,6 +138,8 @@ class Replica {
   /// What only a leader may say counts from `member`. One that was not scheduled for a while may still take itself for
   /// the leader after the others have gone on without it. Level 0 believes everyone.
   [[nodiscard]] bool follows(const groups::Member& member) const { return level() == 0 || leader() == member; }
+  /// Returns whether the node may run a resource that its history does not show, so that it cannot leave cleanly.
+  [[nodiscard]] bool has_incomplete_history(NodeId node) const;
   [[nodiscard]] std::string name_of(NodeId node) const;
   [[nodiscard]] std::optional<NodeId> node_of(const std::string& name) const;
   [[nodiscard]] std::string uuid_of(NodeId node) const;
@@ -256,7 +258,6 @@ class Replica {
   void mark(NodeId node, Standing standing);
   /// Records that a node is absent and needs no fence. No other function does that.
   void mark_stopped(NodeId node, Evidence evidence);
-  [[nodiscard]] bool is_migration_target(NodeId node) const;
   [[nodiscard]] bool has_fence_device() const;
   Answer run(const cib::Change& change, bool& configuration_changed);
   Answer run(const CleanupRequest& cleanup);

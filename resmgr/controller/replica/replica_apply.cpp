@@ -12,15 +12,26 @@
 #include "resmgr/cib/tag_references.hpp"
 #include "resmgr/controller/replica/attribute_changes.hpp"
 #include "resmgr/controller/replica/history.hpp"
+#include "resmgr/history/entry_id.hpp"
 #include "resmgr/history/resource_state.hpp"
+#include "resmgr/model/fence_agent_traits.hpp"
 #include "resmgr/model/ocf.hpp"
 #include "resmgr/controller/replica/migrations.hpp"
 #include "resmgr/controller/replica/replica.hpp"
 #include "resmgr/executor/core.hpp"
 #include "resmgr/model/text_validation.hpp"
+#include "resmgr/model/unfencing_attributes.hpp"
 
 namespace relevo::controller {
 namespace {
+
+/// Returns whether a node has been unfenced, or a fence device may provide unfencing. It evaluates no rule.
+bool uses_unfencing(const cib::Document& cib) {
+  const auto provides = [](const pugi::xml_node& element) {
+    return xml::attribute_or(element, "name") == "provides" || model::unfences_automatically(xml::attribute_or(element, "type"));
+  };
+  return attributes::any_node_has(cib, model::unfenced_attribute) || cib.section("resources").find_node(provides);
+}
 
 constexpr std::size_t remembered_refusals = 32;
 /// pugixml frees a memory page only when all its elements are gone. An occasional copy compacts the document.
@@ -149,12 +160,23 @@ Answer Replica::run(const CleanupRequest& cleanup) {
 
 void Replica::clean(NodeId node, const NamedResource& named, bool refresh, Cleaned& cleaned) {
   const auto uuid = uuid_of(node);
+  // Rule P8 in docs/internals/safety.md. The node could leave or be unfenced before the probes have restored its history.
+  const bool is_protected = level() >= expiring_proofs_level && is_member(node);
+  const bool may_leave = is_protected && is_shutting_down(node);
+  const bool awaits_unfencing = is_protected &&
+                                !attributes::transient(cib_, uuid, model::unfenced_attribute) &&
+                                uses_unfencing(cib_);
   for (const auto& resource : recorded_resources(cib_, uuid)) {
     if (!named.has(resource)) continue;
     // Only this entry tells the target that the resource may still arrive.
     if (level() >= expiring_proofs_level && is_member(node) && last_migration(history(), uuid, resource).is_pending())
       continue;
     if (!refresh && !has_failure(history(), uuid, resource)) continue;
+    if (const auto entries = history().find(uuid, resource); !entries.last() || op_history::may_be_active(entries)) {
+      // A cleanup of a failed stop is the way to repeat that stop, which a node that is leaving still needs.
+      if (may_leave && entries.last().task() != "stop") continue;
+      if (awaits_unfencing) attributes::set_transient(cib_, uuid, model::unknown_resources_attribute, "true");
+    }
     forget_resource(history(), uuid, resource);
     forget_failures(cib_, uuid, resource);
     cleaned.items.push_back({resource, name_of(node)});
@@ -232,8 +254,10 @@ bool Replica::apply(const OpResult& message) {
          level() >= safe_fencing_level ? KeepPending::after_any_operation : KeepPending::after_probe);
   if (level() >= expiring_proofs_level) {
     const auto& op = message.result.operation;
-    if (op.task == "migrate_to" && message.result.status == model::OpStatus::cancelled)
-      history().find(uuid, op.resource).remove(last_migration(history(), uuid, op.resource));
+    if (op_history::is_migration_step(op.task) && message.result.status == model::OpStatus::cancelled) {
+      auto entries = history().find(uuid, op.resource);
+      entries.remove(entries.find(op_history::operation_key(op.resource, op.task, {})));
+    }
     for (const auto& id : obsolete_migration_entries(message.result)) {
       auto entries = history().find(uuid, op.resource);
       if (const auto entry = entries.find(id); entry.status() == model::OpStatus::done && entry.rc() == model::ocf_ok) entries.remove(entry);

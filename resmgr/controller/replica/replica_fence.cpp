@@ -14,6 +14,7 @@
 #include "resmgr/controller/replica/replica.hpp"
 #include "resmgr/executor/fence_agent.hpp"
 #include "resmgr/history/node_history.hpp"
+#include "resmgr/model/unfencing_attributes.hpp"
 #include "resmgr/scheduler/fence_devices/devices.hpp"
 
 namespace relevo::controller {
@@ -310,7 +311,7 @@ FenceEffect Replica::apply(const Fenced& fenced) {
   }
   const auto node = node_of(record.target);
   if (node && entry->returned && may_have_cut_storage(*entry) && level() >= safe_fencing_level)
-    attributes::remove_transient(cib_, uuid_of(*node), "#node-unfenced");
+    attributes::remove_transient(cib_, uuid_of(*node), model::unfenced_attribute);
   if (fenced.success && node && record.action != "on")
     still_fencing_peer_ = can_still_fence(*node, fenced) ? node : std::nullopt;
   const auto effect = fenced.success && node ? complete_fence(*entry, *node, fenced.self_fenced) : FenceEffect::failed;
@@ -322,7 +323,8 @@ FenceEffect Replica::complete_fence(FenceEntry& entry, NodeId node, bool self_fe
   const bool was_member = is_member(node);
   if (entry.record.action == "on") {
     if (was_member)
-      attributes::set_transient(cib_, uuid_of(node), "#node-unfenced", fmt::format("{}", entry.record.at.seconds));
+      attributes::set_transient(cib_, uuid_of(node), model::unfenced_attribute,
+                                fmt::format("{}", entry.record.at.seconds));
     return FenceEffect::let_in;
   }
   // Below safe_fencing_level, no dispatch or boot ID is recorded. It is then unknown whether the target joined before

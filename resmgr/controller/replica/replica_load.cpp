@@ -12,6 +12,7 @@
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/controller/replica/replica.hpp"
 #include "resmgr/model/text_validation.hpp"
+#include "resmgr/model/unfencing_attributes.hpp"
 
 namespace relevo::controller {
 
@@ -93,10 +94,12 @@ void Replica::take_in(const groups::Member& member, const Hello& hello, bool joi
   }
   if (level() >= 1 && !trail_.contains(hello.details.trail))
     attributes::set_transient(cib_, uuid, cib::discarded_configuration_notice, apart_file(hello.version));
+  if (level() >= expiring_proofs_level && hello.details.has_unknown_resources)
+    attributes::set_transient(cib_, uuid, model::unknown_resources_attribute, "true");
   if (joined && !hello.shutting_down) attributes::remove_transient(cib_, uuid, "shutdown");
   if (const auto* fence = fences_.newest(hello.name);
       joined && fence != nullptr && may_have_cut_storage(*fence) && level() >= safe_fencing_level)
-    attributes::remove_transient(cib_, uuid, "#node-unfenced");
+    attributes::remove_transient(cib_, uuid, model::unfenced_attribute);
   if (joined) fences_.on_joined(hello.name);
 }
 

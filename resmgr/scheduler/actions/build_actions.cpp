@@ -7,6 +7,7 @@
 #include "resmgr/model/ocf.hpp"
 #include "resmgr/scheduler/actions/action_helpers.hpp"
 #include "resmgr/scheduler/actions/actions.hpp"
+#include "resmgr/scheduler/actions/unfencing.hpp"
 #include "resmgr/scheduler/input/attribute_sets.hpp"
 #include "resmgr/scheduler/input/discovery_rules.hpp"
 #include "resmgr/scheduler/input/history_queries.hpp"
@@ -241,6 +242,9 @@ void add_probes(const SchedulingContext& ctx, ActionGraph& graph) {
   std::vector<NodeIndex> nodes;
   for (const NodeIndex n : ctx.cluster.nodes.indexes())
     if (can_probe_node(ctx, n)) nodes.push_back(n);
+  std::set<NodeIndex> probed_before_unfencing;
+  for (const NodeIndex n : nodes)
+    if (graph.unfences[n] != no_entry && may_run_unknown_copy(ctx.cluster, n)) probed_before_unfencing.insert(n);
   for (const ResourceIndex r : ctx.cluster.resources.indexes()) {
     const Resource& resource = ctx.cluster.resources[r];
     if (resource.kind != ResourceKind::primitive || resource.orphan || resource.instances.empty()) continue;
@@ -260,7 +264,8 @@ void add_probes(const SchedulingContext& ctx, ActionGraph& graph) {
         const bool may_discover =
             ctx.cluster.options.startup_probes && (anywhere || discovery_rules.allows_probe(r, n));
         const bool is_required =
-            (is_unknown && has_expired_failure(ctx.cluster, history)) || graph.outdated_devices.contains({r, n});
+            (is_unknown && (has_expired_failure(ctx.cluster, history) || has_unknown_resources(node))) ||
+            graph.outdated_devices.contains({r, n});
         if (!(is_unknown && may_discover) && !is_required) continue;
         // The probe of an anonymous clone is attributed to the instance that is assigned to the node.
         InstanceIndex probed = instance;
@@ -271,9 +276,12 @@ void add_probes(const SchedulingContext& ctx, ActionGraph& graph) {
         probe.expected_rc = model::ocf_not_running;  // Any other result leads to a new plan.
         const ActionId id = graph.add(std::move(probe));
         graph.instances[probed].probes.push_back(id);
-        // A probe waits for the unfencing of its node and for the node's connection. The probe of a replica's
-        // connection also waits for the container.
-        graph.add_dependency(graph.unfences[n], id);
+        // A probe waits for the unfencing of its node, unless that could give storage access to an unknown copy.
+        if (resource.is_fence_device() || !probed_before_unfencing.contains(n))
+          graph.add_dependency(graph.unfences[n], id);
+        else
+          graph.add_dependency(id, graph.unfences[n], Strength::mandatory);
+        // It also waits for the node's connection. The probe of a replica's connection waits for the container.
         if (node.connection) graph.add_dependency(graph.instances[*node.connection].start, id);
         const auto& remote_node = ctx.cluster.instances[instance].remote_node;
         if (remote_node && ctx.cluster.nodes[*remote_node].kind == NodeKind::bundle &&

@@ -106,10 +106,9 @@ void add_unfences(const SchedulingContext& ctx, ActionGraph& graph) {
     if (!is_reachable(ctx, n) || node.pending || node.unclean || ctx.placement.nodes[n].fence ||
         !is_fenced_by_device(node))
       continue;
-    const bool is_unfenced = value_of(node.attributes, "#node-unfenced").value_or("0") != "0";
     const std::optional<Because> again = why_unfenced_again(ctx, devices, discovery_rules, n, graph);
-    if (is_unfenced && !again) continue;
-    graph.unfences[n] = graph.add(action(Task::unfence, n, is_unfenced ? *again : first_time));
+    if (is_unfenced(node) && !again) continue;
+    graph.unfences[n] = graph.add(action(Task::unfence, n, is_unfenced(node) ? *again : first_time));
     graph.actions[graph.unfences[n]].meta = fence_meta;
   }
 }

@@ -1,7 +1,11 @@
 // Detects the fence devices that provide unfencing, from their meta attributes, their agent type and their probes.
 #include "resmgr/scheduler/actions/unfencing.hpp"
 
+#include <algorithm>
+
 #include "resmgr/model/fence_agent_traits.hpp"
+#include "resmgr/model/unfencing_attributes.hpp"
+#include "resmgr/scheduler/input/attribute_sets.hpp"
 
 namespace relevo::scheduler {
 namespace {
@@ -26,6 +30,22 @@ bool provides_unfencing(const ClusterState& cluster, ResourceIndex resource) {
   // A disabled device cannot unfence, and the attempt would block every resource.
   if (device.options.target_role == Role::stopped) return false;
   return model::unfences_automatically(device.type) || has_reported_automatic_unfencing(cluster, resource);
+}
+
+bool is_unfenced(const Node& node) { return value_of(node.attributes, model::unfenced_attribute).value_or("0") != "0"; }
+
+bool has_unknown_resources(const Node& node) {
+  return value_of(node.attributes, model::unknown_resources_attribute).has_value();
+}
+
+bool may_run_unknown_copy(const ClusterState& cluster, NodeIndex node) {
+  // Such a history has a pending probe or an expired failure. A node that has just booted has no entries.
+  const auto is_inconclusive = [&](const ResourceHistory& history) {
+    return history.node == node && history.role == Role::unknown && !history.entries.empty() &&
+           !cluster.resources[history.resource].is_fence_device();
+  };
+  return has_unknown_resources(cluster.nodes[node]) ||
+         std::any_of(cluster.histories.begin(), cluster.histories.end(), is_inconclusive);
 }
 
 }  // namespace relevo::scheduler

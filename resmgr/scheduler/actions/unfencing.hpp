@@ -11,4 +11,13 @@ namespace relevo::scheduler {
 /// action `on` as automatic. Without unfencing, fence_scsi registers no keys, and its `off` succeeds without effect.
 [[nodiscard]] bool provides_unfencing(const ClusterState& cluster, ResourceIndex resource);
 
+/// Returns whether the node has been unfenced since it joined or was last fenced.
+[[nodiscard]] bool is_unfenced(const Node& node);
+
+/// Returns whether the node has lost its record of which resources it runs.
+[[nodiscard]] bool has_unknown_resources(const Node& node);
+
+/// Returns whether the node may run a resource whose state only a probe can show. Unfencing then waits for the probes.
+[[nodiscard]] bool may_run_unknown_copy(const ClusterState& cluster, NodeIndex node);
+
 }  // namespace relevo::scheduler

@@ -5,6 +5,7 @@
 
 #include "resmgr/scheduler/actions/actions.hpp"
 #include "resmgr/scheduler/input/attribute_sets.hpp"
+#include "resmgr/scheduler/ordering/unfencing_order.hpp"
 
 namespace relevo::scheduler {
 namespace {
@@ -30,7 +31,6 @@ class OrderingBuilder {
   void order_by_rules();
   void order_after_probes();
   void order_after_fencing();
-  void order_before_unfencing();
   void order_within_collectives();
   void order_clone_instances();
   [[nodiscard]] bool is_stop_before_migration(const Rule& rule) const;
@@ -301,24 +301,6 @@ bool OrderingBuilder::depends_on_fencing(InstanceIndex i, NodeIndex n) const {
   return is_active(history->role) && !may_run_twice;
 }
 
-/// Storage fencing leaves a node's resources running. The node regains its access only after each copy that has a
-/// successor has stopped, and after a second promoted instance has been demoted.
-void OrderingBuilder::order_before_unfencing() {
-  const ClusterState& cluster = ctx_.cluster;
-  for (const ResourceHistory& history : cluster.histories) {
-    const ActionId unfence = graph_.unfences[history.node];
-    if (unfence == no_entry || !history.instance || !may_run(history)) continue;
-    const Resource& resource = cluster.resources[history.resource];
-    if (resource.is_fence_device()) continue;
-    const auto wait_for = [&](ActionId id) { graph_.add_dependency(id, unfence, Strength::mandatory); };
-    if (cluster.instances[*history.instance].active.size() > 1)
-      for (const ActionId stop : graph_.instances[*history.instance].stops)
-        if (graph_.actions[stop].node == history.node.value) wait_for(stop);
-    if (history.role == Role::promoted)
-      for (const InstanceIndex i : resource.instances) std::ranges::for_each(graph_.instances[i].demotes, wait_for);
-  }
-}
-
 /// Makes starts wait for fencing. A resource with requires=fencing or unfencing waits for all fence actions, even if it
 /// never ran on those nodes, because it may share storage with them. With requires=quorum, depends_on_fencing()
 /// decides.
@@ -586,7 +568,7 @@ void OrderingBuilder::run() {
   order_by_rules();
   order_after_probes();
   order_after_fencing();
-  order_before_unfencing();
+  order_before_unfencing(ctx_, graph_);
   order_within_collectives();
   order_clone_instances();
   serialize();

@@ -210,6 +210,20 @@ TEST_CASE("fences: unfencing sets the #node-unfenced attribute, and the node rem
   CHECK(standing_of(replica, "2") == Standing::member);
 }
 
+TEST_CASE("fences: a cleanup of an active resource marks a node that waits for unfencing", "[controller]") {
+  auto replica = three_nodes();
+  executor::OperationResult started;
+  started.operation.resource = "A";
+  started.operation.task = "start";
+  started.status = model::OpStatus::done;
+  for (const auto* node : {"n1", "n2"}) replica.apply(OpResult{node, started});
+  const bool uses_unfencing = GENERATE(true, false);
+  if (uses_unfencing) replica.apply(success(begin(replica, request("n1", "on"))));
+  replica.apply(Command{1, 1, CleanupRequest{"", "", true}}, one);
+  CHECK_FALSE(attributes::transient(replica.cib(), "1", "#unknown-resources").has_value());
+  CHECK(attributes::transient(replica.cib(), "2", "#unknown-resources").has_value() == uses_unfencing);
+}
+
 TEST_CASE("fences: a node that rejoins is unfenced again, because a failed call may have taken effect",
           "[controller]") {
   auto replica = three_nodes();

@@ -338,6 +338,27 @@ TEST_CASE("local history: a cleanup forgets entries, not that something runs", "
   CHECK(local.has_actives());
 }
 
+TEST_CASE("local history: a probe that finds a resource running replaces its remembered parameters", "[controller]") {
+  LocalHistory local;
+  local.began(operation("start"), {});
+  local.ended(ended(operation("start"), 0));
+  const bool is_probe = GENERATE(true, false);
+  auto monitor = operation("monitor", is_probe ? 0 : 1000);
+  monitor.parameters["state"] = "new";
+  local.began(monitor, {});
+  local.ended(ended(monitor, 0));
+  CHECK(local.actives().at(0).parameters.contains("state") == is_probe);
+}
+
+TEST_CASE("local history: a demote is outdated if a promote is queued behind it", "[controller]") {
+  LocalHistory local;
+  local.began(operation("demote"), {});
+  CHECK_FALSE(local.is_outdated(ended(operation("demote"), 0)));
+  local.began(operation("promote"), {});
+  CHECK(local.is_outdated(ended(operation("demote"), 0)));
+  CHECK_FALSE(local.is_outdated(ended(operation("demote"), 1)));
+}
+
 TEST_CASE("attributes: value++ and value+=N count, INFINITY stays", "[attributes]") {
   CHECK(attributes::resolve("", "value++") == "1");
   CHECK(attributes::resolve("3", "value++") == "4");

@@ -153,6 +153,28 @@ TEST_CASE_METHOD(MigratingCluster, "a resource can migrate back within the same 
   CHECK(nodes[1].core.snapshot().cib.find("S3_migrate_to_0") == std::string::npos);
 }
 
+TEST_CASE_METHOD(MigratingCluster, "the source keeps its record of a migration that began before an upgrade") {
+  hand_over();
+  finish_slow_operation();
+  level = expiring_proofs_level - 1;
+  restart_process(1);
+  pass(5s);
+  prefer("n3", 300);
+  REQUIRE(count("migrate_to S3 on n2") == 1);
+  slow_task = "migrate_from";
+  nodes[2].running.erase("S3");
+  finish_slow_operation();
+  level = own_level;
+  restart_process(1);
+  pass(1s);
+  while (has_slow_operation()) finish_slow_operation();
+  watch(5s);
+  REQUIRE(count("stop S3 on n2") == 1);
+  restart_process(1);  // the sync replaces each history with the node's own record
+  watch(5s);
+  CHECK(nodes[1].core.snapshot().cib.find("S3_migrate_to_0") != std::string::npos);
+}
+
 TEST_CASE_METHOD(MigratingCluster, "a pending migration does not run again after a sync") {
   restart_process(1);
   pass(5s);
@@ -349,4 +371,61 @@ TEST_CASE("promotion scores outlast a clean stop only if resources stay running"
   if (is_in_maintenance) cluster.ask(1, property("maintenance-mode", "true"));
   stop_cleanly(cluster, 3, {1, 2});
   CHECK(cluster.nodes[3].kept == (is_in_maintenance ? std::optional(AttributeMap{{"master-db", "10"}}) : std::nullopt));
+}
+
+TEST_CASE("a refresh does not hide the resources that a node leaves running") {
+  // After a refresh, the DC's probes wait for this device, and it never answers.
+  TestCluster cluster(3);
+  apply_operation(cluster, {cib::Verb::modify, "resources", R"(<primitive id="power"><meta_attributes id="m">
+      <nvpair id="m1" name="provides" value="unfencing"/></meta_attributes></primitive>)",
+                            true});
+  cluster.ask(1, AttributeRequest{"n3", "maintenance", "true"});
+  cluster.pass(1s);
+  cluster.unfencing_hangs_on = 3;
+  cluster.ask(1, CleanupRequest{"", "", true});
+  cluster.pass(1s);
+  cluster.ask(3, StopRequest{});
+  cluster.pass(5min);
+  REQUIRE(cluster.nodes[3].exited);
+  cluster.connect({{1, 2}});
+  cluster.pass(5min);
+  CHECK(cluster.holders("S3") == "n3");
+}
+
+TEST_CASE("a node with unknown resources is marked until it has been probed, and leaves only then") {
+  TestCluster cluster(3);
+  cluster.ask(1, AttributeRequest{"n3", "maintenance", "true"});
+  cluster.slow_task = "monitor";
+  Started started;
+  started.may_run_anything = true;
+  cluster.restart_process(3, std::move(started));
+  const auto is_marked = [&] {
+    return cluster.nodes[1].core.snapshot().cib.find("#unknown-resources") != std::string::npos;
+  };
+  CHECK(is_marked());
+  const bool leaves = GENERATE(false, true);
+  if (leaves) cluster.ask(3, StopRequest{});
+  cluster.pass(1s);
+  CHECK_FALSE(cluster.nodes[3].exited);
+  cluster.slow_task.clear();
+  while (cluster.has_slow_operation()) cluster.finish_slow_operation();
+  cluster.pass(10s);
+  CHECK(cluster.nodes[3].exited == leaves);
+  CHECK_FALSE(is_marked());
+  CHECK(cluster.holders("S3") == "n3");
+}
+
+TEST_CASE("a node with unknown resources that leaves without quorum is fenced later") {
+  TestCluster cluster(5);
+  cluster.connect({{2, 3}});
+  Started started;
+  started.may_run_anything = true;
+  cluster.restart_process(3, std::move(started));
+  cluster.pass(1s);
+  cluster.ask(3, StopRequest{});
+  cluster.pass(10s);
+  REQUIRE(cluster.nodes[3].exited);
+  cluster.connect({{1, 2, 4, 5}});
+  cluster.pass(30s);
+  CHECK(cluster.count("reboot n3") == 1);
 }

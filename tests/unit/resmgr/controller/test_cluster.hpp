@@ -14,6 +14,8 @@
 #include <vector>
 
 #include "resmgr/controller/controller.hpp"
+#include "resmgr/controller/replica/messages.hpp"
+#include "resmgr/controller/sync/packets.hpp"
 #include "resmgr/executor/fence_agent.hpp"
 #include "resmgr/executor/power_status.hpp"
 #include "resmgr/model/ocf.hpp"
@@ -127,6 +129,7 @@ class TestCluster {
     input(id, std::move(result));
   }
 
+  [[nodiscard]] bool has_slow_operation() const { return !slow_results_.empty(); }
   [[nodiscard]] WallTime wall() const { return {1'700'000'000 + to_ms(now.time_since_epoch()) / 1000}; }
 
   /// Changes cluster.conf to list the nodes n1 to nN. A new node is not started.
@@ -175,13 +178,25 @@ class TestCluster {
   std::map<std::uint32_t, Node> nodes;
   std::deque<FenceCall> fence_calls;
   std::vector<std::string> events;
-  std::uint32_t arbiter_votes_for = 0;  ///< the node whose partition gets the vote; 0 if there is no arbiter
-  bool has_kept_quorum = false;         ///< the membership daemons report QuorumKept
-  bool status_works = true;             ///< else the device cannot tell whether a node is off
-  std::string slow_task;                ///< operations with this task run until finish_slow_operation()
-  bool confirms_holdings = true;        ///< the membership daemons answer each report of holdings at once
+  std::uint32_t arbiter_votes_for = 0;   ///< the node whose partition gets the vote; 0 if there is no arbiter
+  std::uint32_t unfencing_hangs_on = 0;  ///< the node on which `on` never returns
+  bool has_kept_quorum = false;          ///< the membership daemons report QuorumKept
+  bool status_works = true;              ///< else the device cannot tell whether a node is off
+  std::string slow_task;                 ///< operations with this task run until finish_slow_operation()
+  bool confirms_holdings = true;         ///< the membership daemons answer each report of holdings at once
+  std::uint8_t level = own_level;        ///< the protocol level that the nodes announce in the next sync
 
  private:
+  /// Changes the level in a message that announces one.
+  [[nodiscard]] Bytes with_level(Bytes piece) const {
+    const auto bytes = Assembler().take({}, piece);
+    if (level == own_level || !bytes) return piece;
+    auto message = decode(*bytes).value();
+    auto* details = std::get_if<Details>(&message);
+    if (details == nullptr) return piece;
+    details->level = level;
+    return to_pieces(encode(message), is_optional(message)).front();
+  }
   static std::string pairs(const std::map<std::string, std::string>& values) {
     std::string text;
     for (const auto& [name, value] : values)
@@ -271,7 +286,7 @@ class TestCluster {
         local_.emplace_back(id, WatchdogAnswer{one.id});
     }
     for (auto& multicast : out.multicasts)
-      messages_.push_back({group_name, member(id), multicast.guarantee, std::move(multicast.payload)});
+      messages_.push_back({group_name, member(id), multicast.guarantee, with_level(std::move(multicast.payload))});
     for (const auto& command : out.commands) {
       if (const auto* execute = std::get_if<Execute>(&command)) run(id, execute->operation);
       if (const auto* cancel = std::get_if<CancelFenceCalls>(&command); cancel != nullptr && cancel->kill_running)
@@ -286,6 +301,7 @@ class TestCluster {
       const auto& target = operation.meta.at("target");
       events.push_back(fmt::format("{} {} by n{}", task, target, id));
       if (task == "off" || task == "reboot") return fence_calls.push_back({id, operation});
+      if (task == "on" && id == unfencing_hangs_on) return;
       const auto found = nodes.find(static_cast<std::uint32_t>(target.back() - '0'));
       if (task == "status" && !status_works) {
         result.rc = 1;

@@ -90,6 +90,12 @@ TEST_CASE("A resource may be active unless its history proves a stop") {
   CHECK_FALSE(may_be_active(SampleHistory(stopped + entry_xml("A_migrate_from_0", "migrate_from", 4, 0)).resource()));
 }
 
+TEST_CASE("A resource may be active after an interrupted migrate_from, although an earlier stop has succeeded") {
+  const auto stopped = entry_xml("A_last_0", "stop", 5, 0);
+  CHECK(may_be_active(SampleHistory(stopped + entry_xml("A_migrate_from_0", "migrate_from", -1, 193, -1)).resource()));
+  CHECK(may_be_active(SampleHistory(stopped + entry_xml("A_migrate_from_0", "migrate_from", 6, 1)).resource()));
+}
+
 TEST_CASE("An instance may be promoted until a demote has succeeded") {
   const auto demoted = entry_xml("A_last_0", "demote", 5, 0);
   CHECK(may_be_promoted(SampleHistory(entry_xml("A_last_0", "promote", 5, 1)).resource()));

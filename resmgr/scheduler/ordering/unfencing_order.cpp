@@ -1,0 +1,104 @@
+// Compares the copies of each resource on a node with the stops and demotes of the plan.
+#include "resmgr/scheduler/ordering/unfencing_order.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "resmgr/scheduler/actions/unfencing.hpp"
+#include "resmgr/scheduler/input/history_queries.hpp"
+
+namespace relevo::scheduler {
+namespace {
+
+/// Returns the action that concerns the node, or `no_entry`.
+ActionId action_on(const ActionGraph& graph, const std::vector<ActionId>& actions, NodeIndex node) {
+  const auto found = std::ranges::find_if(actions, [&](ActionId id) { return graph.actions[id].node == node.value; });
+  return found != actions.end() ? *found : no_entry;
+}
+
+/// The copies that count against one limit, and the kind of action that removes a copy from the count.
+struct Limit {
+  std::vector<HistoryIndex> copies{};
+  std::size_t allowed = 1;
+  std::vector<ActionId> InstanceActions::* remedies = &InstanceActions::stops;
+};
+
+/// Returns the limits that a copy counts against.
+std::vector<Limit> limits_of(const ClusterState& cluster, const ResourceHistory& copy) {
+  const Instance& instance = cluster.instances[*copy.instance];
+  const Resource& resource = cluster.resources[copy.resource];
+  std::vector<Limit> limits;
+  // The two ends of a live migration are one copy.
+  if (!instance.migration) limits.push_back({instance.active});
+  if (!enclosing_clone(cluster, copy.resource)) return limits;
+  Limit active{.allowed = resource.clone.max};
+  Limit promoted{.allowed = resource.clone.promoted_max, .remedies = &InstanceActions::demotes};
+  for (const InstanceIndex i : resource.instances)
+    for (const HistoryIndex r : cluster.instances[i].active) {
+      active.copies.push_back(r);
+      if (cluster.histories[r].role == Role::promoted) promoted.copies.push_back(r);
+    }
+  limits.push_back(std::move(active));
+  if (copy.role == Role::promoted) limits.push_back(std::move(promoted));
+  return limits;
+}
+
+/// If the limit is exceeded, makes `unfence` wait for the remedy of this copy, or else for those of the other copies.
+/// Returns false if this copy stays and the limit is still exceeded afterward.
+bool wait_for_limit(const ClusterState& cluster, const ResourceHistory& copy, const Limit& limit, ActionId unfence,
+                    ActionGraph& graph) {
+  if (limit.copies.size() <= limit.allowed) return true;
+  const auto wait_for_remedy = [&](const ResourceHistory& one) {
+    const ActionId remedy = action_on(graph, graph.instances[*one.instance].*limit.remedies, one.node);
+    graph.add_dependency(remedy, unfence);
+    return remedy != no_entry;
+  };
+  if (wait_for_remedy(copy)) return true;
+  const auto removed =
+      std::ranges::count_if(limit.copies, [&](HistoryIndex r) { return wait_for_remedy(cluster.histories[r]); });
+  return std::cmp_less_equal(std::ssize(limit.copies) - removed, limit.allowed);
+}
+
+/// Makes `unfence` wait for the probes that could find another copy with storage access.
+void wait_for_probes(const ClusterState& cluster, const Resource& resource, ActionId unfence, ActionGraph& graph) {
+  for (const InstanceIndex i : resource.instances)
+    for (const ActionId probe : graph.instances[i].probes) {
+      // The probes on other nodes wait for their own unfencing, and two such nodes would wait for each other.
+      const NodeIndex node(graph.actions[probe].node);
+      if (is_unfenced(cluster.nodes[node]) || has_unknown_resources(cluster.nodes[node]))
+        graph.add_dependency(probe, unfence);
+    }
+}
+
+/// An unclean node may have fenced this one and taken over. Makes `unfence` wait for the stop of the copy, or else for
+/// the fences. Returns false if neither is planned.
+bool wait_for_unclean_nodes(const ClusterState& cluster, const ResourceHistory& copy, ActionId unfence,
+                            ActionGraph& graph) {
+  const ActionId stop = action_on(graph, graph.instances[*copy.instance].stops, copy.node);
+  return std::ranges::all_of(cluster.nodes.indexes(), [&](NodeIndex n) {
+    if (!cluster.nodes[n].unclean || cluster.nodes[n].kind != NodeKind::cluster) return true;
+    const ActionId first = stop != no_entry ? stop : graph.fences[n];
+    graph.add_dependency(first, unfence);
+    return first != no_entry;
+  });
+}
+
+}  // namespace
+
+void order_before_unfencing(const SchedulingContext& ctx, ActionGraph& graph) {
+  const ClusterState& cluster = ctx.cluster;
+  for (const ResourceHistory& copy : cluster.histories) {
+    const ActionId unfence = graph.unfences[copy.node];
+    if (unfence == no_entry || !copy.instance || !may_run(copy)) continue;
+    const Resource& resource = cluster.resources[copy.resource];
+    if (resource.is_fence_device()) continue;
+    bool is_safe = true;
+    for (const Limit& limit : limits_of(cluster, copy)) is_safe &= wait_for_limit(cluster, copy, limit, unfence, graph);
+    if (resource.options.requires_ < Requires::fencing) continue;
+    if (!is_unfenced(cluster.nodes[copy.node])) wait_for_probes(cluster, resource, unfence, graph);
+    // This also applies to a node that counts as unfenced, because another partition may have fenced it since.
+    if (!wait_for_unclean_nodes(cluster, copy, unfence, graph) || !is_safe) graph.actions[unfence].runnable = false;
+  }
+}
+
+}  // namespace relevo::scheduler
