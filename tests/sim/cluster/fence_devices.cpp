@@ -101,7 +101,8 @@ int World::operate_device(Host& caller, const AgentRun& run) {
     count("status queries");
     if (!state) ++target.evidence.fence_attempts;
     const bool is_fallback = run.resource.starts_with("pdu") || (scenario_.has_storage() && !is_storage);
-    const bool lies = planted(PlantedBug::status_always_off) || (fallback_devices_lie_ && is_fallback);
+    const bool lies = planted(PlantedBug::status_always_off) ||
+                      (is_fallback && (fallback_devices_lie_ || scenario_.miswired_fallback));
     return state && !lies ? exit_ok : exit_status_off;
   }
   log("{} acts: {} {}", run.resource, run.action, target.name);

@@ -148,9 +148,11 @@ void World::kill_process(Host& host) {
   if (!host.process || host.paused) return;
   log("{}: relevo-resmgrd ends", host.name);
   host.process.reset();
-  // The fence history is not stored. Once the last process has ended, a node that is absent has to be fenced again.
-  if (std::ranges::none_of(nodes_, [](const Host* node) { return static_cast<bool>(node->process); }))
-    for (auto* node : nodes_) node->evidence.fenced_at_fault.reset();
+  // The fence history is not stored, and a target does not know of its fence. Once the processes on all other nodes
+  // have ended, it has to be fenced again.
+  for (auto* target : nodes_)
+    if (std::ranges::none_of(nodes_, [target](const Host* node) { return node != target && node->process; }))
+      target->evidence.fenced_at_fault.reset();
   bus_.set_client_paused(host.id, false);
   ++host.generation;
   host.process_died_at = now_;

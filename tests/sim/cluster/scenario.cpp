@@ -145,6 +145,7 @@ Scenario draw_scenario(std::uint64_t seed, bool fencing, bool long_run) {
   }
   if (long_run) scenario.duration = 1h;
   scenario.administrator = Rng(seed).fork(4).chance(4, 5);
+  scenario.miswired_fallback = Rng(seed).fork(5).chance(1, 2);
   return scenario;
 }
 

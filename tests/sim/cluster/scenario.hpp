@@ -78,6 +78,7 @@ struct Scenario {
   bool ranked_scores = false;  ///< the promotion score depends on the node
   /// An administrator uses every changing command, and cleans up no failures. They expire through failure-timeout.
   bool administrator = false;
+  bool miswired_fallback = false;  ///< the devices of the second fencing level always report every node as off
   AgentBehavior agents;
   Duration longest_boot = 120s;
   Duration duration = 10min;  ///< no new fault episode begins after this time
