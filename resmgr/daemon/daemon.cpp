@@ -227,6 +227,7 @@ void Daemon::perform(controller::Output& output) {
   if (!output.left_running.empty()) exit_code_ = left_something;
   // This takes precedence: a restarted process would rejoin and unfence the node, even if a stop has failed.
   if (output.was_fenced) exit_code_ = fenced_exit_code;
+  if (output.leave && output.exit) confirm_departure();
   if (output.exit) finish();
 }
 
@@ -353,8 +354,16 @@ void Daemon::finish() {
   merge_actives();
   restart_files_.clear();
   clients_.close();
+  constexpr auto departure_limit = std::chrono::seconds(2);
+  exit_after_departure(loop_.now() + departure_limit);
+}
+
+void Daemon::exit_after_departure(Instant limit) {
   // What was handed to the membership daemon and to clients still has to leave this process.
-  end_timer_.after(std::chrono::milliseconds(100), [this] { alerts_.finish([this] { loop_.stop(); }); });
+  end_timer_.after(std::chrono::milliseconds(100), [this, limit] {
+    if (is_departure_unconfirmed_ && loop_.now() < limit) return exit_after_departure(limit);
+    alerts_.finish([this] { loop_.stop(); });
+  });
 }
 
 }  // namespace relevo::resmgr

@@ -79,7 +79,10 @@ class Daemon {
   void remember(const controller::ActiveChanges& changes);
   void merge_actives();
   void make_executor(const std::string& node_name, const std::string& node_id);
+  /// Asks for proof that every node has received this process's departure from the group.
+  void confirm_departure();
   void finish();
+  void exit_after_departure(Instant limit);
   void on_links(const controller::LinksUp& up);
   void ask_agent(const std::string& resource);
 
@@ -120,6 +123,7 @@ class Daemon {
   io::Alarm step_alarm_;
   io::Timer connect_timer_, send_timer_, end_timer_;
   bool told_unreachable_ = false, ending_ = false;
+  bool is_departure_unconfirmed_ = false;
   int exit_code_ = 0;
 };
 

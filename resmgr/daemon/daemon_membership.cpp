@@ -14,6 +14,7 @@ namespace relevo::resmgr {
 namespace {
 constexpr auto connect_again_after = std::chrono::milliseconds(50);
 constexpr auto send_again_after = std::chrono::milliseconds(2);
+constexpr const char* departure_group = "relevo-departure";
 
 /// Reads the membership daemon's status report. A daemon of an older release reports no grace, which gives the default.
 FailureGrace failure_grace_in(const nlohmann::json& json) {
@@ -73,12 +74,16 @@ membership::Handlers Daemon::handlers() {
     feed(quorum);
   };
   h.on_group = [this](const groups::GroupView& view) { feed(view); };
-  h.on_message = [this](const groups::GroupMessage& message) { feed(message); };
+  h.on_message = [this](const groups::GroupMessage& message) {
+    if (message.group == departure_group) is_departure_unconfirmed_ = false;
+    feed(message);
+  };
   h.on_watchdog = [this](BytesView payload) { on_watchdog(payload); };
   h.on_sign = [this] { tick(); };
   h.on_lost = [this](const std::string& reason) {
     on_state_(msg::resmgrd::membership_unresponsive().text());
     waiting_.clear();
+    is_departure_unconfirmed_ = false;
     feed(controller::MembershipLost{verbatim(reason)});
     connect_later();
   };
@@ -128,6 +133,15 @@ void Daemon::perform_watchdog(const controller::Output& output) {
     membership_->control(watchdog_command_text(one.command), [this, id = one.id](const Status& answer) {
       feed(controller::WatchdogAnswer{id, answer ? UserMessage() : answer.error().reason});
     });
+}
+
+void Daemon::confirm_departure() {
+  // The membership daemon is stopped right after this process, and the others would fence a node that they had not seen
+  // leave. A client gets no view after its departure. A safe message behind it arrives once every node has both.
+  if (!membership_) return;
+  membership_->join(departure_group);
+  const Bytes marker{0};
+  is_departure_unconfirmed_ = static_cast<bool>(membership_->multicast(departure_group, groups::Guarantee::safe, marker));
 }
 
 void Daemon::send_waiting() {

@@ -6,7 +6,8 @@ add_test(NAME system.fencing_safety.one_primary COMMAND python3 ${CMAKE_CURRENT_
 add_test(NAME system.fencing_safety.pending_fences
   COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/pending_fences.py --only running_agent slow_device reaction_stop reaction_panic)
 add_test(NAME system.fencing_safety.settings COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/settings.py)
+add_test(NAME system.fencing_safety.slow_ring COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/slow_ring.py)
 set_tests_properties(system.fencing_safety.short_disturbances system.fencing_safety.one_primary
-  system.fencing_safety.pending_fences system.fencing_safety.settings
+  system.fencing_safety.pending_fences system.fencing_safety.settings system.fencing_safety.slow_ring
   PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 77 LABELS system
   ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support:${CMAKE_SOURCE_DIR}/tests/system/chaos:${CMAKE_SOURCE_DIR}/tests/system/page")

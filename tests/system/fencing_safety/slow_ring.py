@@ -1,0 +1,52 @@
+"""A clean stop is seen as one although the token is slow, as it is between distant or overloaded nodes."""
+import contextlib
+import os
+import signal
+import threading
+import time
+from collections.abc import Iterator
+
+from labkit import Lab, expect, main, wait_until
+
+STALL = 0.5
+STOPS = 3
+
+
+@contextlib.contextmanager
+def stalling(pid: int) -> Iterator[None]:
+    """Lets the process run only for a moment after each stall."""
+    is_over = threading.Event()
+
+    def stall() -> None:
+        while not is_over.is_set():
+            os.kill(pid, signal.SIGSTOP)
+            time.sleep(STALL)
+            os.kill(pid, signal.SIGCONT)
+            time.sleep(0.0001)
+
+    thread = threading.Thread(target=stall)
+    thread.start()
+    try:
+        yield
+    finally:
+        is_over.set()
+        thread.join()
+
+
+def test() -> None:
+    with Lab(nodes=3) as lab:
+        for node in lab.nodes():
+            lab.sh(node, "sed", "-i", "/^totem/a link_timeout: 2500", "/etc/relevo/cluster.conf")
+        lab.sh("nodo1", "corosync-cfgtool", "-R")
+        for stop in range(1, STOPS + 1):
+            wait_until("all nodes are online", lambda: lab.sh("nodo1", "crm_mon", "--output-as=xml").count(' online="true"') == 3)
+            with stalling(lab.pid_of("nodo2", "relevo-membershipd")):
+                lab.sh("nodo3", "relevo", "cluster", "stop")
+            wait_until("nodo3 has gone", lambda: lab.votes("nodo1") == 2)
+            lab.sh("nodo1", "crm_resource", "--wait")
+            state = lab.sh("nodo1", "cibadmin", "--query", "--no-children", "--xpath", "//node_state[@id='3']")
+            expect('expected="down"' in state, f"stop {stop} of nodo3 is recorded as clean")
+            lab.sh("nodo3", "relevo", "cluster", "start")
+
+
+main(test)
