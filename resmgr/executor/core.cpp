@@ -2,6 +2,7 @@
 #include "resmgr/executor/core.hpp"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 #include "common/message/codes/executor.hpp"
@@ -37,6 +38,13 @@ UserMessage why_unsupported(const Operation& op) {
   return is_connection(op) ? msg::executor::remote_nodes_unsupported() : msg::executor::class_unsupported(op.klass);
 }
 
+/// Returns whether one run of the agent can serve both requests.
+bool is_repeat(const Operation& first, const Operation& second) {
+  const auto work = [](const Operation& op) { return std::tie(op.task, op.klass, op.provider, op.type, op.parameters, op.timeout); };
+  const auto& task = first.task;
+  return (task == "start" || task == "stop" || task == "promote" || task == "demote") && work(first) == work(second);
+}
+
 /// Returns why a parameter of the operation has no usable value, or an empty message.
 UserMessage missing_secret(const secrets::Keys& keys, const Operation& op) {
   if (op.task == "cancel" || !secrets::has_secrets(op.parameters)) return {};
@@ -57,7 +65,23 @@ Output Core::step(const Input& input, Instant now, WallTime wall) {
   last_step_ = now;
   std::visit([&](const auto& in) { on(in, turn); }, input);
   pump(turn);
+  answer_repeats(out);
   return out;
+}
+
+void Core::answer_repeats(Output& out) {
+  for (std::size_t i = 0; i < out.effects.size() && !repeats_.empty(); ++i) {
+    const auto* result = std::get_if<OperationResult>(&out.effects[i]);
+    if (result == nullptr) continue;
+    auto repeats = repeats_.extract(result->call_id);
+    if (repeats.empty()) continue;
+    auto shared = *result;
+    for (auto& job : repeats.mapped()) {
+      shared.operation = std::move(job.operation);
+      shared.call_id = job.call_id;
+      out.effects.emplace(out.effects.begin() + static_cast<std::ptrdiff_t>(++i), shared);
+    }
+  }
 }
 
 std::vector<Operation> Core::actives() const {
@@ -120,6 +144,9 @@ void Core::on(const Execute& in, Turn& turn) {
   }
   // A monitor that ran after the change would report the new state as a failure.
   if (ends_recurring(in.operation.task)) cancel_all_recurring(resource, turn);
+  // Each new plan repeats a pending operation. A queue of those repetitions would make the next operation time out.
+  if (!resource.queue.empty() && is_repeat(resource.queue.back().operation, job.operation))
+    return repeats_[resource.queue.back().call_id].push_back(std::move(job));
   enqueue(resource.queue, std::move(job), turn);
 }
 

@@ -284,6 +284,8 @@ class Core {
   void queue_due_recurring(Resource& resource, Turn& turn);
   /// Appends the job, or cancels it if the queue is full.
   void enqueue(std::deque<Job>& queue, Job job, Turn& turn);
+  /// Gives each result also to the requests that have joined its job.
+  void answer_repeats(Output& out);
   /// Returns whether the first resource of `ready_` may run.
   [[nodiscard]] bool has_free_slot() const;
   static Priority priority_of(const Resource& resource, const Job& job);
@@ -325,6 +327,7 @@ class Core {
   Instant last_step_;
   std::uint64_t next_token_ = 1;
   int call_id_ = 0;
+  std::map<int, std::vector<Job>> repeats_;  ///< by the call ID of the queued job that they share
 };
 
 }  // namespace relevo::executor
