@@ -26,6 +26,7 @@ class UnsettledOperations {
 
   /// Returns the latest unsettled operation of each resource.
   [[nodiscard]] std::vector<executor::Operation> operations() const;
+  [[nodiscard]] bool empty() const { return entries_.empty(); }
   /// Returns true if operations() has changed since the last call.
   [[nodiscard]] bool take_changed() { return std::exchange(changed_, false); }
 

@@ -36,7 +36,9 @@ void Shutdown::advance(Conditions conditions, const NodeView& node, ResourceStop
     stopper.advance(can_hand_over ? msg::controller::stop_by_cluster_failed() : msg::controller::stop_no_other_node(),
                     conditions.is_cut_off, node, history, turn);
   // The node leaves only after its results have been ordered. Otherwise its history would still show them as pending.
-  const bool recorded = !is_announced || !has_pending(replica.cib(), node.uuid());
+  // It also waits for the recovery of a failed operation, because the history shows that resource as active until then.
+  const bool is_recovered = replica.is_idle() || history.unsettled().empty();
+  const bool recorded = !is_announced || (is_recovered && !has_pending(replica.cib(), node.uuid()));
   // The node also waits for a fence device that it has called. Its successor would not know what the device has done,
   // and would call it again.
   const bool is_fencing = can_hand_over && conditions.has_fence_calls;
