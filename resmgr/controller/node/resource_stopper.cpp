@@ -17,7 +17,6 @@ void ResourceStopper::advance(const UserMessage& why, bool is_cut_off, const Nod
                               Turn& turn) {
   const bool first = !attempt_began_;
   if (first) {
-    attempts_ = 0;
     turn.out.unmanaged = node.unmanaged;  // the daemon must know which addresses to keep before it drops the others
     turn.say(Level::warning, msg::event::stopping_all_resources(why));
   }
@@ -60,6 +59,7 @@ void ResourceStopper::cancel(const NodeView& node, Turn& turn) {
   // soon start the addresses that its agents have not removed yet.
   if (node.has_to_stop()) turn.out.drop_addresses = true;
   attempt_began_.reset();
+  attempts_ = 0;  // a later shutdown must make its own attempts
 }
 
 }  // namespace relevo::controller

@@ -184,7 +184,8 @@ bool World::has_storage_access(const Host& host) const { return !scenario_.has_s
 void World::expire_leases(Host& host) {
   if (scenario_.has_fencing()) return;
   for (auto& [resource, service] : host.services)
-    if (service.lease_ends <= now_ && !host.unmanaged.contains(resource)) service = {};
+    if (service.lease_ends <= now_ && !host.unmanaged.contains(resource))
+      failure_injected_ |= std::exchange(service, {}).running;
 }
 
 }  // namespace relevo::sim
