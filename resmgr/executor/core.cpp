@@ -202,6 +202,8 @@ void Core::add_recurring(Resource& resource, Job job, Turn& turn) {
   entry.operation = job.operation;
   entry.call_id = job.call_id;
   entry.report = true;
+  // The next result gets a new time. With its old time, a failure that has expired would never be recovered.
+  entry.last_status = model::OpStatus::pending;
   entry.cancelled = false;
   for (const auto& cancel : std::exchange(entry.waiting_cancels, {})) answer(cancel, model::ocf_ok, model::OpStatus::done, {}, turn);
   if (waits) entry.due = job.ready_at;

@@ -34,6 +34,10 @@ void World::observe_membership() {
     } else if (evidence.quorate_since) {
       evidence.quorate_since.reset();
       evidence.quorum_lost_at = now_;
+      // A fence can take the last needed vote with it. The partition then cannot record the success.
+      for (auto* target : nodes_)
+        if (target != observer && now_ < target->evidence.fenced_at + simultaneous_within)
+          target->evidence.fenced_at_fault.reset();
     }
     for (auto* target : nodes_) {
       if (target == observer) continue;
@@ -99,6 +103,7 @@ void World::record_fence(const Host& caller, const AgentRun& run, std::uint64_t 
   if (run.resource == "pdu-a") return;  // the level is complete only after pdu-b
   auto& target = hosts_.at(*run.target);
   count("successful fences");
+  target.evidence.fenced_at = now_;
   // Another fault since the call can lose the result, and then the cluster has to fence again.
   const auto is_heard = [&](const Host* node) { return node != &target && hears(*node, target); };
   // No other node can know of a fence that a node has carried out on itself while it was alone.

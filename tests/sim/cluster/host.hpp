@@ -84,6 +84,7 @@ struct FenceEvidence {
   bool just_added = false;      ///< the host is in the node list and has never started the cluster
   /// The value of the fault counter at the last successful fence call. Reset when the host rejoins.
   std::optional<std::uint64_t> fenced_at_fault;
+  Instant fenced_at;  ///< the time of that success
   int fences_since_fault = 0;
   int fence_attempts = 0;  ///< in the whole run, including confirmations and reports that the host is off
   std::optional<Instant> quorate_since;
