@@ -132,26 +132,33 @@ void Replica::restore_departures(const Departures& saved, bool has_kept_quorum) 
     if (names_.contains(node) && !has_standing(cib_, uuid_of(node))) mark_stopped(node, Evidence::saved_departure);
 }
 
-// Detects a process that is alone with the quorum that its membership daemon had before the process started.
-//
-// While the process was down, its peer could acknowledge changes alone. Fencing the peer does not bring them here.
-// The same holds for a process that was disconnected or left out of a sync (rule P7).
+// Detects a process that continues alone, although the other of two nodes may have acknowledged changes while this
+// process was down, disconnected or left out of a sync. Fencing the peer does not bring them here (rule P7).
 void Replica::track_unseen_peer() {
   if (seniority_.size() > 1 || (unseen_peer_ && !names_.contains(*unseen_peer_))) unseen_peer_.reset();
   if (in_sync_ && seniority_.size() > 1) left_behind_in_.reset();
-  const bool is_alone = quorum_.quorate && quorum_.members.size() == 1 && quorum_.ring == ring_.ring;
-  // Without wait_for_all, or after `pcs quorum unblock`, the administrator has chosen to start without the peer.
-  if (!is_alone || !quorum_.two_node || !quorum_.wait_for_all || was_unblocked_ || !is_fencing_enabled()) return;
-  // If the lineage equals the number of this ring, the previous process has won the fence race in it.
-  if (unseen_peer_ || level() < safe_fencing_level || lineage_ == ring_.ring.seq) return;
+  if (seniority_.size() > 1 || !quorum_.quorate || quorum_.ring != ring_.ring || unseen_peer_) return;
+  if (level() < safe_fencing_level || !is_fencing_enabled()) return;
+  const bool is_ring_split = quorum_.members.size() == 1;
+  if (!is_ring_split && !(in_sync_ && established_)) return;
   for (const auto& [node, name] : names_) {
-    // A peer that was already absent in this ring cannot have acknowledged anything since.
-    const bool was_seen = has_standing(cib_, uuid_of(node)) && left_behind_in_.value_or(ring_.ring) == ring_.ring;
-    if (node == quorum_.members.front() || was_seen || !has_fence_device()) continue;
+    if (is_member(node) || !may_have_missed_changes_of(node) || !has_fence_device()) continue;
     unseen_peer_ = node;
     version_without_peer_ = cib_.version();
   }
   left_behind_in_.reset();
+}
+
+bool Replica::may_have_missed_changes_of(NodeId peer) const {
+  // With an arbiter, peer_that_may_be_ahead() covers a peer outside the Totem ring.
+  if (quorum_.device_configured) return votes_of_nodes() == 2 && is_in_ring(peer) && currency_ == Currency::unknown;
+  // Without wait_for_all, or after `pcs quorum unblock`, the administrator has chosen to start without the peer.
+  if (!quorum_.two_node || !quorum_.wait_for_all || was_unblocked_) return false;
+  if (is_in_ring(peer)) return left_behind_in_.has_value();
+  // If the lineage equals the number of this ring, the previous process has won the fence race in it.
+  if (lineage_ == ring_.ring.seq) return false;
+  // A peer that was already absent in this ring cannot have acknowledged anything since.
+  return !has_standing(cib_, uuid_of(peer)) || left_behind_in_.value_or(ring_.ring) != ring_.ring;
 }
 
 void Replica::on_left_behind() {

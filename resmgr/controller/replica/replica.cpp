@@ -78,6 +78,8 @@ std::vector<NodeId> Replica::set_ring(const Configuration& ring) {
   ring_ = ring;
   together_.clear();
   if (ring_.members.size() > 1) still_fencing_peer_.reset();
+  // Rule P7. The other nodes of the ring may have continued before this process had a state that could act.
+  if (ring_.members.size() > 1 && !established_ && !left_behind_in_) left_behind_in_ = ring_.ring;
   std::vector<NodeId> lost;
   for (const auto& [node, name] : names_) {
     if (is_in_ring(node) || standing(cib_, uuid_of(node)) != Standing::process_gone) continue;

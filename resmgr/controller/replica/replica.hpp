@@ -240,6 +240,7 @@ class Replica {
   [[nodiscard]] bool is_alone_with_arbiter() const;
   void track_currency();
   void track_unseen_peer();
+  [[nodiscard]] bool may_have_missed_changes_of(NodeId peer) const;
   bool refresh_rights();
   void refresh_attributes();
   /// `are_new`: they were added to a running cluster, so they have never run a resource.

@@ -329,6 +329,24 @@ TEST_CASE("one of two nodes that was disconnected does not outrank the peer that
   CHECK(cluster.nodes[2].core.snapshot().cib.find("batch-limit") != std::string::npos);
 }
 
+TEST_CASE("a restarted resource manager accepts no change while that of the other of two nodes is silent") {
+  TestCluster cluster(2);
+  cluster.arbiter_votes_for = GENERATE(0U, 2U);
+  cluster.connect({{1, 2}});
+  cluster.disconnect(2);
+  cluster.ask(1, property("batch-limit", "7"));
+  cluster.pass(100ms);
+  REQUIRE(std::holds_alternative<cib::Version>(cluster.nodes[1].replies.back().answer));
+  cluster.disconnect(1);
+  cluster.restart_process(2);
+  cluster.pass(5s);
+  cluster.ask(2, property("migration-limit", "7"));
+  cluster.pass(100ms);
+  const auto* error = std::get_if<Error>(&cluster.nodes[2].replies.back().answer);
+  REQUIRE(error != nullptr);
+  CHECK(error->kind == ErrorKind::no_quorum);
+}
+
 TEST_CASE("a member in safe mode is not the DC while a healthy member is in sync") {
   TestCluster cluster(3);
   Started crashing;
