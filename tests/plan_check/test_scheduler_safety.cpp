@@ -96,6 +96,14 @@ TEST_CASE("scheduler: a node is not unfenced while it has a second copy of a res
   CHECK(plan.orders("demote db n1", "unfence n1"));
 }
 
+TEST_CASE("scheduler: an instance of unknown role stops before its node is unfenced beside a primary") {
+  TestCib cib = promotable({{"promote"}});
+  SECTION("its probe has failed") { cib.history["db"]["n3"] = {failed("monitor")}; }
+  SECTION("its demote has failed") { cib.history["db"]["n3"] = {failed("demote")}; }
+  cib.add_fence_device("disk", cib.pairs("meta_attributes", {{"provides", "unfencing"}}));
+  CHECK(CheckedPlan(cib).orders("stop db n3", "unfence n3"));
+}
+
 TEST_CASE("scheduler: a node is not unfenced if maintenance mode keeps its second copy running") {
   TestCib cib = promotable({{"promote"}});
   cib.add("a");

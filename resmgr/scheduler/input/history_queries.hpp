@@ -27,6 +27,10 @@ enum class ParameterChange : std::uint8_t { none, reload, restart };
 /// Returns the entry that has the parameters of the active resource, or null. That is the last start, promote,
 /// migrate_from or reload, or the probe that found the resource active.
 [[nodiscard]] const HistoryEntry* last_parameters_entry(const ClusterState& cluster, const ResourceHistory& history);
+/// Returns whether the entry is of a non-recurring monitor.
+[[nodiscard]] inline bool is_probe(const HistoryEntry& entry) {
+  return entry.task == AgentTask::monitor && entry.interval == Milliseconds(0);
+}
 /// Returns true if the resource is active or has a pending start.
 [[nodiscard]] constexpr bool may_run(const ResourceHistory& history) {
   return is_active(history.role) || history.pending == AgentTask::start;

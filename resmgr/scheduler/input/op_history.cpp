@@ -63,9 +63,6 @@ class HistoryReplay {
       return f.second != OnFail::stop && f.second != OnFail::fence && f.second != OnFail::standby;
     });
   }
-  [[nodiscard]] bool is_probe(const HistoryEntry& e) const {
-    return e.task == AgentTask::monitor && e.interval == Milliseconds(0);
-  }
   [[nodiscard]] OnFail response_to(const HistoryEntry& entry) const;
   [[nodiscard]] OnFail configured_response_to(const HistoryEntry& entry) const;
   [[nodiscard]] bool is_expired(const HistoryEntry& entry) const;
@@ -427,8 +424,7 @@ bool never_connected(const ClusterState& cluster, HistoryIndex connection) {
   const ResourceHistory& history = cluster.histories[connection];
   if (!history.failed() || history.fence) return false;
   const HistoryEntry& failure = cluster.entries[*history.failure];
-  const bool is_probe = failure.operation == "monitor" && failure.interval == Milliseconds(0);
-  return failure.task == AgentTask::start || is_probe;
+  return failure.task == AgentTask::start || is_probe(failure);
 }
 
 void apply_histories_to_nodes(ClusterState& cluster) {

@@ -16,12 +16,18 @@ ActionId action_on(const ActionGraph& graph, const std::vector<ActionId>& action
   return found != actions.end() ? *found : no_entry;
 }
 
-/// The copies that count against one limit, and the kind of action that removes a copy from the count.
+/// The copies that count against one limit.
 struct Limit {
   std::vector<HistoryIndex> copies{};
   std::size_t allowed = 1;
-  std::vector<ActionId> InstanceActions::* remedies = &InstanceActions::stops;
+  bool is_met_by_demote = false;  ///< A demote removes a copy from the count. A stop always does.
 };
+
+/// A probe without storage access often fails, and then does not show the role of the copy.
+bool may_be_primary(const ClusterState& cluster, const ResourceHistory& copy) {
+  if (copy.may_be_promoted()) return true;
+  return copy.failed() && cluster.resources[copy.resource].has_roles() && is_probe(cluster.entries[*copy.failure]);
+}
 
 /// Returns the limits that a copy counts against.
 std::vector<Limit> limits_of(const ClusterState& cluster, const ResourceHistory& copy) {
@@ -32,14 +38,14 @@ std::vector<Limit> limits_of(const ClusterState& cluster, const ResourceHistory&
   if (!instance.migration) limits.push_back({instance.active});
   if (!enclosing_clone(cluster, copy.resource)) return limits;
   Limit active{.allowed = resource.clone.max};
-  Limit promoted{.allowed = resource.clone.promoted_max, .remedies = &InstanceActions::demotes};
+  Limit promoted{.allowed = resource.clone.promoted_max, .is_met_by_demote = true};
   for (const InstanceIndex i : resource.instances)
     for (const HistoryIndex r : cluster.instances[i].active) {
       active.copies.push_back(r);
-      if (cluster.histories[r].role == Role::promoted) promoted.copies.push_back(r);
+      if (may_be_primary(cluster, cluster.histories[r])) promoted.copies.push_back(r);
     }
   limits.push_back(std::move(active));
-  if (copy.role == Role::promoted) limits.push_back(std::move(promoted));
+  if (may_be_primary(cluster, copy)) limits.push_back(std::move(promoted));
   return limits;
 }
 
@@ -49,7 +55,9 @@ bool wait_for_limit(const ClusterState& cluster, const ResourceHistory& copy, co
                     ActionGraph& graph) {
   if (limit.copies.size() <= limit.allowed) return true;
   const auto wait_for_remedy = [&](const ResourceHistory& one) {
-    const ActionId remedy = action_on(graph, graph.instances[*one.instance].*limit.remedies, one.node);
+    const InstanceActions& actions = graph.instances[*one.instance];
+    ActionId remedy = limit.is_met_by_demote ? action_on(graph, actions.demotes, one.node) : no_entry;
+    if (remedy == no_entry) remedy = action_on(graph, actions.stops, one.node);
     graph.add_dependency(remedy, unfence);
     return remedy != no_entry;
   };
