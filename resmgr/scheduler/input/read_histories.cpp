@@ -53,6 +53,7 @@ class HistoryReader {
     read_fail_counts();
     // Instances are created after the roles are known, because an anonymous clone numbers its active instances first.
     for (const auto r : cluster_.histories.indexes()) replay_history(cluster_, r);
+    recheck_when_failures_expire();
     discard_disconnected_state(cluster_);
     complete_migrations(cluster_);
     make_instances();
@@ -68,6 +69,7 @@ class HistoryReader {
   ResourceHistory read_history(ResourceIndex resource, NodeIndex node, const pugi::xml_node& element);
   void read_fail_counts();
   void expire_fail_counts();
+  void recheck_when_failures_expire();
   void make_instances();
   void make_clone_instances(ResourceIndex top);
   void add_instances(ResourceIndex primitive, std::uint32_t count, std::uint32_t wanted);
@@ -255,6 +257,15 @@ void HistoryReader::expire_fail_counts() {
         in_.sets.may_change_at(end);
     }
     first = next;
+  }
+}
+
+/// A failed probe has no fail count, and neither has an operation that failed while its node was disconnected.
+void HistoryReader::recheck_when_failures_expire() {
+  for (const ResourceHistory& history : cluster_.histories) {
+    const auto timeout = cluster_.resources[history.resource].options.failure_timeout;
+    if (history.failed() && timeout > Milliseconds(0))
+      in_.sets.may_change_at({cluster_.entries[*history.failure].changed_at.seconds + timeout.count() / 1000});
   }
 }
 
