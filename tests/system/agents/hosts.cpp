@@ -97,7 +97,7 @@ std::string Hosts::mac() const {
 io::ChildResult run_agent(const std::string& name, const std::string& action, const Folder& state,
                           const Parameters& parameters, const std::map<std::string, std::string>& variables) {
   io::ChildSpec spec;
-  spec.program = std::string(RELEVO_BUILD_DIR) + "/ocf/resource.d/" + name;
+  spec.program = RELEVO_BUILD_DIR "/ocf/resource.d/" + name;
   spec.arguments = {action};
   spec.environment = variables;
   spec.environment["HA_RSCTMP"] = state.path();
