@@ -84,7 +84,7 @@ void Controller::Impl::on_fence_call(OpRequest&& m, Turn& turn) {
   fencing.on_request(m);
   power_checks.on_request(m);
   if (m.node != membership.name()) return;
-  local_fence_calls.began(m.operation);
+  local_fence_calls.began(m.operation, replica);
   if (m.operation.meta.contains(model::self_fencing_mark))
     return watchdog_calls.begin(std::move(m.operation), watchdog_daemon, node_view(), turn);
   execute(std::move(m.operation), turn);
@@ -108,6 +108,9 @@ void Controller::Impl::report_cancelled_fences(Turn& turn) {
         break;
       case CancelledFence::Cause::fencing_disabled:
         turn.say(Level::notice, msg::event::fence_cancelled_disabled(target));
+        break;
+      case CancelledFence::Cause::peer_lost:
+        turn.say(Level::notice, msg::event::unfencing_cancelled_peer_lost(target));
         break;
     }
     leader.on_fence_dropped(target);

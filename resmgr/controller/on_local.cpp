@@ -22,7 +22,7 @@ void Controller::Impl::on(Started&& input, Turn& turn) {
   if (!input.damage.empty()) sync.on_cib_unusable(msg::controller::stored_cib_unusable(input.damage));
   auto trail = ConfigAncestry::parse(input.trail);
   if (!trail) turn.say(Level::warning, msg::event::ancestry_unreadable(trail.error().reason));
-  replica.start(std::move(input.cib), input.lineage, trail.value_or(ConfigAncestry{}));
+  replica.start(std::move(input.cib), input.lineage, trail.value_or(ConfigAncestry{}), input.unranked_epochs);
   safe_mode.start(std::move(input.crash_loop), replica, turn);
   resume(input, turn);
 }
@@ -62,6 +62,7 @@ void Controller::Impl::configuration_changed() {
   Persist write;
   write.cib = replica.disk_text();
   write.lineage = replica.lineage();
+  write.unranked_epochs = replica.unranked_epochs();
   write.trail = replica.trail().text();
   write.proven = disk_health.is_proven(node_view());
   disks.changed(replica.cib().version(), std::move(write));

@@ -71,6 +71,7 @@ struct Started {
   std::uint64_t lineage = 0;   ///< stored beside it; 0 = placed there by a person, or nothing there
   std::string trail;           ///< stored beside it, see config_ancestry.hpp
   bool proven = false;         ///< stored beside it, see Details in messages.hpp
+  std::uint64_t unranked_epochs = 0;  ///< stored beside it, see Replica::unranked_epochs()
   /// Why what the disk had cannot be used, if so: then `cib` is empty and tells nothing, and another node's copy is
   /// needed.
   UserMessage damage;
@@ -206,6 +207,7 @@ struct Persist {
   bool is_single_change = false;            ///< exactly one change lies between the previous configuration and this one
   std::uint64_t change_number = 0;          ///< counts the configurations of this process, from 1
   std::set<std::string> secret_keys{};      ///< must be on disk before the CIB
+  std::uint64_t unranked_epochs = 0;        ///< see Replica::unranked_epochs()
 };
 struct Multicast {
   groups::Guarantee guarantee = groups::Guarantee::agreed;

@@ -13,7 +13,7 @@ namespace {
 
 namespace fs = std::filesystem;
 constexpr std::string_view first_line = "relevo cib signature 1";
-constexpr std::string_view trail_word = "trail ", unproven_line = "unproven";
+constexpr std::string_view trail_word = "trail ", unproven_line = "unproven", unranked_word = "unranked ";
 constexpr mode_t file_mode = 0640;
 
 struct Signature {
@@ -21,6 +21,7 @@ struct Signature {
   std::uint64_t lineage = 0;
   std::string trail;
   bool proven = false;
+  std::uint64_t unranked_epochs = 0;
 };
 
 tl::unexpected<Error> no_signature() { return fail(ErrorKind::invalid, msg::resmgrd::invalid_signature()); }
@@ -39,6 +40,10 @@ Result<Signature> parse_signature(const std::string& text) {
   for (const auto& line : lines) {
     if (line.starts_with(trail_word)) signature.trail = line.substr(trail_word.size());
     if (line == unproven_line) signature.proven = false;
+    if (!line.starts_with(unranked_word)) continue;
+    const auto epochs = parse_uint(line.substr(unranked_word.size()));
+    if (!epochs) return no_signature();
+    signature.unranked_epochs = *epochs;
   }
   return signature;
 }
@@ -75,6 +80,7 @@ Result<StoredCib> CibStore::read_generation(const std::string& file) const {
     stored.lineage = signature->lineage;
     stored.trail = std::move(signature->trail);
     stored.proven = signature->proven;
+    stored.unranked_epochs = signature->unranked_epochs;
   } else {
     stored.notes.push_back(Note{Level::notice, msg::resmgrd::cib_imported(file)});
   }
@@ -134,6 +140,7 @@ Status CibStore::save(const controller::Persist& what) const {
       fmt::format("{}\ndigest {}\nlineage {}\n", first_line, controller::text_digest(what.cib), what.lineage);
   if (!what.proven) signature += fmt::format("{}\n", unproven_line);
   if (!what.trail.empty()) signature += fmt::format("{}{}\n", trail_word, what.trail);
+  if (what.unranked_epochs > 0) signature += fmt::format("{}{}\n", unranked_word, what.unranked_epochs);
   // Both are on disk before anything that is there changes: a full disk fails here.
   const auto new_text = path_ + ".new";
   const auto new_signature = signature_path(new_text);

@@ -17,6 +17,7 @@ struct StoredCib {
   std::uint64_t lineage = 0;  ///< 0 = placed there by a person, or nothing there yet
   std::string trail;          ///< see controller/trail.hpp; empty for what the first release wrote
   bool proven = false;        ///< see controller/messages.hpp, Details
+  std::uint64_t unranked_epochs = 0;  ///< see controller::Replica::unranked_epochs()
   /// Why nothing of what is there can be used: then `cib` is empty and says nothing about the cluster.
   UserMessage damage;
   Notes notes;

@@ -79,6 +79,7 @@ void Daemon::start() {
   started.lineage = stored.lineage;
   started.trail = std::move(stored.trail);
   started.proven = stored.proven;
+  started.unranked_epochs = stored.unranked_epochs;
   started.damage = std::move(stored.damage);
   started.instance = random_number();
   started.utc_offset = io::utc_offset(loop_.wall());

@@ -208,7 +208,10 @@ std::vector<Call> Job::enter_step(Instant now) {
   if (device.runners.empty()) return fail_step(msg::fencing::no_node_left(), now);
   // Only `off` and `reboot` are delayed, and the timeout starts after the delay. No call is issued during the delay,
   // so the fence can still be canceled safely.
-  const auto begins = is_fencing_task(step.task) ? std::max(now, end_of_delay(device, now)) : now;
+  auto begins = is_fencing_task(step.task) ? std::max(now, end_of_delay(device, now)) : now;
+  // Rule P9 in docs/internals/safety.md. An `on` that takes effect after the `off` would undo the fence.
+  if (const auto since = request_.since_failed_unfencing; since && device.unfences && is_fencing_task(step.task))
+    begins = std::max(begins, started_ + timeout_of(device.runners.front().parameters, "on") - *since);
   step_ends_ = begins + timeout_of(device.runners.front().parameters, step.task);
   if (device.self_fencing) step_ends_ = std::max(step_ends_, begins + request_.self_fencing_timeout);
   if (begins == now) return call(now);

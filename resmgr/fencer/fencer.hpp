@@ -37,6 +37,8 @@ struct JobRequest {
   WallTime at{};                         ///< the time at which date rules in the configuration are evaluated
   Purpose purpose = Purpose::fence;      ///< `action` and `delay` apply to Purpose::fence only
   std::chrono::milliseconds self_fencing_timeout{0};  ///< the least timeout of a call for watchdog fencing
+  /// Set if the agent of a failed unfencing may still run. A storage device then waits until that call has timed out.
+  std::optional<std::chrono::seconds> since_failed_unfencing{};
 };
 
 /// One run of a fence agent.

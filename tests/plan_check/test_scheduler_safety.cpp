@@ -104,6 +104,13 @@ TEST_CASE("scheduler: an instance of unknown role stops before its node is unfen
   CHECK(CheckedPlan(cib).orders("stop db n3", "unfence n3"));
 }
 
+TEST_CASE("scheduler: a node is not unfenced beside a primary if its own instance cannot be stopped") {
+  TestCib cib = promotable({{"promote"}}, "name='stop' interval='0' on-fail='block'");
+  cib.history["db"]["n3"] = {failed("stop")};
+  cib.add_fence_device("disk", cib.pairs("meta_attributes", {{"provides", "unfencing"}}));
+  CHECK_FALSE(CheckedPlan(cib).can_run("unfence n3"));
+}
+
 TEST_CASE("scheduler: a node is not unfenced if maintenance mode keeps its second copy running") {
   TestCib cib = promotable({{"promote"}});
   cib.add("a");

@@ -20,6 +20,7 @@ bool Fencing::has_called_device(const Replica& replica) const {
 Fencing::Task& Fencing::begin(const Replica& replica, const FenceEntry& entry, Instant now, WallTime wall) {
   fencer::JobRequest job_request{entry.record.target, entry.record.action, entry.delay, entry.timeout, wall};
   job_request.self_fencing_timeout = self_fencing_timeout_;
+  job_request.since_failed_unfencing = replica.time_since_failed_unfencing(entry.record.target, wall);
   FenceJob job(replica, std::move(job_request), fence_key(entry.number, instance_), instance_ ^ entry.number, now);
   return tasks_.emplace(entry.number, Task{std::move(job), entry.record.target, entry.record.action}).first->second;
 }

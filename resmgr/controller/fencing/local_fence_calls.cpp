@@ -1,27 +1,42 @@
 // Decides when a fence call on this node is dropped from its queue, and when its agent is killed.
 #include "resmgr/controller/fencing/local_fence_calls.hpp"
 
+#include <utility>
+
 #include "resmgr/controller/fencing/fence_job.hpp"
 #include "resmgr/executor/fence_agent.hpp"
 
 namespace relevo::controller {
 
-void LocalFenceCalls::began(const executor::Operation& operation) {
-  if (!executor::is_fence_call(operation) || !executor::is_off_or_reboot(operation)) return;
-  auto& calls = calls_[operation.transition_key];
+void LocalFenceCalls::began(const executor::Operation& operation, const Replica& replica) {
+  if (!executor::is_fence_call(operation)) return;
+  // The `on` that completes a reboot is not an unfencing.
+  const auto* entry = replica.fences().find(fence_number(operation.transition_key).value_or(0));
+  const bool is_unfencing = operation.task == "on" && entry != nullptr && entry->record.action == "on";
+  if (!is_unfencing && !executor::is_off_or_reboot(operation)) return;
+  auto& calls = (is_unfencing ? unfencings_ : calls_)[operation.transition_key];
   if (const auto target = operation.meta.find("target"); target != operation.meta.end()) calls.target = target->second;
   ++calls.open;
   calls.is_dequeued = false;
 }
 
 void LocalFenceCalls::ended(const executor::Operation& operation) {
-  const auto found = calls_.find(operation.transition_key);
-  if (found != calls_.end() && executor::is_off_or_reboot(operation) && --found->second.open == 0) calls_.erase(found);
+  if (operation.task != "on" && !executor::is_off_or_reboot(operation)) return;
+  auto& calls = operation.task == "on" ? unfencings_ : calls_;
+  const auto found = calls.find(operation.transition_key);
+  if (found != calls.end() && --found->second.open == 0) calls.erase(found);
 }
 
 std::vector<CancelFenceCalls> LocalFenceCalls::take_unwanted(const Replica& replica, bool is_connected,
                                                              bool is_current) {
   std::vector<CancelFenceCalls> commands;
+  // Rule P9 in docs/internals/safety.md. Another partition may be about to fence the target.
+  for (auto& [key, calls] : unfencings_) {
+    const auto* entry = replica.fences().find(fence_number(key).value_or(0));
+    const bool is_pending = entry != nullptr && entry->record.target == calls.target && entry->is_pending_unfencing();
+    if (!(is_pending && is_connected && replica.may_fence()) && !std::exchange(calls.is_dequeued, true))
+      commands.push_back({key, true});
+  }
   for (auto it = calls_.begin(); it != calls_.end();) {
     auto& [key, calls] = *it;
     const auto* entry = replica.fences().find(fence_number(key).value_or(0));

@@ -1,4 +1,5 @@
-// Tracks the `off` and `reboot` calls in this node's executor, so that they can be canceled when their fence has ended.
+// Tracks the fencing and unfencing calls in this node's executor, so that they can be canceled when their fence has
+// ended.
 #pragma once
 
 #include <map>
@@ -11,14 +12,14 @@
 namespace relevo::controller {
 
 /// A call can wait in the executor's queue, or run, long after it was ordered. Without this check it could power off a
-/// node that has rejoined and is running resources again.
+/// node that has rejoined and is running resources again, or give storage access back to a node that was fenced since.
 class LocalFenceCalls {
  public:
   /// Records a call that the executor is about to get. Other operations are ignored.
-  void began(const executor::Operation& operation);
+  void began(const executor::Operation& operation, const Replica& replica);
   /// Records the end of a call. Other operations are ignored.
   void ended(const executor::Operation& operation);
-  /// Returns whether any recorded call is queued or running.
+  /// Returns whether any `off` or `reboot` call is queued or running.
   [[nodiscard]] bool has_open_calls() const { return !calls_.empty(); }
   /// Returns the commands that cancel the calls which are no longer justified.
   ///
@@ -31,7 +32,7 @@ class LocalFenceCalls {
     int open = 0;              ///< the number of calls without a result
     bool is_dequeued = false;  ///< the executor has been asked to drop the calls that are still queued
   };
-  std::map<std::string, Calls> calls_;  ///< by transition key
+  std::map<std::string, Calls> calls_, unfencings_;  ///< by transition key
 };
 
 }  // namespace relevo::controller

@@ -38,7 +38,33 @@ void Replica::mark(NodeId node, Standing standing) {
   RELEVO_ASSERT(standing != Standing::left, "node {} counts as stopped without evidence", node);
   const auto uuid = uuid_of(node);
   set_standing(cib_, uuid, name_of(node), standing);
-  if (standing == Standing::lost) attributes::clear_transient(cib_, uuid);
+  if (standing != Standing::lost) return;
+  attributes::clear_transient(cib_, uuid);
+  cancel_unfencing_of_others(node);
+}
+
+// Rule P9. Both of two nodes keep quorum, so the lost node may fence this one and take over. The next plan decides
+// whether the unfencing must wait.
+void Replica::cancel_unfencing_of_others(NodeId lost) {
+  if (!quorum_.two_node || seniority_.size() != 1 || seniority_.front().node == lost) return;
+  const auto name = name_of(seniority_.front().node);
+  const auto* entry = fences_.pending(name);
+  if (entry == nullptr || !entry->planned || !entry->is_pending_unfencing()) return;
+  cancelled_fences_.push_back({name, CancelledFence::Cause::peer_lost});
+  fences_.cancel(entry->number);
+}
+
+std::optional<std::chrono::seconds> Replica::time_since_failed_unfencing(const std::string& target,
+                                                                         WallTime now) const {
+  const auto& entries = fences_.entries();
+  const auto last = std::find_if(entries.rbegin(), entries.rend(), [&](const FenceEntry& entry) {
+    return entry.record.target == target && entry.record.action == "on";
+  });
+  const auto node = node_of(target);
+  if (last == entries.rend() || last->record.state != model::FenceState::failed || !node ||
+      !shows_active_resource(history().node(uuid_of(*node))))
+    return std::nullopt;
+  return std::chrono::seconds(std::max<std::int64_t>(0, now.seconds - last->record.at.seconds));
 }
 
 void Replica::mark_stopped(NodeId node, Evidence evidence) {
@@ -136,16 +162,17 @@ void Replica::restore_departures(const Departures& saved, bool has_kept_quorum) 
 // process was down, disconnected or left out of a sync. Fencing the peer does not bring them here (rule P7).
 void Replica::track_unseen_peer() {
   if (seniority_.size() > 1 || (unseen_peer_ && !names_.contains(*unseen_peer_))) unseen_peer_.reset();
-  if (in_sync_ && seniority_.size() > 1) left_behind_in_.reset();
+  if (in_sync_ && seniority_.size() > 1) {
+    left_behind_in_.reset();
+    unranked_epochs_ = 0;
+  }
   if (seniority_.size() > 1 || !quorum_.quorate || quorum_.ring != ring_.ring || unseen_peer_) return;
   if (level() < safe_fencing_level || !is_fencing_enabled()) return;
   const bool is_ring_split = quorum_.members.size() == 1;
   if (!is_ring_split && !(in_sync_ && established_)) return;
-  for (const auto& [node, name] : names_) {
-    if (is_member(node) || !may_have_missed_changes_of(node) || !has_fence_device()) continue;
-    unseen_peer_ = node;
-    version_without_peer_ = cib_.version();
-  }
+  for (const auto& [node, name] : names_)
+    if (!is_member(node) && may_have_missed_changes_of(node) && may_have_fence_device(seniority_.front().node))
+      unseen_peer_ = node;
   left_behind_in_.reset();
 }
 
@@ -163,7 +190,8 @@ bool Replica::may_have_missed_changes_of(NodeId peer) const {
 
 void Replica::on_left_behind() {
   if (!left_behind_in_) left_behind_in_ = ring_.ring;
-  if (currency_ == Currency::shared) currency_ = Currency::unknown;
+  // A peer in the Totem ring may have loaded this state, and can then continue alone.
+  if (currency_ == Currency::shared || ring_.members.size() > 1) currency_ = Currency::unknown;
 }
 
 }  // namespace relevo::controller

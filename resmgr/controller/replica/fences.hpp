@@ -41,6 +41,10 @@ struct FenceEntry {
   [[nodiscard]] bool is_pending_fence() const {
     return record.state == model::FenceState::pending && record.action != "on";
   }
+  /// Returns whether the entry is a pending unfencing.
+  [[nodiscard]] bool is_pending_unfencing() const {
+    return record.state == model::FenceState::pending && record.action == "on";
+  }
   bool operator==(const FenceEntry&) const = default;
 };
 

@@ -22,10 +22,11 @@ bool has_no_tie_breaker(const QuorumView& quorum) { return !quorum.device_config
 
 }  // namespace
 
-void Replica::start(cib::Document cib, std::uint64_t lineage, ConfigAncestry trail) {
+void Replica::start(cib::Document cib, std::uint64_t lineage, ConfigAncestry trail, std::uint64_t unranked_epochs) {
   set_cib(std::move(cib));
   lineage_ = lineage;
   trail_ = std::move(trail);
+  unranked_epochs_ = unranked_epochs;
 }
 
 void Replica::set_cib(cib::Document cib) {
@@ -77,9 +78,11 @@ std::vector<NodeId> Replica::set_members_unsynced() {
 std::vector<NodeId> Replica::set_ring(const Configuration& ring) {
   ring_ = ring;
   together_.clear();
-  if (ring_.members.size() > 1) still_fencing_peer_.reset();
-  // Rule P7. The other nodes of the ring may have continued before this process had a state that could act.
-  if (ring_.members.size() > 1 && !established_ && !left_behind_in_) left_behind_in_ = ring_.ring;
+  if (ring_.members.size() > 1) {
+    still_fencing_peer_.reset();
+    // Rule P7. The other node may have continued before this process could act, or have won the fence race.
+    if (!left_behind_in_ && (!established_ || unfenced_peer())) left_behind_in_ = ring_.ring;
+  }
   std::vector<NodeId> lost;
   for (const auto& [node, name] : names_) {
     if (is_in_ring(node) || standing(cib_, uuid_of(node)) != Standing::process_gone) continue;

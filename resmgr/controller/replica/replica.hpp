@@ -41,9 +41,9 @@ enum class FenceEffect {
   cancelled,  ///< the node returned before any device had run
 };
 
-/// A fence that ended before any device was called.
+/// A fence that ended before any device was called, or an unfencing that is no longer safe.
 struct CancelledFence {
-  enum class Cause { target_returned, quorum_lost, fencing_disabled };
+  enum class Cause { target_returned, quorum_lost, fencing_disabled, peer_lost };
   std::string target;
   Cause cause;
 };
@@ -51,7 +51,7 @@ struct CancelledFence {
 class Replica {
  public:
   /// What the disk had.
-  void start(cib::Document cib, std::uint64_t lineage, ConfigAncestry trail);
+  void start(cib::Document cib, std::uint64_t lineage, ConfigAncestry trail, std::uint64_t unranked_epochs = 0);
 
   // ---- ordered events
 
@@ -138,6 +138,9 @@ class Replica {
   /// What only a leader may say counts from `member`. One that was not scheduled for a while may still take itself for
   /// the leader after the others have gone on without it. Level 0 believes everyone.
   [[nodiscard]] bool follows(const groups::Member& member) const { return level() == 0 || leader() == member; }
+  /// Returns how long ago an unfencing of the node failed, if the node has active resources. Its agent may still run.
+  [[nodiscard]] std::optional<std::chrono::seconds> time_since_failed_unfencing(const std::string& target,
+                                                                                WallTime now) const;
   /// Returns whether the node may run a resource that its history does not show, so that it cannot leave cleanly.
   [[nodiscard]] bool has_incomplete_history(NodeId node) const;
   [[nodiscard]] std::string name_of(NodeId node) const;
@@ -156,8 +159,10 @@ class Replica {
   /// With `two_node`, a peer that was only cut off from its storage and can still power this node off, or one that
   /// this process has not met since it was restarted.
   [[nodiscard]] std::optional<NodeId> peer_that_may_be_ahead() const;
-  /// Returns the version by which a sync ranks this state. Attributes that were stored while an unseen peer may be ahead
-  /// do not count, because they must not outrank the changes that the peer has acknowledged.
+  /// Returns how far the epoch has risen while the peer may have been ahead. Those attribute changes must not outrank
+  /// the changes that the peer has acknowledged.
+  [[nodiscard]] std::uint64_t unranked_epochs() const { return unranked_epochs_; }
+  /// Returns the version by which a sync ranks this state.
   [[nodiscard]] cib::Version ranked_version() const;
   /// This partition runs agents although it may not change the configuration: it ignores quorum, or its peer may be
   /// ahead. It stores the attributes that those agents write.
@@ -259,7 +264,10 @@ class Replica {
   void mark(NodeId node, Standing standing);
   /// Records that a node is absent and needs no fence. No other function does that.
   void mark_stopped(NodeId node, Evidence evidence);
+  void cancel_unfencing_of_others(NodeId lost);
   [[nodiscard]] bool has_fence_device() const;
+  /// A node with a new disk has an empty CIB, which does not show the fence devices of its cluster.
+  [[nodiscard]] bool may_have_fence_device(NodeId self) const { return !is_proven(self) || has_fence_device(); }
   Answer run(const cib::Change& change, bool& configuration_changed);
   Answer run(const CleanupRequest& cleanup);
   Answer run(const AttributeRequest& attribute);
@@ -304,7 +312,7 @@ class Replica {
   /// See track_unseen_peer(). It is not part of the shared state either.
   std::optional<NodeId> unseen_peer_;
   std::optional<RingId> left_behind_in_;  ///< see on_left_behind(); set until this process is in sync with another one
-  cib::Version version_without_peer_;  ///< the version when `unseen_peer_` was set
+  std::uint64_t unranked_epochs_ = 0;
   bool was_unblocked_ = false;  ///< this node gained quorum alone, because an administrator ended wait_for_all
   bool in_sync_ = false;
   /// What a synced member brought with it.

@@ -109,7 +109,8 @@ TicketRevocations Replica::revocations_without_votes(const cib::Change& change) 
 }
 
 Answer Replica::run(const cib::Change& change, bool& configuration_changed) {
-  if (!may_change() && !(takes_only_attributes() && changes_only_attributes(cib_, change)) &&
+  const bool has_full_rights = may_change();
+  if (!has_full_rights && !(takes_only_attributes() && changes_only_attributes(cib_, change)) &&
       revocations_without_votes(change).empty()) {
     return Error{misses_memory()   ? msg::controller::absent_node_may_be_newer()
                  : unfenced_peer() ? msg::controller::peer_not_fenced_yet(name_of(*unfenced_peer()))
@@ -132,6 +133,10 @@ Answer Replica::run(const cib::Change& change, bool& configuration_changed) {
   }
   configuration_changed = applied->configuration_changed;
   if (configuration_changed) trail_.record_change(partition_hash(ring_.ring, together_), before, cib_.version());
+  // Rule P7. A node that has cut its peer off from the storage must win the sync, so its changes count.
+  if (configuration_changed && has_full_rights) unranked_epochs_ = 0;
+  if (configuration_changed && !has_full_rights && peer_that_may_be_ahead() && !still_fencing_peer_)
+    unranked_epochs_ += cib_.version().epoch - before.epoch;
   if (applied->changed) {
     ++position_;
     idle_ = false;

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <limits>
 
 #include "common/base/text.hpp"
 #include "common/message/codes/controller.hpp"
@@ -59,9 +60,7 @@ bool Replica::has_fence_device() const {
 
 bool Replica::is_alone_with_arbiter() const {
   if (!quorum_.device_configured || quorum_.members.size() != 1 || votes_of_nodes() != 2) return false;
-  // A node with a new disk has an empty CIB, which does not show the fence devices of its cluster.
-  const bool may_have_device = !is_proven(quorum_.members.front()) || has_fence_device();
-  return level() >= safe_fencing_level && is_fencing_enabled() && may_have_device;
+  return level() >= safe_fencing_level && is_fencing_enabled() && may_have_fence_device(quorum_.members.front());
 }
 
 // Tracks whether a lone node with the arbiter's vote has the newest configuration.
@@ -85,8 +84,10 @@ void Replica::track_currency() {
 
 cib::Version Replica::ranked_version() const {
   const auto version = cib_.version();
-  if (!unseen_peer_) return version;
-  return {version_without_peer_.admin_epoch, version_without_peer_.epoch, version.num_updates};
+  if (unranked_epochs_ == 0) return version;
+  // The attribute changes still win against a peer that has changed nothing.
+  return {version.admin_epoch, version.epoch - std::min(version.epoch, unranked_epochs_),
+          std::numeric_limits<std::uint32_t>::max()};
 }
 
 std::optional<NodeId> Replica::peer_that_may_be_ahead() const {

@@ -23,10 +23,19 @@ struct Limit {
   bool is_met_by_demote = false;  ///< A demote removes a copy from the count. A stop always does.
 };
 
-/// A probe without storage access often fails, and then does not show the role of the copy.
-bool may_be_primary(const ClusterState& cluster, const ResourceHistory& copy) {
-  if (copy.may_be_promoted()) return true;
-  return copy.failed() && cluster.resources[copy.resource].has_roles() && is_probe(cluster.entries[*copy.failure]);
+/// A probe without storage access often fails, and then does not show the role of the copy. A failed stop can hide
+/// such a probe.
+bool has_unknown_role(const ClusterState& cluster, const ResourceHistory& copy) {
+  if (!copy.failed() || copy.may_be_promoted() || !cluster.resources[copy.resource].has_roles()) return false;
+  const HistoryEntry& failure = cluster.entries[*copy.failure];
+  return is_probe(failure) || failure.task == AgentTask::stop;
+}
+
+/// Makes `unfence` wait for the stop of the copy. Returns false if none is planned.
+bool wait_for_stop(const ResourceHistory& copy, ActionId unfence, ActionGraph& graph) {
+  const ActionId stop = action_on(graph, graph.instances[*copy.instance].stops, copy.node);
+  graph.add_dependency(stop, unfence);
+  return stop != no_entry;
 }
 
 /// Returns the limits that a copy counts against.
@@ -42,10 +51,10 @@ std::vector<Limit> limits_of(const ClusterState& cluster, const ResourceHistory&
   for (const InstanceIndex i : resource.instances)
     for (const HistoryIndex r : cluster.instances[i].active) {
       active.copies.push_back(r);
-      if (may_be_primary(cluster, cluster.histories[r])) promoted.copies.push_back(r);
+      if (cluster.histories[r].may_be_promoted()) promoted.copies.push_back(r);
     }
   limits.push_back(std::move(active));
-  if (may_be_primary(cluster, copy)) limits.push_back(std::move(promoted));
+  if (copy.may_be_promoted()) limits.push_back(std::move(promoted));
   return limits;
 }
 
@@ -100,7 +109,8 @@ void order_before_unfencing(const SchedulingContext& ctx, ActionGraph& graph) {
     if (unfence == no_entry || !copy.instance || !may_run(copy)) continue;
     const Resource& resource = cluster.resources[copy.resource];
     if (resource.is_fence_device()) continue;
-    bool is_safe = true;
+    // Such a copy may be a primary, but does not prevent a promotion elsewhere.
+    bool is_safe = !has_unknown_role(cluster, copy) || wait_for_stop(copy, unfence, graph);
     for (const Limit& limit : limits_of(cluster, copy)) is_safe &= wait_for_limit(cluster, copy, limit, unfence, graph);
     if (resource.options.requires_ < Requires::fencing) continue;
     if (!is_unfenced(cluster.nodes[copy.node])) wait_for_probes(cluster, resource, unfence, graph);

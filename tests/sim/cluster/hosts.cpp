@@ -105,6 +105,7 @@ void World::start_process(Host& host) {
     started.lineage = stored.lineage;
     started.trail = stored.trail;
     started.proven = stored.proven;
+    started.unranked_epochs = stored.unranked_epochs;
   }
   started.instance = rng_.next();
   if (host.has_crash_loop) {

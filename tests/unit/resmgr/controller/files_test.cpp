@@ -134,11 +134,13 @@ TEST_CASE("cib store: where the configuration has been comes back, and what was 
   auto write_one = configuration("7", 12);
   write_one.trail = "0.1 ff:0.7";
   write_one.proven = false;
+  write_one.unranked_epochs = 2;
   write_one.apart = controller::ApartFile{"cib.xml.apart-0.5", "<cib/>"};
   REQUIRE(store.save(write_one).has_value());
   const auto stored = store.load();
   CHECK(stored.trail == "0.1 ff:0.7");
   CHECK_FALSE(stored.proven);
+  CHECK(stored.unranked_epochs == 2);
   CHECK(fs::exists(fs::path(folder.cib()).parent_path() / "cib.xml.apart-0.5"));
 }
 

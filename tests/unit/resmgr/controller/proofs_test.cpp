@@ -311,42 +311,6 @@ TEST_CASE("without fencing, a restarted resource manager gives an unknown node t
   CHECK(cluster.count("start S2") == 1);
 }
 
-TEST_CASE("one of two nodes that was disconnected does not outrank the peer that it then fences") {
-  TestCluster cluster(2);
-  cluster.input(2, MembershipLost{verbatim("this process has stalled")});
-  cluster.disconnect(2);
-  cluster.ask(1, property("batch-limit", "7"));
-  cluster.pass(100ms);
-  REQUIRE(std::holds_alternative<cib::Version>(cluster.nodes[1].replies.back().answer));
-  cluster.nodes[1].powered = false;
-  cluster.reconnect(2);
-  cluster.connect({{2}});
-  cluster.pass(10s);
-  REQUIRE(cluster.count("status n1") > 0);
-  cluster.nodes[1].powered = true;
-  cluster.connect({{1, 2}});
-  cluster.pass(1s);
-  CHECK(cluster.nodes[2].core.snapshot().cib.find("batch-limit") != std::string::npos);
-}
-
-TEST_CASE("a restarted resource manager accepts no change while that of the other of two nodes is silent") {
-  TestCluster cluster(2);
-  cluster.arbiter_votes_for = GENERATE(0U, 2U);
-  cluster.connect({{1, 2}});
-  cluster.disconnect(2);
-  cluster.ask(1, property("batch-limit", "7"));
-  cluster.pass(100ms);
-  REQUIRE(std::holds_alternative<cib::Version>(cluster.nodes[1].replies.back().answer));
-  cluster.disconnect(1);
-  cluster.restart_process(2);
-  cluster.pass(5s);
-  cluster.ask(2, property("migration-limit", "7"));
-  cluster.pass(100ms);
-  const auto* error = std::get_if<Error>(&cluster.nodes[2].replies.back().answer);
-  REQUIRE(error != nullptr);
-  CHECK(error->kind == ErrorKind::no_quorum);
-}
-
 TEST_CASE("a member in safe mode is not the DC while a healthy member is in sync") {
   TestCluster cluster(3);
   Started crashing;
@@ -389,6 +353,24 @@ TEST_CASE("promotion scores outlast a clean stop only if resources stay running"
   if (is_in_maintenance) cluster.ask(1, property("maintenance-mode", "true"));
   stop_cleanly(cluster, 3, {1, 2});
   CHECK(cluster.nodes[3].kept == (is_in_maintenance ? std::optional(AttributeMap{{"master-db", "10"}}) : std::nullopt));
+}
+
+TEST_CASE("an unfencing that runs when its node is cut off cannot undo the fence of that node") {
+  const auto size = GENERATE(2U, 3U);
+  TestCluster cluster(size);
+  cluster.unfencing_hangs_on = 2;
+  apply_operation(cluster, {cib::Verb::modify, "resources", R"(<primitive id="power"><meta_attributes id="m">
+      <nvpair id="m1" name="provides" value="unfencing"/></meta_attributes></primitive>)",
+                            true});
+  REQUIRE(cluster.count("on n2 by n2") == 1);
+  cluster.connect({size == 2 ? TestCluster::Partition{1} : TestCluster::Partition{1, 3}, {2}});
+  CHECK(cluster.count("kill the fence agent on n2") == 1);
+  // A stalled resource manager could not have killed the agent, so the fence waits for its timeout.
+  cluster.pass(55s);
+  CHECK(cluster.count("on n2 by n2") == 1);
+  CHECK(cluster.count("off n2") == 0);
+  cluster.pass(10s);
+  CHECK(cluster.count("off n2") == 1);
 }
 
 TEST_CASE("a refresh does not hide the resources that a node leaves running") {

@@ -34,6 +34,7 @@ class TestCluster {
     std::vector<Reply> replies;
     std::vector<WatchdogCommand> watchdog_commands;
     Duration lease_extension{};
+    Persist disk;                      ///< the last Output::persist
     RestartState saved;                ///< the last Output::restart_state
     std::set<std::string> unmanaged;   ///< the last Output::unmanaged
     std::optional<AttributeMap> kept;  ///< Output::kept_attributes
@@ -94,7 +95,13 @@ class TestCluster {
     node.core = Controller();
     node.exited = node.in_group = false;
     node.view.clear();
-    started.cib = cib::Document::parse(cib_).value();
+    started.cib = cib::Document::parse(starts_from_disk ? node.disk.cib : cib_).value();
+    if (starts_from_disk) {
+      started.lineage = node.disk.lineage;
+      started.trail = node.disk.trail;
+      started.proven = node.disk.proven;
+      started.unranked_epochs = node.disk.unranked_epochs;
+    }
     started.instance = std::uint64_t{id * 100 + ++node.process} << 32U;
     started.boot_id = fmt::format("boot {}", node.boots);
     feed(id, std::move(started));
@@ -180,6 +187,7 @@ class TestCluster {
   std::vector<std::string> events;
   std::uint32_t arbiter_votes_for = 0;   ///< the node whose partition gets the vote; 0 if there is no arbiter
   std::uint32_t unfencing_hangs_on = 0;  ///< the node on which `on` never returns
+  bool starts_from_disk = false;         ///< a new process reads Node::disk instead of the first configuration
   bool has_kept_quorum = false;          ///< the membership daemons report QuorumKept
   bool status_works = true;              ///< else the device cannot tell whether a node is off
   std::string slow_task;                 ///< operations with this task run until finish_slow_operation()
@@ -279,6 +287,7 @@ class TestCluster {
     if (out.exit) node.kept = out.kept_attributes;
     if (out.join || out.leave) node.in_group = out.join;
     if (out.leave) leavers_.push_back(id);
+    if (out.persist) node.disk = *out.persist;
     if (out.persist) local_.emplace_back(id, Stored{out.persist->ticket, {}});
     for (const auto& one : out.watchdog_commands) {
       node.watchdog_commands.push_back(one);

@@ -1,0 +1,122 @@
+// Two nodes of which one may have missed acknowledged changes. See rule P7 in docs/internals/safety.md.
+#include <catch2/catch.hpp>
+
+#include "tests/unit/resmgr/controller/alone.hpp"
+#include "tests/unit/resmgr/controller/test_cluster.hpp"
+
+using namespace relevo;
+using namespace relevo::controller;
+using namespace relevo::controller::testing;
+using namespace std::chrono_literals;
+
+namespace {
+
+class TwoNodes : public TestCluster {
+ public:
+  TwoNodes() : TestCluster(2) { starts_from_disk = true; }
+
+  /// Returns whether the node acknowledges the request at once.
+  bool accepts(std::uint32_t id, Request request) {
+    nodes[id].replies.clear();
+    ask(id, std::move(request));
+    pass(100ms);
+    return !nodes[id].replies.empty() && std::holds_alternative<cib::Version>(nodes[id].replies.back().answer);
+  }
+
+  bool accepts_attribute(std::uint32_t id, const std::string& name) {
+    ApplyRequest request;
+    request.change.operations.push_back(
+        {cib::Verb::modify, "nodes",
+         fmt::format(R"(<node id="{0}"><instance_attributes id="a{0}"><nvpair id="a{0}-{1}" name="{1}" value="1"/>
+                        </instance_attributes></node>)",
+                     id, name),
+         true});
+    return accepts(id, std::move(request));
+  }
+
+  bool has_text(std::uint32_t id, const std::string& text) {
+    return nodes[id].core.snapshot().cib.find(text) != std::string::npos;
+  }
+};
+
+}  // namespace
+
+TEST_CASE("one of two nodes that was disconnected does not outrank the peer that it then fences") {
+  TestCluster cluster(2);
+  cluster.input(2, MembershipLost{verbatim("this process has stalled")});
+  cluster.disconnect(2);
+  cluster.ask(1, property("batch-limit", "7"));
+  cluster.pass(100ms);
+  REQUIRE(std::holds_alternative<cib::Version>(cluster.nodes[1].replies.back().answer));
+  cluster.nodes[1].powered = false;
+  cluster.reconnect(2);
+  cluster.connect({{2}});
+  cluster.pass(10s);
+  REQUIRE(cluster.count("status n1") > 0);
+  cluster.nodes[1].powered = true;
+  cluster.connect({{1, 2}});
+  cluster.pass(1s);
+  CHECK(cluster.nodes[2].core.snapshot().cib.find("batch-limit") != std::string::npos);
+}
+
+TEST_CASE_METHOD(TwoNodes, "a restarted resource manager accepts no change while that of its peer is silent") {
+  arbiter_votes_for = GENERATE(0U, 2U);
+  connect({{1, 2}});
+  disconnect(2);
+  REQUIRE(accepts(1, property("batch-limit", "7")));
+  disconnect(1);
+  SECTION("with its old configuration") {}
+  SECTION("with a new disk") {
+    nodes[2].disk = {};
+    nodes[2].disk.cib = cib::Document().disk_text();
+  }
+  restart_process(2);
+  pass(5s);
+  CHECK_FALSE(accepts(2, property("migration-limit", "7")));
+  restart_process(1);
+  CHECK(accepts(2, property("migration-limit", "7")));
+  CHECK(has_text(2, "batch-limit"));
+}
+
+TEST_CASE_METHOD(TwoNodes, "a node that may have lost the fence race accepts no change when the Totem ring merges") {
+  connect({{1}, {2}});
+  pass(1s);
+  disconnect(1);
+  connect({{1, 2}});
+  CHECK_FALSE(accepts(2, property("migration-limit", "7")));
+}
+
+TEST_CASE_METHOD(TwoNodes,
+                 "a lone node with the arbiter's vote accepts no change after its peer could have taken over") {
+  arbiter_votes_for = 1;
+  connect({{1, 2}});
+  disconnect(2);
+  connect({{1}});
+  REQUIRE(accepts(1, property("batch-limit", "7")));
+  connect({{1, 2}});
+  input(1, MembershipLost{verbatim("this process has stalled")});
+  disconnect(1);
+  reconnect(1);
+  connect({{1}});
+  CHECK_FALSE(accepts(1, property("migration-limit", "7")));
+}
+
+TEST_CASE_METHOD(TwoNodes, "attributes that a node stores alone outrank only an unchanged peer, also after a restart") {
+  arbiter_votes_for = GENERATE(0U, 2U);
+  connect({{1, 2}});
+  disconnect(2);
+  const bool has_peer_changed = GENERATE(false, true);
+  if (has_peer_changed) REQUIRE(accepts(1, property("batch-limit", "7")));
+  power_off(1);
+  connect({{2}});
+  restart_process(2);
+  pass(5s);
+  REQUIRE(accepts_attribute(2, "data-status"));
+  REQUIRE(accepts_attribute(2, "timeline"));
+  restart_process(2);
+  boot(1);
+  connect({{1, 2}});
+  pass(1s);
+  CHECK(has_text(2, "batch-limit") == has_peer_changed);
+  CHECK(has_text(1, "timeline") != has_peer_changed);
+}
