@@ -126,8 +126,8 @@ void World::end_temporary_settings(const std::string& cib) {
 std::string World::leftover() {
   if (wall() <= latest_window_ends_) return "a maintenance window is open";
   const auto cib = nodes_.front()->process->controller.snapshot().cib;
-  for (const auto part :
-       std::array<std::string_view, 3>{R"(id="admin-)", R"(name="maintenance")", cib::safe_mode_notice})
+  for (const auto part : std::array<std::string_view, 4>{R"(id="admin-)", R"(name="maintenance")",
+                                                         R"(name="standby" value="on")", cib::safe_mode_notice})
     if (cib.find(part) != std::string::npos) return fmt::format("the CIB still has {}", part);
   return failure_injected_ && cib.find(R"(name="fail-count-)") != std::string::npos ? "a failure has not expired" : "";
 }
