@@ -91,6 +91,7 @@ void Controller::Impl::on(QuorumView&& input, Turn& turn) {
              (input.quorate ? msg::event::quorum_gained : msg::event::quorum_lost)(replica.quorum_reason()));
   if (sync.is_synced() && on_disk(replica.cib().version()) != on_disk(version)) configuration_changed();
   leader.on_change();
+  acknowledge_stored(turn);
 }
 
 void Controller::Impl::on(groups::GroupView&& view, Turn& turn) {

@@ -210,8 +210,10 @@ std::vector<Call> Job::enter_step(Instant now) {
   // so the fence can still be canceled safely.
   auto begins = is_fencing_task(step.task) ? std::max(now, end_of_delay(device, now)) : now;
   // Rule P9 in docs/internals/safety.md. An `on` that takes effect after the `off` would undo the fence.
-  if (const auto since = request_.since_failed_unfencing; since && device.unfences && is_fencing_task(step.task))
-    begins = std::max(begins, started_ + timeout_of(device.runners.front().parameters, "on") - *since);
+  if (const auto& failed = request_.failed_unfencing; failed && device.unfences && is_fencing_task(step.task)) {
+    const auto timeout = time_option(device.runners.front().parameters, "pcmk_on_timeout", failed->timeout);
+    begins = std::max(begins, started_ + timeout - failed->age);
+  }
   step_ends_ = begins + timeout_of(device.runners.front().parameters, step.task);
   if (device.self_fencing) step_ends_ = std::max(step_ends_, begins + request_.self_fencing_timeout);
   if (begins == now) return call(now);

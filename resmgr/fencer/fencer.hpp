@@ -28,6 +28,12 @@ enum class Purpose {
   restore_power,
 };
 
+/// An unfencing that has failed, and whose agent may still run.
+struct FailedUnfencing {
+  std::chrono::seconds age{0};
+  std::chrono::milliseconds timeout{0};  ///< applies to a device without `pcmk_on_timeout`
+};
+
 /// The request that a job carries out.
 struct JobRequest {
   std::string target;                    ///< the name of the node to fence
@@ -37,8 +43,7 @@ struct JobRequest {
   WallTime at{};                         ///< the time at which date rules in the configuration are evaluated
   Purpose purpose = Purpose::fence;      ///< `action` and `delay` apply to Purpose::fence only
   std::chrono::milliseconds self_fencing_timeout{0};  ///< the least timeout of a call for watchdog fencing
-  /// Set if the agent of a failed unfencing may still run. A storage device then waits until that call has timed out.
-  std::optional<std::chrono::seconds> since_failed_unfencing{};
+  std::optional<FailedUnfencing> failed_unfencing{};  ///< a storage device waits until that call has timed out
 };
 
 /// One run of a fence agent.

@@ -111,6 +111,13 @@ TEST_CASE("scheduler: a node is not unfenced beside a primary if its own instanc
   CHECK_FALSE(CheckedPlan(cib).can_run("unfence n3"));
 }
 
+TEST_CASE("scheduler: the node of a primary is unfenced only after an instance of unknown role has stopped") {
+  TestCib cib = promotable({failed("monitor")});
+  cib.history["db"]["n2"] = {{"promote"}};
+  cib.add_fence_device("disk", cib.pairs("meta_attributes", {{"provides", "unfencing"}}));
+  CHECK(CheckedPlan(cib).orders("stop db n1", "unfence n2"));
+}
+
 TEST_CASE("scheduler: a node is not unfenced if maintenance mode keeps its second copy running") {
   TestCib cib = promotable({{"promote"}});
   cib.add("a");

@@ -20,7 +20,12 @@ bool Fencing::has_called_device(const Replica& replica) const {
 Fencing::Task& Fencing::begin(const Replica& replica, const FenceEntry& entry, Instant now, WallTime wall) {
   fencer::JobRequest job_request{entry.record.target, entry.record.action, entry.delay, entry.timeout, wall};
   job_request.self_fencing_timeout = self_fencing_timeout_;
-  job_request.since_failed_unfencing = replica.time_since_failed_unfencing(entry.record.target, wall);
+  if (const auto* failed = replica.failed_unfencing(entry.record.target)) {
+    const auto usual_timeout = std::chrono::ceil<std::chrono::milliseconds>(replica.option("stonith-timeout"));
+    job_request.failed_unfencing = {
+        std::chrono::seconds(std::max<std::int64_t>(0, wall.seconds - failed->record.at.seconds)),
+        failed->timeout.count() > 0 ? failed->timeout : usual_timeout};
+  }
   FenceJob job(replica, std::move(job_request), fence_key(entry.number, instance_), instance_ ^ entry.number, now);
   return tasks_.emplace(entry.number, Task{std::move(job), entry.record.target, entry.record.action}).first->second;
 }

@@ -200,7 +200,7 @@ void CommandQueue::acknowledge_stored(const Disks& disks, const NodeView& node, 
   });
   // Nothing else is acknowledged without the right to change. Another partition may have that right, and its
   // configuration would replace this one.
-  if (!synced || !replica.may_change()) return;
+  if (!synced || !replica.is_quorum_current() || !replica.may_change()) return;
   // A member with a failed disk is not waited for. That is safe as long as the other members have the votes that a
   // change needs, because every later majority then includes a node that has stored the change.
   auto writers = replica.seniority();

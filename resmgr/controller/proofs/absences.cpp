@@ -54,17 +54,14 @@ void Replica::cancel_unfencing_of_others(NodeId lost) {
   fences_.cancel(entry->number);
 }
 
-std::optional<std::chrono::seconds> Replica::time_since_failed_unfencing(const std::string& target,
-                                                                         WallTime now) const {
+const FenceEntry* Replica::failed_unfencing(const std::string& target) const {
   const auto& entries = fences_.entries();
   const auto last = std::find_if(entries.rbegin(), entries.rend(), [&](const FenceEntry& entry) {
     return entry.record.target == target && entry.record.action == "on";
   });
   const auto node = node_of(target);
-  if (last == entries.rend() || last->record.state != model::FenceState::failed || !node ||
-      !shows_active_resource(history().node(uuid_of(*node))))
-    return std::nullopt;
-  return std::chrono::seconds(std::max<std::int64_t>(0, now.seconds - last->record.at.seconds));
+  if (last == entries.rend() || last->record.state != model::FenceState::failed || !node) return nullptr;
+  return shows_active_resource(history().node(uuid_of(*node))) ? &*last : nullptr;
 }
 
 void Replica::mark_stopped(NodeId node, Evidence evidence) {

@@ -58,6 +58,9 @@ struct Details {
   bool has_unknown_resources = false;  ///< the sender may run resources that its history does not show
 };
 
+/// The `num_updates` in the Hello of a state with attribute changes that its epoch does not show.
+inline constexpr std::uint64_t unranked_changes_mark = 0xffffffff;
+
 /// "I am here, and this is what I have": sent by every member after a view with joiners.
 struct Hello {
   std::string name;

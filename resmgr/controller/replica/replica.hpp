@@ -128,6 +128,8 @@ class Replica {
   [[nodiscard]] bool is_proven(NodeId node) const;
   [[nodiscard]] const Configuration& ring() const { return ring_; }
   [[nodiscard]] const QuorumView& quorum() const { return quorum_; }
+  /// Returns false during a change of the Totem ring. The quorum of the new ring is reported after its departures.
+  [[nodiscard]] bool is_quorum_current() const { return together_.empty() && quorum_.ring == ring_.ring; }
   /// Returns why the partition has or lacks quorum.
   [[nodiscard]] UserMessage quorum_reason() const {
     return quorum_.typed_reason.empty() ? verbatim(quorum_.reason) : quorum_.typed_reason;
@@ -138,9 +140,8 @@ class Replica {
   /// What only a leader may say counts from `member`. One that was not scheduled for a while may still take itself for
   /// the leader after the others have gone on without it. Level 0 believes everyone.
   [[nodiscard]] bool follows(const groups::Member& member) const { return level() == 0 || leader() == member; }
-  /// Returns how long ago an unfencing of the node failed, if the node has active resources. Its agent may still run.
-  [[nodiscard]] std::optional<std::chrono::seconds> time_since_failed_unfencing(const std::string& target,
-                                                                                WallTime now) const;
+  /// Returns the last unfencing of a node with active resources if it has failed, or null. Its agent may still run.
+  [[nodiscard]] const FenceEntry* failed_unfencing(const std::string& target) const;
   /// Returns whether the node may run a resource that its history does not show, so that it cannot leave cleanly.
   [[nodiscard]] bool has_incomplete_history(NodeId node) const;
   [[nodiscard]] std::string name_of(NodeId node) const;

@@ -133,9 +133,9 @@ Answer Replica::run(const cib::Change& change, bool& configuration_changed) {
   }
   configuration_changed = applied->configuration_changed;
   if (configuration_changed) trail_.record_change(partition_hash(ring_.ring, together_), before, cib_.version());
-  // Rule P7. A node that has cut its peer off from the storage must win the sync, so its changes count.
+  // Rule P7. A node that was in sync and has cut its peer off from the storage must win, so its changes count.
   if (configuration_changed && has_full_rights) unranked_epochs_ = 0;
-  if (configuration_changed && !has_full_rights && peer_that_may_be_ahead() && !still_fencing_peer_)
+  if (configuration_changed && !has_full_rights && peer_that_may_be_ahead() && (unseen_peer_ || !still_fencing_peer_))
     unranked_epochs_ += cib_.version().epoch - before.epoch;
   if (applied->changed) {
     ++position_;

@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <limits>
 
 #include "common/base/text.hpp"
 #include "common/message/codes/controller.hpp"
@@ -86,8 +85,7 @@ cib::Version Replica::ranked_version() const {
   const auto version = cib_.version();
   if (unranked_epochs_ == 0) return version;
   // The attribute changes still win against a peer that has changed nothing.
-  return {version.admin_epoch, version.epoch - std::min(version.epoch, unranked_epochs_),
-          std::numeric_limits<std::uint32_t>::max()};
+  return {version.admin_epoch, version.epoch - std::min(version.epoch, unranked_epochs_), unranked_changes_mark};
 }
 
 std::optional<NodeId> Replica::peer_that_may_be_ahead() const {

@@ -66,11 +66,13 @@ std::optional<groups::Member> SyncRound::chosen() const {
   // The first release looks at lineage and version only: where one of its members speaks all must do the same.
   const bool all_newer = level() >= 1;
   const bool all_know_fences = level() >= safe_fencing_level;
+  const bool all_know_mark = level() >= expiring_proofs_level;
   const auto rank = [&](const auto& entry) {
     const Hello& h = entry.second;
     const cib::Version configuration{h.version.admin_epoch, h.version.epoch, 0};
     const bool is_fencing = all_know_fences && h.details.has_called_device;
-    return std::tuple(h.lineage, configuration, is_fencing, all_newer && h.details.established, h.version.num_updates);
+    const bool has_unranked = all_know_mark && h.version.num_updates == unranked_changes_mark;
+    return std::tuple(h.lineage, configuration, is_fencing, has_unranked, all_newer && h.details.established, h.version.num_updates);
   };
   std::optional<groups::Member> best;
   for (auto h = hellos_.begin(), top = hellos_.end(); h != hellos_.end(); ++h) {

@@ -31,8 +31,8 @@ class SyncRound {
   [[nodiscard]] bool is_active() const { return active_; }
   /// All that count have spoken.
   [[nodiscard]] bool is_complete() const;
-  /// Whose image is awaited: the greatest (lineage, version), then who has called a fence device, then who may act,
-  /// then the lowest member. None if every member that has spoken has lost its copy.
+  /// Whose image is awaited: the greatest (lineage, version), then who has called a fence device, then who has
+  /// unranked changes, then who may act, then the lowest member. None if every member that has spoken has lost its copy.
   [[nodiscard]] std::optional<groups::Member> chosen() const;
   /// The lowest level of those that have spoken.
   [[nodiscard]] std::uint8_t level() const;

@@ -51,7 +51,8 @@ std::vector<Limit> limits_of(const ClusterState& cluster, const ResourceHistory&
   for (const InstanceIndex i : resource.instances)
     for (const HistoryIndex r : cluster.instances[i].active) {
       active.copies.push_back(r);
-      if (cluster.histories[r].may_be_promoted()) promoted.copies.push_back(r);
+      if (cluster.histories[r].may_be_promoted() || has_unknown_role(cluster, cluster.histories[r]))
+        promoted.copies.push_back(r);
     }
   limits.push_back(std::move(active));
   if (copy.may_be_promoted()) limits.push_back(std::move(promoted));

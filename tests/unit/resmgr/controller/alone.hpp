@@ -67,6 +67,7 @@ struct Alone {
   }
   void quorum(bool quorate, bool in_doubt = false) {
     QuorumView view;
+    view.ring = {NodeId(1), 4};
     view.in_doubt = in_doubt;
     view.quorate = quorate;
     view.quorum = view.total_votes = 1;

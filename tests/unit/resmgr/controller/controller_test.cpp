@@ -92,6 +92,7 @@ TEST_CASE("controller: one of two waits for the other's resource manager while i
   node.start();
   node.feed(Configuration{Configuration::Kind::regular, {NodeId(1), 8}, {NodeId(1), NodeId(2)}});
   QuorumView view;
+  view.ring = {NodeId(1), 8};
   view.quorate = view.two_node = true;
   view.quorum = 1;
   view.expected_votes = view.total_votes = 2;
@@ -236,6 +237,7 @@ TEST_CASE("controller: half of the votes are enough with the arbiter's vote, or 
     auto node = in_sync();
     node.quorum(false);
     QuorumView view;
+    view.ring = {NodeId(1), 4};
     view.quorate = true;
     view.quorum = 2;
     view.total_votes = arbiter ? 2 : 1;

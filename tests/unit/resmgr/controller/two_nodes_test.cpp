@@ -120,3 +120,56 @@ TEST_CASE_METHOD(TwoNodes, "attributes that a node stores alone outrank only an 
   CHECK(has_text(2, "batch-limit") == has_peer_changed);
   CHECK(has_text(1, "timeline") != has_peer_changed);
 }
+
+TEST_CASE_METHOD(TwoNodes, "attributes that a node stored alone outrank an unchanged peer that has run alone since") {
+  arbiter_votes_for = 2;
+  connect({{1, 2}});
+  power_off(1);
+  disconnect(2);
+  connect({{2}});
+  restart_process(2);
+  REQUIRE(accepts_attribute(2, "data-status"));
+  power_off(2);
+  arbiter_votes_for = 1;
+  boot(1);
+  connect({{1}});
+  boot(2);
+  connect({{1, 2}});
+  CHECK(has_text(1, "data-status"));
+}
+
+TEST_CASE_METHOD(TwoNodes,
+                 "attributes do not outrank a peer that was never seen and was only cut off from its storage") {
+  ApplyRequest storage;
+  storage.change.operations.push_back({cib::Verb::create, "resources", R"(<primitive id="disk" class="stonith"
+      type="fence_scsi"><instance_attributes id="d"><nvpair id="d1" name="pcmk_host_list" value="n1 n2"/>
+      </instance_attributes></primitive>)"});
+  storage.change.operations.push_back({cib::Verb::create, "configuration", R"(<fencing-topology>
+      <fencing-level id="f1" target-pattern="n." index="1" devices="disk"/>
+      <fencing-level id="f2" target-pattern="n." index="2" devices="power"/></fencing-topology>)"});
+  REQUIRE(accepts(1, std::move(storage)));
+  disconnect(2);
+  REQUIRE(accepts(1, property("batch-limit", "7")));
+  status_works = false;
+  power_off(1);
+  connect({{2}});
+  restart_process(2);
+  pass(30s);
+  answer_fence(true);
+  REQUIRE(accepts_attribute(2, "data-status"));
+  REQUIRE(accepts_attribute(2, "timeline"));
+  boot(1);
+  connect({{1, 2}});
+  CHECK(has_text(2, "batch-limit"));
+}
+
+TEST_CASE_METHOD(TwoNodes,
+                 "a departure does not acknowledge a change before the quorum of the new Totem ring is known") {
+  nodes[1].powered = false;
+  REQUIRE_FALSE(accepts(2, property("batch-limit", "7")));
+  const RingId ring{NodeId(2), 100};
+  input(2, Configuration{Configuration::Kind::regular, ring, {NodeId(2)}});
+  const auto members = nodes[2].view;
+  input(2, groups::GroupView{group_name, ring, {members[1]}, {}, {{members[0], groups::Reason::node_down}}, {}, {}});
+  CHECK(nodes[2].replies.empty());
+}
