@@ -147,7 +147,7 @@ TEST_CASE_METHOD(TwoNodes,
   storage.change.operations.push_back({cib::Verb::create, "configuration", R"(<fencing-topology>
       <fencing-level id="f1" target-pattern="n." index="1" devices="disk"/>
       <fencing-level id="f2" target-pattern="n." index="2" devices="power"/></fencing-topology>)"});
-  REQUIRE(accepts(1, std::move(storage)));
+  REQUIRE(accepts(1, storage));
   disconnect(2);
   REQUIRE(accepts(1, property("batch-limit", "7")));
   status_works = false;
