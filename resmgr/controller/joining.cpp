@@ -89,7 +89,10 @@ void Controller::Impl::heard(const groups::Member& from, Image&& m, Turn& turn) 
                         turn);
   if (!replica.is_member(membership.me().node)) return react_to_own_fence(turn);
   disk_health.on_state_loaded();
-  for (const auto& [member, hello] : sync.round().hellos()) arrivals.on_hello(hello, node_view());
+  for (const auto& [member, hello] : sync.round().hellos()) {
+    arrivals.on_hello(hello, node_view());
+    leader.on_hello(hello, turn.now);
+  }
   // If the winning CIB lacks changes that this node had, the old configuration is saved in a separate file.
   if (!replica.trail().contains(own_trail)) disks.set_apart({apart_file(before), std::move(own_text)});
   log_discarded_configurations(turn);

@@ -277,11 +277,14 @@ std::vector<Firing> Engine::on_node_lost(const std::string& node) {
   return lost;
 }
 
-std::vector<Firing> Engine::expire(Instant now) {
+std::vector<Firing> Engine::expire(Instant now, const std::function<Instant(const Action&)>& busy_until) {
   std::vector<Firing> late;
   for (auto it = flights_.begin(); it != flights_.end();) {
     const auto next = std::next(it);
-    if (it->second.deadline <= now) {
+    auto& deadline = it->second.deadline;
+    if (deadline <= now && busy_until)
+      deadline = std::max<Instant>(deadline, busy_until(it->second.firing.action) + limits_.cluster_delay);
+    if (deadline <= now) {
       late.push_back(it->second.firing);
       finish(it, false);
     }

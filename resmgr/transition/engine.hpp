@@ -4,6 +4,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -83,7 +84,8 @@ class Engine {
   /// Everything in flight there has failed. Gives the firings that were given up.
   std::vector<Firing> on_node_lost(const std::string& node);
   /// Actions whose deadline has passed: they count as failed, and are told once.
-  [[nodiscard]] std::vector<Firing> expire(Instant now);
+  /// `busy_until` can extend a deadline. It returns until when the action's node may be working on its resource.
+  [[nodiscard]] std::vector<Firing> expire(Instant now, const std::function<Instant(const planner::Action&)>& busy_until = {});
 
   [[nodiscard]] State state() const;
   [[nodiscard]] std::optional<Instant> next_deadline() const;

@@ -195,7 +195,7 @@ void Leader::on_declared_lost(NodeId node) {
   dirty_ = true;
 }
 
-void Leader::on_request(const OpRequest& request, bool accepted, Instant) {
+void Leader::on_request(const OpRequest& request, bool accepted, Instant now) {
   const auto& op = request.operation;
   unordered_.erase(op.transition_key);
   if (!accepted) {
@@ -203,6 +203,8 @@ void Leader::on_request(const OpRequest& request, bool accepted, Instant) {
     dirty_ = true;
   } else if (op.task == "cancel" || is_record_only(op.task)) {
     engine_.on_result(op.resource, request.node, op.task, op.interval, 0, true);
+  } else {
+    backlog_.on_request(request, now);
   }
 }
 
@@ -215,6 +217,7 @@ void Leader::on_result(const OpResult& message, bool unexpected, Instant now) {
   const auto& result = message.result;
   const auto& op = result.operation;
   const bool executed = result.status != model::OpStatus::cancelled;
+  backlog_.on_result(message);
   // A node can stop a resource on its own. That result does not answer a request that has not even been ordered.
   const auto verdict = is_unordered(op, message.node)
                            ? transition::Verdict::foreign
@@ -424,7 +427,8 @@ void Leader::fire(const Replica& replica, Instant now, WallTime wall, Duties& du
 }
 
 void Leader::expire(Instant now, WallTime wall, Duties& duties) {
-  for (const auto& firing : engine_.expire(now)) {
+  const auto backlog_ends = [this](const planner::Action& one) { return backlog_.ends_at(one.node, one.resource); };
+  for (const auto& firing : engine_.expire(now, backlog_ends)) {
     const auto& action = firing.action;
     dirty_ = true;
     std::erase_if(unordered_, [&](const auto& entry) { return entry.first.starts_with(transition::key_of(firing)); });

@@ -10,6 +10,7 @@
 
 #include "common/base/failure_grace.hpp"
 #include "common/base/time.hpp"
+#include "resmgr/controller/dc/backlog.hpp"
 #include "resmgr/controller/dc/repeated_actions.hpp"
 #include "resmgr/controller/replica/messages.hpp"
 #include "resmgr/controller/replica/replica.hpp"
@@ -27,6 +28,8 @@ class Leader {
   /// A new synced state: nothing that was fired before counts. `newcomer`: this node did not see
   /// for itself, with the right to act, how the others went.
   void reset(const Replica& replica, bool newcomer, Instant now);
+  /// A member's report in the sync that has just ended.
+  void on_hello(const Hello& hello, Instant now) { backlog_.on_hello(hello, now); }
   void on_departure(const Replica& replica, NodeId node, Standing standing, Instant now);
   /// This partition may act from now on. The arbiter decides some time after the split, and those who lose only then
   /// stop what they have: the guard time restarts. `regained`: it had lost quorum for certain, so the other nodes
@@ -129,6 +132,7 @@ class Leader {
 
   transition::Engine engine_;
   RepeatedActions repeated_;
+  Backlog backlog_;
   FailureGrace grace_;
   /// The requests that were sent and have not been ordered, by transition key. The CIB does not show them yet.
   std::map<std::string, OpRequest> unordered_;

@@ -373,6 +373,33 @@ TEST_CASE("an unfencing that runs when its node is cut off cannot undo the fence
   CHECK(cluster.count("off n2") == 1);
 }
 
+TEST_CASE("a stop that waits behind a slow start of an earlier DC does not time out") {
+  TestCluster cluster(3);
+  cluster.slow_task = "start";
+  cluster.queues_behind_slow_operations = true;
+  apply_operation(cluster, {cib::Verb::modify, "resources", R"(<primitive id="S3"><operations>
+      <op id="o" name="start" interval="0" timeout="10min"/></operations></primitive>)",
+                            true});
+  apply_operation(cluster,
+                  {cib::Verb::create, "constraints", R"(<rsc_location id="to-n2" rsc="S3" node="n2" score="200"/>)"});
+  REQUIRE(cluster.count("start S3 on n2") == 1);
+  apply_operation(cluster, {cib::Verb::remove, "constraints", R"(<rsc_location id="to-n2"/>)"});
+  cluster.restart_process(1);
+  cluster.pass(9min);
+  REQUIRE(cluster.count("stop S3 on n2") == 1);
+  CHECK(cluster.count("reboot") == 0);
+  SECTION("the start ends") {
+    cluster.slow_task.clear();
+    while (cluster.has_slow_operation()) cluster.finish_slow_operation();
+    cluster.pass(1s);
+    CHECK(cluster.holders("S3") == "n3");
+  }
+  SECTION("the node never reports a result") {
+    cluster.pass(15min);
+    CHECK(cluster.count("reboot n2") > 0);
+  }
+}
+
 TEST_CASE("a refresh does not hide the resources that a node leaves running") {
   // After a refresh, the DC's probes wait for this device, and it never answers.
   TestCluster cluster(3);

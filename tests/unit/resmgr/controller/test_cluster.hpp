@@ -185,14 +185,15 @@ class TestCluster {
   std::map<std::uint32_t, Node> nodes;
   std::deque<FenceCall> fence_calls;
   std::vector<std::string> events;
-  std::uint32_t arbiter_votes_for = 0;   ///< the node whose partition gets the vote; 0 if there is no arbiter
-  std::uint32_t unfencing_hangs_on = 0;  ///< the node on which `on` never returns
-  bool starts_from_disk = false;         ///< a new process reads Node::disk instead of the first configuration
-  bool has_kept_quorum = false;          ///< the membership daemons report QuorumKept
-  bool status_works = true;              ///< else the device cannot tell whether a node is off
-  std::string slow_task;                 ///< operations with this task run until finish_slow_operation()
-  bool confirms_holdings = true;         ///< the membership daemons answer each report of holdings at once
-  std::uint8_t level = own_level;        ///< the protocol level that the nodes announce in the next sync
+  std::uint32_t arbiter_votes_for = 0;         ///< the node whose partition gets the vote; 0 if there is no arbiter
+  std::uint32_t unfencing_hangs_on = 0;        ///< the node on which `on` never returns
+  bool starts_from_disk = false;               ///< a new process reads Node::disk instead of the first configuration
+  bool has_kept_quorum = false;                ///< the membership daemons report QuorumKept
+  bool status_works = true;                    ///< else the device cannot tell whether a node is off
+  std::string slow_task;                       ///< operations with this task run until finish_slow_operation()
+  bool queues_behind_slow_operations = false;  ///< so do later operations of the same resource on that node
+  bool confirms_holdings = true;               ///< the membership daemons answer each report of holdings at once
+  std::uint8_t level = own_level;              ///< the protocol level that the nodes announce in the next sync
 
  private:
   /// Changes the level in a message that announces one.
@@ -325,7 +326,10 @@ class TestCluster {
       if (task == "stop") running.erase(operation.resource);
       if (task == "monitor" && !running.contains(operation.resource)) result.rc = 7;
     }
-    if (task == slow_task)
+    const auto is_ahead = [&](const auto& slow) {
+      return slow.first == id && slow.second.operation.resource == operation.resource;
+    };
+    if (task == slow_task || (queues_behind_slow_operations && std::ranges::any_of(slow_results_, is_ahead)))
       slow_results_.emplace_back(id, std::move(result));
     else
       local_.emplace_back(id, std::move(result));

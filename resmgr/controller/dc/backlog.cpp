@@ -1,0 +1,41 @@
+// Adds up the timeouts of the operations that have no result yet.
+#include "resmgr/controller/dc/backlog.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace relevo::controller {
+
+void Backlog::on_request(const OpRequest& request, Instant now) {
+  auto& queue = queues_[request.node][request.operation.resource];
+  queue.ends_at = std::max(queue.ends_at, now) + request.operation.timeout;
+  queue.last_transition_key = request.operation.transition_key;
+}
+
+void Backlog::on_result(const OpResult& message) {
+  const auto& operation = message.result.operation;
+  auto& queues = queues_[message.node];
+  const auto found = queues.find(operation.resource);
+  if (found != queues.end() && found->second.last_transition_key == operation.transition_key) queues.erase(found);
+}
+
+void Backlog::on_hello(const Hello& hello, Instant now) {
+  auto& queues = queues_[hello.name];
+  auto known = std::exchange(queues, {});
+  for (const auto& entry : hello.history) {
+    if (entry.status != model::OpStatus::pending) continue;
+    const auto& operation = entry.operation;
+    auto& queue = queues.try_emplace(operation.resource, known[operation.resource]).first->second;
+    // One entry can stand for a running operation and its queued repetition.
+    queue.ends_at = std::max<Instant>(queue.ends_at, now + 2 * operation.timeout);
+  }
+}
+
+Instant Backlog::ends_at(const std::string& node, const std::string& resource) const {
+  const auto queues = queues_.find(node);
+  if (queues == queues_.end()) return {};
+  const auto queue = queues->second.find(resource);
+  return queue != queues->second.end() ? queue->second.ends_at : Instant{};
+}
+
+}  // namespace relevo::controller
