@@ -27,6 +27,14 @@ def dummy(**params: object) -> Object:
 BROKEN = dummy(state="/proc/missing/state")  # the agent cannot create this file
 
 
+def read_until(terminal: int, text: bytes) -> bytes:
+    """Returns the output up to a text, or all of it after 60 s of silence. A terminal delivers its output in pieces."""
+    output = b""
+    while text not in output and select.select([terminal], [], [], 60)[0]:
+        output += os.read(terminal, 4096)
+    return output
+
+
 class Cluster:
     def __init__(self, lab: Lab, directory: Path) -> None:
         self.lab, self.file, self.node = lab, directory / "cluster.json", "nodo1"
@@ -54,10 +62,8 @@ class Cluster:
         command = self.command("relevo", "apply", self.file, *options)
         with subprocess.Popen(command, stdin=device, stdout=device, stderr=device, start_new_session=True) as process:
             try:
-                output = b""
-                while until not in output:
-                    assert select.select([terminal], [], [], 60)[0], output
-                    output += os.read(terminal, 4096)
+                output = read_until(terminal, until)
+                assert until in output, output
                 yield process, terminal
             finally:
                 if process.poll() is None:
@@ -99,7 +105,9 @@ def plan_and_drift(cluster: Cluster) -> None:
     with cluster.applying(until=b"[y/N]") as (process, terminal):
         cluster.sh("pcs", "property", "set", "batch-limit=9")
         os.write(terminal, b"y\n")
-        expect(process.wait(60) == 1 and b"has changed the configuration" in os.read(terminal, 4096), "a concurrent change aborts the apply")
+        reason = b"has changed the configuration"
+        code, output = process.wait(60), read_until(terminal, reason)
+        expect(code == 1 and reason in output, f"a concurrent change aborts the apply: exit {code}, {output!r}")
     cluster.apply("--yes", "--wait")
     cluster.apply("--check")
 
