@@ -64,6 +64,17 @@ const FenceEntry* Replica::failed_unfencing(const std::string& target) const {
   return shows_active_resource(history().node(uuid_of(*node))) ? &*last : nullptr;
 }
 
+// Rule P9. These entries are the only record that an `on` may still be running. A member kills such an agent itself.
+std::vector<std::uint64_t> Replica::unfencings_that_delay_a_fence() const {
+  std::vector<std::uint64_t> numbers;
+  if (level() < expiring_proofs_level) return numbers;
+  for (const auto& entry : fences_.entries()) {
+    const auto node = node_of(entry.record.target);
+    if (node && !is_member(*node) && failed_unfencing(entry.record.target) == &entry) numbers.push_back(entry.number);
+  }
+  return numbers;
+}
+
 void Replica::mark_stopped(NodeId node, Evidence evidence) {
   const auto uuid = uuid_of(node);
   // Only a fence overrules what the cluster knows about a node.

@@ -102,10 +102,11 @@ bool Fences::take_departure_pending(const std::string& target) {
   return any;
 }
 
-bool Fences::remove_failed(const std::string& target) {
+bool Fences::remove_failed(const std::string& target, const std::vector<std::uint64_t>& kept) {
   return std::erase_if(entries_, [&](const FenceEntry& entry) {
            const bool matches = target.empty() || entry.record.target == target;
-           return matches && entry.record.state == model::FenceState::failed;
+           const bool is_kept = std::ranges::find(kept, entry.number) != kept.end();
+           return matches && !is_kept && entry.record.state == model::FenceState::failed;
          }) > 0;
 }
 

@@ -86,8 +86,9 @@ class Fences {
   /// Clears the target's `departure_pending` flags when it departs. Returns true if one was set: a fence caused the
   /// departure.
   bool take_departure_pending(const std::string& target);
-  /// Removes the failed entries of `target`, or of all nodes if it is empty. Returns true if any were removed.
-  bool remove_failed(const std::string& target);
+  /// Removes the failed entries of `target`, or of all nodes if it is empty, except those whose numbers are in `kept`.
+  /// Returns true if any were removed.
+  bool remove_failed(const std::string& target, const std::vector<std::uint64_t>& kept = {});
   /// Copies `typed_reason` from the entries of `previous` that have the same number and text. An Image carries only
   /// text.
   void keep_typed_reasons(const Fences& previous);

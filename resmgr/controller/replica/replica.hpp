@@ -266,6 +266,8 @@ class Replica {
   /// Records that a node is absent and needs no fence. No other function does that.
   void mark_stopped(NodeId node, Evidence evidence);
   void cancel_unfencing_of_others(NodeId lost);
+  /// Returns the numbers of the failed unfencings that a cleanup of the fence history must keep.
+  [[nodiscard]] std::vector<std::uint64_t> unfencings_that_delay_a_fence() const;
   [[nodiscard]] bool has_fence_device() const;
   /// A node with a new disk has an empty CIB, which does not show the fence devices of its cluster.
   [[nodiscard]] bool may_have_fence_device(NodeId self) const { return !is_proven(self) || has_fence_device(); }

@@ -385,7 +385,7 @@ bool Replica::can_still_fence(NodeId peer, const Fenced& fenced) const {
 Answer Replica::run(const FenceCleanupRequest& cleanup) {
   if (!cleanup.node.empty() && !node_of(cleanup.node))
     return Error{msg::controller::unknown_node(cleanup.node), ErrorKind::not_found};
-  if (fences_.remove_failed(cleanup.node)) touch();
+  if (fences_.remove_failed(cleanup.node, unfencings_that_delay_a_fence())) touch();
   return Done{};
 }
 

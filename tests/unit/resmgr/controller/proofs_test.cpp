@@ -373,6 +373,25 @@ TEST_CASE("an unfencing that runs when its node is cut off cannot undo the fence
   CHECK(cluster.count("off n2") == 1);
 }
 
+TEST_CASE("a cleanup of the fence history does not end the wait for an interrupted unfencing") {
+  TestCluster cluster(3);
+  cluster.unfencing_hangs_on = 2;
+  apply_operation(cluster, {cib::Verb::modify, "resources", R"(<primitive id="power"><meta_attributes id="m">
+      <nvpair id="m1" name="provides" value="unfencing"/></meta_attributes></primitive>)",
+                            true});
+  REQUIRE(cluster.count("on n2 by n2") == 1);
+  cluster.connect({{1, 3}, {2}});
+  cluster.pass(10s);
+  cluster.ask(1, FenceCleanupRequest{});
+  cluster.pass(1s);
+  // The node that takes over the fence computes the wait again.
+  cluster.restart_process(1);
+  cluster.pass(40s);
+  CHECK(cluster.count("off n2") == 0);
+  cluster.pass(30s);
+  CHECK(cluster.count("off n2") == 1);
+}
+
 TEST_CASE("a stop that waits behind a slow start of an earlier DC does not time out") {
   TestCluster cluster(3);
   cluster.slow_task = "start";
