@@ -11,6 +11,8 @@ namespace relevo::controller {
 /// A node runs the operations of one resource in turn. A new DC, or one that has synced since, can send an operation
 /// that has to wait for an earlier one. If that wait counted against the timeout of a stop, a healthy node would be
 /// fenced. Every member tracks this, because any of them can become the DC.
+///
+/// A node repeats a recurring monitor without a request, so one may be running whenever an operation arrives.
 class Backlog {
  public:
   /// Records an operation that the node will run.
@@ -27,7 +29,13 @@ class Backlog {
     Instant ends_at;
     std::string last_transition_key;
   };
-  std::map<std::string, std::map<std::string, Queue>> queues_;  ///< by node and resource
+  template <typename Value>
+  using ByNodeAndResource = std::map<std::string, std::map<std::string, Value>>;
+
+  void note_monitor(const std::string& node, const executor::Operation& operation);
+
+  ByNodeAndResource<Queue> queues_;
+  ByNodeAndResource<Duration> monitor_timeouts_;  ///< the longest of the recurring monitors since the last stop
 };
 
 }  // namespace relevo::controller

@@ -419,6 +419,25 @@ TEST_CASE("a stop that waits behind a slow start of an earlier DC does not time 
   }
 }
 
+TEST_CASE("a stop that waits behind a slow recurring monitor does not time out") {
+  TestCluster cluster(3);
+  apply_operation(cluster, {cib::Verb::modify, "resources", R"(<primitive id="S3"><operations>
+      <op id="o" name="monitor" interval="10s" timeout="5min"/></operations></primitive>)",
+                            true});
+  const bool is_dc_replaced = GENERATE(false, true);
+  if (is_dc_replaced) cluster.restart_process(1);
+  cluster.pass(10min);
+  cluster.slow_task = "stop";
+  apply_operation(cluster,
+                  {cib::Verb::create, "constraints", R"(<rsc_location id="to-n2" rsc="S3" node="n2" score="200"/>)"});
+  cluster.pass(5min);
+  REQUIRE(cluster.count("stop S3 on n3") == 1);
+  CHECK(cluster.count("reboot") == 0);
+  // A node that never reports the result is still fenced.
+  cluster.pass(2min);
+  CHECK(cluster.count("reboot n3") > 0);
+}
+
 TEST_CASE("a refresh does not hide the resources that a node leaves running") {
   // After a refresh, the DC's probes wait for this device, and it never answers.
   TestCluster cluster(3);
