@@ -91,7 +91,8 @@ void Controller::Impl::on(QuorumView&& input, Turn& turn) {
              (input.quorate ? msg::event::quorum_gained : msg::event::quorum_lost)(replica.quorum_reason()));
   if (sync.is_synced() && on_disk(replica.cib().version()) != on_disk(version)) configuration_changed();
   leader.on_change();
-  acknowledge_stored(turn);
+  // The quorum of a merged ring is reported before its new members. Their sync may discard a change that is waiting.
+  if (!replica.may_expect_sync()) acknowledge_stored(turn);
 }
 
 void Controller::Impl::on(groups::GroupView&& view, Turn& turn) {

@@ -76,6 +76,7 @@ std::vector<NodeId> Replica::set_members_unsynced() {
 }
 
 std::vector<NodeId> Replica::set_ring(const Configuration& ring) {
+  has_ring_grown_ = ring.members.size() > (together_.empty() ? ring_.members : together_).size();
   ring_ = ring;
   together_.clear();
   if (ring_.members.size() > 1) {

@@ -130,6 +130,8 @@ class Replica {
   [[nodiscard]] const QuorumView& quorum() const { return quorum_; }
   /// Returns false during a change of the Totem ring. The quorum of the new ring is reported after its departures.
   [[nodiscard]] bool is_quorum_current() const { return together_.empty() && quorum_.ring == ring_.ring; }
+  /// Returns whether the Totem ring has gained a node whose resource manager has not been in a sync with this one.
+  [[nodiscard]] bool may_expect_sync() const { return has_ring_grown_ && ring_.members.size() > seniority_.size(); }
   /// Returns why the partition has or lacks quorum.
   [[nodiscard]] UserMessage quorum_reason() const {
     return quorum_.typed_reason.empty() ? verbatim(quorum_.reason) : quorum_.typed_reason;
@@ -336,6 +338,7 @@ class Replica {
   bool idle_ = false;
   Configuration ring_;
   std::vector<NodeId> together_;  ///< while the ring breaks up
+  bool has_ring_grown_ = false;   ///< `ring_` has a node that did not come from the previous ring with this one
   QuorumView quorum_;
 };
 

@@ -173,3 +173,23 @@ TEST_CASE_METHOD(TwoNodes,
   input(2, groups::GroupView{group_name, ring, {members[1]}, {}, {{members[0], groups::Reason::node_down}}, {}, {}});
   CHECK(nodes[2].replies.empty());
 }
+
+TEST_CASE_METHOD(TwoNodes, "the quorum of a merged Totem ring does not acknowledge a change before the sync") {
+  nodes[1].powered = false;
+  REQUIRE_FALSE(accepts(2, property("batch-limit", "7")));
+  const auto members = nodes[2].view;
+  QuorumView quorum;
+  quorum.ring = {NodeId(1), 100};
+  quorum.members = {NodeId(1), NodeId(2)};
+  quorum.votes = {1, 1};
+  quorum.expected_votes = quorum.total_votes = 2;
+  quorum.quorum = 1;
+  quorum.quorate = quorum.two_node = quorum.wait_for_all = true;
+  // n2 was paused. It goes from the old ring straight into the merged one, while n1 has continued alone.
+  input(2, Configuration{Configuration::Kind::transitional, quorum.ring, {NodeId(2)}});
+  input(2, groups::GroupView{
+               group_name, quorum.ring, {members[1]}, {}, {{members[0], groups::Reason::node_down}}, {}, {}});
+  input(2, Configuration{Configuration::Kind::regular, quorum.ring, quorum.members});
+  input(2, quorum);
+  CHECK(nodes[2].replies.empty());
+}
