@@ -61,6 +61,7 @@ void Controller::Impl::send_hello(Turn& turn) {
   hello.history = local.entries();
   send(hello, turn);
   membership.on_hello_sent();
+  shutdown.on_hello_sent();
 }
 
 void Controller::Impl::heard(const groups::Member& from, Hello&& m, Turn& turn) {
@@ -83,7 +84,7 @@ void Controller::Impl::heard(const groups::Member& from, Image&& m, Turn& turn) 
   const auto own_trail = replica.trail();
   auto own_text = own_trail.is_empty() ? std::string() : replica.disk_text();
   reconcile_attributes(m, node_view(), own_attributes);
-  const auto loaded = replica.load(m, from, sync.round().hellos());
+  const auto loaded = replica.load(m, from, sync.round().hellos(), sync.round().left());
   if (!loaded)
     return sync.exclude(msg::controller::state_unreadable(replica.name_of(from.node), loaded.error().reason), replica,
                         turn);

@@ -55,7 +55,9 @@ void Controller::Impl::on(executor::OperationResult&& result, Turn& turn) {
   watchdog_guard.on_result(result);
   if (!is_outdated)
     if (const auto event = alerting.event_for_result(membership.name(), result)) send_alert(*event, node_view(), turn);
-  if (membership.has_sent_hello() && !is_outdated) send(OpResult{membership.name(), std::move(result)}, turn);
+  if (!membership.has_sent_hello() || is_outdated) return;
+  shutdown.on_result_sent(result.call_id);
+  send(OpResult{membership.name(), std::move(result)}, turn);
 }
 
 void Controller::Impl::configuration_changed() {

@@ -137,6 +137,7 @@ void Controller::Impl::heard(const groups::Member& from, OpRequest&& m, Turn& tu
 }
 
 void Controller::Impl::heard(const groups::Member& from, OpResult&& m, Turn& turn) {
+  if (from == membership.me()) shutdown.on_result_delivered(m.result.call_id);
   // A fence agent's answer changes no shared state, so it need not wait for a sync, in which it could be lost.
   if (executor::is_fence_call(m.result.operation)) {
     fencing.on_result(m, turn.now);

@@ -30,8 +30,8 @@ void Shutdown::advance(Conditions conditions, const NodeView& node, ResourceStop
   // If the DC is idle while a resource is still active here, the stop has failed.
   const bool dc_stop_failed = is_announced && replica.is_idle();
   // A sync is short, so the node waits for it. The DC then moves the resources in the correct cluster-wide order.
-  const bool is_syncing =
-      connected && node.sync.was_synced() && node.sync.round().is_active() && replica.quorum().quorate;
+  const bool is_in_round = connected && node.sync.was_synced() && node.sync.round().is_active();
+  const bool is_syncing = is_in_round && replica.quorum().quorate;
   if (has_resources && ((!can_hand_over && !is_syncing) || dc_stop_failed || stopper.has_begun()))
     stopper.advance(can_hand_over ? msg::controller::stop_by_cluster_failed() : msg::controller::stop_no_other_node(),
                     conditions.is_cut_off, node, history, turn);
@@ -45,8 +45,11 @@ void Shutdown::advance(Conditions conditions, const NodeView& node, ResourceStop
   // Rules P5 and P6 in docs/internals/safety.md: the history must show every resource that stays here.
   const bool awaits_probes =
       (can_hand_over || is_syncing) && (conditions.has_arrivals || replica.has_incomplete_history(node.id()));
-  bool is_drained = !has_resources && history.is_quiet() && recorded && !is_fencing && !awaits_probes &&
-                    (is_announced || !can_hand_over);
+  // A sync can begin just before the departure. Its image must then show the announcement and every result.
+  const bool awaits_delivery =
+      is_in_round || (can_hand_over && !is_announced) || (connected && node.sync.is_synced() && undelivered_result_);
+  bool is_drained =
+      !has_resources && history.is_quiet() && recorded && !is_fencing && !awaits_probes && !awaits_delivery;
   // Rule P4: a node that leaves unmanaged resources running needs the other nodes to withdraw its promise.
   drained_at_ = is_drained ? std::optional(drained_at_.value_or(turn.now)) : std::nullopt;
   if (is_drained && conditions.awaits_withdrawal) {

@@ -24,6 +24,14 @@ class Shutdown {
   void begin(Instant now) { began_ = began_.value_or(now); }
   /// Makes advance() send NodeShutdown again if the replicated state does not show it. A sync can lose the message.
   void announce_again() { has_sent_announcement_ = false; }
+  /// Records the call ID of a result that this node has sent. The node does not leave before it is delivered.
+  void on_result_sent(int call_id) { undelivered_result_ = call_id; }
+  /// Records the delivery of one of this node's results. They are delivered in the order in which they were sent.
+  void on_result_delivered(int call_id) {
+    if (undelivered_result_ == call_id) undelivered_result_.reset();
+  }
+  /// Records that this node has sent a Hello, which contains all its earlier results.
+  void on_hello_sent() { undelivered_result_.reset(); }
   /// Continues a shutdown that is in progress. Uses `stopper` and `history` if the DC cannot move the resources.
   void advance(Conditions conditions, const NodeView& node, ResourceStopper& stopper, LocalHistory& history,
                Turn& turn);
@@ -40,6 +48,7 @@ class Shutdown {
 
   std::optional<Instant> began_;
   std::optional<Instant> drained_at_;
+  std::optional<int> undelivered_result_;
   bool has_sent_announcement_ = false;
   bool is_finished_ = false;
 };

@@ -36,7 +36,10 @@ class Synchronizer {
   /// Removes unresponsive members from the round. Returns true if `me` is one of them and must send a new Hello.
   [[nodiscard]] bool on_give_up(const GiveUp& message, const groups::Member& me, const Replica& replica, Turn& turn);
   /// Removes a member that has left the group from the round.
-  void on_departure(const groups::Member& member) { round_.depart(member); }
+  void on_departure(const groups::Departure& departure) {
+    round_.depart(departure.member);
+    if (departure.reason == groups::Reason::leave) round_.note_leave(departure.member);
+  }
   /// Sends the Image, once per round, if all Hellos have arrived and `me` has the best state.
   void send_image_if_chosen(const groups::Member& me, const Replica& replica, Turn& turn);
   /// Returns whether an Image from this sender completes the current round. Any other Image must be ignored.

@@ -64,7 +64,9 @@ class Replica {
   /// A synced member left: how its node stands now.
   Standing depart(const groups::Departure& departure);
   /// The outcome of a sync: `image` from the `chosen` member, the others' own histories.
-  Status load(const Image& image, const groups::Member& chosen, const std::map<groups::Member, Hello>& hellos);
+  /// `left` lists the members that have left the group on their own during the round.
+  Status load(const Image& image, const groups::Member& chosen, const std::map<groups::Member, Hello>& hellos,
+              const std::vector<groups::Member>& left = {});
   CommandOutcome apply(const Command& command, NodeId from);
   /// False: refused, because the node may not start anything now.
   bool apply(const OpRequest& request);
@@ -267,6 +269,8 @@ class Replica {
   void mark(NodeId node, Standing standing);
   /// Records that a node is absent and needs no fence. No other function does that.
   void mark_stopped(NodeId node, Evidence evidence);
+  /// Records the departure of a member during a sync as clean, if the loaded `image` shows that its shutdown was over.
+  void accept_departure_during_sync(const groups::Member& member, const Image& image);
   void cancel_unfencing_of_others(NodeId lost);
   /// Returns the numbers of the failed unfencings that a cleanup of the fence history must keep.
   [[nodiscard]] std::vector<std::uint64_t> unfencings_that_delay_a_fence() const;

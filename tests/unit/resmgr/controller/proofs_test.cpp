@@ -438,6 +438,31 @@ TEST_CASE("a stop that waits behind a slow recurring monitor does not time out")
   CHECK(cluster.count("reboot n3") > 0);
 }
 
+TEST_CASE("a node whose clean departure is delivered during a sync is not fenced") {
+  TestCluster cluster(3);
+  cluster.delays_departures = true;
+  cluster.ask(3, StopRequest{});
+  cluster.pass(100ms);
+  REQUIRE(cluster.nodes[3].exited);
+  cluster.restart_process(2);
+  cluster.deliver_departure(3);
+  cluster.connect({{1, 2}});
+  cluster.pass(1min);
+  CHECK(cluster.count("reboot") == 0);
+  CHECK(cluster.holders("S3").size() == 2);
+}
+
+TEST_CASE("a node without resources does not leave during a sync") {
+  TestCluster cluster(3, {}, {}, R"(<rsc_location id="not-n3" rsc-pattern="." node="n3" score="-INFINITY"/>)");
+  cluster.nodes[2].powered = false;  // the sync waits for this node
+  cluster.restart_process(1);
+  cluster.ask(3, StopRequest{});
+  cluster.pass(100ms);
+  CHECK_FALSE(cluster.nodes[3].exited);
+  cluster.pass(3s);
+  CHECK(cluster.nodes[3].exited);
+}
+
 TEST_CASE("a refresh does not hide the resources that a node leaves running") {
   // After a refresh, the DC's probes wait for this device, and it never answers.
   TestCluster cluster(3);
@@ -455,6 +480,29 @@ TEST_CASE("a refresh does not hide the resources that a node leaves running") {
   cluster.connect({{1, 2}});
   cluster.pass(5min);
   CHECK(cluster.holders("S3") == "n3");
+}
+
+TEST_CASE("a node does not leave before the result of its own probe is delivered") {
+  TestCluster cluster(3);
+  apply_operation(cluster, {cib::Verb::modify, "resources", R"(<primitive id="power"><meta_attributes id="m">
+      <nvpair id="m1" name="provides" value="unfencing"/></meta_attributes></primitive>)",
+                            true});
+  cluster.ask(1, AttributeRequest{"n3", "maintenance", "true"});
+  cluster.pass(1s);
+  cluster.unfencing_hangs_on = 3;
+  cluster.ask(1, CleanupRequest{"", "", true});
+  cluster.pass(1s);
+  cluster.slow_task = "monitor";
+  cluster.ask(3, StopRequest{});
+  cluster.pass(5s);
+  REQUIRE(cluster.has_slow_operation());
+  cluster.delays_messages = true;
+  cluster.slow_task.clear();
+  while (cluster.has_slow_operation()) cluster.finish_slow_operation();
+  CHECK_FALSE(cluster.nodes[3].exited);
+  cluster.delays_messages = false;
+  cluster.pass(5min);
+  CHECK(cluster.nodes[3].exited);
 }
 
 TEST_CASE("a node with unknown resources is marked until it has been probed, and leaves only then") {

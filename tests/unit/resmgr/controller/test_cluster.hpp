@@ -124,6 +124,13 @@ class TestCluster {
     deliver();
   }
 
+  /// Tells the other members that the node's process has left the group.
+  void deliver_departure(std::uint32_t id) {
+    nodes[id].in_group = false;
+    leavers_.push_back(id);
+    deliver();
+  }
+
   /// Connects the node's process to its membership daemon again.
   void reconnect(std::uint32_t id) { welcome(id); }
 
@@ -192,6 +199,8 @@ class TestCluster {
   bool status_works = true;                    ///< else the device cannot tell whether a node is off
   std::string slow_task;                       ///< operations with this task run until finish_slow_operation()
   bool queues_behind_slow_operations = false;  ///< so do later operations of the same resource on that node
+  bool delays_messages = false;                ///< nothing is delivered
+  bool delays_departures = false;              ///< a process that leaves stays in the group until deliver_departure()
   bool confirms_holdings = true;               ///< the membership daemons answer each report of holdings at once
   std::uint8_t level = own_level;              ///< the protocol level that the nodes announce in the next sync
 
@@ -286,8 +295,9 @@ class TestCluster {
     if (out.restart_state) node.saved = *out.restart_state;
     if (out.unmanaged) node.unmanaged = *out.unmanaged;
     if (out.exit) node.kept = out.kept_attributes;
-    if (out.join || out.leave) node.in_group = out.join;
-    if (out.leave) leavers_.push_back(id);
+    const bool leaves = out.leave && !delays_departures;
+    if (out.join || leaves) node.in_group = out.join;
+    if (leaves) leavers_.push_back(id);
     if (out.persist) node.disk = *out.persist;
     if (out.persist) local_.emplace_back(id, Stored{out.persist->ticket, {}});
     for (const auto& one : out.watchdog_commands) {
@@ -342,7 +352,7 @@ class TestCluster {
   }
 
   void deliver() {
-    while (!messages_.empty() || !local_.empty() || !leavers_.empty()) {
+    while (!delays_messages && (!messages_.empty() || !local_.empty() || !leavers_.empty())) {
       if (!messages_.empty()) {
         const auto message = std::move(messages_.front());
         messages_.pop_front();
