@@ -29,6 +29,7 @@ void Controller::Impl::on(Started&& input, Turn& turn) {
 
 void Controller::Impl::execute(executor::Operation operation, Turn& turn) {
   if (!executor::is_fence_call(operation)) local.began(operation, turn.wall);
+  arrivals.on_executed(operation);
   turn.out.commands.emplace_back(Execute{std::move(operation)});
 }
 

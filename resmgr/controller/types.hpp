@@ -227,7 +227,11 @@ struct CancelFenceCalls {
   std::string transition_key;
   bool kill_running = false;  ///< also kills the agents that are running
 };
-using ExecutorCommand = std::variant<Execute, CancelRecurring, CancelFenceCalls>;
+/// Ends a `migrate_to` that is queued or running.
+struct AbortMigration {
+  std::string resource;
+};
+using ExecutorCommand = std::variant<Execute, CancelRecurring, CancelFenceCalls, AbortMigration>;
 
 /// A command for the watchdog in the membership daemon. It is answered with WatchdogAnswer.
 struct WatchdogCommand {

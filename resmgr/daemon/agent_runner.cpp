@@ -222,6 +222,8 @@ void AgentRunner::cancel_fence_calls(const std::string& transition_key, bool kil
   impl_->step(executor::CancelFenceCalls{transition_key, kill_running});
 }
 
+void AgentRunner::abort_migration(const std::string& resource) { impl_->step(executor::AbortMigration{resource}); }
+
 void AgentRunner::observe(const std::string& resource, int rc, const UserMessage& reason) {
   impl_->step(executor::Observe{resource, rc, reason});
 }

@@ -63,6 +63,8 @@ class AgentRunner {
   /// Drops the fence calls of one job that have not reached their device. An empty key selects all jobs.
   /// With `kill_running`, the agents that are running are killed too.
   void cancel_fence_calls(const std::string& transition_key, bool kill_running = false);
+  /// Ends a `migrate_to` that is queued or running.
+  void abort_migration(const std::string& resource);
   /// Something seen from outside, such as a lost address: the resource's recurring monitor reports `rc` at once
   /// (or a one-shot monitor result when it has none).
   void observe(const std::string& resource, int rc, const UserMessage& reason);

@@ -257,6 +257,8 @@ void Daemon::carry_out(const controller::ExecutorCommand& command) {
     runner_->cancel(cancel->resource, cancel->task, cancel->interval);
   } else if (const auto* calls = std::get_if<controller::CancelFenceCalls>(&command)) {
     runner_->cancel_fence_calls(calls->transition_key, calls->kill_running);
+  } else if (const auto* migration = std::get_if<controller::AbortMigration>(&command)) {
+    runner_->abort_migration(migration->resource);
   }
 }
 

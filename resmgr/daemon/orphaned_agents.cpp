@@ -22,6 +22,7 @@ constexpr Duration longest_poll_interval = std::chrono::milliseconds(500);
 
 std::string resource_of(const controller::ExecutorCommand& command) {
   if (const auto* execute = std::get_if<controller::Execute>(&command)) return execute->operation.resource;
+  if (const auto* migration = std::get_if<controller::AbortMigration>(&command)) return migration->resource;
   const auto* cancel = std::get_if<controller::CancelRecurring>(&command);
   return cancel != nullptr ? cancel->resource : std::string();
 }

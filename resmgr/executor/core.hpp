@@ -43,6 +43,10 @@ struct CancelFenceCalls {
   std::string transition_key;  ///< selects the calls of one fence job; empty: all calls
   bool kill_running = false;   ///< also kills the agents that are talking to their device
 };
+/// Makes a `migrate_to` fail, whether it is queued or running. A running agent is killed.
+struct AbortMigration {
+  std::string resource;
+};
 /// How a run ended, as the shell saw it.
 struct ChildDone {
   RunToken token;
@@ -86,7 +90,7 @@ struct SetSecretKeys {
 struct Tick {};
 using Input =
     std::variant<Tick, Execute, Cancel, CancelFenceCalls, ChildDone, Observe, Restore, TriggerMonitor, SetUnmanaged,
-                 SetSecretKeys>;
+                 SetSecretKeys, AbortMigration>;
 
 // ---- what goes out, performed in order
 
@@ -210,6 +214,7 @@ class Core {
     Instant started;
     WallTime wall;
     bool killed = false;
+    bool aborted = false;  ///< see AbortMigration
     UserMessage event{};  ///< the event that has triggered this monitor, if any
     // Of fence devices, where one operation may take several runs.
     std::optional<FenceAgent> agent{};  ///< none: this run asks it what it can do
@@ -254,6 +259,7 @@ class Core {
   void on(const Execute&, Turn&);
   void on(const Cancel&, Turn&);
   void on(const CancelFenceCalls&, Turn&);
+  void on(const AbortMigration&, Turn&);
   void on(const ChildDone&, Turn&);
   void on(const Observe&, Turn&);
   void on(const Restore&, Turn&);

@@ -46,6 +46,8 @@ void Core::on(const ChildDone& in, Turn& turn) {
                             : is_fence_device(op) ? fence_to_ocf_result(in, op)
                                                   : in,
                             op);
+  // The resource may have moved before the agent was killed, so this is a failure and not a cancellation.
+  if (run.aborted) outcome = {model::ocf_error, model::OpStatus::error, msg::executor::migration_target_fenced()};
   if (run.killed) outcome = {model::ocf_unknown, model::OpStatus::cancelled, msg::executor::killed_for_urgent_stop()};
   if (!is_fence_device(op)) turn.out.ended = RunEnded{op, outcome.rc, run.started, in.unit};
   finish(resource, run, result_of(run, in, std::move(outcome)), turn);

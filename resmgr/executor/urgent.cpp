@@ -32,6 +32,19 @@ void Core::drop_queue(Resource& resource, Turn& turn) {
   resource.queue = std::move(kept);
 }
 
+void Core::on(const AbortMigration& in, Turn& turn) {
+  if (!resources_.contains(in.resource)) return;
+  auto& resource = touch(in.resource);
+  const auto is_migration = [](const Job& job) { return job.operation.task == "migrate_to"; };
+  for (const auto& job : resource.queue)
+    if (is_migration(job))
+      answer(job, model::ocf_error, model::OpStatus::error, msg::executor::migration_target_fenced(), turn);
+  std::erase_if(resource.queue, is_migration);
+  if (!resource.run || !is_migration(resource.run->job) || resource.run->killed || resource.run->aborted) return;
+  resource.run->aborted = true;
+  turn.out.effects.emplace_back(Kill{resource.run->token});
+}
+
 void Core::on(const Observe& in, Turn& turn) {
   const auto it = resources_.find(in.resource);
   if (it == resources_.end() || !it->second.active || has(it->second, "stop")) return;

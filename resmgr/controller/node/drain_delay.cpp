@@ -30,6 +30,7 @@ bool is_urgent_command(const ExecutorCommand& command) {
 
 std::string instance_of_command(const ExecutorCommand& command) {
   if (const auto* execute = std::get_if<Execute>(&command)) return execute->operation.resource;
+  if (const auto* migration = std::get_if<AbortMigration>(&command)) return migration->resource;
   const auto* cancel = std::get_if<CancelRecurring>(&command);
   return cancel != nullptr ? cancel->resource : std::string();
 }

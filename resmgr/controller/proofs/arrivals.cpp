@@ -89,6 +89,29 @@ std::vector<executor::Operation> Arrivals::advance(const WatchdogGuard& guard, c
   return probes;
 }
 
+void Arrivals::on_executed(const executor::Operation& operation) {
+  if (auto target = migration_target(operation); !target.empty()) targets_[operation.resource] = std::move(target);
+}
+
+// Rule P5. An agent that is still connecting would reach the target after its reboot, and the fence would prove
+// nothing.
+std::vector<std::string> Arrivals::take_migrations_to_abort(const NodeView& node) {
+  const auto& replica = node.replica;
+  std::vector<std::string> resources;
+  std::erase_if(targets_, [&](const auto& entry) {
+    const auto& [resource, target] = entry;
+    if (!node.local.is_in_flight(resource, "migrate_to")) return true;
+    const auto id = replica.node_of(target);
+    const bool is_down = id && standing(replica.cib(), replica.uuid_of(*id)) == Standing::left;
+    // An earlier release forgets the target of a failed migration, which is safe only if the fence succeeds.
+    const bool is_fence_pending = replica.level() >= expiring_proofs_level && replica.is_being_fenced(target);
+    if (!is_down && !is_fence_pending) return false;
+    resources.push_back(resource);
+    return true;
+  });
+  return resources;
+}
+
 bool Arrivals::needs_probe(const Arrival& arrival, const NodeView& node) {
   // The scheduler would take a probe for the outcome of the migration, and would skip `migrate_from`.
   return node.sync.is_synced() && (arrival.is_abandoned || node.replica.is_idle() ||

@@ -29,6 +29,10 @@ class Arrivals {
   /// Adds the arriving resources to `history`. Returns the probes to execute for migrations that were not completed.
   [[nodiscard]] std::vector<executor::Operation> advance(const WatchdogGuard& guard, const NodeView& node,
                                                          LocalHistory& history, Instant now);
+  /// Examines an operation that this node has passed to its executor.
+  void on_executed(const executor::Operation& operation);
+  /// Returns the resources whose `migrate_to` on this node must end, because its target is being fenced or is down.
+  [[nodiscard]] std::vector<std::string> take_migrations_to_abort(const NodeView& node);
   /// Makes this node's attributes match its arrivals. They can differ after a sync.
   void publish(const NodeView& node, OwnAttributes& own_attributes) const;
 
@@ -52,7 +56,8 @@ class Arrivals {
   /// Returns whether the DC will not order the next step of a migration that has ended.
   [[nodiscard]] static bool needs_probe(const Arrival& arrival, const NodeView& node);
 
-  std::map<std::string, Arrival> arrivals_;  ///< by resource
+  std::map<std::string, Arrival> arrivals_;     ///< by resource
+  std::map<std::string, std::string> targets_;  ///< of the migrations that this node is executing, by resource
   std::set<std::string> unrecorded_;
 };
 

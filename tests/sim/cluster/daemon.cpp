@@ -75,6 +75,8 @@ void World::perform(Host& host, controller::Output& output) {
       feed_executor(host, executor::Cancel{cancel->resource, cancel->task, cancel->interval});
     else if (const auto* calls = std::get_if<controller::CancelFenceCalls>(&command))
       feed_executor(host, executor::CancelFenceCalls{calls->transition_key, calls->kill_running});
+    else if (const auto* migration = std::get_if<controller::AbortMigration>(&command))
+      feed_executor(host, executor::AbortMigration{migration->resource});
   }
   for (const auto& reply : output.replies)
     if (const auto client = process.clients.extract(reply.id)) client.mapped()(reply.answer);

@@ -96,6 +96,22 @@ TEST_CASE_METHOD(MigratingCluster, "a restarted migration target learns of the m
   CHECK_FALSE(nodes[2].exited);
 }
 
+TEST_CASE_METHOD(MigratingCluster, "a migration is aborted before the fence of its target has ended") {
+  status_works = GENERATE(false, true);
+  power_off(2);
+  connect({{1, 3}});
+  for (const auto end = now + 30s; now < end && fence_calls.empty();) pass(100ms);
+  CHECK(count("abort the migration of S3 on n3") == 1);
+}
+
+TEST_CASE_METHOD(MigratingCluster, "a short outage of its target does not abort a migration") {
+  connect({{1, 3}, {2}});
+  pass(500ms);
+  connect({{1, 2, 3}});
+  pass(10s);
+  CHECK(count("abort the migration") == 0);
+}
+
 TEST_CASE_METHOD(MigratingCluster, "a migration target whose shutdown times out is fenced") {
   ask(1, property("shutdown-escalation", "5s"));
   ask(2, StopRequest{});

@@ -309,6 +309,8 @@ class TestCluster {
       messages_.push_back({group_name, member(id), multicast.guarantee, with_level(std::move(multicast.payload))});
     for (const auto& command : out.commands) {
       if (const auto* execute = std::get_if<Execute>(&command)) run(id, execute->operation);
+      if (const auto* migration = std::get_if<AbortMigration>(&command))
+        events.push_back(fmt::format("abort the migration of {} on n{}", migration->resource, id));
       if (const auto* cancel = std::get_if<CancelFenceCalls>(&command); cancel != nullptr && cancel->kill_running)
         events.push_back(fmt::format("kill the fence agent on n{}", id));
     }

@@ -69,6 +69,17 @@ TEST_CASE("repetitions of a running operation share one further run") {
   CHECK(s.done(0) == "a stop rc=0 status=0 | run a start");
 }
 
+TEST_CASE("an aborted migration fails, whether it was queued or running") {
+  Script s;
+  s.execute(operation("a", "start"));
+  s.execute(operation("a", "migrate_to"));
+  CHECK(s.feed(AbortMigration{"a"}) == "a migrate_to rc=1 status=4");
+  CHECK(s.done(0) == "a start rc=0 status=0");
+  s.execute(operation("a", "migrate_to"));
+  CHECK(s.feed(AbortMigration{"a"}).starts_with("kill "));
+  CHECK(s.done(0) == "a migrate_to rc=1 status=4");
+}
+
 TEST_CASE("a full queue cancels new operations but accepts a stop") {
   Script s;
   for (std::size_t i = 0; i <= Core::max_queued; ++i) s.execute(operation("a", "notify"));
