@@ -90,6 +90,8 @@ def test_votes(nodes):
     nodes[2].change(nodes[2].file().replace("    quorum_votes: 3\n", ""))
     must(nodes[2].reload()[0], "and back")
     wait_for("every node counts 3 votes", lambda: all(n.status()["quorum"]["total_votes"] == 3 for n in nodes))
+    # Each node saves the file after it has applied the change. The next test must not interrupt that write.
+    wait_for("every node has saved the change", lambda: all("quorum_votes" not in n.file() for n in nodes))
 
 
 def test_disk(net, nodes):
