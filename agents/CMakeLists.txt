@@ -12,7 +12,8 @@ function(relevo_agent provider type)
   if(NOT RELEVO_SANITIZE AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     # With the C++ libraries inside, the loader finds two small C ones only: half the time from exec to answer.
     target_sources(${target} PRIVATE static_format.cpp)
-    target_link_options(${target} PRIVATE -static-libstdc++ -static-libgcc -Wl,--as-needed)
+    # mold would make the agent load libm for JSON code that --gc-sections has removed. GNU ld does not.
+    target_link_options(${target} PRIVATE -static-libstdc++ -static-libgcc -Wl,--as-needed -fuse-ld=bfd)
   endif()
 endfunction()
 

@@ -37,12 +37,19 @@ def missing_properties(binary: Path) -> list[str]:
     return [name for name, pattern in wanted.items() if not re.search(pattern, description)]
 
 
+def loads_needless_library(binary: Path) -> bool:
+    """The agents that contain the C++ library do so to start quickly. Loading libm would take back part of that gain."""
+    libraries = output("readelf", "--dynamic", binary)
+    return binary.name in ("IPaddr2", "Dummy") and "[libstdc++." not in libraries and "[libm." in libraries
+
+
 def check_installed_binaries(build: Path, directory: Path) -> list[str]:
     # The lock is INSTALL_LOCK of tests/support/testhosts.py.
     output("env", f"DESTDIR={directory}", "flock", build / "install.lock", "cmake", "--install", build, "--prefix", "/usr", "--strip")
     binaries = [path for path in directory.rglob("*") if path.is_file() and not path.is_symlink() and path.read_bytes()[:4] == b"\x7fELF"]
     print(f"checking {len(binaries)} installed binaries")
     findings = [f"{name} is not installed" for name in EXPECTED - {binary.name for binary in binaries}]
+    findings += [f"{binary.relative_to(directory)} loads libm" for binary in binaries if loads_needless_library(binary)]
     return findings + [f"{binary.relative_to(directory)} lacks: {name}" for binary in binaries for name in missing_properties(binary)]
 
 
