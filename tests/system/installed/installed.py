@@ -51,6 +51,12 @@ def make_cluster():
                f"{host}: both units run, and start at boot")
 
 
+def outlasts_the_disks() -> None:
+    after = set(sh(ONE, "systemctl show -P After relevo-membershipd").split())
+    expect({"iscsi.service", "open-iscsi.service", "multipathd.service"} <= after,
+           "the membership daemon starts after the services that provide SBD disks, and stops before them")
+
+
 def by_hand():
     for host in (ONE, TWO):
         sh(host, "relevo cluster stop")
@@ -167,6 +173,7 @@ def test():
         for host in (ONE, TWO):
             prepare(host)
         make_cluster()
+        outlasts_the_disks()
         by_hand()
         keeps_running()
         is_shut_in()

@@ -3,6 +3,7 @@
 usage: commands.py watchdogs|disks
 """
 import json
+import re
 import subprocess
 import sys
 from typing import Any
@@ -99,6 +100,14 @@ def two_nodes_need_a_disk(lab: Lab) -> None:
     expect_refusal(lab, f"{setup} device={DISK1}", "in use")
 
 
+def device_without_parameters_starts(lab: Lab) -> None:
+    """crmsh creates fence_sbd without `devices`, which stands for the disks in SBD_DEVICE."""
+    shell(lab, """cibadmin --create --scope resources --xml-text '<primitive id="disk" class="stonith" type="fence_sbd"/>'""")
+    status = shell(lab, "crm_resource --wait; crm_mon --one-shot; pcs stonith status")
+    expect(re.search(r"disk\s.*Started", status) and "Failed" not in status, "fence_sbd starts without parameters")
+    shell(lab, "pcs stonith delete disk --force")
+
+
 def disks_and_nodes_change_online(lab: Lab) -> None:
     expect_refusal(lab, f"crm sbd device remove {DISK1}", "last SBD device")
     expect_refusal(lab, "crm sbd configure msgwait-timeout=5", "must be longer")
@@ -120,6 +129,7 @@ def test() -> None:
         authenticate(lab)
         if has_disks:
             two_nodes_need_a_disk(lab)
+            device_without_parameters_starts(lab)
             disks_and_nodes_change_online(lab)
         else:
             setup_selects_fencing(lab)

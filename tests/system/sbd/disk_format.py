@@ -55,6 +55,14 @@ def formats_match(sector_size: int) -> None:
     expect(images[0] == images[1], f"with {sector_size}-byte sectors, the devices differ only in the UUID")
 
 
+def options_and_environment_match() -> None:
+    for writer in (ORIGINAL, OURS):
+        with loop_device() as device:
+            run("env", "SBD_WATCHDOG_TIMEOUT=4", writer, "-R", "-vv", "-D", "-5", "3", "-d", device, "create")
+            expect("(watchdog) : 4" in run(OURS, "-d", device, "dump").stdout,
+                   f"{writer} accepts -vv, -D and -5, and takes the timeout from SBD_WATCHDOG_TIMEOUT")
+
+
 def fence_agent_works() -> None:
     with loop_device() as device:
         def agent(action: str) -> subprocess.CompletedProcess[str]:
@@ -107,6 +115,7 @@ def test() -> None:
     need_program(ORIGINAL, "sbd")
     for sector_size in (512, 4096):
         formats_match(sector_size)
+    options_and_environment_match()
     need_program(AGENT, "fence-agents")
     fence_agent_works()
 

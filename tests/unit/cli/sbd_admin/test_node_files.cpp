@@ -1,5 +1,6 @@
 // Tests for the requests that change and restore the files of one node.
 #include <catch2/catch.hpp>
+#include <filesystem>
 
 #include "cli/sbd_admin/cluster.hpp"
 #include "cli/sbd_admin/node_requests.hpp"
@@ -42,6 +43,14 @@ TEST_CASE("a node changes only the files below its root") {
                                 R"({"action":"change","id":"1","variables":{"PATH":"/tmp"}})",
                                 R"({"action":"change","id":"1","enabled":true,"variables":{"SBD_STARTMODE":"x"}})"})
       CHECK_FALSE(serve_node_request(root, request));
+  }
+  SECTION("a watchdog without an entry in sysfs, such as ipmi_watchdog, is listed") {
+    REQUIRE(io::make_directories(root.prefix + "/dev"));
+    std::filesystem::create_symlink("/dev/null", root.prefix + "/dev/watchdog");
+    CHECK(list_watchdogs(root) == std::vector<std::string>{"/dev/watchdog"});
+    // With this entry, /dev/watchdog is only another name for the same device.
+    REQUIRE(io::make_directories(root.prefix + "/sys/class/watchdog/watchdog0"));
+    CHECK(list_watchdogs(root) == std::vector<std::string>{"/dev/watchdog0"});
   }
   SECTION("another root has no watchdog") {
     CHECK(list_watchdogs(root).empty());

@@ -237,6 +237,15 @@ TEST_CASE_METHOD(WatchdogCluster, "a manual fence resets its target through anot
   CHECK(last<watchdog::FenceRequest>(2) == watchdog::FenceRequest{NodeId(1), watchdog::FenceAction::reset});
 }
 
+TEST_CASE_METHOD(WatchdogCluster, "fence_sbd with the parameter crashdump asks its target for a crash dump") {
+  for (auto& node : state.nodes) node.disks = node.usable_disks = 1;
+  publish();
+  change({{cib::Verb::create, "resources", R"(<primitive id="disk" class="stonith" type="fence_sbd">
+      <instance_attributes id="d"><nvpair id="d1" name="crashdump" value="true"/></instance_attributes></primitive>)"}});
+  ask(1, FenceRequest{{.node = "n1"}});
+  CHECK(last<watchdog::FenceRequest>(2).action == watchdog::FenceAction::crashdump);
+}
+
 TEST_CASE_METHOD(WatchdogCluster, "a node that cannot arm keeps its resources, gets no new ones, and says why") {
   request_start_on_n3();
   for (const auto index : {1U, 2U}) {

@@ -153,7 +153,8 @@ TEST_CASE("a power check accepts only exit code 2, and only if the agent prints 
 }
 
 TEST_CASE("a power check rejects a device that may report a running node as off") {
-  for (const auto* id : {"dummy", "kdump", "sbd", "heuristics_ping", "vmware", "virsh", "apc_snmp", "scsi"})
+  for (const auto* id :
+       {"dummy", "kdump", "sbd", "heuristics_ping", "vmware", "virsh", "apc_snmp", "ilo_ssh", "cisco_ucs", "scsi"})
     CHECK_FALSE(proves(id, for_n2, power_switch));
   for (const auto& agent : {fabric_switch, scsi_disk, metadata("on off status"), metadata("on off reboot"),
                             std::string("no XML"), metadata("on off reboot status", "", "status_file")})
