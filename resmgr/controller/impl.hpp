@@ -112,7 +112,7 @@ struct Controller::Impl {
 
   // ---- group views and sync rounds (on_membership.cpp, joining.cpp)
   void depart(const groups::Departure& departure, Turn&);
-  /// Applies rule P2 of docs/internals/safety.md.
+  /// Marks the absent nodes as lost that must be fenced again, by rules P2 and P5 of docs/internals/safety.md.
   void expire_absences(Turn&);
   /// Logs that an absent node must be fenced again, and informs the DC.
   void on_absence_expired(NodeId node, Turn&);

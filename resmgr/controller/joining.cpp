@@ -119,6 +119,7 @@ void Controller::Impl::end_round(bool newcomer, Turn& turn) {
   alerting.recheck_notice();
   unmanaged.invalidate();
   watchdog_guard.on_synced();
+  arrivals.on_synced(node_view());
   leader.reset(replica, newcomer, turn.now);
   disks.forget_members();
   configuration_changed();

@@ -81,7 +81,7 @@ void Controller::Impl::heard(const groups::Member& from, PoweredOff&& m, Turn& t
 void Controller::Impl::on_fence_call(OpRequest&& m, Turn& turn) {
   // All members validate the call, including the one that executes it. A call that is not accepted stays with its job.
   if (!sync.is_synced() || !replica.begin_fence_call(m.operation)) return;
-  fencing.on_request(m);
+  fencing.on_request(m, replica);
   power_checks.on_request(m);
   if (m.node != membership.name()) return;
   local_fence_calls.began(m.operation, replica);

@@ -54,7 +54,9 @@ void Controller::Impl::expire_absences(Turn& turn) {
 }
 
 void Controller::Impl::on_absence_expired(NodeId node, Turn& turn) {
-  turn.say(Level::warning, msg::event::absence_expired(replica.name_of(node)));
+  const auto event =
+      replica.has_incomplete_history(node) ? msg::event::fenced_during_migration : msg::event::absence_expired;
+  turn.say(Level::warning, event(replica.name_of(node)));
   leader.on_departure(replica, node, Standing::lost, turn.now);
 }
 

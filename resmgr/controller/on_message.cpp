@@ -99,6 +99,8 @@ void Controller::Impl::heard(const groups::Member& from, OpRequest&& m, Turn& tu
     const auto& op = m.operation;
     if (violation->found_by_probe)
       turn.say(Level::warning, msg::event::operation_refused_found(op.task, op.resource, m.node, violation->nodes));
+    else if (violation->has_failed_stop)
+      turn.say(Level::warning, msg::event::operation_refused_stop(op.task, op.resource, m.node, violation->nodes));
     else
       turn.say(Level::error, msg::event::operation_refused_active(op.task, op.resource, m.node, violation->nodes));
     return leader.on_limit_violation(m, turn.now);
@@ -113,7 +115,7 @@ void Controller::Impl::heard(const groups::Member& from, OpRequest&& m, Turn& tu
       if (is_start) turn.say(Level::warning, msg::event::start_refused_migration(resource, m.node, *target));
       // The DC repeats a failed migration if the failure has expired. It then orders no stop on the target.
       if (is_start || !last_migration(replica.history(), replica.uuid_of(*node), resource).has_rc(model::ocf_ok))
-        arrivals.abandon(resource);
+        arrivals.abandon(m.operation, node_view());
       return leader.on_limit_violation(m, turn.now);
     }
   }

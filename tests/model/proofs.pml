@@ -2,14 +2,16 @@
  *
  * Three nodes run one resource. Any majority can get quorum, or any set of nodes if ARBITER is defined. A node without
  * quorum may take any time to stop the resource. The wait of a watchdog fence is one step; watchdog.pml checks its timing.
+ * With POWER_ONLY, there is no watchdog fence, and the agent of a stalled source can reach a migration's target after its reboot.
  *
- * PLANT breaks the rule with that number:
+ * PLANT 1 to 6 breaks the rule with that number, and 7 breaks another part of rule P5:
  *   1  a device that a fence would not use proves that a node is off
  *   2  the proof about an absent node survives a loss of quorum
  *   3  a restarted process trusts the saved departures in another Totem ring, and after a loss of quorum
  *   4  a node that leaves the resource running disarms its watchdog and keeps its promise
  *   5  a live migration counts only on its source
  *   6  a node whose list of resources was not stored believes that it holds nothing
+ *   7  a fence proves that its target holds nothing, although a migration to it is still running
  */
 #ifndef PLANT
 #define PLANT 0
@@ -27,6 +29,12 @@
 #else
 #define is_quorum(set) (!at_most_one(set))
 #define MINORITY_ACTS 0
+#endif
+
+#ifdef POWER_ONLY
+#define HAS_WATCHDOG 0
+#else
+#define HAS_WATCHDOG 1
 #endif
 
 /* Each of these is a set of nodes. */
@@ -48,7 +56,7 @@ inline trust(node) {
 }
 
 inline end_migration(node) {
-  if :: source == node || target == node -> source = NONE; target = NONE :: else fi
+  if :: source == node || (target == node && HAS_WATCHDOG) -> source = NONE; target = NONE :: else fi
 }
 
 inline reset(node) {
@@ -68,7 +76,7 @@ inline form_partition() {
     if
     :: has(next, j) ->
        trusted[j] = state & ~next;
-       if :: has(runs, j) -> add(holds, j) :: else fi
+       if :: has(runs, j) || (target == j && PLANT != 5) -> add(holds, j) :: else fi
     :: !has(next, j) && MINORITY_ACTS && PLANT != 2 -> trusted[j] = 0  /* P2 */
     :: else
     fi
@@ -106,13 +114,13 @@ active proctype cluster() {
     :: source == i -> source = NONE; target = NONE
 
     /* A watchdog resets its node only if that node believes that it holds the resource. */
-    :: quorate != 0 && !has(quorate, i) && has(promised, i) ->
+    :: HAS_WATCHDOG && quorate != 0 && !has(quorate, i) && has(promised, i) ->
        if :: has(armed, i) && has(holds, i) -> reset(i) :: else fi;
        trust(i)
     /* P1: the device that a fence would use reports "off" only after a power loss. */
     :: quorate != 0 && !has(quorate, i) ->
        if :: PLANT != 1 -> reset(i) :: else fi;
-       trust(i)
+       if :: target != i || PLANT == 7 -> trust(i) :: else fi  /* P5 */
 
     /* A clean stop. The node is trusted only if it has stopped the resource. */
     :: has(up, i) && source != i && target != i && (maintenance || !has(holds, i)) ->

@@ -26,6 +26,10 @@ Fencing::Task& Fencing::begin(const Replica& replica, const FenceEntry& entry, I
         std::chrono::seconds(std::max<std::int64_t>(0, wall.seconds - failed->record.at.seconds)),
         failed->timeout.count() > 0 ? failed->timeout : usual_timeout};
   }
+  if (const auto call = unfencing_calls_.interrupted(entry.record.target, now)) {
+    const auto failed = job_request.failed_unfencing.value_or(*call);
+    job_request.failed_unfencing = {std::min(failed.age, call->age), std::max(failed.timeout, call->timeout)};
+  }
   FenceJob job(replica, std::move(job_request), fence_key(entry.number, instance_), instance_ ^ entry.number, now);
   return tasks_.emplace(entry.number, Task{std::move(job), entry.record.target, entry.record.action}).first->second;
 }
@@ -95,15 +99,18 @@ void Fencing::advance(Task& task, const FenceEntry& entry, Instant now, WallTime
   }
 }
 
-void Fencing::on_request(const OpRequest& request) {
+void Fencing::on_request(const OpRequest& request, const Replica& replica) {
+  unfencing_calls_.on_request(request, replica);
   for (auto& [number, task] : tasks_) task.job.on_request(request);
 }
 
 void Fencing::on_result(const OpResult& result, Instant now) {
+  unfencing_calls_.on_result(result);
   for (auto& [number, task] : tasks_) task.job.on_result(result, now);
 }
 
 void Fencing::on_departure(const std::string& node, Instant now) {
+  unfencing_calls_.on_departure(node, now);
   for (auto& [number, task] : tasks_) task.job.on_departure(node, now);
 }
 

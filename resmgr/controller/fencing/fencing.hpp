@@ -10,6 +10,7 @@
 
 #include "common/base/failure_grace.hpp"
 #include "resmgr/controller/fencing/fence_job.hpp"
+#include "resmgr/controller/proofs/unfencing_calls.hpp"
 
 namespace relevo::controller {
 
@@ -38,7 +39,7 @@ class Fencing {
   /// Starts and advances the jobs. Returns the messages to send: OpRequest for a call, and Fenced for an outcome.
   [[nodiscard]] std::vector<Message> perform(const Replica& replica, Instant now, WallTime wall);
   /// Records that a call was ordered and accepted.
-  void on_request(const OpRequest& request);
+  void on_request(const OpRequest& request, const Replica& replica);
   /// Passes the result of a fence agent call to the jobs.
   void on_result(const OpResult& result, Instant now);
   /// Informs the jobs that `node` can no longer run agents.
@@ -69,6 +70,7 @@ class Fencing {
   std::chrono::seconds self_fencing_timeout_{0};
   Instant resume_at_;                    ///< an interrupted fence makes no fencing call before this
   std::map<std::uint64_t, Task> tasks_;  ///< by entry number
+  UnfencingCalls unfencing_calls_;
 };
 
 }  // namespace relevo::controller

@@ -8,13 +8,16 @@
 
 namespace relevo::controller {
 
+bool is_unfencing(const executor::Operation& call, const Replica& replica) {
+  const auto* entry = replica.fences().find(fence_number(call.transition_key).value_or(0));
+  return call.task == "on" && entry != nullptr && entry->record.action == "on";
+}
+
 void LocalFenceCalls::began(const executor::Operation& operation, const Replica& replica) {
   if (!executor::is_fence_call(operation)) return;
-  // The `on` that completes a reboot is not an unfencing.
-  const auto* entry = replica.fences().find(fence_number(operation.transition_key).value_or(0));
-  const bool is_unfencing = operation.task == "on" && entry != nullptr && entry->record.action == "on";
-  if (!is_unfencing && !executor::is_off_or_reboot(operation)) return;
-  auto& calls = (is_unfencing ? unfencings_ : calls_)[operation.transition_key];
+  const bool unfences = is_unfencing(operation, replica);
+  if (!unfences && !executor::is_off_or_reboot(operation)) return;
+  auto& calls = (unfences ? unfencings_ : calls_)[operation.transition_key];
   if (const auto target = operation.meta.find("target"); target != operation.meta.end()) calls.target = target->second;
   ++calls.open;
   calls.is_dequeued = false;

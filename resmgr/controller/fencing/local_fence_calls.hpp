@@ -11,6 +11,9 @@
 
 namespace relevo::controller {
 
+/// Returns whether the call gives a node access to its storage. The `on` that completes a reboot does not.
+[[nodiscard]] bool is_unfencing(const executor::Operation& call, const Replica& replica);
+
 /// A call can wait in the executor's queue, or run, long after it was ordered. Without this check it could power off a
 /// node that has rejoined and is running resources again, or give storage access back to a node that was fenced since.
 class LocalFenceCalls {

@@ -24,6 +24,7 @@ struct OtherInstance {
   op_history::ActiveInstance state;
   bool same_instance = false;  ///< for unique clones: it has the number of the requested instance
   bool node_lost = false;
+  bool stop_failed = false;
 };
 
 /// Removes the instance number from an ID: returns `db` for `db:1`.
@@ -49,7 +50,8 @@ std::vector<OtherInstance> other_instances(HistoryView history, const OpRequest&
       copies.push_back({.node = std::string(node),
                         .state = *active,
                         .same_instance = id == instance,
-                        .node_lost = node_status != Standing::member});
+                        .node_lost = node_status != Standing::member,
+                        .stop_failed = active->operation_failed && resource.last().task() == "stop"});
     }
   }
   return copies;
@@ -141,6 +143,7 @@ std::optional<LimitViolation> find_limit_violation(HistoryView history, const Op
   for (const auto& copy : copies) {
     violation.nodes += (violation.nodes.empty() ? "" : ", ") + copy.node;
     violation.found_by_probe = violation.found_by_probe || copy.state.found_by_probe;
+    violation.has_failed_stop = violation.has_failed_stop || copy.stop_failed;
   }
   return violation;
 }

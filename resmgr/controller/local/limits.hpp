@@ -17,6 +17,8 @@ struct LimitViolation {
   std::string nodes;  ///< where the resource is or may be active (or promoted), separated by commas
   /// A probe has found it there. That result may have been ordered after the plan was made, so it is not a bug.
   bool found_by_probe = false;
+  /// A stop has failed there. A repeated stop can fail after the DC has acted on the success of the first one.
+  bool has_failed_stop = false;
 };
 
 /// Returns what the request would conflict with: another instance of a primitive, `clone-max` or `promoted-max`.

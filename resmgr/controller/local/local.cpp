@@ -160,6 +160,13 @@ const executor::Operation* LocalHistory::running(const std::string& resource) co
   return stays ? &found->second.operation : nullptr;
 }
 
+const executor::Operation* LocalHistory::last_operation(const std::string& resource) const {
+  const auto found = entries_.find(resource);
+  if (found == entries_.end()) return nullptr;
+  const auto last = found->second.find(op_history::last_id(resource));
+  return last != found->second.end() ? &last->second.operation : nullptr;
+}
+
 bool LocalHistory::is_in_flight(const std::string& resource, std::string_view task) const {
   return in_flight_.contains({resource, op_history::operation_name(task, std::chrono::milliseconds(0))});
 }

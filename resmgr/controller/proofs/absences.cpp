@@ -30,16 +30,49 @@ bool shows_active_resource(op_history::NodeHistory history) {
 
 bool Replica::has_incomplete_history(NodeId node) const {
   const auto uuid = uuid_of(node);
-  return level() >= expiring_proofs_level && (!attributes::transient_names(cib_, uuid, arrival_attribute("")).empty() ||
+  return level() >= expiring_proofs_level && (!recorded_arrivals(cib_, uuid).empty() ||
                                               attributes::transient(cib_, uuid, model::unknown_resources_attribute));
+}
+
+bool Replica::has_running_arrival(NodeId node) const {
+  return level() >= expiring_proofs_level &&
+         std::ranges::any_of(recorded_arrivals(cib_, uuid_of(node)),
+                             [this](const auto& arrival) { return is_migration_running(history(), arrival.first); });
+}
+
+// Rule P5. The agent of a stalled or lost source can reach the target after its reboot. The device may have acted at
+// any time between the dispatch and the outcome, so it does not matter which of the two fences succeeds first.
+void Replica::flag_fences_during_migration() {
+  if (level() < expiring_proofs_level) return;
+  for (const auto& [node, name] : names_) {
+    auto* entry = fences_.pending(name);
+    if (entry == nullptr || !entry->dispatched) continue;
+    for (const auto& [resource, source] : recorded_arrivals(cib_, uuid_of(node)))
+      if (const auto id = node_of(source); !(id && is_member(*id)) && is_migration_running(history(), resource))
+        entry->overlaps_migration = true;
+  }
+}
+
+bool Replica::was_fenced_too_early(NodeId node) const {
+  return !is_member(node) && standing(cib_, uuid_of(node)) == Standing::left && has_incomplete_history(node) &&
+         !has_running_arrival(node);
+}
+
+void Replica::reset_attributes(const std::string& uuid) {
+  // Rule P5. A node that has rebooted knows of a migration to it only from this record.
+  if (level() >= expiring_proofs_level)
+    clear_transient_except_arrivals(cib_, uuid);
+  else
+    attributes::clear_transient(cib_, uuid);
 }
 
 void Replica::mark(NodeId node, Standing standing) {
   RELEVO_ASSERT(standing != Standing::left, "node {} counts as stopped without evidence", node);
   const auto uuid = uuid_of(node);
   set_standing(cib_, uuid, name_of(node), standing);
+  flag_fences_during_migration();
   if (standing != Standing::lost) return;
-  attributes::clear_transient(cib_, uuid);
+  reset_attributes(uuid);
   cancel_unfencing_of_others(node);
 }
 
@@ -79,10 +112,13 @@ void Replica::mark_stopped(NodeId node, Evidence evidence) {
   const auto uuid = uuid_of(node);
   // Only a fence overrules what the cluster knows about a node.
   RELEVO_ASSERT(evidence != Evidence::left_cleanly || !has_incomplete_history(node), "rules P5 and P6: node {}", node);
-  RELEVO_ASSERT(evidence == Evidence::fenced || evidence == Evidence::left_cleanly || !has_standing(cib_, uuid),
-                "rule P3: node {}", node);
+  const bool is_first_knowledge = evidence == Evidence::never_started || evidence == Evidence::saved_departure;
+  RELEVO_ASSERT(!is_first_knowledge || !has_standing(cib_, uuid), "rule P3: node {}", node);
   set_standing(cib_, uuid, name_of(node), Standing::left);
-  attributes::clear_transient(cib_, uuid);
+  if (evidence == Evidence::fenced_during_migration)
+    reset_attributes(uuid);
+  else
+    attributes::clear_transient(cib_, uuid);
 }
 
 Standing Replica::depart(const groups::Departure& departure) {
@@ -90,7 +126,9 @@ Standing Replica::depart(const groups::Departure& departure) {
   std::erase(seniority_, departure.member);
   auto now = Standing::left;
   if (fences_.take_departure_pending(name_of(node))) {
-    mark_fenced(node);
+    // The outcome of the fence has already decided whether the record of a migration stays.
+    const bool has_record = standing(cib_, uuid_of(node)) == Standing::left && has_incomplete_history(node);
+    mark_fenced(node, has_record ? Evidence::fenced_during_migration : Evidence::fenced);
   } else if (departure.reason == groups::Reason::leave && !has_incomplete_history(node)) {
     // Rules P5 and P6. A shutdown can end while a resource is still migrating to the node, or before its probes.
     mark_stopped(node, Evidence::left_cleanly);
@@ -115,7 +153,7 @@ void Replica::accept_departure_during_sync(const groups::Member& member, const I
   mark_stopped(node, Evidence::left_cleanly);
 }
 
-void Replica::mark_fenced(NodeId node) {
+void Replica::mark_fenced(NodeId node, Evidence evidence) {
   // The halves of a two-node cluster have no member in common, so normally neither raises the lineage. The winner of
   // the fence race may: a peer that was in sync has acknowledged no change since the split (see unfenced_peer()), so
   // nothing is lost if this configuration outranks the peer's. That does not hold for a peer that was never seen,
@@ -124,15 +162,16 @@ void Replica::mark_fenced(NodeId node) {
   if (wins_race && !still_fencing_peer_ && !unseen_peer_ && in_sync_ && !is_in_ring(node))
     lineage_ = std::max(lineage_, ring_.ring.seq);
   // The scheduler recovers the node's resources once the node is cleanly down and has no operation history.
-  mark_stopped(node, Evidence::fenced);
+  mark_stopped(node, evidence);
   history().erase(uuid_of(node));
   orphaned_.erase(node);
 }
 
 bool Replica::can_absence_expire(NodeId node) const {
-  if (quorum_.quorate || !can_minority_act(quorum_) || level() < expiring_proofs_level) return false;
   // Without fencing, a lost node counts as stopped too, and the history of its resources would no longer block them.
-  if (!is_fencing_enabled()) return false;
+  if (level() < expiring_proofs_level || !is_fencing_enabled()) return false;
+  if (was_fenced_too_early(node)) return true;
+  if (quorum_.quorate || !can_minority_act(quorum_)) return false;
   // A node in the Totem ring shares this partition's lack of quorum. Its proof expires when it leaves the ring.
   const auto uuid = uuid_of(node);
   return !is_in_ring(node) && has_standing(cib_, uuid) && standing(cib_, uuid) == Standing::left;
@@ -163,7 +202,7 @@ Departures Replica::departures() const {
     const auto uuid = uuid_of(node);
     if (is_in_ring(node) || !has_standing(cib_, uuid) || standing(cib_, uuid) != Standing::left) continue;
     // The history is not saved, and only it keeps such a resource from starting elsewhere.
-    if (!shows_active_resource(history().node(uuid))) known.nodes.push_back(node);
+    if (!shows_active_resource(history().node(uuid)) && !has_incomplete_history(node)) known.nodes.push_back(node);
   }
   return known;
 }

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 
+#include "common/xml/tree.hpp"
 #include "resmgr/controller/local/unsettled_operations.hpp"
 #include "resmgr/controller/replica/migrations.hpp"
 
@@ -52,6 +53,30 @@ void Arrivals::on_hello(const Hello& hello, const NodeView& node) {
       on_request({hello.name, {}, entry.operation}, node);
 }
 
+void Arrivals::on_synced(const NodeView& node) {
+  inherited_.clear();
+  if (node.replica.level() >= expiring_proofs_level)
+    inherited_ = recorded_arrivals(node.replica.cib(), node.replica.uuid_of(node.id()));
+  resolve_inherited(node);
+}
+
+void Arrivals::adopt(executor::Operation known, const std::string& source, const NodeView& node) {
+  known.task = "migrate_to";
+  known.meta["migrate_source"] = source;
+  known.meta["on_node"] = node.name();
+  restore(known);
+}
+
+void Arrivals::resolve_inherited(const NodeView& node) {
+  std::erase_if(inherited_, [&](const auto& entry) {
+    const auto& [resource, source] = entry;
+    if (const auto* last = node.local.last_operation(resource); last != nullptr && !has(resource))
+      adopt(*last, source, node);
+    const auto primitive = resource.substr(0, resource.find(':'));
+    return has(resource) || !xml::find(node.replica.cib().section("resources"), "primitive", primitive);
+  });
+}
+
 void Arrivals::on_result(const OpResult& message, const NodeView& node) {
   const auto& result = message.result;
   const auto found = arrivals_.find(result.operation.resource);
@@ -63,8 +88,11 @@ void Arrivals::on_result(const OpResult& message, const NodeView& node) {
     arrivals_.erase(found);
 }
 
-void Arrivals::abandon(const std::string& resource) {
-  if (const auto found = arrivals_.find(resource); found != arrivals_.end()) found->second.is_abandoned = true;
+void Arrivals::abandon(const executor::Operation& refused, const NodeView& node) {
+  // The DC orders no probe on this node if probes are disabled, or while a fence of this node is pending.
+  if (const auto inherited = inherited_.extract(refused.resource); inherited && !has(refused.resource))
+    adopt(refused, inherited.mapped(), node);
+  if (const auto found = arrivals_.find(refused.resource); found != arrivals_.end()) found->second.is_abandoned = true;
 }
 
 std::vector<executor::Operation> Arrivals::advance(const WatchdogGuard& guard, const NodeView& node,
@@ -72,6 +100,7 @@ std::vector<executor::Operation> Arrivals::advance(const WatchdogGuard& guard, c
   std::vector<executor::Operation> probes;
   // The replica of an excluded member would never show the end of a migration, and that member could never rejoin.
   if (node.sync.is_excluded()) return probes;
+  resolve_inherited(node);
   for (auto& [resource, arrival] : arrivals_) {
     if (!arrival.is_cancelled && is_migration_running(node.replica.history(), resource)) {
       // With watchdog fencing, the source waits until this node may hold resources. Counting the resource earlier
@@ -125,8 +154,10 @@ void Arrivals::publish(const NodeView& node, OwnAttributes& own_attributes) cons
   const bool is_shared = node.replica.level() >= expiring_proofs_level;
   const auto prefix = arrival_attribute("");
   std::vector<std::string> obsolete;
-  for (auto at = values->lower_bound(prefix); at != values->end() && at->first.starts_with(prefix); ++at)
-    if (!is_shared || !arrivals_.contains(at->first.substr(prefix.size()))) obsolete.push_back(at->first);
+  for (auto at = values->lower_bound(prefix); at != values->end() && at->first.starts_with(prefix); ++at) {
+    const auto resource = at->first.substr(prefix.size());
+    if (!is_shared || !(arrivals_.contains(resource) || inherited_.contains(resource))) obsolete.push_back(at->first);
+  }
   for (const auto& name : obsolete) own_attributes.write(name, std::nullopt);
   for (const auto& [resource, arrival] : arrivals_)
     if (is_shared && !own_attributes.value(arrival_attribute(resource)))

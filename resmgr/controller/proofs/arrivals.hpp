@@ -22,10 +22,12 @@ class Arrivals {
   void restore(const executor::Operation& migration);
   /// Finds the migrations in a member's history that were ordered while this process received no messages.
   void on_hello(const Hello& hello, const NodeView& node);
+  /// Takes over the migrations that the cluster has recorded on this node, and that this process does not know.
+  void on_synced(const NodeView& node);
   /// Examines a result of any node, after the replica has applied it.
   void on_result(const OpResult& message, const NodeView& node);
   /// Records that the DC has tried to start or migrate the resource again, so it will not complete the migration.
-  void abandon(const std::string& resource);
+  void abandon(const executor::Operation& refused, const NodeView& node);
   /// Adds the arriving resources to `history`. Returns the probes to execute for migrations that were not completed.
   [[nodiscard]] std::vector<executor::Operation> advance(const WatchdogGuard& guard, const NodeView& node,
                                                          LocalHistory& history, Instant now);
@@ -53,12 +55,18 @@ class Arrivals {
     Instant next_probe{};
   };
 
+  /// Makes an inherited migration an arrival. `known` provides the agent and the parameters, which the record lacks.
+  void adopt(executor::Operation known, const std::string& source, const NodeView& node);
+  /// Adopts the inherited migrations of the resources that this node has probed, and drops those of deleted resources.
+  void resolve_inherited(const NodeView& node);
   /// Returns whether the DC will not order the next step of a migration that has ended.
   [[nodiscard]] static bool needs_probe(const Arrival& arrival, const NodeView& node);
 
   std::map<std::string, Arrival> arrivals_;     ///< by resource
   std::map<std::string, std::string> targets_;  ///< of the migrations that this node is executing, by resource
   std::set<std::string> unrecorded_;
+  /// The sources of the migrations from on_synced(), by resource, until this node has an operation to probe with.
+  std::map<std::string, std::string> inherited_;
 };
 
 }  // namespace relevo::controller

@@ -127,8 +127,9 @@ std::vector<model::Fence> Fences::records() const {
 std::string Fences::digest_text() const {
   std::string text;
   for (const auto& entry : entries_)
-    text += fmt::format(" {}:{}:{}{}{}{}", entry.number, entry.record.target, static_cast<int>(entry.record.state),
-                        entry.returned ? "r" : "", entry.departure_pending ? "u" : "", entry.dispatched ? "d" : "");
+    text += fmt::format(" {}:{}:{}{}{}{}{}", entry.number, entry.record.target, static_cast<int>(entry.record.state),
+                        entry.returned ? "r" : "", entry.departure_pending ? "u" : "", entry.dispatched ? "d" : "",
+                        entry.overlaps_migration ? "m" : "");
   return text;
 }
 

@@ -36,6 +36,9 @@ struct FenceEntry {
   bool dispatched = false;
   /// The target's incarnation at the time of the dispatch. After a success, that incarnation may not rejoin.
   Incarnation fenced_incarnation{};
+  // ---- Used from expiring_proofs_level on
+  /// After the dispatch, a live migration to the target was running on a source that could not abort it.
+  bool overlaps_migration = false;
 
   /// Returns whether the entry is pending and takes the target down, as opposed to an unfencing.
   [[nodiscard]] bool is_pending_fence() const {

@@ -177,6 +177,18 @@ void get_fence_progress(Reader& in, Image& m) {
   }
 }
 
+/// The part of an image that expiring_proofs_level adds. It is left out if no flag is set.
+void put_overlapping_fences(Writer& out, const Image& m) {
+  if (std::ranges::none_of(m.fences.entries(), &FenceEntry::overlaps_migration)) return;
+  for (const auto& entry : m.fences.entries()) out.boolean(entry.overlaps_migration);
+}
+void get_overlapping_fences(Reader& in, Image& m) {
+  auto entries = m.fences.entries();
+  for (auto& entry : entries) entry.overlaps_migration = in.boolean();
+  if (std::ranges::any_of(entries, &FenceEntry::overlaps_migration)) m.level = expiring_proofs_level;
+  m.fences = Fences(std::move(entries), m.fences.last_cancelled());
+}
+
 void put(Writer& out, const Image& m) {
   out.text(m.cib);
   out.u64(m.lineage);
@@ -202,6 +214,7 @@ void put(Writer& out, const Image& m) {
   }
   if (m.level >= fencing_level) put(out, m.fences);
   if (m.level >= safe_fencing_level) put_fence_progress(out, m);
+  if (m.level >= expiring_proofs_level) put_overlapping_fences(out, m);
 }
 Result<Message> get_image(Reader& in) {
   Image m;
@@ -235,6 +248,7 @@ Result<Message> get_image(Reader& in) {
   if (in.left() == 0) return m;
   m.level = safe_fencing_level;
   get_fence_progress(in, m);
+  if (in.left() > 0) get_overlapping_fences(in, m);
   return m;
 }
 

@@ -15,6 +15,21 @@ std::string arrival_attribute(std::string_view resource) {
   return attributes::private_name("arriving-" + std::string(resource));
 }
 
+std::map<std::string, std::string> recorded_arrivals(const cib::Document& cib, std::string_view uuid) {
+  std::map<std::string, std::string> sources;
+  const auto prefix = arrival_attribute("");
+  for (const auto& name : attributes::transient_names(cib, uuid, prefix))
+    sources.emplace(name.substr(prefix.size()), attributes::transient(cib, uuid, name).value_or(""));
+  return sources;
+}
+
+void clear_transient_except_arrivals(cib::Document& cib, std::string_view uuid) {
+  const auto arrivals = recorded_arrivals(cib, uuid);
+  attributes::clear_transient(cib, uuid);
+  for (const auto& [resource, source] : arrivals)
+    attributes::set_transient(cib, uuid, arrival_attribute(resource), source);
+}
+
 std::string migration_target(const executor::Operation& operation) {
   if (operation.task != "migrate_to") return {};
   const auto target = operation.meta.find("migrate_target");
@@ -53,7 +68,12 @@ std::optional<std::string> conflicting_arrival(const cib::Document& cib, const O
   const auto attribute = arrival_attribute(request.operation.resource);
   for (const auto& state : cib.section("status").children("node_state")) {
     const auto node = xml::attribute_or(state, "uname");
-    if (node != request.node && attributes::transient(cib, xml::attribute_or(state, "id"), attribute))
+    const auto uuid = xml::attribute_or(state, "id");
+    if (node == request.node || !attributes::transient(cib, uuid, attribute)) continue;
+    // Without fencing, the cluster assumes that an absent node runs nothing. So it does for a removed node.
+    const auto target = standing(cib, uuid);
+    const bool is_absent = target == Standing::lost || target == Standing::left;
+    if (!is_absent || (cib::bool_option(cib, "stonith-enabled") && xml::child(cib.section("nodes"), "node", uuid)))
       return std::string(node);
   }
   return std::nullopt;

@@ -4,6 +4,7 @@
 // therefore gets a private transient attribute. While that exists, the resource starts on no other node.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -19,6 +20,12 @@ inline constexpr std::string_view arrival_probe_key = "0:0:7:00000000-0000-4000-
 
 /// Returns the name of the attribute that marks the target of the resource's migration.
 [[nodiscard]] std::string arrival_attribute(std::string_view resource);
+
+/// Returns the resources whose migration is recorded on the node, each with its source.
+[[nodiscard]] std::map<std::string, std::string> recorded_arrivals(const cib::Document& cib, std::string_view uuid);
+
+/// Removes the node's transient attributes, except those that record a migration.
+void clear_transient_except_arrivals(cib::Document& cib, std::string_view uuid);
 
 /// Returns the target of a `migrate_to`, or an empty string for any other operation.
 [[nodiscard]] std::string migration_target(const executor::Operation& operation);

@@ -90,7 +90,8 @@ class Replica {
   [[nodiscard]] std::vector<CancelledFence> take_cancelled_fences() { return std::exchange(cancelled_fences_, {}); }
 
   // ---- what is known about absent nodes (proofs/absences.cpp)
-  /// Returns the absent nodes that count as stopped, although they can now get quorum without this partition.
+  /// Returns the absent nodes that count as stopped, although they can now get quorum without this partition, or
+  /// although a live migration to them has outlasted their fence.
   /// The members can disagree on this, because each one has its own connection to the arbiter.
   [[nodiscard]] std::vector<NodeId> expired_absences() const;
   /// Marks such a node as lost, and returns whether it did. If there are other members, NodeLost must order this.
@@ -148,6 +149,8 @@ class Replica {
   [[nodiscard]] const FenceEntry* failed_unfencing(const std::string& target) const;
   /// Returns whether the node may run a resource that its history does not show, so that it cannot leave cleanly.
   [[nodiscard]] bool has_incomplete_history(NodeId node) const;
+  /// Returns whether a live migration to the node may still be running on its source.
+  [[nodiscard]] bool has_running_arrival(NodeId node) const;
   [[nodiscard]] std::string name_of(NodeId node) const;
   [[nodiscard]] std::optional<NodeId> node_of(const std::string& name) const;
   [[nodiscard]] std::string uuid_of(NodeId node) const;
@@ -261,10 +264,22 @@ class Replica {
   void take_in(const groups::Member& member, const Hello& hello, bool joined);
   void refresh_absent();
   [[nodiscard]] bool can_absence_expire(NodeId node) const;
+  /// Sets FenceEntry::overlaps_migration where it applies now.
+  void flag_fences_during_migration();
+  /// Returns whether the node's fence overlapped a live migration to it, and that migration has ended since.
+  [[nodiscard]] bool was_fenced_too_early(NodeId node) const;
+  /// Removes the transient attributes that a node reports by itself when it joins.
+  void reset_attributes(const std::string& uuid);
   /// Moves the members in safe mode to the end of the seniority, so that a healthy member is the DC.
   void rank_safe_mode_last();
   /// Why an absent node is known to hold nothing.
-  enum class Evidence : std::uint8_t { fenced, left_cleanly, never_started, saved_departure };
+  enum class Evidence : std::uint8_t {
+    fenced,
+    fenced_during_migration,  ///< holds for all resources but the migrating ones, until the migration has ended
+    left_cleanly,
+    never_started,
+    saved_departure
+  };
   /// Records that a node is absent and may still run resources.
   void mark(NodeId node, Standing standing);
   /// Records that a node is absent and needs no fence. No other function does that.
@@ -284,7 +299,7 @@ class Replica {
   Answer run(const FenceCleanupRequest& cleanup);
   Result<std::uint64_t> confirm_fence(const FenceRequest& request, NodeId node, FenceEntry* pending);
   /// Nothing runs on the node, and it is not expected back.
-  void mark_fenced(NodeId node);
+  void mark_fenced(NodeId node, Evidence evidence = Evidence::fenced);
   /// Returns whether the other of two nodes can still win the fence race after these devices have fenced it.
   [[nodiscard]] bool can_still_fence(NodeId peer, const Fenced& fenced) const;
   /// What a successful fence means for its target.

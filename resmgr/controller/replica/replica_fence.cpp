@@ -209,6 +209,7 @@ bool Replica::begin_fence_call(const executor::Operation& call) {
   // This is the dispatch: the first `off` or `reboot`. From now on `returned` means that the target joined after the
   // call. The victim lets complete_fence() determine whether the target has rebooted since.
   entry->returned = false;
+  flag_fences_during_migration();
   if (const auto node = node_of(entry->record.target); node && incarnations_.contains(*node))
     entry->fenced_incarnation = incarnations_.at(*node);
   return true;
@@ -219,6 +220,8 @@ std::optional<std::uint64_t> Replica::apply(const PoweredOff& proof) {
   // resources in this partition without joining, and joining changes the ring.
   if (level() < safe_fencing_level || !may_fence() || proof.ring != ring_.ring || !is_unclean_and_silent(proof.node))
     return std::nullopt;
+  // Rule P5. The node would be powered on while the migration still runs. A fence request aborts the migration first.
+  if (has_running_arrival(proof.node)) return std::nullopt;
   const auto target = name_of(proof.node);
   auto* pending = fences_.pending(target);
   // The proof may replace only a planned fence that has not been dispatched. A device that is rebooting the node
@@ -353,7 +356,8 @@ FenceEffect Replica::complete_fence(FenceEntry& entry, NodeId node, bool self_fe
     }
     entry.fenced_incarnation = incarnations_[node];
   }
-  mark_fenced(node);
+  const bool may_receive_resource = entry.overlaps_migration || has_running_arrival(node);
+  mark_fenced(node, may_receive_resource ? Evidence::fenced_during_migration : Evidence::fenced);
   // The departure that follows must not mark the node as lost, or it would be fenced a second time.
   entry.departure_pending = was_member;
   if (was_member && level() >= safe_fencing_level) {

@@ -91,7 +91,7 @@ void Replica::take_in(const groups::Member& member, const Hello& hello, bool joi
   replace_history(history(), uuid, hello.name, hello.history, feature_set());
   // Of its own node each knows best: the others may have taken it for lost and forgotten what it had.
   if (level() >= 1 && hello.details.attributes) {
-    attributes::clear_transient(cib_, uuid);
+    reset_attributes(uuid);
     for (const auto& [name, value] : *hello.details.attributes) attributes::set_transient(cib_, uuid, name, value);
   }
   if (level() >= 1 && !trail_.contains(hello.details.trail))

@@ -72,6 +72,12 @@ void World::check_note(const Host& host, const Note& note) {
     violation(Check::states_differ, host.name + ": " + note.message.text());
   if (note.message.is(msg::event::operation_refused_active))
     violation(Check::controller_bug, host.name + ": " + note.message.text());
+  // A migration that overlaps the fence of its target makes a second fence necessary.
+  for (auto* target : nodes_)
+    if (note.message.is(msg::event::fenced_during_migration) && note.message == msg::event::fenced_during_migration(target->name)) {
+      target->evidence.fenced_at_fault.reset();
+      count("notices of a fence during a migration");
+    }
   if (!note.message.is(msg::self_fencing::standby_after_resets)) return;
   count("nodes that put themselves in standby");
   // The other nodes fence a node that is faulty by itself. They cannot fence it after a fault that they share.

@@ -69,6 +69,7 @@ void World::perform(Host& host, controller::Output& output) {
     });
   send_to_membership(host, output);
   for (auto& command : output.commands) {
+    if (const auto* call = std::get_if<controller::Execute>(&command)) record_fence_order(call->operation);
     if (auto* execute = std::get_if<controller::Execute>(&command))
       feed_executor(host, executor::Execute{std::move(execute->operation), execute->urgent});
     else if (const auto* cancel = std::get_if<controller::CancelRecurring>(&command))

@@ -2,6 +2,7 @@
 // controllers believe.
 #include <algorithm>
 
+#include "resmgr/executor/fence_agent.hpp"
 #include "tests/sim/cluster/world.hpp"
 
 namespace relevo::sim {
@@ -98,6 +99,12 @@ std::string World::why_healthy(const Host& caller, const Host& target) {
   return {};
 }
 
+void World::record_fence_order(const executor::Operation& operation) {
+  if (!executor::is_off_or_reboot(operation)) return;
+  for (auto* target : nodes_)
+    if (target->name == operation.meta.at("target")) target->evidence.may_have_lost_job = false;
+}
+
 /// Runs when a fence agent reports success to the daemon that started it.
 void World::record_fence(const Host& caller, const AgentRun& run, std::uint64_t faults_at_call) {
   if (run.resource == "pdu-a") return;  // the level is complete only after pdu-b
@@ -107,7 +114,9 @@ void World::record_fence(const Host& caller, const AgentRun& run, std::uint64_t 
   // Another fault since the call can lose the result, and then the cluster has to fence again.
   const auto is_heard = [&](const Host* node) { return node != &target && hears(*node, target); };
   // No other node can know of a fence that a node has carried out on itself while it was alone.
-  if (&caller != &target && std::ranges::none_of(nodes_, is_heard)) target.evidence.fenced_at_fault = faults_at_call;
+  // A node that takes over a job does not know its calls, and repeats them.
+  if (&caller != &target && !target.evidence.may_have_lost_job && std::ranges::none_of(nodes_, is_heard))
+    target.evidence.fenced_at_fault = faults_at_call;
   if (++target.evidence.fences_since_fault >= fence_loop_length && !target.evidence.stop_failed)
     violation(Check::fence_loop, fmt::format("{} was fenced {} times without a new fault", target.name,
                                              target.evidence.fences_since_fault));

@@ -85,6 +85,8 @@ struct FenceEvidence {
   /// The value of the fault counter at the last successful fence call. Reset when the host rejoins.
   std::optional<std::uint64_t> fenced_at_fault;
   Instant fenced_at;  ///< the time of that success
+  /// A resource manager on another node has ended since the last fence call was ordered. It may have owned the job.
+  bool may_have_lost_job = false;
   int fences_since_fault = 0;
   int fence_attempts = 0;  ///< in the whole run, including confirmations and reports that the host is off
   std::optional<Instant> quorate_since;

@@ -154,6 +154,8 @@ void World::kill_process(Host& host) {
   for (auto* target : nodes_)
     if (std::ranges::none_of(nodes_, [target](const Host* node) { return node != target && node->process; }))
       target->evidence.fenced_at_fault.reset();
+  for (auto* target : nodes_)
+    if (target != &host) target->evidence.may_have_lost_job = true;
   bus_.set_client_paused(host.id, false);
   ++host.generation;
   host.process_died_at = now_;

@@ -1,7 +1,7 @@
 // Live migration, as libvirt performs it. The guest moves at some moment while `migrate_to` runs on the source.
 //
-// The hypervisors have their own network and know nothing of the cluster. Only a stop or a reboot on the target, or the
-// end of the agent on the source, prevents the handover.
+// The hypervisors have their own network and know nothing of the cluster. The end of the agent on the source prevents
+// the handover. So does a stop or a reboot on the target, unless the agent has not connected to it yet.
 #include "resmgr/model/ocf.hpp"
 #include "tests/sim/cluster/world.hpp"
 
@@ -26,7 +26,9 @@ void World::begin_migration(Host& source, RunId id) {
 bool World::hand_over(Host& source, const AgentRun& run) {
   auto& target = hosts_.at(*run.migration_target);
   auto& service = source.services[run.resource];
-  const bool is_awaited = target.incoming_from == source.id && !target.paused;
+  // Every second agent connects only now. That needs no random draw, which would change the stored scenarios.
+  const bool connects_late = to_ms(run.started.time_since_epoch()) % 2 == 0 && target.up;
+  const bool is_awaited = (connects_late || target.incoming_from == source.id) && !target.paused;
   if (!is_awaited || !service.running || !has_storage_access(source) || !has_storage_access(target)) return false;
   log("{} moves from {} to {}", run.resource, source.name, target.name);
   count("live migrations");

@@ -300,6 +300,7 @@ class World {
   void check_fence_call(const Host& caller, const AgentRun& run);
   /// Why the target must not be fenced now; empty if fencing it is justified.
   [[nodiscard]] std::string why_healthy(const Host& caller, const Host& target);
+  void record_fence_order(const executor::Operation& operation);
   void record_fence(const Host& caller, const AgentRun& run, std::uint64_t faults_at_call);
   void check_no_fence_in_progress(const Host& host, const AgentRun& run);
 

@@ -62,6 +62,18 @@ TEST_CASE("a primitive is not started while it may be active on another node") {
   CHECK_FALSE(History(plain_db, "start", 0).refuses("stop"));
 }
 
+TEST_CASE("a start that is refused after a failed stop is not a bug") {
+  auto start = testing::running("db");
+  start.task = "start";
+  const auto has_failed_stop = [&](const History& history) {
+    const auto violation = find_limit_violation(history.cib, {"n1", {}, start});
+    return violation && violation->has_failed_stop;
+  };
+  CHECK(has_failed_stop(History(plain_db, "stop", 1)));
+  CHECK_FALSE(has_failed_stop(History(plain_db, "stop", still_pending)));
+  CHECK_FALSE(has_failed_stop(History(plain_db, "start", 1)));
+}
+
 TEST_CASE("a pending promote and an unfinished demote count against promoted-max") {
   const auto one = cloned_db("promoted-max", "1");
   CHECK(History(one, "promote", 0).refuses("promote"));

@@ -52,9 +52,35 @@ class MigratingCluster : public TestCluster {
     nodes[2].running.insert("S3");
   }
 
+  /// Adds n4 and n5 for the quorum, and stalls the resource manager of n3, so that it cannot abort the migration.
+  void stall_source() {
+    resize(5);
+    boot(4);
+    boot(5);
+    connect({{1, 2, 3, 4, 5}});
+    ask(1, property("concurrent-fencing", "true"));
+    pass(1s);
+    slow_task.clear();
+    nodes[3].powered = false;
+    disconnect(3);
+  }
+
+  /// n2 also loses power. Returns when the fences of both nodes have begun.
+  void lose_target_and_stall_source() {
+    stall_source();
+    power_off(2);
+    connect({{1, 3, 4, 5}});
+    pass(15s);
+    CAPTURE(events);
+    REQUIRE(fence_calls.size() == 2);
+  }
+
   /// Lets time pass, and checks that S3 never runs twice.
   void watch(Duration time) {
-    for (const auto end = now + time; now < end; pass(100ms)) REQUIRE(holders("S3").size() <= 2);
+    for (const auto end = now + time; now < end; pass(100ms)) {
+      CAPTURE(events);
+      REQUIRE(holders("S3").size() <= 2);
+    }
   }
 };
 
@@ -102,6 +128,66 @@ TEST_CASE_METHOD(MigratingCluster, "a migration is aborted before the fence of i
   connect({{1, 3}});
   for (const auto end = now + 30s; now < end && fence_calls.empty();) pass(100ms);
   CHECK(count("abort the migration of S3 on n3") == 1);
+}
+
+TEST_CASE_METHOD(MigratingCluster, "a migration target is fenced again if its stalled source outlasts the fence") {
+  status_works = false;
+  lose_target_and_stall_source();
+  // In each case n2 has rebooted, and its cluster services are not running.
+  SECTION("the target's fence succeeds first") {
+    answer_fence_of("n2");
+    hand_over();
+    watch(10s);
+    CHECK(count("reboot n2") == 1);
+    answer_fence_of("n3");
+  }
+  SECTION("the device reports its success late") {
+    hand_over();
+    answer_fence_of("n3");
+    if (GENERATE(false, true)) restart_process(4);
+    answer_fence(true);
+  }
+  watch(15s);
+  CHECK(count("reboot n2") == 2);
+  answer_fence_of("n2");
+  watch(15s);
+  CHECK(count("reboot n2") == 2);
+  CHECK(holders("S3").size() == 2);
+}
+
+TEST_CASE_METHOD(MigratingCluster, "a migration target that is confirmed to be off is not fenced again") {
+  lose_target_and_stall_source();
+  model::FenceOrder confirmation;
+  confirmation.node = "n2";
+  confirmation.confirm = true;
+  ask(1, FenceRequest{confirmation});
+  answer_fence_of("n3");
+  watch(15s);
+  CHECK(count("reboot n2") == 1);
+  CHECK(holders("S3").size() == 2);
+}
+
+TEST_CASE_METHOD(MigratingCluster,
+                 "a migration target that has rebooted is probed after its stalled source is fenced") {
+  status_works = false;
+  lose_target_and_stall_source();
+  answer_fence_of("n2");
+  boot(2);
+  SECTION("if it joins at once") {}
+  SECTION("if it was alone at first") {
+    connect({{1, 3, 4, 5}, {2}});
+    pass(1s);
+  }
+  SECTION("with probes disabled") { ask(1, property("enable-startup-probes", "false")); }
+  connect({{1, 2, 3, 4, 5}});
+  watch(5s);
+  prefer("n1", 300);
+  hand_over();
+  answer_fence_of("n3");
+  watch(15s);
+  CHECK(count("reboot n2") == 1);
+  CHECK(count("stop S3 on n2") == 1);
+  CHECK(holders("S3") == "n1");
 }
 
 TEST_CASE_METHOD(MigratingCluster, "a short outage of its target does not abort a migration") {
@@ -384,6 +470,29 @@ TEST_CASE("an unfencing that runs when its node is cut off cannot undo the fence
   // A stalled resource manager could not have killed the agent, so the fence waits for its timeout.
   cluster.pass(55s);
   CHECK(cluster.count("on n2 by n2") == 1);
+  CHECK(cluster.count("off n2") == 0);
+  cluster.pass(10s);
+  CHECK(cluster.count("off n2") == 1);
+}
+
+TEST_CASE("an unfencing on a stalled third node cannot undo a later fence") {
+  TestCluster cluster(5);
+  cluster.unfencing_hangs_on = 3;
+  apply_operation(cluster, {cib::Verb::create, "constraints",
+                            R"(<rsc_location id="not-on-n2" rsc="power" node="n2" score="-INFINITY"/>)"});
+  apply_operation(cluster, {cib::Verb::create, "constraints",
+                            R"(<rsc_location id="on-n3" rsc="power" node="n3" score="INFINITY"/>)"});
+  apply_operation(cluster, {cib::Verb::modify, "resources", R"(<primitive id="power"><meta_attributes id="m">
+      <nvpair id="m1" name="provides" value="unfencing"/></meta_attributes></primitive>)",
+                            true});
+  CAPTURE(cluster.events);
+  REQUIRE(cluster.count("on n2 by n3") == 1);
+  cluster.nodes[3].powered = false;
+  cluster.disconnect(3);
+  cluster.pass(1s);
+  REQUIRE(cluster.count("on n2") == 2);
+  cluster.connect({{1, 3, 4, 5}, {2}});
+  cluster.pass(55s);
   CHECK(cluster.count("off n2") == 0);
   cluster.pass(10s);
   CHECK(cluster.count("off n2") == 1);

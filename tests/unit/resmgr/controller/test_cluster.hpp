@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <catch2/catch.hpp>
 #include <deque>
 #include <map>
 #include <set>
@@ -175,6 +176,16 @@ class TestCluster {
     const auto call = fence_calls.front();
     fence_calls.pop_front();
     input(call.runner, result_of(call.operation, success ? 0 : 1));
+  }
+
+  /// The device powers the target off, and answers the oldest call for it.
+  void answer_fence_of(const std::string& target) {
+    const auto found =
+        std::ranges::find(fence_calls, target, [](const FenceCall& call) { return call.operation.meta.at("target"); });
+    REQUIRE(found != fence_calls.end());
+    std::rotate(fence_calls.begin(), found, std::next(found));
+    power_off(static_cast<std::uint32_t>(target.back() - '0'));
+    answer_fence(true);
   }
 
   [[nodiscard]] std::string holders(const std::string& service) const {

@@ -1,0 +1,37 @@
+// Follows the unfencing calls that one node makes for another (rule P9 in docs/internals/safety.md).
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "resmgr/controller/replica/replica.hpp"
+#include "resmgr/fencer/fencer.hpp"
+
+namespace relevo::controller {
+
+/// A stalled resource manager leaves the group without killing its agent, and another node repeats the call. The fence
+/// history then shows a successful unfencing, although the first agent can still undo a later fence.
+///
+/// Every member follows the calls, because any of them can become responsible for that fence.
+class UnfencingCalls {
+ public:
+  /// Examines an accepted call of a fence agent on any node.
+  void on_request(const OpRequest& request, const Replica& replica);
+  /// Examines the result of a fence agent on any node.
+  void on_result(const OpResult& message);
+  /// Records that the calls of the node will get no result.
+  void on_departure(const std::string& node, Instant now);
+  /// Returns the interrupted call for the target whose timeout ends last, if that time has not come yet.
+  [[nodiscard]] std::optional<fencer::FailedUnfencing> interrupted(const std::string& target, Instant now) const;
+
+ private:
+  struct Call {
+    std::string runner, target;
+    executor::Operation operation;
+    std::optional<Instant> interrupted_at{};
+  };
+  std::vector<Call> calls_;
+};
+
+}  // namespace relevo::controller
