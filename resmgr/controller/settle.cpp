@@ -68,7 +68,7 @@ void Controller::Impl::update_safe_mode(Turn& turn) {
 
 void Controller::Impl::update_local_state(Turn& turn) {
   for (auto& probe : arrivals.advance(watchdog_guard, node_view(), local, turn.now)) execute(std::move(probe), turn);
-  for (auto& resource : arrivals.take_migrations_to_abort(node_view()))
+  for (auto& resource : arrivals.take_migrations_to_abort(node_view(), turn.now))
     turn.out.commands.emplace_back(AbortMigration{std::move(resource)});
   turn.out.remember = local.take_changes();
   unmanaged.update(turn.out.remember, node_view(), turn);

@@ -54,8 +54,23 @@ void Replica::flag_fences_during_migration() {
 }
 
 bool Replica::was_fenced_too_early(NodeId node) const {
-  return !is_member(node) && standing(cib_, uuid_of(node)) == Standing::left && has_incomplete_history(node) &&
-         !has_running_arrival(node);
+  // A second fence by a watchdog would prove nothing, so the record stays until the node rejoins or is confirmed.
+  if (is_member(node) || has_watchdog()) return false;
+  return standing(cib_, uuid_of(node)) == Standing::left && has_incomplete_history(node) && !has_running_arrival(node);
+}
+
+Replica::Evidence Replica::evidence_of(FenceEntry& entry, NodeId node, bool self_fenced) const {
+  if (has_running_arrival(node)) entry.overlaps_migration = true;
+  // A node that has rebooted without its cluster services has no armed watchdog, and reads no SBD slot.
+  if (self_fenced && has_incomplete_history(node)) {
+    const auto& entries = fences_.entries();
+    const auto previous = std::find_if(entries.rbegin(), entries.rend(), [&](const FenceEntry& other) {
+      return other.number < entry.number && other.record.target == entry.record.target &&
+             other.record.state == model::FenceState::success;
+    });
+    if (previous != entries.rend() && previous->overlaps_migration) entry.overlaps_migration = true;
+  }
+  return entry.overlaps_migration ? Evidence::fenced_during_migration : Evidence::fenced;
 }
 
 void Replica::reset_attributes(const std::string& uuid) {

@@ -13,6 +13,8 @@ namespace {
 
 /// A probe is repeated after this time if a sync has discarded its result.
 constexpr auto probe_interval = std::chrono::seconds(2);
+/// No host boots and receives a guest in less time.
+constexpr auto shortest_reboot = std::chrono::seconds(5);
 
 std::string source_of(const executor::Operation& migration) {
   const auto source = migration.meta.find("migrate_source");
@@ -70,8 +72,10 @@ void Arrivals::adopt(executor::Operation known, const std::string& source, const
 void Arrivals::resolve_inherited(const NodeView& node) {
   std::erase_if(inherited_, [&](const auto& entry) {
     const auto& [resource, source] = entry;
-    if (const auto* last = node.local.last_operation(resource); last != nullptr && !has(resource))
-      adopt(*last, source, node);
+    // After a `migrate_from`, the last entry can be an old probe with obsolete parameters.
+    const auto* known = node.local.running(resource);
+    if (known == nullptr) known = node.local.last_operation(resource);
+    if (known != nullptr && !has(resource)) adopt(*known, source, node);
     const auto primitive = resource.substr(0, resource.find(':'));
     return has(resource) || !xml::find(node.replica.cib().section("resources"), "primitive", primitive);
   });
@@ -89,7 +93,7 @@ void Arrivals::on_result(const OpResult& message, const NodeView& node) {
 }
 
 void Arrivals::abandon(const executor::Operation& refused, const NodeView& node) {
-  // The DC orders no probe on this node if probes are disabled, or while a fence of this node is pending.
+  // The DC orders no probe on this node while a fence of it is pending.
   if (const auto inherited = inherited_.extract(refused.resource); inherited && !has(refused.resource))
     adopt(refused, inherited.mapped(), node);
   if (const auto found = arrivals_.find(refused.resource); found != arrivals_.end()) found->second.is_abandoned = true;
@@ -119,26 +123,35 @@ std::vector<executor::Operation> Arrivals::advance(const WatchdogGuard& guard, c
 }
 
 void Arrivals::on_executed(const executor::Operation& operation) {
-  if (auto target = migration_target(operation); !target.empty()) targets_[operation.resource] = std::move(target);
+  if (auto target = migration_target(operation); !target.empty()) targets_[operation.resource] = {std::move(target)};
 }
 
 // Rule P5. An agent that is still connecting would reach the target after its reboot, and the fence would prove
 // nothing.
-std::vector<std::string> Arrivals::take_migrations_to_abort(const NodeView& node) {
-  const auto& replica = node.replica;
+std::vector<std::string> Arrivals::take_migrations_to_abort(const NodeView& node, Instant now) {
   std::vector<std::string> resources;
-  std::erase_if(targets_, [&](const auto& entry) {
-    const auto& [resource, target] = entry;
-    if (!node.local.is_in_flight(resource, "migrate_to")) return true;
-    const auto id = replica.node_of(target);
-    const bool is_down = id && standing(replica.cib(), replica.uuid_of(*id)) == Standing::left;
-    // An earlier release forgets the target of a failed migration, which is safe only if the fence succeeds.
-    const bool is_fence_pending = replica.level() >= expiring_proofs_level && replica.is_being_fenced(target);
-    if (!is_down && !is_fence_pending) return false;
-    resources.push_back(resource);
-    return true;
-  });
+  for (auto at = targets_.begin(); at != targets_.end();) {
+    const bool is_running = node.local.is_in_flight(at->first, "migrate_to");
+    const bool aborts = is_running && may_reboot(at->second, node.replica, now);
+    if (aborts) resources.push_back(at->first);
+    at = is_running && !aborts ? std::next(at) : targets_.erase(at);
+  }
   return resources;
+}
+
+bool Arrivals::may_reboot(Target& target, const Replica& replica, Instant now) {
+  const auto id = replica.node_of(target.name);
+  const auto state = id ? standing(replica.cib(), replica.uuid_of(*id)) : Standing::member;
+  if (state == Standing::left) return true;
+  // An earlier release forgets the target of a failed migration, which is safe only if the fence succeeds.
+  if (replica.level() < expiring_proofs_level) return false;
+  if (state != Standing::lost)
+    target.lost_at.reset();
+  else if (!target.lost_at)
+    target.lost_at = now;
+  // A watchdog resets its node whether or not a fence has been requested.
+  const bool may_have_reset = replica.has_watchdog() && target.lost_at && now >= *target.lost_at + shortest_reboot;
+  return may_have_reset || replica.is_being_fenced(target.name);
 }
 
 bool Arrivals::needs_probe(const Arrival& arrival, const NodeView& node) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -33,8 +34,8 @@ class Arrivals {
                                                          LocalHistory& history, Instant now);
   /// Examines an operation that this node has passed to its executor.
   void on_executed(const executor::Operation& operation);
-  /// Returns the resources whose `migrate_to` on this node must end, because its target is being fenced or is down.
-  [[nodiscard]] std::vector<std::string> take_migrations_to_abort(const NodeView& node);
+  /// Returns the resources whose `migrate_to` on this node must end, because its target may be rebooting.
+  [[nodiscard]] std::vector<std::string> take_migrations_to_abort(const NodeView& node, Instant now);
   /// Makes this node's attributes match its arrivals. They can differ after a sync.
   void publish(const NodeView& node, OwnAttributes& own_attributes) const;
 
@@ -55,6 +56,13 @@ class Arrivals {
     Instant next_probe{};
   };
 
+  struct Target {
+    std::string name;
+    std::optional<Instant> lost_at{};
+  };
+
+  /// Updates `lost_at`, and returns whether the target is down, is being fenced, or may have reset itself.
+  [[nodiscard]] static bool may_reboot(Target& target, const Replica& replica, Instant now);
   /// Makes an inherited migration an arrival. `known` provides the agent and the parameters, which the record lacks.
   void adopt(executor::Operation known, const std::string& source, const NodeView& node);
   /// Adopts the inherited migrations of the resources that this node has probed, and drops those of deleted resources.
@@ -62,8 +70,8 @@ class Arrivals {
   /// Returns whether the DC will not order the next step of a migration that has ended.
   [[nodiscard]] static bool needs_probe(const Arrival& arrival, const NodeView& node);
 
-  std::map<std::string, Arrival> arrivals_;     ///< by resource
-  std::map<std::string, std::string> targets_;  ///< of the migrations that this node is executing, by resource
+  std::map<std::string, Arrival> arrivals_;  ///< by resource
+  std::map<std::string, Target> targets_;    ///< of the migrations that this node is executing, by resource
   std::set<std::string> unrecorded_;
   /// The sources of the migrations from on_synced(), by resource, until this node has an operation to probe with.
   std::map<std::string, std::string> inherited_;

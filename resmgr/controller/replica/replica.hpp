@@ -280,6 +280,8 @@ class Replica {
     never_started,
     saved_departure
   };
+  /// Returns what a successful fence proves, and sets its flag `overlaps_migration` accordingly.
+  [[nodiscard]] Evidence evidence_of(FenceEntry& entry, NodeId node, bool self_fenced) const;
   /// Records that a node is absent and may still run resources.
   void mark(NodeId node, Standing standing);
   /// Records that a node is absent and needs no fence. No other function does that.

@@ -356,8 +356,7 @@ FenceEffect Replica::complete_fence(FenceEntry& entry, NodeId node, bool self_fe
     }
     entry.fenced_incarnation = incarnations_[node];
   }
-  const bool may_receive_resource = entry.overlaps_migration || has_running_arrival(node);
-  mark_fenced(node, may_receive_resource ? Evidence::fenced_during_migration : Evidence::fenced);
+  mark_fenced(node, evidence_of(entry, node, self_fenced));
   // The departure that follows must not mark the node as lost, or it would be fenced a second time.
   entry.departure_pending = was_member;
   if (was_member && level() >= safe_fencing_level) {

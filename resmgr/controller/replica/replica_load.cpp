@@ -10,6 +10,7 @@
 #include "resmgr/cib/notices.hpp"
 #include "resmgr/controller/replica/fence_rules.hpp"
 #include "resmgr/controller/replica/history.hpp"
+#include "resmgr/controller/replica/migrations.hpp"
 #include "resmgr/controller/replica/replica.hpp"
 #include "resmgr/model/text_validation.hpp"
 #include "resmgr/model/unfencing_attributes.hpp"
@@ -96,7 +97,12 @@ void Replica::take_in(const groups::Member& member, const Hello& hello, bool joi
   }
   if (level() >= 1 && !trail_.contains(hello.details.trail))
     attributes::set_transient(cib_, uuid, cib::discarded_configuration_notice, apart_file(hello.version));
-  if (level() >= expiring_proofs_level && hello.details.has_unknown_resources)
+  // Rule P5. A target that has rebooted must be probed, even if the configuration disables probes.
+  const bool needs_probes = hello.details.has_unknown_resources ||
+                            (joined && std::ranges::any_of(recorded_arrivals(cib_, uuid), [&](const auto& arrival) {
+                               return !history().find(uuid, arrival.first).last();
+                             }));
+  if (level() >= expiring_proofs_level && needs_probes)
     attributes::set_transient(cib_, uuid, model::unknown_resources_attribute, "true");
   if (joined && !hello.shutting_down) attributes::remove_transient(cib_, uuid, "shutdown");
   if (const auto* fence = fences_.newest(hello.name);

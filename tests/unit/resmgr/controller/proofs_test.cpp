@@ -75,6 +75,13 @@ class MigratingCluster : public TestCluster {
     REQUIRE(fence_calls.size() == 2);
   }
 
+  void confirm(const std::string& node) {
+    model::FenceOrder order;
+    order.node = node;
+    order.confirm = true;
+    ask(1, FenceRequest{order});
+  }
+
   /// Lets time pass, and checks that S3 never runs twice.
   void watch(Duration time) {
     for (const auto end = now + time; now < end; pass(100ms)) {
@@ -157,10 +164,7 @@ TEST_CASE_METHOD(MigratingCluster, "a migration target is fenced again if its st
 
 TEST_CASE_METHOD(MigratingCluster, "a migration target that is confirmed to be off is not fenced again") {
   lose_target_and_stall_source();
-  model::FenceOrder confirmation;
-  confirmation.node = "n2";
-  confirmation.confirm = true;
-  ask(1, FenceRequest{confirmation});
+  confirm("n2");
   answer_fence_of("n3");
   watch(15s);
   CHECK(count("reboot n2") == 1);
@@ -188,6 +192,51 @@ TEST_CASE_METHOD(MigratingCluster,
   CHECK(count("reboot n2") == 1);
   CHECK(count("stop S3 on n2") == 1);
   CHECK(holders("S3") == "n1");
+}
+
+TEST_CASE_METHOD(MigratingCluster, "a rebooted migration target stops a disabled resource although probes are off") {
+  status_works = false;
+  ask(1, property("enable-startup-probes", "false"));
+  lose_target_and_stall_source();
+  answer_fence_of("n2");
+  boot(2);
+  connect({{1, 2, 3, 4, 5}});
+  apply_operation(*this, {cib::Verb::modify, "resources", R"(<primitive id="S3"><meta_attributes id="m">
+      <nvpair id="m2" name="target-role" value="Stopped"/></meta_attributes></primitive>)",
+                          true});
+  hand_over();
+  answer_fence_of("n3");
+  watch(15s);
+  CHECK(holders("S3").empty());
+  ask(2, StopRequest{});
+  pass(5s);
+  CHECK(nodes[2].exited);
+}
+
+TEST_CASE_METHOD(MigratingCluster, "with a watchdog, a resource waits for a target that was fenced too early") {
+  status_works = false;
+  ask(1, property("have-watchdog", "true"));
+  lose_target_and_stall_source();
+  answer_fence_of("n2");
+  hand_over();
+  answer_fence_of("n3");
+  watch(30s);
+  CHECK(count("reboot n2") == 1);
+  CHECK(count("start S3") == 0);
+  power_off(2);
+  confirm("n2");
+  watch(10s);
+  CHECK(holders("S3").size() == 2);
+}
+
+TEST_CASE_METHOD(MigratingCluster, "with a watchdog, a migration is aborted although no fence can be requested") {
+  ask(1, property("have-watchdog", "true"));
+  ask(1, property("no-quorum-policy", "freeze"));
+  connect({{1}, {2}, {3}});
+  pass(4s);
+  CHECK(count("abort the migration") == 0);
+  pass(3s);
+  CHECK(count("abort the migration of S3 on n3") == 1);
 }
 
 TEST_CASE_METHOD(MigratingCluster, "a short outage of its target does not abort a migration") {
