@@ -10,7 +10,7 @@
 
 #include "common/base/failure_grace.hpp"
 #include "resmgr/controller/fencing/fence_job.hpp"
-#include "resmgr/controller/proofs/unfencing_calls.hpp"
+#include "resmgr/controller/fencing/unfencing_calls.hpp"
 
 namespace relevo::controller {
 

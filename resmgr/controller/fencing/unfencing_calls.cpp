@@ -1,5 +1,5 @@
 // Keeps each unfencing call until its result arrives, or until it has timed out after its node has departed.
-#include "resmgr/controller/proofs/unfencing_calls.hpp"
+#include "resmgr/controller/fencing/unfencing_calls.hpp"
 
 #include "resmgr/controller/fencing/local_fence_calls.hpp"
 
