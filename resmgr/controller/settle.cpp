@@ -12,6 +12,7 @@ void Controller::Impl::notice_pause(Turn& turn) {
   if (started && membership.is_connected() && pause.is_overdue(longest_rest(), turn.now)) {
     const auto last_step = pause.last_step();
     grace.on_pause(last_step + longest_rest(), turn.now);  // before the pause shortens longest_rest()
+    disks.on_pause(turn.now - last_step - longest_rest());
     pause.on_pause(turn);
     leader.on_pause(replica, last_step, turn.now);
     fencing.on_pause(turn.now - last_step, turn.now);

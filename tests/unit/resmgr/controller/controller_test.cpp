@@ -284,6 +284,17 @@ TEST_CASE("controller: without quorum, where none is asked for, a fresh node wai
   }
 }
 
+TEST_CASE("controller: a pause of the process does not count as a stalled write", "[controller]") {
+  auto node = in_sync();
+  node.ask(1, property("maintenance-mode", "true"));
+  REQUIRE(node.persist.has_value());
+  node.now += 10s;
+  node.pass(1s);
+  CHECK_THAT(node.log, !Catch::Contains("taking too long"));
+  node.pass(6s);
+  CHECK_THAT(node.log, Catch::Contains("taking too long"));
+}
+
 TEST_CASE("controller: after a pause it renews no lease until the membership has answered", "[controller]") {
   auto node = in_sync();
   node.pass(std::chrono::milliseconds(500));
