@@ -9,9 +9,6 @@
 
 namespace relevo::watchdog {
 
-/// A node resets itself this long before its watchdog would.
-inline constexpr Duration give_up_margin = 50ms;
-
 /// Guarantees that the watchdog expires at most Timing::proof_lifetime after the last proof.
 ///
 /// The process can stall between a decision and the feed. The feed then still happens before the current expiry,
@@ -36,8 +33,8 @@ class Feeder {
   [[nodiscard]] bool is_covered_by(Instant proof) const { return expiry() <= proof + timing_.proof_lifetime; }
   /// Returns whether a decided feed has not ended yet.
   [[nodiscard]] bool is_feeding() const { return expiry_of_feed_.has_value(); }
-  /// Returns when the node gives up and performs SBD_TIMEOUT_ACTION, which is just before the watchdog expires.
-  [[nodiscard]] Instant gives_up_at() const { return expiry() - give_up_margin; }
+  /// Returns the latest time at which the watchdog can expire.
+  [[nodiscard]] Instant expiry() const { return expiry_of_feed_.value_or(latest_expiry_); }
   void add_deadlines(Deadline& next) const;
 
   [[nodiscard]] const Timing& timing() const { return timing_; }
@@ -47,7 +44,6 @@ class Feeder {
  private:
   [[nodiscard]] bool allows(Duration timeout, Instant proof, Instant now) const;
   [[nodiscard]] Instant last_feed_due() const;
-  [[nodiscard]] Instant expiry() const { return expiry_of_feed_.value_or(latest_expiry_); }
 
   Timing timing_;
   bool inherited_;

@@ -15,6 +15,12 @@ constexpr Duration arm_retry_interval = 2s;
 /// Missing disks are reported as a failure after this time. The node keeps trying.
 constexpr Duration disk_start_timeout = 120s;
 
+/// Returns how long before the expiry of its watchdog a node performs the action itself.
+///
+/// A crash dump is lost unless the daemon has started a process and extended the timeout by then. That margin is still
+/// shorter than the 400 ms by which the last feed precedes the expiry.
+Duration give_up_margin(sbd::TimeoutAction action) { return action == sbd::TimeoutAction::crashdump ? 300ms : 50ms; }
+
 }  // namespace
 
 Protection::Protection(const Options& options, const Voters& voters, PromiseStore& promises, Disks& disks, Instant now)
@@ -157,10 +163,11 @@ void Protection::drive_device(Instant now, Output& out, Deadline& next) {
     return;
   }
   out.feed = feeder_->decide(aged_proof(), holds_nothing(), now);
-  auto gives_up_at = feeder_->gives_up_at();
+  auto expiry = feeder_->expiry();
   // Rule 1. A watchdog that has stood still during a suspend expires too late, so the daemon must act in its place.
   if (suspended_ > Duration::zero() && !holds_nothing())
-    gives_up_at = std::min(gives_up_at, aged_proof() + feeder_->timing().proof_lifetime - give_up_margin);
+    expiry = std::min(expiry, aged_proof() + feeder_->timing().proof_lifetime);
+  const auto gives_up_at = expiry - give_up_margin(settings_.sbd.timeout_action);
   if (now >= gives_up_at) out.self_fence = SelfFence{settings_.sbd.timeout_action, msg::watchdog::proof_lost()};
   feeder_->add_deadlines(next);
   next.add(gives_up_at);

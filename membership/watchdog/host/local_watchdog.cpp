@@ -27,6 +27,8 @@ namespace {
 
 /// The driver has this long to extend its timeout for a crash dump.
 constexpr Duration crash_delay = 50ms;
+/// The process that crashes the kernel has this long to start. The watchdog still covers that wait.
+constexpr Duration crash_start_timeout = 200ms;
 
 Status last_error() { return fail(msg::watchdog::self_fence_failed(io::errno_text(errno))); }
 
@@ -61,7 +63,7 @@ bool schedule_crash() {
   if (child < 0) return false;
   ::sched_setscheduler(child, policy, &priority);
   pollfd report{is_running.get(), POLLIN, 0};
-  return ::poll(&report, 1, static_cast<int>(to_ms(crash_delay))) == 1;
+  return ::poll(&report, 1, static_cast<int>(to_ms(crash_start_timeout))) == 1;
 }
 
 Status call_reboot(bool power_off) {

@@ -82,6 +82,19 @@ TEST_CASE("a resumed node with resources resets itself at once if its proof has 
   CHECK(output.self_fence.has_value() == (has_resources && suspended == 6s));
 }
 
+TEST_CASE("an isolated node begins its crash dump early enough to extend the timeout of its watchdog") {
+  World world({});
+  auto& host = world.host(3);
+  const bool dumps = GENERATE(false, true);
+  if (dumps) host.settings.sbd.timeout_action = sbd::TimeoutAction::crashdump;
+  std::ignore = host.core->step(host.settings, world.local_time(3));
+  world.run(2s);
+  world.isolate(3);
+  while (!host.core->expects_reset()) world.run(1ms);
+  while (world.now() < host.expiry.value() - 350ms) world.run(1ms);
+  CHECK(host.core->step(Tick{}, world.local_time(3) + 100ms).self_fence.has_value() == dumps);
+}
+
 TEST_CASE("a node that leaves unmanaged resources running is neither reset nor counted as fenced") {
   World world({}, GENERATE(range(1U, 4U)));
   world.hold(3, Holdings::unmanaged);
