@@ -118,7 +118,7 @@ struct Controller::Impl {
   void on_absence_expired(NodeId node, Turn&);
   void begin_round(Turn&);
   void send_hello(Turn&);
-  [[nodiscard]] Details details() const;
+  [[nodiscard]] Details details(Instant now) const;
   /// Logs each member whose configuration had changes that the winning CIB lacks.
   void log_discarded_configurations(Turn&);
   /// Continues from the loaded Image. For `newcomer`, see Leader::reset().

@@ -24,7 +24,7 @@ std::uint64_t lineage_to_announce(const Replica& replica) {
 
 }  // namespace
 
-Details Controller::Impl::details() const {
+Details Controller::Impl::details(Instant now) const {
   Details mine;
   mine.established = replica.may_act();
   mine.has_copy = disk_health.has_copy();
@@ -35,6 +35,7 @@ Details Controller::Impl::details() const {
   mine.has_unknown_resources = watchdog_guard.has_unknown_resources();
   // With this node's state it stays the oldest member, so no other node calls the device a second time.
   mine.has_called_device = fencing.has_called_device(replica);
+  mine.unfencing_calls = fencing.unfencing_calls().list(now);
   // A process that has just started knows its node's attributes only if its predecessor saved them.
   if (const auto& values = own_attributes.values()) {
     auto& list = mine.attributes.emplace();
@@ -51,7 +52,7 @@ void Controller::Impl::begin_round(Turn& turn) {
 void Controller::Impl::send_hello(Turn& turn) {
   // The Image follows every Hello, so each member has all keys before it is in sync.
   if (!secret_keys.empty()) send(SecretKeys{secret_keys}, turn);
-  send(details(), turn);
+  send(details(turn.now), turn);
   Hello hello;
   hello.name = membership.name();
   hello.instance = instance;
@@ -139,7 +140,11 @@ void Controller::Impl::end_round(bool newcomer, Turn& turn) {
     turn.say(Level::notice, msg::event::waiting_for_nodes(to_ms(*until - turn.now)));
 }
 
-void Controller::Impl::heard(const groups::Member& from, Details&& m, Turn&) { sync.on_details(from, std::move(m)); }
+void Controller::Impl::heard(const groups::Member& from, Details&& m, Turn& turn) {
+  // Rule P9 in docs/internals/safety.md. This member may have to fence a node whose unfencing it has not seen.
+  if (from != membership.me()) fencing.unfencing_calls().learn(m.unfencing_calls, turn.now);
+  sync.on_details(from, std::move(m));
+}
 
 void Controller::Impl::heard(const groups::Member& from, Proceed&& m, Turn& turn) {
   if (!sync.is_synced() || !replica.follows(from) || !replica.apply(m)) return;

@@ -131,7 +131,7 @@ void Controller::Impl::react_to_own_fence(Turn& turn) {
 void Controller::Impl::advance_fencing(Turn& turn) {
   // A node that has lost the cluster drops its jobs. Another member takes over the pending fences.
   if (node_view().has_lost_cluster()) {
-    fencing.clear();
+    fencing.on_cluster_lost(turn.now);
     power_checks.clear();
   }
   cancel_stale_fence_calls(turn);

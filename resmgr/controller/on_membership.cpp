@@ -125,7 +125,7 @@ void Controller::Impl::depart(const groups::Departure& departure, Turn& turn) {
            departure_events[static_cast<std::size_t>(departure.reason)](who));
   assembler.forget(member);
   disks.depart(member);
-  sync.on_departure(departure);
+  sync.on_departure(departure, replica);
   fencing.on_departure(who, turn.now);
   power_checks.on_departure(who, turn.now);
   if (sync.is_synced()) {

@@ -30,6 +30,7 @@ void Controller::Impl::resume(Started& input, Turn& turn) {
   own_attributes.restore(std::move(input.previous.attributes));
   unmanaged.restore(std::move(input.previous.unmanaged));
   departures = std::move(input.previous.departures);
+  fencing.unfencing_calls().learn(input.previous.unfencing_calls, turn.now);
   if (input.goes_on) leader.set_restarted();
   if (input.may_run_anything) watchdog_guard.assume_unknown_resources();
   std::set<std::string> active, promoted, interrupted;
@@ -72,9 +73,10 @@ void Controller::Impl::resume(Started& input, Turn& turn) {
 void Controller::Impl::save_restart_state(Turn& turn) {
   const bool operations_changed = local.unsettled().take_changed();
   const bool attributes_changed = own_attributes.take_changed();
-  if (update_departures() || operations_changed || attributes_changed || turn.out.unmanaged)
-    turn.out.restart_state =
-        RestartState{local.unsettled().operations(), own_attributes.values(), unmanaged.names(), departures};
+  const bool calls_changed = fencing.unfencing_calls().take_changed(turn.now);
+  if (update_departures() || operations_changed || attributes_changed || calls_changed || turn.out.unmanaged)
+    turn.out.restart_state = RestartState{local.unsettled().operations(), own_attributes.values(), unmanaged.names(),
+                                          departures, fencing.unfencing_calls().list(turn.now)};
   // An agent may have set its promotion score only once, when it started the resource that stays running.
   if (turn.out.exit && !turn.out.was_fenced && !unmanaged.names().empty())
     turn.out.kept_attributes = own_attributes.lasting_values();

@@ -46,12 +46,27 @@ struct Departures {
   bool operator==(const Departures&) const = default;
 };
 
+/// A call of a fence agent with which one node unfences another.
+struct UnfencingCall {
+  std::string runner, target, device;
+  std::string key;  ///< the transition key of the call
+  std::chrono::milliseconds timeout{};
+  bool operator==(const UnfencingCall&) const = default;
+};
+
+/// An unfencing call without a result, as one process reports it to another.
+struct AgedUnfencingCall {
+  UnfencingCall call;
+  std::chrono::milliseconds age{};  ///< how much of the timeout has certainly passed
+};
+
 /// What a process saves for its successor in case it dies. It does not survive a reboot or a clean stop.
 struct RestartState {
   std::vector<executor::Operation> unsettled;  ///< see UnsettledOperations
   std::optional<AttributeMap> attributes;      ///< of this node; nothing if the process did not know them
   std::set<std::string> unmanaged;             ///< active resources that the cluster must not stop
   Departures departures{};
+  std::vector<AgedUnfencingCall> unfencing_calls{};
 };
 
 /// Changes to the list of resources that may be active: the new entry of each resource, or nothing if it is inactive.

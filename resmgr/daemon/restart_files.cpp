@@ -10,6 +10,7 @@
 #include "common/io/file.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/resmgrd.hpp"
+#include "resmgr/controller/replica/messages.hpp"
 #include "resmgr/daemon/actives_file.hpp"
 
 namespace relevo::resmgr {
@@ -38,6 +39,7 @@ Bytes encode(const controller::RestartState& state) {
   out.u32(static_cast<std::uint32_t>(state.departures.nodes.size()));
   for (const auto node : state.departures.nodes) out.u32(node.value);
   out.boolean(state.departures.end_with_quorum);
+  controller::put_unfencing_calls(out, state.unfencing_calls);
   return out.take();
 }
 
@@ -63,6 +65,7 @@ Result<controller::RestartState> decode_restart_state(BytesView bytes) {
     state.departures.ring.seq = in.u64();
     for (auto left = in.count(in.u32(), length_size); left > 0; --left) state.departures.nodes.emplace_back(in.u32());
     state.departures.end_with_quorum = in.done() || in.boolean();
+    if (!in.done()) state.unfencing_calls = controller::get_unfencing_calls(in);
   }
   if (!is_known || !in.ok()) return fail(ErrorKind::invalid, msg::resmgrd::restart_state_damaged());
   return state;

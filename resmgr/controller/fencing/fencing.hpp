@@ -49,7 +49,13 @@ class Fencing {
   /// Returns whether this node carries out a fence for which a device has been called.
   [[nodiscard]] bool has_called_device(const Replica& replica) const;
   /// Drops all jobs. The entries stay pending in the replicated state.
-  void clear() { tasks_.clear(); }
+  void on_cluster_lost(Instant now) {
+    tasks_.clear();
+    unfencing_calls_.on_cluster_lost(now);
+  }
+  /// Returns the unfencing calls for which a fence may have to wait.
+  [[nodiscard]] UnfencingCalls& unfencing_calls() { return unfencing_calls_; }
+  [[nodiscard]] const UnfencingCalls& unfencing_calls() const { return unfencing_calls_; }
   /// Returns the first deadline after `last_step`.
   [[nodiscard]] std::optional<Instant> next_deadline(Instant last_step) const;
 

@@ -7,6 +7,7 @@
 namespace relevo::controller {
 
 void Synchronizer::begin_round(const std::vector<groups::Member>& members, Replica& replica, Instant now) {
+  if (is_synced_) current_members_ = {replica.seniority().begin(), replica.seniority().end()};
   is_synced_ = false;
   replica.begin_sync();
   has_sent_image_ = false;
@@ -39,6 +40,18 @@ bool Synchronizer::on_give_up(const GiveUp& message, const groups::Member& me, c
   return true;
 }
 
+void Synchronizer::on_departure(const groups::Departure& departure, Replica& replica) {
+  const auto& member = departure.member;
+  round_.depart(member);
+  if (departure.reason == groups::Reason::leave) {
+    round_.note_leave(member);
+    // The round may restart with members that have not seen this departure. The Image must then bring it to them.
+    if (round_.is_active() && current_members_.contains(member))
+      replica.accept_departure_during_sync(member, replica.seniority());
+  }
+  current_members_.erase(member);
+}
+
 void Synchronizer::send_image_if_chosen(const groups::Member& me, const Replica& replica, Turn& turn) {
   if (!awaits_image_from(me, me) || std::exchange(has_sent_image_, true)) return;
   turn.send(replica.image(round_.level()), message_level(replica));
@@ -49,11 +62,13 @@ bool Synchronizer::awaits_image_from(const groups::Member& from, const groups::M
 }
 
 void Synchronizer::defer(const groups::Member& from, Message message) {
+  current_members_.erase(from);
   if (round_.is_active()) round_.keep(from, std::move(message));
 }
 
 void Synchronizer::finish_round() {
   round_.end();
+  current_members_.clear();
   is_synced_ = was_synced_ = true;
   offline_reason_ = {};
   exclusion_reason_ = {};
@@ -96,6 +111,7 @@ void Synchronizer::on_membership_lost(UserMessage why) {
   offline_reason_ = std::move(why);
   is_synced_ = was_synced_ = false;
   round_ = {};
+  current_members_.clear();
 }
 
 void Synchronizer::exclude(UserMessage why, Replica& replica, Turn& turn) {
@@ -113,6 +129,7 @@ void Synchronizer::drop_out(UserMessage why, Replica& replica) {
   replica.begin_sync();
   replica.on_left_behind();
   round_.end();
+  current_members_.clear();
   exclusion_reason_ = std::move(why);
   offline_reason_ = exclusion_reason_;
 }

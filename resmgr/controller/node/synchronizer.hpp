@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -36,10 +37,7 @@ class Synchronizer {
   /// Removes unresponsive members from the round. Returns true if `me` is one of them and must send a new Hello.
   [[nodiscard]] bool on_give_up(const GiveUp& message, const groups::Member& me, const Replica& replica, Turn& turn);
   /// Removes a member that has left the group from the round.
-  void on_departure(const groups::Departure& departure) {
-    round_.depart(departure.member);
-    if (departure.reason == groups::Reason::leave) round_.note_leave(departure.member);
-  }
+  void on_departure(const groups::Departure& departure, Replica& replica);
   /// Sends the Image, once per round, if all Hellos have arrived and `me` has the best state.
   void send_image_if_chosen(const groups::Member& me, const Replica& replica, Turn& turn);
   /// Returns whether an Image from this sender completes the current round. Any other Image must be ignored.
@@ -107,6 +105,8 @@ class Synchronizer {
 
   Duration hello_timeout_, exclusion_limit_;
   SyncRound round_;
+  /// During a sync, the members that the old replica still describes: they have stayed, and have sent no result since.
+  std::set<groups::Member> current_members_;
   bool is_synced_ = false;
   bool was_synced_ = false;
   bool has_sent_image_ = false;

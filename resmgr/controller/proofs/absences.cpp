@@ -158,12 +158,12 @@ Standing Replica::depart(const groups::Departure& departure) {
   return now;
 }
 
-void Replica::accept_departure_during_sync(const groups::Member& member, const Image& image) {
+void Replica::accept_departure_during_sync(const groups::Member& member, const std::vector<groups::Member>& synced) {
   const auto node = member.node;
-  if (level() < expiring_proofs_level || is_member(node)) return;
-  // The image must describe this very process. After it has announced its shutdown, that process starts nothing, so
-  // the history in the image shows every resource that it may have left running.
-  if (std::ranges::find(image.seniority, member) == image.seniority.end() || !is_shutting_down(node)) return;
+  // The state must describe this very process. After it has announced its shutdown, that process starts nothing, so
+  // the history shows every resource that it may have left running.
+  if (level() < expiring_proofs_level || std::ranges::find(synced, member) == synced.end()) return;
+  if (!is_shutting_down(node)) return;
   if (history().node(uuid_of(node)).has_pending() || has_incomplete_history(node)) return;
   mark_stopped(node, Evidence::left_cleanly);
 }

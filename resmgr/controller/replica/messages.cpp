@@ -423,7 +423,9 @@ void put(Writer& out, const Details& m) {
   out.text(m.boot);
   out.boolean(m.has_resources);
   out.boolean(m.has_called_device);
-  if (m.level >= expiring_proofs_level) out.boolean(m.has_unknown_resources);
+  if (m.level < expiring_proofs_level) return;
+  out.boolean(m.has_unknown_resources);
+  put_unfencing_calls(out, m.unfencing_calls);
 }
 Result<Message> get_details(Reader& in) {
   Details m;
@@ -445,7 +447,9 @@ Result<Message> get_details(Reader& in) {
   m.boot = in.text(max_name);
   m.has_resources = in.boolean();
   m.has_called_device = in.boolean();
-  if (m.level >= expiring_proofs_level) m.has_unknown_resources = in.boolean();
+  if (m.level < expiring_proofs_level) return m;
+  m.has_unknown_resources = in.boolean();
+  m.unfencing_calls = get_unfencing_calls(in);
   return m;
 }
 
@@ -571,6 +575,25 @@ static_assert(types.size() == std::variant_size_v<Message>);
 constexpr std::uint64_t upper_half = 0xffff'ffff'0000'0000ULL;
 
 }  // namespace
+
+void put_unfencing_calls(Writer& out, const std::vector<AgedUnfencingCall>& calls) {
+  out.u32(static_cast<std::uint32_t>(calls.size()));
+  for (const auto& [call, age] : calls) {
+    for (const auto* text : {&call.runner, &call.target, &call.device, &call.key}) out.text(*text);
+    // 32 bits hold 49 days, and keep the receiver's sums of times from overflowing.
+    for (const auto time : {call.timeout, age})
+      out.u32(static_cast<std::uint32_t>(std::clamp<std::int64_t>(time.count(), 0, UINT32_MAX)));
+  }
+}
+
+std::vector<AgedUnfencingCall> get_unfencing_calls(Reader& in) {
+  std::vector<AgedUnfencingCall> calls(in.count(in.u32(), 24));
+  for (auto& [call, age] : calls) {
+    for (auto* text : {&call.runner, &call.target, &call.device, &call.key}) *text = in.text(max_text);
+    for (auto* time : {&call.timeout, &age}) *time = std::chrono::milliseconds(in.u32());
+  }
+  return calls;
+}
 
 std::uint64_t mark_instance(std::uint64_t random) {
   const auto upper = random & upper_half;

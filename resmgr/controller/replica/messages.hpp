@@ -7,6 +7,7 @@
 #include <variant>
 #include <vector>
 
+#include "common/base/bytes.hpp"
 #include "resmgr/controller/replica/config_ancestry.hpp"
 #include "resmgr/controller/replica/fences.hpp"
 #include "resmgr/controller/types.hpp"
@@ -56,7 +57,13 @@ struct Details {
   bool has_called_device = false;  ///< the sender's state has a dispatched fence, which must not be forgotten
   // ---- from expiring_proofs_level on
   bool has_unknown_resources = false;  ///< the sender may run resources that its history does not show
+  std::vector<AgedUnfencingCall> unfencing_calls{};  ///< those that the sender knows, on any node
 };
+
+/// Writes the calls in the format of Details and of the restart state.
+void put_unfencing_calls(Writer& out, const std::vector<AgedUnfencingCall>& calls);
+/// Reads what put_unfencing_calls() has written.
+[[nodiscard]] std::vector<AgedUnfencingCall> get_unfencing_calls(Reader& in);
 
 /// The `num_updates` in the Hello of a state with attribute changes that its epoch does not show.
 inline constexpr std::uint64_t unranked_changes_mark = 0xffffffff;

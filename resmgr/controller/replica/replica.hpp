@@ -96,6 +96,9 @@ class Replica {
   [[nodiscard]] std::vector<NodeId> expired_absences() const;
   /// Marks such a node as lost, and returns whether it did. If there are other members, NodeLost must order this.
   bool expire_absence(NodeId node);
+  /// Records the departure of a member during a sync as clean, if this state shows that its shutdown was over.
+  /// `synced` lists the members that this state had before the sync.
+  void accept_departure_during_sync(const groups::Member& member, const std::vector<groups::Member>& synced);
   /// Returns the absent nodes that a restarted process may still trust to hold nothing.
   [[nodiscard]] Departures departures() const;
   /// Takes the departures() of the previous process, if the Totem ring is still the same.
@@ -286,8 +289,6 @@ class Replica {
   void mark(NodeId node, Standing standing);
   /// Records that a node is absent and needs no fence. No other function does that.
   void mark_stopped(NodeId node, Evidence evidence);
-  /// Records the departure of a member during a sync as clean, if the loaded `image` shows that its shutdown was over.
-  void accept_departure_during_sync(const groups::Member& member, const Image& image);
   void cancel_unfencing_of_others(NodeId lost);
   /// Returns the numbers of the failed unfencings that a cleanup of the fence history must keep.
   [[nodiscard]] std::vector<std::uint64_t> unfencings_that_delay_a_fence() const;

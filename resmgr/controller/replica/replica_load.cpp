@@ -76,7 +76,8 @@ Status Replica::load(const Image& image, const groups::Member& chosen, const std
     take_in(member, hello, joined);
   }
   rank_safe_mode_last();
-  for (const auto& member : left) accept_departure_during_sync(member, image);
+  for (const auto& member : left)
+    if (!is_member(member.node)) accept_departure_during_sync(member, image.seniority);
   refresh_absent();
   review_fences();
   refresh_attributes();

@@ -527,6 +527,7 @@ TEST_CASE("an unfencing that runs when its node is cut off cannot undo the fence
 TEST_CASE("an unfencing on a stalled third node cannot undo a later fence") {
   TestCluster cluster(5);
   cluster.unfencing_hangs_on = 3;
+  cluster.starts_from_disk = true;
   apply_operation(cluster, {cib::Verb::create, "constraints",
                             R"(<rsc_location id="not-on-n2" rsc="power" node="n2" score="-INFINITY"/>)"});
   apply_operation(cluster, {cib::Verb::create, "constraints",
@@ -540,6 +541,17 @@ TEST_CASE("an unfencing on a stalled third node cannot undo a later fence") {
   cluster.disconnect(3);
   cluster.pass(1s);
   REQUIRE(cluster.count("on n2") == 2);
+  SECTION("all members have seen the call") {}
+  SECTION("the other members have started after the call") {
+    for (const auto id : {1U, 2U, 4U, 5U}) {
+      cluster.nodes[id].saved = {};
+      cluster.restart_process(id);
+    }
+  }
+  SECTION("all other resource managers restart at once") {
+    for (const auto id : {1U, 2U, 4U, 5U}) cluster.disconnect(id);
+    for (const auto id : {1U, 2U, 4U, 5U}) cluster.restart_process(id);
+  }
   cluster.connect({{1, 3, 4, 5}, {2}});
   cluster.pass(55s);
   CHECK(cluster.count("off n2") == 0);
@@ -624,6 +636,32 @@ TEST_CASE("a node whose clean departure is delivered during a sync is not fenced
   cluster.pass(1min);
   CHECK(cluster.count("reboot") == 0);
   CHECK(cluster.holders("S3").size() == 2);
+}
+
+TEST_CASE("a clean departure during a sync still counts if the sync restarts") {
+  TestCluster cluster(5);
+  cluster.delays_departures = true;
+  cluster.ask(3, StopRequest{});
+  cluster.pass(100ms);
+  REQUIRE(cluster.nodes[3].exited);
+  cluster.nodes[5].powered = false;  // the sync waits for this node
+  cluster.restart_process(2);
+  const bool is_history_current = GENERATE(true, false);
+  if (!is_history_current) {
+    executor::OperationResult found;
+    found.operation.resource = "S3";
+    found.operation.task = "monitor";
+    found.status = model::OpStatus::done;
+    const auto payload = to_pieces(encode(OpResult{"n3", found}), false).front();
+    for (const auto id : {1U, 2U, 4U})
+      cluster.input(id, groups::GroupMessage{group_name, {NodeId(3), 1}, groups::Guarantee::agreed, payload});
+  }
+  cluster.deliver_departure(3);
+  cluster.nodes[5].powered = true;
+  cluster.restart_process(5);
+  cluster.connect({{1, 2, 4, 5}});
+  cluster.pass(1min);
+  CHECK(cluster.count("reboot n3") == (is_history_current ? 0 : 1));
 }
 
 TEST_CASE("a node without resources does not leave during a sync") {

@@ -175,8 +175,8 @@ TEST_CASE("restart: the saved state survives a crash, but not a clean stop or a 
 
 TEST_CASE("restart: a truncated state file is an error, and appended fields are ignored", "[restart]") {
   auto bytes = encode(controller::RestartState{{stop_of("db").operation}, controller::AttributeMap{{"a", "1"}}, {}});
-  // Earlier versions end the file before the departures, or before their last field.
-  const std::set<std::size_t> earlier_sizes{bytes.size() - 17, bytes.size() - 1};
+  // Earlier versions end the file before the departures, before their last field, or before the unfencing calls.
+  const std::set<std::size_t> earlier_sizes{bytes.size() - 21, bytes.size() - 5, bytes.size() - 4};
   for (std::size_t size = 0; size < bytes.size(); ++size)
     CHECK(decode_restart_state(BytesView(bytes).first(size)).has_value() == earlier_sizes.contains(size));
   bytes.push_back(1);
