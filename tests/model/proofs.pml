@@ -3,8 +3,9 @@
  * Three nodes run one resource. Any majority can get quorum, or any set of nodes if ARBITER is defined. A node without
  * quorum may take any time to stop the resource. The wait of a watchdog fence is one step; watchdog.pml checks its timing.
  * With POWER_ONLY, there is no watchdog fence, and the agent of a stalled source can reach a migration's target after its reboot.
+ * With CLEANUP, an administrator erases histories, and nothing migrates. Both together have too many states.
  *
- * PLANT 1 to 6 breaks the rule with that number, and 7 breaks another part of rule P5:
+ * PLANT 1 to 6 or 8 breaks the rule with that number, and 7 breaks another part of rule P5:
  *   1  a device that a fence would not use proves that a node is off
  *   2  the proof about an absent node survives a loss of quorum
  *   3  a restarted process trusts the saved departures in another Totem ring, and after a loss of quorum
@@ -12,6 +13,7 @@
  *   5  a live migration counts only on its source
  *   6  a node whose list of resources was not stored believes that it holds nothing
  *   7  a fence proves that its target holds nothing, although a migration to it is still running
+ *   8  a node leaves before the probe that follows a cleanup
  */
 #ifndef PLANT
 #define PLANT 0
@@ -31,6 +33,12 @@
 #define MINORITY_ACTS 0
 #endif
 
+#ifdef CLEANUP
+#define HAS_CLEANUP 1
+#else
+#define HAS_CLEANUP 0
+#endif
+
 #ifdef POWER_ONLY
 #define HAS_WATCHDOG 0
 #else
@@ -40,6 +48,7 @@
 /* Each of these is a set of nodes. */
 byte runs;             /* the resource is active there */
 byte holds;            /* its resource manager counts the resource as active */
+byte cleaned;          /* a cleanup has erased its history of the resource, and no probe has followed */
 byte up = ALL;         /* its daemons run */
 byte armed = ALL, promised = ALL;
 byte quorate = ALL;    /* the partition with quorum */
@@ -61,6 +70,7 @@ inline end_migration(node) {
 
 inline reset(node) {
   remove(runs, node); remove(holds, node); remove(up, node); remove(armed, node); remove(same_ring, node);
+  remove(cleaned, node);
   trusted[node] = 0; saved[node] = 0;
   end_migration(node)
 }
@@ -95,14 +105,15 @@ active proctype cluster() {
     :: maintenance = !maintenance
 
     /* The DC starts the resource if every member is known to be free, and every absent node is trusted. */
-    :: has(quorate, i) && !maintenance && (holds & quorate) == 0 && (quorate | trusted[i]) == ALL && has(armed, i) ->
+    :: has(quorate, i) && !maintenance && ((holds | cleaned) & quorate) == 0 && (quorate | trusted[i]) == ALL &&
+       has(armed, i) ->
        add(runs, i); add(holds, i)
     :: has(up, i) && !maintenance && source != i ->
        remove(runs, i);
        if :: target != i -> remove(holds, i) :: else fi  /* P5 */
     :: has(quorate, i) && !has(armed, i) -> add(armed, i); add(promised, i)
 
-    :: has(quorate, i) && has(runs, i) && source == NONE ->
+    :: !HAS_CLEANUP && has(quorate, i) && has(runs, i) && source == NONE ->
        select(j : 0 .. 2);
        if
        :: j != i && has(quorate, j) && has(armed, j) ->
@@ -122,10 +133,15 @@ active proctype cluster() {
        if :: PLANT != 1 -> reset(i) :: else fi;
        if :: target != i || PLANT == 7 -> trust(i) :: else fi  /* P5 */
 
-    /* A clean stop. The node is trusted only if it has stopped the resource. */
-    :: has(up, i) && source != i && target != i && (maintenance || !has(holds, i)) ->
+    /* A cleanup, and its probe. The DC starts nothing between the two. */
+    :: HAS_CLEANUP && has(quorate, i) && has(holds, i) -> add(cleaned, i)
+    :: has(up, i) && has(cleaned, i) -> remove(cleaned, i)
+
+    /* A clean stop. The node is trusted only if its history shows no active resource. */
+    :: has(up, i) && source != i && target != i && (maintenance || !has(holds, i)) &&
+       (!has(cleaned, i) || PLANT == 8) ->  /* P8 */
        if
-       :: !has(holds, i) -> remove(armed, i); if :: has(quorate, i) -> trust(i) :: else fi
+       :: !has(holds, i) || has(cleaned, i) -> remove(armed, i); if :: has(quorate, i) -> trust(i) :: else fi
        :: has(holds, i) && PLANT == 4 -> remove(armed, i)
        :: has(holds, i) && PLANT != 4 && has(quorate, i) -> remove(promised, i); remove(armed, i)  /* P4 */
        :: else
