@@ -85,7 +85,7 @@ void Controller::Impl::heard(const groups::Member& from, Image&& m, Turn& turn) 
   const auto own_trail = replica.trail();
   auto own_text = own_trail.is_empty() ? std::string() : replica.disk_text();
   reconcile_attributes(m, node_view(), own_attributes);
-  const auto loaded = replica.load(m, from, sync.round().hellos(), sync.round().left());
+  const auto loaded = replica.load(m, from, sync.round().hellos());
   if (!loaded)
     return sync.exclude(msg::controller::state_unreadable(replica.name_of(from.node), loaded.error().reason), replica,
                         turn);
@@ -142,7 +142,11 @@ void Controller::Impl::end_round(bool newcomer, Turn& turn) {
 
 void Controller::Impl::heard(const groups::Member& from, Details&& m, Turn& turn) {
   // Rule P9 in docs/internals/safety.md. This member may have to fence a node whose unfencing it has not seen.
-  if (from != membership.me()) fencing.unfencing_calls().learn(m.unfencing_calls, turn.now);
+  if (from != membership.me() && !m.unfencing_calls.empty()) {
+    std::set<std::string> members;
+    for (const auto& member : membership.members()) members.insert(replica.name_of(member.node));
+    fencing.unfencing_calls().learn(m.unfencing_calls, members, turn.now);
+  }
   sync.on_details(from, std::move(m));
 }
 

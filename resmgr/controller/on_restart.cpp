@@ -30,7 +30,7 @@ void Controller::Impl::resume(Started& input, Turn& turn) {
   own_attributes.restore(std::move(input.previous.attributes));
   unmanaged.restore(std::move(input.previous.unmanaged));
   departures = std::move(input.previous.departures);
-  fencing.unfencing_calls().learn(input.previous.unfencing_calls, turn.now);
+  fencing.unfencing_calls().learn(input.previous.unfencing_calls, /*members=*/{}, turn.now);
   if (input.goes_on) leader.set_restarted();
   if (input.may_run_anything) watchdog_guard.assume_unknown_resources();
   std::set<std::string> active, promoted, interrupted;

@@ -57,7 +57,7 @@ struct UnfencingCall {
 /// An unfencing call without a result, as one process reports it to another.
 struct AgedUnfencingCall {
   UnfencingCall call;
-  std::chrono::milliseconds age{};  ///< how much of the timeout has certainly passed
+  std::optional<std::chrono::milliseconds> age{};  ///< the time since it was interrupted, if it was
 };
 
 /// What a process saves for its successor in case it dies. It does not survive a reboot or a clean stop.

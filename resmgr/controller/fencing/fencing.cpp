@@ -105,7 +105,7 @@ void Fencing::on_request(const OpRequest& request, const Replica& replica) {
 }
 
 void Fencing::on_result(const OpResult& result, Instant now) {
-  unfencing_calls_.on_result(result);
+  unfencing_calls_.on_result(result, now);
   for (auto& [number, task] : tasks_) task.job.on_result(result, now);
 }
 

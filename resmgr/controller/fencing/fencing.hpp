@@ -48,7 +48,7 @@ class Fencing {
   void send_again();
   /// Returns whether this node carries out a fence for which a device has been called.
   [[nodiscard]] bool has_called_device(const Replica& replica) const;
-  /// Drops all jobs. The entries stay pending in the replicated state.
+  /// Drops all jobs, and counts the unfencing calls as interrupted. The entries stay pending in the replicated state.
   void on_cluster_lost(Instant now) {
     tasks_.clear();
     unfencing_calls_.on_cluster_lost(now);

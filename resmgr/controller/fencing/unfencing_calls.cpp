@@ -1,4 +1,4 @@
-// Keeps each unfencing call until its result arrives, or until it has timed out after its node has departed.
+// Keeps each unfencing call until its result arrives, or until it has timed out after an interruption.
 #include "resmgr/controller/fencing/unfencing_calls.hpp"
 
 #include <algorithm>
@@ -8,52 +8,73 @@
 
 namespace relevo::controller {
 
-void UnfencingCalls::on_request(const OpRequest& request, const Replica& replica) {
-  const auto& operation = request.operation;
+namespace {
+
+UnfencingCall call_of(const std::string& runner, const executor::Operation& operation) {
   const auto target = operation.meta.find("target");
+  return {runner, target != operation.meta.end() ? target->second : std::string(), operation.resource,
+          operation.transition_key, operation.timeout};
+}
+
+/// A repeated call can have another timeout.
+bool is_same(const UnfencingCall& a, const UnfencingCall& b) {
+  return a.runner == b.runner && a.key == b.key && a.device == b.device;
+}
+
+}  // namespace
+
+void UnfencingCalls::on_request(const OpRequest& request, const Replica& replica) {
+  if (!is_unfencing(request.operation, replica)) return;
+  auto call = call_of(request.node, request.operation);
   // If the target departs during its own call, the unfencing fails, and the fence history shows that.
-  if (!is_unfencing(operation, replica) || target == operation.meta.end() || target->second == request.node) return;
-  calls_.push_back({{request.node, target->second, operation.resource, operation.transition_key, operation.timeout}});
+  if (call.target.empty() || call.target == call.runner) return;
+  std::erase_if(answered_, [&](const Entry& entry) { return is_same(entry.call, call); });
+  calls_.push_back({std::move(call)});
   has_changed_ = true;
 }
 
-void UnfencingCalls::on_result(const OpResult& message) {
-  const auto& operation = message.result.operation;
-  const auto is_answered = [&](const Entry& entry) {
-    return entry.call.runner == message.node && entry.call.key == operation.transition_key &&
-           entry.call.device == operation.resource;
-  };
-  if (operation.task == "on" && std::erase_if(calls_, is_answered) > 0) has_changed_ = true;
+void UnfencingCalls::on_result(const OpResult& message, Instant now) {
+  if (message.result.operation.task != "on") return;
+  auto call = call_of(message.node, message.result.operation);
+  if (std::erase_if(calls_, [&](const Entry& entry) { return is_same(entry.call, call); }) > 0) has_changed_ = true;
+  answered_.push_back({std::move(call), now});
 }
 
 void UnfencingCalls::on_departure(const std::string& node, Instant now) {
   // The call may have waited in a queue until now, so its whole timeout counts from here.
   for (auto& entry : calls_)
-    if (entry.call.runner == node) entry.interrupted_at = now;
+    if (entry.call.runner == node) entry.since = now;
 }
 
 void UnfencingCalls::on_cluster_lost(Instant now) {
   for (auto& entry : calls_)
-    if (!entry.interrupted_at) entry.interrupted_at = now;
+    if (!entry.since) entry.since = now;
 }
 
-void UnfencingCalls::learn(const std::vector<AgedUnfencingCall>& calls, Instant now) {
-  // The result of a running call may have been delivered before this list, so each call must end by its timeout.
-  for (const auto& [call, age] : calls) {
-    const auto known = std::ranges::find(calls_, call, &Entry::call);
+void UnfencingCalls::learn(const std::vector<AgedUnfencingCall>& calls, const std::set<std::string>& members,
+                           Instant now) {
+  for (const auto& reported : calls) {
+    const auto is_reported = [&](const Entry& entry) { return is_same(entry.call, reported.call); };
+    // The result may have been delivered after the sender had made its list. So may the departure of the runner.
+    if (std::ranges::any_of(answered_, is_reported)) continue;
+    Entry learned{reported.call};
+    if (reported.age || !members.contains(reported.call.runner))
+      learned.since = now - reported.age.value_or(std::chrono::milliseconds::zero());
+    const auto known = std::ranges::find_if(calls_, is_reported);
     if (known == calls_.end()) {
-      calls_.push_back({call, now - age});
+      calls_.push_back(std::move(learned));
       has_changed_ = true;
-    } else if (known->interrupted_at) {
-      known->interrupted_at = std::max(*known->interrupted_at, now - age);
+    } else if (known->since && (!learned.since || *learned.since > *known->since)) {
+      known->since = learned.since;
     }
   }
 }
 
 bool UnfencingCalls::take_changed(Instant now) {
   const auto has_timed_out = [now](const Entry& entry) {
-    return entry.interrupted_at && now >= *entry.interrupted_at + entry.call.timeout;
+    return entry.since && now >= *entry.since + entry.call.timeout;
   };
+  std::erase_if(answered_, has_timed_out);
   const bool has_expired = std::erase_if(calls_, has_timed_out) > 0;
   return std::exchange(has_changed_, false) || has_expired;
 }
@@ -61,20 +82,22 @@ bool UnfencingCalls::take_changed(Instant now) {
 std::vector<AgedUnfencingCall> UnfencingCalls::list(Instant now) const {
   std::vector<AgedUnfencingCall> calls;
   calls.reserve(calls_.size());
-  for (const auto& [call, interrupted_at] : calls_)
-    calls.push_back({call, std::chrono::floor<std::chrono::milliseconds>(now - interrupted_at.value_or(now))});
+  for (const auto& [call, since] : calls_) {
+    calls.push_back({call});
+    if (since) calls.back().age = std::chrono::floor<std::chrono::milliseconds>(now - *since);
+  }
   return calls;
 }
 
 std::optional<fencer::FailedUnfencing> UnfencingCalls::interrupted(const std::string& target, Instant now) const {
   std::optional<fencer::FailedUnfencing> last;
   auto latest_end = now;
-  for (const auto& [call, interrupted_at] : calls_) {
-    if (call.target != target || !interrupted_at) continue;
-    const auto end = *interrupted_at + call.timeout;
+  for (const auto& [call, since] : calls_) {
+    if (call.target != target || !since) continue;
+    const auto end = *since + call.timeout;
     if (end <= latest_end) continue;
     latest_end = end;
-    last = {std::chrono::floor<std::chrono::seconds>(now - *interrupted_at), call.timeout};
+    last = {std::chrono::floor<std::chrono::seconds>(now - *since), call.timeout};
   }
   return last;
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -20,13 +21,13 @@ class UnfencingCalls {
   /// Examines an accepted call of a fence agent on any node.
   void on_request(const OpRequest& request, const Replica& replica);
   /// Examines the result of a fence agent on any node.
-  void on_result(const OpResult& message);
+  void on_result(const OpResult& message, Instant now);
   /// Records that the calls of the node will get no result.
   void on_departure(const std::string& node, Instant now);
   /// Records that this process may miss results and departures from now on.
   void on_cluster_lost(Instant now);
-  /// Adds the list() of another process. Each call that is new here counts as interrupted.
-  void learn(const std::vector<AgedUnfencingCall>& calls, Instant now);
+  /// Adds the list() of another process. A call counts as interrupted unless its runner is one of the `members`.
+  void learn(const std::vector<AgedUnfencingCall>& calls, const std::set<std::string>& members, Instant now);
   /// Forgets the interrupted calls that have timed out. Returns whether the set of calls has changed.
   [[nodiscard]] bool take_changed(Instant now);
 
@@ -38,9 +39,9 @@ class UnfencingCalls {
  private:
   struct Entry {
     UnfencingCall call;
-    std::optional<Instant> interrupted_at{};
+    std::optional<Instant> since{};  ///< when it was interrupted or answered; the entry lasts one timeout from then
   };
-  std::vector<Entry> calls_;
+  std::vector<Entry> calls_, answered_;
   bool has_changed_ = false;
 };
 

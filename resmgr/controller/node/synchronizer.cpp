@@ -43,13 +43,10 @@ bool Synchronizer::on_give_up(const GiveUp& message, const groups::Member& me, c
 void Synchronizer::on_departure(const groups::Departure& departure, Replica& replica) {
   const auto& member = departure.member;
   round_.depart(member);
-  if (departure.reason == groups::Reason::leave) {
-    round_.note_leave(member);
-    // The round may restart with members that have not seen this departure. The Image must then bring it to them.
-    if (round_.is_active() && current_members_.contains(member))
-      replica.accept_departure_during_sync(member, replica.seniority());
-  }
-  current_members_.erase(member);
+  // The round may restart with members that have not seen this departure, so only the Image can bring it to all of
+  // them.
+  if (current_members_.erase(member) > 0 && departure.reason == groups::Reason::leave)
+    replica.accept_departure_during_sync(member);
 }
 
 void Synchronizer::send_image_if_chosen(const groups::Member& me, const Replica& replica, Turn& turn) {

@@ -109,7 +109,8 @@ const FenceEntry* Replica::failed_unfencing(const std::string& target) const {
   });
   const auto node = node_of(target);
   if (last == entries.rend() || last->record.state != model::FenceState::failed || !node) return nullptr;
-  return shows_active_resource(history().node(uuid_of(*node))) ? &*last : nullptr;
+  // The node's history cannot show that it holds nothing, because a cleanup may have erased it.
+  return standing(cib_, uuid_of(*node)) != Standing::left ? &*last : nullptr;
 }
 
 // Rule P9. These entries are the only record that an `on` may still be running. A member kills such an agent itself.
@@ -158,13 +159,13 @@ Standing Replica::depart(const groups::Departure& departure) {
   return now;
 }
 
-void Replica::accept_departure_during_sync(const groups::Member& member, const std::vector<groups::Member>& synced) {
+void Replica::accept_departure_during_sync(const groups::Member& member) {
   const auto node = member.node;
-  // The state must describe this very process. After it has announced its shutdown, that process starts nothing, so
-  // the history shows every resource that it may have left running.
-  if (level() < expiring_proofs_level || std::ranges::find(synced, member) == synced.end()) return;
-  if (!is_shutting_down(node)) return;
+  // After it has announced its shutdown, a process starts nothing, so the history shows every resource that it may
+  // have left running.
+  if (level() < expiring_proofs_level || !is_shutting_down(node)) return;
   if (history().node(uuid_of(node)).has_pending() || has_incomplete_history(node)) return;
+  std::erase(seniority_, member);
   mark_stopped(node, Evidence::left_cleanly);
 }
 

@@ -121,8 +121,8 @@ std::vector<executor::Operation> WatchdogGuard::release(const WatchdogConnection
     for (const auto& name : accepted_migrations(own_attributes)) own_attributes.write(name, std::nullopt);
     // The DC has also probed every resource on this node.
     turn.out.found_all_resources = std::exchange(has_unknown_resources_, false);
-    if (const std::string mark(model::unknown_resources_attribute); own_attributes.value(mark))
-      own_attributes.write(mark, std::nullopt);
+    for (const auto name : {model::unknown_resources_attribute, model::erased_history_attribute})
+      if (const std::string mark(name); own_attributes.value(mark)) own_attributes.write(mark, std::nullopt);
   }
   std::vector<executor::Operation> released;
   for (auto& delayed : std::exchange(delayed_, {})) {

@@ -581,16 +581,19 @@ void put_unfencing_calls(Writer& out, const std::vector<AgedUnfencingCall>& call
   for (const auto& [call, age] : calls) {
     for (const auto* text : {&call.runner, &call.target, &call.device, &call.key}) out.text(*text);
     // 32 bits hold 49 days, and keep the receiver's sums of times from overflowing.
-    for (const auto time : {call.timeout, age})
+    for (const auto time : {call.timeout, age.value_or(std::chrono::milliseconds::zero())})
       out.u32(static_cast<std::uint32_t>(std::clamp<std::int64_t>(time.count(), 0, UINT32_MAX)));
+    out.boolean(age.has_value());
   }
 }
 
 std::vector<AgedUnfencingCall> get_unfencing_calls(Reader& in) {
-  std::vector<AgedUnfencingCall> calls(in.count(in.u32(), 24));
+  std::vector<AgedUnfencingCall> calls(in.count(in.u32(), 25));
   for (auto& [call, age] : calls) {
     for (auto* text : {&call.runner, &call.target, &call.device, &call.key}) *text = in.text(max_text);
-    for (auto* time : {&call.timeout, &age}) *time = std::chrono::milliseconds(in.u32());
+    call.timeout = std::chrono::milliseconds(in.u32());
+    age = std::chrono::milliseconds(in.u32());
+    if (!in.boolean()) age.reset();
   }
   return calls;
 }

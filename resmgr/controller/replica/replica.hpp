@@ -64,9 +64,7 @@ class Replica {
   /// A synced member left: how its node stands now.
   Standing depart(const groups::Departure& departure);
   /// The outcome of a sync: `image` from the `chosen` member, the others' own histories.
-  /// `left` lists the members that have left the group on their own during the round.
-  Status load(const Image& image, const groups::Member& chosen, const std::map<groups::Member, Hello>& hellos,
-              const std::vector<groups::Member>& left = {});
+  Status load(const Image& image, const groups::Member& chosen, const std::map<groups::Member, Hello>& hellos);
   CommandOutcome apply(const Command& command, NodeId from);
   /// False: refused, because the node may not start anything now.
   bool apply(const OpRequest& request);
@@ -97,8 +95,8 @@ class Replica {
   /// Marks such a node as lost, and returns whether it did. If there are other members, NodeLost must order this.
   bool expire_absence(NodeId node);
   /// Records the departure of a member during a sync as clean, if this state shows that its shutdown was over.
-  /// `synced` lists the members that this state had before the sync.
-  void accept_departure_during_sync(const groups::Member& member, const std::vector<groups::Member>& synced);
+  /// The member must have been in sync with this state, and must have sent no result since.
+  void accept_departure_during_sync(const groups::Member& member);
   /// Returns the absent nodes that a restarted process may still trust to hold nothing.
   [[nodiscard]] Departures departures() const;
   /// Takes the departures() of the previous process, if the Totem ring is still the same.
@@ -148,7 +146,7 @@ class Replica {
   /// What only a leader may say counts from `member`. One that was not scheduled for a while may still take itself for
   /// the leader after the others have gone on without it. Level 0 believes everyone.
   [[nodiscard]] bool follows(const groups::Member& member) const { return level() == 0 || leader() == member; }
-  /// Returns the last unfencing of a node with active resources if it has failed, or null. Its agent may still run.
+  /// Returns the last unfencing of a node that may run resources if it has failed, or null. Its agent may still run.
   [[nodiscard]] const FenceEntry* failed_unfencing(const std::string& target) const;
   /// Returns whether the node may run a resource that its history does not show, so that it cannot leave cleanly.
   [[nodiscard]] bool has_incomplete_history(NodeId node) const;

@@ -168,9 +168,8 @@ void Replica::clean(NodeId node, const NamedResource& named, bool refresh, Clean
   // Rule P8 in docs/internals/safety.md. The node could leave or be unfenced before the probes have restored its history.
   const bool is_protected = level() >= expiring_proofs_level && is_member(node);
   const bool may_leave = is_protected && is_shutting_down(node);
-  const bool awaits_unfencing = is_protected &&
-                                !attributes::transient(cib_, uuid, model::unfenced_attribute) &&
-                                uses_unfencing(cib_);
+  const bool is_unfenced = is_protected && attributes::transient(cib_, uuid, model::unfenced_attribute);
+  const bool awaits_unfencing = is_protected && !is_unfenced && uses_unfencing(cib_);
   for (const auto& resource : recorded_resources(cib_, uuid)) {
     if (!named.has(resource)) continue;
     // Only this entry tells the target that the resource may still arrive.
@@ -181,6 +180,8 @@ void Replica::clean(NodeId node, const NamedResource& named, bool refresh, Clean
       // A cleanup of a failed stop is the way to repeat that stop, which a node that is leaving still needs.
       if (may_leave && entries.last().task() != "stop") continue;
       if (awaits_unfencing) attributes::set_transient(cib_, uuid, model::unknown_resources_attribute, "true");
+      // A probe of the fence device repeats the unfencing, and another partition may have fenced the node by then.
+      if (is_unfenced) attributes::set_transient(cib_, uuid, model::erased_history_attribute, "true");
     }
     forget_resource(history(), uuid, resource);
     forget_failures(cib_, uuid, resource);

@@ -36,8 +36,7 @@ std::string apart_file(const cib::Version& version) {
   return fmt::format("cib.xml.apart-{}.{}", version.admin_epoch, version.epoch);
 }
 
-Status Replica::load(const Image& image, const groups::Member& chosen, const std::map<groups::Member, Hello>& all,
-                     const std::vector<groups::Member>& left) {
+Status Replica::load(const Image& image, const groups::Member& chosen, const std::map<groups::Member, Hello>& all) {
   auto cib = cib::Document::parse(model::replace_invalid_bytes(image.cib));
   if (!cib) return in_context(cib.error(), msg::controller::received_cib());
   set_cib(std::move(*cib));
@@ -76,8 +75,6 @@ Status Replica::load(const Image& image, const groups::Member& chosen, const std
     take_in(member, hello, joined);
   }
   rank_safe_mode_last();
-  for (const auto& member : left)
-    if (!is_member(member.node)) accept_departure_during_sync(member, image.seniority);
   refresh_absent();
   review_fences();
   refresh_attributes();

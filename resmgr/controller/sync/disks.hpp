@@ -31,7 +31,7 @@ class Disks {
   /// A write ended: what to tell the others, nothing when it failed or was overtaken by a sync. What failed is written
   /// again.
   [[nodiscard]] std::optional<OnDisk> written(std::uint64_t ticket, const UserMessage& error, Instant now);
-  /// Records that this process did not run for that long. The write in progress could not end during that time.
+  /// Records that this process did not run for that long. That time does not count as a stall of the disk.
   void on_pause(Duration length) { began_ += length; }
   /// Why nothing gets on this node's disk: the last write failed, or takes far too long. Empty when all is well.
   [[nodiscard]] UserMessage trouble(Instant now) const;

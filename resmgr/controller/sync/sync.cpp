@@ -9,7 +9,6 @@ namespace relevo::controller {
 void SyncRound::restart(const std::vector<groups::Member>& members, Instant now) {
   active_ = true;
   members_ = members;
-  left_.clear();
   details_.clear();
   hellos_.clear();
   mute_.clear();
@@ -22,11 +21,6 @@ void SyncRound::depart(const groups::Member& member) {
   details_.erase(member);
   hellos_.erase(member);
   mute_.erase(member);
-}
-
-void SyncRound::note_leave(const groups::Member& member) {
-  const auto is_from_member = [&](const auto& kept) { return kept.first == member; };
-  if (active_ && std::ranges::none_of(kept_, is_from_member)) left_.push_back(member);
 }
 
 bool SyncRound::hear(const groups::Member& from, Hello& hello) {

@@ -17,8 +17,6 @@ class SyncRound {
   /// A view with joiners, or states that differ: all members speak again.
   void restart(const std::vector<groups::Member>& members, Instant now);
   void depart(const groups::Member& member);
-  /// Records that a member has left the group on its own, unless it has sent results that the image will lack.
-  void note_leave(const groups::Member& member);
   /// Comes before the Hello that it belongs to.
   void hear(const groups::Member& from, Details details) { details_.insert_or_assign(from, std::move(details)); }
   /// Adds its details to it. False: the member had been left out, so a new round is due, which may take() it.
@@ -42,8 +40,6 @@ class SyncRound {
   [[nodiscard]] std::vector<groups::Member> laggards() const;
   [[nodiscard]] const std::vector<groups::Member>& members() const { return members_; }
   [[nodiscard]] const std::map<groups::Member, Hello>& hellos() const { return hellos_; }
-  /// Returns the members that have left on their own since the round began. All its members have seen the same ones.
-  [[nodiscard]] const std::vector<groups::Member>& left() const { return left_; }
   [[nodiscard]] bool is_mute(const groups::Member& member) const { return mute_.contains(member); }
   [[nodiscard]] std::vector<std::pair<groups::Member, Message>> take_kept() { return std::move(kept_); }
   [[nodiscard]] Instant waiting_since() const { return since_; }
@@ -51,7 +47,7 @@ class SyncRound {
 
  private:
   bool active_ = false;
-  std::vector<groups::Member> members_, left_;
+  std::vector<groups::Member> members_;
   std::map<groups::Member, Details> details_;  ///< said since the round began, and not yet followed by a Hello
   std::map<groups::Member, Hello> hellos_;
   std::set<groups::Member> mute_;

@@ -45,6 +45,7 @@ bool may_run_unknown_copy(const ClusterState& cluster, NodeIndex node) {
            !cluster.resources[history.resource].is_fence_device();
   };
   return has_unknown_resources(cluster.nodes[node]) ||
+         value_of(cluster.nodes[node].attributes, model::erased_history_attribute) ||
          std::any_of(cluster.histories.begin(), cluster.histories.end(), is_inconclusive);
 }
 

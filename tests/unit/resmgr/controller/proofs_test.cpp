@@ -1,6 +1,7 @@
 // Clusters of controllers in which a fact that replaces a fence must end or survive. See docs/internals/safety.md.
 #include <catch2/catch.hpp>
 
+#include "resmgr/controller/fencing/unfencing_calls.hpp"
 #include "tests/unit/resmgr/controller/alone.hpp"
 #include "tests/unit/resmgr/controller/test_cluster.hpp"
 
@@ -16,6 +17,12 @@ void apply_operation(TestCluster& cluster, cib::Operation operation) {
   request.change.operations.push_back(std::move(operation));
   cluster.ask(1, std::move(request));
   cluster.pass(100ms);
+}
+
+void enable_unfencing(TestCluster& cluster) {
+  apply_operation(cluster, {cib::Verb::modify, "resources", R"(<primitive id="power"><meta_attributes id="m">
+      <nvpair id="m1" name="provides" value="unfencing"/></meta_attributes></primitive>)",
+                            true});
 }
 
 void stop_cleanly(TestCluster& cluster, std::uint32_t id, const TestCluster::Partition& others) {
@@ -510,9 +517,7 @@ TEST_CASE("an unfencing that runs when its node is cut off cannot undo the fence
   const auto size = GENERATE(2U, 3U);
   TestCluster cluster(size);
   cluster.unfencing_hangs_on = 2;
-  apply_operation(cluster, {cib::Verb::modify, "resources", R"(<primitive id="power"><meta_attributes id="m">
-      <nvpair id="m1" name="provides" value="unfencing"/></meta_attributes></primitive>)",
-                            true});
+  enable_unfencing(cluster);
   REQUIRE(cluster.count("on n2 by n2") == 1);
   cluster.connect({size == 2 ? TestCluster::Partition{1} : TestCluster::Partition{1, 3}, {2}});
   CHECK(cluster.count("kill the fence agent on n2") == 1);
@@ -532,9 +537,7 @@ TEST_CASE("an unfencing on a stalled third node cannot undo a later fence") {
                             R"(<rsc_location id="not-on-n2" rsc="power" node="n2" score="-INFINITY"/>)"});
   apply_operation(cluster, {cib::Verb::create, "constraints",
                             R"(<rsc_location id="on-n3" rsc="power" node="n3" score="INFINITY"/>)"});
-  apply_operation(cluster, {cib::Verb::modify, "resources", R"(<primitive id="power"><meta_attributes id="m">
-      <nvpair id="m1" name="provides" value="unfencing"/></meta_attributes></primitive>)",
-                            true});
+  enable_unfencing(cluster);
   CAPTURE(cluster.events);
   REQUIRE(cluster.count("on n2 by n3") == 1);
   cluster.nodes[3].powered = false;
@@ -559,12 +562,76 @@ TEST_CASE("an unfencing on a stalled third node cannot undo a later fence") {
   CHECK(cluster.count("off n2") == 1);
 }
 
+TEST_CASE("a learned unfencing call counts as interrupted only when its node departs") {
+  const auto start = Instant{} + 1h;
+  const AgedUnfencingCall running{{"n3", "n2", "fabric", "key", 60s}};
+  UnfencingCalls calls;
+  SECTION("the node departs later") {
+    calls.learn({running}, {"n1", "n3"}, start);
+    CHECK_FALSE(calls.interrupted("n2", start));
+    std::ignore = calls.take_changed(start + 70s);
+    calls.on_departure("n3", start + 70s);
+    CHECK(calls.interrupted("n2", start + 129s));
+    CHECK_FALSE(calls.interrupted("n2", start + 130s));
+  }
+  SECTION("the node has already departed") {
+    calls.learn({running}, {"n1"}, start);
+    CHECK(calls.interrupted("n2", start + 59s));
+  }
+  SECTION("the result has overtaken the list") {
+    OpResult answer{"n3", {}};
+    answer.result.operation.resource = "fabric";
+    answer.result.operation.task = "on";
+    answer.result.operation.transition_key = "key";
+    calls.on_result(answer, start);
+    calls.learn({running}, {"n1", "n3"}, start);
+    CHECK(calls.list(start).empty());
+  }
+}
+
+TEST_CASE("a refresh during an unfencing does not end the wait for that call") {
+  TestCluster cluster(3);
+  cluster.unfencing_hangs_on = 2;
+  enable_unfencing(cluster);
+  REQUIRE(cluster.count("on n2 by n2") == 1);
+  cluster.nodes[2].powered = false;
+  cluster.ask(1, CleanupRequest{"", "", true});
+  cluster.connect({{1, 3}, {2}});
+  cluster.pass(55s);
+  CHECK(cluster.count("off n2") == 0);
+  cluster.pass(10s);
+  CHECK(cluster.count("off n2") == 1);
+}
+
+TEST_CASE("after a refresh, one of two nodes does not unfence itself before it has fenced its lost peer") {
+  TestCluster cluster(2);
+  enable_unfencing(cluster);
+  cluster.pass(1s);
+  REQUIRE(cluster.holders("S2") == "n2");
+  cluster.unfencing_hangs_on = 2;
+  cluster.ask(1, CleanupRequest{"", "", true});
+  cluster.pass(1s);
+  cluster.events.clear();
+  cluster.connect({{1}, {2}});
+  cluster.pass(30s);
+  CHECK(cluster.count("on n2") == 0);
+}
+
+TEST_CASE("the mark of a refresh is removed after the probes") {
+  TestCluster cluster(2);
+  enable_unfencing(cluster);
+  cluster.events.clear();
+  cluster.ask(1, CleanupRequest{"", "", true});
+  cluster.pass(5s);
+  CHECK(cluster.count("on n2") == 1);
+  CHECK(cluster.count("stop") == 0);
+  CHECK_THAT(cluster.nodes[1].core.snapshot().cib, !Catch::Contains("#erased-history"));
+}
+
 TEST_CASE("a cleanup of the fence history does not end the wait for an interrupted unfencing") {
   TestCluster cluster(3);
   cluster.unfencing_hangs_on = 2;
-  apply_operation(cluster, {cib::Verb::modify, "resources", R"(<primitive id="power"><meta_attributes id="m">
-      <nvpair id="m1" name="provides" value="unfencing"/></meta_attributes></primitive>)",
-                            true});
+  enable_unfencing(cluster);
   REQUIRE(cluster.count("on n2 by n2") == 1);
   cluster.connect({{1, 3}, {2}});
   cluster.pass(10s);
@@ -638,7 +705,7 @@ TEST_CASE("a node whose clean departure is delivered during a sync is not fenced
   CHECK(cluster.holders("S3").size() == 2);
 }
 
-TEST_CASE("a clean departure during a sync still counts if the sync restarts") {
+TEST_CASE("a departure during a sync that restarts is clean unless the node has sent a result") {
   TestCluster cluster(5);
   cluster.delays_departures = true;
   cluster.ask(3, StopRequest{});
@@ -646,8 +713,8 @@ TEST_CASE("a clean departure during a sync still counts if the sync restarts") {
   REQUIRE(cluster.nodes[3].exited);
   cluster.nodes[5].powered = false;  // the sync waits for this node
   cluster.restart_process(2);
-  const bool is_history_current = GENERATE(true, false);
-  if (!is_history_current) {
+  const bool has_sent_result = GENERATE(false, true);
+  if (has_sent_result) {
     executor::OperationResult found;
     found.operation.resource = "S3";
     found.operation.task = "monitor";
@@ -656,12 +723,24 @@ TEST_CASE("a clean departure during a sync still counts if the sync restarts") {
     for (const auto id : {1U, 2U, 4U})
       cluster.input(id, groups::GroupMessage{group_name, {NodeId(3), 1}, groups::Guarantee::agreed, payload});
   }
-  cluster.deliver_departure(3);
+  SECTION("the sync restarts after the departure") {
+    cluster.deliver_departure(3);
+    cluster.restart_process(4);
+  }
+  SECTION("the sync restarts before the departure") {
+    cluster.restart_process(4);
+    cluster.deliver_departure(3);
+  }
+  SECTION("quorum is lost after the departure") {
+    cluster.deliver_departure(3);
+    cluster.connect({{1, 5}, {2, 4}});
+  }
+  cluster.pass(10s);
   cluster.nodes[5].powered = true;
   cluster.restart_process(5);
   cluster.connect({{1, 2, 4, 5}});
   cluster.pass(1min);
-  CHECK(cluster.count("reboot n3") == (is_history_current ? 0 : 1));
+  CHECK(cluster.count("reboot n3") == (has_sent_result ? 1 : 0));
 }
 
 TEST_CASE("a node without resources does not leave during a sync") {
@@ -676,11 +755,9 @@ TEST_CASE("a node without resources does not leave during a sync") {
 }
 
 TEST_CASE("a refresh does not hide the resources that a node leaves running") {
-  // After a refresh, the DC's probes wait for this device, and it never answers.
+  // After a refresh, the DC's plan waits for this device, and it never answers.
   TestCluster cluster(3);
-  apply_operation(cluster, {cib::Verb::modify, "resources", R"(<primitive id="power"><meta_attributes id="m">
-      <nvpair id="m1" name="provides" value="unfencing"/></meta_attributes></primitive>)",
-                            true});
+  enable_unfencing(cluster);
   cluster.ask(1, AttributeRequest{"n3", "maintenance", "true"});
   cluster.pass(1s);
   cluster.unfencing_hangs_on = 3;
@@ -695,13 +772,9 @@ TEST_CASE("a refresh does not hide the resources that a node leaves running") {
 }
 
 TEST_CASE("a node does not leave before the result of its own probe is delivered") {
-  TestCluster cluster(3);
-  apply_operation(cluster, {cib::Verb::modify, "resources", R"(<primitive id="power"><meta_attributes id="m">
-      <nvpair id="m1" name="provides" value="unfencing"/></meta_attributes></primitive>)",
-                            true});
+  TestCluster cluster(3, {{"enable-startup-probes", "false"}});  // only the node itself probes after a refresh
   cluster.ask(1, AttributeRequest{"n3", "maintenance", "true"});
   cluster.pass(1s);
-  cluster.unfencing_hangs_on = 3;
   cluster.ask(1, CleanupRequest{"", "", true});
   cluster.pass(1s);
   cluster.slow_task = "monitor";

@@ -183,6 +183,17 @@ TEST_CASE("restart: a truncated state file is an error, and appended fields are 
   CHECK(decode_restart_state(bytes));
 }
 
+TEST_CASE("restart: the state file keeps running and interrupted unfencing calls", "[restart]") {
+  const controller::UnfencingCall call{"n3", "n2", "fabric", "key", std::chrono::seconds(60)};
+  controller::RestartState state;
+  state.unfencing_calls = {{call}, {call, std::chrono::seconds(7)}};
+  const auto calls = decode_restart_state(encode(state)).value().unfencing_calls;
+  REQUIRE(calls.size() == 2);
+  CHECK(calls[0].call == call);
+  CHECK_FALSE(calls[0].age.has_value());
+  CHECK(calls[1].age == std::chrono::seconds(7));
+}
+
 TEST_CASE("safe mode: crashes count only on one configuration and close together", "[restart]") {
   const cib::Version older{0, 4, 0}, version{0, 5, 0}, newer{0, 6, 0};
   const auto twice = CrashCount{}.after_crash(version, SIGSEGV, 100).after_crash(version, SIGABRT, 101);
