@@ -12,8 +12,11 @@ inline constexpr std::string_view unfenced_attribute = "#node-unfenced";
 /// and P8 in docs/internals/safety.md).
 inline constexpr std::string_view unknown_resources_attribute = "#unknown-resources";
 
-/// Marks an unfenced node on which a cleanup has erased the history of an active resource. If its unfencing is
-/// repeated, it is probed first (rule P8).
+/// Lists the resources whose history a cleanup has erased on the node, although they may be active there. They must be
+/// probed, and before the node is unfenced (rule P8). Spaces separate the IDs.
 inline constexpr std::string_view erased_history_attribute = "#erased-history";
+
+/// Lists the fence devices whose erased probes had reported that they provide unfencing.
+inline constexpr std::string_view erased_unfencing_attribute = "#erased-unfencing";
 
 }  // namespace relevo::model

@@ -3,7 +3,7 @@
  * Three nodes run one resource. Any majority can get quorum, or any set of nodes if ARBITER is defined. A node without
  * quorum may take any time to stop the resource. The wait of a watchdog fence is one step; watchdog.pml checks its timing.
  * With POWER_ONLY, there is no watchdog fence, and the agent of a stalled source can reach a migration's target after its reboot.
- * With CLEANUP, an administrator erases histories, and nothing migrates. Both together have too many states.
+ * With CLEANUP, an administrator erases one history at a time, and nothing migrates. Both together have too many states.
  *
  * PLANT 1 to 6 or 8 breaks the rule with that number, and 7 breaks another part of rule P5:
  *   1  a device that a fence would not use proves that a node is off
@@ -134,7 +134,7 @@ active proctype cluster() {
        if :: target != i || PLANT == 7 -> trust(i) :: else fi  /* P5 */
 
     /* A cleanup, and its probe. The DC starts nothing between the two. */
-    :: HAS_CLEANUP && has(quorate, i) && has(holds, i) -> add(cleaned, i)
+    :: HAS_CLEANUP && has(quorate, i) && has(runs, i) && cleaned == 0 -> add(cleaned, i)
     :: has(up, i) && has(cleaned, i) -> remove(cleaned, i)
 
     /* A clean stop. The node is trusted only if its history shows no active resource. */

@@ -87,7 +87,10 @@ void Replica::mark(NodeId node, Standing standing) {
   set_standing(cib_, uuid, name_of(node), standing);
   flag_fences_during_migration();
   if (standing != Standing::lost) return;
+  // Rule P8. Without fencing, only this list shows what a node in maintenance mode may keep running.
+  const auto erased = attributes::transient(cib_, uuid, model::erased_history_attribute);
   reset_attributes(uuid);
+  if (erased) attributes::set_transient(cib_, uuid, model::erased_history_attribute, *erased);
   cancel_unfencing_of_others(node);
 }
 

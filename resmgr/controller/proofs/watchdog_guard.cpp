@@ -77,10 +77,11 @@ bool WatchdogGuard::delays(const OpRequest& request, const WatchdogConnection& d
   if (migration_target(request.operation) == node.name()) withheld_migrations_.erase(request.operation.resource);
   const auto& operation = request.operation;
   const bool runs_here = request.node == node.name();
-  // A delayed start must not run after the stop that was ordered behind it.
+  // A delayed start must not run after the stop that was ordered behind it, or after the probe of a cleanup.
+  const bool is_probe = operation.task == "monitor" && operation.interval.count() == 0;
   std::erase_if(delayed_, [&](const Delayed& earlier) {
-    if (!runs_here || operation.task != "stop" || earlier.request.operation.resource != operation.resource)
-      return false;
+    const bool overtakes = operation.task == "stop" || (is_probe && earlier.request.node == node.name());
+    if (!runs_here || !overtakes || earlier.request.operation.resource != operation.resource) return false;
     report_not_executed(earlier.request, node, turn);
     return true;
   });
@@ -121,8 +122,8 @@ std::vector<executor::Operation> WatchdogGuard::release(const WatchdogConnection
     for (const auto& name : accepted_migrations(own_attributes)) own_attributes.write(name, std::nullopt);
     // The DC has also probed every resource on this node.
     turn.out.found_all_resources = std::exchange(has_unknown_resources_, false);
-    for (const auto name : {model::unknown_resources_attribute, model::erased_history_attribute})
-      if (const std::string mark(name); own_attributes.value(mark)) own_attributes.write(mark, std::nullopt);
+    if (const std::string mark(model::unknown_resources_attribute); own_attributes.value(mark))
+      own_attributes.write(mark, std::nullopt);
   }
   std::vector<executor::Operation> released;
   for (auto& delayed : std::exchange(delayed_, {})) {

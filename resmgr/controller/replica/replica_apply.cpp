@@ -11,6 +11,7 @@
 #include "resmgr/cib/configuration_only.hpp"
 #include "resmgr/cib/tag_references.hpp"
 #include "resmgr/controller/replica/attribute_changes.hpp"
+#include "resmgr/controller/replica/erased_history.hpp"
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/history/entry_id.hpp"
 #include "resmgr/history/resource_state.hpp"
@@ -168,8 +169,13 @@ void Replica::clean(NodeId node, const NamedResource& named, bool refresh, Clean
   // Rule P8 in docs/internals/safety.md. The node could leave or be unfenced before the probes have restored its history.
   const bool is_protected = level() >= expiring_proofs_level && is_member(node);
   const bool may_leave = is_protected && is_shutting_down(node);
-  const bool is_unfenced = is_protected && attributes::transient(cib_, uuid, model::unfenced_attribute);
-  const bool awaits_unfencing = is_protected && !is_unfenced && uses_unfencing(cib_);
+  const bool awaits_unfencing = is_protected &&
+                                !attributes::transient(cib_, uuid, model::unfenced_attribute) &&
+                                uses_unfencing(cib_);
+  if (refresh && !is_member(node))
+    for (auto& resource : confirm_erased_resources(cib_, uuid, [&](const std::string& id) { return named.has(id); }))
+      if (!history().find(uuid, resource).last()) cleaned.items.push_back({std::move(resource), name_of(node)});
+  ErasedHistory erased;
   for (const auto& resource : recorded_resources(cib_, uuid)) {
     if (!named.has(resource)) continue;
     // Only this entry tells the target that the resource may still arrive.
@@ -180,13 +186,13 @@ void Replica::clean(NodeId node, const NamedResource& named, bool refresh, Clean
       // A cleanup of a failed stop is the way to repeat that stop, which a node that is leaving still needs.
       if (may_leave && entries.last().task() != "stop") continue;
       if (awaits_unfencing) attributes::set_transient(cib_, uuid, model::unknown_resources_attribute, "true");
-      // A probe of the fence device repeats the unfencing, and another partition may have fenced the node by then.
-      if (is_unfenced) attributes::set_transient(cib_, uuid, model::erased_history_attribute, "true");
     }
+    if (is_protected) erased.add(history().find(uuid, resource));
     forget_resource(history(), uuid, resource);
     forget_failures(cib_, uuid, resource);
     cleaned.items.push_back({resource, name_of(node)});
   }
+  erased.store(cib_, uuid);
 }
 
 Answer Replica::run(const AttributeRequest& attribute) {
@@ -290,7 +296,12 @@ bool Replica::apply(const NodeLost& lost) {
 }
 
 void Replica::apply(const Idle& idle) {
-  if (idle.position == position_) idle_ = true;
+  if (idle.position != position_) return;
+  idle_ = true;
+  // Rule P8. The probes of the last cleanup have ended. No plan depends on its record now, so the cluster stays idle.
+  if (level() < expiring_proofs_level) return;
+  for (const auto& member : seniority_)
+    if (clear_erased_history(cib_, uuid_of(member.node))) count_update(cib_);
 }
 
 bool Replica::apply(const Proceed& proceed) {

@@ -265,6 +265,7 @@ void add_probes(const SchedulingContext& ctx, ActionGraph& graph) {
             ctx.cluster.options.startup_probes && (anywhere || discovery_rules.allows_probe(r, n));
         const bool is_required =
             (is_unknown && (has_expired_failure(ctx.cluster, history) || has_unknown_resources(node))) ||
+            (is_unknown && !may_discover && has_erased_history(node, ctx.cluster.instances[instance])) ||
             graph.outdated_devices.contains({r, n});
         if (!(is_unknown && may_discover) && !is_required) continue;
         // The probe of an anonymous clone is attributed to the instance that is assigned to the node.

@@ -1,6 +1,8 @@
 // Detects the fence devices that provide unfencing, from their meta attributes, their agent type and their probes.
 #include "resmgr/scheduler/actions/unfencing.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 
 #include "resmgr/model/fence_agent_traits.hpp"
@@ -10,6 +12,11 @@
 namespace relevo::scheduler {
 namespace {
 
+bool lists(const Node& node, std::string_view attribute, std::string_view id) {
+  const auto ids = value_of(node.attributes, attribute);
+  return ids && fmt::format(" {} ", *ids).find(fmt::format(" {} ", id)) != std::string::npos;
+}
+
 /// The executor reads the agent's metadata when it probes the device, and reports the result in the exit reason.
 bool has_reported_automatic_unfencing(const ClusterState& cluster, ResourceIndex resource) {
   for (const ResourceHistory& history : cluster.histories) {
@@ -17,7 +24,9 @@ bool has_reported_automatic_unfencing(const ClusterState& cluster, ResourceIndex
     for (const EntryIndex entry : history.entries)
       if (cluster.entries[entry].text("exit-reason") == model::automatic_unfencing_reason) return true;
   }
-  return false;
+  const auto name = cluster.instances[cluster.resources[resource].instances[0]].history_name;
+  return std::any_of(cluster.nodes.begin(), cluster.nodes.end(),
+                     [&](const Node& node) { return lists(node, model::erased_unfencing_attribute, name); });
 }
 
 }  // namespace
@@ -36,6 +45,10 @@ bool is_unfenced(const Node& node) { return value_of(node.attributes, model::unf
 
 bool has_unknown_resources(const Node& node) {
   return value_of(node.attributes, model::unknown_resources_attribute).has_value();
+}
+
+bool has_erased_history(const Node& node, const Instance& instance) {
+  return lists(node, model::erased_history_attribute, instance.history_name);
 }
 
 bool may_run_unknown_copy(const ClusterState& cluster, NodeIndex node) {

@@ -17,6 +17,9 @@ namespace relevo::scheduler {
 /// Returns whether the node has lost its record of which resources it runs.
 [[nodiscard]] bool has_unknown_resources(const Node& node);
 
+/// Returns whether a cleanup has erased the history of the instance on the node, although it may be active there.
+[[nodiscard]] bool has_erased_history(const Node& node, const Instance& instance);
+
 /// Returns whether the node may run a resource whose state only a probe can show. Unfencing then waits for the probes.
 [[nodiscard]] bool may_run_unknown_copy(const ClusterState& cluster, NodeIndex node);
 

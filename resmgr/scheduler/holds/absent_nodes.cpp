@@ -14,6 +14,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/history/resource_state.hpp"
+#include "resmgr/model/unfencing_attributes.hpp"
 #include "resmgr/scheduler/holds/held_actions.hpp"
 
 namespace relevo::scheduler {
@@ -53,6 +54,10 @@ std::multimap<std::string, AbsentCopy> copies_on_absent_nodes(const cib::Documen
       if (op_history::may_be_active(resource))
         all.emplace(resource.id(), AbsentCopy{std::string(xml::attribute_or(state, "uname")),
                                               op_history::may_be_promoted(resource), is_unmanaged});
+    // A cleanup has erased these histories, and the node was lost before their probes ended.
+    for (auto& id : words(attributes::transient(cib, uuid, model::erased_history_attribute).value_or("")))
+      if (!op_history::has_known_state(op_history::NodeHistory(state).find(id)))
+        all.emplace(std::move(id), AbsentCopy{std::string(xml::attribute_or(state, "uname")), true, is_unmanaged});
   }
   return all;
 }

@@ -617,6 +617,69 @@ TEST_CASE("after a refresh, one of two nodes does not unfence itself before it h
   CHECK(cluster.count("on n2") == 0);
 }
 
+TEST_CASE("after a refresh, an active resource is probed although the configuration disables probes") {
+  TestCluster cluster(3, {{"enable-startup-probes", "false"}});
+  apply_operation(cluster, {cib::Verb::modify, "resources", R"(<primitive id="S3"><meta_attributes id="m">
+      <nvpair id="m1" name="resource-stickiness" value="1000"/></meta_attributes></primitive>)",
+                            true});
+  apply_operation(cluster,
+                  {cib::Verb::create, "constraints", R"(<rsc_location id="to-n1" rsc="S3" node="n1" score="200"/>)"});
+  cluster.events.clear();
+  cluster.ask(1, CleanupRequest{"S3", "", true});
+  cluster.pass(5s);
+  CHECK(cluster.holders("S3") == "n3");
+  CHECK(cluster.count("monitor S3") == 1);
+}
+
+TEST_CASE("without fencing, a refresh does not hide the resources of a lost node in maintenance mode") {
+  TestCluster cluster(3, {{"stonith-enabled", "false"}});
+  apply_operation(cluster, {cib::Verb::modify, "nodes", R"(<node id="3"><instance_attributes id="a">
+      <nvpair id="a1" name="maintenance" value="true"/></instance_attributes></node>)",
+                            true});
+  cluster.nodes[3].powered = false;
+  cluster.ask(1, CleanupRequest{"S3", "", true});
+  cluster.connect({{1, 2}});
+  cluster.pass(5min);
+  CHECK(cluster.holders("S3") == "n3");
+  cluster.power_off(3);
+  cluster.ask(1, CleanupRequest{"S3", "n3", true});
+  cluster.pass(5s);
+  CHECK(cluster.count("start S3") == 1);
+}
+
+TEST_CASE("a refresh of a pending probe does not let the unfencing overtake that probe") {
+  TestCluster cluster(3);
+  enable_unfencing(cluster);
+  cluster.ask(1, AttributeRequest{"n3", "standby", "on"});
+  cluster.pass(1s);
+  cluster.slow_task = "monitor";
+  cluster.ask(1, CleanupRequest{"S1", "n3", true});
+  cluster.pass(1s);
+  REQUIRE(cluster.has_slow_operation());
+  cluster.events.clear();
+  cluster.ask(1, CleanupRequest{"", "n3", true});
+  cluster.pass(10s);
+  CHECK(cluster.count("on n3") == 0);
+  cluster.slow_task.clear();
+  while (cluster.has_slow_operation()) cluster.finish_slow_operation();
+  cluster.pass(1s);
+  CHECK(cluster.count("on n3") == 1);
+}
+
+TEST_CASE("a device that has reported automatic unfencing is no power device after a refresh") {
+  TestCluster cluster(3);
+  cluster.reports_automatic_unfencing = true;
+  cluster.ask(1, CleanupRequest{"power", "", true});
+  cluster.pass(5s);
+  REQUIRE(cluster.count("on n2") > 0);
+  cluster.slow_task = "monitor";
+  cluster.ask(1, CleanupRequest{"power", "", true});
+  cluster.connect({{1, 3}, {2}});
+  cluster.pass(10s);
+  CHECK(cluster.count("off n2") == 1);
+  CHECK(cluster.count("reboot n2") == 0);
+}
+
 TEST_CASE("the mark of a refresh is removed after the probes") {
   TestCluster cluster(2);
   enable_unfencing(cluster);
@@ -772,10 +835,11 @@ TEST_CASE("a refresh does not hide the resources that a node leaves running") {
 }
 
 TEST_CASE("a node does not leave before the result of its own probe is delivered") {
-  TestCluster cluster(3, {{"enable-startup-probes", "false"}});  // only the node itself probes after a refresh
+  TestCluster cluster(3);
   cluster.ask(1, AttributeRequest{"n3", "maintenance", "true"});
   cluster.pass(1s);
-  cluster.ask(1, CleanupRequest{"", "", true});
+  cluster.nodes[1].powered = false;  // the DC orders no probes
+  cluster.ask(2, CleanupRequest{"", "", true});
   cluster.pass(1s);
   cluster.slow_task = "monitor";
   cluster.ask(3, StopRequest{});

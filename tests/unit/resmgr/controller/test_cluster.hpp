@@ -19,6 +19,7 @@
 #include "resmgr/controller/sync/packets.hpp"
 #include "resmgr/executor/fence_agent.hpp"
 #include "resmgr/executor/power_status.hpp"
+#include "resmgr/model/fence_agent_traits.hpp"
 #include "resmgr/model/ocf.hpp"
 
 namespace relevo::controller::testing {
@@ -205,6 +206,7 @@ class TestCluster {
   std::vector<std::string> events;
   std::uint32_t arbiter_votes_for = 0;         ///< the node whose partition gets the vote; 0 if there is no arbiter
   std::uint32_t unfencing_hangs_on = 0;        ///< the node on which `on` never returns
+  bool reports_automatic_unfencing = false;    ///< a probe of the device finds that in its agent's metadata
   bool starts_from_disk = false;               ///< a new process reads Node::disk instead of the first configuration
   bool has_kept_quorum = false;                ///< the membership daemons report QuorumKept
   bool status_works = true;                    ///< else the device cannot tell whether a node is off
@@ -348,6 +350,8 @@ class TestCluster {
       if (task == "start" || task == "migrate_from") running.insert(operation.resource);
       if (task == "stop") running.erase(operation.resource);
       if (task == "monitor" && !running.contains(operation.resource)) result.rc = 7;
+      if (task == "monitor" && operation.resource == "power" && reports_automatic_unfencing)
+        result.exit_reason = verbatim(model::automatic_unfencing_reason);
     }
     const auto is_ahead = [&](const auto& slow) {
       return slow.first == id && slow.second.operation.resource == operation.resource;

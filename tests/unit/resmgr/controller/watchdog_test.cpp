@@ -128,6 +128,19 @@ TEST_CASE_METHOD(WatchdogCluster, "a node holds nothing after it has stopped a r
   CHECK(last<Holdings>(3) == Holdings::nothing);
 }
 
+TEST_CASE_METHOD(WatchdogCluster, "a start that waits for permission does not run after the probe of a refresh") {
+  request_start_on_n3();
+  ask(1, CleanupRequest{"S3", "", true});
+  set_standby_of_n3("on");
+  ask(1, StopRequest{});  // the next DC does not know of the start
+  pass(5s);
+  REQUIRE(count("monitor S3 on n3") == 1);
+  answer(3);
+  pass(5s);
+  CHECK(count("start S3 on n3") == 0);
+  CHECK(holders("S3") == "n2");
+}
+
 TEST_CASE_METHOD(WatchdogCluster, "a resource with requires=nothing does not cause a reset") {
   set_meta_of_s3("requires", "nothing");
   CHECK(holders("S3") == "n3");

@@ -1,0 +1,34 @@
+// Records what a cleanup has erased from a node's history, until the probes have restored it (rule P8 in
+// docs/internals/safety.md). The record consists of transient attributes, because the scheduler reads it.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "resmgr/cib/document.hpp"
+#include "resmgr/history/node_history.hpp"
+
+namespace relevo::controller {
+
+/// Collects the facts that one cleanup erases on one node.
+class ErasedHistory {
+ public:
+  /// Examines the entries of a resource just before they are erased.
+  void add(op_history::ResourceEntries entries);
+  /// Adds the facts to the node's record.
+  void store(cib::Document& cib, std::string_view uuid) const;
+
+ private:
+  std::string resources_, unfencing_devices_;
+};
+
+/// Removes the node's record. Returns whether it had one.
+bool clear_erased_history(cib::Document& cib, std::string_view uuid);
+
+/// Removes the resources that an administrator has verified to be stopped from the node's record, and returns them.
+std::vector<std::string> confirm_erased_resources(cib::Document& cib, std::string_view uuid,
+                                                  const std::function<bool(const std::string&)>& is_stopped);
+
+}  // namespace relevo::controller
