@@ -78,7 +78,15 @@ std::vector<executor::Operation> LocalHistory::forget(const std::string& resourc
 
 void LocalHistory::forget_failure(const std::string& resource) {
   const auto found = entries_.find(resource);
-  if (found != entries_.end()) found->second.erase(op_history::last_failure_id(resource));
+  if (found == entries_.end()) return;
+  const auto failure = found->second.extract(op_history::last_failure_id(resource));
+  if (failure.empty() || !is_recurring(failure.mapped().operation)) return;
+  // See forget_failed_recurring(). A sync would otherwise bring the entry back.
+  const auto& operation = failure.mapped().operation;
+  const auto call_id = failure.mapped().call_id;
+  const auto good = found->second.find(op_history::operation_key(resource, operation.task, operation.interval));
+  if (good != found->second.end() && good->second.status != model::OpStatus::pending && good->second.call_id <= call_id)
+    found->second.erase(good);
 }
 
 void LocalHistory::forget_success(const std::string& resource, const std::string& id) {

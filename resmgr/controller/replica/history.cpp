@@ -141,6 +141,15 @@ void forget_all_recurring(HistoryView view, std::string_view uuid, std::string_v
   remove_recurring(view.find(uuid, resource));
 }
 
+void forget_failed_recurring(HistoryView view, std::string_view uuid, std::string_view resource) {
+  auto entries = view.find(uuid, resource);
+  const auto failure = entries.last_failure();
+  if (!failure.is_recurring()) return;
+  const auto interval = failure.interval().value_or(std::chrono::milliseconds::zero());
+  const auto good = entries.find(op_history::operation_key(resource, failure.task(), interval));
+  if (!good.is_pending() && good.call_id() <= failure.call_id()) entries.remove(good);
+}
+
 bool forget_last_failure(HistoryView view, std::string_view uuid, std::string_view resource) {
   auto entries = view.find(uuid, resource);
   return entries.remove(entries.last_failure());

@@ -55,6 +55,9 @@ void forget_recurring(HistoryView view, std::string_view uuid, std::string_view 
                       std::chrono::milliseconds interval);
 /// Removes the entries of all recurring operations of a resource.
 void forget_all_recurring(HistoryView view, std::string_view uuid, std::string_view resource);
+/// If the last failure is that of a recurring operation which has not been restarted since, removes that operation's
+/// last good entry. The next plan then restarts the operation, which reports again if the resource is still down.
+void forget_failed_recurring(HistoryView view, std::string_view uuid, std::string_view resource);
 /// Removes the entry of its last failure; true when there was one.
 bool forget_last_failure(HistoryView view, std::string_view uuid, std::string_view resource);
 /// Removes all entries of a resource; true when there were any.

@@ -245,6 +245,8 @@ void Replica::write_down(const OpRequest& request, const std::string& uuid) {
     forget_recurring(history(), uuid, op.resource, cancelled_task(op), op.interval);
   } else if (op.task == clear_failures_task) {
     forget_failures(cib_, uuid, op.resource);
+    // A failure can expire before its recovery has begun, and a recurring operation reports only changes.
+    if (level() >= expiring_proofs_level) forget_failed_recurring(history(), uuid, op.resource);
     forget_last_failure(history(), uuid, op.resource);
   } else if (op.task == forget_task) {
     forget_resource(history(), uuid, op.resource);
