@@ -87,7 +87,8 @@ def maintenance_window(r: Round) -> None:
     r.hosts.modify(r.node(), "crm_config", f"""<cluster_property_set id="window">
         <rule id="window-rule" score="0"><date_expression id="window-end" operation="lt" end="{date}"/></rule>
         <nvpair id="window-mode" name="maintenance-mode" value="true"/></cluster_property_set>""")
-    time.sleep(max(0, end - time.time()))
+    # The DC's timer has a resolution of one second. Until it fires, the cluster is idle although actions are due.
+    time.sleep(max(0, end + 1.5 - time.time()))
 
 
 def node_maintenance(r: Round) -> None:
