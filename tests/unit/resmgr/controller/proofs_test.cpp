@@ -666,7 +666,7 @@ TEST_CASE("a refresh of a pending probe does not let the unfencing overtake that
   CHECK(cluster.count("on n3") == 1);
 }
 
-TEST_CASE("a device that has reported automatic unfencing is no power device after a refresh") {
+TEST_CASE("after a refresh, a device with automatic unfencing still fences with off instead of reboot") {
   TestCluster cluster(3);
   cluster.reports_automatic_unfencing = true;
   cluster.ask(1, CleanupRequest{"power", "", true});
@@ -680,11 +680,15 @@ TEST_CASE("a device that has reported automatic unfencing is no power device aft
   CHECK(cluster.count("reboot n2") == 0);
 }
 
-TEST_CASE("the mark of a refresh is removed after the probes") {
+TEST_CASE("the #erased-history attribute is removed after the probes of a refresh") {
   TestCluster cluster(2);
   enable_unfencing(cluster);
   cluster.events.clear();
+  cluster.slow_task = "monitor";
   cluster.ask(1, CleanupRequest{"", "", true});
+  CHECK_THAT(cluster.nodes[1].core.snapshot().cib, Catch::Contains("#erased-history"));
+  cluster.slow_task.clear();
+  while (cluster.has_slow_operation()) cluster.finish_slow_operation();
   cluster.pass(5s);
   CHECK(cluster.count("on n2") == 1);
   CHECK(cluster.count("stop") == 0);

@@ -206,7 +206,7 @@ class TestCluster {
   std::vector<std::string> events;
   std::uint32_t arbiter_votes_for = 0;         ///< the node whose partition gets the vote; 0 if there is no arbiter
   std::uint32_t unfencing_hangs_on = 0;        ///< the node on which `on` never returns
-  bool reports_automatic_unfencing = false;    ///< a probe of the device finds that in its agent's metadata
+  bool reports_automatic_unfencing = false;    ///< probes of the device report automatic unfencing
   bool starts_from_disk = false;               ///< a new process reads Node::disk instead of the first configuration
   bool has_kept_quorum = false;                ///< the membership daemons report QuorumKept
   bool status_works = true;                    ///< else the device cannot tell whether a node is off
