@@ -208,9 +208,8 @@ int show_attribute(const AttributeRequest& request, const std::optional<std::str
 }
 
 int set_attribute(const AttributeRequest& request, const std::string& value) {
-  const auto* const option = model::find_option(model::cluster_options(), request.name);
-  if (request.section == "crm_config" && option != nullptr && !option->has_effect)
-    print_warning(msg::model::option_has_no_effect(request.name));
+  if (const auto warning = model::property_warning(request.name, value); request.section == "crm_config" && !warning.empty())
+    print_warning(warning);
   return run_attribute_change(request, value);
 }
 

@@ -62,8 +62,9 @@ std::string calling_user() {
   return entry == nullptr ? std::to_string(::geteuid()) : entry->pw_name;
 }
 
-Result<resmgr::Client> connect_to_cluster(const std::string& root) {
-  return resmgr::Client::connect(io::find_root(root).resmgr_socket());
+Result<resmgr::Client> connect_to_cluster(const std::string& root, std::optional<Duration> timeout) {
+  const auto socket = io::find_root(root).resmgr_socket();
+  return timeout ? resmgr::Client::connect(socket, *timeout) : resmgr::Client::connect(socket);
 }
 
 Result<resmgr::Snapshot> read_snapshot(const CibSource& source) {

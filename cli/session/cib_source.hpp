@@ -2,6 +2,7 @@
 // No other code reads or sets the environment variables CIB_file, CIB_shadow, CIB_shadow_dir and CIB_user.
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "common/base/result.hpp"
@@ -13,6 +14,7 @@ namespace relevo::cli::session {
 struct CibSource {
   std::string file;  ///< a CIB file, or empty for the cluster that runs on this node
   std::string root;  ///< the value of --root
+  std::optional<Duration> timeout{};  ///< the value of --timeout, which limits each request to the cluster
 };
 
 /// Returns `given` if it is not empty, and otherwise the value of CIB_file. An empty result means the running cluster.
@@ -35,7 +37,7 @@ void select_shadow_file();
 [[nodiscard]] std::string calling_user();
 
 /// Connects to the resource manager of this node. `root` is the value of --root. Errors: not_connected, permission.
-Result<resmgr::Client> connect_to_cluster(const std::string& root);
+Result<resmgr::Client> connect_to_cluster(const std::string& root, std::optional<Duration> timeout = {});
 
 /// Reads the CIB once without parsing it, for commands that change nothing.
 ///

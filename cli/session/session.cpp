@@ -29,6 +29,9 @@ namespace {
 /// in each round, so the last one can need N attempts.
 constexpr auto conflict_retry_limit = std::chrono::seconds(60);
 
+/// A change can wait for the detection of a lost node and for its fence. The resource manager limits that time itself.
+constexpr auto longest_fence_wait = std::chrono::minutes(10);
+
 WallTime wall_now() { return WallTime{std::time(nullptr)}; }
 
 /// Restores the time and author of the last change, which Pacemaker does not update in a file. Playbooks rebuild a
@@ -59,16 +62,18 @@ Status write_cib_file(const std::string& file, const std::string& text) {
 
 Result<Session> Session::open(const CibSource& source) { return open(source, FileConvention::pcs); }
 
-Result<Session> Session::open_for_tool(const std::string& root, const std::string& file) {
-  return open({file, root}, FileConvention::pacemaker);
+Result<Session> Session::open_for_tool(const std::string& root, const std::string& file,
+                                       std::optional<Duration> timeout) {
+  return open({file, root, timeout}, FileConvention::pacemaker);
 }
 
 Result<Session> Session::open(const CibSource& source, FileConvention convention) {
   Session session;
   session.file_ = source.file;
   session.convention_ = convention;
+  session.has_timeout_ = source.timeout.has_value();
   if (session.file_.empty()) {
-    auto client = connect_to_cluster(source.root);
+    auto client = connect_to_cluster(source.root, source.timeout);
     if (!client) return pass(client.error());
     session.client_.emplace(std::move(*client));
   }
@@ -150,7 +155,7 @@ cib::GuardedChange Session::prepare(cib::Edit edit, const std::string& client) c
 
 Status Session::write(const cib::Change& change) {
   if (!client_) return write_file(change);
-  const auto version = client_->apply(change);
+  const auto version = client_->apply(change, has_timeout_ ? std::chrono::minutes(0) : longest_fence_wait);
   if (!version) return pass(version.error());
   steps_.record(document_.version(), *version);
   return {};

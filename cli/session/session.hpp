@@ -41,7 +41,8 @@ class Session {
   static Result<Session> open(const CibSource& source);
   /// Like open(), for the Pacemaker tools. A change rewrites the file in place, so that a process that has the file
   /// open sees the change. By default, CIB_file selects the file.
-  static Result<Session> open_for_tool(const std::string& root, const std::string& file = selected_file());
+  static Result<Session> open_for_tool(const std::string& root, const std::string& file = selected_file(),
+                                       std::optional<Duration> timeout = {});
 
   [[nodiscard]] const cib::Document& document() const { return document_; }
   /// Returns the cluster state that was read together with document(). For a file, only Snapshot::cib is set.
@@ -95,6 +96,7 @@ class Session {
                                const std::optional<std::string>& value);
 
   std::optional<resmgr::Client> client_;
+  bool has_timeout_ = false;
   std::string file_;
   FileConvention convention_ = FileConvention::pcs;
   resmgr::Snapshot snapshot_;

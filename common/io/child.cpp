@@ -99,7 +99,9 @@ struct Child::Impl : std::enable_shared_from_this<Child::Impl> {
     signal_group(child.pid, SIGTERM);
     signal_group(child.pid, SIGCONT);  // a stopped process would not see the TERM
     timer.after(spec.grace, [this] {
-      if (!reaped) signal_group(child.pid, SIGKILL);
+      if (reaped) return;
+      signal_group(child.pid, SIGKILL);
+      if (spec.reports_unkillable) timer.after(spec.grace, [this] { finish(); });
     });
   }
 

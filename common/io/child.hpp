@@ -22,6 +22,8 @@ struct ChildSpec {
   Duration grace = std::chrono::seconds(1);
   std::size_t output_limit = 64U << 10;  ///< bytes kept of each stream; the rest is read and dropped
   std::string input{};                   ///< its standard input; empty: none. run_and_wait() is given it beside this
+  /// If the process survives SIGKILL for another `grace`, as in uninterruptible I/O, the result does not wait for it.
+  bool reports_unkillable = false;
 };
 
 struct ChildResult {

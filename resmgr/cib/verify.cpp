@@ -43,7 +43,8 @@ void check_options(const Document& document, Notes& notes) {
       if (option == nullptr) continue;
       if (const auto ok = model::check_configured(*option, xml::attribute_or(pair, "value")); !ok)
         notes.push_back({Level::error, msg::general::context(xml::path_of(pair), ok.error().reason)});
-      if (!option->has_effect) notes.push_back({Level::warning, msg::model::option_has_no_effect(option->name)});
+      if (auto warning = model::property_warning(option->name, xml::attribute_or(pair, "value")); !warning.empty())
+        notes.push_back({Level::warning, std::move(warning)});
     }
 }
 
@@ -70,6 +71,18 @@ void check_tag_members(const Document& document, Notes& notes) {
         notes.push_back({Level::warning, msg::cib::unknown_tag_member(xml::attribute_or(tag, "id"), id)});
 }
 
+/// Warns about an operation that never runs, and about options that have no effect.
+void check_operation_effect(const pugi::xml_node& op, Notes& notes) {
+  for (const auto& option : op.attributes())
+    if (const auto warning = model::operation_warning(xml::attribute_or(op, "name"), option.name(), option.value());
+        !warning.empty())
+      notes.push_back({Level::warning, msg::general::context(xml::attribute_or(op, "id"), warning)});
+  if (xml::attribute_or(op, "role") != "Stopped") return;
+  for (auto parent = op.parent(); parent; parent = parent.parent())
+    if (std::string_view(parent.name()) == "clone")
+      notes.push_back({Level::warning, msg::model::stopped_monitor_of_clone(xml::attribute_or(op, "id"))});
+}
+
 /// Two operations of one name and interval cannot be told apart.
 void check_operations(const Document& document, Notes& notes) {
   each_element(document.section("resources"), [&](const pugi::xml_node& operations) {
@@ -80,6 +93,7 @@ void check_operations(const Document& document, Notes& notes) {
         if (const auto text = xml::attribute(op, name); text && !parse_duration(*text))
           notes.push_back({Level::error, msg::cib::invalid_operation_time(xml::path_of(op), name, *text)});
       if (!xml::attribute(op, "name")) continue;
+      check_operation_effect(op, notes);
       const auto interval = parse_duration(xml::attribute_or(op, "interval")).value_or(std::chrono::milliseconds(0));
       const auto [at, is_new] =
           seen.emplace(std::pair(std::string(xml::attribute_or(op, "name")), interval.count()), xml::attribute_or(op, "id"));

@@ -75,8 +75,8 @@ Result<Snapshot> Client::snapshot() {
   return snapshot_from(answer->value("snapshot", json::object()));
 }
 
-Result<cib::Version> Client::apply(const cib::Change& change) {
-  const auto answer = impl_->call({{"op", "apply"}, {"change", to_json(change)}}, impl_->timeout);
+Result<cib::Version> Client::apply(const cib::Change& change, std::chrono::milliseconds extra_time) {
+  const auto answer = impl_->call({{"op", "apply"}, {"change", to_json(change)}}, impl_->timeout + extra_time);
   if (!answer) return pass(answer.error());
   return version_from(answer->value("version", json::object()));
 }
@@ -135,7 +135,11 @@ Status Client::watch(const std::function<bool(const Snapshot&)>& on_change, int 
   }
 }
 
-Status Client::ping() { return impl_->run({{"op", "ping"}}); }
+Status Client::ping(const std::string& node) {
+  json request{{"op", "ping"}};
+  if (!node.empty()) request["node"] = node;
+  return impl_->run(std::move(request));
+}
 
 Status Client::update_attribute(const AttributeUpdate& update) { return impl_->run(to_json(update)); }
 

@@ -66,7 +66,8 @@ class Client {
   Result<Snapshot> snapshot();
   /// Acknowledged only when safely delivered in a quorate configuration and on disk on every member.
   /// Errors: no_quorum, invalid, not_found, exists, timeout; the message is for people.
-  Result<cib::Version> apply(const cib::Change& change);
+  /// `extra_time` is added to the client's timeout.
+  Result<cib::Version> apply(const cib::Change& change, std::chrono::milliseconds extra_time = {});
   /// Forgets failures (`refresh` = whole history) of a resource, or of all when empty, on a node, or on all, and
   /// re-probes. Gives "RESOURCE on NODE" of each that was cleaned.
   Result<std::vector<std::string>> cleanup(const std::string& resource, const std::string& node, bool refresh);
@@ -81,8 +82,8 @@ class Client {
   /// or `wake_fd` (if >= 0) becomes readable, then also calls `on_wake`; false from it ends the call too.
   Status watch(const std::function<bool(const Snapshot&)>& on_change, int wake_fd = -1,
                const std::function<bool()>& on_wake = {});
-  /// Succeeds if the resource manager answers.
-  Status ping();
+  /// Succeeds if the resource manager answers. With `node`, that of the named node must answer too.
+  Status ping(const std::string& node = {});
   /// Sets or removes a transient node attribute. It needs no quorum.
   Status update_attribute(const AttributeUpdate& update);
   /// Sends the keys that encrypt secret parameters to the other nodes. Errors: permission; invalid, from an earlier

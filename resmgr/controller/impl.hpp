@@ -8,6 +8,7 @@
 
 #include "resmgr/controller/controller.hpp"
 #include "resmgr/controller/dc/leader.hpp"
+#include "resmgr/controller/dc/pending_nodes.hpp"
 #include "resmgr/controller/fencing/fencing.hpp"
 #include "resmgr/controller/fencing/local_fence_calls.hpp"
 #include "resmgr/controller/fencing/power_checks.hpp"
@@ -24,6 +25,7 @@
 #include "resmgr/controller/node/event_recorder.hpp"
 #include "resmgr/controller/node/link_state.hpp"
 #include "resmgr/controller/node/membership_connection.hpp"
+#include "resmgr/controller/node/node_queries.hpp"
 #include "resmgr/controller/node/node_view.hpp"
 #include "resmgr/controller/node/pause_detector.hpp"
 #include "resmgr/controller/node/resource_stopper.hpp"
@@ -85,6 +87,8 @@ struct Controller::Impl {
   void heard(const groups::Member& from, FencePlanned&& m, Turn&);
   void heard(const groups::Member& from, Fenced&& m, Turn&);
   void heard(const groups::Member& from, PoweredOff&& m, Turn&);
+  void heard(const groups::Member& from, NodeQuery&& m, Turn& turn) { node_queries.on_query(from, m, node_view(), turn); }
+  void heard(const groups::Member&, NodeAnswer&& m, Turn& turn) { node_queries.on_answer(m, node_view(), turn); }
 
   // ---- keys for secret parameters (on_secret_keys.cpp)
   /// Adds a client's keys, and sends all keys to the group.
@@ -208,6 +212,7 @@ struct Controller::Impl {
   // ---- the DC and fencing
   Leader leader;
   std::optional<Instant> absences_expired_at;  ///< since when Replica::expired_absences() has not been empty
+  PendingNodes pending_nodes;
   Fencing fencing;
   PowerChecks power_checks;
   LocalFenceCalls local_fence_calls;
@@ -221,6 +226,7 @@ struct Controller::Impl {
   // ---- clients and reports
   CommandQueue commands{settings.request_limit};
   Watchers watchers{settings.push_spacing};
+  NodeQueries node_queries;
   Alerting alerting;
   EventRecorder events;
 };

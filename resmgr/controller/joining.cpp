@@ -125,6 +125,7 @@ void Controller::Impl::end_round(bool newcomer, Turn& turn) {
   disks.forget_members();
   configuration_changed();
   commands.resend_all();
+  node_queries.resend_all();
   fencing.send_again();
   power_checks.send_again();
   for (auto& [from, message] : sync.take_deferred())

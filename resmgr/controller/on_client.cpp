@@ -21,6 +21,8 @@ Status check_text(const Request& request) {
   }
   if (const auto* cleanup = std::get_if<FenceCleanupRequest>(&request))
     return cleanup->node.empty() ? Status{} : model::check_name(msg::model::node_name(), cleanup->node);
+  if (const auto* ping = std::get_if<PingRequest>(&request))
+    return ping->node.empty() ? Status{} : model::check_name(msg::model::node_name(), ping->node);
   const auto* attribute = std::get_if<AttributeRequest>(&request);
   if (attribute == nullptr) return {};
   if (!attribute->node.empty())
@@ -62,8 +64,9 @@ void Controller::Impl::on(ClientRequest&& input, Turn& turn) {
     watchers.wait_for_idle(connection, id);
   } else if (std::holds_alternative<SubscribeRequest>(input.request)) {
     watchers.subscribe(connection, id, turn);
-  } else if (std::holds_alternative<PingRequest>(input.request)) {
-    turn.reply(connection, id, Done{});
+  } else if (auto* ping = std::get_if<PingRequest>(&input.request)) {
+    if (ping->node.empty() || ping->node == membership.name()) return turn.reply(connection, id, Done{});
+    node_queries.add(connection, id, std::move(ping->node));
   } else {
     turn.reply(connection, id, Done{});
     on(ShutdownRequested{}, turn);
@@ -72,6 +75,7 @@ void Controller::Impl::on(ClientRequest&& input, Turn& turn) {
 
 void Controller::Impl::on(ClientGone&& input, Turn&) {
   commands.client_gone(input.connection);
+  node_queries.client_gone(input.connection);
   watchers.client_gone(input.connection);
 }
 

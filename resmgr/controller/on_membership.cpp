@@ -9,6 +9,7 @@ namespace relevo::controller {
 
 void Controller::Impl::on(Connected&& input, Turn& turn) {
   turn.out.secret_keys = secret_keys;  // the daemon may have created its executor only now
+  replica.set_cluster_name(input.cluster_name);
   replica.set_node_list(input.nodes);
   if (!membership.on_connected(input, replica, turn)) return;
   fencing.set_self(membership.me(), instance);
@@ -19,6 +20,7 @@ void Controller::Impl::on(Connected&& input, Turn& turn) {
 void Controller::Impl::on(FailureGrace&& timers, Turn&) {
   grace.configure(timers);
   leader.set_grace(timers);
+  commands.set_grace(timers.total);
   fencing.set_grace(timers.total);
 }
 

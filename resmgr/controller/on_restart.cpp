@@ -33,6 +33,16 @@ void Controller::Impl::resume(Started& input, Turn& turn) {
   fencing.unfencing_calls().learn(input.previous.unfencing_calls, /*members=*/{}, turn.now);
   if (input.goes_on) leader.set_restarted();
   if (input.may_run_anything) watchdog_guard.assume_unknown_resources();
+  if (input.is_first_of_boot && !input.remembered.empty()) {
+    // Only a probe that finds a resource makes it count as active. A stop before that would be pending when this node
+    // joins, and the DC would take it for a second copy and restart the resource on the node that has taken over.
+    for (const auto& operation : input.remembered) {
+      local.discard_saved(operation.resource);
+      execute(probe_of(operation), turn);
+    }
+    turn.say(Level::notice, msg::event::probing_after_reboot(input.remembered.size()));
+    input.remembered.clear();
+  }
   std::set<std::string> active, promoted, interrupted;
   // Each resource counts as active until a result shows otherwise. If the node is cut off, it then stops them all.
   for (const auto& operation : input.remembered) {
@@ -59,7 +69,7 @@ void Controller::Impl::resume(Started& input, Turn& turn) {
   for (const auto& operation : input.remembered) {
     const auto probe = probe_of(operation);
     execute(probe, turn);
-    // After a reboot or a clean stop the list is out of date, and the probe stays pending.
+    // After a clean stop the list is out of date, and the probe stays pending.
     if (!input.goes_on) continue;
     // The last state of a resource that was migrating to this node is unknown.
     if (operation.task == "migrate_to")

@@ -1,6 +1,7 @@
 // The steps that run after every input, in a fixed order, and the time at which the next step is due.
 #include <algorithm>
 
+#include "common/message/codes/event.hpp"
 #include "common/message/codes/scheduler.hpp"
 #include "resmgr/controller/impl.hpp"
 #include "resmgr/controller/node/attribute_rules.hpp"
@@ -37,6 +38,8 @@ void Controller::Impl::settle(Turn& turn) {
   commands.serve_own_attributes(stopper.is_stopping(node_view()), node_view(), own_attributes, turn);
   arrivals.publish(node_view(), own_attributes);
   send_commands(turn);
+  node_queries.advance(node_view(), turn);
+  pending_nodes.observe(replica, turn.now);
   lead(turn);
   advance_fencing(turn);
   cut_off.observe(node_view(), turn.now);
@@ -94,6 +97,11 @@ void Controller::Impl::send_commands(Turn& turn) {
 void Controller::Impl::lead(Turn& turn) {
   if (!is_dc() || safe_mode.is_active() || cut_off.waits_for_others(node_view(), turn.now)) return;
   divergence.send_checksum(leader.batching_time(), node_view(), turn);
+  if (replica.may_act() && !pause.is_paused())
+    for (const auto node : pending_nodes.take_overdue(replica, turn.now)) {
+      turn.say(Level::warning, msg::event::node_pending_too_long(replica.name_of(node)));
+      send(NodeLost{node}, turn);
+    }
   auto duties = leader.perform(replica, turn.now, turn.wall);
   // A plan can precede the change that sets have-watchdog. Its advice to disable fencing would be wrong.
   if (watchdog_daemon.is_enabled())

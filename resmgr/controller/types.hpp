@@ -102,12 +102,14 @@ struct Started {
   std::optional<CrashLoop> crash_loop{};  ///< starts the process in safe mode
   std::set<std::string> secret_keys{};    ///< from disk
   bool may_run_anything = false;          ///< `remembered` may be incomplete, because it could not be stored or read
+  bool is_first_of_boot = false;          ///< `remembered` is from before a reboot, which has stopped those resources
 };
 /// The membership daemon answered (again).
 struct Connected {
   NodeId local;
   std::uint32_t client = 0;
   std::vector<NodeName> nodes;  ///< of the configuration file, sorted by id
+  std::string cluster_name{};   ///< the same on all members, because their keys are derived from it
 };
 /// Its connection is gone: this node must be taken as cut off.
 struct MembershipLost {
@@ -178,7 +180,10 @@ struct FenceCleanupRequest {
 };
 struct WaitIdleRequest {};
 struct SubscribeRequest {};
-struct PingRequest {};
+/// Answered when the resource manager of that node has responded. An empty name means this node.
+struct PingRequest {
+  std::string node{};
+};
 /// Hand the resources over, leave, and end the process.
 struct StopRequest {};
 /// Keys for secret parameters that every member must have. This is both a request and a message of the group.

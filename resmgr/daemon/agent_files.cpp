@@ -7,6 +7,8 @@
 
 #include <array>
 
+#include <fmt/format.h>
+
 #include "common/base/text.hpp"
 #include "common/io/fd.hpp"
 #include "common/io/installation.hpp"
@@ -60,9 +62,11 @@ AgentFile find_agent(const std::vector<std::string>& folders, const std::string&
   if (!is_plain_name(provider) || !is_plain_name(type)) return found;
   for (const auto& folder : folders) {
     const auto path = folder + "/" + provider + "/" + type;
-    if (!is_file(path)) continue;
+    struct stat info{};
+    if (::stat(path.c_str(), &info) != 0 || !S_ISREG(info.st_mode)) continue;
     const bool executable = ::access(path.c_str(), X_OK) == 0;
-    if (executable || found.path.empty()) found = {path, executable};
+    if (executable || found.path.empty())
+      found = {path, executable, fmt::format("{} {}.{}", info.st_ino, info.st_ctim.tv_sec, info.st_ctim.tv_nsec)};
     if (executable) break;
   }
   return found;

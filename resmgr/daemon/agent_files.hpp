@@ -14,6 +14,7 @@ namespace relevo::resmgr {
 struct AgentFile {
   std::string path;  ///< empty: no folder has it
   bool executable = false;
+  std::string version{};  ///< changes when the file is replaced or edited; only find_agent() sets it
 };
 
 /// The first executable FOLDER/PROVIDER/TYPE, else the first that is there at all.

@@ -163,11 +163,15 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
     environment.add_to(spec.environment);
     spec.input = std::move(spawn.input);
     spec.timeout = spawn.timeout;
+    // A monitor that is stuck in I/O on a hung disk must still fail. Any other action could change the resource later,
+    // so the next operation waits for it, and the DC reports its timeout.
+    spec.reports_unkillable = executor::is_monitor(spawn.task);
     if (spawn.output_limit > 0) spec.output_limit = spawn.output_limit;
     const auto token = spawn.token;
     const ScopedDefaultOomScore oom_score;
     children[token] = options.run_child(loop, std::move(spec),
-                                        [=, this, program = agent.path, resource = spawn.resource, task = spawn.task,
+                                        [=, this, program = agent.path, version = agent.version,
+                                         resource = spawn.resource, task = spawn.task,
                                          recurring = spawn.recurring, secrets = spawn.secrets](io::ChildResult result) {
                                           // The child is still inside its own call: it goes on a later turn.
                                           auto child =
@@ -177,7 +181,9 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
                                           result.err = secrets::redact(std::move(result.err), secrets);
                                           for (auto& note : words.filter(resource, task, recurring, result.err))
                                             say(std::move(note));
-                                          step(done_of(token, program, std::move(result)));
+                                          auto done = done_of(token, program, std::move(result));
+                                          done.agent_version = version;
+                                          step(std::move(done));
                                         });
   }
 

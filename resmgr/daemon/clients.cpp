@@ -48,7 +48,7 @@ Result<controller::Request> request_from(const ReceivedRequest& received, const 
   if (op == "snapshot") return controller::SnapshotRequest{};
   if (op == "wait_idle") return controller::WaitIdleRequest{};
   if (op == "subscribe") return controller::SubscribeRequest{};
-  if (op == "ping") return controller::PingRequest{};
+  if (op == "ping") return controller::PingRequest{text_of(value, "node")};
   if (op == "stop-node" || op == "shutdown") return controller::StopRequest{};
   if (op == "cleanup")
     return controller::CleanupRequest{text_of(value, "resource"), text_of(value, "node"), flag_of(value, "refresh")};

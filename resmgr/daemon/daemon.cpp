@@ -101,7 +101,9 @@ void Daemon::start() {
 
 /// Reads what the previous process left behind, and kills the agents that it was running.
 void Daemon::take_over(controller::Started& started) {
+  const bool has_no_files = restart_files_.is_first_of_boot();
   started.goes_on = restart_files_.open(alerts_.restore_sequence());
+  started.is_first_of_boot = has_no_files && !started.goes_on;  // old releases do not create those files
   orphans_ = std::make_unique<OrphanedAgents>(
       loop_, restart_files_.agents_directory(), [this](const controller::ExecutorCommand& c) { carry_out(c); },
       [this](const executor::OperationResult& result) { feed(result); });

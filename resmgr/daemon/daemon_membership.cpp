@@ -91,7 +91,7 @@ membership::Handlers Daemon::handlers() {
 }
 
 void Daemon::on_welcome(const membership::Welcome& welcome) {
-  controller::Connected connected{welcome.local, welcome.client, {}};
+  controller::Connected connected{welcome.local, welcome.client, {}, welcome.cluster_name};
   std::string local_name;
   for (const auto& node : welcome.nodes) {
     connected.nodes.push_back({node.id, node.name});

@@ -71,18 +71,25 @@ Result<controller::RestartState> decode_restart_state(BytesView bytes) {
   return state;
 }
 
+// /run is normally empty after a reboot, but with --root it may be on a disk.
+bool RestartFiles::is_from_earlier_boot() const {
+  const auto saved_boot = io::read_file(boot_path());
+  return saved_boot && *saved_boot != io::boot_id();
+}
+
+bool RestartFiles::is_first_of_boot() const {
+  std::error_code error;
+  return (!std::filesystem::exists(directory_, error) && !error) || is_from_earlier_boot();
+}
+
 bool RestartFiles::open(bool predecessor_died) const {
-  // /run is normally empty after a reboot, but with --root it may be on a disk.
-  const auto boot_path = directory_ + "/boot";
-  const auto boot = io::boot_id();
-  const auto saved_boot = io::read_file(boot_path);
-  const bool rebooted = saved_boot && *saved_boot != boot;
+  const bool rebooted = is_from_earlier_boot();
   std::error_code ignored;
   if (rebooted) std::filesystem::remove_all(directory_, ignored);
   // After a rollback, an older release may have run and stopped without removing these files.
   if (!predecessor_died) clear();
   auto done = io::make_directories(agents_directory(), 0700);
-  if (done) done = replace_private_file(boot_path, boot);
+  if (done) done = replace_private_file(boot_path(), io::boot_id());
   if (!done) log::write(Level::error, done.error().reason);
   return predecessor_died && !rebooted;
 }

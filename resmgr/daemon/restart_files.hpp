@@ -21,6 +21,8 @@ class RestartFiles {
  public:
   explicit RestartFiles(const io::Root& root) : directory_(root.run_dir() + "/resmgr-state") {}
 
+  /// Returns whether no resource manager has run since the host booted. Call it before open().
+  [[nodiscard]] bool is_first_of_boot() const;
   /// Creates the directory and removes files that are out of date.
   ///
   /// `predecessor_died` says that the previous process, of any release, did not exit cleanly. Returns true if it died
@@ -48,6 +50,8 @@ class RestartFiles {
   [[nodiscard]] std::string crashes_path() const { return directory_ + "/crashes"; }
 
  private:
+  [[nodiscard]] std::string boot_path() const { return directory_ + "/boot"; }
+  [[nodiscard]] bool is_from_earlier_boot() const;
   [[nodiscard]] std::string state_path() const { return directory_ + "/state"; }
 
   [[nodiscard]] std::string attributes_path() const { return directory_ + "/attributes"; }

@@ -14,6 +14,7 @@
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/rule_parser.hpp"
 #include "resmgr/model/score.hpp"
+#include "resmgr/model/cluster_options.hpp"
 
 namespace relevo::edit {
 namespace {
@@ -37,6 +38,8 @@ void check_defaults(DefaultsKind kind, const Pairs& values, EditResult& change) 
     const bool is_time = name == "timeout" || name == "interval" || name == "start-delay";
     if (is_time && !value.empty() && !parse_duration(value))
       change.warnings.push_back(invalid_duration_message(name, value));
+    if (auto warning = model::operation_warning({}, name, value); !warning.empty())
+      change.warnings.push_back(std::move(warning));
   }
   change.warnings.push_back(msg::edit::defaults_do_not_override());
 }

@@ -16,6 +16,7 @@
 #include "resmgr/edit/constraint_checks.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/resource_settings.hpp"
+#include "resmgr/model/cluster_options.hpp"
 
 namespace relevo::edit {
 namespace {
@@ -68,6 +69,8 @@ void check_options(OperationSpec& operation, EditResult& change) {
     if (name == "id" && !invalid_name_message({}, value).empty()) change.add_error(msg::edit::invalid_id(value));
     const bool is_time = name == "interval" || name == "timeout" || name == "start-delay";
     if (is_time && !parse_duration(value)) change.warnings.push_back(invalid_duration_message(name, value));
+    if (auto warning = model::operation_warning(operation.action, name, value); !warning.empty())
+      change.warnings.push_back(std::move(warning));
     const auto choices = operation_choices().find(name);
     if (choices != operation_choices().end() && !is_listed(choices->second, value))
       change.add_error(msg::model::invalid_choice(value, name, join(choices->second, "', '")), name);

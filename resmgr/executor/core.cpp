@@ -19,6 +19,9 @@
 namespace relevo::executor {
 namespace {
 
+/// A recurring operation with a longer start delay is confirmed as soon as it has been scheduled.
+constexpr std::chrono::seconds longest_awaited_delay{10};
+
 /// A cancel names its target by meta["operation"] and its interval by meta["interval"] or its own.
 std::pair<std::string, milliseconds> cancel_target(const Operation& op) {
   const auto it = op.meta.find("operation");
@@ -207,6 +210,9 @@ void Core::add_recurring(Resource& resource, Job job, Turn& turn) {
   entry.cancelled = false;
   for (const auto& cancel : std::exchange(entry.waiting_cancels, {})) answer(cancel, model::ocf_ok, model::OpStatus::done, {}, turn);
   if (waits) entry.due = job.ready_at;
+  // The transition waits for the first result. With `interval-origin`, that could block other actions for a day.
+  if (waits && job.operation.start_delay > longest_awaited_delay)
+    answer(job, job.operation.expected_rc, model::OpStatus::done, {}, turn);
   turn.out.actives_changed = true;
 }
 
@@ -253,6 +259,7 @@ void Core::start(Resource& resource, Job job, Turn& turn) {
     op.provider = started.provider;
     op.type = started.type;
   }
+  if (const auto* support = model::is_reload(op.task) ? reload_support(op) : nullptr) op.task = support->action;
   // Only this copy is decrypted. Results and saved operations keep the encrypted values.
   auto decrypted = secrets::substitute(secret_keys_, op.resource, op.parameters);
   Spawn spawn{token, op.klass, op.provider, op.type, op.task, agent_environment(op, options_), op.timeout};

@@ -17,6 +17,7 @@
 #include "common/base/time.hpp"
 #include "resmgr/executor/monitor_trigger.hpp"
 #include "resmgr/executor/operation.hpp"
+#include "resmgr/executor/reload_support.hpp"
 #include "resmgr/model/ocf.hpp"
 
 namespace relevo::executor {
@@ -62,6 +63,7 @@ struct ChildDone {
   bool is_unit_result = false;  ///< of a UnitOperation: `exit_code` is an OCF code already
   UserMessage exit_reason{};    ///< a reason that the executor determined itself; `err` is then not searched for one
   std::string unit{};           ///< the primary name of the systemd unit, if the run has found one
+  std::string agent_version{};  ///< changes when the file of an OCF agent is replaced; empty for other programs
 };
 /// A state seen from outside, to be reported as if a monitor had found it.
 struct Observe {
@@ -219,6 +221,14 @@ class Core {
     // Of fence devices, where one operation may take several runs.
     std::optional<FenceAgent> agent{};  ///< none: this run asks it what it can do
     int attempt = 0;
+    /// Set while the metadata of an OCF agent is read: how the operation itself has ended.
+    std::optional<ChildDone> held_outcome{};
+  };
+  /// What the metadata of an OCF agent says.
+  struct OcfAgent {
+    std::string version;  ///< see ChildDone::agent_version
+    ReloadSupport reload;
+    Instant retry_at;  ///< of a query that has failed
   };
   /// The order in which resources get a slot. The DC waits for the result of all operations except repeats.
   enum class Priority : std::uint8_t { stop, awaited, repeat };
@@ -301,6 +311,12 @@ class Core {
   /// The next run of the same operation has begun.
   bool continue_device(Resource& resource, Run& run, const ChildDone& done, Turn& turn);
   void end_device(Resource& resource, int rc, model::OpStatus status, UserMessage reason, Turn& turn);
+  /// Starts a `meta-data` run after an operation, unless the agent is known. Returns true if it has taken `run`.
+  bool query_metadata(Resource& resource, Run& run, const ChildDone& done, Turn& turn);
+  void remember_metadata(const Run& run, const ChildDone& query, Turn& turn);
+  /// Returns null if the agent cannot reload, or if that does not matter for this operation.
+  [[nodiscard]] const ReloadSupport* reload_support(const Operation& op) const;
+  void note_reload_support(OperationResult& result) const;
   void note_automatic_unfencing(OperationResult& result) const;
   [[nodiscard]] std::optional<FenceAgent> known_agent(const std::string& type) const;
   /// Caches the metadata that `done` printed, and returns what is known about the agent afterwards.
@@ -324,6 +340,7 @@ class Core {
   std::map<std::string, Resource> resources_;
   std::map<RunToken, std::string> runs_;  ///< whose run it is
   std::map<std::string, FenceAgent> fence_agents_;  ///< what they said of themselves, by type
+  std::map<std::pair<std::string, std::string>, OcfAgent> ocf_agents_;  ///< by provider and type
   std::map<std::string, FenceCalls> fence_calls_;   ///< by device
   std::set<std::string> touched_;                   ///< the resources that this step has changed
   std::set<std::pair<Instant, std::string>> deadlines_;

@@ -52,7 +52,7 @@ std::map<std::string, std::string> agent_environment(const Operation& op, const 
     if (can_be_variable(name)) env["OCF_RESKEY_" + name] = value;
   }
   for (const auto& [name, value] : op.meta) {
-    if (can_be_variable(name)) env[meta_name(name)] = value;
+    if (can_be_variable(name) && !name.starts_with('#')) env[meta_name(name)] = value;
   }
   env[meta_name("name")] = op.task;
   env[meta_name("timeout")] = std::to_string(op.timeout.count());

@@ -28,9 +28,9 @@ OperationResult Core::result_of(const Run& run, const ChildDone& done, Outcome o
   return result;
 }
 
-void Core::on(const ChildDone& in, Turn& turn) {
-  if (end_fence_call(in, turn)) return;
-  const auto owner = runs_.find(in.token);
+void Core::on(const ChildDone& child, Turn& turn) {
+  if (end_fence_call(child, turn)) return;
+  const auto owner = runs_.find(child.token);
   if (owner == runs_.end()) {
     turn.out.notes.push_back({Level::warning, msg::executor::unknown_agent_run()});
     return;
@@ -39,8 +39,13 @@ void Core::on(const ChildDone& in, Turn& turn) {
   runs_.erase(owner);
   auto run = std::move(*resource.run);
   resource.run.reset();
-  if (is_fence_device(run.job.operation) && continue_device(resource, run, in, turn)) return;
+  if (is_fence_device(run.job.operation) && continue_device(resource, run, child, turn)) return;
+  if (run.held_outcome)
+    remember_metadata(run, child, turn);
+  else if (query_metadata(resource, run, child, turn))
+    return;
 
+  const ChildDone& in = run.held_outcome ? *run.held_outcome : child;
   const auto& op = run.job.operation;
   auto outcome = outcome_of(is_service(op)        ? to_ocf_result(in, op)
                             : is_fence_device(op) ? fence_to_ocf_result(in, op)
@@ -56,6 +61,7 @@ void Core::on(const ChildDone& in, Turn& turn) {
 void Core::finish(Resource& resource, const Run& run, OperationResult result, Turn& turn) {
   learn(resource, result, turn);
   note_automatic_unfencing(result);
+  note_reload_support(result);
   finish_trigger(resource, run, result, turn);
   if (run.job.recurring) return finish_recurring(resource, *run.job.recurring, std::move(result), turn);
   turn.out.effects.emplace_back(std::move(result));
@@ -101,8 +107,8 @@ void Core::learn(Resource& resource, const OperationResult& result, Turn& turn) 
     }
   } else if (op.task == "start" || op.task == "migrate_from") {
     if (!nothing_there) resource.active = op;  // also when it failed: half of it may be there
-  } else if (op.task == "reload" || op.task == "reload-agent") {
-    if (model::means_running(result.rc)) resource.active = op;
+  } else if (model::is_reload(op.task) && result.status == model::OpStatus::done && result.rc == model::ocf_ok) {
+    resource.active = op;
   }
   if (had != resource.active.has_value()) turn.out.actives_changed = true;
 }

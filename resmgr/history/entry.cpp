@@ -97,6 +97,10 @@ void Entry::write(const EntryValues& values) {
   for (const auto* name : {"op-force-restart", "op-restart-digest", "op-secure-params", "op-secure-digest"})
     if (!is_new) element_.remove_attribute(name);
   if (values.digest) set("op-digest", *values.digest);
+  if (values.restart_parameters) set("op-force-restart", *values.restart_parameters);
+  if (values.restart_digest) set("op-restart-digest", *values.restart_digest);
+  if (values.ignores_failures) set("ignores-failures", *values.ignores_failures ? "true" : "false");
+  if (values.is_stop_only) set("stop-only", "true");
 }
 
 }  // namespace relevo::op_history

@@ -32,6 +32,10 @@ struct EntryValues {
   std::chrono::milliseconds exec_time{0}, queue_time{0};
   std::optional<std::string_view> migrate_source, migrate_target;
   std::optional<std::string_view> digest;  ///< The digest of the parameters (`op-digest`).
+  /// For an agent that can reload: the parameters that need a restart (`op-force-restart`), and their digest.
+  std::optional<std::string_view> restart_parameters, restart_digest;
+  std::optional<bool> ignores_failures;  ///< A recurring operation was started with on-fail=ignore (`ignores-failures`).
+  bool is_stop_only = false;             ///< A stop because of multiple-active=stop_only (`stop-only`).
 };
 
 /// A view of one entry. It is valid until the element is removed. A view of no element has no attributes.
@@ -81,6 +85,8 @@ class Entry {
   [[nodiscard]] bool is_operation(std::string_view task, std::chrono::milliseconds interval) const;
   /// Returns whether the exit code is `rc`.
   [[nodiscard]] bool has_rc(int rc) const;
+  /// Returns whether this is a stop after which multiple-active=stop_only keeps the resource stopped.
+  [[nodiscard]] bool is_stop_only() const { return text("stop-only") == "true"; }
   /// Returns whether this is the entry that keeps the last failure of its resource.
   [[nodiscard]] bool is_last_failure() const;
   /// Returns whether this is the last failure, or a result whose exit code is not the expected one.

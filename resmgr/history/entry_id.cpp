@@ -7,6 +7,7 @@ namespace relevo::op_history {
 namespace {
 
 constexpr std::string_view last_failure_suffix = "_last_failure_0";
+constexpr std::string_view last_parameters_suffix = "_last_parameters_0";
 
 }  // namespace
 
@@ -21,6 +22,12 @@ std::string operation_key(std::string_view resource, std::string_view task, std:
 std::string last_id(std::string_view resource) { return fmt::format("{}_last_0", resource); }
 
 std::string last_failure_id(std::string_view resource) { return fmt::format("{}{}", resource, last_failure_suffix); }
+
+std::string last_parameters_id(std::string_view resource) {
+  return fmt::format("{}{}", resource, last_parameters_suffix);
+}
+
+bool is_last_parameters_id(std::string_view id) { return id.ends_with(last_parameters_suffix); }
 
 bool is_last_failure_id(std::string_view id) { return id.ends_with(last_failure_suffix); }
 

@@ -4,6 +4,7 @@
 //
 //     RESOURCE_last_0            the last non-recurring operation, such as a probe, start or stop
 //     RESOURCE_last_failure_0    the last failure of any operation
+//     RESOURCE_last_parameters_0 the last reload, or else the start or probe that a promote or demote has replaced
 //     RESOURCE_monitor_10000     one entry for each recurring operation
 //     RESOURCE_migrate_to_0      one entry for each step of a live migration
 //
@@ -26,7 +27,11 @@ namespace relevo::op_history {
 [[nodiscard]] std::string last_id(std::string_view resource);
 /// Returns the ID of the entry that keeps the last failure of a resource.
 [[nodiscard]] std::string last_failure_id(std::string_view resource);
+/// Returns the ID of the entry that shows the parameters in effect. It says nothing about the state of the resource.
+[[nodiscard]] std::string last_parameters_id(std::string_view resource);
 
+/// Returns whether the ID has the form that last_parameters_id() returns.
+[[nodiscard]] bool is_last_parameters_id(std::string_view id);
 /// Returns whether the ID has the form that last_failure_id() returns. Code that removes entries uses this test.
 [[nodiscard]] bool is_last_failure_id(std::string_view id);
 /// Returns whether the ID contains `_last_failure_` at any position. The scheduler uses this wider test, which also

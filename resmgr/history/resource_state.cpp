@@ -30,7 +30,7 @@ bool may_be_active_after(Entry last) {
 
 bool has_known_state(ResourceEntries resource) {
   for (const auto entry : resource.entries())
-    if (!entry.is_pending() || entry.task() != "monitor") return true;
+    if ((!entry.is_pending() || entry.task() != "monitor") && !is_last_parameters_id(entry.id())) return true;
   return false;
 }
 
@@ -85,7 +85,7 @@ bool newest_entry_shows_active(ResourceEntries resource) {
   bool active = false;
   for (const auto entry : resource.entries()) {
     const auto call_id = entry.call_id().value_or(0);
-    if (call_id < newest) continue;
+    if (call_id < newest || is_last_parameters_id(entry.id())) continue;
     newest = call_id;
     active = entry.task() == "stop" ? !entry.has_rc(model::ocf_ok)
                                     : !entry.has_rc(model::ocf_not_running) && !entry.has_rc(model::ocf_not_installed);

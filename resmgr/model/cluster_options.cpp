@@ -88,7 +88,8 @@ const std::vector<ClusterOption>& cluster_options() {
        "How long the cluster waits after an action's timeout for the node to report the result."},
       without_effect(
           {"cluster-ipc-limit", integer, "500", "", "Accepted for compatibility with Pacemaker. It has no effect."}),
-      {"cluster-name", text, "", "", "The cluster name shown in status output."},
+      {"cluster-name", text, "", "",
+       "The cluster name for status output and rules. A new cluster copies it from cluster.conf."},
       {"cluster-recheck-interval", duration, "15min", "",
        "The maximum interval between scheduler runs when the cluster is idle."},
       {"concurrent-fencing", boolean, "false", "", "Whether the cluster may fence several nodes at the same time."},
@@ -103,8 +104,8 @@ const std::vector<ClusterOption>& cluster_options() {
       {"fence-reaction", choice, "stop", "stop|panic",
        "What a node does when it is notified that it has been fenced. With 'stop', the node stops its resources and "
        "its resource manager. With 'panic', the node reboots immediately."},
-      {"fence-remote-without-quorum", boolean, "true", "",
-       "Accepted for compatibility with Pacemaker. Relevo does not support remote nodes."},
+      without_effect({"fence-remote-without-quorum", boolean, "true", "",
+                      "Accepted for compatibility with Pacemaker. Relevo does not support remote nodes."}),
       {"fencing-action", choice, "reboot", "reboot|off|poweroff", "", "stonith-action"},
       {"fencing-enabled", boolean, "true", "", "", "stonith-enabled"},
       {"fencing-max-attempts", score, "10", "", "", "stonith-max-attempts"},
@@ -123,9 +124,9 @@ const std::vector<ClusterOption>& cluster_options() {
       {"migration-limit", integer, "-1", "",
        "The maximum number of concurrent live migrations to or from a node. -1 means no limit."},
       {"no-quorum-policy", choice, "stop", "stop|freeze|ignore|demote|fence|suicide",
-       "What a partition without quorum does with its resources."},
+       "What a partition without quorum does with its resources. 'demote', 'fence' and 'suicide' act like 'stop'."},
       {"node-action-limit", integer, "0", "",
-       "The maximum number of actions that can run in parallel on one node. 0 means twice the number of CPUs."},
+       "The maximum number of actions that can run in parallel on one node. 0 means 8."},
       {"node-health-base", score, "0", "", "The initial health score of each node under the 'progressive' strategy."},
       {"node-health-green", score, "0", "", "The score of a health attribute whose value is 'green'."},
       {"node-health-red", score, "-INFINITY", "", "The score of a health attribute whose value is 'red'."},
@@ -133,7 +134,8 @@ const std::vector<ClusterOption>& cluster_options() {
        "How node health attributes affect the placement of resources."},
       {"node-health-yellow", score, "0", "", "The score of a health attribute whose value is 'yellow'."},
       {"node-pending-timeout", duration, "0", "",
-       "How long a node may take to finish joining before it is fenced. 0 disables the timeout."},
+       "How long a node may be in the membership before its resource manager has joined. After that, the node is "
+       "fenced. 0 disables the timeout."},
       without_effect({"pe-error-series-max", integer, "-1", "",
                       "Accepted for compatibility with Pacemaker. Relevo does not save scheduler inputs."}),
       without_effect({"pe-input-series-max", integer, "4000", "",
@@ -156,7 +158,8 @@ const std::vector<ClusterOption>& cluster_options() {
       {"shutdown-escalation", duration, "20min", "",
        "How long a node waits for its resources to stop before it leaves the cluster anyway."},
       {"shutdown-lock", boolean, "false", "",
-       "If true, the resources of a cleanly stopped node stay stopped until that node returns."},
+       "If true, the resources of a cleanly stopped node stay stopped until that node returns. Clones and fence "
+       "devices are not locked. 'pcs resource refresh RESOURCE node=NODE' removes a lock."},
       {"shutdown-lock-limit", duration, "0", "", "The maximum duration of a shutdown lock. 0 means no limit."},
       {"start-failure-is-fatal", boolean, "true", "",
        "If true, one failed start bans the resource from that node until you clear the failure."},
@@ -252,6 +255,20 @@ std::vector<std::string> names_of(const std::vector<ClusterOption>& table) {
   names.reserve(table.size());
   for (const auto& option : table) names.emplace_back(option.name);
   return names;
+}
+
+UserMessage property_warning(std::string_view name, std::string_view value) {
+  if (const auto* option = find_option(cluster_options(), name); option != nullptr && !option->has_effect)
+    return msg::model::option_has_no_effect(name);
+  const auto policy = name == "no-quorum-policy" ? text_of(name, value) : "";
+  return policy == "demote" || policy == "fence" || policy == "suicide" ? msg::model::quorum_policy_acts_as_stop(policy)
+                                                                        : UserMessage();
+}
+
+UserMessage operation_warning(std::string_view action, std::string_view name, std::string_view value) {
+  if (name == "record-pending" && parse_bool(value) == false) return msg::model::pending_always_recorded();
+  const bool recurs = name == "interval" && parse_duration(value) > std::chrono::milliseconds(0);
+  return recurs && !action.empty() && action != "monitor" ? msg::model::only_monitors_recur(action) : UserMessage();
 }
 
 Status check_option(const std::string& name, const std::string& value) {

@@ -67,6 +67,10 @@ Status check_value(const ClusterOption& option, const std::string& value);
 /// Like check_value(), for a value that is already in a configuration. Surrounding white space and the case of a choice
 /// are ignored. The error message also names the default that applies instead.
 Status check_configured(const ClusterOption& option, std::string_view value);
+/// Returns a warning if a cluster option or its value does not have the effect that it has in Pacemaker.
+[[nodiscard]] UserMessage property_warning(std::string_view name, std::string_view value);
+/// Like property_warning(), for an option of an operation. `action` is empty for an operation default.
+[[nodiscard]] UserMessage operation_warning(std::string_view action, std::string_view name, std::string_view value);
 /// Checks the name and the value of a cluster option. For an unknown name, the error suggests a similar name and lists
 /// all options.
 Status check_option(const std::string& name, const std::string& value);

@@ -18,9 +18,8 @@ const std::vector<ClusterOption>& meta_attributes() {
       {"clone-min", integer, "0", "",
        "The number of instances that must be running before resources ordered after the clone can start."},
       {"clone-node-max", integer, "1", "", "The maximum number of instances of a globally unique clone on one node."},
-      {"container-attribute-target", text, "", "",
-       "The node whose attributes apply to a resource inside a bundle. Relevo does not support resources inside "
-       "bundles."},
+      without_effect({"container-attribute-target", text, "", "",
+                      "Accepted for compatibility with Pacemaker. Relevo does not support bundles."}),
       {"critical", boolean, "true", "",
        "The default for the 'influence' option of this resource's colocation constraints. If true, both colocated "
        "resources move when this resource reaches its 'migration-threshold'. If false, this resource stops and the "
@@ -40,7 +39,8 @@ const std::vector<ClusterOption>& meta_attributes() {
       {"migration-threshold", score, "INFINITY", "",
        "The number of failures after which the resource is banned from a node."},
       {"multiple-active", choice, "stop_start", "block|stop_only|stop_start|stop_unexpected",
-       "What the cluster does if it finds the resource active on more than one node."},
+       "What the cluster does if it finds the resource active on more than one node. After 'stop_only', the resource "
+       "stays stopped until a cleanup."},
       {"notify", boolean, "false", "",
        "Whether the instances of a clone are notified before and after an instance starts, stops, or changes its "
        "role."},
@@ -61,8 +61,8 @@ const std::vector<ClusterOption>& meta_attributes() {
        "validate-all action of its agent has side effects."},
       without_effect({"remote-addr", text, "", "",
                       "Accepted for compatibility with Pacemaker. Relevo does not support remote or guest nodes."}),
-      {"remote-allow-migrate", boolean, "false", "",
-       "Accepted for compatibility with Pacemaker. Relevo does not support remote or guest nodes."},
+      without_effect({"remote-allow-migrate", boolean, "false", "",
+                      "Accepted for compatibility with Pacemaker. Relevo does not support remote or guest nodes."}),
       without_effect({"remote-connect-timeout", duration, "60s", "",
                       "Accepted for compatibility with Pacemaker. Relevo does not support remote or guest nodes."}),
       {"remote-node", text, "", "",

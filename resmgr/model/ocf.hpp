@@ -4,6 +4,8 @@
 // the agent reported. The numbers appear in the CIB and in messages between nodes, so they must never change.
 #pragma once
 
+#include <string_view>
+
 namespace relevo::model {
 
 // The exit codes (`rc-code` in the CIB). Source: OCF resource agent API 1.1.
@@ -50,5 +52,8 @@ enum class OpStatus : int {
   no_fence_device = 10,  ///< No fence device is configured for the target.
   no_secrets = 11,       ///< The secret parameters of the resource are not available.
 };
+
+/// Returns whether the action applies changed parameters to a running resource.
+[[nodiscard]] constexpr bool is_reload(std::string_view action) { return action == "reload-agent" || action == "reload"; }
 
 }  // namespace relevo::model

@@ -2,6 +2,7 @@
 #include "resmgr/transition/engine.hpp"
 
 #include <algorithm>
+#include <array>
 
 #include "common/message/codes/planner.hpp"
 
@@ -36,6 +37,15 @@ std::string_view task_in_results(const Action& action) {
 }
 
 bool is_migration(const Action& action) { return action.task == "migrate_to" || action.task == "migrate_from"; }
+
+/// Returns the source and the target of a step of a live migration.
+std::array<std::string_view, 2> ends_of_migration(const Action& action) {
+  const auto node_in = [&](const char* name) -> std::string_view {
+    const auto found = action.meta.find(name);
+    return found == action.meta.end() ? action.node : found->second;
+  };
+  return {node_in("migrate_source"), node_in("migrate_target")};
+}
 
 /// One of several that share a name in the histories: those on other nodes are other instances.
 bool is_instance(const Action& action) { return !action.instance.empty() && action.instance != action.resource; }
@@ -157,14 +167,22 @@ bool Engine::is_held(const Action& action) const {
 
 bool Engine::within_limits(const Action& action) const {
   if (limits_.batch_limit > 0 && flights_.size() >= limits_.batch_limit) return false;
-  std::size_t there = 0, migrations = 0;
-  for (const auto& [serial, flight] : flights_) {
-    if (flight.firing.action.node != action.node) continue;
-    ++there;
-    migrations += is_migration(flight.firing.action) ? 1U : 0U;
-  }
-  if (is_migration(action) && limits_.migration_limit && migrations >= *limits_.migration_limit) return false;
-  return limits_.node_limit == 0 || there < limits_.node_limit;
+  const auto count_flights = [this](auto matches) {
+    return static_cast<std::size_t>(
+        std::ranges::count_if(flights_, [&](const auto& entry) { return matches(entry.second.firing.action); }));
+  };
+  // A migrate_from completes a migration that has already been counted, so it never waits.
+  if (action.task == "migrate_to" && limits_.migration_limit)
+    for (const auto node : ends_of_migration(action)) {
+      const auto involves_node = [&](const Action& other) {
+        const auto ends = ends_of_migration(other);
+        return is_migration(other) && (ends[0] == node || ends[1] == node);
+      };
+      // A limit of 0 would block the transition forever.
+      if (count_flights(involves_node) >= std::max<std::size_t>(*limits_.migration_limit, 1)) return false;
+    }
+  return limits_.node_limit == 0 ||
+         count_flights([&](const Action& other) { return other.node == action.node; }) < limits_.node_limit;
 }
 
 Firing Engine::launch(std::size_t i, Instant now) {
@@ -173,7 +191,8 @@ Firing Engine::launch(std::size_t i, Instant now) {
   Firing firing{++last_serial_, plan_number_, step.action};
   // Whoever fences has times of his own, and always comes to an end.
   const bool ends_by_itself = step.action.kind == ActionKind::fence;
-  const auto deadline = ends_by_itself ? Instant::max() : now + step.action.timeout + limits_.cluster_delay;
+  const auto deadline =
+      ends_by_itself ? Instant::max() : now + step.action.start_delay + step.action.timeout + limits_.cluster_delay;
   flights_.emplace(firing.serial, Flight{firing, deadline, i, 0});
   return firing;
 }

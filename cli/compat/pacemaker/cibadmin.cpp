@@ -6,6 +6,7 @@
 
 #include "cli/compat/pacemaker/cibadmin_edit.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
+#include "cli/compat/pacemaker/timeout_option.hpp"
 #include "cli/compat/pacemaker/tools.hpp"
 #include "cli/session/cib_input.hpp"
 #include "cli/session/file_access.hpp"
@@ -49,7 +50,7 @@ int call_failed(const char* call, const Error& error) {
 /// Opens the CIB with the rights of --user.
 Result<session::Session> open_session(const Arguments& arguments) {
   if (arguments.has("user")) session::select_user(arguments.value("user"));
-  return session::Session::open_for_tool(arguments.value("root"));
+  return open_with_timeout(arguments);
 }
 
 /// Returns the XPath expression or the section. An empty result means the whole CIB.
@@ -322,33 +323,33 @@ constexpr tool::ToolCommand commands[] = {
      "query user scope xpath local sync-call",
      show_access},
     {{"-Q, --query", "Print the CIB, one section, or the matches of an XPath expression (default)"},
-     "scope xpath no-children node-path user local sync-call",
+     "scope xpath no-children node-path user local sync-call timeout",
      query},
     {{"-C, --create", "Add the input XML to the CIB"},
-     "xml-text xml-file xml-pipe scope xpath user sync-call",
+     "xml-text xml-file xml-pipe scope xpath user sync-call timeout",
      [](const Arguments& a) { return change_elements(a, cib::Verb::create, "create"); }},
     {{"-M, --modify", "Merge the input XML into the element with the same name and ID"},
-     "xml-text xml-file xml-pipe scope xpath allow-create score user sync-call",
+     "xml-text xml-file xml-pipe scope xpath allow-create score user sync-call timeout",
      [](const Arguments& a) { return change_elements(a, cib::Verb::modify, "modify"); }},
     {{"-R, --replace", "Replace the element with the same name and ID with the input XML"},
-     "xml-text xml-file xml-pipe scope xpath allow-create user sync-call",
+     "xml-text xml-file xml-pipe scope xpath allow-create user sync-call timeout",
      [](const Arguments& a) { return change_elements(a, cib::Verb::replace, "replace"); }},
     {{"-d, --delete-all", "With -A, delete every matching element"},
-     "delete force xml-text xml-file xml-pipe scope xpath user sync-call",
+     "delete force xml-text xml-file xml-pipe scope xpath user sync-call timeout",
      delete_elements},
     {{"-D, --delete", "Delete the first element that matches the input XML or the XPath expression"},
-     "xml-text xml-file xml-pipe scope xpath user sync-call",
+     "xml-text xml-file xml-pipe scope xpath user sync-call timeout",
      delete_elements},
     {{"-E, --erase", "Erase the configuration (requires --force)\nWarning: this deletes all resources and constraints"},
-     "force user sync-call",
+     "force user sync-call timeout",
      erase},
     {{"-B, --bump", "Increment the epoch of the CIB"},
-     "user sync-call",
+     "user sync-call timeout",
      [](const Arguments& a) { return change_whole_cib(a, cib::Verb::bump, "cib_bump"); }},
     {{"-P, --patch", "Apply a patch in the format of crm_diff"},
-     "xml-text xml-file xml-pipe user sync-call",
+     "xml-text xml-file xml-pipe user sync-call timeout",
      apply_given_patch},
-    {{"-u, --upgrade", "Convert the CIB to the current schema (requires --force)"}, "force user sync-call", upgrade}};
+    {{"-u, --upgrade", "Convert the CIB to the current schema (requires --force)"}, "force user sync-call timeout", upgrade}};
 
 constexpr tool::ToolOption options[] = {
     {"-X, --xml-text XML", "Use XML as the input"},
@@ -365,7 +366,7 @@ constexpr tool::ToolOption options[] = {
     {"-l, --local", "With -Q, read the CIB of this node (default)"},
     {"-s, --sync-call", "Wait until the command has completed (default)"},
     {"-N, --node NODE", ""},
-    {"-t, --timeout SECONDS", ""}};
+    {"-t, --timeout SECONDS", "Fail if the cluster has not answered within this time"}};
 
 }  // namespace
 

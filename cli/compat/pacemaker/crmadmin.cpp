@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "cli/compat/pacemaker/programs.hpp"
+#include "cli/compat/pacemaker/timeout_option.hpp"
 #include "cli/compat/pacemaker/tools.hpp"
 #include "cli/session/session.hpp"
 #include "cli/support/pacemaker_exit.hpp"
@@ -18,11 +19,15 @@ namespace relevo::cli::pacemaker {
 namespace {
 
 /// Prints the controller state of a node. It uses Pacemaker's state names, because scripts wait for S_IDLE.
-int print_state(const session::Session& session, const std::string& requested, bool quiet) {
-  const auto& snapshot = session.snapshot();
+int print_state(session::Session& session, const std::string& requested, bool quiet) {
   const auto found = edit::find_node(session.document(), requested);
   if (!found) return report("crmadmin", found.error());
   const auto node = std::string(xml::attribute_or(*found, "uname"));
+  // The CIB shows a dead node as online until its loss has been detected.
+  if (const auto answered = session.client().ping(node); !answered)
+    return report("crmadmin", {msg::pacemaker_tool::no_answer_from_node(node, answered.error().reason), answered.error().kind});
+  if (const auto read = session.refresh(); !read) return report("crmadmin", read.error());
+  const auto& snapshot = session.snapshot();
   for (const auto& state : session.document().section("status").children("node_state"))
     if (xml::attribute_or(state, "uname") == node && xml::attribute_or(state, "crmd") == "online") {
       const auto* word = node != snapshot.dc ? "S_NOT_DC" : snapshot.idle ? "S_IDLE" : "S_TRANSITION_ENGINE";
@@ -57,7 +62,8 @@ int print_nodes(const session::Session& session, const tool::Arguments& argument
 }
 
 int run_admin_command(const tool::Arguments& arguments) {
-  const auto session = session::Session::open_for_tool(arguments.value("root"));
+  constexpr auto default_timeout = std::chrono::seconds(30);
+  auto session = open_with_timeout(arguments, default_timeout);
   if (!session) return report("crmadmin", session.error());
   const bool quiet = arguments.has("quiet");
   if (arguments.has("nodes")) return print_nodes(*session, arguments);
@@ -80,18 +86,18 @@ int run_admin_command(const tool::Arguments& arguments) {
 }
 
 constexpr tool::ToolCommand admin_commands[] = {
-    {{"-D, --dc_lookup", "Print the name of the DC"}, "", run_admin_command},
-    {{"-S, --status NODE", "Show the controller state of the node (S_IDLE on the DC of an idle cluster)"},
-     "",
+    {{"-D, --dc_lookup", "Print the name of the DC"}, "timeout", run_admin_command},
+    {{"-S, --status NODE", "Ask the node for its controller state (S_IDLE on the DC of an idle cluster)"},
+     "timeout",
      run_admin_command},
     {{"-N, --nodes [TYPES]", "List the nodes of these types: all (default), cluster, guest or remote"},
-     "bash-export",
+     "bash-export timeout",
      run_admin_command},
-    {{"-P, --pacemakerd", "Show whether the cluster is running on this node"}, "", run_admin_command}};
+    {{"-P, --pacemakerd", "Show whether the cluster is running on this node"}, "timeout", run_admin_command}};
 
 constexpr tool::ToolOption admin_options[] = {{"-B, --bash-export", "With -N, print each node as 'export NAME=ID'"},
                                               {"-q, --quiet", "Print only the result"},
-                                              {"-t, --timeout TIME", ""},
+                                              {"-t, --timeout TIME", "Fail if there is no answer within this time (default: 30s)"},
                                               {"-i, --ipc-name NAME", ""}};
 
 }  // namespace

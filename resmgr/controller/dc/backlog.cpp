@@ -4,7 +4,16 @@
 #include <algorithm>
 #include <utility>
 
+#include "resmgr/executor/fence_agent.hpp"
+
 namespace relevo::controller {
+namespace {
+
+std::chrono::milliseconds timeout_in_executor(const executor::Operation& operation) {
+  return executor::is_fence_device(operation) ? executor::timeout_of(operation) : operation.timeout;
+}
+
+}  // namespace
 
 void Backlog::note_monitor(const std::string& node, const executor::Operation& operation) {
   if (operation.interval.count() == 0) return;
@@ -15,7 +24,7 @@ void Backlog::note_monitor(const std::string& node, const executor::Operation& o
 void Backlog::on_request(const OpRequest& request, Instant now) {
   note_monitor(request.node, request.operation);
   auto& queue = queues_[request.node][request.operation.resource];
-  queue.ends_at = std::max(queue.ends_at, now) + request.operation.timeout;
+  queue.ends_at = std::max(queue.ends_at, now) + timeout_in_executor(request.operation);
   queue.last_transition_key = request.operation.transition_key;
 }
 

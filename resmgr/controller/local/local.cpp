@@ -18,6 +18,17 @@ bool shows_activity(const executor::OperationResult& result) {
   return model::means_running(result.rc) || model::means_promoted(result.rc);
 }
 
+/// Does for the local history what record() does for the CIB.
+void keep_last_parameters(std::map<std::string, executor::OperationResult>& entries, const executor::Operation& next) {
+  if (next.task != "promote" && next.task != "demote") return;
+  const auto last = entries.find(op_history::last_id(next.resource));
+  if (last == entries.end()) return;
+  const auto& result = last->second;
+  if (!keeps_parameters(result.operation.task, result.status, result.rc, next.task)) return;
+  auto& kept = entries[op_history::last_parameters_id(next.resource)];
+  if (kept.call_id <= result.call_id) kept = result;
+}
+
 }  // namespace
 
 void LocalHistory::began(const executor::Operation& operation, WallTime at) {
@@ -126,6 +137,8 @@ void LocalHistory::write(const executor::OperationResult& result) {
       return is_recurring(entry.second.operation) && !op_history::is_last_failure_id(entry.first);
     });
   }
+  if (op.task == "stop") entries.erase(op_history::last_parameters_id(op.resource));
+  keep_last_parameters(entries, op);
   const auto own = entries.find(op_history::operation_key(op.resource, op.task, op.interval));
   const bool was_pending = own != entries.end() && own->second.status == model::OpStatus::pending;
   if (is_failure(result) && was_pending) entries.erase(own);
@@ -149,6 +162,11 @@ void LocalHistory::learn(const executor::OperationResult& result) {
     if (!is_recurring(op) && !is_starting(op.resource) && std::exchange(known, op.parameters) != op.parameters)
       changed_.insert(op.resource);
     if (!is_in_flight(op.resource, "promote")) set_promoted(op.resource, model::means_promoted(result.rc));
+  } else if (model::is_reload(op.task) && !is_failure(result)) {
+    if (const auto active = actives_.find(op.resource); active != actives_.end() && !is_starting(op.resource)) {
+      active->second.operation.parameters = op.parameters;
+      changed_.insert(op.resource);
+    }
   } else if (op.task == "demote" && result.rc == model::ocf_ok && result.status == model::OpStatus::done) {
     set_promoted(op.resource, false);
   } else if ((stopped || seen_down) && !is_starting(op.resource)) {
@@ -189,8 +207,12 @@ std::vector<executor::OperationResult> LocalHistory::entries() const {
   for (const auto& [resource, entries] : entries_) {
     const auto failure = entries.find(op_history::last_failure_id(resource));
     if (failure != entries.end()) all.push_back(failure->second);
+    // record() writes a kept start as the last operation, and so does an earlier release with a reload. The real last
+    // operation must follow and replace it.
+    const auto parameters = entries.find(op_history::last_parameters_id(resource));
+    if (parameters != entries.end() && entries.contains(op_history::last_id(resource))) all.push_back(parameters->second);
     for (const auto& [id, result] : entries)
-      if (!op_history::is_last_failure_id(id)) all.push_back(result);
+      if (!op_history::is_last_failure_id(id) && !op_history::is_last_parameters_id(id)) all.push_back(result);
   }
   return all;
 }
@@ -230,7 +252,9 @@ std::vector<executor::Operation> LocalHistory::actives() const {
 std::vector<executor::Operation> LocalHistory::actives_without_entries() const {
   std::vector<executor::Operation> missing;
   // The entry of a recurring monitor does not count, because it ends with the process.
-  const auto is_lasting = [](const auto& entry) { return !is_recurring(entry.second.operation); };
+  const auto is_lasting = [](const auto& entry) {
+    return !is_recurring(entry.second.operation) && !op_history::is_last_parameters_id(entry.first);
+  };
   for (const auto& [resource, active] : actives_)
     if (const auto found = entries_.find(resource); found == entries_.end() || std::ranges::none_of(found->second, is_lasting))
       missing.push_back(saved_form(active));

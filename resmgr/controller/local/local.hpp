@@ -36,6 +36,8 @@ class LocalHistory {
   void forget_success(const std::string& resource, const std::string& id);
   /// An earlier run of the process had this resource perhaps running.
   void assume_active(const executor::Operation& operation);
+  /// Removes a resource from the list that an earlier process has saved.
+  void discard_saved(const std::string& resource) { changed_.insert(resource); }
   /// Adds a history entry that does not come from the executor. The active resources stay as they are.
   void report(const executor::OperationResult& result) { write(result); }
   [[nodiscard]] UnsettledOperations& unsettled() { return unsettled_; }

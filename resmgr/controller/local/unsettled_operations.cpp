@@ -84,6 +84,8 @@ executor::OperationResult interrupted_result(const executor::Operation& operatio
     result.operation.task = "monitor";
     result.operation.expected_rc = model::ocf_not_running;
   }
+  // Only the entry of a start shows that the resource may be active.
+  if (model::is_reload(operation.task)) result.operation.task = "start";
   result.rc = may_be_promoted ? model::ocf_failed_promoted : model::ocf_error;
   result.status = model::OpStatus::error;
   result.exit_reason = msg::controller::operation_interrupted(operation.task);

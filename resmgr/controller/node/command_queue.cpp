@@ -14,6 +14,23 @@ namespace {
 /// The connection of the commands that the controller submits itself. No client has this number.
 constexpr ConnectionId internal_client{0};
 
+/// An agent waits this long for a write of a transient attribute, before the write continues without it.
+constexpr std::chrono::seconds longest_attribute_wait{2};
+/// The time to send and store a change after the fence that it has waited for.
+constexpr std::chrono::seconds time_after_fence{10};
+
+/// Returns whether a fence of the node is running, and the one before it has not failed.
+bool is_first_fence_running(const Replica& replica, NodeId node) {
+  const auto name = replica.name_of(node);
+  bool is_running = false, has_failed = false;
+  for (const auto& entry : replica.fences().entries()) {
+    if (entry.record.target != name) continue;
+    is_running = entry.is_pending_fence();
+    if (!is_running) has_failed = entry.record.state == model::FenceState::failed;
+  }
+  return is_running && !has_failed;
+}
+
 Error membership_is_changing() { return {msg::controller::synchronizing(), ErrorKind::try_again}; }
 
 Error not_connected() { return {msg::controller::not_connected(), ErrorKind::try_again}; }
@@ -39,7 +56,7 @@ std::optional<Answer> fence_answer(std::uint64_t number, const NodeView& node) {
 }  // namespace
 
 void CommandQueue::add(ConnectionId connection, std::uint64_t request, Body body, Instant now, bool needs_votes) {
-  pending_.add(connection, request, Command{instance_, 0, std::move(body)}, now + request_limit_, needs_votes);
+  pending_.add(connection, request, Command{instance_, 0, std::move(body)}, now, request_limit_ + grace_, needs_votes);
 }
 
 void CommandQueue::submit(ConnectionId connection, std::uint64_t request, Body body, Instant now) {
@@ -83,10 +100,24 @@ void CommandQueue::serve_own_attributes(bool is_stopping, const NodeView& node, 
   // would delay the stop of its own resource.
   if (is_stopping && replica.quorum().quorate && !replica.may_change() && !replica.takes_only_attributes())
     turn.reply(pending_.refuse_changes(not_connected()));
+  answer_delayed_attribute_writes(node, own_attributes, turn);
   // Writes that were answered locally are sent now. They override the replicated values until they have been applied.
   for (auto& write : own_attributes.take_unsent(node.name())) submit_internal(std::move(write), turn.now);
   if (!pending_.has_attribute_write(internal_client)) own_attributes.confirm_writes();
   own_attributes.update_from(replica.cib(), node.uuid());
+}
+
+// After a node has died, nothing is delivered until its loss is detected. With a long `token`, the monitor of a healthy
+// resource would time out in a write of its promotion score. The writes stay queued ahead of the monitor's result.
+void CommandQueue::answer_delayed_attribute_writes(const NodeView& node, OwnAttributes& own_attributes, Turn& turn) {
+  const auto oldest = pending_.oldest_attribute_write(internal_client);
+  if (!oldest || turn.now < *oldest + longest_attribute_wait) return;
+  for (const auto& delayed : pending_.hand_over_attribute_writes(internal_client)) {
+    const auto& write = std::get<AttributeRequest>(delayed.command.what);
+    if (write.node == node.name()) own_attributes.write(write.name, write.value);  // the agent may read it next
+    const Error unknown{msg::controller::unknown_node(write.node), ErrorKind::not_found};
+    turn.reply(delayed.connection, delayed.request, node.replica.node_of(write.node) ? Answer(Done{}) : Answer(unknown));
+  }
 }
 
 void CommandQueue::answer_without_cluster(bool is_stopping, const NodeView& node, OwnAttributes& own_attributes,
@@ -109,6 +140,9 @@ void CommandQueue::answer_without_cluster(bool is_stopping, const NodeView& node
 }
 
 void CommandQueue::expire(const Replica& replica, Turn& turn) {
+  if (const auto peer = pending_.is_empty() ? std::nullopt : replica.unfenced_peer();
+      peer && is_first_fence_running(replica, *peer))
+    pending_.extend_changes(turn.now + time_after_fence);
   for (auto& late : pending_.expire(turn.now)) {
     // In a two-node cluster, a change waits until the lost peer has been fenced. The error then names that peer.
     auto* error = std::get_if<Error>(&late.answer);
@@ -177,11 +211,13 @@ void CommandQueue::on_applied(const groups::Member& from, const Command& command
     acknowledge_stored(disks, node, turn);
     return;
   }
-  // The change was sent while there was quorum. This partition refuses it, but another one may have accepted it.
   const auto* refused = std::get_if<Error>(&outcome.answer);
-  const bool is_change = std::holds_alternative<cib::Change>(command.what);
-  if (refused != nullptr && refused->kind == ErrorKind::no_quorum && is_change)
+  if (refused != nullptr && refused->kind == ErrorKind::no_quorum && std::holds_alternative<cib::Change>(command.what)) {
+    // The other of two nodes was lost after the change had been sent. Like a later change, it waits for the fence.
+    if (node.replica.quorum().quorate && node.replica.unfenced_peer()) return PendingCommands::hold_back(*waiting);
+    // The change was sent while there was quorum. This partition refuses it, but another one may have accepted it.
     outcome.answer = in_doubt(refused->reason);
+  }
   if (auto done = pending_.finish(command.id, std::move(outcome.answer))) turn.out.replies.push_back(std::move(*done));
 }
 

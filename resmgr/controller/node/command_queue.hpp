@@ -23,6 +23,8 @@ class CommandQueue {
 
   /// `request_limit` is how long a command may wait before it fails.
   explicit CommandQueue(Duration request_limit) : request_limit_(request_limit) {}
+  /// Adds the time in which the membership daemon detects a failure. No message is delivered during that time.
+  void set_grace(Duration grace) { grace_ = grace; }
   /// Sets the random number of this process. Each command carries it, so that a resent command is applied only once.
   void set_instance(std::uint64_t instance) { instance_ = instance; }
 
@@ -43,7 +45,8 @@ class CommandQueue {
   /// Exchanges the writes of this node's transient attributes with `own_attributes`, and refuses the commands that
   /// would delay a local stop. `is_stopping` means that a local stop still has resources to stop.
   void serve_own_attributes(bool is_stopping, const NodeView& node, OwnAttributes& own_attributes, Turn& turn);
-  /// Fails the commands that have waited too long.
+  /// Fails the commands that have waited too long. A change does not expire during the first fence of the other of two
+  /// nodes.
   void expire(const Replica& replica, Turn& turn);
   /// Queues the ticket revocations that were made without quorum and then lost in a merge. The node must be in sync.
   void repeat_lost_revocations(const NodeView& node, Turn& turn);
@@ -75,9 +78,10 @@ class CommandQueue {
     std::uint64_t request = 0, number = 0;
   };
   void add(ConnectionId connection, std::uint64_t request, Body body, Instant now, bool needs_votes);
+  void answer_delayed_attribute_writes(const NodeView& node, OwnAttributes& own_attributes, Turn& turn);
   void answer_without_cluster(bool is_stopping, const NodeView& node, OwnAttributes& own_attributes, Turn& turn);
 
-  Duration request_limit_;
+  Duration request_limit_, grace_{};
   std::uint64_t instance_ = 0;
   PendingCommands pending_;
   std::vector<FenceWaiter> fence_waiters_;

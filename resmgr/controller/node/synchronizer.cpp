@@ -29,7 +29,9 @@ bool Synchronizer::on_give_up(const GiveUp& message, const groups::Member& me, c
   round_.give_up(message);
   if (!round_.is_active()) return false;
   for (const auto& member : message.mute)
-    if (round_.is_mute(member)) turn.say(Level::warning, msg::event::node_unresponsive(replica.name_of(member.node)));
+    if (round_.is_mute(member))
+      turn.say(Level::warning, member == me ? msg::event::own_node_unresponsive()
+                                            : msg::event::node_unresponsive(replica.name_of(member.node)));
   round_.wait_again(turn.now);
   if (!round_.is_mute(me)) {
     send_image_if_chosen(me, replica, turn);

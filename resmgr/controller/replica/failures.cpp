@@ -13,7 +13,7 @@ namespace {
 std::string_view new_count(const cib::Document& cib, const executor::Operation& op) {
   if (op.task == "stop") return "INFINITY";
   if (op.task == "start") return cib::bool_option(cib, "start-failure-is-fatal") ? "INFINITY" : "value++";
-  const bool counted = op.interval.count() > 0 || op.task == "promote" || op.task == "demote";
+  const bool counted = op.interval.count() > 0 || op.task == "promote" || op.task == "demote" || model::is_reload(op.task);
   return counted ? "value++" : "";
 }
 

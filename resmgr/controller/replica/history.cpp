@@ -35,6 +35,19 @@ void remove_pending(op_history::ResourceEntries resource, const executor::Operat
   if (entry.is_pending()) resource.remove(entry);
 }
 
+/// Renames the last entry if `next_task` is about to replace it, unless a later reload has the parameters in effect.
+void keep_last_parameters(op_history::ResourceEntries resource, std::string_view next_task) {
+  if (next_task != "promote" && next_task != "demote") return;
+  const auto last = resource.last();
+  if (!keeps_parameters(last.task(), last.status().value_or(OpStatus::pending), last.rc().value_or(model::ocf_error), next_task))
+    return;
+  const auto id = op_history::last_parameters_id(resource.id());
+  const auto kept = resource.find(id);
+  if (kept.call_id() > last.call_id()) return;
+  resource.remove(kept);
+  xml::set_attribute(last.element(), "id", id);
+}
+
 /// A one-shot operation that was dropped before it ran leaves nothing; a recurring one leaves with its entry.
 void forget_cancelled(HistoryView view, std::string_view uuid, const executor::Operation& operation) {
   if (operation.interval.count() > 0)
@@ -71,8 +84,19 @@ bool is_failure(const OperationResult& result) {
   return result.rc != result.operation.expected_rc || result.status == OpStatus::timeout;
 }
 
-std::vector<std::string> entry_ids(const OperationResult& result) {
+bool keeps_parameters(std::string_view task, OpStatus status, int rc, std::string_view next_task) {
+  return (next_task == "promote" || next_task == "demote") && (task == "start" || task == "monitor") &&
+         status == OpStatus::done && (rc == model::ocf_ok || rc == model::ocf_promoted);
+}
+
+std::vector<std::string> entry_ids(const OperationResult& result, bool tracks_parameters) {
   const auto& op = result.operation;
+  // A reload must not replace the last operation, which may be the only entry that shows the promoted role. It can
+  // be repeated at any time, so it needs no pending entry.
+  if (tracks_parameters && model::is_reload(op.task)) {
+    if (result.status == OpStatus::pending) return {};
+    return {is_failure(result) ? op_history::last_failure_id(op.resource) : op_history::last_parameters_id(op.resource)};
+  }
   const bool once = op.interval.count() == 0;
   std::vector<std::string> ids;
   // Both halves of a migration are kept under names of their own: what they mean depends on the other one.
@@ -106,29 +130,33 @@ OperationResult not_executed(const executor::Operation& operation, WallTime at) 
 }
 
 void record(HistoryView view, std::string_view uuid, std::string_view node, const OperationResult& result,
-            std::string_view feature_set, KeepPending rule) {
+            const HistoryRules& rules) {
   const auto& op = result.operation;
   if (!is_recorded(op.task)) return;
   if (result.status == OpStatus::cancelled) return forget_cancelled(view, uuid, op);
   auto resource = view.find_or_create(uuid, op.resource);
   if (!resource) return;
   set_agent(resource, op);
-  if (op.task == "stop") remove_recurring(resource);
+  if (op.task == "stop") {
+    remove_recurring(resource);
+    resource.remove(resource.find(op_history::last_parameters_id(op.resource)));
+  }
+  if (rules.tracks_parameters) keep_last_parameters(resource, op.task);
   if (is_failure(result)) remove_pending(resource, op);
-  for (const auto& id : entry_ids(result)) {
+  for (const auto& id : entry_ids(result, rules.tracks_parameters)) {
     const auto entry = resource.find(id);
-    if (hides(entry.task(), entry.is_pending(), result, rule)) continue;
+    if (hides(entry.task(), entry.is_pending(), result, rules.keep_pending)) continue;
     resource.remove(entry);
-    write_entry(resource.append(id), node, result, feature_set);
+    write_entry(resource.append(id), node, result, rules);
   }
 }
 
 void replace_history(HistoryView view, std::string_view uuid, std::string_view node,
-                     const std::vector<OperationResult>& history, std::string_view feature_set) {
+                     const std::vector<OperationResult>& history, const HistoryRules& rules) {
   view.erase(uuid);
   if (!view.node(uuid).create()) return;
   HistoryIndex index;
-  for (const auto& result : history) record({view.cib(), &index}, uuid, node, result, feature_set);
+  for (const auto& result : history) record({view.cib(), &index}, uuid, node, result, rules);
 }
 
 void forget_recurring(HistoryView view, std::string_view uuid, std::string_view resource, std::string_view task,
@@ -188,6 +216,14 @@ std::vector<LinkFailure> link_failures(const cib::Document& cib, std::string_vie
 bool has_failure(HistoryView view, std::string_view uuid, std::string_view resource) {
   return view.find(uuid, resource).last_failure() ||
          !attributes::transient_names(view.cib(), uuid, fmt::format("fail-count-{}#", resource)).empty();
+}
+
+bool has_uncounted_failure(HistoryView view, std::string_view uuid, std::string_view resource) {
+  for (const auto entry : view.find(uuid, resource).entries())
+    if (entry.is_stop_only() || (op_history::is_migration_step(entry.task()) && !entry.is_pending() &&
+                                 (entry.status() != OpStatus::done || !entry.has_rc(model::ocf_ok))))
+      return true;
+  return false;
 }
 
 }  // namespace relevo::controller

@@ -24,7 +24,12 @@ inline constexpr std::string_view clear_failures_task = "clear_failcount", forge
 /// The task that a `cancel` ends (meta `operation`; default monitor).
 [[nodiscard]] std::string cancelled_task(const executor::Operation& cancel);
 /// The ids of the entries that a result writes: `R_last_0`, `R_monitor_10000`, `R_last_failure_0`.
-[[nodiscard]] std::vector<std::string> entry_ids(const executor::OperationResult& result);
+/// See HistoryRules for `tracks_parameters`.
+[[nodiscard]] std::vector<std::string> entry_ids(const executor::OperationResult& result, bool tracks_parameters = true);
+/// Returns whether an entry must be kept as the last parameters when `next_task` replaces it.
+///
+/// A promote or demote receives the configured parameters, but does not apply them. Its digest would hide a change.
+[[nodiscard]] bool keeps_parameters(std::string_view task, model::OpStatus status, int rc, std::string_view next_task);
 /// It ended, was not cancelled, and not as the transition expected.
 [[nodiscard]] bool is_failure(const executor::OperationResult& result);
 /// An operation that was asked for and has not ended.
@@ -38,18 +43,25 @@ enum class KeepPending {
   after_any_operation  ///< also the result of any other earlier operation
 };
 
+/// The parts of the history format that depend on the lowest release among the members.
+struct HistoryRules {
+  std::string_view feature_set = model::feature_set;  ///< is written into each entry
+  KeepPending keep_pending = KeepPending::after_any_operation;
+  /// The history has the entry of the last parameters, and entries show the settings with which their operations ran,
+  /// such as the restart digest. Otherwise a reload is recorded as a start.
+  bool tracks_parameters = true;
+};
+
 /// Returns whether the entry of a pending `task` must be kept, because `result` belongs to an earlier operation.
 [[nodiscard]] bool hides(std::string_view task, bool is_pending, const executor::OperationResult& result,
                          KeepPending rule = KeepPending::after_any_operation);
 
 /// Writes a result (or a pending operation) into the node's history. A stop ends the recurring entries.
-/// `feature_set` is written into the entry.
 void record(HistoryView view, std::string_view uuid, std::string_view node, const executor::OperationResult& result,
-            std::string_view feature_set = model::feature_set, KeepPending rule = KeepPending::after_any_operation);
+            const HistoryRules& rules = {});
 /// Puts `history` in place of all that the node's history said.
 void replace_history(HistoryView view, std::string_view uuid, std::string_view node,
-                     const std::vector<executor::OperationResult>& history,
-                     std::string_view feature_set = model::feature_set);
+                     const std::vector<executor::OperationResult>& history, const HistoryRules& rules = {});
 /// Removes the entry of a recurring operation.
 void forget_recurring(HistoryView view, std::string_view uuid, std::string_view resource, std::string_view task,
                       std::chrono::milliseconds interval);
@@ -84,6 +96,9 @@ struct LinkFailure {
                                                      const std::map<std::string, UserMessage>& own_reasons);
 /// The history holds a failure of the resource.
 [[nodiscard]] bool has_failure(HistoryView view, std::string_view uuid, std::string_view resource);
+/// Returns whether a cleanup has to clear something that has no last failure and no fail count: a failed step of a live
+/// migration, or a stop because of multiple-active=stop_only.
+[[nodiscard]] bool has_uncounted_failure(HistoryView view, std::string_view uuid, std::string_view resource);
 
 /// Fail count and last failure of an unexpected result: `fail-count-R#monitor_10000`, `last-failure-R#...`.
 /// True when the status changed.

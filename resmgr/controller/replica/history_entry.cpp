@@ -4,6 +4,7 @@
 #include <optional>
 #include <string>
 
+#include "resmgr/executor/reload_support.hpp"
 #include "resmgr/history/entry_id.hpp"
 #include "resmgr/history/transition_key.hpp"
 #include "resmgr/model/digest.hpp"
@@ -11,8 +12,11 @@
 namespace relevo::controller {
 namespace {
 
-/// A reload that was carried out is as good as a start.
-std::string_view kept_task(std::string_view task) { return task == "reload" || task == "reload-agent" ? "start" : task; }
+std::string digest_of_listed(const executor::Operation& op, std::string_view names) {
+  auto listed = op.parameters;
+  std::erase_if(listed, [&](const auto& entry) { return names.find(" " + entry.first + " ") == std::string_view::npos; });
+  return model::operation_digest(listed, op.interval, op.timeout);
+}
 
 /// What nobody planned (an urgent stop, a state seen from outside) still says what was expected of it: without that the
 /// result could not be told from a failure.
@@ -30,7 +34,7 @@ std::optional<std::string_view> meta_value(const executor::Operation& op, const 
 }  // namespace
 
 void write_entry(op_history::Entry entry, std::string_view node, const executor::OperationResult& result,
-                 std::string_view feature_set) {
+                 const HistoryRules& rules) {
   const auto& op = result.operation;
   // `values` holds only views of these strings.
   const auto key = key_of(op);
@@ -38,10 +42,10 @@ void write_entry(op_history::Entry entry, std::string_view node, const executor:
   const auto digest = model::operation_digest(op.parameters, op.interval, op.timeout);
   op_history::EntryValues values;
   values.resource = op.resource;
-  values.task = kept_task(op.task);
+  values.task = model::is_reload(op.task) && !rules.tracks_parameters ? std::string_view("start") : op.task;
   values.interval = op.interval;
   values.origin = "controller";
-  values.feature_set = feature_set;
+  values.feature_set = rules.feature_set;
   values.transition_key = key;
   values.exit_reason = exit_reason;
   values.node = node;
@@ -56,6 +60,16 @@ void write_entry(op_history::Entry entry, std::string_view node, const executor:
     values.migrate_target = meta_value(op, "migrate_target");
   }
   values.digest = digest;
+  std::string restart_digest;
+  if (const auto names = meta_value(op, executor::restart_parameters_attribute); names && rules.tracks_parameters) {
+    restart_digest = digest_of_listed(op, *names);
+    values.restart_parameters = names;
+    values.restart_digest = restart_digest;
+  }
+  if (rules.tracks_parameters) {
+    if (op.interval.count() > 0) values.ignores_failures = meta_value(op, "on_fail") == "ignore";
+    values.is_stop_only = op.task == "stop" && meta_value(op, "multiple_active") == "stop_only";
+  }
   entry.write(values);
 }
 

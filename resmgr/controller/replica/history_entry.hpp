@@ -3,6 +3,7 @@
 
 #include <string_view>
 
+#include "resmgr/controller/replica/history.hpp"
 #include "resmgr/executor/operation.hpp"
 #include "resmgr/history/entry.hpp"
 
@@ -10,6 +11,6 @@ namespace relevo::controller {
 
 /// Writes the result into a new entry.
 void write_entry(op_history::Entry entry, std::string_view node, const executor::OperationResult& result,
-                 std::string_view feature_set);
+                 const HistoryRules& rules);
 
 }  // namespace relevo::controller

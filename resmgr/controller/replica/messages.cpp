@@ -539,6 +539,28 @@ Result<Message> get_secret_keys(Reader& in) {
   return m;
 }
 
+void put(Writer& out, const NodeQuery& m) {
+  out.u32(m.target.value);
+  out.u64(m.number);
+}
+Result<Message> get_node_query(Reader& in) {
+  const NodeId target(in.u32());
+  return NodeQuery{target, in.u64()};
+}
+
+void put(Writer& out, const NodeAnswer& m) {
+  out.u32(m.sender_of_query.node.value);
+  out.u32(m.sender_of_query.client);
+  out.u64(m.number);
+}
+Result<Message> get_node_answer(Reader& in) {
+  NodeAnswer m;
+  m.sender_of_query.node = NodeId(in.u32());
+  m.sender_of_query.client = in.u32();
+  m.number = in.u64();
+  return m;
+}
+
 /// The encoding of the other messages does not depend on the level in use.
 template <class T>
 void put(Writer& out, const T& m, std::uint8_t /*level*/) {
@@ -552,7 +574,7 @@ struct Type {
   Result<Message> (*get)(Reader&);
 };
 // In the order of the variant.
-constexpr std::array<Type, 18> types{{{0, false, get_hello},
+constexpr std::array<Type, 20> types{{{0, false, get_hello},
                                       {1, false, get_image},
                                       {2, false, get_give_up},
                                       {3, false, get_command},
@@ -569,7 +591,9 @@ constexpr std::array<Type, 18> types{{{0, false, get_hello},
                                       {14, true, get_fence_planned},
                                       {15, true, get_fenced},
                                       {16, true, get_powered_off},
-                                      {17, true, get_secret_keys}}};
+                                      {17, true, get_secret_keys},
+                                      {18, true, get_node_query},
+                                      {19, true, get_node_answer}}};
 static_assert(types.size() == std::variant_size_v<Message>);
 
 constexpr std::uint64_t upper_half = 0xffff'ffff'0000'0000ULL;

@@ -34,6 +34,11 @@ inline constexpr std::uint8_t secrets_level = 3;
 /// From this level on, the proof that an absent node holds nothing can expire, a live migration is recorded on its
 /// target, and a member in safe mode ranks last.
 inline constexpr std::uint8_t expiring_proofs_level = 4;
+/// From this level on, the history has what the scheduler needs for reloads and shutdown locks. A cleanup also clears
+/// failed migrations, and `node-pending-timeout` applies.
+inline constexpr std::uint8_t complete_history_level = 4;
+/// From this level on, members answer NodeQuery.
+inline constexpr std::uint8_t node_queries_level = 4;
 
 /// A transient node attribute.
 struct AttributeValue {
@@ -148,6 +153,7 @@ struct Idle {
 };
 /// The leader waited long enough for a vanished process: its node counts as lost.
 /// From expiring_proofs_level on, it also ends the proof that an absent node holds nothing.
+/// From complete_history_level on, it also applies `node-pending-timeout`.
 struct NodeLost {
   NodeId node;
 };
@@ -187,8 +193,19 @@ struct PoweredOff {
   WallTime at;
 };
 
+/// Asks the resource manager of a node for a NodeAnswer. Neither message changes the replicated state.
+struct NodeQuery {
+  NodeId target;
+  std::uint64_t number = 0;
+};
+struct NodeAnswer {
+  groups::Member sender_of_query;
+  std::uint64_t number = 0;
+};
+
 using Message = std::variant<Hello, Image, GiveUp, Command, OnDisk, OpRequest, OpResult, NodeShutdown, Idle, NodeLost,
-                             Resync, Details, Proceed, Checksum, FencePlanned, Fenced, PoweredOff, SecretKeys>;
+                             Resync, Details, Proceed, Checksum, FencePlanned, Fenced, PoweredOff, SecretKeys,
+                             NodeQuery, NodeAnswer>;
 
 /// `level` is the level in use. Below typed_reasons_level, reasons are sent only as text.
 [[nodiscard]] Bytes encode(const Message& message, std::uint8_t level = own_level);

@@ -156,6 +156,16 @@ std::uint8_t Replica::level() const {
 
 std::string_view Replica::feature_set() const { return level() == 0 ? "3.16.2" : model::feature_set; }
 
+HistoryRules Replica::history_rules() const {
+  return {feature_set(), level() >= safe_fencing_level ? KeepPending::after_any_operation : KeepPending::after_probe,
+          level() >= complete_history_level};
+}
+
+bool Replica::may_fence_pending_node(NodeId node) const {
+  return level() >= complete_history_level && is_fencing_enabled() && is_in_ring(node) && !is_member(node) &&
+         standing(cib_, uuid_of(node)) == Standing::left && option("node-pending-timeout") > Duration::zero();
+}
+
 bool Replica::is_proven(NodeId node) const {
   const auto known = peers_.find(node);
   return known != peers_.end() && known->second.proven;
@@ -264,6 +274,8 @@ bool Replica::ensure_nodes(bool are_new) {
     // Without a node_state it would count as never seen, and startup fencing would power it off.
     if (are_new && !has_standing(cib_, uuid_of(node))) mark_stopped(node, Evidence::never_started);
   }
+  // It shares the change that adds the nodes. A change of its own could raise the epoch of one half of a split cluster.
+  if (added && !cluster_name_.empty() && level() >= complete_history_level) ensure_cluster_name(cib_, cluster_name_);
   return added;
 }
 

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "resmgr/cib/properties.hpp"
-#include "resmgr/controller/replica/history_index.hpp"
+#include "resmgr/controller/replica/history.hpp"
 #include "resmgr/controller/replica/messages.hpp"
 #include "resmgr/controller/replica/status.hpp"
 #include "resmgr/controller/replica/ticket_revocations.hpp"
@@ -128,6 +128,8 @@ class Replica {
   [[nodiscard]] std::uint8_t level() const;
   /// The `crm_feature_set` that all write: the first release had another one in its histories than it told its agents.
   [[nodiscard]] std::string_view feature_set() const;
+  /// Returns the history format that all members write.
+  [[nodiscard]] HistoryRules history_rules() const;
   /// See Details::proven.
   [[nodiscard]] bool is_proven(NodeId node) const;
   [[nodiscard]] const Configuration& ring() const { return ring_; }
@@ -211,6 +213,8 @@ class Replica {
   [[nodiscard]] bool may_fence() const;
   /// The node has a synced resource manager.
   [[nodiscard]] bool is_member(NodeId node) const;
+  /// Returns whether `node-pending-timeout` applies: the host is in the ring, and the cluster counts it as stopped.
+  [[nodiscard]] bool may_fence_pending_node(NodeId node) const;
   /// The node was lost, has not been fenced, and is not in the ring.
   [[nodiscard]] bool is_unclean_and_silent(NodeId node) const;
   /// A pending fence may take the node down at any moment, so nothing is started on it.
@@ -224,6 +228,8 @@ class Replica {
 
   /// The nodes of cluster.conf. A reload changes them on all members at the same place in the order.
   void set_node_list(const std::vector<NodeName>& nodes);
+  /// The name in cluster.conf. It becomes the property `cluster-name` when the nodes are added to the CIB.
+  void set_cluster_name(std::string name) { cluster_name_ = std::move(name); }
   /// The connection to the membership daemon is lost. Returns the nodes whose absence has expired with it.
   std::vector<NodeId> set_members_unsynced();
   /// A new sync has begun: until load() the members that are known here are those of an older state.
@@ -349,6 +355,7 @@ class Replica {
   std::vector<groups::Member> seniority_;
   std::map<NodeId, std::string> names_;
   std::set<NodeId> node_list_;
+  std::string cluster_name_;
   std::map<NodeId, LastCommand> commands_;
   std::set<NodeId> orphaned_;
   Fences fences_;

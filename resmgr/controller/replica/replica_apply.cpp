@@ -19,6 +19,7 @@
 #include "resmgr/model/ocf.hpp"
 #include "resmgr/controller/replica/migrations.hpp"
 #include "resmgr/controller/replica/replica.hpp"
+#include "resmgr/controller/replica/shutdown_locks.hpp"
 #include "resmgr/executor/core.hpp"
 #include "resmgr/model/text_validation.hpp"
 #include "resmgr/model/unfencing_attributes.hpp"
@@ -181,7 +182,9 @@ void Replica::clean(NodeId node, const NamedResource& named, bool refresh, Clean
     // Only this entry tells the target that the resource may still arrive.
     if (level() >= expiring_proofs_level && is_member(node) && last_migration(history(), uuid, resource).is_pending())
       continue;
-    if (!refresh && !has_failure(history(), uuid, resource)) continue;
+    const bool has_failed = has_failure(history(), uuid, resource) ||
+                            (level() >= complete_history_level && has_uncounted_failure(history(), uuid, resource));
+    if (!refresh && !has_failed) continue;
     if (const auto entries = history().find(uuid, resource); !entries.last() || op_history::may_be_active(entries)) {
       // A cleanup of a failed stop is the way to repeat that stop, which a node that is leaving still needs.
       if (may_leave && entries.last().task() != "stop") continue;
@@ -213,9 +216,18 @@ bool Replica::apply(const OpRequest& request) {
   const auto& op = request.operation;
   if (!node) return false;
   const bool starts = op.task == "start" || op.task == "promote" || op.task == "migrate_from";
+  // Rule P5 keeps the target of a migration in the cluster, so it may complete that migration during its shutdown.
+  const bool has_arrived = op.task == "migrate_from" && level() >= expiring_proofs_level &&
+                           attributes::transient(cib_, uuid_of(*node), arrival_attribute(op.resource));
   // It was ordered after something that its sender did not know yet.
-  if (starts && (is_shutting_down(*node) || (!may_act() && !may_start_without_quorum(op.resource)))) return false;
+  if (starts && ((is_shutting_down(*node) && !has_arrived) || (!may_act() && !may_start_without_quorum(op.resource)))) return false;
   if (starts && level() >= safe_fencing_level && is_being_fenced(request.node)) return false;
+  // The lock has expired while its node is absent.
+  if (op.task == forget_task && !is_member(*node) && level() >= complete_history_level &&
+      remove_shutdown_lock(history(), uuid_of(*node), op.resource)) {
+    touch();
+    return true;
+  }
   if (!is_member(*node)) return false;
   if (const auto target = migration_target(op); !target.empty() && level() >= expiring_proofs_level) {
     if (!accepts_migration(target)) return false;
@@ -254,7 +266,7 @@ void Replica::write_down(const OpRequest& request, const std::string& uuid) {
     // The executor ends them without a result. The next plan must see that they have to be started again.
     if (level() >= safe_fencing_level && executor::ends_recurring(op.task))
       forget_all_recurring(history(), uuid, op.resource);
-    record(history(), uuid, request.node, pending(op, request.at), feature_set());
+    record(history(), uuid, request.node, pending(op, request.at), history_rules());
   }
 }
 
@@ -264,8 +276,8 @@ bool Replica::apply(const OpResult& message) {
   const auto uuid = uuid_of(*node);
   // A fenced node may still be reporting. Its history must stay empty, or its resources would not be recovered.
   if (level() >= safe_fencing_level && !is_member(*node) && standing(cib_, uuid) == Standing::left) return false;
-  record(history(), uuid, message.node, message.result, feature_set(),
-         level() >= safe_fencing_level ? KeepPending::after_any_operation : KeepPending::after_probe);
+  record(history(), uuid, message.node, message.result, history_rules());
+  if (level() >= complete_history_level) update_shutdown_locks(history(), uuid, message.result);
   if (level() >= expiring_proofs_level) {
     const auto& op = message.result.operation;
     if (op_history::is_migration_step(op.task) && message.result.status == model::OpStatus::cancelled) {
@@ -291,7 +303,7 @@ void Replica::apply(const NodeShutdown& shutdown) {
 }
 
 bool Replica::apply(const NodeLost& lost) {
-  if (standing(cib_, uuid_of(lost.node)) != Standing::process_gone) return false;
+  if (standing(cib_, uuid_of(lost.node)) != Standing::process_gone && !may_fence_pending_node(lost.node)) return false;
   mark(lost.node, Standing::lost);
   touch();
   return true;

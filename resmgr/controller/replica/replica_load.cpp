@@ -12,6 +12,7 @@
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/controller/replica/migrations.hpp"
 #include "resmgr/controller/replica/replica.hpp"
+#include "resmgr/controller/replica/shutdown_locks.hpp"
 #include "resmgr/model/text_validation.hpp"
 #include "resmgr/model/unfencing_attributes.hpp"
 
@@ -87,7 +88,11 @@ void Replica::take_in(const groups::Member& member, const Hello& hello, bool joi
   orphaned_.erase(member.node);
   incarnations_[member.node] = {hello.details.boot, hello.instance};
   set_standing(cib_, uuid, hello.name, Standing::member);
-  replace_history(history(), uuid, hello.name, hello.history, feature_set());
+  const auto locks = shutdown_locks(history(), uuid);
+  auto rules = history_rules();
+  rules.keep_pending = KeepPending::after_any_operation;  // every release replaces a history by this rule
+  replace_history(history(), uuid, hello.name, hello.history, rules);
+  if (level() >= complete_history_level) restore_shutdown_locks(history(), uuid, locks);
   // Of its own node each knows best: the others may have taken it for lost and forgotten what it had.
   if (level() >= 1 && hello.details.attributes) {
     reset_attributes(uuid);

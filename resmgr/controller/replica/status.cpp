@@ -6,6 +6,7 @@
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
+#include "resmgr/cib/properties.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -64,6 +65,26 @@ bool ensure_node(cib::Document& cib, NodeId id, std::string_view name) {
   xml::set_attribute(node, "id", number);
   xml::set_attribute(node, "uname", name);
   return true;
+}
+
+void ensure_cluster_name(cib::Document& cib, std::string_view name) {
+  constexpr const char* set_id = "cib-bootstrap-options";
+  constexpr const char* pair_id = "cib-bootstrap-options-cluster-name";
+  auto config = cib.section("crm_config");
+  auto set = xml::child(config, "cluster_property_set", set_id);
+  const auto is_in_the_way = [&](const pugi::xml_node& element) {
+    const auto id = xml::attribute_or(element, "id");
+    return id == pair_id || (id == set_id && element != set);
+  };
+  if (cib::property(cib, "cluster-name") || cib.configuration().find_node(is_in_the_way)) return;
+  if (!set) {
+    set = config.append_child("cluster_property_set");
+    xml::set_attribute(set, "id", set_id);
+  }
+  const auto pair = set.append_child("nvpair");
+  xml::set_attribute(pair, "id", pair_id);
+  xml::set_attribute(pair, "name", "cluster-name");
+  xml::set_attribute(pair, "value", name);
 }
 
 bool set_standing(cib::Document& cib, std::string_view uuid, std::string_view name, Standing standing) {

@@ -21,6 +21,8 @@ bool set_cib_attribute(cib::Document& cib, std::string_view name, std::string_vi
 [[nodiscard]] std::string node_uuid(const cib::Document& cib, NodeId id, std::string_view name);
 /// Adds the node's entry when it is missing; true when it was added. The caller counts the configuration.
 bool ensure_node(cib::Document& cib, NodeId id, std::string_view name);
+/// Sets the property `cluster-name` unless it is set.
+void ensure_cluster_name(cib::Document& cib, std::string_view name);
 
 /// How a node stands.
 enum class Standing {

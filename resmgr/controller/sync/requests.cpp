@@ -18,10 +18,10 @@ bool is_attribute_write(const Command& command) { return std::holds_alternative<
 
 Error in_doubt(const UserMessage& why) { return {msg::controller::change_in_doubt(why), ErrorKind::timeout}; }
 
-void PendingCommands::add(ConnectionId connection, std::uint64_t request, Command command, Instant deadline,
+void PendingCommands::add(ConnectionId connection, std::uint64_t request, Command command, Instant now, Duration limit,
                           bool needs_votes) {
   command.id = 0;
-  pending_.push_back({connection, request, std::move(command), false, std::nullopt, deadline, needs_votes});
+  pending_.push_back({connection, request, std::move(command), false, std::nullopt, now + limit, needs_votes, 0, now});
 }
 
 std::vector<Command> PendingCommands::take_unsent(bool with_changes) {
@@ -37,6 +37,7 @@ std::vector<Command> PendingCommands::take_unsent(bool with_changes) {
     if (waits) continue;
     if (!pending.was_sent()) pending.command.id = ++last_id_;
     pending.sent = true;
+    ++pending.times_sent;
     commands.push_back(pending.command);
   }
   return commands;
@@ -48,6 +49,38 @@ void PendingCommands::resend_all() {
     pending.sent = false;
     pending.applied.reset();
   }
+}
+
+void PendingCommands::hold_back(Pending& refused) {
+  refused.sent = false;
+  // The only copy was delivered after the other node had left, so no replica has applied it. Without an ID, it does not
+  // block later commands, such as the confirmation of a fence.
+  if (refused.times_sent > 1) return;
+  refused.command.id = 0;
+  refused.times_sent = 0;
+}
+
+void PendingCommands::extend_changes(Instant deadline) {
+  for (auto& pending : pending_)
+    if (is_change(pending.command)) pending.deadline = std::max(pending.deadline, deadline);
+}
+
+std::optional<Instant> PendingCommands::oldest_attribute_write(ConnectionId except) const {
+  std::optional<Instant> oldest;
+  for (const auto& pending : pending_)
+    if (pending.connection != except && is_attribute_write(pending.command))
+      oldest = std::min(oldest.value_or(Instant::max()), pending.submitted);
+  return oldest;
+}
+
+std::vector<PendingCommands::Pending> PendingCommands::hand_over_attribute_writes(ConnectionId owner) {
+  std::vector<Pending> writes;
+  for (auto& pending : pending_) {
+    if (pending.connection == owner || !is_attribute_write(pending.command)) continue;
+    writes.push_back(pending);
+    pending.connection = owner;
+  }
+  return writes;
 }
 
 PendingCommands::Pending* PendingCommands::find(std::uint64_t id) {

@@ -24,16 +24,23 @@ class PendingCommands {
     std::optional<cib::Version> applied;  ///< the configuration version that has to be on every disk
     Instant deadline;
     bool needs_votes = true;  ///< false for a change of the CIB that any partition accepts
+    int times_sent = 0;
+    Instant submitted{};
     /// At least once: whoever has it may go on without this node.
     [[nodiscard]] bool was_sent() const { return command.id != 0; }
   };
 
   /// Takes a client's command.
-  void add(ConnectionId connection, std::uint64_t request, Command command, Instant deadline, bool needs_votes = true);
+  void add(ConnectionId connection, std::uint64_t request, Command command, Instant now, Duration limit,
+           bool needs_votes = true);
   /// Those to be multicast now, in order; they count as sent. Changes of the CIB only when there are votes for them.
   [[nodiscard]] std::vector<Command> take_unsent(bool with_changes);
   /// After a sync: what was sent and not applied is to be sent again; what was applied must be confirmed again.
   void resend_all();
+  /// Keeps a change that the replica has refused, to send it again when there are votes for it.
+  static void hold_back(Pending& refused);
+  /// Moves the deadline of each change of the CIB to `deadline`, unless it is later.
+  void extend_changes(Instant deadline);
   [[nodiscard]] Pending* find(std::uint64_t id);
   /// Removes it and gives the reply.
   std::optional<Reply> finish(std::uint64_t id, Answer answer);
@@ -51,6 +58,10 @@ class PendingCommands {
   [[nodiscard]] std::vector<Reply> refuse_unsent(const Error& error);
   /// Removes and returns the writes of that node's transient attributes, oldest first.
   [[nodiscard]] std::vector<Pending> take_attribute_writes(const std::string& node);
+  /// Returns when the oldest write of a transient attribute was submitted, apart from those of `except`.
+  [[nodiscard]] std::optional<Instant> oldest_attribute_write(ConnectionId except) const;
+  /// Gives those writes to `owner`. Returns them as they were, oldest first, so that their clients can be answered.
+  [[nodiscard]] std::vector<Pending> hand_over_attribute_writes(ConnectionId owner);
   /// Answers all writes of transient attributes with the error.
   [[nodiscard]] std::vector<Reply> refuse_attribute_writes(const Error& error);
   [[nodiscard]] bool has_attribute_write(ConnectionId connection) const;

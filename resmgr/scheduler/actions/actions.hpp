@@ -23,6 +23,8 @@ struct InstanceDiff {
   bool reload = false;       ///< Only reloadable parameters have changed.
   bool failed = false;       ///< The active instance has failed.
   bool stop_extra = false;   ///< It is active on its assigned node and on others. It is stopped only on the others.
+  /// A live migration that has begun, and whose target is no longer the assigned node. It is completed first.
+  std::optional<Migration> detour{};
   /// For the connection of a guest or bundle node: the node must be fenced by stopping its container.
   bool guest_lost = false;
 };

@@ -27,6 +27,10 @@ class InstanceActionBuilder {
   /// Returns the action that stops or demotes the instance on a node. On a node that is fenced, that is the fence
   /// action. Returns `no_entry` for an offline guest or bundle node, where no operation can run.
   ActionId add_stop_or_demote(Task task, InstanceIndex i, NodeIndex n, const Because& because);
+  struct MigrationSteps {
+    ActionId migrate_to = no_entry, migrate_from = no_entry, stop = no_entry;
+  };
+  MigrationSteps add_migration(InstanceIndex i, const Migration& migration, bool has_begun);
   void migrate(InstanceIndex i, InstanceActions& actions);
   void stop_on_migration_target(InstanceIndex i, const ResourceHistory& history, ActionId source_stop,
                                 InstanceActions& actions);
@@ -42,26 +46,41 @@ ActionId InstanceActionBuilder::add_stop_or_demote(Task task, InstanceIndex i, N
   return graph_.add(action(task, i, n, because));
 }
 
-/// Adds a live migration: migrate_to on the source, migrate_from on the target, then a stop on the source.
-/// If the history shows that migrate_to has succeeded, it is not repeated.
+/// Adds the steps of a live migration: migrate_to on the source, migrate_from on the target, then a stop on the source.
+/// With `has_begun`, migrate_to has succeeded and is not repeated.
+InstanceActionBuilder::MigrationSteps InstanceActionBuilder::add_migration(InstanceIndex i, const Migration& migration,
+                                                                           bool has_begun) {
+  const Because because = ctx_.changes[running_state(i)].because;
+  MigrationSteps steps;
+  if (!has_begun) {
+    steps.migrate_to = graph_.add(action(Task::migrate_to, i, migration.source, because));
+    graph_.actions[steps.migrate_to].peer = migration.target.value;
+  }
+  if (migration.incomplete) {
+    steps.migrate_from = graph_.add(action(Task::migrate_from, i, migration.target, because));
+    graph_.actions[steps.migrate_from].peer = migration.source.value;
+  }
+  steps.stop = add_stop_or_demote(Task::stop, i, migration.source, because);
+  graph_.add_dependency(graph_.unfences[migration.target], has_begun ? steps.migrate_from : steps.migrate_to);
+  graph_.add_dependency(steps.migrate_to, steps.migrate_from);
+  graph_.add_dependency(steps.migrate_from, steps.stop);
+  return steps;
+}
+
+/// Moves the instance to its assigned node by live migration.
 void InstanceActionBuilder::migrate(InstanceIndex i, InstanceActions& actions) {
   const Instance& instance = ctx_.cluster.instances[i];
-  const NodeIndex target = *ctx_.placement.assignments[i].assigned;
-  const NodeIndex source =
-      instance.migration ? instance.migration->source : ctx_.cluster.histories[instance.active.front()].node;
-  const Because because = ctx_.changes[running_state(i)].because;
-  if (!instance.migration) {
-    actions.migrate_to = graph_.add(action(Task::migrate_to, i, source, because));
-    graph_.actions[actions.migrate_to].peer = target.value;
-  }
-  actions.migrate_from = graph_.add(action(Task::migrate_from, i, target, because));
-  graph_.actions[actions.migrate_from].peer = source.value;
-  const ActionId stop = add_stop_or_demote(Task::stop, i, source, because);
-  if (stop != no_entry) actions.stops.push_back(stop);
-  graph_.add_dependency(graph_.unfences[target],
-                        actions.migrate_to != no_entry ? actions.migrate_to : actions.migrate_from);
-  graph_.add_dependency(actions.migrate_to, actions.migrate_from);
-  graph_.add_dependency(actions.migrate_from, stop);
+  const auto& detour = ctx_.diffs[i].detour;
+  const bool has_begun = instance.migration.has_value();
+  const ActionId end_of_detour = detour ? add_migration(i, *detour, has_begun).stop : no_entry;
+  const NodeIndex source = detour               ? detour->target
+                           : instance.migration ? instance.migration->source
+                                                : ctx_.cluster.histories[instance.active.front()].node;
+  const auto steps = add_migration(i, {source, *ctx_.placement.assignments[i].assigned, true}, has_begun && !detour);
+  graph_.add_dependency(end_of_detour, steps.migrate_to);
+  actions.migrate_to = steps.migrate_to;
+  actions.migrate_from = steps.migrate_from;
+  if (steps.stop != no_entry) actions.stops.push_back(steps.stop);
 }
 
 /// A live migration that has no result yet may have reached its target, so the resource is stopped there too.

@@ -133,7 +133,7 @@ void RuleBuilder::add_states() {
     run.can_migrate = diff.can_migrate;
     // With multiple-active=stop_unexpected the expected instance keeps running. Its dependents may have used the other
     // one, so they restart.
-    run.restarts_dependents = diff.stop_extra && !cluster_.instances[i].migration;
+    run.restarts_dependents = diff.stop_extra && !cluster_.instances[i].migration && !cluster_.instances[i].incumbent;
     run.because = diff.because.why != Why::none ? diff.because : because_of(cluster_, assignment);
     run.subject = i.value;
     State& promotion = rules_.states[promoted_state(i)];

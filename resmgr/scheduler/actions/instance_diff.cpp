@@ -21,6 +21,7 @@ class InstanceComparer {
  private:
   void compare_on_assigned_node(InstanceIndex i, const ResourceHistory& history, InstanceDiff& diff) const;
   [[nodiscard]] bool can_live_migrate(InstanceIndex i, const ResourceHistory& history) const;
+  [[nodiscard]] std::optional<Migration> find_detour(InstanceIndex i) const;
 
   const ClusterState& cluster_;
   const PlacementResult& placement_;
@@ -38,6 +39,31 @@ bool InstanceComparer::can_live_migrate(InstanceIndex i, const ResourceHistory& 
   // come from an unfinished migration to this node.
   return resource.options.allow_migrate && !history.failed() && node.online && !placement_.nodes[history.node].fence &&
          history.pending != AgentTask::start && is_active(history.role) && !is_known_stopped(cluster_, &history);
+}
+
+/// Returns the unfinished migration of an instance that is assigned to another node than its target, if both of its
+/// nodes can complete it. A standby or a shutdown of the target then costs a second migration instead of a restart.
+std::optional<Migration> InstanceComparer::find_detour(InstanceIndex i) const {
+  const Instance& instance = cluster_.instances[i];
+  if (!cluster_.resources[instance.resource].options.allow_migrate || enclosing_clone(cluster_, instance.resource) ||
+      instance.remote_node)
+    return std::nullopt;
+  const auto assigned = placement_.assignments[i].assigned;
+  auto migration = instance.migration;
+  // Nothing has to be decided for a resource that should stay on the source, until migrate_to has a result.
+  if (const ResourceHistory& first = cluster_.histories[instance.active.front()];
+      instance.active.size() == 1 && first.node != assigned)
+    if (const auto target = pending_migration_target(cluster_, first)) migration = Migration{first.node, *target, true};
+  if (!migration || migration->target == assigned) return std::nullopt;
+  for (const NodeIndex n : {migration->source, migration->target})
+    if (!cluster_.nodes[n].online || cluster_.nodes[n].maintenance || placement_.nodes[n].fence) return std::nullopt;
+  // A pending stop means that an earlier plan has given up the migration, unless it is the last step on the source.
+  const bool is_abandoned = std::ranges::any_of(instance.active, [&](HistoryIndex r) {
+    const ResourceHistory& history = cluster_.histories[r];
+    return history.failed() ||
+           (history.pending == AgentTask::stop && (migration->incomplete || history.node == migration->target));
+  });
+  return is_abandoned ? std::nullopt : migration;
 }
 
 /// Returns the task that the plan names for a failed agent action. Task::milestone means that it names none.
@@ -64,6 +90,12 @@ Task failed_task(AgentTask task) {
       break;
   }
   return Task::milestone;
+}
+
+Why reason_to_leave(const Node& node) {
+  if (!node.online) return Why::node_lost;
+  if (node.standby) return Why::node_standby;
+  return node.shutdown ? Why::node_leaves : Why::better_place;
 }
 
 /// Returns the reason for a recovery, with the failed operation and its node.
@@ -117,6 +149,13 @@ InstanceDiff InstanceComparer::diff(InstanceIndex i) const {
   const ResourceHistory* here = nullptr;
   for (const HistoryIndex r : instance.active)
     if (cluster_.histories[r].node == *assignment.assigned) here = &cluster_.histories[r];
+  diff.detour = find_detour(i);
+  if (diff.detour) {
+    diff.running = RestartNeed::required;
+    diff.can_migrate = true;
+    diff.because = {reason_to_leave(cluster_.nodes[diff.detour->target]), Task::start, diff.detour->target.value, no_entry};
+    return diff;
+  }
   if (instance.migration) {
     // An unfinished live migration continues if the target is still the assigned node and nothing has failed.
     // Otherwise the resource is stopped on both nodes.
@@ -130,6 +169,13 @@ InstanceDiff InstanceComparer::diff(InstanceIndex i) const {
     } else {
       diff.stop_extra = true;
     }
+    return diff;
+  }
+  if (instance.incumbent && here == &cluster_.histories[*instance.incumbent]) {
+    // A probe often fails on a node that has just booted and lacks its disks. The stop there removes the doubt.
+    diff.stop_extra = true;
+    diff.repeat = here->pending == AgentTask::start;
+    diff.because = failure_of(cluster_, cluster_.histories[instance.active.back()], i);
     return diff;
   }
   if (instance.active.size() > 1) {
@@ -163,12 +209,8 @@ InstanceDiff InstanceComparer::diff(InstanceIndex i) const {
                          !placement_.nodes[there.node].available || !node.online || assignment.must_leave ||
                          there.pending == AgentTask::stop;
   diff.running = must_move ? RestartNeed::required : RestartNeed::optional;
-  const Why why = !node.online    ? Why::node_lost
-                  : node.standby  ? Why::node_standby
-                  : node.shutdown ? Why::node_leaves
-                                  : Why::better_place;
-  diff.because =
-      there.failed() ? failure_of(cluster_, there, i) : Because{why, Task::start, there.node.value, no_entry};
+  diff.because = there.failed() ? failure_of(cluster_, there, i)
+                                : Because{reason_to_leave(node), Task::start, there.node.value, no_entry};
   return diff;
 }
 

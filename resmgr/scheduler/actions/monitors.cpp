@@ -17,6 +17,12 @@ bool has_migrated_away(const ClusterState& cluster, const ResourceHistory& histo
          (history.migrate_to && cluster.entries[*history.migrate_to].result == model::ocf_ok);
 }
 
+/// A running monitor keeps the on-fail with which it was started, and that decides whether its failures are counted.
+bool has_current_on_fail(const HistoryEntry& entry, const Operation& operation) {
+  const auto ignores = entry.text("ignores-failures");
+  return ignores.empty() || (ignores == "true") == (operation.on_fail == OnFail::ignore);
+}
+
 /// The call ID that stands for a pending entry that has none yet. It sorts after all real ones.
 constexpr std::int64_t latest_call = std::numeric_limits<std::int64_t>::max();
 std::int64_t call_of(const HistoryEntry& entry) { return entry.awaits_call_id() ? latest_call : entry.call_id; }
@@ -59,6 +65,7 @@ class MonitorBuilder {
     return cancelled_.contains({n, interval});
   }
   [[nodiscard]] bool should_run(InstanceIndex i) const;
+  void cancel_obsolete_stopped_monitors(InstanceIndex i);
   void update_stopped_monitors(InstanceIndex i);
 
   const SchedulingContext& ctx_;
@@ -192,6 +199,28 @@ void MonitorBuilder::cancel_promoted_monitors(InstanceIndex i, const ResourceHis
   }
 }
 
+/// Cancels the monitors with role=Stopped that were removed, disabled or given another role, or are in maintenance mode.
+void MonitorBuilder::cancel_obsolete_stopped_monitors(InstanceIndex i) {
+  const ResourceIndex primitive = ctx_.cluster.instances[i].resource;
+  const Resource& resource = ctx_.cluster.resources[primitive];
+  for (const HistoryIndex r : resource.histories) {
+    const ResourceHistory& history = ctx_.cluster.histories[r];
+    const Node& node = ctx_.cluster.nodes[history.node];
+    if (may_run(history) || !node.online || ctx_.placement.nodes[history.node].fence) continue;
+    for (const EntryIndex e : history.entries) {
+      const HistoryEntry& entry = ctx_.cluster.entries[e];
+      if (entry.interval.count() == 0 || entry.expected != model::ocf_not_running || entry.has_failure_id()) continue;
+      const auto operation = find_operation(ctx_.cluster, primitive, "monitor", entry.interval);
+      const bool is_wanted = operation ? ctx_.cluster.operations[*operation].role == Role::stopped : !stop_orphan_actions_;
+      if (is_wanted && !resource.options.maintenance && !node.maintenance) continue;
+      Action cancel = action(Task::cancel, i, history.node);
+      cancel.interval = entry.interval;
+      const ActionId id = graph_.add(std::move(cancel));
+      if (ctx_.placement.assignments[i].assigned == history.node) graph_.add_dependency(id, graph_.instances[i].start);
+    }
+  }
+}
+
 /// Handles monitors with role=Stopped, which run on each online cluster node where the resource is not active.
 /// They are not supported for clones and bundles. A blocked resource, or one on an unreachable node, is left alone.
 void MonitorBuilder::update_stopped_monitors(InstanceIndex i) {
@@ -199,6 +228,7 @@ void MonitorBuilder::update_stopped_monitors(InstanceIndex i) {
   if (resource.instances.count != 1 || enclosing_clone(ctx_.cluster, ctx_.cluster.instances[i].resource)) return;
   const Assignment& assignment = ctx_.placement.assignments[i];
   if (assignment.outcome == Outcome::held_blocked || assignment.outcome == Outcome::held_pending) return;
+  cancel_obsolete_stopped_monitors(i);
   for (const OperationIndex o : resource.operations) {
     const Operation& operation = ctx_.cluster.operations[o];
     if (!operation.enabled || operation.interval.count() == 0 || operation.role != Role::stopped) continue;
@@ -276,7 +306,7 @@ void MonitorBuilder::update_monitors(InstanceIndex i) {
   const ActionId connected = host.connection ? graph_.instances[*host.connection].start : no_entry;
   std::vector<ActionId> after{connected, actions.start, actions.promote, actions.reload, actions.migrate_from};
   const bool stop_unexpected =
-      ctx_.diffs[i].stop_extra && !instance.migration;  // multiple-active=stop_unexpected applies.
+      ctx_.diffs[i].stop_extra && !instance.migration && !instance.incumbent;  // multiple-active=stop_unexpected applies.
   if (run.migrates || stop_unexpected) after.insert(after.end(), actions.stops.begin(), actions.stops.end());
   if (stop_unexpected) after.insert(after.end(), actions.probes.begin(), actions.probes.end());
   after.insert(after.end(), actions.demotes.begin(), actions.demotes.end());
@@ -295,7 +325,7 @@ void MonitorBuilder::update_monitors(InstanceIndex i) {
     // neither cancelled, pending nor expired. A reload restarts it.
     const bool runs =
         entry != nullptr && entry->call_id >= last_role_change(*history) && !entry->is_cancelled() && !entry->expired &&
-        !entry->is_pending() && actions.reload == no_entry &&
+        !entry->is_pending() && actions.reload == no_entry && has_current_on_fail(*entry, operation) &&
         parameter_change(ctx_.cluster, *entry, i, *node, o, ctx_.options.is_saved) == ParameterChange::none;
     if (!runs) add_monitor(i, *node, o, promoted ? model::ocf_promoted : model::ocf_ok, after);
   }

@@ -156,9 +156,15 @@ struct Instance {
   bool surplus = false;
   std::vector<HistoryIndex> active;        ///< Where it is active, by node. Includes failed, starting and stopping.
   std::optional<Migration> migration{};    ///< If set, `active` has each of the two nodes on which it may be active.
+  /// Set if it is healthy on one node, and counts as active on the others only because their probes have failed.
+  /// That history is the first in `active`, and multiple-active does not apply.
+  std::optional<HistoryIndex> incumbent{};
   std::optional<NodeIndex> lock{};         ///< The only node on which it may start, because of shutdown-lock.
   std::optional<NodeIndex> remote_node{};  ///< For a connection: the remote, guest or bundle node that it connects to.
   std::vector<Attribute> generated_parameters{};  ///< The generated parameters of a bundle part. See parameters().
+
+  /// Returns whether multiple-active applies.
+  [[nodiscard]] bool runs_twice() const { return active.size() > 1 && !migration && !incumbent; }
 };
 
 /// The action of a resource agent. Actions that run no agent, such as `cancel`, exist only in `Task`.
@@ -232,6 +238,7 @@ struct ResourceHistory {
       migrate_to{};                ///< The last migrate_to from this node, unless the resource started here later.
   bool banned_here = false;        ///< A hard error (such as "not installed") or a failed stop bans this node.
   bool banned_everywhere = false;  ///< A fatal error ("not configured") bans all nodes.
+  bool banned_by_probe = false;    ///< The last fatal error was the result of a probe.
   bool agent_changed = false;      ///< The history is of another class, provider or type than the configured one.
   /// A demote has failed and no stop has succeeded since. It is recovered like an unpromoted instance, by a stop.
   bool demote_failed = false;
@@ -394,6 +401,9 @@ struct ClusterState {
                                                 OperationIndex operation);
 /// Returns the settings of an operation that the resource does not configure, with op_defaults applied.
 [[nodiscard]] Operation default_operation(const ClusterState& cluster, ResourceIndex resource, std::string_view name);
+/// Returns the XML attributes of an operation, its meta attributes and the op_defaults that apply, in that precedence.
+[[nodiscard]] std::vector<Attribute> operation_settings(const ClusterState& cluster, const Resource& resource,
+                                                        const Operation& op);
 /// Returns the meta attributes of a resource, sorted by name. Those of its template, its parents and rsc_defaults are
 /// included.
 [[nodiscard]] std::vector<Attribute> meta_attributes(const ClusterState& cluster, ResourceIndex resource);

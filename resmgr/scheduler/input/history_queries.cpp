@@ -115,8 +115,9 @@ const HistoryEntry* last_parameters_entry(const ClusterState& cluster, const Res
     // Skip recurring and cancelled entries. A probe counts if it found the resource running or promoted.
     if (entry.interval.count() != 0 || entry.is_cancelled()) continue;
     const bool begins =
-        entry.task == AgentTask::start || entry.task == AgentTask::promote || entry.task == AgentTask::migrate_from ||
-        entry.task == AgentTask::reload ||
+        entry.task == AgentTask::start || entry.task == AgentTask::migrate_from || entry.task == AgentTask::reload ||
+        // A promote does not apply new parameters. It counts if it has replaced the entry of the start.
+        (entry.task == AgentTask::promote && (last == nullptr || !op_history::is_last_parameters_id(last->text("id")))) ||
         (entry.task == AgentTask::monitor && (entry.result == model::ocf_ok || entry.result == model::ocf_promoted));
     if (begins) last = &entry;
   }

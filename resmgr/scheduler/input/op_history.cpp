@@ -6,6 +6,7 @@
 #include <array>
 
 #include "common/base/text.hpp"
+#include "resmgr/history/entry.hpp"
 #include "resmgr/history/parsed_entry.hpp"
 #include "resmgr/model/ocf.hpp"
 #include "resmgr/scheduler/input/history_queries.hpp"
@@ -109,6 +110,7 @@ bool HistoryReplay::is_expired(const HistoryEntry& entry) const {
 void HistoryReplay::apply(EntryIndex at) {
   auto& entry = cluster_.entries[at];
   if (entry.task == AgentTask::notify) return;
+  if (resource_.has_roles() && op_history::is_last_parameters_id(entry.text("id"))) return;
   // An earlier migration away from this node says nothing about a later start here, even if that start has failed.
   if (entry.task == AgentTask::start || entry.task == AgentTask::migrate_from) history_.migrate_to.reset();
   using Kind = op_history::Outcome::Kind;
@@ -165,6 +167,8 @@ void HistoryReplay::apply_success(EntryIndex at, int code) {
       if (history_.migrate_to && cluster_.entries[*history_.migrate_to].result != model::ocf_ok)
         history_.migrate_to.reset();
       set_role(Role::stopped);
+      if (resource_.options.multiple_active == MultipleActive::stop_only && op_history::Entry(entry.element).is_stop_only())
+        history_.banned_everywhere = true;
       break;
     case AgentTask::promote:
       resolve_failures();  // The promotion implies a successful start, whose history entry it may have replaced.
@@ -227,6 +231,7 @@ void HistoryReplay::apply_failure(EntryIndex at, int code) {
     history_.banned_here |= stop || code == model::ocf_invalid_parameter || code == model::ocf_no_permission ||
                             code == model::ocf_not_installed ||
                             (code == model::ocf_unimplemented && entry.interval == Milliseconds(0));
+    if (code == model::ocf_not_configured) history_.banned_by_probe = probe;
     history_.banned_everywhere |= code == model::ocf_not_configured;
   }
   // A probe with one of these errors shows that the resource cannot be running here, so no stop is needed.
@@ -400,6 +405,45 @@ void find_migrations(ClusterState& cluster) {
       instance.migration =
           Migration{source.node, *node, migration_outcome(cluster, migrate_to, target) != MigrationOutcome::arrived};
     }
+  }
+}
+
+void limit_bans_of_probes(ClusterState& cluster) {
+  const auto has_run = [&](HistoryIndex r) {
+    const ResourceHistory& other = cluster.histories[r];
+    return !other.banned_by_probe && std::any_of(other.entries.begin(), other.entries.end(), [&](EntryIndex e) {
+      const HistoryEntry& entry = cluster.entries[e];
+      return entry.is_done() ? entry.result == model::ocf_ok || entry.result == model::ocf_promoted
+                             : entry.is_pending() && !is_probe(entry);
+    });
+  };
+  for (auto& history : cluster.histories) {
+    const auto& all = cluster.resources[history.resource].histories;
+    if (!history.banned_everywhere || !history.banned_by_probe || std::none_of(all.begin(), all.end(), has_run)) continue;
+    history.banned_everywhere = false;
+    history.banned_here = true;
+  }
+}
+
+void find_incumbents(ClusterState& cluster) {
+  // The stop that follows a failed probe replaces its entries if it fails too. The node is then fenced.
+  const auto is_unconfirmed = [&](HistoryIndex r) {
+    const ResourceHistory& history = cluster.histories[r];
+    if (!history.failed() || history.role == Role::promoted || history.response == OnFail::block) return false;
+    const HistoryEntry& failure = cluster.entries[*history.failure];
+    return is_probe(failure) || (failure.task == AgentTask::stop && history.fence);
+  };
+  for (auto& instance : cluster.instances) {
+    if (instance.active.size() < 2 || instance.migration) continue;
+    auto confirmed = instance.active;
+    std::erase_if(confirmed, is_unconfirmed);
+    if (confirmed.size() != 1) continue;
+    const ResourceHistory& history = cluster.histories[confirmed.front()];
+    const Node& node = cluster.nodes[history.node];
+    if (history.failed() || history.pending == AgentTask::stop || !node.online || node.unclean) continue;
+    instance.incumbent = confirmed.front();
+    // Placement takes the first entry for the current node.
+    std::ranges::stable_partition(instance.active, [&](HistoryIndex r) { return r == confirmed.front(); });
   }
 }
 

@@ -56,6 +56,7 @@ class HistoryReader {
     recheck_when_failures_expire();
     discard_disconnected_state(cluster_);
     complete_migrations(cluster_);
+    limit_bans_of_probes(cluster_);
     make_instances();
     apply_histories_to_nodes(cluster_);
     read_locks();
@@ -356,6 +357,7 @@ void HistoryReader::make_instances() {
     if (history.instance && is_active(history)) cluster_.instances[*history.instance].active.push_back(r);
   }
   find_migrations(cluster_);
+  find_incumbents(cluster_);
   for (const auto i : cluster_.instances.indexes()) {
     auto& instance = cluster_.instances[i];
     const auto& resource = cluster_.resources[instance.resource];

@@ -182,15 +182,24 @@ Operation implicit_operation(const ClusterState& cluster, const Resource& resour
   op.name = name;
   op.task = task_of(name);
   op.interval = interval;
-  auto context = rule_context_for(resource);
-  context.operation = name;
-  context.interval = interval;
-  std::vector<Attribute> defaults;
-  AttributeSets(cluster).collect({cluster.configuration.child("op_defaults")}, "meta_attributes", context, defaults);
+  const auto defaults = operation_settings(cluster, resource, op);
+  if (const auto delay = value_of(defaults, "start-delay")) op.start_delay = parse_duration(*delay).value_or(op.start_delay);
   if (const auto timeout = value_of(defaults, "timeout")) op.timeout = parse_duration(*timeout).value_or(op.timeout);
   const auto on_fail = value_of(defaults, "on-fail");
   op.on_fail = effective_on_fail(cluster, resource, op, on_fail ? parse_on_fail(*on_fail) : std::nullopt);
   return op;
+}
+
+std::vector<Attribute> operation_settings(const ClusterState& cluster, const Resource& resource, const Operation& op) {
+  std::vector<Attribute> all;
+  for (auto a = op.element.first_attribute(); a; a = a.next_attribute()) all.push_back({a.name(), a.value()});
+  auto context = rule_context_for(resource);
+  context.operation = op.name;
+  context.interval = op.interval;
+  AttributeSets sets(cluster);
+  sets.collect({op.element}, "meta_attributes", context, all);
+  sets.collect({cluster.configuration.child("op_defaults")}, "meta_attributes", context, all);
+  return all;
 }
 
 Operation default_operation(const ClusterState& cluster, ResourceIndex resource, std::string_view name) {
@@ -224,6 +233,8 @@ void read_operation(ReadContext& in, const Resource& resource, const pugi::xml_n
   const auto configured = on_fail ? parse_on_fail(*on_fail) : std::nullopt;
   if (on_fail && !configured) in.warn(msg::scheduler::unknown_option_value(op.id, "on-fail", *on_fail));
   op.on_fail = effective_on_fail(in.cluster, resource, op, configured);
+  if (configured && *configured != op.on_fail && element.attribute("on-fail"))
+    in.warn(msg::scheduler::on_fail_not_applicable(op.id, *on_fail));
   op.blocks = configured == OnFail::block;
   into.push_back(op);
 }

@@ -1,6 +1,7 @@
 // Builds the final Plan: sorts the actions topologically, breaks dependency cycles, looks up parameters and timeouts,
 // and creates the summary entry of each instance.
 #include <algorithm>
+#include <array>
 #include <map>
 
 #include <fmt/format.h>
@@ -191,7 +192,7 @@ class Parameters {
     Milliseconds timeout = default_timeout, start_delay{0};
   };
   [[nodiscard]] bool varies_by_node(ResourceIndex resource);
-  [[nodiscard]] Milliseconds timeout_of(ResourceIndex resource, Task task);
+  [[nodiscard]] Milliseconds probe_timeout(ResourceIndex resource, const Operation& defaults);
   [[nodiscard]] Milliseconds delay_of(const Operation& operation) const;
   CacheEntry look_up(const Action& action, std::optional<OperationIndex> operation);
 
@@ -225,17 +226,30 @@ bool Parameters::varies_by_node(ResourceIndex resource) {
   return it->second;
 }
 
-/// Returns the timeout of an operation that is not configured. A probe uses the timeout of the monitor with the
-/// shortest interval, if that monitor sets one.
-Milliseconds Parameters::timeout_of(ResourceIndex resource, Task task) {
+/// Returns the meta attributes of an operation that its agent receives, apart from those that the action has itself.
+Attributes agent_meta(const ClusterState& cluster, const Resource& resource, const Operation& operation) {
+  constexpr std::array<std::string_view, 6> omitted{"id", "description", "interval", "timeout", "start-delay", "on_fail"};
+  Attributes meta;
+  for (const auto& [name, value] : operation_settings(cluster, resource, operation)) {
+    if (std::ranges::find(omitted, name) != omitted.end()) continue;
+    // The controller reads this value to decide whether a failure counts, so it must agree with the scheduler.
+    const bool is_ignored = name == "on-fail" && operation.on_fail == OnFail::ignore;
+    std::ranges::replace(meta.emplace_back(name, is_ignored ? "ignore" : value).first, '-', '_');
+  }
+  return meta;
+}
+
+/// Returns the timeout of a probe that is not configured. It uses the timeout of the monitor with the shortest
+/// interval, if that monitor sets one.
+Milliseconds Parameters::probe_timeout(ResourceIndex resource, const Operation& defaults) {
   const Operation* shortest = nullptr;
   for (const OperationIndex o : cluster_.resources[resource].operations) {
     const Operation& each = cluster_.operations[o];
-    if (task != Task::probe || each.task != AgentTask::monitor || !each.enabled) continue;
+    if (each.task != AgentTask::monitor || !each.enabled) continue;
     if (shortest == nullptr || each.interval < shortest->interval) shortest = &each;
   }
   if (shortest != nullptr && shortest->element.attribute("timeout")) return shortest->timeout;
-  return default_operation(cluster_, resource, operation_name(task)).timeout;
+  return defaults.timeout;
 }
 
 /// Returns the start delay. With `interval-origin`, it is the time until the next multiple of the interval after the
@@ -258,19 +272,15 @@ Parameters::CacheEntry Parameters::look_up(const Action& action, std::optional<O
     known.parameters = static_cast<std::uint32_t>(plan_.attributes.size());
     plan_.attributes.push_back(std::move(set));
   }
-  if (operation) {
-    Attributes meta;
-    for (const auto& [name, attribute] :
-         {std::pair("name", "name"), std::pair("on_fail", "on-fail"), std::pair("role", "role")})
-      if (const pugi::xml_attribute value = cluster_.operations[*operation].element.attribute(attribute))
-        meta.emplace_back(name, value.value());
+  const ResourceIndex resource = cluster_.instances[i].resource;
+  const Operation effective =
+      operation ? cluster_.operations[*operation] : default_operation(cluster_, resource, operation_name(action.task));
+  if (auto meta = agent_meta(cluster_, cluster_.resources[resource], effective); !meta.empty()) {
     known.meta = static_cast<std::uint32_t>(plan_.attributes.size());
     plan_.attributes.push_back(std::move(meta));
-    known.timeout = cluster_.operations[*operation].timeout;
-    known.start_delay = delay_of(cluster_.operations[*operation]);
-  } else {
-    known.timeout = timeout_of(cluster_.instances[i].resource, action.task);
   }
+  known.timeout = action.task == Task::probe && !operation ? probe_timeout(resource, effective) : effective.timeout;
+  known.start_delay = delay_of(effective);
   return known;
 }
 
@@ -286,8 +296,9 @@ void Parameters::fill(Action& action) {
       last_->first.interval == action.interval)
     return take(last_->second);
   const ResourceIndex resource = cluster_.instances[InstanceIndex(action.resource)].resource;
-  const auto name = action.task == Task::reload ? "reload-agent" : operation_name(action.task);
-  const auto operation = find_operation(cluster_, resource, name, action.interval);
+  auto operation = find_operation(cluster_, resource, operation_name(action.task), action.interval);
+  // An agent before OCF 1.1 is called with `reload`, and has its timeout under that name.
+  if (!operation && action.task == Task::reload) operation = find_operation(cluster_, resource, "reload", {});
   const std::uint32_t node = varies_by_node(resource) ? action.node : no_entry;
   // An operation that is not configured has no index. Its key counts down from `no_entry`, so it matches no real one.
   const std::uint32_t unconfigured = no_entry - static_cast<std::uint32_t>(action.task);
@@ -344,6 +355,9 @@ void add_names(const ClusterState& cluster, Plan& plan) {
     const auto put = [&](const char* name, const auto& value) {
       planned.meta.emplace_back(name, fmt::format("{}", value));
     };
+    // The history records this with the stop. Otherwise the next plan would start the resource again.
+    if (resource.options.multiple_active == MultipleActive::stop_only && instance.runs_twice())
+      put("multiple_active", "stop_only");
     if (!resource.options.remote_node.empty()) put("remote_node", resource.options.remote_node);
     if (instance.remote_node && cluster.nodes[*instance.remote_node].container)
       put("container", cluster.instances[*cluster.nodes[*instance.remote_node].container].name);

@@ -68,12 +68,11 @@ std::optional<Outcome> hold_reason(const ClusterState& cluster, const Assignment
                        [&](HistoryIndex r) { return test(cluster.histories[r]); });
   };
   if (!is_managed(cluster, instance) || is_frozen(cluster, row.resource)) return Outcome::held_unmanaged;
-  const auto runs_twice = [](const Instance& i) { return i.active.size() > 1 && !i.migration; };
-  bool multiple_active = runs_twice(row);
+  bool multiple_active = row.runs_twice();
   // With multiple-active=block, all members of a group are blocked if one of them is active on several nodes.
   if (const auto parent = cluster.resources[row.resource].parent)
     for (const auto member : cluster.resources[*parent].children)
-      for (const auto i : cluster.resources[member].instances) multiple_active |= runs_twice(cluster.instances[i]);
+      for (const auto i : cluster.resources[member].instances) multiple_active |= cluster.instances[i].runs_twice();
   // Fencing the node ends a block, because it proves that the resource has stopped.
   const auto will_be_fenced = [&](const ResourceHistory& r) {
     return cluster.nodes[r.node].unclean && can_be_fenced(cluster, r.node);
@@ -99,8 +98,7 @@ std::optional<Outcome> exclusion_reason(const ClusterState& cluster, InstanceInd
   if (lacks_quorum(cluster, resource.options) && policy != QuorumPolicy::freeze &&
       !(policy == QuorumPolicy::demote && active && resource.clone.promotable))
     return Outcome::no_quorum;
-  const bool is_stop_only =
-      row.active.size() > 1 && !row.migration && resource.options.multiple_active == MultipleActive::stop_only;
+  const bool is_stop_only = row.runs_twice() && resource.options.multiple_active == MultipleActive::stop_only;
   if (is_stop_only || waits_to_reconnect(cluster, instance)) return Outcome::failed;
   return std::nullopt;
 }

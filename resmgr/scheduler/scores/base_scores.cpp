@@ -154,7 +154,7 @@ void BaseScoreBuilder::add_stickiness(InstanceIndex instance) {
       add_for_instance(instance, row.migration->target, ScoreCause::stickiness, stickiness);
     return;
   }
-  if (row.active.size() == 1)
+  if (row.active.size() == 1 || row.incumbent)
     add_for_instance(instance, cluster_.histories[row.active.front()].node, ScoreCause::stickiness, stickiness);
 }
 

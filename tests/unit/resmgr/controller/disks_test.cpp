@@ -93,8 +93,8 @@ TEST_CASE("disks: another text under the same version is noticed", "[controller]
 TEST_CASE("commands: each is answered once, in time or with what is known", "[controller]") {
   PendingCommands commands;
   const Instant later = Instant{} + std::chrono::seconds(10);
-  commands.add(ConnectionId(1), 11, Command{5, 0, CleanupRequest{}}, later);
-  commands.add(ConnectionId(1), 12, Command{5, 0, CleanupRequest{}}, later);
+  commands.add(ConnectionId(1), 11, Command{5, 0, CleanupRequest{}}, later, {});
+  commands.add(ConnectionId(1), 12, Command{5, 0, CleanupRequest{}}, later, {});
   const auto sent = commands.take_unsent(true);
   REQUIRE(sent.size() == 2);
   CHECK(sent[0].id < sent[1].id);
@@ -111,7 +111,7 @@ TEST_CASE("commands: each is answered once, in time or with what is known", "[co
 
 TEST_CASE("commands: what was never sent says that nothing was done", "[controller]") {
   PendingCommands commands;
-  commands.add(ConnectionId(1), 11, Command{5, 0, CleanupRequest{}}, Instant{});
+  commands.add(ConnectionId(1), 11, Command{5, 0, CleanupRequest{}}, Instant{}, {});
   const auto late = commands.expire(Instant{});
   REQUIRE(late.size() == 1);
   CHECK(std::get<Error>(late[0].answer).kind == ErrorKind::try_again);
@@ -119,8 +119,8 @@ TEST_CASE("commands: what was never sent says that nothing was done", "[controll
 
 TEST_CASE("commands: what is no change does not wait for the votes that a change needs", "[controller]") {
   PendingCommands commands;
-  commands.add(ConnectionId(1), 11, Command{5, 0, cib::Change{}}, Instant{});
-  commands.add(ConnectionId(1), 12, Command{5, 0, CleanupRequest{}}, Instant{});
+  commands.add(ConnectionId(1), 11, Command{5, 0, cib::Change{}}, Instant{}, {});
+  commands.add(ConnectionId(1), 12, Command{5, 0, CleanupRequest{}}, Instant{}, {});
   const auto first = commands.take_unsent(false);
   REQUIRE(first.size() == 1);
   CHECK(std::holds_alternative<CleanupRequest>(first[0].what));
@@ -132,10 +132,10 @@ TEST_CASE("commands: what is no change does not wait for the votes that a change
 TEST_CASE("commands: without quorum a change that was sent before is in doubt, another one is refused",
           "[controller]") {
   PendingCommands commands;
-  commands.add(ConnectionId(1), 11, Command{5, 0, cib::Change{}}, Instant{});
+  commands.add(ConnectionId(1), 11, Command{5, 0, cib::Change{}}, Instant{}, {});
   REQUIRE(commands.take_unsent(true).size() == 1);
   commands.resend_all();
-  commands.add(ConnectionId(1), 12, Command{5, 0, cib::Change{}}, Instant{});
+  commands.add(ConnectionId(1), 12, Command{5, 0, cib::Change{}}, Instant{}, {});
   const auto refused = commands.refuse_changes({verbatim("no quorum"), ErrorKind::no_quorum});
   REQUIRE(refused.size() == 2);
   CHECK(std::get<Error>(refused[0].answer).kind == ErrorKind::timeout);

@@ -262,9 +262,9 @@ TEST_CASE("history: both halves of a migration have entries of their own that na
   CHECK(entry(cib, "VIP_migrate_from_0", "migrate_target") == "n1");
 }
 
-TEST_CASE("history: a reload that was carried out is kept as a start", "[controller]") {
+TEST_CASE("history: with members of an earlier release, a reload is recorded as a start", "[controller]") {
   auto cib = with_member();
-  record(cib, "1", "nodo1", ended(operation("reload-agent"), 0));
+  record(cib, "1", "nodo1", ended(operation("reload-agent"), 0), {.tracks_parameters = false});
   CHECK(entry(cib, "VIP_last_0", "operation_key") == "VIP_start_0");
   CHECK(entry(cib, "VIP_last_0", "operation") == "start");
 }

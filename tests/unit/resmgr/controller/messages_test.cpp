@@ -73,6 +73,8 @@ std::vector<Message> samples() {
       OpRequest{"nodo2", {1700000000}, some_result().operation},
       OpResult{"nodo2", some_result()},
       NodeShutdown{NodeId(3), {1700000001}},
+      NodeQuery{NodeId(2), 9},
+      NodeAnswer{{NodeId(1), 4}, 9},
       Idle{42},
       NodeLost{NodeId(2)},
       Resync{},

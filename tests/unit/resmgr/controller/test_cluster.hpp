@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <catch2/catch.hpp>
 #include <deque>
+#include <functional>
 #include <map>
 #include <set>
 #include <string>
@@ -216,6 +217,8 @@ class TestCluster {
   bool delays_departures = false;              ///< a process that leaves stays in the group until deliver_departure()
   bool confirms_holdings = true;               ///< the membership daemons answer each report of holdings at once
   std::uint8_t level = own_level;              ///< the protocol level that the nodes announce in the next sync
+  /// Changes the result of each operation of a resource before the node receives it.
+  std::function<void(std::uint32_t node, executor::OperationResult&)> adjust_result;
 
  private:
   /// Changes the level in a message that announces one.
@@ -352,6 +355,7 @@ class TestCluster {
       if (task == "monitor" && !running.contains(operation.resource)) result.rc = 7;
       if (task == "monitor" && operation.resource == "power" && reports_automatic_unfencing)
         result.exit_reason = verbatim(model::automatic_unfencing_reason);
+      if (adjust_result) adjust_result(id, result);
     }
     const auto is_ahead = [&](const auto& slow) {
       return slow.first == id && slow.second.operation.resource == operation.resource;

@@ -425,6 +425,29 @@ TEST_CASE("engine: a node takes no more live migrations at once than it may", "[
   CHECK(told(engine.fire(start)) == "migrate_to q on a");
 }
 
+TEST_CASE("engine: migration-limit also counts the migrations to a node", "[transition]") {
+  Maker maker;
+  for (const auto& [resource, source, target] : {std::tuple("p", "a", "c"), {"q", "b", "c"}, {"r", "d", "e"}})
+    maker.plan.actions[maker.add(resource, "migrate_to", source)].meta = {{"migrate_source", source},
+                                                                          {"migrate_target", target}};
+  transition::Limits limits;
+  limits.migration_limit = 1;
+  Engine engine;
+  engine.set_plan(maker.plan, limits);
+  CHECK(told(engine.fire(start)) == "migrate_to p on a, migrate_to r on d");
+  CHECK(ok(engine, "p", "migrate_to", "a") == Verdict::expected);
+  CHECK(told(engine.fire(start)) == "migrate_to q on b");
+}
+
+TEST_CASE("engine: the start delay of an action does not count toward its timeout", "[transition]") {
+  Maker maker;
+  maker.plan.actions[maker.add("p", "start", "a")].start_delay = 1h;
+  Engine engine;
+  engine.set_plan(maker.plan, {});
+  CHECK(told(engine.fire(start)) == "start p on a");
+  CHECK(engine.next_deadline() >= start + 1h + 20s);
+}
+
 TEST_CASE("engine: a new plan does not make it forget to tell of what has happened", "[transition]") {
   Engine engine;
   engine.set_plan(start_with_notification(), {});
