@@ -70,6 +70,7 @@ int show_quorum(const tool::Arguments& arguments) {
   if (!session) return report("crm_node", session.error());
   const bool quorate = session->snapshot().quorate;
   write_line("{}", quorate ? 1 : 0);
+  if (!quorate && arguments.has("verbose")) fmt::print(stderr, "crm_node: {}\n", session->snapshot().quorum_reason);
   add_element(xml_result(), "cluster-info", {{"quorum", quorate ? "true" : "false"}});
   return exit_ok;
 }
@@ -95,13 +96,15 @@ constexpr tool::ToolCommand node_commands[] = {
     {{"-p, --partition", "List the members of this partition"},
      "list",
      [](const tool::Arguments& a) { return list_nodes(a, /*only_members=*/true); }},
-    {{"-q, --quorum", "Print 1 if this partition has quorum, and 0 otherwise"}, "", show_quorum},
+    {{"-q, --quorum", "Print 1 if this partition has quorum, and 0 otherwise"}, "verbose", show_quorum},
     {{"-N, --name-for-id ID", "Print the name of the node with this ID"}, "", show_name_for_id},
     {{"-R, --remove NAME", "Remove a node that has permanently left the cluster (requires --force)"},
      "force",
      remove_node}};
 
-constexpr tool::ToolOption node_options[] = {{"-f, --force", "Confirm --remove"}, quiet_option};
+constexpr tool::ToolOption node_options[] = {{"-f, --force", "Confirm --remove"},
+                                             {"-V, --verbose", "With -q, explain why there is no quorum"},
+                                             quiet_option};
 
 }  // namespace
 

@@ -442,9 +442,6 @@ void Leader::expire(Instant now, WallTime wall, Duties& duties) {
     late.result.operation.interval = action.interval;
     late.result.operation.expected_rc = action.expected_rc;
     late.result.operation.meta = action.meta;
-    // With another digest, the scheduler would take this for a failure of an older definition, and clear it.
-    late.result.operation.parameters = action.parameters;
-    late.result.operation.timeout = action.timeout;
     late.result.rc = 1;
     late.result.status = model::OpStatus::timeout;
     late.result.exit_reason = msg::controller::no_result();

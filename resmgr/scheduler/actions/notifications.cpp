@@ -111,7 +111,7 @@ Attributes NotifyBuilder::lists() const {
                                ctx_.cluster.resources[instance.resource].has_roles();
       if (history.role == Role::unpromoted || is_starting) put("unpromoted", i, history.node.value);
     }
-    if (instance.active.empty() && !fenced_only_) put("inactive", i, no_entry);
+    if (instance.active.empty() && !instance.surplus && !fenced_only_) put("inactive", i, no_entry);
     for (const auto& [kind, milestones] : notified_tasks)
       for (const ActionId id : actions_of(kind, i)) put(operation_name(kind), i, graph_.actions[id].node);
   }

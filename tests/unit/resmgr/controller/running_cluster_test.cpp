@@ -262,6 +262,26 @@ TEST_CASE("a cleanup clears a failed live migration") {
   CHECK(cluster.holders("S1") == "n2");
 }
 
+TEST_CASE("a live migration is completed if its target becomes unavailable, and the resource migrates again") {
+  RunningCluster cluster(3);
+  cluster.configure("rsc_defaults", R"(<meta_attributes id="rd"><nvpair id="rm" name="allow-migrate" value="true"/></meta_attributes>)");
+  cluster.configure("constraints", R"(<rsc_order id="o" first="S1" then="S3"/><rsc_location id="l2" rsc="S2" node="n3" score="100"/>)");
+  const std::string next = GENERATE("n1", "n3");
+  cluster.configure("constraints", fmt::format(R"(<rsc_location id="next" rsc="S1" node="{}" score="50"/>)", next));
+  cluster.slow_task = GENERATE("migrate_to", "migrate_from", "stop");
+  cluster.configure("constraints", R"(<rsc_location id="l1" rsc="S1" node="n2" score="100"/>)");
+  cluster.slow_task.clear();
+  SECTION("standby") { cluster.ask(1, AttributeRequest{"n2", "standby", "on"}); }
+  SECTION("shutdown") { cluster.input(2, ShutdownRequested{}); }
+  cluster.pass(1s);
+  cluster.finish_slow_operation();
+  cluster.pass(2s);
+  CHECK_THAT(cluster.actions(), Catch::StartsWith("migrate_to S1 on n1, migrate_from S1 on n2, stop S1 on n1"));
+  CHECK(cluster.count("migrate_from S1 on " + next) == 1);
+  CHECK(cluster.count("start S1") + cluster.count("stop S3") + cluster.count("reboot") == 0);
+  CHECK(cluster.holders("S1") == next);
+}
+
 TEST_CASE("a ping of another node is answered only by that node") {
   RunningCluster cluster(2);
   cluster.ask(1, PingRequest{"n2"});
