@@ -17,6 +17,7 @@
 #include "cli/session/session.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "common/config/cluster_config.hpp"
+#include "common/config/link_numbers.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/vip_command.hpp"
 #include "resmgr/cib/properties.hpp"
@@ -138,7 +139,7 @@ Result<std::string> create_join_command() {
   std::string address;
   if (config)
     for (const auto& node : config->nodes)
-      if (node.name == host_name()) address = node.addresses.at(0);
+      if (node.name == host_name()) address = config::first_address(node);
   const auto made = hostd::client::request_hostd(root, "invite", {{"address", address}});
   if (!made) return pass(made.error());
   return "relevo vip join " + text_of(*made, "line");

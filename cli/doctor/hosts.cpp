@@ -11,6 +11,7 @@
 #include "cli/hostd/protocol/doctor_requests.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/support/resolve.hpp"
+#include "common/config/link_numbers.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/doctor.hpp"
 #include "common/message/codes/hostd.hpp"
@@ -53,7 +54,8 @@ void add_nodes(const config::ClusterConfig& config, HostList& list) {
       by_name = node.name;
   }
   const auto has_own_address = [](const config::NodeConfig& node) {
-    return std::ranges::any_of(node.addresses, [](const auto& name) { return find_own_address(name).has_value(); });
+    return std::ranges::any_of(config::link_addresses(node),
+                               [](const auto& name) { return find_own_address(name).has_value(); });
   };
   if (!by_name.empty())
     list.local = by_name;
@@ -86,7 +88,7 @@ HostList list_hosts(const io::Root& root) {
     add_authenticated_hosts(root, list);
   }
   // A host that has not been authenticated has no address yet.
-  std::erase(list.addresses[list.local], "");
+  if (auto& own = list.addresses[list.local]; !list.config) std::erase(own, "");
   return list;
 }
 
@@ -103,7 +105,10 @@ relevo::doctor::PeerFacts measure_peer(const io::Root& root, const std::string& 
 }
 
 relevo::doctor::HostFacts request_facts(const io::Root& root, const std::string& name, const Selection& selection) {
-  const auto reply = forward(root, name, hostd::protocol::doctor_facts_request, selection);
+  auto reply = forward(root, name, hostd::protocol::doctor_facts_request, selection);
+  // An earlier release rejects the IDs of this area. It is asked for an area that needs no work on the host instead.
+  if (!reply && selection.only.starts_with("storage"))
+    reply = forward(root, name, hostd::protocol::doctor_facts_request, {"configuration", selection.record});
   if (reply) return decode_facts(resmgr::text_of(*reply, "text"));
   relevo::doctor::HostFacts facts;
   facts.error = reply.error().reason;

@@ -138,6 +138,7 @@ void gather_network(const io::Root& root, const HostList& hosts, const nlohmann:
   facts.links.resize(own.size());
   std::map<std::size_t, LinkTest> tests;
   for (std::size_t number = 0; number < own.size(); ++number) {
+    if (own[number].empty()) continue;  // a gap in the link numbers
     auto& link = facts.links[number];
     link.address = own[number];
     link.port = hosts.config ? config::port_of_link(*hosts.config, number) : config::TotemConfig{}.port;

@@ -69,9 +69,12 @@ Result<std::string> cfg_links(const Json& report, bool brief, const std::string&
     std::string out = headline(report);
     bool any = false;
     const auto addresses = local_node(report).at("addresses").get<std::vector<std::string>>();
-    for (std::size_t link = 0; link < addresses.size(); ++link) {
-      if (!only.empty() && only != addresses[link] && only != std::to_string(link)) continue;
-      out += link_text(report, link, addresses[link], brief);
+    // An earlier release has no gaps, and does not report the numbers.
+    const auto numbers = local_node(report).value("link_numbers", std::vector<std::size_t>());
+    for (std::size_t i = 0; i < addresses.size(); ++i) {
+      const auto link = i < numbers.size() ? numbers[i] : i;
+      if (!only.empty() && only != addresses[i] && only != std::to_string(link)) continue;
+      out += link_text(report, link, addresses[i], brief);
       any = true;
     }
     if (!any) return fail(ErrorKind::not_found, msg::corosync_tool::link_not_found(only));

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "common/base/text.hpp"
+#include "common/config/link_numbers.hpp"
 #include "common/config/raw_values.hpp"
 #include "common/message/codes/config.hpp"
 
@@ -37,7 +38,7 @@ void fill_pace(ClusterConfig& config, std::size_t number, LinkConfig& link, std:
 Status check_ports(const ClusterConfig& config, std::string_view file) {
   for (const auto& node : config.nodes) {
     std::set<std::pair<std::string, std::uint16_t>> seen;
-    for (std::size_t i = 0; i < node.addresses.size(); ++i) {
+    for (const auto i : link_numbers(node)) {
       const auto port = port_of_link(config, i);
       if (!seen.insert({node.addresses[i], port}).second)
         return fail(ErrorKind::invalid, msg::config::duplicate_link_port(file, node.id, node.addresses[i], port));
@@ -61,7 +62,7 @@ Status fill_links(ClusterConfig& config, std::string_view file) {
     const auto prefix = fmt::format("totem.interface.{}.", i);
     const auto first = config.raw.lower_bound(prefix);
     if (first == config.raw.end() || !first->first.starts_with(prefix)) continue;
-    if (i >= links.size()) {
+    if (!has_link(config, i)) {
       config.notes.push_back({Level::warning, msg::config::interface_section_unused(file, i)});
       continue;
     }
@@ -70,6 +71,9 @@ Status fill_links(ClusterConfig& config, std::string_view file) {
     links[i].port = static_cast<std::uint16_t>(number_of(config, prefix + "mcastport", 0));
     fill_pace(config, i, links[i], file);
   }
+  // A gap repeats the last link, so that it does not affect the shortest or the longest timeout of all links.
+  for (std::size_t i = 0; i < links.size(); ++i)
+    if (!has_link(config, i)) links[i] = links.back();
   return check_ports(config, file);
 }
 

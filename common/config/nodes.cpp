@@ -8,6 +8,7 @@
 
 #include "common/base/address.hpp"
 #include "common/base/text.hpp"
+#include "common/config/link_numbers.hpp"
 #include "common/config/raw_values.hpp"
 #include "common/message/codes/config.hpp"
 
@@ -24,36 +25,6 @@ std::span<const Section> inside(const Section& root, std::string_view name) {
 }
 
 std::size_t link_of(const Entry& ring_addr) { return static_cast<std::size_t>(ring_addr.key[4] - '0'); }
-
-/// From the link numbers of the file to those that count up from 0; only the ones that change.
-std::map<std::size_t, std::size_t> new_numbers(const Section& root) {
-  std::set<std::size_t> links;
-  for (const auto& node : inside(root, "nodelist"))
-    for (const auto& entry : node.entries)
-      if (entry.key.starts_with("ring")) links.insert(link_of(entry));
-  std::map<std::size_t, std::size_t> out;
-  for (std::size_t next = 0; const auto link : links) {
-    if (link != next) out[link] = next;
-    ++next;
-  }
-  return out;
-}
-
-/// How to close a gap in the link numbers, in the words of this file. `pcs cluster link remove` leaves such gaps.
-UserMessage way_out(const Section& root) {
-  const auto numbers = new_numbers(root);
-  if (numbers.empty()) return msg::config::advice_add_link_address();
-  std::vector<UserMessage> steps;
-  for (const auto& [was, is] : numbers) steps.push_back(msg::config::renumber_address(is, was));
-  for (const auto& interface : inside(root, "totem"))
-    for (const auto& entry : interface.entries) {
-      if (entry.key != "linknumber" && entry.key != "ringnumber") continue;
-      const auto found = numbers.find(static_cast<std::size_t>(parse_int(entry.value).value_or(0)));
-      if (found != numbers.end())
-        steps.push_back(msg::config::renumber_interface(entry.key, found->second, entry.line));
-    }
-  return msg::config::advice_renumber_links(join_messages(steps, ", "));
-}
 
 /// Corosync takes it from the IPv4 address where multicast or unicast of its own is the transport. Source:
 /// corosync.conf(5), nodeid and clear_node_high_bit.
@@ -97,27 +68,35 @@ Result<NodeConfig> read_node(const Section& section, const Section& root, const 
   if (node.id.value == 0)
     return fail(ErrorKind::invalid, msg::config::node_id_missing(file, section.line, free_id(root)));
   for (const auto& [link, address] : addresses) {
-    if (link != node.addresses.size())
-      return fail(ErrorKind::invalid, msg::config::link_number_gap(file, section.line, node.id, link,
-                                                                   node.addresses.size(), way_out(root)));
+    if (address.empty()) continue;
     if (lacks_interface(address))
       return fail(ErrorKind::invalid,
                   msg::config::link_local_without_interface(file, section.line, node.id, link, address));
-    node.addresses.push_back(address);
+    node.addresses.resize(link + 1);
+    node.addresses[link] = address;
   }
   if (node.addresses.empty())
     return fail(ErrorKind::invalid, msg::config::node_address_missing(file, section.line, node.id));
   return node;
 }
 
+/// Checks that two nodes have the same links. `line` is the line of `node`.
+Status check_same_links(const NodeConfig& node, const NodeConfig& other, std::string_view file, std::size_t line) {
+  const auto own = link_numbers(node), others = link_numbers(other);
+  if (own == others) return {};
+  if (own.size() != others.size())
+    return fail(ErrorKind::invalid,
+                msg::config::address_count_differs(file, line, node.id, own.size(), other.id, others.size()));
+  const auto [link, other_link] = std::ranges::mismatch(own, others);
+  return fail(ErrorKind::invalid, msg::config::link_numbers_differ(file, line, node.id, *link, other.id, *other_link));
+}
+
 Status check_against(const NodeConfig& node, const std::vector<NodeConfig>& others, std::string_view file,
                      std::size_t line) {
   for (const auto& other : others) {
     if (other.id == node.id) return fail(ErrorKind::invalid, msg::config::duplicate_node_id(file, line, node.id));
-    if (other.addresses.size() != node.addresses.size())
-      return fail(ErrorKind::invalid, msg::config::address_count_differs(file, line, node.id, node.addresses.size(),
-                                                                         other.id, other.addresses.size()));
-    for (const auto& address : node.addresses)
+    if (auto same = check_same_links(node, other, file, line); !same) return same;
+    for (const auto& address : link_addresses(node))
       if (std::find(other.addresses.begin(), other.addresses.end(), address) != other.addresses.end())
         return fail(ErrorKind::invalid, msg::config::duplicate_address(file, line, address, other.id, node.id));
     if (other.name == node.name)
@@ -130,7 +109,7 @@ void record_raw(ClusterConfig& config, const NodeConfig& node, std::size_t place
   const auto prefix = fmt::format("nodelist.node.{}.", place);
   config.raw[prefix + "nodeid"] = fmt::format("{}", node.id);
   config.raw[prefix + "name"] = node.name;
-  for (std::size_t link = 0; link < node.addresses.size(); ++link)
+  for (const auto link : link_numbers(node))
     config.raw[fmt::format("{}ring{}_addr", prefix, link)] = node.addresses[link];
   if (node.votes != 1) config.raw[prefix + "quorum_votes"] = fmt::format("{}", node.votes);
 }
@@ -161,7 +140,7 @@ bool is_unfinished(const ClusterConfig& config) {
     return ip->family == Address::Family::v4 ? ip->bytes[0] == 127 : ip == parse_ip("::1");
   };
   return std::all_of(config.nodes.begin(), config.nodes.end(), [&](const NodeConfig& node) {
-    return std::all_of(node.addresses.begin(), node.addresses.end(), is_loopback);
+    return std::ranges::all_of(link_addresses(node), is_loopback);
   });
 }
 
@@ -171,7 +150,7 @@ Status fill_nodes(const Section& root, ClusterConfig& config, std::string_view f
     auto node = read_node(section, root, config, file);
     if (!node) return pass(node.error());
     if (node->name.empty()) {
-      node->name = node->addresses.front();
+      node->name = first_address(*node);
       if (parse_ip(node->name)) nameless.push_back(msg::config::unnamed_node(node->id, node->name));
     }
     if (auto ok = check_against(*node, config.nodes, file, section.line); !ok) return ok;

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "common/base/text.hpp"
+#include "common/config/link_numbers.hpp"
 #include "common/message/codes/membership.hpp"
 
 namespace relevo::membership {
@@ -66,6 +67,7 @@ void put_effective(Cmap& map, const config::ClusterConfig& config) {
   map[prefix + "heartbeat_interval"] = ms(t.heartbeat);
   map[prefix + "link_timeout"] = ms(t.link_timeout);
   for (std::size_t link = 0; link < config.links; ++link) {
+    if (!config::has_link(config, link)) continue;
     const auto own = link < t.links.size() ? t.links[link] : config::LinkConfig{};
     const auto name = fmt::format("{}interface.{}.", prefix, link);
     map[name + "knet_ping_interval"] = ms(own.heartbeat > Duration{} ? own.heartbeat : t.heartbeat);
@@ -89,7 +91,7 @@ void put_members(Cmap& map, const stack::Status& status, const config::ClusterCo
     map[prefix + "status"] = {"str", member ? "joined" : "left"};
     map[prefix + "join_count"] = u32(joins.of(node.id));
     std::string ip;  // with a blank at the end, as the original has it
-    for (std::size_t link = 0; link < node.addresses.size(); ++link) ip += fmt::format("r({}) ip({}) ", link, node.addresses[link]);
+    for (const auto link : config::link_numbers(node)) ip += fmt::format("r({}) ip({}) ", link, node.addresses[link]);
     map[prefix + "ip"] = {"str", ip};
     if (node.id == status.self) map[prefix + "config_version"] = {"u64", std::to_string(config.totem.config_version)};
   }

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/base/text.hpp"
+#include "common/config/link_numbers.hpp"
 #include "common/io/file.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/membership.hpp"
@@ -64,6 +65,7 @@ Result<std::unique_ptr<Daemon>> Daemon::create(io::Loop& loop, Setup setup, stac
 Status Daemon::open_sockets() {
   const auto& local = setup_.addresses.at(setup_.self);
   for (std::size_t i = 0; i < local.size(); ++i) {
+    if (!config::has_link(setup_.config, i)) continue;
     const LinkId link(static_cast<std::uint8_t>(i));
     auto socket = io::UdpSocket::bind(loop_, local[i]);
     if (!socket) return in_context(socket.error(), msg::membership::link(link));
@@ -82,7 +84,7 @@ Welcome Daemon::welcome() const {
   Welcome out;
   out.local = setup_.self;
   out.cluster_name = setup_.config.totem.cluster_name;
-  for (const auto& node : setup_.config.nodes) out.nodes.push_back({node.id, node.name, node.addresses, node.votes});
+  for (const auto& node : setup_.config.nodes) out.nodes.push_back({node.id, node.name, config::link_addresses(node), node.votes});
   return out;
 }
 

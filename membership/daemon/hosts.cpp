@@ -1,4 +1,5 @@
 // Echo requests to the hosts of peers that are silent, and their answers. What follows from them is the links' matter.
+#include "common/config/link_numbers.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/membership.hpp"
 #include "membership/daemon/daemon.hpp"
@@ -7,6 +8,7 @@ namespace relevo::membership {
 
 void Daemon::ask_hosts(const std::vector<links::AskHost>& hosts) {
   for (const auto& host : hosts) {
+    if (!config::has_link(setup_.config, host.link.value)) continue;  // a reload has just removed it
     const auto& local = setup_.addresses.at(setup_.self).at(host.link.value);
     const auto known = echoes_.find(host.link);
     const bool has_moved = known != echoes_.end() && known->second && known->second->local() != local;

@@ -8,6 +8,7 @@
 #include <algorithm>
 
 #include "common/base/text.hpp"
+#include "common/config/link_numbers.hpp"
 #include "common/io/sockaddr.hpp"
 #include "common/message/codes/membership.hpp"
 
@@ -117,13 +118,14 @@ Result<NodeAddresses> resolve_nodes(const config::ClusterConfig& config, const N
   };
   for (const auto& node : config.nodes) {
     auto& list = out[node.id];
-    for (std::size_t link = 0; link < node.addresses.size(); ++link) {
+    list.resize(node.addresses.size());  // a gap in the link numbers has an address without a family
+    for (const auto link : config::link_numbers(node)) {
       auto address = find(node.addresses[link]);
       if (!address) {
         return in_context(address.error(), msg::membership::node_address(node.id, node.name, link));
       }
       address->port = config::port_of_link(config, link);
-      list.push_back(*address);
+      list[link] = *address;
     }
   }
   if (auto ok = check_families(config, out); !ok) return pass(ok.error());

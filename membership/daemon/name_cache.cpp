@@ -21,7 +21,7 @@ NameCache names_of(const config::ClusterConfig& config, const NodeAddresses& add
     const auto found = addresses.find(node.id);
     if (found == addresses.end()) continue;
     for (std::size_t link = 0; link < std::min(node.addresses.size(), found->second.size()); ++link) {
-      if (parse_ip(node.addresses[link])) continue;
+      if (node.addresses[link].empty() || parse_ip(node.addresses[link])) continue;
       auto address = found->second[link];
       address.port = 0;
       names[node.addresses[link]] = address;

@@ -4,6 +4,7 @@
 #include "common/base/text.hpp"
 #include "common/config/edit/config_version.hpp"
 #include "common/config/edit/node_list.hpp"
+#include "common/config/link_numbers.hpp"
 #include "common/config/normalize_text.hpp"
 #include "common/io/file.hpp"
 #include "common/log/log.hpp"
@@ -226,7 +227,9 @@ void Daemon::on_applied(const stack::Applied& applied) {
   setup_.config_text = applied.text;
   setup_.remembered.clear();
   keep_names();
-  std::erase_if(sockets_, [&](const auto& it) { return it.first.value >= setup_.config.links; });
+  const auto is_removed = [&](const auto& it) { return !config::has_link(setup_.config, it.first.value); };
+  std::erase_if(sockets_, is_removed);
+  std::erase_if(echoes_, is_removed);
   log_with("");
   log::write(setup_.config.notes);
   sessions_->set_nodes(welcome());

@@ -9,6 +9,8 @@
 namespace relevo::membership {
 namespace {
 
+bool is_gap(const Address& address) { return address.family == Address::Family::none; }
+
 bool has_local(const stack::Settings& settings, NodeId self, std::size_t link, const Address& address) {
   const auto found = settings.addresses.find(self);
   return found != settings.addresses.end() && link < found->second.size() && found->second[link] == address;
@@ -21,7 +23,7 @@ UserMessage strange_address(const stack::Settings& now, const stack::Settings& n
   const auto found = next.addresses.find(self);
   if (found == next.addresses.end()) return {};
   for (std::size_t link = 0; link < found->second.size(); ++link) {
-    if (has_local(now, self, link, found->second[link])) continue;
+    if (is_gap(found->second[link]) || has_local(now, self, link, found->second[link])) continue;
     auto address = found->second[link];
     address.port = 0;
     address.scope = 0;
@@ -64,7 +66,7 @@ Result<Sockets> open_new_sockets(io::Loop& loop, const stack::Settings& now, con
   const auto open = now.addresses.find(self);
   if (local == next.addresses.end() || open == now.addresses.end()) return out;
   for (std::size_t i = 0; i < local->second.size(); ++i) {
-    if (has_local(now, self, i, local->second[i])) continue;
+    if (is_gap(local->second[i]) || has_local(now, self, i, local->second[i])) continue;
     const auto other = std::ranges::find(open->second, local->second[i]);
     if (other != open->second.end())
       return fail(ErrorKind::unsupported,

@@ -5,6 +5,7 @@
 #include <chrono>
 #include <nlohmann/json.hpp>
 
+#include "common/config/link_numbers.hpp"
 #include "membership/client/listing.hpp"
 
 namespace relevo::membership {
@@ -47,7 +48,8 @@ Json node_list(const stack::Status& status, const config::ClusterConfig& config)
   for (const auto& node : config.nodes) {
     out.push_back({{"id", node.id.value},
                    {"name", node.name},
-                   {"addresses", node.addresses},
+                   {"addresses", config::link_addresses(node)},
+                   {"link_numbers", config::link_numbers(node)},
                    {"votes", node.votes},
                    {"local", node.id == status.self},
                    {"member", is_member(status, node.id)}});

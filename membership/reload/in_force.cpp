@@ -6,6 +6,7 @@
 #include <set>
 
 #include "common/base/text.hpp"
+#include "common/config/link_numbers.hpp"
 #include "common/config/options.hpp"
 #include "common/message/codes/reload.hpp"
 
@@ -78,11 +79,11 @@ Status compare_nodes(const config::ClusterConfig& now, const config::ClusterConf
         if (other.name == node.name && (fixed(other.id) || fixed(node.id)))
           return fail(ErrorKind::unsupported, msg::reload::node_id_fixed(node.name, other.id, node.id));
       out.changed.push_back(msg::reload::node_added(node.id, node.name));
-    } else if (was->name != node.name && was->name != was->addresses.front() && fixed(node.id)) {
+    } else if (was->name != node.name && was->name != config::first_address(*was) && fixed(node.id)) {
       return fail(ErrorKind::unsupported, msg::reload::node_name_fixed(node.id, was->name, node.name));
     } else if (was->addresses != node.addresses) {
-      out.changed.push_back(msg::reload::node_addresses_changed(node.id, node.name, join(was->addresses, ", "),
-                                                                join(node.addresses, ", ")));
+      out.changed.push_back(msg::reload::node_addresses_changed(node.id, node.name, join(config::link_addresses(*was), ", "),
+                                                                join(config::link_addresses(node), ", ")));
     }
     if (was != nullptr && was->name != node.name)
       out.changed.push_back(msg::reload::node_renamed(node.id, was->name, node.name));

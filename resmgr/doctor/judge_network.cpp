@@ -50,6 +50,7 @@ void judge_network(const Hosts& hosts, Findings& out) {
     std::map<std::string, std::size_t> first_link;
     for (std::size_t number = 0; number < host.links.size(); ++number) {
       const auto& link = host.links[number];
+      if (link.port == 0) continue;  // a gap in the link numbers
       if (link.interface.empty()) {
         add("network.interfaces", Grade::fail, text::address_missing(link.address, number), text::fix_address());
         continue;

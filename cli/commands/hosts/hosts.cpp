@@ -34,6 +34,7 @@
 #include "common/base/text.hpp"
 #include "common/config/cluster_config.hpp"
 #include "common/config/edit/section_options.hpp"
+#include "common/config/link_numbers.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/cluster_config.hpp"
 #include "common/message/codes/command.hpp"
@@ -180,7 +181,7 @@ int auth_nodes(const Args& args) {
   const auto config = supervisor::check_config(io::find_root(""));
   if (!config) return hostd::client::print_errors(config.error());
   Args words;
-  for (const auto& node : config->nodes) words.insert(words.end(), {node.name, "addr=" + node.addresses.at(0)});
+  for (const auto& node : config->nodes) words.insert(words.end(), {node.name, "addr=" + config::first_address(node)});
   words.insert(words.end(), args.begin(), args.end());
   return auth(words);
 }

@@ -4,21 +4,26 @@
 
 #include <algorithm>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/cluster_admin/config_options.hpp"
 #include "cli/cluster_admin/config_target.hpp"
 #include "cli/cluster_admin/new_cluster.hpp"
 #include "cli/commands/hosts/names.hpp"
 #include "cli/hostd/client/client.hpp"
 #include "cli/session/config_change.hpp"
+#include "cli/supervisor/membership_query.hpp"
 #include "cli/support/commands.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
+#include "cli/support/process.hpp"
 #include "common/base/text.hpp"
 #include "common/config/edit/link_list.hpp"
 #include "common/config/options.hpp"
 #include "common/message/codes/cluster_config.hpp"
 #include "common/message/codes/hosts.hpp"
+#include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hosts {
 namespace {
@@ -115,6 +120,71 @@ Result<std::string> edited_config(const std::string& verb, const Args& words, co
   return result;
 }
 
+bool has_number_gap(const config::LinkList& links) {
+  return !links.numbers.empty() && links.numbers.back() >= links.numbers.size();
+}
+
+/// Fails if a node runs a release that rejects a gap in the link numbers. A member would also vote against the reload,
+/// but a stopped node has no vote and could not join again.
+Status check_nodes_accept_gap(const io::Root& root, const Args& nodes) {
+  const auto states = hostd::client::request_hostd(root, "states", {{"hosts", nodes}}, false);
+  if (!states) return {};  // links can be changed without relevo-hostd
+  Args earlier;
+  for (const auto& [name, state] : states->items())
+    if (resmgr::number_of(state, "status") == 200 &&
+        !resmgr::flag_of(state.value("answer", nlohmann::json::object()), "link_gaps"))
+      earlier.push_back(name);
+  if (earlier.empty()) return {};
+  return fail(ErrorKind::unsupported, msg::hosts::link_gap_needs_upgrade(join(earlier, ", ")));
+}
+
+/// The other nodes, as the local membership daemon sees them before links are removed.
+struct PeersAtRisk {
+  Args cut_off;  ///< they are connected, but not on any of the remaining links
+  Args offline;
+};
+
+PeersAtRisk peers_at_risk(const std::string& prefix, const config::LinkList& remaining) {
+  PeersAtRisk out;
+  const auto daemon = RingDaemon::connect(prefix);
+  const auto report = daemon ? (*daemon)->report("status") : pass(daemon.error());
+  if (!report) return out;  // the reload reports this error
+  const auto works = [&](const nlohmann::json& link) {
+    return resmgr::flag_of(link, "up") && std::ranges::count(remaining.numbers, resmgr::number_of(link, "link")) != 0;
+  };
+  for (const auto& peer : report->value("peers", nlohmann::json::array())) {
+    const auto links = peer.value("links", nlohmann::json::array());
+    if (!resmgr::flag_of(peer, "up"))
+      out.offline.push_back(resmgr::text_of(peer, "name"));
+    else if (std::none_of(links.begin(), links.end(), works))
+      out.cut_off.push_back(resmgr::text_of(peer, "name"));
+  }
+  return out;
+}
+
+/// Checks that no node is lost when the links change from the text `before` to the text `after`.
+Status check_no_node_is_lost(const std::string& prefix, const std::string& before, const std::string& after,
+                             bool force) {
+  const auto was = config::links_in(before), is = config::links_in(after);
+  if (!was || !is) return {};
+  const bool opens_gap = has_number_gap(*is) && !has_number_gap(*was);
+  if (opens_gap)
+    if (auto accepted = check_nodes_accept_gap(io::find_root(prefix), is->nodes); !accepted) return accepted;
+  const bool removes_link = is->numbers.size() < was->numbers.size();
+  if (!opens_gap && !removes_link) return {};
+  // A link that was just added needs a moment to come up.
+  PeersAtRisk peers;
+  const auto is_safe = [&] {
+    peers = peers_at_risk(prefix, *is);
+    return force || peers.cut_off.empty();
+  };
+  if (!wait_until(is_safe, 3s, 200ms))
+    return fail(ErrorKind::invalid, msg::hosts::link_removal_splits_cluster(join(peers.cut_off, ", ")));
+  if (opens_gap && !peers.offline.empty())
+    print_warning(msg::hosts::link_gap_with_offline_nodes(join(peers.offline, ", ")));
+  return {};
+}
+
 /// The name and the help of a subcommand.
 struct LinkHelp {
   const char *verb, *operands, *about;
@@ -136,7 +206,11 @@ int change_links(const LinkHelp& help, const Args& args) {
   const std::string verb = help.verb;
   std::string prefix;
   Options options(fmt::format("pcs cluster link {} {}", help.verb, help.operands), help.about);
-  options.ignored("--force,--skip-offline", "accepted for compatibility with pcs");
+  bool force = false;
+  if (verb == "delete")
+    options.flag("--force", "Remove the links even if a node is unreachable on the remaining links", force);
+  options.ignored(verb == "delete" ? "--skip-offline" : "--force,--skip-offline",
+                  "accepted for compatibility with pcs");
   options.value("--root", "DIR", "Use DIR instead of / as the root directory", prefix);
   Args words;
   if (const auto ended = options.words(verb == "update" ? 2 : 1, 99).parse_or_end(args, words)) return *ended;
@@ -144,6 +218,8 @@ int change_links(const LinkHelp& help, const Args& args) {
   if (!file) return hostd::client::print_errors(file.error());
   const auto text = edited_config(verb, words, file->text);
   if (!text) return hostd::client::print_errors(text.error());
+  if (const auto safe = check_no_node_is_lost(prefix, file->text, *text, force); !safe)
+    return hostd::client::print_errors(safe.error());
   if (const auto done = session::change_everywhere(prefix, *file, *text); !done)
     return hostd::client::print_errors(done.error());
   cluster_admin::warn_about_ignored_options(file->text, *text);

@@ -25,6 +25,7 @@
 #include "common/base/text.hpp"
 #include "common/config/cluster_config.hpp"
 #include "common/config/edit/node_list.hpp"
+#include "common/config/link_numbers.hpp"
 #include "common/message/codes/hosts.hpp"
 #include "common/message/codes/sbd_command.hpp"
 #include "resmgr/client/protocol.hpp"
@@ -65,7 +66,7 @@ bool replaces_offline_node(const io::Root& root, const std::string& name, const 
   const auto& missing = ring->missing;
   return std::find(missing.begin(), missing.end(), name) != missing.end() &&
          std::any_of(config->nodes.begin(), config->nodes.end(),
-                     [&](const auto& node) { return node.name == name && node.addresses == addresses; });
+                     [&](const auto& node) { return node.name == name && config::link_addresses(node) == addresses; });
 }
 
 /// Installs the configuration `text` on a host, and then applies it to the cluster unless it is unchanged.

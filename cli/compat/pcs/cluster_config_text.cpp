@@ -121,7 +121,16 @@ std::string setup_command(const Settings& settings) {
   }
   lines.insert(lines.end(), {"transport", shell_quote(to_lower(string_at(settings, "transport")))});
   add_option_arguments(lines, "  ", "", settings["transport_options"]);
-  for (const auto& link : settings["links_options"]) add_option_arguments(lines, "  ", "link", link);
+  // `pcs cluster setup` numbers the links without gaps, so each link gets its position as its number.
+  const auto addresses = settings["nodes"].empty() ? Settings::array() : settings["nodes"].front()["addrs"];
+  for (auto link : settings["links_options"]) {
+    for (std::size_t place = 0; place < addresses.size(); ++place)
+      if (string_at(addresses[place], "link") == link.value("linknumber", "")) {
+        link["linknumber"] = std::to_string(place);
+        break;
+      }
+    add_option_arguments(lines, "  ", "link", link);
+  }
   for (const std::string group : {"compression", "crypto"})
     add_option_arguments(lines, "  ", group, settings[group + "_options"]);
   for (const std::string group : {"totem", "quorum"})

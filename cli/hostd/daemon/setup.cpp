@@ -17,6 +17,7 @@
 #include "common/base/address.hpp"
 #include "common/base/text.hpp"
 #include "common/config/cluster_config.hpp"
+#include "common/config/link_numbers.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/hostd.hpp"
@@ -69,7 +70,7 @@ std::vector<UserMessage> missing_address_errors(const SetupState& setup, const s
     if (state == states.end()) continue;
     // An earlier release does not report its addresses, so an empty list skips the check.
     const auto own = texts_of(state->second.body.value("addresses", nlohmann::json()));
-    for (const auto& address : node.addresses)
+    for (const auto& address : config::link_addresses(node))
       if (const auto ip = parse_ip(address);
           ip && !own.empty() && std::find(own.begin(), own.end(), ip_text(*ip)) == own.end())
         out.push_back(msg::hostd::address_not_on_host(node.name, address));
@@ -81,7 +82,7 @@ std::vector<UserMessage> missing_address_errors(const SetupState& setup, const s
 std::vector<std::string> address_names(const config::ClusterConfig& config) {
   std::vector<std::string> names;
   for (const auto& node : config.nodes)
-    for (const auto& address : node.addresses)
+    for (const auto& address : config::link_addresses(node))
       if (!parse_ip(address)) names.push_back(address);
   return names;
 }
@@ -97,7 +98,7 @@ std::vector<UserMessage> loopback_errors(const SetupState& setup, const std::map
         out.push_back(msg::hostd::name_resolves_to_loopback(host, name, ips.front()));
   }
   for (const auto& node : setup.config.nodes)
-    for (const auto& address : node.addresses)
+    for (const auto& address : config::link_addresses(node))
       if (is_loopback_address(address) && !config::is_unfinished(setup.config))
         out.push_back(msg::hostd::loopback_address(node.name, address));
   return out;
@@ -113,7 +114,7 @@ std::vector<UserMessage> name_resolution_errors(const SetupState& setup, const s
       return is_loopback_address(ip) || std::ranges::count(own, ip);
     };
     for (const auto& node : setup.config.nodes)
-      for (const auto& name : node.addresses) {
+      for (const auto& name : config::link_addresses(node)) {
         if (!resolved.contains(name)) continue;
         const auto ips = texts_of(resolved[name]);
         if (ips.empty())
@@ -130,7 +131,7 @@ std::vector<UserMessage> name_resolution_errors(const SetupState& setup, const s
 nlohmann::json ring_ports(const config::ClusterConfig& config) {
   auto out = nlohmann::json::array();
   for (const auto& node : config.nodes)
-    for (std::size_t link = 0; link < node.addresses.size(); ++link)
+    for (const auto link : config::link_numbers(node))
       out.push_back({{"address", parse_ip(node.addresses[link]) ? node.addresses[link] : "0.0.0.0"},
                      {"port", config::port_of_link(config, link)}});
   return out;
@@ -319,7 +320,7 @@ void SetupCoordinator::commit(const SetupPtr& setup) {
                  std::vector<std::string> names;
                  for (const auto& node : setup->config.nodes) {
                    names.push_back(node.name);
-                   names.insert(names.end(), node.addresses.begin(), node.addresses.end());
+                   for (auto& address : config::link_addresses(node)) names.push_back(std::move(address));
                  }
                  const auto result = all || setup->joins ? Reply{} : error_reply(503, msg::hostd::setup_incomplete());
                  certificate_.extend(names, [setup, result] { setup->responder.end(result); });

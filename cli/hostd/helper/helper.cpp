@@ -21,6 +21,7 @@
 #include "cli/supervisor/running.hpp"
 #include "cli/supervisor/service_manager.hpp"
 #include "common/base/text.hpp"
+#include "common/config/link_numbers.hpp"
 #include "common/io/fd.hpp"
 #include "common/io/file.hpp"
 #include "common/io/installation.hpp"
@@ -250,7 +251,7 @@ std::vector<std::string> Helper::cluster_names() const {
   if (const auto config = supervisor::check_config(root_); config && !config::is_unfinished(*config))
     for (const auto& node : config->nodes) {
       names.push_back(node.name);
-      names.insert(names.end(), node.addresses.begin(), node.addresses.end());
+      for (auto& address : config::link_addresses(node)) names.push_back(std::move(address));
     }
   const auto text = io::read_file(root_.cib_file());
   const auto document = text ? cib::Document::parse(*text) : pass(text.error());
@@ -267,14 +268,15 @@ Reply Helper::describe(const nlohmann::json& ports) const {
                         {"addresses", own_addresses()},
                         {"enabled", supervisor::ServiceManager::select(root_)->is_enabled()},
                         {"version", RELEVO_VERSION},
-                        {"level", stack::own_level}};
+                        {"level", stack::own_level},
+                        {"link_gaps", true}};
   if (ports.is_array())
     for (const auto& endpoint : ports)
       if (is_port_in_use(endpoint)) out["taken"].push_back(resmgr::number_of(endpoint, "port"));
   if (const auto config = supervisor::check_config(root_); config && !config::is_unfinished(*config)) {
     out["cluster"] = config->totem.cluster_name;
     for (const auto& node : config->nodes)
-      out["nodes"].push_back({{"name", node.name}, {"address", node.addresses.at(0)}});
+      out["nodes"].push_back({{"name", node.name}, {"address", config::first_address(node)}});
   }
   if (const auto staged = staging_.staged()) out["prepared"] = {{"id", staged->id}, {"from", staged->coordinator}};
   return {200, std::move(out)};

@@ -5,8 +5,10 @@
 #include <set>
 
 #include "common/base/text.hpp"
+#include "common/config/cluster_config.hpp"
 #include "common/config/edit/editor.hpp"
 #include "common/config/edit/node_list.hpp"
+#include "common/config/edit/section_options.hpp"
 #include "common/message/codes/hosts.hpp"
 
 namespace relevo::config {
@@ -33,8 +35,10 @@ void set_entry(Editor& editor, const Section& section, const std::string& key, c
 
 /// Returns the `interface` section of a link. A section without `linknumber` is link 0. Source: corosync.conf(5).
 const Section* interface_of(const Section& totem, std::uint64_t number) {
-  for (const auto* section : find_sections(totem, "interface"))
-    if (parse_uint(first_value(*section, "linknumber")).value_or(0) == number) return section;
+  for (const auto* section : find_sections(totem, "interface")) {
+    const auto former_key = parse_uint(first_value(*section, "ringnumber")).value_or(0);
+    if (parse_uint(first_value(*section, "linknumber")).value_or(former_key) == number) return section;
+  }
   return nullptr;
 }
 
@@ -57,13 +61,26 @@ void adjust_transport(Editor& editor, const Section& totem, std::uint64_t number
   if (number > 0 && !first_value(totem, "transport").empty()) set_entry(editor, totem, "transport", "knet", "    ");
 }
 
-LinkList links_of(const Section& nodelist) {
+/// A node without `name` or `nodeid` gets them from its first address. This function writes them into the file before
+/// the address of link `number` is set or removed, because the node would otherwise become a different node.
+void keep_identity(Editor& editor, std::string_view text, const Section& node, std::uint64_t number) {
+  for (std::uint64_t lower = 0; lower < number; ++lower)
+    if (!first_value(node, address_key(lower)).empty()) return;
+  const auto name = node_name(node);
+  if (first_value(node, "name").empty()) editor.append(node, {"        name: " + name});
+  if (!first_value(node, "nodeid").empty()) return;
+  if (const auto config = parse_cluster_config(text, ""))
+    for (const auto& parsed : config->nodes)
+      if (parsed.name == name) editor.append(node, {fmt::format("        nodeid: {}", parsed.id)});
+}
+
+LinkList links_of(const Section& root) {
   LinkList links;
   std::set<std::uint64_t> numbers;
-  for (const auto& node : nodelist.sections) {
-    links.nodes.push_back(node_name(node));
+  for (const auto* node : sections_at(root, "nodelist.node")) {
+    links.nodes.push_back(node_name(*node));
     for (std::uint64_t number = 0; number < link_number_limit; ++number)
-      if (!first_value(node, address_key(number)).empty()) numbers.insert(number);
+      if (!first_value(*node, address_key(number)).empty()) numbers.insert(number);
   }
   links.numbers.assign(numbers.begin(), numbers.end());
   return links;
@@ -76,7 +93,7 @@ Result<LinkList> links_in(std::string_view text) {
   if (!root) return pass(root.error());
   const auto* nodelist = find_section(*root, "nodelist");
   if (nodelist == nullptr) return fail(ErrorKind::not_found, msg::hosts::nodelist_missing());
-  return links_of(*nodelist);
+  return links_of(*root);
 }
 
 Result<std::string> change_link(std::string_view text, const LinkChange& change) {
@@ -84,13 +101,16 @@ Result<std::string> change_link(std::string_view text, const LinkChange& change)
   if (!editor) return pass(editor.error());
   const auto* nodelist = find_section(editor->root(), "nodelist");
   if (nodelist == nullptr) return fail(ErrorKind::not_found, msg::hosts::nodelist_missing());
-  const auto names = links_of(*nodelist).nodes;
+  const auto names = links_of(editor->root()).nodes;
   for (const auto& [name, address] : change.addresses)
     if (std::ranges::find(names, name) == names.end())
       return fail(ErrorKind::not_found, msg::hosts::node_not_in_cluster(name));
-  for (const auto& node : nodelist->sections)
-    if (const auto wanted = change.addresses.find(node_name(node)); wanted != change.addresses.end())
-      set_entry(*editor, node, address_key(change.number), wanted->second, "        ");
+  for (const auto* node : sections_at(editor->root(), "nodelist.node")) {
+    const auto wanted = change.addresses.find(node_name(*node));
+    if (wanted == change.addresses.end()) continue;
+    set_entry(*editor, *node, address_key(change.number), wanted->second, "        ");
+    keep_identity(*editor, text, *node, change.number);
+  }
   if (const auto* totem = find_section(editor->root(), "totem")) {
     set_link_options(*editor, *totem, change);
     adjust_transport(*editor, *totem, change.number);
@@ -103,14 +123,16 @@ Result<std::string> remove_link(std::string_view text, std::uint64_t number) {
   if (!editor) return pass(editor.error());
   const auto* nodelist = find_section(editor->root(), "nodelist");
   if (nodelist == nullptr) return fail(ErrorKind::not_found, msg::hosts::nodelist_missing());
-  const auto numbers = links_of(*nodelist).numbers;
+  const auto numbers = links_of(editor->root()).numbers;
   if (std::ranges::find(numbers, number) == numbers.end())
     return fail(ErrorKind::not_found, msg::hosts::link_missing(number));
   if (numbers.size() == 1) return fail(ErrorKind::invalid, msg::hosts::last_link(number));
-  for (const auto& node : nodelist->sections)
-    for (const auto& entry : node.entries)
+  for (const auto* node : sections_at(editor->root(), "nodelist.node")) {
+    for (const auto& entry : node->entries)
       if (entry.key == address_key(number)) editor->erase(entry.line);
-  if (const auto* totem = find_section(editor->root(), "totem"))
+    keep_identity(*editor, text, *node, number);
+  }
+  for (const auto* totem : find_sections(editor->root(), "totem"))
     if (const auto* known = interface_of(*totem, number)) editor->erase(*known);
   return editor->text();
 }

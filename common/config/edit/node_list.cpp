@@ -5,8 +5,10 @@
 #include <optional>
 #include <set>
 
+#include "common/base/ids.hpp"
 #include "common/base/text.hpp"
 #include "common/config/edit/editor.hpp"
+#include "common/config/edit/link_list.hpp"
 #include "common/config/edit/section_options.hpp"
 #include "common/message/codes/hosts.hpp"
 #include "common/message/codes/membership.hpp"
@@ -43,8 +45,10 @@ void adjust_two_node(Editor& editor, std::size_t node_count) {
 }  // namespace
 
 std::string node_name(const Section& node) {
-  const auto name = first_value(node, "name");
-  return name.empty() ? first_value(node, "ring0_addr") : name;
+  auto name = first_value(node, "name");
+  for (std::size_t link = 0; name.empty() && link < max_links; ++link)
+    name = first_value(node, fmt::format("ring{}_addr", link));
+  return name;
 }
 
 Result<std::string> add_node(std::string_view text, const std::string& name,
@@ -62,8 +66,11 @@ Result<std::string> add_node(std::string_view text, const std::string& name,
   std::uint64_t id = 1;
   while (ids.contains(id)) ++id;
   std::vector<std::string> lines = {"", "    node {"};
+  // The addresses belong to the existing links in order. Validation reports any surplus address.
+  auto numbers = links_in(text).value_or(LinkList{}).numbers;
+  while (numbers.size() < addresses.size()) numbers.push_back(numbers.empty() ? 0 : numbers.back() + 1);
   for (std::size_t i = 0; i < addresses.size(); ++i)
-    lines.push_back(fmt::format("        ring{}_addr: {}", i, addresses[i]));
+    lines.push_back(fmt::format("        ring{}_addr: {}", numbers[i], addresses[i]));
   lines.push_back("        name: " + name);
   lines.push_back(fmt::format("        nodeid: {}", id));
   lines.emplace_back("    }");

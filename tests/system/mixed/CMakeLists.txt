@@ -9,3 +9,6 @@ foreach(release IN ITEMS 6fc7e33 00b17e40 d7ada0de)
       ENVIRONMENT "RELEVO_RELEASE=${release};RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")
   endforeach()
 endforeach()
+add_test(NAME system.mixed.link_gap COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/link_gap.py)
+set_tests_properties(system.mixed.link_gap PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 77 LABELS system
+  ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")

@@ -104,12 +104,18 @@ void write_exporter_corosync(Writer& out, const nlohmann::json& report) {
   out.gauge("corosync_rings", "Local address of each link. The value is always 1.");
   for (const auto& node : member(report, "nodes")) {
     if (number_in(node, "local") == 0) continue;
-    int number = 0;
+    // An earlier release has no gaps, and does not report the link numbers.
+    const auto& numbers = member(node, "link_numbers");
+    std::size_t next = 0;
+    const auto next_number = [&] {
+      const auto place = next++;
+      return numbers.is_array() && place < numbers.size() ? numbers[place].dump() : std::to_string(place);
+    };
     for (const auto& address : member(node, "addresses"))
       if (address.is_string())
         out.add({{"address", address.get<std::string>()},
                  {"node_id", label_in(node, "id")},
-                 {"number", std::to_string(number++)},
+                 {"number", next_number()},
                  {"ring_id", label_in(report, "ring_id")}},
                 1);
   }

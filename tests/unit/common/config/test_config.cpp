@@ -2,6 +2,8 @@
 #include <catch2/catch.hpp>
 
 #include "common/config/cluster_config.hpp"
+#include "common/config/link_numbers.hpp"
+#include "common/message/codes/config.hpp"
 #include "tests/unit/common/config/tutorial.hpp"
 
 using namespace relevo;
@@ -85,17 +87,30 @@ TEST_CASE("config: one note names the nodes that have an IP address for want of 
         "Pacemaker used their host names. Add a line 'name: HOSTNAME' to each of these node sections");
 }
 
-TEST_CASE("config: a gap in the link numbers is refused with what to write instead", "[config]") {
-  CHECK(error_of(
-            with("interface {\nlinknumber: 1\nmcastport: 5500\n}\n", "node {\nnodeid: 1\nring1_addr: 10.1.0.1\n}\n")) ==
-        "cluster.conf: line 9: node 1 has ring1_addr but no ring0_addr: link numbers must be consecutive. On every "
-        "node, use ring0_addr instead of ring1_addr, 'linknumber: 0' on line 4");
-  CHECK_THAT(error_of(with("", node(1, "10.0.0.1", "ring2_addr: 10.2.0.1\nring3_addr: 10.3.0.1\n"))),
-             Catch::EndsWith("On every node, use ring1_addr instead of ring2_addr, ring2_addr instead of ring3_addr"));
-  CHECK_THAT(error_of(with(
-                 "", "node {\nnodeid: 1\nring1_addr: 10.1.0.1\n}\n" + node(2, "10.0.0.2", "ring1_addr: 10.1.0.2\n"))),
-             Catch::EndsWith("no ring0_addr: other nodes use that link, and every node needs an address for each link. "
-                             "Add the missing address"));
+TEST_CASE("config: link numbers may have gaps", "[config]") {
+  const auto only_one = parse_cluster_config(
+      with("interface {\nlinknumber: 0\nmcastport: 5406\n}\ninterface {\nlinknumber: 1\nknet_ping_timeout: 900\n}\n",
+           "node {\nnodeid: 1\nring1_addr: a.example.com\n}\nnode {\nnodeid: 2\nring1_addr: b.example.com\n}\n"), "f");
+  REQUIRE(only_one);
+  CHECK(only_one->nodes[0].name == "a.example.com");
+  CHECK_FALSE(config::has_link(*only_one, 0));
+  CHECK(config::port_of_link(*only_one, 1) == 5406);
+  CHECK_FALSE(only_one->raw.contains("nodelist.node.0.ring0_addr"));
+  CHECK(only_one->raw.at("nodelist.node.0.ring1_addr") == "a.example.com");
+  CHECK(std::ranges::any_of(only_one->notes, [](const auto& note) { return note.message.is(msg::config::interface_section_unused); }));
+  for (const auto& link : only_one->totem.links) CHECK(link.timeout == 900ms);
+
+  const auto two = parse_cluster_config(with("", node(1, "127.0.0.1", "ring2_addr: 127.0.0.2\n")), "f");
+  REQUIRE(two);
+  CHECK(config::link_numbers(two->nodes[0]) == std::vector<std::size_t>{0, 2});
+  CHECK(config::is_unfinished(*two));
+}
+
+TEST_CASE("config: all nodes must have the same link numbers", "[config]") {
+  const auto parsed = parse_cluster_config(
+      with("", node(1, "10.0.0.1", "ring2_addr: 10.2.0.1\n") + "node {\nnodeid: 2\nring1_addr: 10.1.0.2\nring2_addr: 10.2.0.2\n}\n"), "f");
+  REQUIRE_FALSE(parsed);
+  CHECK(parsed.error().reason.is(msg::config::link_numbers_differ));
 }
 
 TEST_CASE("config: broken syntax names the line", "[config]") {

@@ -3,6 +3,7 @@
 
 #include "common/config/cluster_config.hpp"
 #include "common/config/edit/link_list.hpp"
+#include "common/config/edit/node_list.hpp"
 #include "tests/unit/common/config/edit/sample.hpp"
 
 using namespace relevo;
@@ -70,4 +71,25 @@ TEST_CASE("links: an interface section that ends with a comment and a blank line
   const auto back = remove_link(two, 1);
   REQUIRE(back);
   CHECK(*back == text);
+}
+
+TEST_CASE("link list: a node keeps its name and ID when its first link is removed", "[config]") {
+  const auto text = relevo::config::remove_link(
+      "totem {\nversion: 2\ntransport: udpu\ninterface {\nringnumber: 1\nmcastport: 6000\n}\n}\n"
+      "nodelist {\nnode {\nring0_addr: 10.0.0.1\nring1_addr: 10.1.0.1\n}\n}\n",
+      0);
+  REQUIRE(text);
+  const auto parsed = relevo::config::parse_cluster_config(*text, "f");
+  REQUIRE(parsed);
+  CHECK(parsed->nodes[0].name == "10.0.0.1");
+  CHECK(parsed->nodes[0].id.value == 0x0a000001);
+  CHECK(relevo::config::port_of_link(*parsed, 1) == 6000);
+}
+
+TEST_CASE("link list: the addresses of a new node go to the existing link numbers", "[config]") {
+  const auto text = relevo::config::add_node(
+      "totem {\nversion: 2\n}\nnodelist {\nnode {\nnodeid: 1\nring1_addr: a1\nring4_addr: a4\n}\n}\n", "b",
+      {"b1", "b4"});
+  REQUIRE(text);
+  CHECK_THAT(*text, Catch::Contains("ring1_addr: b1") && Catch::Contains("ring4_addr: b4"));
 }
