@@ -2,7 +2,6 @@
 // It creates a cluster if there is none, and passes the plan to apply_import().
 #include "cli/import/keepalived/import.hpp"
 
-#include <glob.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -25,6 +24,7 @@
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
+#include "common/config/link_numbers.hpp"
 #include "common/io/file.hpp"
 #include "common/io/root.hpp"
 #include "common/message/codes/keepalived.hpp"
@@ -39,45 +39,33 @@ namespace fs = std::filesystem;
 
 constexpr std::string_view example_command = "relevo import keepalived node1=FILE node2=FILE --plan";
 
-/// Reads a configuration file. Accepts only regular files, because reading a pipe or a device might never finish.
-Result<SourceFile> read_source(const std::string& path) {
-  std::error_code problem;
-  if (!fs::exists(path, problem)) return fail(ErrorKind::not_found, msg::keepalived::file_missing(path));
-  if (!fs::is_regular_file(path, problem)) return fail(ErrorKind::invalid, msg::keepalived::not_regular_file(path));
-  auto text = io::read_file(path, max_file_size);
-  if (!text) return pass(text.error());
-  return SourceFile{path, std::move(*text)};
-}
-
-/// Reads the files that match the `include` pattern `name`. A relative pattern starts in the directory of `from`.
-Result<std::vector<SourceFile>> read_included_files(const std::string& name, const std::string& from) {
-  // Only the included name is a pattern. The directory of the including file may contain any character.
-  std::string directory;
-  for (const char c : fs::path(from).parent_path().string()) {
-    if (std::string_view("*?[]{}\\").find(c) != std::string_view::npos) directory += '\\';
-    directory += c;
-  }
-  const auto pattern = (fs::path(directory) / name).string();
-  glob_t found{};
-  const int code = ::glob(pattern.c_str(), GLOB_BRACE, nullptr, &found);
-  std::vector<std::string> paths;
-  for (std::size_t i = 0; code == 0 && i < found.gl_pathc; ++i) paths.emplace_back(found.gl_pathv[i]);
-  ::globfree(&found);
-  std::vector<SourceFile> files;
-  for (const auto& path : paths) {
-    std::error_code ignored;
-    if (name.find_first_of("*?[") != std::string::npos && fs::is_directory(path, ignored)) continue;
-    auto file = read_source(path);
-    if (!file) return pass(file.error());
-    files.push_back(std::move(*file));
-  }
-  return files;
-}
-
 /// Returns the local host name without its domain.
 std::string this_host() {
   const auto whole = cluster_admin::host_name();
   return whole.substr(0, whole.find('.'));
+}
+
+bool is_this_host(const std::string& name) { return equals_ignoring_case(name.substr(0, name.find('.')), this_host()); }
+
+Configuration read_with(NodeFileReader& reader, const ConfigSource& source) {
+  const auto file = reader.read_main();
+  if (!file) {
+    Configuration out;
+    out.file = source.path;
+    out.findings.add(Finding::Kind::error, {source.path, 0}, file.error().reason);
+    return out;
+  }
+  auto text = parse_config(*file, source.host,
+                           [&](const auto& name, const auto& from) { return reader.read_included(name, from); });
+  // A failed copy leaves an empty file. Importing it would remove every address from that node.
+  if (text.statements.empty() && !text.findings.has_errors())
+    text.findings.add(Finding::Kind::error, {source.path, 0}, msg::keepalived::file_empty());
+  return read_configuration(source.path, std::move(text));
+}
+
+void read_files(const std::vector<ConfigSource>& sources, std::vector<NodeFile>& servers) {
+  auto configurations = read_node_configs(sources);
+  for (std::size_t i = 0; i < servers.size(); ++i) servers[i].configuration = std::move(configurations[i]);
 }
 
 /// One file argument of the command.
@@ -95,9 +83,9 @@ FileArgument parse_file_argument(const std::string& word) {
 
 /// Names the nodes that have no name yet, for use when there is no cluster to match the files against.
 ///
-/// With `is_this_host`, the file belongs to the local host. Otherwise the function uses the first of these that gives
+/// With `is_local`, the file belongs to the local host. Otherwise the function uses the first of these that gives
 /// unique names: the router_id, the file name without its extension, the full path.
-Status assign_node_names(std::vector<NodeFile>& servers, bool is_this_host) {
+Status assign_node_names(std::vector<NodeFile>& servers, bool is_local) {
   const auto are_different = [&servers](auto name_of) {
     std::set<std::string> names;
     return std::all_of(servers.begin(), servers.end(), [&](const NodeFile& server) {
@@ -113,7 +101,7 @@ Status assign_node_names(std::vector<NodeFile>& servers, bool is_this_host) {
   const auto assign = [&servers](auto name_of) {
     for (auto& server : servers) server.name = name_of(server);
   };
-  if (is_this_host && servers.front().name.empty()) servers.front().name = this_host();
+  if (is_local && servers.front().name.empty()) servers.front().name = this_host();
   if (are_different(by_router_id))
     assign(by_router_id);
   else if (are_different(stem))
@@ -132,7 +120,7 @@ std::vector<Host> hosts_of(const session::Session& session) {
   for (const auto& name : edit::node_names(session.document())) {
     Host host{name, {}};
     for (const auto& node : config ? config->nodes : std::vector<config::NodeConfig>())
-      if (session.live() && node.name == name) host.addresses = node.addresses;
+      if (session.live() && node.name == name) host.addresses = config::link_addresses(node);
     hosts.push_back(std::move(host));
   }
   return hosts;
@@ -238,11 +226,17 @@ int import_keepalived(const std::vector<std::string>& args) {
   if (words.empty()) return print_usage_error(msg::keepalived::files_required(), verbatim(example_command));
 
   std::vector<NodeFile> servers;
+  std::vector<ConfigSource> sources;
   for (const auto& word : words) {
     const auto argument = parse_file_argument(word);
     const auto host = argument.node.empty() && words.size() == 1 ? this_host() : argument.node;
-    servers.push_back({argument.node, read_node_config(argument.path, host)});
+    const bool is_local =
+        host.empty() ? is_in_system_directory(argument.path) && fs::path(argument.path).filename() == "keepalived.conf"
+                     : is_this_host(host);
+    sources.push_back({argument.path, host, is_local});
+    servers.push_back({argument.node, {}});
   }
+  read_files(sources, servers);
   auto session = session::Session::open(settings.target);
   // True if this host has no cluster yet, or if an earlier attempt to create one was interrupted.
   const bool is_new = (session ? session->live() && cluster_admin::has_cluster_config()
@@ -252,6 +246,12 @@ int import_keepalived(const std::vector<std::string>& args) {
   const auto named = has_nodes ? match_files_to_nodes(servers, hosts_of(*session), session->snapshot().local_node)
                                : assign_node_names(servers, words.size() == 1);
   if (!named) return print_usage_error(named.error().reason);
+  // Only now is it certain which file belongs to this host, and therefore where its includes are.
+  if (has_nodes && session->live()) {
+    for (std::size_t i = 0; i < servers.size(); ++i)
+      sources[i].is_local = servers[i].node == session->snapshot().local_node;
+    read_files(sources, servers);
+  }
 
   auto plan =
       make_plan(std::move(servers), settings.checks_decide, session && session->live() && has_imported_timers());
@@ -291,21 +291,23 @@ int import_keepalived(const std::vector<std::string>& args) {
 }  // namespace
 
 Configuration read_node_config(const std::string& path, const std::string& host) {
-  const auto file = read_source(path);
-  if (file) {
-    auto text = parse_config(*file, host, read_included_files);
-    // A failed copy leaves an empty file. Importing it would remove every address from that node.
-    if (text.statements.empty() && !text.findings.has_errors())
-      text.findings.add(Finding::Kind::error, {path, 0}, msg::keepalived::file_empty());
-    if (host.substr(0, host.find('.')) != this_host())
-      for (const auto& location : text.absolute_includes)
-        text.findings.add(Finding::Kind::warning, location, msg::keepalived::absolute_include());
-    return read_configuration(path, std::move(text));
+  return std::move(read_node_configs({{path, host, is_this_host(host)}}).front());
+}
+
+std::vector<Configuration> read_node_configs(const std::vector<ConfigSource>& sources) {
+  std::vector<Configuration> configurations;
+  std::map<std::string, std::size_t> first_reader;
+  for (std::size_t i = 0; i < sources.size(); ++i) {
+    auto others = sources;
+    others.erase(others.begin() + static_cast<std::ptrdiff_t>(i));
+    NodeFileReader reader(sources[i], others);
+    auto& configuration = configurations.emplace_back(read_with(reader, sources[i]));
+    for (const auto& file : std::set(reader.included().begin(), reader.included().end()))
+      if (const auto [first, is_new] = first_reader.emplace(file, i); !is_new)
+        configuration.findings.add(Finding::Kind::warning, {sources[i].path, 0},
+                                   msg::keepalived::include_shared(file, sources[first->second].path));
   }
-  Configuration out;
-  out.file = path;
-  out.findings.add(Finding::Kind::error, {path, 0}, file.error().reason);
-  return out;
+  return configurations;
 }
 
 int import_main(const std::vector<std::string>& args) {

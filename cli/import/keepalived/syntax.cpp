@@ -98,6 +98,7 @@ class Reader {
   void error(const SourceLocation& at, UserMessage message) { out_.findings.add(Kind::error, at, std::move(message)); }
 
   std::string host_;
+  std::string directory_;  ///< the value of `${_PWD}` in the current file
   const Include& include_;
   Definitions variables_;
   Statement root_;
@@ -120,7 +121,8 @@ void Reader::read_file(const SourceFile& file, int depth) {
   include_depth_ = depth;
   // Set keepalived's predefined variables.
   const auto slash = file.path.rfind('/');
-  variables_.set("_PWD", slash == std::string::npos ? "." : file.path.substr(0, slash));
+  directory_ = !file.directory.empty() ? file.directory : slash == std::string::npos ? "." : file.path.substr(0, slash);
+  variables_.set("_PWD", directory_);
   variables_.set("_INSTANCE", host_);
   variables_.set("_HASH", "\\#");
   variables_.set("_BANG", "\\!");
@@ -293,12 +295,19 @@ void Reader::read_included(const Statement& statement) {
     return error(statement.at, msg::keepalived::include_limit_exceeded());
   }
   const auto files = include_(statement.words[1], statement.at.file);
+  if (!files && files.error().kind == ErrorKind::not_found &&
+      files.error().reason.is(msg::keepalived::include_not_copied)) {
+    out_.findings.add(statement.words[0] == "include" ? Kind::warning : Kind::error, statement.at,
+                      files.error().reason);
+    if (!out_.missing_include) out_.missing_include = statement.at;
+    return;
+  }
   if (!files) return error(statement.at, files.error().reason);
+  const auto directory = directory_;
   const auto &keyword = statement.words[0], &name = statement.words[1];
   if (statement.words.size() > 2)
     out_.findings.add(Kind::warning, statement.at,
                       msg::keepalived::include_extra_argument(keyword, statement.words[2]));
-  if (name.starts_with('/') && !files->empty()) out_.absolute_includes.push_back(statement.at);
   if (files->empty()) {
     const bool has_wildcard = name.find_first_of("*?[") != std::string::npos;
     const bool is_required = keyword == "includea" || keyword == (has_wildcard ? "includew" : "includem");
@@ -312,8 +321,8 @@ void Reader::read_included(const Statement& statement) {
   }
   // Restore the state of the including file, which read_file() has overwritten.
   include_depth_ = depth - 1;
-  const auto slash = statement.at.file.rfind('/');
-  variables_.set("_PWD", slash == std::string::npos ? "." : statement.at.file.substr(0, slash));
+  directory_ = directory;
+  variables_.set("_PWD", directory_);
 }
 
 ParsedConfig Reader::finish() {

@@ -32,16 +32,17 @@ struct Statement {
 struct SourceFile {
   std::string path;
   std::string text;
+  std::string directory{};  ///< the value of `${_PWD}`: where the file is on its own node; by default, where `path` is
 };
 /// Returns the files that an `include` matches. `name` is the pattern as written, and `from` is the including file.
+/// The error `include_not_copied` of the kind not_found counts as a missing file.
 using Include = std::function<Result<std::vector<SourceFile>>(const std::string& name, const std::string& from)>;
 
 /// The parsed files of one node.
 struct ParsedConfig {
   std::vector<Statement> statements;
   Findings findings;
-  std::optional<SourceLocation> missing_include;  ///< the first include without wildcards whose file does not exist
-  std::vector<SourceLocation> absolute_includes;  ///< includes that are read on the local host, for any node's file
+  std::optional<SourceLocation> missing_include;  ///< the first include whose files are missing
 };
 
 /// Parses the configuration of one node. Syntax errors are recorded in the result's findings.
