@@ -88,6 +88,18 @@ bool is_masked(const std::string& unit) {
          std::filesystem::read_symlink("/run/systemd/system/" + unit, ignored) == "/dev/null";
 }
 
+/// Some OCF agents control a service that also has a unit of its own. That unit must not start at boot either.
+UserMessage boot_warning(const ResourceCheck& check) {
+  if (check.standard != "ocf") return metadata::enabled_service_warning(check.standard, check.type);
+  std::vector<std::string> units;
+  if (check.type == "drbd")
+    units = {"drbd", fmt::format("drbd@{}.target", model::value_in(check.parameters, "drbd_resource"))};
+  if (check.type == "nfsserver") units = {"nfs-server", "nfs-kernel-server"};
+  for (const auto& unit : units)
+    if (auto warning = metadata::enabled_service_warning("systemd", unit); !warning.empty()) return warning;
+  return {};
+}
+
 ResourceFacts check_resource(const io::Root& root, const ResourceCheck& check, const Result<edit::AgentMetadata>& agent,
                              Clock::time_point deadline) {
   ResourceFacts facts;
@@ -97,7 +109,7 @@ ResourceFacts check_resource(const io::Root& root, const ResourceCheck& check, c
   if (!agent) (check.standard == "ocf" ? facts.agent_error : facts.unit_error) = agent.error().reason;
   if (const auto unit = model::full_unit_name(check.type); check.standard != "ocf" && is_masked(unit))
     facts.unit_error = msg::doctor::unit_masked(unit);
-  facts.unit_warning = metadata::enabled_service_warning(check.standard, check.type);
+  facts.unit_warning = boot_warning(check);
   facts.interface_error = interface_problem(check);
   for (const auto& name : check.file_parameters) facts.files[name] = examine_file(check.parameters.at(name));
   if (!agent || !check.may_validate || !agent->has_action("validate-all") || !facts.interface_error.empty())

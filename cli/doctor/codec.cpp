@@ -28,6 +28,8 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(FileFacts, exists, digest)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ResourceFacts, is_complete, is_active, lacks_storage, agent_error, unit_error,
                                    unit_warning, interface_error, validation_error, files)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(FenceFacts, device, target, error)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(StorageProblem, check, resource, is_failure, evidence, remedy)
+// These members are required. encode_facts() adds the optional ones.
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(HostFacts, version, is_configured, is_running, starts_at_boot,
                                    is_arbiter_unreachable, config_error, daemon_error, record_error, free_bytes,
                                    longest_stall_ms, link_timeout_ms, peers, links, resources, fences)
@@ -38,7 +40,11 @@ namespace relevo::cli::doctor {
 
 using namespace relevo::doctor;
 
-std::string encode_facts(const HostFacts& facts) { return resmgr::write_json(facts); }
+std::string encode_facts(const HostFacts& facts) {
+  nlohmann::json encoded = facts;
+  if (facts.storage) encoded["storage"] = *facts.storage;
+  return resmgr::write_json(encoded);
+}
 
 HostFacts decode_facts(std::string_view text) {
   HostFacts unreadable;
@@ -46,7 +52,10 @@ HostFacts decode_facts(std::string_view text) {
   if (text.size() > hostd::protocol::max_doctor_output) return unreadable;
   const auto parsed = resmgr::read_json(text);
   try {
-    return parsed ? parsed->get<HostFacts>() : unreadable;
+    if (!parsed) return unreadable;
+    auto facts = parsed->get<HostFacts>();
+    if (parsed->contains("storage")) facts.storage = parsed->at("storage").get<std::vector<StorageProblem>>();
+    return facts;
   } catch (const nlohmann::json::exception&) {
     return unreadable;
   }

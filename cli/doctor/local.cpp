@@ -7,6 +7,7 @@
 
 #include "cli/doctor/agents.hpp"
 #include "cli/doctor/network.hpp"
+#include "cli/doctor/storage.hpp"
 #include "cli/supervisor/membership_query.hpp"
 #include "cli/supervisor/running.hpp"
 #include "cli/supervisor/service_manager.hpp"
@@ -147,6 +148,10 @@ HostFacts gather_facts(const io::Root& root, const HostList& hosts, const Select
   auto resources =
       std::async(std::launch::async, [&] { return check_resources(root, work.checks, agent_threads, deadline); });
   auto fences = std::async(std::launch::async, [&] { return query_devices(root, work.queries, deadline); });
+  const auto to_check = cib.document && wants("storage")
+                            ? storage_resources(*cib.document, cib.node.empty() ? hosts.local : cib.node)
+                            : std::vector<StorageResource>();
+  auto storage = std::async(std::launch::async, [&] { return gather_storage(to_check, deadline); });
 
   HostFacts facts;
   facts.version = RELEVO_VERSION;
@@ -163,6 +168,7 @@ HostFacts gather_facts(const io::Root& root, const HostList& hosts, const Select
     facts.peers = measure_peers(root, hosts);
   facts.resources = resources.get();
   facts.fences = fences.get();
+  facts.storage = storage.get();
   if (!selection.record) return facts;
   // The writes of the other hosts keep the cluster busy for a moment.
   auto published = publish(root, work, facts.resources);

@@ -9,6 +9,7 @@ namespace relevo::doctor {
 void judge_hosts(const Hosts& hosts, Findings& out);
 void judge_network(const Hosts& hosts, Findings& out);
 void judge_takeover(const Hosts& hosts, Findings& out);
+void judge_storage(const Hosts& hosts, const scheduler::ClusterState& cluster, Findings& out);
 void judge_fencing(const Input& input, const scheduler::ClusterState& cluster, Findings& out);
 void judge_configuration(const Input& input, const scheduler::ClusterState& cluster, Findings& out);
 

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -59,6 +60,13 @@ struct FenceFacts {
   UserMessage error;
 };
 
+/// A problem that a check of the area `storage` has found.
+struct StorageProblem {
+  std::string check, resource;
+  bool is_failure = false;  ///< otherwise a warning
+  UserMessage evidence, remedy;
+};
+
 /// Everything that one host reports.
 struct HostFacts {
   UserMessage error;  ///< why the host did not report; the other members are then empty
@@ -68,9 +76,10 @@ struct HostFacts {
   std::map<std::string, std::uint64_t> free_bytes;  ///< by directory
   std::int64_t longest_stall_ms = 0, link_timeout_ms = 0;
   std::map<std::string, PeerFacts> peers;
-  std::vector<LinkFacts> links;
+  std::vector<LinkFacts> links;  ///< by link number; a gap has no address and no port
   std::map<std::string, ResourceFacts> resources;
   std::vector<FenceFacts> fences;
+  std::optional<std::vector<StorageProblem>> storage;  ///< an earlier release does not report it
 };
 
 /// The facts by host name.

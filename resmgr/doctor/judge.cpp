@@ -34,6 +34,10 @@ constexpr Check all_checks[] = {
     {"takeover.unit", msg::doctor::pass_unit},
     {"takeover.interface", msg::doctor::pass_interface},
     {"takeover.files", msg::doctor::pass_files},
+    {"storage.tools", msg::doctor::pass_tools},
+    {"storage.drbd", msg::doctor::pass_drbd},
+    {"storage.fstab", msg::doctor::pass_fstab},
+    {"storage.lvm", msg::doctor::pass_lvm},
     {"fencing.device", msg::doctor::pass_device},
     {"fencing.two-node", msg::doctor::pass_two_node},
     {"fencing.storage", msg::doctor::pass_storage},
@@ -46,7 +50,7 @@ constexpr Check all_checks[] = {
 
 Finding finding_without_problems(const Input& input, const Check& check) {
   const bool needs_cib = !is_selected(check.id, "hosts") && !is_selected(check.id, "network");
-  const bool needs_hosts = !needs_cib || is_selected(check.id, "takeover");
+  const bool needs_hosts = !needs_cib || is_selected(check.id, "takeover") || is_selected(check.id, "storage");
   const bool needs_status = check.id == "configuration.node-loss" || check.id == "configuration.timeouts";
   std::vector<std::string> silent;
   for (const auto& [name, host] : input.hosts)
@@ -98,6 +102,7 @@ Findings judge(const Input& input, std::string_view only) {
   judge_takeover(reporting, problems);
   if (input.cib) {
     const auto cluster = scheduler::read_cluster_state(*input.cib, input.now.at, input.now.utc_offset);
+    judge_storage(reporting, cluster, problems);
     judge_fencing(input, cluster, problems);
     judge_configuration(input, cluster, problems);
   }

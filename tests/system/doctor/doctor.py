@@ -1,4 +1,4 @@
-"""Plants one fault for each check of `relevo doctor`. The argument selects the part: `resources`, `hosts` or `arbiter`."""
+"""Plants one fault for each check of `relevo doctor`. The argument selects the part: `resources`, `hosts`, `storage` or `arbiter`."""
 import json
 import os
 import signal
@@ -243,6 +243,45 @@ def test_hosts() -> None:
             step(lab)
 
 
+DRBD_CONF = """global {{ usage-count no; }}
+common {{ handlers {{ fence-peer "{0}/usr/lib/drbd/crm-fence-peer.sh"; unfence-peer "{0}/usr/lib/drbd/crm-unfence-peer.sh"; }} }}
+resource r0 {{
+  device /dev/drbd0; disk /dev/vdb; meta-disk internal;
+  disk {{ fencing {1}; }}
+  on nodo1.example.com {{ address 172.31.0.11:7789; }}
+  on nodo2.example.com {{ address 172.31.0.12:7789; }}
+}}
+"""
+
+
+def test_storage() -> None:
+    need_program("drbdadm", "drbd-utils")
+    with Lab(nodes=2) as lab:
+        wait_for_hosts(lab)
+        expect_healthy(doctor(lab, "--only", "storage"))
+        prefix = f"PATH={os.path.dirname(RELEVO)}/compat:$PATH "
+        for node in lab.nodes():
+            write_file(lab, node, "/etc/drbd.conf", DRBD_CONF.format(prefix, "resource-only"))
+            write_file(lab, node, "/etc/fstab", "/dev/drbd0 /srv/data ext4 noauto 0 0\n")
+        configure(lab, """pcs resource create data ocf:linbit:drbd drbd_resource=r0 promotable notify=true --disabled --force
+            pcs resource create fs ocf:heartbeat:Filesystem device=/dev/drbd0 directory=/srv/data fstype=ext4 --disabled --force""")
+        expect_healthy(doctor(lab, "--only", "storage"))
+
+        write_file(lab, "nodo2", "/etc/drbd.conf", DRBD_CONF.format("", "dont-care"))
+        write_file(lab, "nodo2", "/etc/fstab", "/dev/drbd0 /mnt ext4 defaults 0 0\n")
+        findings = doctor(lab, "--only", "storage")
+        finds(findings, "storage.tools", "FAIL", "nodo2", "fence-peer")
+        finds(findings, "storage.drbd", "WARN", "nodo2", "no fencing policy")
+        finds(findings, "storage.fstab", "WARN", "nodo2", "line 1")
+        expect(not any(one["host"].startswith("nodo1") for one in findings), "the healthy node has no finding")
+
+        shell(lab, "nodo2", "mkdir -p /etc/rc2.d /etc/systemd/system/multi-user.target.wants; ln -sf ../init.d/drbd /etc/rc2.d/S01drbd;"
+                            "ln -sf /lib/systemd/system/drbd.service /etc/systemd/system/multi-user.target.wants/")
+        # Standby mode keeps the agent from starting DRBD.
+        configure(lab, "pcs node standby --all; pcs resource enable data-clone")
+        finds(doctor(lab, "--only", "takeover.unit"), "takeover.unit", "WARN", "nodo2", "drbd")
+
+
 def test_arbiter() -> None:
     series = 'relevo_resource_takeover_ready{resource="VIP"}'
     with Lab(nodes=2, vip=f"{VIP}/16") as lab, lab.add_arbiter() as arbiter, client_network(lab):
@@ -258,4 +297,4 @@ def test_arbiter() -> None:
         finds(doctor(lab, "--only", "configuration"), "configuration.node-loss", "FAIL", text="arbiter")
 
 
-main({"resources": test_resources, "hosts": test_hosts, "arbiter": test_arbiter}[sys.argv[1]])
+main({"resources": test_resources, "hosts": test_hosts, "storage": test_storage, "arbiter": test_arbiter}[sys.argv[1]])

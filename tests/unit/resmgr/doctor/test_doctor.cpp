@@ -236,6 +236,16 @@ TEST_CASE("missing facts never count as a pass") {
   for (const auto& id : check_ids()) CHECK(cluster.grade(id.c_str(), hosts) == Grade::fail);
 }
 
+TEST_CASE("a host without storage facts causes a warning only if it has storage to check") {
+  Hosts hosts;
+  hosts["n1"].storage.emplace();
+  hosts["n2"] = {};
+  CHECK(Cluster(2, primitive("a")).grade("storage", hosts) == Grade::pass);
+  const Cluster cluster(2, primitive("fs", "Filesystem"));
+  CHECK(cluster.grade("storage.fstab", hosts) == Grade::warn);
+  CHECK(cluster.grade("storage.drbd", hosts) == Grade::pass);
+}
+
 TEST_CASE("a path that carries less than the MTU of its interfaces is reported") {
   const Cluster cluster(2, "");
   Hosts hosts;
