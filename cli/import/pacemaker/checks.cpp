@@ -58,6 +58,12 @@ void check_dummy_resources(const cib::Document& cib, Findings& out) {
   }
 }
 
+/// Returns the name by which the CIB knows the node. Pacemaker uses the host name if corosync.conf has no name.
+std::string name_in_cib(const config::NodeConfig& node, const cib::Document& cib) {
+  const auto known = xml::child(cib.section("nodes"), "node", fmt::format("{}", node.id));
+  return std::string(xml::attribute_or(known, "uname", node.name));
+}
+
 void check_fencing(const std::map<std::string, std::string>& options, Findings& out) {
   const auto fencing = options.find(options.contains("fencing-enabled") ? "fencing-enabled" : "stonith-enabled");
   if (fencing == options.end() || parse_bool(fencing->second).value_or(true))
@@ -143,14 +149,23 @@ Findings check_cib(const cib::Document& cib) {
   return out;
 }
 
+Findings check_members(const std::set<std::string>& online, const config::ClusterConfig& config,
+                       const cib::Document& cib) {
+  Findings out;
+  for (const auto& node : config.nodes)
+    if (const auto name = name_in_cib(node, cib); !online.contains(name))
+      out.push_back({Severity::warn, msg::migrate::node_offline(name), msg::migrate::remedy_start_node(name)});
+  if (out.empty()) out.push_back({Severity::pass, msg::migrate::all_nodes_online(config.nodes.size())});
+  return out;
+}
+
 Findings check_corosync_conf(const config::ClusterConfig& config, const std::string& path, const cib::Document& cib) {
   Findings out;
   if (config::is_unfinished(config))
     out.push_back(
         {Severity::fail, msg::migrate::only_loopback_addresses(path), msg::migrate::remedy_set_node_addresses()});
   for (const auto& node : config.nodes) {
-    const auto known = xml::child(cib.section("nodes"), "node", fmt::format("{}", node.id));
-    const auto name = xml::attribute_or(known, "uname", node.name);
+    const auto name = name_in_cib(node, cib);
     if (name != node.name)
       out.push_back({Severity::fail, msg::migrate::node_name_differs(path, node.id, name, node.name),
                      msg::migrate::remedy_set_node_name(name)});

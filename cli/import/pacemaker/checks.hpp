@@ -33,6 +33,9 @@ using Findings = std::vector<Finding>;
 
 /// Checks the cluster properties, resources and constraints for features that Relevo does not support.
 [[nodiscard]] Findings check_cib(const cib::Document& cib);
+/// Reports the nodes of `config` that are not online. `online` has the names that the CIB uses.
+[[nodiscard]] Findings check_members(const std::set<std::string>& online, const config::ClusterConfig& config,
+                                     const cib::Document& cib);
 /// Checks corosync.conf, and compares its node names with those in the CIB.
 [[nodiscard]] Findings check_corosync_conf(const config::ClusterConfig& config, const std::string& path,
                                            const cib::Document& cib);

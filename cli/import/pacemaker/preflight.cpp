@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 
+#include "cli/doctor/storage.hpp"
 #include "cli/import/pacemaker/placement.hpp"
 #include "cli/import/pacemaker/sbd_checks.hpp"
 #include "cli/import/pacemaker/secret_files.hpp"
@@ -14,6 +15,7 @@
 #include "cli/supervisor/preflight.hpp"
 #include "cli/support/process.hpp"
 #include "common/base/text.hpp"
+#include "common/config/link_numbers.hpp"
 #include "common/io/echo.hpp"
 #include "common/io/file.hpp"
 #include "common/io/local_time.hpp"
@@ -57,29 +59,19 @@ std::optional<PreflightInput> read_preflight_input(const Stack& from, const Stac
   return PreflightInput{std::move(*config), std::move(*cib)};
 }
 
-Findings check_members(const std::set<std::string>& online, const config::ClusterConfig& config) {
-  Findings out;
-  for (const auto& node : config.nodes)
-    if (!online.contains(node.name))
-      out.push_back(
-          {Severity::warn, msg::migrate::node_offline(node.name), msg::migrate::remedy_start_node(node.name)});
-  if (out.empty()) out.push_back({Severity::pass, msg::migrate::all_nodes_online(config.nodes.size())});
-  return out;
-}
-
 /// Reports the online nodes that do not answer an ICMP echo request. Relevo detects a node failure sooner if they do.
 /// Addresses that are host names are not checked.
 Findings check_ping(const Stack& from, const std::set<std::string>& online, const config::ClusterConfig& config) {
   const auto self = run_stack_tool(from, "crm_node", {"--name"});
   const auto own = std::find_if(config.nodes.begin(), config.nodes.end(),
                                 [&](const auto& node) { return self && node.name == trim(*self); });
-  const auto local = own == config.nodes.end() ? std::nullopt : parse_ip(own->addresses.front());
+  const auto local = own == config.nodes.end() ? std::nullopt : parse_ip(config::first_address(*own));
   if (!local) return {};
   auto socket = io::EchoSocket::open(*local);
   if (!socket) return {};
   std::map<Address, std::string> unanswered;
   for (const auto& node : config.nodes)
-    if (const auto address = parse_ip(node.addresses.front());
+    if (const auto address = parse_ip(config::first_address(node));
         address && *address != *local && online.contains(node.name))
       unanswered[*address] = node.name;
   for (const auto& [address, name] : unanswered) socket->ask(address);
@@ -104,6 +96,24 @@ std::set<std::string> process_names() {
   return names;
 }
 
+/// Checks that DRBD's handlers work with Pacemaker and, unless this is a rollback, with Relevo.
+Findings check_handlers(const Stack& from, const cib::Document& cib, bool is_rollback) {
+  const auto self = run_stack_tool(from, "crm_node", {"--name"});
+  const auto host = doctor::local_host_view();
+  Findings out;
+  for (const auto& resource :
+       doctor::storage_resources(cib, self ? std::string(trim(*self)) : sbd_admin::local_host_name())) {
+    auto problems = relevo::doctor::check_handlers_under_pacemaker(host, resource);
+    // The other storage checks do not depend on the stack.
+    if (!is_rollback && relevo::doctor::checks_of(resource).contains(relevo::doctor::tools_check))
+      for (auto& problem : relevo::doctor::check_storage(host, resource))
+        if (problem.check == relevo::doctor::tools_check) problems.push_back(std::move(problem));
+    for (const auto& one : problems)
+      out.push_back({one.is_failure ? Severity::fail : Severity::warn, one.evidence, one.remedy});
+  }
+  return out;
+}
+
 /// Does not open the watchdog, which the running stack uses.
 sbd_admin::NodeReport inspect_sbd() { return sbd_admin::inspect_local_node({}, {}, sbd_admin::Inspection::devices); }
 
@@ -114,10 +124,11 @@ Findings preflight_migration() {
   const auto input = read_preflight_input(pacemaker_stack(), relevo_stack(), out);
   if (!input) return out;
   const auto online = online_nodes(input->cib, io::local_now());
-  add(out, check_members(online, input->config));
+  add(out, check_members(online, input->config, input->cib));
   add(out, check_ping(pacemaker_stack(), online, input->config));
   add(out, check_corosync_conf(input->config, io::Root{}.corosync_conf(), input->cib));
   add(out, check_cib(input->cib));
+  add(out, check_handlers(pacemaker_stack(), input->cib, false));
   add(out, check_secret_import({}, input->cib));
   auto processes = process_names();
   if (uses_sbd(input->cib)) {
@@ -140,11 +151,12 @@ Findings preflight_rollback() {
   Findings out;
   const auto input = read_preflight_input(relevo_stack(), pacemaker_stack(), out);
   if (!input) return out;
-  add(out, check_members(online_nodes(input->cib, io::local_now()), input->config));
+  add(out, check_members(online_nodes(input->cib, io::local_now()), input->config, input->cib));
   if (const auto valid = run_stack_tool(pacemaker_stack(), "corosync", {"-t"}); !valid)
     out.push_back({Severity::fail, msg::migrate::corosync_conf_rejected(valid.error().reason)});
   const auto key = io::read_file(io::Root{}.corosync_authkey());
   add(out, check_rollback(input->cib, input->config, key.value_or("")));
+  add(out, check_handlers(relevo_stack(), input->cib, true));
   add(out, check_secret_export({}, input->cib));
   if (uses_sbd(input->cib))
     add(out, check_sbd_rollback(input->cib, inspect_sbd(),

@@ -4,6 +4,7 @@ A ping every 5 ms through the virtual IP loses nothing on either way, and proces
 anything changes; so does Ctrl-C while another node is waited for. Skipped where Corosync and Pacemaker are not installed.
 """
 import hashlib
+import re
 
 from labkit import expect, main, wait_until
 from oldcluster import NEW, OLD, OldCluster, finish, need_peers, read_until
@@ -31,6 +32,27 @@ def is_told(bed):
     bed.script("nodo2", "nft 'add table ip quiet; add chain ip quiet in { type filter hook input priority 0; }; add rule ip quiet in icmp type echo-request drop'")
     expect(warning in finish("nodo1", bed.type("nodo1", "check"), "check", code=1), "a node that answers no ping is named")
     bed.script("nodo2", "nft delete table ip quiet")
+
+
+def checks_drbd_handlers(bed):
+    """The handler must work with both stacks, because a rollback is still possible."""
+    def check(prefix, code):
+        bed.script("nodo1", f"""cat > /etc/test-drbd.conf <<'END'
+global {{ usage-count no; }}
+resource r0 {{ disk {{ fencing resource-only; }} handlers {{ fence-peer "{prefix}/usr/lib/drbd/crm-fence-peer.sh"; }} }}
+END""")
+        return finish("nodo1", bed.type("nodo1", "check"), "check", code=code)
+
+    bed.script("nodo1", """cibadmin -C -o resources -X '<primitive id="data" class="ocf" provider="linbit" type="drbd">
+      <meta_attributes id="dm"><nvpair id="dm1" name="target-role" value="Stopped"/></meta_attributes>
+      <instance_attributes id="di"><nvpair id="di1" name="drbd_resource" value="r0"/>
+      <nvpair id="di2" name="drbdconf" value="/etc/test-drbd.conf"/></instance_attributes></primitive>'""")
+    said = check("", 2)
+    expect("FAIL  the fence-peer handler" in said, "a handler that would run Pacemaker's cibadmin blocks the migration")
+    prefix = re.search(r"put '(systemctl [^']*)'", said)[1]
+    expect("fence-peer" not in check(prefix + " ", 0), "the remedy works")
+    expect("fails while Pacemaker runs" in check(prefix.split("&& ")[1] + " ", 1), "a prefix without the condition is reported")
+    bed.script("nodo1", "crm_resource -D -r data -t primitive; crm_resource --refresh -r data || true; crm_resource --wait")
 
 
 def is_kept(bed):
@@ -117,6 +139,7 @@ def test():
         refuses(bed)
         bed.let_run()
         is_told(bed)
+        checks_drbd_handlers(bed)
         is_kept(bed)
         is_given_up(bed)
         is_taken_back(bed)

@@ -97,6 +97,13 @@ TEST_CASE("migrate: a node must have the same name in corosync.conf and in the C
   CHECK_FALSE(has(found, Severity::fail, "node 1"));
 }
 
+TEST_CASE("migrate: a node without a name in corosync.conf is online under its name in the CIB", "[migrate]") {
+  const auto config = config::parse_cluster_config(ring, "corosync.conf");
+  REQUIRE(config);
+  CHECK(exit_code(check_members({"nodo1", "nodo2"}, *config, cluster(no_fencing))) == 0);
+  CHECK(has(check_members({"nodo1"}, *config, cluster(no_fencing)), Severity::warn, "nodo2"));
+}
+
 TEST_CASE("migrate: only Pacemaker variables that have a value in the defaults file are reported", "[migrate]") {
   const auto found = check_defaults_file("/etc/default/pacemaker",
                                          "# PCMK_debug=no\nVALGRIND_OPTS=x\n\nPCMK_logfile=/x\n PCMK_node=\n");
