@@ -5,6 +5,7 @@
 
 #include "cli/hostd/daemon/api_tokens.hpp"
 #include "cli/hostd/protocol/metrics_address.hpp"
+#include "common/io/http/head.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/metrics.hpp"
 #include "resmgr/client/protocol.hpp"
@@ -84,7 +85,7 @@ void Service::apply_settings() {
 
 void Service::handle(const io::HttpRequest& request, const io::HttpExchange& exchange) {
   constexpr std::string_view health_prefix = "/health/";
-  const auto path = request.target.substr(0, request.target.find('?'));
+  const auto path = io::path_of_target(request.target);
   const bool is_health = path.starts_with(health_prefix);
   if (!is_health && path != "/metrics") return exchange.answer(health_response(model::Health::unknown));
   // OPTIONS is the default method of HAProxy's checks.

@@ -5,6 +5,7 @@
 #include <boost/asio/buffer.hpp>
 #include <boost/beast/http/empty_body.hpp>
 #include <boost/beast/http/parser.hpp>
+#include <charconv>
 #include <optional>
 
 #include "common/base/text.hpp"
@@ -81,6 +82,37 @@ std::variant<HttpHead, HttpRefusal> read_head(std::string_view head, const HttpL
     out.length = *number;
   }
   return out;
+}
+
+std::optional<LenientHead> find_lenient_head(std::string_view input) {
+  LenientHead head;
+  for (auto end = input.find('\n'); end != std::string_view::npos; end = input.find('\n', head.length)) {
+    auto line = input.substr(head.length, end - head.length);
+    if (line.ends_with('\r')) line.remove_suffix(1);
+    head.length = end + 1;
+    if (head.text.empty() && line.empty()) continue;  // RFC 9112, section 2.2
+    if (head.text.empty() && line.starts_with("GET ") && words(line).size() == 2)
+      return LenientHead{head.length, std::string(trim(line)) + " HTTP/1.0\r\n\r\n"};
+    head.text.append(line).append("\r\n");
+    if (line.empty()) return head;
+  }
+  return std::nullopt;
+}
+
+std::string path_of_target(std::string_view target) {
+  target = target.substr(0, target.find('?'));
+  if (const auto scheme = target.find("://"); scheme != std::string_view::npos && !target.starts_with('/'))
+    target.remove_prefix(std::min(target.find('/', scheme + 3), target.size()));
+  std::string path;
+  for (std::size_t at = 0; at < target.size(); ++at) {
+    unsigned char byte = 0;
+    const auto digits = target.substr(at + 1, 2);
+    const bool is_escape = target[at] == '%' && digits.size() == 2 &&
+                           std::from_chars(digits.data(), digits.data() + 2, byte, 16).ptr == digits.data() + 2;
+    path += is_escape ? static_cast<char>(byte) : target[at];
+    if (is_escape) at += 2;
+  }
+  return path;
 }
 
 }  // namespace relevo::io

@@ -114,13 +114,16 @@ class Session : public std::enable_shared_from_this<Session> {
     return in_.size() > (request_ ? length_ : service_->limits.line + service_->limits.headers);
   }
   void read() {
-    if (reading_ || closed_ || closing_) return;
+    if (reading_ || closed_ || closing_ || has_input_ended_) return;
     // Reading pauses while the input buffer is full and output is being sent. A client that fills the buffer while no
     // output is pending is misbehaving, and is disconnected.
     if (is_buffer_full()) return out_.empty() ? drop() : void();
     reading_ = true;
     auto on_read = [self = shared_from_this()](const Code& error, std::size_t n) {
       self->reading_ = false;
+      // Health checkers such as netcat close their sending side after the request, and still expect the response.
+      self->has_input_ended_ = error == asio::error::eof && self->busy_ && !self->service_->uses_tls;
+      if (self->has_input_ended_) return;
       if (error) return self->drop();
       self->in_.append(self->chunk_.data(), n);
       self->parse_input();
@@ -129,19 +132,27 @@ class Session : public std::enable_shared_from_this<Session> {
     with_stream([&](auto& stream) { stream.async_read_some(asio::buffer(chunk_), std::move(on_read)); });
   }
 
+  /// Only the plain service is lenient. It accepts no body, so a proxy cannot disagree with it about one.
+  [[nodiscard]] std::optional<LenientHead> find_head() const {
+    if (!service_->uses_tls) return find_lenient_head(in_);
+    const auto end = in_.find(head_end);
+    if (end == std::string::npos) return std::nullopt;
+    return LenientHead{end + head_end.size(), in_.substr(0, end + head_end.size())};
+  }
+
   /// Parses the buffered input, and passes the request to the handler once it is complete.
   void parse_input() {
     if (busy_ || closed_ || closing_ || in_.empty()) return;
     if (!request_) {
-      const auto end = in_.find(head_end);
-      if (end == std::string::npos) {
+      const auto head = find_head();
+      if (!head) {
         if (is_idle_) set_timeout(service_->limits.head_time);
         is_idle_ = false;
         if (is_buffer_full()) refuse({431, msg::io::http_headers_too_long()});
         return;
       }
-      if (const auto refusal = take_head(in_.substr(0, end + head_end.size()))) return refuse(*refusal);
-      in_.erase(0, end + head_end.size());
+      if (const auto refusal = take_head(head->text)) return refuse(*refusal);
+      in_.erase(0, head->length);
       set_timeout(service_->limits.body_time);
     }
     if (in_.size() < length_) return;
@@ -186,6 +197,7 @@ class Session : public std::enable_shared_from_this<Session> {
     is_complete_ = busy_ = is_head_ = false;
     is_idle_ = true;
     parse_input();
+    if (has_input_ended_ && !busy_) return drop();
     read();
   }
 
@@ -221,7 +233,7 @@ class Session : public std::enable_shared_from_this<Session> {
   std::optional<HttpRequest> request_;  ///< the request whose body is being received
   std::function<void()> on_disconnect_;
   bool reading_ = false, busy_ = false, closed_ = false, closing_ = false, is_last_request_ = false, is_head_ = false,
-       is_idle_ = false, is_complete_ = false;
+       is_idle_ = false, is_complete_ = false, has_input_ended_ = false;
 };
 
 }  // namespace

@@ -10,6 +10,10 @@
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace relevo::io;
   const std::string text(reinterpret_cast<const char*>(data), size);
+  if (const auto lenient = find_lenient_head(text);
+      lenient && (lenient->length > size || !lenient->text.ends_with("\r\n\r\n")))
+    std::abort();
+  if (path_of_target(text).size() > size) std::abort();
   const auto read = read_head(text + "\r\n\r\n", {});
   if (const auto* refusal = std::get_if<HttpRefusal>(&read)) {
     if (refusal->status < 400 || refusal->status > 499 || refusal->why.empty()) std::abort();

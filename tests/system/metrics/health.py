@@ -3,13 +3,14 @@ import contextlib
 import os
 import re
 import signal
+import socket
 import tempfile
 import threading
 import time
 from pathlib import Path
 
 from labkit import Lab, expect, main, wait_until
-from metrics_client import background, background_on, client_network, fetch, wait_for_hosts
+from metrics_client import PORT, address_of, background, background_on, client_network, fetch, wait_for_hosts
 from skips import need_program
 
 GUIDE = Path(__file__).resolve().parents[3] / "docs/guide/health-checks.md"
@@ -50,6 +51,15 @@ def check_endpoints(lab: Lab) -> None:
     expect(answers == [(200, "ok\n"), (200, ""), (200, "ok\n"), (405, "unsupported\n")], "GET, HEAD and OPTIONS are accepted")
     output = lab.sh("nodo2", "sh", "-c", "for check in db 'db --promoted' missing; do relevo health $check; echo $?; done")
     expect(output.split() == ["ok", "0", "unavailable", "1", "unknown", "2"], "relevo health exits with 0, 1 or 2")
+
+
+def check_simple_clients() -> None:
+    for request in ("GET /health/node HTTP/1.1\r\nHost: a\r\n\r\n", "GET /health/node HTTP/1.0\n\n", "GET /health/node\r\n",
+                    "GET http://nodo1:1/health/node?a HTTP/1.0\r\n\r\n", "GET /health/resource/%64b HTTP/1.0\r\n\r\n"):
+        with socket.create_connection((address_of("nodo1"), PORT), timeout=10) as client:
+            client.sendall(request.encode())
+            client.shutdown(socket.SHUT_WR)
+            expect(client.makefile("rb").read().startswith(b"HTTP/1.1 200"), f"{request!r} is answered after the client has closed its side")
 
 
 def move(lab: Lab, old: str, new: str) -> None:
@@ -117,6 +127,7 @@ def test() -> None:
         wait_for_hosts(lab)
         lab.sh("nodo1", "relevo", "metrics", "enable")
         check_endpoints(lab)
+        check_simple_clients()
         # Shorter intervals keep the test short.
         example = re.findall(r"```haproxy\n(.*?)```", GUIDE.read_text(), re.DOTALL)[0]
         config.write(example.replace("inter 500ms", "inter 100ms").replace("connect 1s", "connect 100ms").replace("retries 30", "retries 300"))
