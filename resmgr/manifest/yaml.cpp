@@ -4,6 +4,9 @@
 #include <yaml.h>
 
 #include <algorithm>
+#include <charconv>
+
+#include <fmt/format.h>
 
 #include "common/base/assert.hpp"
 #include "common/message/codes/manifest.hpp"
@@ -23,6 +26,41 @@ std::optional<std::size_t> misindented_line(std::string_view text, std::size_t l
     text.remove_prefix(std::min(text.find('\n'), text.size() - 1) + 1);
   }
   return std::nullopt;
+}
+
+/// Returns whether YAML reads this text as null unless it is quoted.
+bool is_null_word(std::string_view text) { return text == "null" || text == "Null" || text == "NULL" || text == "~"; }
+
+/// Returns the value of the escape `\uXXXX` at the start of `text`, or 0.
+unsigned utf16_escape(std::string_view text) {
+  unsigned unit = 0;
+  const bool is_escape = text.size() >= 6 && text.starts_with("\\u") &&
+                         std::from_chars(text.data() + 2, text.data() + 6, unit, 16).ptr == text.data() + 6;
+  return is_escape ? unit : 0;
+}
+
+/// JSON escapes a character above U+FFFF as a surrogate pair, which libyaml rejects. This function converts each pair
+/// in a JSON document to the escape of YAML. It leaves other documents unchanged.
+std::string without_surrogate_pairs(std::string_view text) {
+  const auto start = text.find_first_not_of(" \t\r\n\xEF\xBB\xBF");
+  if (start == std::string_view::npos || text[start] != '{') return std::string(text);
+  std::string out;
+  bool is_quoted = false;
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    const char c = text[at];
+    if (!is_quoted && (c == '\'' || c == '#' || c == '\\')) return std::string(text);
+    if (c == '"') is_quoted = !is_quoted;
+    if (c != '\\') {
+      out += c;
+    } else if (const auto high = utf16_escape(text.substr(at)), low = high == 0 ? 0 : utf16_escape(text.substr(at + 6));
+               (high & 0xFC00U) == 0xD800 && (low & 0xFC00U) == 0xDC00) {
+      out += fmt::format("\\U{:08X}", 0x10000 + ((high & 0x3FFU) << 10) + (low & 0x3FFU));
+      at += 11;
+    } else {
+      out += text.substr(at++, 2);
+    }
+  }
+  return out;
 }
 
 /// Makes one pass over a text, with either check_tokens() or read_document().
@@ -107,7 +145,9 @@ class YamlParser {
     if (event_.type != YAML_SCALAR_EVENT) return reject(line(), msg::manifest::anchor_or_tag());
     const auto& scalar = event_.data.scalar;
     value.text.assign(reinterpret_cast<const char*>(scalar.value), scalar.length);
-    if (!value.text.empty() || scalar.style != YAML_PLAIN_SCALAR_STYLE) value.type = Value::Type::text;
+    // A null keeps its text, because a key may be named `null`.
+    const bool is_null = scalar.style == YAML_PLAIN_SCALAR_STYLE && (value.text.empty() || is_null_word(value.text));
+    if (!is_null) value.type = Value::Type::text;
     return xml::first_bad_character(value.text) == std::string_view::npos ||
            reject(line(), msg::manifest::control_character());
   }
@@ -192,7 +232,7 @@ class YamlEmitter {
   }
 
   void emit_text(std::string text) {
-    const auto style = text.empty()                           ? YAML_DOUBLE_QUOTED_SCALAR_STYLE
+    const auto style = text.empty() || is_null_word(text)     ? YAML_DOUBLE_QUOTED_SCALAR_STYLE
                        : text.find('\n') != std::string::npos ? YAML_LITERAL_SCALAR_STYLE
                                                               : YAML_ANY_SCALAR_STYLE;
     emit(yaml_scalar_event_initialize(&event_, nullptr, nullptr, reinterpret_cast<yaml_char_t*>(text.data()),
@@ -247,7 +287,8 @@ std::optional<Value> parse_yaml(std::string_view text, Problems& problems) {
     return std::nullopt;
   }
   Value root;
-  if (!YamlParser(text, problems).check_tokens() || !YamlParser(text, problems).read_document(root))
+  const auto yaml = without_surrogate_pairs(text);
+  if (!YamlParser(yaml, problems).check_tokens() || !YamlParser(yaml, problems).read_document(root))
     return std::nullopt;
   return root;
 }

@@ -31,6 +31,19 @@ TEST_CASE_METHOD(Cluster, "every scalar stays the text that was written") {
   CHECK(xml::attribute_or(xml::find(copy.document.section("resources"), "nvpair"), "value", "absent") == text);
 }
 
+TEST_CASE_METHOD(Cluster, "an unquoted null is a missing value") {
+  for (const std::string word : {"null", "~", "NULL"})
+    CHECK_FALSE(plan_apply(cib, "relevo: 1\nresources: {a: {agent: 'lsb:a', params: {p: " + word + "}}}", options));
+}
+
+TEST_CASE_METHOD(Cluster, "JSON may escape a character as a surrogate pair") {
+  const auto* json =
+      R"({"relevo": 1, "resources": {"a": {"agent": "lsb:a", "params": {"p": "\ud83d\ude00 \\ud83d'"}}}})";
+  const auto planned = value_of(plan_apply(cib, json, options));
+  CHECK(xml::attribute_or(xml::find(planned.document.section("resources"), "nvpair"), "value") ==
+        "\xF0\x9F\x98\x80 \\ud83d'");
+}
+
 TEST_CASE_METHOD(Cluster, "all mistakes are reported together, each with its line and the nearest word") {
   const auto lines = split(errors(R"(relevo: 1
 properties: {no-quorum-polcy: stop}
