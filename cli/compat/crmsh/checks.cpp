@@ -63,6 +63,10 @@ void check_properties(const cib::Document& before, const cib::Document& after, E
   for (const auto pair : children_of(set, "nvpair")) {
     const auto name = attr(pair, "name"), value = attr(pair, "value");
     if (value.empty() || attr(old_set.find_child_by_attribute("name", name.c_str()), "value") == value) continue;
+    // A dump contains the properties that Pacemaker writes itself.
+    if (edit::cluster_maintained_properties().contains(name) &&
+        model::find_option(model::cluster_options(), name) == nullptr)
+      continue;
     // Some agents keep their own settings in properties.
     if (model::find_option(model::cluster_options(), name) == nullptr) {
       result.warnings.push_back(
