@@ -24,7 +24,12 @@ std::span<const Section> inside(const Section& root, std::string_view name) {
   return {};
 }
 
-std::size_t link_of(const Entry& ring_addr) { return static_cast<std::size_t>(ring_addr.key[4] - '0'); }
+/// Returns the N of the key `ringN_addr`. An unknown key only causes a warning, so it can also begin with `ring`.
+std::optional<std::size_t> link_of(const Entry& entry) {
+  for (std::size_t link = 0; link < max_links; ++link)
+    if (entry.key == fmt::format("ring{}_addr", link)) return link;
+  return std::nullopt;
+}
 
 /// Corosync takes it from the IPv4 address where multicast or unicast of its own is the transport. Source:
 /// corosync.conf(5), nodeid and clear_node_high_bit.
@@ -62,7 +67,7 @@ Result<NodeConfig> read_node(const Section& section, const Section& root, const 
     if (entry.key == "nodeid") node.id = NodeId(static_cast<std::uint32_t>(parse_int(entry.value).value_or(0)));
     if (entry.key == "name") node.name = entry.value;
     if (entry.key == "quorum_votes") node.votes = static_cast<std::uint32_t>(parse_int(entry.value).value_or(1));
-    if (entry.key.starts_with("ring")) addresses[link_of(entry)] = entry.value;
+    if (const auto link = link_of(entry)) addresses[*link] = entry.value;
   }
   if (node.id.value == 0 && addresses.contains(0)) node.id = id_of_address(config, addresses.at(0));
   if (node.id.value == 0)

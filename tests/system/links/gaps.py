@@ -31,12 +31,12 @@ def link(lab: Lab, *words: str) -> str:
 
 
 def change_links(lab: Lab) -> None:
-    before = ring(lab)
     lab.lab("link-down", "nodo3", "1")
     wait_until("link 1 is down", lambda: "disconnected" in lab.sh("nodo1", "corosync-cfgtool", "-s", check=False))
     expect("exit 1" in link(lab, "remove", "0"), "the only working link to a node is not removed")
     lab.lab("link-up", "nodo3", "1")
     expect_links(lab, [0, 1])
+    before = ring(lab)
     for words, numbers in ((["remove", "0"], [1]), (["add", *addresses(lab, 0), "options", "linknumber=5"], [1, 5]),
                            (["update", "5", "options", "link_priority=9"], [1, 5]), (["remove", "5"], [1]),
                            (["add", *addresses(lab, 0)], [0, 1]), (["remove", "0"], [1]),

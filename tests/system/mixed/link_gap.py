@@ -21,7 +21,7 @@ def test() -> None:
         wait_for_members()
         wait_until("a second link", lambda: "exit 0" in link("add", "nodo1=172.31.1.11", "nodo2=172.31.1.12", "nodo3=172.31.1.13"), every=0.5)
         said = link("remove", "0")
-        expect("exit 1" in said and "nodo3" in said, f"the earlier release prevents the gap: {said}")
+        expect("exit 1" in said and "node 3" in said, f"the earlier release prevents the gap: {said}")
         expect(all("ring0_addr" in hosts.sh(node, "cat", CONF) for node in hosts.nodes()), "no file has changed")
         wait_for_members()
         hosts.stop("nodo3")
