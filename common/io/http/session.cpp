@@ -103,6 +103,7 @@ class Session : public std::enable_shared_from_this<Session> {
   void drop() {
     if (closed_) return;
     closed_ = true;
+    const auto keep_alive = std::exchange(keep_alive_, nullptr);
     timer_.cancel();
     Code ignored;
     client_.stream.next_layer().close(ignored);
@@ -123,7 +124,10 @@ class Session : public std::enable_shared_from_this<Session> {
       self->reading_ = false;
       // Health checkers such as netcat close their sending side after the request, and still expect the response.
       self->has_input_ended_ = error == asio::error::eof && self->busy_ && !self->service_->uses_tls;
-      if (self->has_input_ended_) return;
+      if (self->has_input_ended_) {
+        self->keep_alive_ = self;
+        return;
+      }
       if (error) return self->drop();
       self->in_.append(self->chunk_.data(), n);
       self->parse_input();
@@ -232,6 +236,7 @@ class Session : public std::enable_shared_from_this<Session> {
   std::size_t queued_ = 0, largest_piece_ = 0, length_ = 0;
   std::optional<HttpRequest> request_;  ///< the request whose body is being received
   std::function<void()> on_disconnect_;
+  std::shared_ptr<Session> keep_alive_;  ///< owns the session after the input has ended, in place of a pending read
   bool reading_ = false, busy_ = false, closed_ = false, closing_ = false, is_last_request_ = false, is_head_ = false,
        is_idle_ = false, is_complete_ = false, has_input_ended_ = false;
 };
