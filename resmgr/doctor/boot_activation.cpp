@@ -67,7 +67,7 @@ std::string path_of_tag(std::string source) {
 std::string canonical_device(const HostView& host, const std::string& source) {
   const auto path = path_of_tag(source);
   if (!path.starts_with('/') || path.starts_with("//")) return {};
-  const auto real = canonical_path(host, path);
+  auto real = canonical_path(host, path);
   // The links of an inactive logical volume do not exist, so /dev/GROUP/VOLUME is converted by its name.
   const auto parts = path_parts(real);
   if (parts.size() != 3 || parts[0] != "dev" || parts[1] == "mapper") return real;

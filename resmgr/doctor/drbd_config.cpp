@@ -66,8 +66,9 @@ class DrbdReader {
     std::string word;
     std::size_t at = 1;
     for (; at < text.size() && text[at] != '"'; ++at) {
-      if (text[at] == '\\' && at + 1 < text.size() && text[++at] == '\n') continue;
-      word += text[at];
+      const bool is_escape = text[at] == '\\' && at + 1 < text.size();
+      if (is_escape) ++at;
+      if (!is_escape || text[at] != '\n') word += text[at];
     }
     text.remove_prefix(std::min(at + 1, text.size()));
     return word;

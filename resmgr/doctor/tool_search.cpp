@@ -5,6 +5,8 @@
 #include <array>
 #include <set>
 
+#include <fmt/format.h>
+
 #include "common/base/text.hpp"
 
 namespace relevo::doctor {
@@ -66,9 +68,10 @@ class ToolScanner {
     result_.calls_tools = true;
     if (!result_.wrong_tool.empty()) return;
     std::string found = tool.starts_with('/') && host_.is_executable(tool) ? tool : "";
-    for (const auto& directory : path_)
-      if (found.empty() && !tool.starts_with('/') && host_.is_executable(directory + "/" + tool))
-        found = directory + "/" + tool;
+    for (const auto& directory : path_) {
+      if (!found.empty() || tool.starts_with('/')) break;
+      if (auto file = fmt::format("{}/{}", directory, tool); host_.is_executable(file)) found = std::move(file);
+    }
     // Every compatible tool is a link to the program `relevo`.
     if (!found.empty() && file_name(host_.resolve(found)) == "relevo") return;
     result_.wrong_tool = tool;

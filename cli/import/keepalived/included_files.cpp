@@ -61,6 +61,7 @@ NodeFileReader::NodeFileReader(const ConfigSource& source, const std::vector<Con
   origins_.assign(system_directories.begin(), system_directories.end());
   if (directory_.string().ends_with(system_directories[1])) std::swap(origins_[0], origins_[1]);
   std::vector<Path> foreign;
+  foreign.reserve(origins_.size() + others.size());
   for (const auto& origin : origins_) foreign.push_back(real_path(origin));
   for (const auto& other : others) {
     foreign.push_back(directory_of(other.path));

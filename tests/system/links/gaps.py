@@ -13,7 +13,7 @@ def addresses(lab: Lab, network: int) -> list[str]:
 
 
 def ring(lab: Lab, node: str = "nodo1") -> str:
-    return re.search(r"Ring ID:\s*(\S+)", lab.sh(node, "corosync-quorumtool", "-s"))[1]
+    return str(re.findall(r"Ring ID:\s*(\S+)", lab.sh(node, "corosync-quorumtool", "-s"))[0])
 
 
 def expect_links(lab: Lab, numbers: list[int]) -> None:

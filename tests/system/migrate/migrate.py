@@ -49,7 +49,7 @@ END""")
       <nvpair id="di2" name="drbdconf" value="/etc/test-drbd.conf"/></instance_attributes></primitive>'""")
     said = check("", 2)
     expect("FAIL  the fence-peer handler" in said, "a handler that would run Pacemaker's cibadmin blocks the migration")
-    prefix = re.search(r"put '(systemctl [^']*)'", said)[1]
+    prefix = re.findall(r"put '(systemctl [^']*)'", said)[0]
     expect("fence-peer" not in check(prefix + " ", 0), "the remedy works")
     expect("fails while Pacemaker runs" in check(prefix.split("&& ")[1] + " ", 1), "a prefix without the condition is reported")
     bed.script("nodo1", "crm_resource -D -r data -t primitive; crm_resource --refresh -r data || true; crm_resource --wait")
