@@ -34,8 +34,9 @@ bool is_null_word(std::string_view text) { return text == "null" || text == "Nul
 /// Returns the value of the escape `\uXXXX` at the start of `text`, or 0.
 unsigned utf16_escape(std::string_view text) {
   unsigned unit = 0;
-  const bool is_escape = text.size() >= 6 && text.starts_with("\\u") &&
-                         std::from_chars(text.data() + 2, text.data() + 6, unit, 16).ptr == text.data() + 6;
+  const std::string escape(text.substr(0, 6));
+  const bool is_escape = escape.size() == 6 && escape.starts_with("\\u") &&
+                         std::from_chars(escape.data() + 2, escape.data() + 6, unit, 16).ptr == escape.data() + 6;
   return is_escape ? unit : 0;
 }
 

@@ -106,7 +106,7 @@ std::string path_of_target(std::string_view target) {
   std::string path;
   for (std::size_t at = 0; at < target.size(); ++at) {
     unsigned char byte = 0;
-    const auto digits = target.substr(at + 1, 2);
+    const std::string digits(target.substr(at + 1, 2));
     const bool is_escape = target[at] == '%' && digits.size() == 2 &&
                            std::from_chars(digits.data(), digits.data() + 2, byte, 16).ptr == digits.data() + 2;
     path += is_escape ? static_cast<char>(byte) : target[at];
