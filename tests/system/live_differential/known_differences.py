@@ -1,0 +1,33 @@
+"""The intended differences between Relevo and Pacemaker. The reasons are model-labelled.
+
+Do not list a fault of Relevo here. Fix it.
+"""
+import dataclasses
+import re
+
+PAGE = "docs/guide/pcs.md"
+
+
+@dataclasses.dataclass(frozen=True)
+class Known:
+    topic: str
+    pattern: str  # a regular expression for the beginning of a difference, after the number of the step
+    text: str  # the sentence in PAGE that explains the difference
+    scenario: str = ""  # empty if the difference can occur in every scenario
+
+    def covers(self, scenario: str, difference: str) -> bool:
+        return self.scenario in ("", scenario) and bool(re.match(rf"step \d+: {self.pattern}", difference))
+
+
+KNOWN = [
+    Known("operation name", r"variable CRM_meta_name is None on Pacemaker and '[a-z_-]+' on Relevo",
+          "Relevo sets `CRM_meta_name` for every action."),
+    Known("expected status", r"variable CRM_meta_op_target_rc is None on Pacemaker and '[78]' on Relevo: \S+ \S+ (probe|monitor)",
+          "Relevo sets `CRM_meta_op_target_rc` to the expected exit status of a probe or monitor"),
+    Known("placement reason", r"variable CRM_meta_relevo_choice is None on Pacemaker and '.+' on Relevo: \S+ \S+ start=",
+          "Relevo sets `CRM_meta_relevo_choice` for a start."),
+    Known("notification keys", r"variable CRM_meta_notify_key_(type|operation) is '\w+' on Pacemaker and None on Relevo",
+          "Relevo does not set `CRM_meta_notify_key_type` and `CRM_meta_notify_key_operation`."),
+    Known("pending migration", r"variable CRM_meta_record_pending is 'true' on Pacemaker and None on Relevo: \S+ \S+ migrate_to=",
+          "Relevo does not add `CRM_meta_record_pending` to a `migrate_to` action."),
+]
