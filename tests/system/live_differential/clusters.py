@@ -16,8 +16,8 @@ from skips import SOURCE
 
 LOG = "/var/log/recorder.log"
 LIMIT_SECONDS = 60
-# After a step, the cluster must be idle for this long. It is more than twice the longest monitor interval.
-OBSERVE_SECONDS = 1.5
+# After a step, the cluster must be idle for this long. It is more than the longest monitor interval.
+OBSERVE_SECONDS = 1.0
 # The same for the set-up and the reset, whose monitors are not observed.
 SETTLE_SECONDS = 0.3
 # The actions of ordered resources take this long, so that they overlap if a cluster ignores the order.
@@ -28,8 +28,10 @@ ORDERED_ACTION_SECONDS = 0.05
 class Observation:
     """What one step caused."""
     command: subprocess.CompletedProcess[str]
-    actions: list[Call]  # in the order of their start, without the successful recurring monitors
-    monitors: list[Call]  # one call of each recurring monitor that runs afterward
+    since: float  # when the command started
+    idle_since: float
+    actions: list[Call] = dataclasses.field(default_factory=list)  # in the order of their start, without the successful recurring monitors
+    monitors: list[Call] = dataclasses.field(default_factory=list)  # one call of each recurring monitor that runs afterward
 
 
 class Cluster:
@@ -81,8 +83,8 @@ class Cluster:
         calls = [call for host, log in self.logs.items() for call in agent_log.parse(host, log.read_text(encoding="utf-8"))]
         return sorted((call for call in calls if call.begin >= since), key=lambda call: call.begin)
 
-    def settle(self, since: float, seconds: float) -> list[Call]:
-        """Waits until the controller is idle and only successful monitors have run for `seconds`. Returns these monitors."""
+    def settle(self, since: float, seconds: float) -> float:
+        """Waits until the controller is idle and only successful monitors have run for `seconds`. Returns when that began."""
         deadline = time.monotonic() + LIMIT_SECONDS
         while time.monotonic() < deadline:
             wait_until(f"the controller of {self.name} is idle", self.is_idle, LIMIT_SECONDS, 0.1)
@@ -94,7 +96,7 @@ class Cluster:
             while time.time() < idle_since + seconds and not is_disturbed():
                 time.sleep(0.1)
             if not is_disturbed() and self.is_idle() and not is_disturbed():
-                return [call for call in self.calls(idle_since) if call.status is not None]
+                return idle_since
         raise AssertionError(f"{self.name} still runs actions after {LIMIT_SECONDS} s: {', '.join(map(str, self.calls(since)[-10:]))}")
 
     def load(self, xml: str) -> None:
@@ -123,18 +125,8 @@ class Cluster:
         for host in HOSTS:
             self.sh(f"rm -f /run/recorder/*; : > {LOG}", host)
 
-    def perform(self, step: Step) -> Observation:
-        since = time.time()
-        command = self.sh(self.node_commands.get(step.command, step.command), step.host, check=False)
-        if step.command in self.node_commands:
-            self.wait_for_nodes(len(HOSTS) - (step.command == STOP_NODE))
-        if step.awaits:
-            wait_until(f"{self.name} runs '{step.awaits}'", lambda: step.awaits in map(str, self.calls(since)), 20, 0.1)
-        monitors = {str(call): call for call in self.settle(since, OBSERVE_SECONDS)}
-        return Observation(command, [call for call in self.calls(since) if not call.is_routine], list(monitors.values()))
-
-    def play(self, scenario: Scenario) -> list[Observation]:
-        """Returns one observation for each step."""
+    def prepare(self, scenario: Scenario) -> None:
+        """Creates the state before the first step."""
         self.reset()
         if scenario.resources:
             self.load(configuration(scenario.resources, scenario.constraints))
@@ -143,7 +135,22 @@ class Cluster:
             self.sh(f"echo {ORDERED_ACTION_SECONDS} | tee {' '.join(delays)}", host)
         for host, script in scenario.preparation:
             self.sh(script, host)
-        return [self.perform(step) for step in scenario.steps]
+
+    def perform(self, step: Step) -> Observation:
+        since = time.time()
+        command = self.sh(self.node_commands.get(step.command, step.command), step.host, check=False)
+        if step.command in self.node_commands:
+            self.wait_for_nodes(len(HOSTS) - (step.command == STOP_NODE))
+        if step.awaits:
+            wait_until(f"{self.name} runs '{step.awaits}'", lambda: step.awaits in map(str, self.calls(since)), LIMIT_SECONDS, 0.1)
+        return Observation(command, since, self.settle(since, OBSERVE_SECONDS))
+
+    def update(self, observation: Observation) -> None:
+        """Reads the calls that the step has caused so far."""
+        calls = self.calls(observation.since)
+        observation.actions = [call for call in calls if not call.is_routine]
+        observation.monitors = list({str(call): call for call in calls
+                                     if call.is_routine and call.status is not None and call.begin >= observation.idle_since}.values())
 
 
 class Relevo(Cluster):

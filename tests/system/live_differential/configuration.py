@@ -8,26 +8,30 @@ AGENT = "ocf:test:Recorder"
 MONITOR = 'name="monitor" interval="500ms" timeout="20s"'
 ROLE_MONITORS = ('name="monitor" interval="500ms" timeout="20s" role="Promoted"',
                  'name="monitor" interval="600ms" timeout="20s" role="Unpromoted"')
-# By default, a new Pacemaker cluster waits 20 s before it elects a controller.
-PROPERTIES = ('<cluster_property_set id="cib-bootstrap-options"><nvpair id="fencing" name="stonith-enabled" value="false"/>'
-              '<nvpair id="deadtime" name="dc-deadtime" value="5s"/></cluster_property_set>')
+PROPERTIES = {
+    "stonith-enabled": "false",
+    "dc-deadtime": "5s",  # a new Pacemaker cluster waits this long before it elects a controller
+    # Pacemaker would otherwise run unrelated actions one after the other on a small or busy machine.
+    "load-threshold": "10000%",
+    "node-action-limit": "16",
+}
 
 
-def attributes(tag: str, owner: str, values: Mapping[str, object]) -> str:
-    pairs = "".join(f'<nvpair id="{owner}-{tag}-{name}" name="{name}" value="{value}"/>' for name, value in values.items())
-    return f'<{tag} id="{owner}-{tag}">{pairs}</{tag}>' if pairs else ""
+def attributes(tag: str, set_id: str, values: Mapping[str, object]) -> str:
+    pairs = "".join(f'<nvpair id="{set_id}-{name}" name="{name}" value="{value}"/>' for name, value in values.items())
+    return f'<{tag} id="{set_id}">{pairs}</{tag}>' if pairs else ""
 
 
 def meta_attributes(owner: str, values: Mapping[str, object]) -> str:
-    return attributes("meta_attributes", owner, {name.replace("_", "-"): value for name, value in values.items()})
+    return attributes("meta_attributes", f"{owner}-meta_attributes", {name.replace("_", "-"): value for name, value in values.items()})
 
 
 def primitive(name: str, operations: Sequence[str] = (MONITOR,), **meta: object) -> str:
     """In this and the following functions, an underscore in the name of a meta attribute stands for a hyphen."""
     ops = "".join(f'<op id="{name}-op{number}" {operation}/>' for number, operation in enumerate(operations))
+    parameters = attributes("instance_attributes", f"{name}-instance_attributes", {"fixed": "a", "tunable": "a"})
     return (f'<primitive id="{name}" class="ocf" provider="test" type="Recorder">'
-            f'{attributes("instance_attributes", name, {"fixed": "a", "tunable": "a"})}{meta_attributes(name, meta)}'
-            f"<operations>{ops}</operations></primitive>")
+            f"{parameters}{meta_attributes(name, meta)}<operations>{ops}</operations></primitive>")
 
 
 def group(name: str, *members: str) -> str:
@@ -64,8 +68,9 @@ def configuration(resources: str = "", constraints: str = "") -> str:
     nodes = preferences = ""
     for number, node in enumerate(NODES, 1):
         rank = len(NODES) + 1 - number
-        scores = attributes("instance_attributes", f"node{number}", {"master-db": 1000 * rank})
+        scores = attributes("instance_attributes", f"nodes-{number}", {"master-db": 1000 * rank})
         nodes += f'<node id="{number}" uname="{node}">{scores}</node>'
         preferences += f'<rsc_location id="preference{number}" rsc-pattern=".*" node="{node}" score="{10 * rank}"/>'
-    return (f"<configuration><crm_config>{PROPERTIES}</crm_config><nodes>{nodes}</nodes><resources>{resources}</resources>"
+    properties = attributes("cluster_property_set", "cib-bootstrap-options", PROPERTIES)
+    return (f"<configuration><crm_config>{properties}</crm_config><nodes>{nodes}</nodes><resources>{resources}</resources>"
             f"<constraints>{preferences}{constraints}</constraints></configuration>")

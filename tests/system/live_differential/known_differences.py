@@ -30,4 +30,6 @@ KNOWN = [
           "Relevo does not set `CRM_meta_notify_key_type` and `CRM_meta_notify_key_operation`."),
     Known("pending migration", r"variable CRM_meta_record_pending is 'true' on Pacemaker and None on Relevo: \S+ \S+ migrate_to=",
           "Relevo does not add `CRM_meta_record_pending` to a `migrate_to` action."),
+    Known("removed unique instance", r"action only on (Pacemaker: nodo3 cache stop=0|Relevo: (nodo3 cache:2 stop|\S+ \S+ notify-(pre|post)-stop)=0)$",
+          "If you lower `clone-max` of a globally unique clone, Relevo stops a surplus instance as a member of the clone", "unique_clone"),
 ]

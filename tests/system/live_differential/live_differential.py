@@ -25,20 +25,25 @@ import argparse
 import concurrent.futures
 import re
 import time
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+from typing import TypeVar
 
 from clusters import Cluster, Observation, Pacemaker, Relevo
 from comparison import compare_actions, compare_monitors
 from known_differences import KNOWN, PAGE, Known
 from labkit import expect, main
-from scenarios import PLANTED, SCENARIOS, Scenario
+from scenarios import PLANTED, SCENARIOS, Scenario, Step
 from skips import SOURCE, need_program
 
+Argument = TypeVar("Argument")
+Result = TypeVar("Result")
+
+LATE_MONITOR_SECONDS = 10
 PLANTED_DIFFERENCES = (
-    "step 1: action only on Relevo: nodo1 disk stop=0",
+    "step 1: action only on Relevo: nodo1 web stop=0",
     "step 1: monitor only on Relevo: nodo1 web monitor-500ms=0",
-    "step 1: variable fixed is 'b' on Pacemaker and 'c' on Relevo: nodo1 app start=0",
-    "step 2: order: nodo1 app stop=0 runs before nodo1 disk stop=0 on Pacemaker, and after it on Relevo",
+    "step 1: variable fixed is 'a' on Pacemaker and 'c' on Relevo: nodo1 app start=0",
+    "step 1: order: nodo1 app stop=0 runs before nodo1 disk stop=0 on Pacemaker, and after it on Relevo",
 )
 
 
@@ -49,11 +54,26 @@ class Clusters:
         self.pool, self.sides = pool, (pacemaker, relevo)
         list(pool.map(lambda side: side.start(), self.sides))
 
+    def on_both(self, function: Callable[[Cluster, Argument], Result], arguments: Sequence[Argument]) -> tuple[Result, Result]:
+        """Calls a function with each side and its argument. Waits for both calls, even if one fails."""
+        calls = [self.pool.submit(function, side, argument) for side, argument in zip(self.sides, arguments, strict=True)]
+        concurrent.futures.wait(calls)
+        return calls[0].result(), calls[1].result()
+
+    def perform(self, steps: Sequence[Step]) -> tuple[Observation, Observation]:
+        """Runs one step on each side. If the monitors differ, observes for longer, because a busy machine delays them."""
+        pacemaker, relevo = observations = self.on_both(Cluster.perform, steps)
+        deadline = time.monotonic() + LATE_MONITOR_SECONDS
+        while True:
+            self.on_both(Cluster.update, observations)
+            if set(map(str, pacemaker.monitors)) == set(map(str, relevo.monitors)) or time.monotonic() > deadline:
+                return observations
+            time.sleep(0.2)
+
     def play(self, *scenarios: Scenario) -> list[tuple[Observation, Observation]]:
         """Runs one scenario on each side. Returns the observations of each step, Pacemaker's first."""
-        plays = [self.pool.submit(side.play, scenario) for side, scenario in zip(self.sides, scenarios, strict=True)]
-        concurrent.futures.wait(plays)
-        return list(zip(plays[0].result(), plays[1].result(), strict=True))
+        self.on_both(Cluster.prepare, scenarios)
+        return [self.perform(steps) for steps in zip(*(scenario.steps for scenario in scenarios), strict=True)]
 
 
 def find_differences(scenario: Scenario, steps: Sequence[tuple[Observation, Observation]]) -> list[str]:

@@ -139,8 +139,7 @@ SCENARIOS = [
 # Pacemaker runs the first of these, and Relevo the second. The comparison must notice the reversed group,
 # the other parameter, the additional resource and its monitor.
 PLANTED = (
-    scenario("planted", group("stack", "disk", "app"), "crm_resource --resource app --set-parameter fixed --parameter-value b",
-             "pcs resource disable stack", ordered="disk app"),
-    scenario("planted", group("stack", "app", "disk") + WEB,
-             "crm_resource --resource app --set-parameter fixed --parameter-value c", "pcs resource disable stack", ordered="disk app"),
+    scenario("planted", group("stack", "disk", "app"), "crm_resource --resource disk --set-parameter fixed --parameter-value b", ordered="disk app"),
+    scenario("planted", group("stack", "app", "disk", "web"), "crm_resource --resource app --set-parameter fixed --parameter-value c",
+             ordered="disk app"),
 )
