@@ -142,7 +142,11 @@ class Cluster:
         if step.command in self.node_commands:
             self.wait_for_nodes(len(HOSTS) - (step.command == STOP_NODE))
         if step.awaits:
-            wait_until(f"{self.name} runs '{step.awaits}'", lambda: step.awaits in map(str, self.calls(since)), LIMIT_SECONDS, 0.1)
+            try:
+                wait_until(f"{self.name} runs '{step.awaits}'", lambda: step.awaits in map(str, self.calls(since)), LIMIT_SECONDS, 0.1)
+            except AssertionError as error:
+                actions = [f"{call} at {call.begin - since:+.1f} s" for call in self.calls(0) if not call.is_routine]
+                raise AssertionError(f"{error}. The actions since the reset were: {', '.join(actions)}") from error
         return Observation(command, since, self.settle(since, OBSERVE_SECONDS))
 
     def update(self, observation: Observation) -> None:

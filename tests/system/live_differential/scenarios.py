@@ -122,7 +122,7 @@ SCENARIOS = [
     scenario("failed_start", primitive("web", target_role="Stopped"), "pcs resource enable web", "pcs resource cleanup web",
              preparation=fail_once("nodo1", "web", "start")),
     scenario("failed_stop", WEB, "pcs resource disable web", "pcs resource cleanup web", preparation=fail_once("nodo1", "web", "stop")),
-    scenario("failed_primary", DB, Step("echo 9 > /run/recorder/db.monitor.once", awaits="nodo1 db monitor-500ms=9")),
+    scenario("failed_primary", DB, crash("nodo1", "db")),
     scenario("failed_reload", WEB, "pcs resource update web tunable=b", preparation=fail_once("nodo1", "web", "reload-agent")),
     scenario("on_fail_standby", primitive("web", (MONITOR + ' on-fail="standby"',)) + primitive("app"), crash("nodo1", "web"),
              "pcs resource cleanup web"),
