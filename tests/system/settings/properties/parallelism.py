@@ -85,7 +85,7 @@ def cluster_delay_limits_the_wait_for_a_result(cluster: Cluster) -> None:
         cluster.run("pcs resource enable web")
         cluster.wait("the DC records the unanswered start as failed", lambda: cluster.failure_call("web", N2))
         expect_delay(since, time.time(), 4, "the DC gives up")
-        time.sleep(1)
-        expect_equal(cluster.attribute(N2, "fail-count-web#start_0"), "INFINITY", "the failure stays counted")
     finally:
         os.kill(manager, signal.SIGCONT)
+    cluster.settle()
+    expect_equal(cluster.active("web"), [N1], "the failed start bans the resource from that node")
