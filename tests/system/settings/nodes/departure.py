@@ -42,9 +42,11 @@ def a_refresh_clears_a_shutdown_lock(cluster: Cluster) -> None:
 
 @checks("property", "shutdown-lock-limit", nodes=3)
 def a_shutdown_lock_expires(cluster: Cluster) -> None:
-    cluster.apply(*cluster.resource("web", on=N3), "property set shutdown-lock=true shutdown-lock-limit=6s")
+    cluster.apply(*cluster.resource("web", on=N3), "property set shutdown-lock=true shutdown-lock-limit=1h")
     since = time.time()
     stop_node(cluster, N3)
+    expect_equal(cluster.active("web"), [], "the resource stays stopped before the limit")
+    cluster.change("property set shutdown-lock-limit=6s")
     # The time of a lock is recorded in whole seconds.
     expect_delay(since, cluster.wait_call("web", "start", since).begin, 5, "the resource starts elsewhere")
 
