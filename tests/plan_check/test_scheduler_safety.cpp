@@ -253,12 +253,49 @@ TEST_CASE("scheduler: a resource that may be active keeps its capacity and its a
 
 TEST_CASE("scheduler: a resource is stopped on the target of a pending migration before it starts elsewhere") {
   TestCib cib;
-  cib.add("vm", cib.pairs("meta_attributes", {{"allow-migrate", "true"}}));
+  cib.add("vm", cib.pairs("meta_attributes", {{"allow-migrate", "false"}}));
   Operation migration = pending("migrate_to");
   migration.extra = "migrate_source='n1' migrate_target='n2'";
   cib.history["vm"]["n1"] = {{"start"}, migration};
   cib.prefer("vm", "n3", "100");
   CHECK(CheckedPlan(cib).orders("stop vm n2", "start vm n3"));
+}
+
+TEST_CASE("scheduler: a migration to a node in standby is completed before the next one, and before storage stops") {
+  TestCib cib;
+  cib.add("vm", cib.pairs("meta_attributes", {{"allow-migrate", "true"}}));
+  cib.resources += fmt::format("<clone id='disks'>{}</clone>", cib.primitive("disk"));
+  cib.constrain("rsc_order", "first='disks' then='vm'");
+  for (const char* node : {"n1", "n2", "n3"}) cib.history["disk"][node] = {{"start"}};
+  cib.attributes["n2"] = {{"standby", "on"}};
+  const std::string nodes = "migrate_source='n1' migrate_target='n2'";
+  const auto step = [&](Operation operation) {
+    operation.extra = nodes;
+    return operation;
+  };
+  std::string next = "n3";
+  cib.history["vm"]["n1"] = {{"start"}, step({"migrate_to"})};
+  SECTION("migrate_to is pending") { cib.history["vm"]["n1"].back() = step(pending("migrate_to")); }
+  SECTION("migrate_to has succeeded") { next = GENERATE("n1", "n3"); }
+  SECTION("migrate_from has succeeded") {
+    next = GENERATE("n1", "n3");
+    cib.history["vm"]["n2"] = {step({"migrate_from"})};
+  }
+  cib.prefer("vm", next, "100");
+  CheckedPlan plan(cib);
+  CHECK(plan.orders("stop vm n1", "migrate_to vm n2"));
+  CHECK(plan.orders("migrate_from vm " + next, "stop disk n2"));
+  CHECK_FALSE(plan.has("start vm " + next));
+}
+
+TEST_CASE("scheduler: a resource is stopped on the target of a failed migration even if that failure has expired") {
+  TestCib cib;
+  cib.add("vm", cib.pairs("meta_attributes", {{"allow-migrate", "true"}, {"failure-timeout", "1s"}}));
+  Operation migration = failed("migrate_to");
+  migration.extra = "migrate_source='n1' migrate_target='n2'";
+  cib.history["vm"]["n1"] = {{"start"}, migration};
+  cib.prefer("vm", "n1", "100");
+  CHECK(CheckedPlan(cib).orders("stop vm n2", "start vm n1"));
 }
 
 TEST_CASE("scheduler: anti-colocated resources do not exchange their nodes by two live migrations") {

@@ -223,6 +223,9 @@ void HistoryReplay::apply_failure(EntryIndex at, int code) {
   // on-fail=ignore does not apply to an operation that could not be executed, because the resource cannot be assumed
   // to work.
   if (response == OnFail::ignore && op_history::could_not_execute(entry.status)) response = OnFail::restart;
+  // The time of an entry is that of its beginning, so a long migration can have expired when it fails. It may still
+  // have reached its target.
+  if (entry.task == AgentTask::migrate_to) history_.migrate_to = at;
   if (is_expired(entry)) return expire(entry);
   if (response != OnFail::ignore) {
     // A failed stop or a hard error bans this node, and "not configured" bans all nodes. "Unimplemented" is a hard
@@ -237,7 +240,6 @@ void HistoryReplay::apply_failure(EntryIndex at, int code) {
   // A probe with one of these errors shows that the resource cannot be running here, so no stop is needed.
   if (probe && (code == model::ocf_invalid_parameter || code == model::ocf_not_installed))
     return set_role(Role::stopped);
-  if (entry.task == AgentTask::migrate_to) history_.migrate_to = at;
   // A failed stop counts as stopped if it is ignored, or if the restart of the container will stop the resource.
   // Any other failure leaves the resource active. It is promoted if a promote failed or the exit code says so.
   if ((response == OnFail::ignore || response == OnFail::restart_container) && entry.task == AgentTask::stop)
