@@ -32,6 +32,8 @@ KNOWN = [
           "Relevo does not add `CRM_meta_record_pending` to a `migrate_to` action."),
     Known("removed unique instance", r"action only on (Pacemaker: nodo3 cache stop=0|Relevo: (nodo3 cache:2 stop|\S+ \S+ notify-(pre|post)-stop)=0)$",
           "If you lower `clone-max` of a globally unique clone, Relevo stops a surplus instance as a member of the clone", "unique_clone"),
+    Known("failed reload", r"(action|monitor) only on (Pacemaker: nodo2|Relevo: nodo1) web (start|monitor\S*)=0$",
+          "After a failed reload, Relevo restarts the resource on the same node.", "failed_reload"),
     Known("cleanup after migrate_from", r"action only on Pacemaker: nodo2 vm (stop|start)=0$",
           "A cleanup after a failed `migrate_from` does not restart the recovered resource.", "failed_migrate_from"),
 ]

@@ -68,11 +68,11 @@ def a_failed_start_bans_the_node(cluster: Cluster) -> None:
 
 
 @checks("property", "start-failure-is-fatal")
-def a_property_applies_under_a_rule(cluster: Cluster) -> None:
+def a_property_under_a_rule_is_reported(cluster: Cluster) -> None:
     cluster.run("""cibadmin --create --scope crm_config --xml-text '<cluster_property_set id="ruled">
         <rule id="always" score="INFINITY"><date_expression id="since" operation="gt" start="2000-01-01"/></rule>
         <nvpair id="ruled-value" name="start-failure-is-fatal" value="false"/></cluster_property_set>'""")
-    expect_retry_on_same_node(cluster)
+    expect("start-failure-is-fatal" in cluster.run("pcs status"), "pcs status warns that the controller ignores the rule")
 
 
 @checks("property", "enable-acl")

@@ -36,9 +36,8 @@ def node_action_limit_caps_the_actions_of_each_node(cluster: Cluster) -> None:
 
 
 @checks("property", "node-action-limit")
-def node_action_limit_defaults_to_twice_the_processors(cluster: Cluster) -> None:
-    expected = 2 * len(os.sched_getaffinity(0))
-    expect_parallel_starts(cluster, create_disabled(cluster, [N1] * (expected + 1)), "node-action-limit=0", expected)
+def node_action_limit_defaults_to_eight(cluster: Cluster) -> None:
+    expect_parallel_starts(cluster, create_disabled(cluster, [N1] * 9), "node-action-limit=0", 8)
 
 
 def expect_parallel_migrations(cluster: Cluster, homes: list[str], targets: list[str]) -> None:

@@ -40,7 +40,7 @@ def an_operation_option_that_cannot_apply_is_reported(cluster: Cluster) -> None:
              "on-fail=fence without fencing": "op monitor interval=9s on-fail=fence"}
 
     def is_reported(options: str) -> bool:
-        lines = (f"pcs {cluster.resource('web', options)[0]}", "crm_verify --live-check", "pcs resource delete web")
+        lines = (f"pcs {cluster.resource('web', options)[0]}", "crm_verify --live-check -VV", "pcs resource delete web")
         created, verified, _ = [cluster.attempt(line) for line in lines]
         return created.returncode != 0 or "Warning:" in created.stderr or "web" in verified.stderr
     expect(not is_reported("op monitor interval=9s on-fail=stop"), "an option that applies causes no warning")

@@ -113,6 +113,19 @@ def a_second_copy_is_handled_as_configured(cluster: Cluster, setting: str) -> No
     expect_equal(sorted(cluster.steps(since)), expected, "the response to the second copy")
 
 
+@checks("lrm_rsc_op", "stop-only")
+def stop_only_lasts_until_a_cleanup(cluster: Cluster) -> None:
+    cluster.create("web", "meta multiple-active=stop_only", N1)
+    cluster.control("web.state", "started", N2)
+    since = time.time()
+    cluster.run(f"pcs resource refresh web node={N2}")
+    cluster.wait_call("web", "stop", since, count=2)
+    cluster.expect_no_call("web", "start")
+    expect_equal(cluster.apply("property set batch-limit=5"), [], "an unrelated change does not start the resource")
+    cluster.run("pcs resource cleanup web")
+    cluster.wait_call("web", "start", since, N1)
+
+
 @checks("meta", "relevo-drain")
 def a_planned_stop_waits_for_the_drain(cluster: Cluster) -> None:
     for name, command in (("web", "resource meta web"), ("db", "resource defaults update")):

@@ -33,6 +33,7 @@ def a_default_can_ignore_failures(cluster: Cluster) -> None:
 
 
 @checks("operation", "on-fail=ignore")
+@checks("lrm_rsc_op", "ignores-failures")
 def a_running_monitor_begins_to_ignore_failures(cluster: Cluster) -> None:
     cluster.create("web", f"{MONITOR} meta migration-threshold=1", N1)
     expect_ignored_failure(cluster, f"resource update web {MONITOR} on-fail=ignore")
