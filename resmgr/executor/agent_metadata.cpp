@@ -65,6 +65,11 @@ const ReloadSupport* Core::reload_support(const Operation& op) const {
              : nullptr;
 }
 
+std::string Core::agent_action(const Operation& op) const {
+  const auto* support = model::is_reload(op.task) ? reload_support(op) : nullptr;
+  return support != nullptr ? support->action : op.task;
+}
+
 void Core::note_reload_support(OperationResult& result) const {
   auto& op = result.operation;
   // A probe after a restart of the daemon repeats a saved operation, which may have the list of an older agent.

@@ -259,7 +259,7 @@ void Core::start(Resource& resource, Job job, Turn& turn) {
     op.provider = started.provider;
     op.type = started.type;
   }
-  if (const auto* support = model::is_reload(op.task) ? reload_support(op) : nullptr) op.task = support->action;
+  op.task = agent_action(op);
   // Only this copy is decrypted. Results and saved operations keep the encrypted values.
   auto decrypted = secrets::substitute(secret_keys_, op.resource, op.parameters);
   Spawn spawn{token, op.klass, op.provider, op.type, op.task, agent_environment(op, options_), op.timeout};

@@ -314,6 +314,8 @@ class Core {
   /// Starts a `meta-data` run after an operation, unless the agent is known. Returns true if it has taken `run`.
   bool query_metadata(Resource& resource, Run& run, const ChildDone& done, Turn& turn);
   void remember_metadata(const Run& run, const ChildDone& query, Turn& turn);
+  /// Returns the action with which the agent is called. It differs from the task only for a reload before OCF 1.1.
+  [[nodiscard]] std::string agent_action(const Operation& op) const;
   /// Returns null if the agent cannot reload, or if that does not matter for this operation.
   [[nodiscard]] const ReloadSupport* reload_support(const Operation& op) const;
   void note_reload_support(OperationResult& result) const;

@@ -40,10 +40,14 @@ void Core::on(const ChildDone& child, Turn& turn) {
   auto run = std::move(*resource.run);
   resource.run.reset();
   if (is_fence_device(run.job.operation) && continue_device(resource, run, child, turn)) return;
-  if (run.held_outcome)
+  if (run.held_outcome) {
+    const auto called = agent_action(run.job.operation);
     remember_metadata(run, child, turn);
-  else if (query_metadata(resource, run, child, turn))
+    // The agent was upgraded. The action of its earlier version may have applied nothing.
+    if (called != agent_action(run.job.operation)) return start(resource, std::move(run.job), turn);
+  } else if (query_metadata(resource, run, child, turn)) {
     return;
+  }
 
   const ChildDone& in = run.held_outcome ? *run.held_outcome : child;
   const auto& op = run.job.operation;

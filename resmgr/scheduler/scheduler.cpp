@@ -13,7 +13,7 @@ Result<Plan> plan(const cib::Document& document, WallTime now, const PlanOptions
 
 Plan plan(const cib::Document& document, const ClusterState& cluster, const PlanOptions& options) {
   const PlacementResult placement = place_resources(cluster);
-  const InstanceDiffs diffs = diff_instances(cluster, placement, options.is_saved);
+  const InstanceDiffs diffs = diff_instances(cluster, placement, options);
   Rules rules = make_rules(cluster, placement, diffs);
   const auto changes = evaluate_within_limits(cluster, placement, diffs, rules);
   const SchedulingContext context{cluster, placement, diffs, rules, changes, options};

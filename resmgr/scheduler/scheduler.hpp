@@ -2,6 +2,7 @@
 #pragma once
 
 #include <chrono>
+#include <functional>
 #include <optional>
 #include <set>
 #include <string>
@@ -35,6 +36,8 @@ struct PlanOptions {
   /// Cancels the monitors of the promoted role before every demote. Pacemaker omits the cancel action if the instance
   /// is stopped or promoted again afterwards, so `crm_simulate` turns this off to print the graph that Pacemaker prints.
   bool cancel_before_every_demote = true;
+  /// Returns whether the members would accept a migrate_from of the resource on the node. Only the DC knows that.
+  std::function<bool(const std::string& node, const std::string& resource)> may_complete_migration{};
 };
 
 /// Plans one transition. An action that cannot be executed now is included, marked as not runnable, with the reason.

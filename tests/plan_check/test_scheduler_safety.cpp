@@ -273,12 +273,11 @@ TEST_CASE("scheduler: a migration to a node in standby is completed before the n
     operation.extra = nodes;
     return operation;
   };
-  std::string next = "n3";
+  const std::string next = GENERATE("n1", "n3");
   cib.history["vm"]["n1"] = {{"start"}, step({"migrate_to"})};
   SECTION("migrate_to is pending") { cib.history["vm"]["n1"].back() = step(pending("migrate_to")); }
-  SECTION("migrate_to has succeeded") { next = GENERATE("n1", "n3"); }
+  SECTION("migrate_to has succeeded") {}
   SECTION("migrate_from has succeeded") {
-    next = GENERATE("n1", "n3");
     cib.history["vm"]["n2"] = {step({"migrate_from"})};
   }
   cib.prefer("vm", next, "100");

@@ -361,6 +361,7 @@ void Leader::plan(const Replica& replica, Instant now, WallTime wall, Duties& du
   planner::PlanOptions options;
   options.holds = holds(replica, true, now);
   options.utc_offset = utc_offset_;
+  options.may_complete_migration = std::bind_front(&Replica::may_complete_migration, &replica);
   auto plan = planner::plan(replica.cib(), wall, options);
   if (!plan) {
     duties.notes.push_back(Note{Level::error, msg::event::plan_failed(plan.error().reason)});

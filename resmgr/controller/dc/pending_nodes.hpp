@@ -21,6 +21,7 @@ class PendingNodes {
 
  private:
   std::vector<NodeId> ring_;
+  bool was_acting_ = false;  ///< a node that joins the cluster itself cannot tell which of the others are new
   std::map<NodeId, Instant> since_;
 };
 

@@ -166,6 +166,10 @@ void LocalHistory::learn(const executor::OperationResult& result) {
     if (const auto active = actives_.find(op.resource); active != actives_.end() && !is_starting(op.resource)) {
       active->second.operation.parameters = op.parameters;
       changed_.insert(op.resource);
+      // In a sync, another entry can replace that of the reload. It must not show the parameters of the start.
+      for (auto& [id, entry] : entries_[op.resource])
+        if (!is_recurring(entry.operation) && entry.status == model::OpStatus::done && !is_failure(entry))
+          entry.operation.parameters = op.parameters;
     }
   } else if (op.task == "demote" && result.rc == model::ocf_ok && result.status == model::OpStatus::done) {
     set_promoted(op.resource, false);

@@ -34,8 +34,10 @@ std::vector<Execute> LocalStop::next(Instant now) {
   commands.reserve(firings.size());
   // An urgent operation kills or drops the other operations of its resource, so a hung monitor cannot delay the stop.
   // Notifications are not urgent, because a resource can have several and none may be dropped.
-  for (const auto& firing : firings)
+  for (const auto& firing : firings) {
     commands.push_back({operation_of(firing, NodeId(0), 0), firing.action.task != "notify"});
+    commands.back().operation.start_delay = {};  // the other nodes take over without waiting for it
+  }
   return commands;
 }
 

@@ -110,13 +110,12 @@ void CommandQueue::serve_own_attributes(bool is_stopping, const NodeView& node, 
 // After a node has died, nothing is delivered until its loss is detected. With a long `token`, the monitor of a healthy
 // resource would time out in a write of its promotion score. The writes stay queued ahead of the monitor's result.
 void CommandQueue::answer_delayed_attribute_writes(const NodeView& node, OwnAttributes& own_attributes, Turn& turn) {
-  const auto oldest = pending_.oldest_attribute_write(internal_client);
+  const auto oldest = pending_.oldest_attribute_write(node.name(), internal_client);
   if (!oldest || turn.now < *oldest + longest_attribute_wait) return;
-  for (const auto& delayed : pending_.hand_over_attribute_writes(internal_client)) {
+  for (const auto& delayed : pending_.hand_over_attribute_writes(node.name(), internal_client)) {
     const auto& write = std::get<AttributeRequest>(delayed.command.what);
-    if (write.node == node.name()) own_attributes.write(write.name, write.value);  // the agent may read it next
-    const Error unknown{msg::controller::unknown_node(write.node), ErrorKind::not_found};
-    turn.reply(delayed.connection, delayed.request, node.replica.node_of(write.node) ? Answer(Done{}) : Answer(unknown));
+    own_attributes.write(write.name, write.value);  // the agent may read it next
+    turn.reply(delayed.connection, delayed.request, Done{});
   }
 }
 
@@ -214,7 +213,9 @@ void CommandQueue::on_applied(const groups::Member& from, const Command& command
   const auto* refused = std::get_if<Error>(&outcome.answer);
   if (refused != nullptr && refused->kind == ErrorKind::no_quorum && std::holds_alternative<cib::Change>(command.what)) {
     // The other of two nodes was lost after the change had been sent. Like a later change, it waits for the fence.
-    if (node.replica.quorum().quorate && node.replica.unfenced_peer()) return PendingCommands::hold_back(*waiting);
+    const auto& replica = node.replica;
+    if (replica.quorum().quorate && replica.unfenced_peer() && waiting->needs_votes && !replica.takes_only_attributes())
+      return PendingCommands::hold_back(*waiting);
     // The change was sent while there was quorum. This partition refuses it, but another one may have accepted it.
     outcome.answer = in_doubt(refused->reason);
   }

@@ -194,6 +194,8 @@ class Replica {
   /// Nodes that are members, not asked to shut down, and have nothing pending, count as quiet.
   [[nodiscard]] bool has_pending() const;
   [[nodiscard]] bool is_in_ring(NodeId node) const;
+  /// Returns false if the node is shutting down, and nothing keeps it in the cluster until the resource has arrived.
+  [[nodiscard]] bool may_complete_migration(const std::string& target, const std::string& resource) const;
   /// Nobody on the host can have stopped what it ran: its leases have to end.
   [[nodiscard]] bool is_orphaned(NodeId node) const { return orphaned_.contains(node) || is_in_ring(node); }
   [[nodiscard]] bool is_shutting_down(NodeId node) const;

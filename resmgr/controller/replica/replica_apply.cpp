@@ -216,11 +216,9 @@ bool Replica::apply(const OpRequest& request) {
   const auto& op = request.operation;
   if (!node) return false;
   const bool starts = op.task == "start" || op.task == "promote" || op.task == "migrate_from";
-  // Rule P5 keeps the target of a migration in the cluster, so it may complete that migration during its shutdown.
-  const bool has_arrived = op.task == "migrate_from" && level() >= expiring_proofs_level &&
-                           attributes::transient(cib_, uuid_of(*node), arrival_attribute(op.resource));
+  const bool is_leaving = op.task == "migrate_from" ? !may_complete_migration(request.node, op.resource) : is_shutting_down(*node);
   // It was ordered after something that its sender did not know yet.
-  if (starts && ((is_shutting_down(*node) && !has_arrived) || (!may_act() && !may_start_without_quorum(op.resource)))) return false;
+  if (starts && (is_leaving || (!may_act() && !may_start_without_quorum(op.resource)))) return false;
   if (starts && level() >= safe_fencing_level && is_being_fenced(request.node)) return false;
   // The lock has expired while its node is absent.
   if (op.task == forget_task && !is_member(*node) && level() >= complete_history_level &&
@@ -237,6 +235,13 @@ bool Replica::apply(const OpRequest& request) {
   write_down(request, uuid);
   touch();
   return true;
+}
+
+// Rule P5 keeps the target of a migration in the cluster, so it may complete that migration during its shutdown.
+bool Replica::may_complete_migration(const std::string& target, const std::string& resource) const {
+  const auto node = node_of(target);
+  if (!node || !is_shutting_down(*node)) return true;
+  return level() >= expiring_proofs_level && attributes::transient(cib_, uuid_of(*node), arrival_attribute(resource));
 }
 
 bool Replica::accepts_migration(const std::string& target) const {
@@ -292,7 +297,8 @@ bool Replica::apply(const OpResult& message) {
     if (attributes::transient(cib_, uuid, arrival) && settles_arrival(history(), message.result))
       attributes::remove_transient(cib_, uuid, arrival);
   }
-  const bool counted = count_failure(cib_, uuid, message.result);
+  const bool is_countable = level() >= complete_history_level || !model::is_reload(message.result.operation.task);
+  const bool counted = is_countable && count_failure(cib_, uuid, message.result);
   touch();
   return counted || is_failure(message.result);
 }

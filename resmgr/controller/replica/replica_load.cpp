@@ -21,7 +21,8 @@ namespace relevo::controller {
 Image Replica::image(std::uint8_t level) const {
   Image image;
   image.level = level;
-  image.cib = cib_.text();
+  // A member of an earlier release could never remove a lock.
+  image.cib = level >= complete_history_level ? cib_.text() : without_shutdown_locks(cib_).text();
   image.lineage = lineage_;
   image.established = established_;
   image.seniority = seniority_;

@@ -14,6 +14,10 @@ constexpr auto no_id = std::numeric_limits<std::uint64_t>::max();
 bool is_change(const Command& command) { return std::holds_alternative<cib::Change>(command.what); }
 bool is_attribute_write(const Command& command) { return std::holds_alternative<AttributeRequest>(command.what); }
 
+bool writes_attribute_of(const Command& command, const std::string& node) {
+  return is_attribute_write(command) && std::get<AttributeRequest>(command.what).node == node;
+}
+
 }  // namespace
 
 Error in_doubt(const UserMessage& why) { return {msg::controller::change_in_doubt(why), ErrorKind::timeout}; }
@@ -65,18 +69,18 @@ void PendingCommands::extend_changes(Instant deadline) {
     if (is_change(pending.command)) pending.deadline = std::max(pending.deadline, deadline);
 }
 
-std::optional<Instant> PendingCommands::oldest_attribute_write(ConnectionId except) const {
+std::optional<Instant> PendingCommands::oldest_attribute_write(const std::string& node, ConnectionId except) const {
   std::optional<Instant> oldest;
   for (const auto& pending : pending_)
-    if (pending.connection != except && is_attribute_write(pending.command))
+    if (pending.connection != except && writes_attribute_of(pending.command, node))
       oldest = std::min(oldest.value_or(Instant::max()), pending.submitted);
   return oldest;
 }
 
-std::vector<PendingCommands::Pending> PendingCommands::hand_over_attribute_writes(ConnectionId owner) {
+std::vector<PendingCommands::Pending> PendingCommands::hand_over_attribute_writes(const std::string& node, ConnectionId owner) {
   std::vector<Pending> writes;
   for (auto& pending : pending_) {
-    if (pending.connection == owner || !is_attribute_write(pending.command)) continue;
+    if (pending.connection == owner || !writes_attribute_of(pending.command, node)) continue;
     writes.push_back(pending);
     pending.connection = owner;
   }
@@ -129,8 +133,7 @@ std::vector<Reply> PendingCommands::refuse_unsent(const Error& error) {
 std::vector<PendingCommands::Pending> PendingCommands::take_attribute_writes(const std::string& node) {
   std::vector<Pending> taken;
   std::erase_if(pending_, [&](const Pending& pending) {
-    const auto* write = std::get_if<AttributeRequest>(&pending.command.what);
-    if (write == nullptr || write->node != node) return false;
+    if (!writes_attribute_of(pending.command, node)) return false;
     taken.push_back(pending);
     return true;
   });

@@ -58,10 +58,10 @@ class PendingCommands {
   [[nodiscard]] std::vector<Reply> refuse_unsent(const Error& error);
   /// Removes and returns the writes of that node's transient attributes, oldest first.
   [[nodiscard]] std::vector<Pending> take_attribute_writes(const std::string& node);
-  /// Returns when the oldest write of a transient attribute was submitted, apart from those of `except`.
-  [[nodiscard]] std::optional<Instant> oldest_attribute_write(ConnectionId except) const;
+  /// Returns when the oldest write of that node's transient attributes was submitted, apart from those of `except`.
+  [[nodiscard]] std::optional<Instant> oldest_attribute_write(const std::string& node, ConnectionId except) const;
   /// Gives those writes to `owner`. Returns them as they were, oldest first, so that their clients can be answered.
-  [[nodiscard]] std::vector<Pending> hand_over_attribute_writes(ConnectionId owner);
+  [[nodiscard]] std::vector<Pending> hand_over_attribute_writes(const std::string& node, ConnectionId owner);
   /// Answers all writes of transient attributes with the error.
   [[nodiscard]] std::vector<Reply> refuse_attribute_writes(const Error& error);
   [[nodiscard]] bool has_attribute_write(ConnectionId connection) const;

@@ -32,9 +32,9 @@ struct InstanceDiff {
 using InstanceDiffs = Table<InstanceIndex, InstanceDiff>;
 /// Returns the fence devices that must unfence a node before anything runs there.
 [[nodiscard]] std::vector<ResourceIndex> unfencing_devices(const ClusterState& cluster);
-/// Compares each instance with its placement. `secrets_masked` is PlanOptions::is_saved.
+/// Compares each instance with its placement.
 [[nodiscard]] InstanceDiffs diff_instances(const ClusterState& cluster, const PlacementResult& placement,
-                                           bool secrets_masked);
+                                           const PlanOptions& options);
 
 /// Returns the index of a resource in Plan::resources, which lists all instances first and then all resources.
 [[nodiscard]] inline std::uint32_t plan_resource_index(const ClusterState& cluster, ResourceIndex resource) {

@@ -14,8 +14,8 @@ namespace {
 /// Computes the InstanceDiff of single instances.
 class InstanceComparer {
  public:
-  InstanceComparer(const ClusterState& cluster, const PlacementResult& placement, bool secrets_masked)
-      : cluster_(cluster), placement_(placement), secrets_masked_(secrets_masked) {}
+  InstanceComparer(const ClusterState& cluster, const PlacementResult& placement, const PlanOptions& options)
+      : cluster_(cluster), placement_(placement), options_(options) {}
   InstanceDiff diff(InstanceIndex i) const;
 
  private:
@@ -25,7 +25,7 @@ class InstanceComparer {
 
   const ClusterState& cluster_;
   const PlacementResult& placement_;
-  bool secrets_masked_;
+  const PlanOptions& options_;
 };
 
 /// Returns true if the instance can leave the record's node by live migration instead of a stop and a start.
@@ -50,11 +50,17 @@ std::optional<Migration> InstanceComparer::find_detour(InstanceIndex i) const {
     return std::nullopt;
   const auto assigned = placement_.assignments[i].assigned;
   auto migration = instance.migration;
-  // Nothing has to be decided for a resource that should stay on the source, until migrate_to has a result.
-  if (const ResourceHistory& first = cluster_.histories[instance.active.front()];
-      instance.active.size() == 1 && first.node != assigned)
-    if (const auto target = pending_migration_target(cluster_, first)) migration = Migration{first.node, *target, true};
+  // A resource that should stay on the source can wait for the result of migrate_to, unless the target is being
+  // emptied. The resources that it needs there would then stop too early.
+  const ResourceHistory& first = cluster_.histories[instance.active.front()];
+  if (const auto target = pending_migration_target(cluster_, first);
+      target && instance.active.size() == 1 && (first.node != assigned || !placement_.nodes[*target].available))
+    migration = Migration{first.node, *target, true};
   if (!migration || migration->target == assigned) return std::nullopt;
+  if (migration->incomplete && options_.may_complete_migration &&
+      !options_.may_complete_migration(std::string(cluster_.nodes[migration->target].name),
+                                       std::string(cluster_.resources[instance.resource].id)))
+    return std::nullopt;
   for (const NodeIndex n : {migration->source, migration->target})
     if (!cluster_.nodes[n].online || cluster_.nodes[n].maintenance || placement_.nodes[n].fence) return std::nullopt;
   // A pending stop means that an earlier plan has given up the migration, unless it is the last step on the source.
@@ -124,7 +130,7 @@ void InstanceComparer::compare_on_assigned_node(InstanceIndex i, const ResourceH
   diff.repeat = history.pending == AgentTask::start;
   // A pending demote cannot be called off. It is repeated, and the role is restored afterwards.
   if (history.pending == AgentTask::demote) diff.promoted = RestartNeed::required;
-  const ParameterChange change = change_since_start(cluster_, i, history, secrets_masked_);
+  const ParameterChange change = change_since_start(cluster_, i, history, options_.is_saved);
   if (change == ParameterChange::none) return;
   // With no-quorum-policy=freeze, the change is deferred, because the resource could not start again without quorum.
   const bool frozen = !cluster_.quorum && cluster_.options.no_quorum == QuorumPolicy::freeze;
@@ -175,7 +181,8 @@ InstanceDiff InstanceComparer::diff(InstanceIndex i) const {
     // A probe often fails on a node that has just booted and lacks its disks. The stop there removes the doubt.
     diff.stop_extra = true;
     diff.repeat = here->pending == AgentTask::start;
-    diff.because = failure_of(cluster_, cluster_.histories[instance.active.back()], i);
+    const ResourceHistory& other = cluster_.histories[instance.active.back()];
+    diff.because = other.failed() ? failure_of(cluster_, other, i) : Because{Why::node_lost, Task::start, other.node.value, no_entry};
     return diff;
   }
   if (instance.active.size() > 1) {
@@ -282,9 +289,9 @@ std::vector<ResourceIndex> unfencing_devices(const ClusterState& cluster) {
   return devices;
 }
 
-InstanceDiffs diff_instances(const ClusterState& cluster, const PlacementResult& placement, bool secrets_masked) {
+InstanceDiffs diff_instances(const ClusterState& cluster, const PlacementResult& placement, const PlanOptions& options) {
   InstanceDiffs diffs(cluster.instances.size());
-  const InstanceComparer comparer(cluster, placement, secrets_masked);
+  const InstanceComparer comparer(cluster, placement, options);
   for (const InstanceIndex i : diffs.indexes()) diffs[i] = comparer.diff(i);
   find_lost_guests(cluster, placement, diffs);
   for (const ResourceIndex device : unfencing_devices(cluster))

@@ -232,6 +232,8 @@ void MonitorBuilder::update_stopped_monitors(InstanceIndex i) {
   for (const OperationIndex o : resource.operations) {
     const Operation& operation = ctx_.cluster.operations[o];
     if (!operation.enabled || operation.interval.count() == 0 || operation.role != Role::stopped) continue;
+    // Another operation with the same interval would get this one's history entry, and have it cancelled.
+    if (find_operation(ctx_.cluster, ctx_.cluster.instances[i].resource, "monitor", operation.interval) != o) continue;
     for (const NodeIndex n : ctx_.cluster.nodes.indexes()) {
       const Node& node = ctx_.cluster.nodes[n];
       if (node.kind != NodeKind::cluster || !node.online || ctx_.placement.nodes[n].fence) continue;

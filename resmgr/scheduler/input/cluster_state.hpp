@@ -239,6 +239,7 @@ struct ResourceHistory {
   bool banned_here = false;        ///< A hard error (such as "not installed") or a failed stop bans this node.
   bool banned_everywhere = false;  ///< A fatal error ("not configured") bans all nodes.
   bool banned_by_probe = false;    ///< The last fatal error was the result of a probe.
+  bool is_unconfirmed = false;     ///< Only a failed probe or stop suggests that the resource is active here.
   bool agent_changed = false;      ///< The history is of another class, provider or type than the configured one.
   /// A demote has failed and no stop has succeeded since. It is recovered like an unpromoted instance, by a stop.
   bool demote_failed = false;

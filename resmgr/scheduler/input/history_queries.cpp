@@ -100,9 +100,10 @@ bool is_failure_outdated(const ClusterState& cluster, InstanceIndex i, const Res
     const HistoryEntry& entry = cluster.entries[e];
     if (entry.result == entry.expected && entry.is_done()) continue;
     if (!entry.has_failure_id() || entry.text("op-digest").empty()) continue;
-    if (entry.operation != "monitor" && entry.operation != "start") continue;
-    const auto operation = find_operation(cluster, history.resource, entry.operation, entry.interval);
-    if (parameter_change(cluster, entry, i, history.node, operation, secrets_masked) == ParameterChange::restart)
+    const bool is_reload = entry.task == AgentTask::reload;
+    if (entry.operation != "monitor" && entry.operation != "start" && !is_reload) continue;
+    const auto operation = is_reload ? std::nullopt : find_operation(cluster, history.resource, entry.operation, entry.interval);
+    if (parameter_change(cluster, entry, i, history.node, operation, secrets_masked) != ParameterChange::none)
       return true;
   }
   return false;

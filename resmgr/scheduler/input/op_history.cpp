@@ -325,6 +325,11 @@ MigrationOutcome migration_outcome(const ClusterState& cluster, const HistoryEnt
 void replay_history(ClusterState& cluster, HistoryIndex at) {
   auto& history = cluster.histories[at];
   HistoryReplay(cluster, history).read();
+  if (history.failed() && history.role != Role::promoted && history.response != OnFail::block) {
+    // The stop that follows a failed probe replaces its entries if it fails too. The node is then fenced.
+    const HistoryEntry& failure = cluster.entries[*history.failure];
+    history.is_unconfirmed = is_probe(failure) || (failure.task == AgentTask::stop && history.fence);
+  }
   const auto& node = cluster.nodes[history.node];
   if (node.kind != NodeKind::cluster || node.online || node.pending) return;
   // The rest applies to cluster nodes that are offline.
@@ -411,34 +416,27 @@ void find_migrations(ClusterState& cluster) {
 }
 
 void limit_bans_of_probes(ClusterState& cluster) {
-  const auto has_run = [&](HistoryIndex r) {
+  const auto accepts_configuration = [&](HistoryIndex r) {
     const ResourceHistory& other = cluster.histories[r];
     return !other.banned_by_probe && std::any_of(other.entries.begin(), other.entries.end(), [&](EntryIndex e) {
       const HistoryEntry& entry = cluster.entries[e];
-      return entry.is_done() ? entry.result == model::ocf_ok || entry.result == model::ocf_promoted
+      return entry.is_done() ? model::means_running(entry.result) || entry.result == model::ocf_not_running
                              : entry.is_pending() && !is_probe(entry);
     });
   };
   for (auto& history : cluster.histories) {
     const auto& all = cluster.resources[history.resource].histories;
-    if (!history.banned_everywhere || !history.banned_by_probe || std::none_of(all.begin(), all.end(), has_run)) continue;
+    if (!history.banned_everywhere || !history.banned_by_probe || std::none_of(all.begin(), all.end(), accepts_configuration)) continue;
     history.banned_everywhere = false;
     history.banned_here = true;
   }
 }
 
 void find_incumbents(ClusterState& cluster) {
-  // The stop that follows a failed probe replaces its entries if it fails too. The node is then fenced.
-  const auto is_unconfirmed = [&](HistoryIndex r) {
-    const ResourceHistory& history = cluster.histories[r];
-    if (!history.failed() || history.role == Role::promoted || history.response == OnFail::block) return false;
-    const HistoryEntry& failure = cluster.entries[*history.failure];
-    return is_probe(failure) || (failure.task == AgentTask::stop && history.fence);
-  };
   for (auto& instance : cluster.instances) {
     if (instance.active.size() < 2 || instance.migration) continue;
     auto confirmed = instance.active;
-    std::erase_if(confirmed, is_unconfirmed);
+    std::erase_if(confirmed, [&](HistoryIndex r) { return cluster.histories[r].is_unconfirmed; });
     if (confirmed.size() != 1) continue;
     const ResourceHistory& history = cluster.histories[confirmed.front()];
     const Node& node = cluster.nodes[history.node];

@@ -18,7 +18,7 @@ void complete_migrations(ClusterState& cluster);
 void find_migrations(ClusterState& cluster);
 /// Sets Instance::incumbent. Instance::migration must be set.
 void find_incumbents(ClusterState& cluster);
-/// Limits the ban after a probe's "not configured" to its own node, if the resource has worked on another one.
+/// Limits the ban after a probe's "not configured" to its own node, if the agent had no such error on another one.
 /// Agents return that code for a missing device too, so a node whose disks are late would stop the resource everywhere.
 void limit_bans_of_probes(ClusterState& cluster);
 /// Returns when a remote connection may be retried after its monitor has failed.

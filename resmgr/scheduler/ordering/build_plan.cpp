@@ -266,7 +266,9 @@ Parameters::CacheEntry Parameters::look_up(const Action& action, std::optional<O
   const NodeIndex n(action.node);
   CacheEntry known;
   Attributes set;
-  for (const Attribute& each : operation ? parameters(cluster_, i, n, *operation) : parameters(cluster_, i, n))
+  // The digest of a reload is compared with the parameters of the resource.
+  const bool has_own_parameters = operation && action.task != Task::reload;
+  for (const Attribute& each : has_own_parameters ? parameters(cluster_, i, n, *operation) : parameters(cluster_, i, n))
     set.emplace_back(each.name, each.value);
   if (!set.empty()) {
     known.parameters = static_cast<std::uint32_t>(plan_.attributes.size());

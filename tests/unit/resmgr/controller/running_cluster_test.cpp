@@ -79,6 +79,17 @@ class RunningCluster : public TestCluster {
     return {running("S2")};
   }
 
+  /// Causes a sync in which the members announce the protocol level of the previous release.
+  void continue_with_previous_release(const Partition& members) {
+    events.clear();
+    level = safe_fencing_level;
+    input(2, MembershipLost{verbatim("restarted")});
+    disconnect(2);
+    reconnect(2);
+    connect({members});
+    pass(1s);
+  }
+
   [[nodiscard]] bool has_reply() { return !nodes[1].replies.empty(); }
   template <class T>
   [[nodiscard]] bool last_reply_is() {
@@ -128,6 +139,41 @@ TEST_CASE("a failed reload of the primary is recovered with a demotion and a res
                              "start db on n1, promote db on n1");
 }
 
+TEST_CASE("correcting a reloadable parameter clears the failure that it has caused") {
+  RunningCluster cluster(2);
+  const std::string task = GENERATE("start", "reload-agent");
+  if (task != "start") cluster.set_database("a", "0");
+  for (const auto* node : {"n1", "n2"}) cluster.failures[task + " db on " + node] = model::ocf_not_configured;
+  cluster.set_database("a", "wrong");
+  REQUIRE(cluster.holders("db").empty());
+  cluster.failures.clear();
+  cluster.set_database("a", "1");
+  CHECK(cluster.count("start db") == 2);
+}
+
+TEST_CASE("the parameters of a reload operation do not cause further reloads") {
+  RunningCluster cluster(2);
+  cluster.set_database("a", "1");
+  cluster.configure("resources", R"(<clone id="dbs"><primitive id="db"><operations><op id="dr" name="reload-agent" interval="0">
+    <instance_attributes id="dri"><nvpair id="dr1" name="verbose" value="1"/></instance_attributes></op></operations></primitive></clone>)");
+  cluster.set_database("a", "2");
+  cluster.ask(1, property("batch-limit", "7"));
+  cluster.pass(1s);
+  CHECK(cluster.count("reload-agent db") == 2);
+}
+
+TEST_CASE("a node that is cut off stops its resources without their start delay") {
+  RunningCluster cluster(3);
+  cluster.configure("op_defaults", R"(<meta_attributes id="od"><nvpair id="os" name="start-delay" value="30s"/></meta_attributes>)");
+  std::optional<Duration> delay;
+  cluster.adjust_result = [&](std::uint32_t id, executor::OperationResult& result) {
+    if (id == 3 && result.operation.task == "stop") delay = result.operation.start_delay;
+  };
+  cluster.connect({{1, 2}, {3}});
+  cluster.pass(5s);
+  CHECK(delay == Duration::zero());
+}
+
 TEST_CASE("a primary restarts for a new parameter even if its agent causes a new plan during the demotion") {
   RunningCluster cluster(2);
   cluster.set_database("a", "1");
@@ -145,11 +191,8 @@ TEST_CASE("with a member of the previous release, a reloadable parameter causes 
   RunningCluster cluster(2);
   cluster.set_database("a", "1");
   cluster.set_database("a", "2");
-  cluster.level = safe_fencing_level;
-  cluster.input(2, MembershipLost{verbatim("restarted")});
-  cluster.disconnect(2);
-  cluster.reconnect(2);
-  cluster.connect({{1, 2}});
+  cluster.continue_with_previous_release({1, 2});
+  CHECK(cluster.actions().empty());
   cluster.set_database("a", "3");
   CHECK(cluster.count("reload") == 0);
   CHECK(cluster.count("demote db on n1") == 1);
@@ -177,6 +220,10 @@ TEST_CASE("shutdown-lock keeps a resource stopped while its node is down") {
     cluster.pass(1s);
     CHECK(cluster.holders("S3") == "n1");
   }
+  SECTION("until a member of the previous release joins") {
+    cluster.continue_with_previous_release({1, 2});
+    CHECK(cluster.holders("S3") == "n1");
+  }
   CHECK(cluster.nodes[1].core.snapshot().idle);
   CHECK(cluster.nodes[1].core.snapshot().cib.find("shutdown-lock=") == std::string::npos);
 }
@@ -190,6 +237,19 @@ TEST_CASE("node-pending-timeout fences a host whose resource manager does not jo
   CHECK(cluster.count("reboot n3") == 0);
   cluster.pass(20s);
   CHECK(cluster.count("reboot n3") == (has_timeout ? 1 : 0));
+}
+
+TEST_CASE("node-pending-timeout spares a host whose resource manager was stopped, also after a change of the DC") {
+  RunningCluster cluster(4, {{"node-pending-timeout", "30s"}});
+  cluster.shut_down(4, {1, 2, 3, 4});
+  cluster.shut_down(2, {1, 3, 4});
+  cluster.boot(2);
+  cluster.connect({{1, 2, 3, 4}});
+  cluster.pass(2s);
+  cluster.shut_down(1, {1, 2, 3, 4});
+  cluster.shut_down(3, {1, 2, 3, 4});
+  cluster.pass(60s);
+  CHECK(cluster.count("reboot") == 0);
 }
 
 TEST_CASE("a node that has rebooted stops nothing while its probes are running") {
@@ -237,6 +297,34 @@ TEST_CASE("a failed probe on a returning node does not disturb the resource or i
   CHECK(cluster.count("stop S2 on n1") + cluster.count("stop S1") == 0);
 }
 
+TEST_CASE("a resource keeps running while the node on which its probe and its stop have failed is being fenced") {
+  RunningCluster cluster(2);
+  cluster.fail_over_to_first_node();
+  cluster.status_works = false;
+  cluster.failures["monitor S2 on n2"] = cluster.failures["stop S2 on n2"] = model::ocf_error;
+  cluster.boot(2);
+  cluster.connect({{1, 2}});
+  cluster.pass(3s);
+  REQUIRE(cluster.count("reboot n2") == 1);
+  cluster.power_off(2);
+  cluster.connect({{1}});
+  cluster.pass(20s);
+  cluster.answer_fence_of("n2");
+  cluster.pass(3s);
+  CHECK(cluster.count("stop S2 on n1") + cluster.count("stop S1") == 0);
+}
+
+TEST_CASE("a probe that rejects the configuration on one node does not prevent a failover to a third one") {
+  RunningCluster cluster(3);
+  cluster.failures["monitor S3 on n2"] = model::ocf_not_configured;
+  cluster.ask(1, CleanupRequest{"S3", "n2", true});
+  cluster.pass(1s);
+  cluster.power_off(3);
+  cluster.connect({{1, 2}});
+  cluster.pass(10s);
+  CHECK(cluster.holders("S3") == "n1");
+}
+
 TEST_CASE("a resource that a probe finds running on a second node is still restarted") {
   RunningCluster cluster(2);
   cluster.fail_over_to_first_node();
@@ -280,6 +368,21 @@ TEST_CASE("a live migration is completed if its target becomes unavailable, and 
   CHECK(cluster.count("migrate_from S1 on " + next) == 1);
   CHECK(cluster.count("start S1") + cluster.count("stop S3") + cluster.count("reboot") == 0);
   CHECK(cluster.holders("S1") == next);
+}
+
+TEST_CASE("with a member of the previous release, a resource is stopped on a migration target that shuts down") {
+  RunningCluster cluster(3);
+  cluster.configure("rsc_defaults", R"(<meta_attributes id="rd"><nvpair id="rm" name="allow-migrate" value="true"/></meta_attributes>)");
+  cluster.continue_with_previous_release({1, 2, 3});
+  cluster.slow_task = "migrate_to";
+  cluster.configure("constraints", R"(<rsc_location id="l1" rsc="S1" node="n2" score="100"/>)");
+  cluster.slow_task.clear();
+  cluster.input(2, ShutdownRequested{});
+  cluster.pass(1s);
+  cluster.finish_slow_operation();
+  cluster.pass(2s);
+  CHECK(cluster.count("stop S1 on n2") == 1);
+  CHECK(cluster.nodes[1].core.snapshot().idle);
 }
 
 TEST_CASE("a ping of another node is answered only by that node") {

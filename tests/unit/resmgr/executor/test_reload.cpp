@@ -56,8 +56,8 @@ TEST_CASE("the metadata is read after the first probe, and again only when the a
 
   CHECK(script.execute(operation("a", "reload-agent")) == "run a reload");
   CHECK(end_agent(script, 0, "new") == "run a meta-data");
-  CHECK(end_agent(script, 0, "new", reload_metadata("1.1", "reload-agent")) == "a reload-agent rc=0 status=0");
-  CHECK(script.results.back().operation.meta.at(restart_parameters_attribute) == " path user ");
+  CHECK(end_agent(script, 0, "new", reload_metadata("1.1", "reload-agent")) == "run a reload-agent");
+  CHECK(end_agent(script, 0, "new") == "a reload-agent rc=0 status=0");
 }
 
 TEST_CASE("an agent without metadata keeps its result, and is asked again only after a while") {
