@@ -9,16 +9,40 @@ import re
 import shutil
 import subprocess
 from pathlib import Path
+from typing import NamedTuple
+
+from skips import need_program
 
 HERE = Path(__file__).resolve().parent
 SOURCE = HERE.parents[1]
 BASE_PACKAGES = "systemd,systemd-sysv,dbus,kmod,iproute2,procps"
 BOOT_MODULES = ["virtio_pci", "virtio_blk", "virtio_net", "virtio_console", "virtio_rng", "crc32c_generic", "ext4"]
-OTHER_MODULES = ["i6300esb", "lpc_ich", "iTCO_wdt", "softdog"]
 RELEVO_PACKAGES = ("relevo", "relevo-hostd", "relevo-compat")
 # These units wait for udev or use time that the emulated processor lacks, and a cluster needs none of them.
 MASKED_UNITS = ["getty.target", "serial-getty@ttyS0.service", "apt-daily.timer", "apt-daily-upgrade.timer", "e2scrub_all.timer",
                 "e2scrub_reap.service", "dpkg-db-backup.timer", "ldconfig.service", "systemd-journal-catalog-update.service"]
+
+
+class Contents(NamedTuple):
+    """What an image has in addition to the base system. Each image has its own cache, so that a small one boots quickly."""
+    directory: str  # relative to the build directory
+    modules: str
+    packages: str = ""
+    last_commands: str = ""
+
+
+WATCHDOG_DRIVERS = Contents("guests", "i6300esb lpc_ich iTCO_wdt softdog")
+STORAGE_SERVERS = Contents("guests/storage", "drbd dm_mod nfsd nfs autofs4",
+                           "udev psmisc resource-agents drbd-utils nginx lvm2 nfs-kernel-server tgt",
+                           # Init scripts and generators make each reload of systemd take many seconds.
+                           """rm /etc/init.d/* /lib/systemd/system-generators/systemd-[!f]*
+                           systemctl disable logd lvm2-monitor nfs-blkmap fstrim.timer tgt""")
+
+
+def need_guest_tools() -> None:
+    for program, package in (("qemu-system-x86_64", "qemu-system-x86"), ("busybox", "busybox-static"), ("cpio", "cpio"),
+                             ("debootstrap", "debootstrap"), ("depmod", "kmod")):
+        need_program(program, package)
 
 
 def output_of(*words: str | Path, cwd: Path | None = None, text: str = "") -> str:
@@ -34,10 +58,10 @@ def run_in(tree: Path, command: str, *bindings: str) -> None:
 class Image:
     """The attributes `kernel`, `initramfs` and `disk` are the files for QEMU. A guest must not write to `disk`."""
 
-    def __init__(self, build: Path) -> None:
-        self.cache, self.packages = build / "guests", build / "deb"
+    def __init__(self, build: Path, contents: Contents) -> None:
+        self.cache, self.packages, self.contents = build / contents.directory, build / "deb", contents
         self.kernel, self.initramfs, self.disk = (self.cache / name for name in ("vmlinux", "initramfs", "root.img"))
-        self.cache.mkdir(exist_ok=True)
+        self.cache.mkdir(parents=True, exist_ok=True)
         with (self.cache / "lock").open("w", encoding="utf-8") as lock:
             fcntl.flock(lock, fcntl.LOCK_EX)
             if not self.initramfs.exists():
@@ -58,9 +82,15 @@ class Image:
         mirror = output_of("apt-get", "indextargets", "--format", "$(REPO_URI)", "Origin: Debian", "Label: Debian").split()[0]
         suite = output_of("sh", "-c", ". /etc/os-release; echo $VERSION_CODENAME").strip()
         proxy = output_of("apt-config", "dump", "--format", "%v", "Acquire::http::Proxy").strip() or os.environ.get("http_proxy", "")
-        output_of("env", f"http_proxy={proxy}", "debootstrap", "--variant=minbase", f"--include={BASE_PACKAGES}", suite, base, mirror)
+        # An interrupted debootstrap leaves its mounts behind, unless it has a namespace of its own.
+        output_of("unshare", "--mount", "env", f"http_proxy={proxy}", "debootstrap", "--variant=minbase", f"--include={BASE_PACKAGES}",
+                  suite, base, mirror)
         if proxy:
             (base / "etc/apt/apt.conf.d/proxy").write_text(f'Acquire::http::Proxy "{proxy}";\n', encoding="utf-8")
+        if self.contents.packages:
+            # dpkg cannot unpack drbd-utils while /var/lock is a dangling link.
+            run_in(base, f"""mkdir /run/lock; apt-get update
+                DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends {self.contents.packages}; apt-get clean""")
         self.add_kernel(base)
 
     def add_kernel(self, base: Path) -> None:
@@ -77,7 +107,7 @@ class Image:
             listing = output_of("modprobe", "-C", "/dev/null", "-d", work, "-S", version, "--show-depends", "-a", *modules)
             return list(dict.fromkeys(Path(path) for path in re.findall(r"^insmod (\S+)", listing, re.MULTILINE)))
 
-        for file in [*module_files(OTHER_MODULES), *work.glob("lib/modules/*/modules.*")]:
+        for file in [*module_files(self.contents.modules.split()), *work.glob("lib/modules/*/modules.*")]:
             copy = base / file.relative_to(work)
             copy.parent.mkdir(parents=True, exist_ok=True)
             shutil.copy(file, copy)
@@ -105,7 +135,8 @@ class Image:
         run_in(tree, f"""apt-get update; apt-get install -y --no-install-recommends /srv/packages/*.deb strace; apt-get clean
             cp /srv/files/*.service /etc/systemd/system; cp /srv/files/guest-commands /usr/local/sbin
             systemctl enable guest-network guest-commands; systemctl mask {' '.join(MASKED_UNITS)}
-            rm -f /etc/hostname /etc/resolv.conf; systemd-machine-id-setup""", f"{HERE}/files:/srv/files:ro")
-        output_of("mke2fs", "-qF", "-t", "ext4", "-E", "lazy_itable_init=0", "-d", tree, self.cache / "new.img", "1G")
+            rm -f /etc/hostname /etc/resolv.conf; systemd-machine-id-setup
+            {self.contents.last_commands}""", f"{HERE}/files:/srv/files:ro")
+        output_of("mke2fs", "-qF", "-t", "ext4", "-E", "lazy_itable_init=0", "-d", tree, self.cache / "new.img", "2G")
         (self.cache / "new.img").rename(self.disk)
         shutil.rmtree(tree)

@@ -16,10 +16,9 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import NamedTuple
 
-from guest import Guest
-from image import HERE, Image
+from guest import Guest, Identity
+from image import HERE, WATCHDOG_DRIVERS, Image, need_guest_tools
 from labkit import BIN, Lab, expect, main, wait_until
-from skips import need_program
 
 LIMIT = 180
 GUEST_NODE = "nodo3.example.com"
@@ -51,6 +50,7 @@ class Cluster:
 
     def create(self) -> None:
         guest = self.guest
+        guest.wait_for_boot()
         guest.write_file("/etc/hosts", self.admin("cat /etc/hosts"))
         guest.write_file(f"/usr/lib/ocf/resource.d/{self.lab.name}/Appender", (HERE / "Appender").read_text(encoding="utf-8"), "755")
         guest.write_file("/etc/modules-load.d/hardware.conf", "\n".join(self.watchdog.modules.split()) + "\n")
@@ -218,10 +218,8 @@ def test() -> None:
     parser.add_argument("watchdog", choices=WATCHDOGS)
     parser.add_argument("--only", nargs="+", choices=names, default=names, metavar="FAULT", help="inject only these: " + " ".join(names))
     options = parser.parse_args()
-    for program, package in (("qemu-system-x86_64", "qemu-system-x86"), ("busybox", "busybox-static"), ("cpio", "cpio"),
-                             ("debootstrap", "debootstrap"), ("depmod", "kmod")):
-        need_program(program, package)
-    image, watchdog = Image(Path(BIN).resolve().parent), WATCHDOGS[options.watchdog]
+    need_guest_tools()
+    image, watchdog = Image(Path(BIN).resolve().parent, WATCHDOG_DRIVERS), WATCHDOGS[options.watchdog]
     lab = Lab(nodes=3, bare=True, watchdog=1)
     with contextlib.ExitStack() as cleanup:
         provider = Path("/usr/lib/ocf/resource.d", lab.name)
@@ -232,8 +230,11 @@ def test() -> None:
         pipe, writes = provider / ".writes", work / "writes"
         cleanup.enter_context(recording(pipe, writes))
         cleanup.enter_context(lab)
+        # The guest takes the name and the address of the third lab host. Its /dev/ttyS1 leads to the pipe.
         lab.lab("power-off", "nodo3")
-        cluster = Cluster(lab, cleanup.enter_context(Guest(image, lab, 3, work, watchdog.hardware.split(), pipe)), watchdog, writes)
+        hardware = f"{watchdog.hardware} -chardev file,id=shared,path={pipe},append=on -serial chardev:shared".split()
+        guest = cleanup.enter_context(Guest(image, lab, Identity(3, GUEST_NODE, ["172.31.0.13/16"]), work, hardware))
+        cluster = Cluster(lab, guest, watchdog, writes)
         cluster.create()
         for fault in FAULTS:
             if fault.__name__ in options.only:
