@@ -81,6 +81,9 @@ STEPS = [
 
     Step("guest.packages", "make deb BUILD={build}"),
     *(Step(f"guest.{watchdog}", f"python3 tests/guests/self_fencing.py {watchdog}") for watchdog in ("i6300esb", "itco", "softdog")),
+    Step("guest.storage", "python3 tests/guests/storage.py"),
+    Step("guest.storage_long_token", "python3 tests/guests/storage.py --token 30000"),
+    Step("guest.live_migration", "python3 tests/guests/live_migration.py"),
     Step("guest.watchdog", "tests/system/keepalived/debian_watchdog.sh {build}", needs=GUEST_TOOLS),
     Step("guest.load_balancing", "tests/system/keepalived/debian_kernel.sh {build} tests/system/keepalived/balancing.py", needs=GUEST_TOOLS),
 
