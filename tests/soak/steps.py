@@ -76,6 +76,8 @@ STEPS = [
     Step("clients.debian13", f"{SYSTEM}/clients/debian13.py"),
     Step("clients.crm_round_trip", f"python3 tests/unit/cli/compat/crmsh/round_trip.py {{build}}/bin {CORPUS}/scheduler/xml", needs=(CORPUS,)),
 
+    Step("live_differential", f"{SYSTEM}/live_differential/live_differential.py"),
+
     Step("upgrade.every_order", f"{SYSTEM}/mixed/rolling.py"),
     Step("install.checkout", f"{SYSTEM}/installed/readme.py checkout"),
 
