@@ -208,7 +208,8 @@ int show_attribute(const AttributeRequest& request, const std::optional<std::str
 }
 
 int set_attribute(const AttributeRequest& request, const std::string& value) {
-  if (const auto warning = model::property_warning(request.name, value); request.section == "crm_config" && !warning.empty())
+  if (const auto warning = model::property_warning(request.name, value);
+      request.section == "crm_config" && !warning.empty())
     print_warning(warning);
   return run_attribute_change(request, value);
 }

@@ -12,8 +12,8 @@ namespace relevo::cli::session {
 
 /// The source of the CIB.
 struct CibSource {
-  std::string file;  ///< a CIB file, or empty for the cluster that runs on this node
-  std::string root;  ///< the value of --root
+  std::string file;                   ///< a CIB file, or empty for the cluster that runs on this node
+  std::string root;                   ///< the value of --root
   std::optional<Duration> timeout{};  ///< the value of --timeout, which limits each request to the cluster
 };
 

@@ -13,8 +13,8 @@
 #include "resmgr/edit/draft.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/rule_parser.hpp"
-#include "resmgr/model/score.hpp"
 #include "resmgr/model/cluster_options.hpp"
+#include "resmgr/model/score.hpp"
 
 namespace relevo::edit {
 namespace {

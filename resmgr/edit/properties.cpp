@@ -88,7 +88,8 @@ EditResult set_properties(const EditContext& context, const Pairs& pairs) {
         !cib::assumes_self_reset(context.document))
       change.warnings.push_back(msg::edit::no_fence_device());
     check_watchdog_property(context, name, value, change);
-    if (auto warning = model::property_warning(name, value); !warning.empty()) change.warnings.push_back(std::move(warning));
+    if (auto warning = model::property_warning(name, value); !warning.empty())
+      change.warnings.push_back(std::move(warning));
     // An alias with another value could take precedence over the new one.
     for (const auto& alias : aliases_in(values, name))
       change.add(set_property(context.document, alias, value, new_ids));

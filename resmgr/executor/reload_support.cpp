@@ -30,7 +30,9 @@ Result<ReloadSupport> read_reload_support(std::string_view metadata) {
   if (!agent.child("actions").find_child_by_attribute("action", "name", action)) return ReloadSupport{};
   ReloadSupport support{action, " "};
   for (const auto& parameter : agent.child("parameters").children("parameter")) {
-    const auto is_set = [&](const char* flag) { return parse_bool(xml::attribute_or(parameter, flag)).value_or(false); };
+    const auto is_set = [&](const char* flag) {
+      return parse_bool(xml::attribute_or(parameter, flag)).value_or(false);
+    };
     if (is_current ? !is_set("reloadable") : is_set("unique"))
       support.restart_parameters.append(xml::attribute_or(parameter, "name")).append(" ");
   }

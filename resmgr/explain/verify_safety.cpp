@@ -37,10 +37,12 @@ bool has_vip_resources(const cib::Document& document) {
 /// Returns the properties that the controller reads, and that are in a set with a rule. It skips such sets.
 std::vector<std::string> controller_properties_with_rule(const cib::Document& document) {
   constexpr std::array<std::string_view, 17> read_by_controller{
-      "enable-acl",           "have-watchdog",        "node-pending-timeout", "shutdown-lock", "start-failure-is-fatal",
-      "dc-deadtime",          "fence-reaction",       "no-quorum-policy", "relevo-guard-time",
-      "relevo-process-grace", "shutdown-escalation",  "startup-fencing",  "stonith-action",
-      "stonith-enabled",      "stonith-max-attempts", "stonith-timeout",  "stonith-watchdog-timeout"};
+      "enable-acl",           "have-watchdog",           "node-pending-timeout",
+      "shutdown-lock",        "start-failure-is-fatal",  "dc-deadtime",
+      "fence-reaction",       "no-quorum-policy",        "relevo-guard-time",
+      "relevo-process-grace", "shutdown-escalation",     "startup-fencing",
+      "stonith-action",       "stonith-enabled",         "stonith-max-attempts",
+      "stonith-timeout",      "stonith-watchdog-timeout"};
   std::vector<std::string> names;
   for (const auto& set : document.section("crm_config").children("cluster_property_set")) {
     if (!set.child("rule")) continue;

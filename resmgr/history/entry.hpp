@@ -34,8 +34,9 @@ struct EntryValues {
   std::optional<std::string_view> digest;  ///< The digest of the parameters (`op-digest`).
   /// For an agent that can reload: the parameters that need a restart (`op-force-restart`), and their digest.
   std::optional<std::string_view> restart_parameters, restart_digest;
-  std::optional<bool> ignores_failures;  ///< A recurring operation was started with on-fail=ignore (`ignores-failures`).
-  bool is_stop_only = false;             ///< A stop because of multiple-active=stop_only (`stop-only`).
+  std::optional<bool>
+      ignores_failures;       ///< A recurring operation was started with on-fail=ignore (`ignores-failures`).
+  bool is_stop_only = false;  ///< A stop because of multiple-active=stop_only (`stop-only`).
 };
 
 /// A view of one entry. It is valid until the element is removed. A view of no element has no attributes.

@@ -54,6 +54,8 @@ enum class OpStatus : int {
 };
 
 /// Returns whether the action applies changed parameters to a running resource.
-[[nodiscard]] constexpr bool is_reload(std::string_view action) { return action == "reload-agent" || action == "reload"; }
+[[nodiscard]] constexpr bool is_reload(std::string_view action) {
+  return action == "reload-agent" || action == "reload";
+}
 
 }  // namespace relevo::model

@@ -160,6 +160,8 @@ def source_loses_power(cluster: Cluster) -> None:
     cluster.begin_migration()
     cluster.lose_power(source, target)
     cluster.wait_until_running(target)
+    failures = cluster.sh(target, "pcs resource failcount show guest1")
+    expect("No failcounts" in failures, f"the first start boots the machine: {failures.strip()}")
     cluster.sh(target, f"pcs node unstandby {source}")
     cluster.lab.lab("power-on", source)
     cluster.expect_history([f"boot on {target}"])

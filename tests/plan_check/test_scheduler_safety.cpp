@@ -277,9 +277,7 @@ TEST_CASE("scheduler: a migration to a node in standby is completed before the n
   cib.history["vm"]["n1"] = {{"start"}, step({"migrate_to"})};
   SECTION("migrate_to is pending") { cib.history["vm"]["n1"].back() = step(pending("migrate_to")); }
   SECTION("migrate_to has succeeded") {}
-  SECTION("migrate_from has succeeded") {
-    cib.history["vm"]["n2"] = {step({"migrate_from"})};
-  }
+  SECTION("migrate_from has succeeded") { cib.history["vm"]["n2"] = {step({"migrate_from"})}; }
   cib.prefer("vm", next, "100");
   CheckedPlan plan(cib);
   CHECK(plan.orders("stop vm n1", "migrate_to vm n2"));

@@ -25,7 +25,8 @@ int print_state(session::Session& session, const std::string& requested, bool qu
   const auto node = std::string(xml::attribute_or(*found, "uname"));
   // The CIB shows a dead node as online until its loss has been detected.
   if (const auto answered = session.client().ping(node); !answered)
-    return report("crmadmin", {msg::pacemaker_tool::no_answer_from_node(node, answered.error().reason), answered.error().kind});
+    return report("crmadmin",
+                  {msg::pacemaker_tool::no_answer_from_node(node, answered.error().reason), answered.error().kind});
   if (const auto read = session.refresh(); !read) return report("crmadmin", read.error());
   const auto& snapshot = session.snapshot();
   for (const auto& state : session.document().section("status").children("node_state"))
@@ -95,10 +96,11 @@ constexpr tool::ToolCommand admin_commands[] = {
      run_admin_command},
     {{"-P, --pacemakerd", "Show whether the cluster is running on this node"}, "timeout", run_admin_command}};
 
-constexpr tool::ToolOption admin_options[] = {{"-B, --bash-export", "With -N, print each node as 'export NAME=ID'"},
-                                              {"-q, --quiet", "Print only the result"},
-                                              {"-t, --timeout TIME", "Fail if there is no answer within this time (default: 30s)"},
-                                              {"-i, --ipc-name NAME", ""}};
+constexpr tool::ToolOption admin_options[] = {
+    {"-B, --bash-export", "With -N, print each node as 'export NAME=ID'"},
+    {"-q, --quiet", "Print only the result"},
+    {"-t, --timeout TIME", "Fail if there is no answer within this time (default: 30s)"},
+    {"-i, --ipc-name NAME", ""}};
 
 }  // namespace
 

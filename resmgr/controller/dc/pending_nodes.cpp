@@ -12,7 +12,8 @@ void PendingNodes::observe(const Replica& replica, Instant now) {
     ring_ = members;
   }
   was_acting_ = !ring_.empty() && replica.may_act() && replica.is_quorum_current();
-  std::erase_if(since_, [&](const auto& entry) { return !replica.is_in_ring(entry.first) || replica.is_member(entry.first); });
+  std::erase_if(since_,
+                [&](const auto& entry) { return !replica.is_in_ring(entry.first) || replica.is_member(entry.first); });
 }
 
 std::vector<NodeId> PendingNodes::take_overdue(const Replica& replica, Instant now) {

@@ -211,7 +211,8 @@ void CommandQueue::on_applied(const groups::Member& from, const Command& command
     return;
   }
   const auto* refused = std::get_if<Error>(&outcome.answer);
-  if (refused != nullptr && refused->kind == ErrorKind::no_quorum && std::holds_alternative<cib::Change>(command.what)) {
+  if (refused != nullptr && refused->kind == ErrorKind::no_quorum &&
+      std::holds_alternative<cib::Change>(command.what)) {
     // The other of two nodes was lost after the change had been sent. Like a later change, it waits for the fence.
     const auto& replica = node.replica;
     if (replica.quorum().quorate && replica.unfenced_peer() && waiting->needs_votes && !replica.takes_only_attributes())

@@ -2,7 +2,6 @@
 #include "resmgr/controller/replica/migrations.hpp"
 
 #include "common/xml/tree.hpp"
-#include "resmgr/cib/attributes/private.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/controller/replica/history.hpp"
@@ -10,10 +9,6 @@
 #include "resmgr/history/entry_id.hpp"
 
 namespace relevo::controller {
-
-std::string arrival_attribute(std::string_view resource) {
-  return attributes::private_name("arriving-" + std::string(resource));
-}
 
 std::map<std::string, std::string> recorded_arrivals(const cib::Document& cib, std::string_view uuid) {
   std::map<std::string, std::string> sources;

@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "resmgr/cib/attributes/arrival.hpp"
 #include "resmgr/controller/replica/history_index.hpp"
 #include "resmgr/controller/replica/messages.hpp"
 
@@ -18,8 +19,7 @@ namespace relevo::controller {
 /// The transition key of the probe that a target runs after a migration has ended without a `migrate_from`.
 inline constexpr std::string_view arrival_probe_key = "0:0:7:00000000-0000-4000-8000-000000000001";
 
-/// Returns the name of the attribute that marks the target of the resource's migration.
-[[nodiscard]] std::string arrival_attribute(std::string_view resource);
+using attributes::arrival_attribute;
 
 /// Returns the resources whose migration is recorded on the node, each with its source.
 [[nodiscard]] std::map<std::string, std::string> recorded_arrivals(const cib::Document& cib, std::string_view uuid);

@@ -180,8 +180,10 @@ void Replica::clean(NodeId node, const NamedResource& named, bool refresh, Clean
   for (const auto& resource : recorded_resources(cib_, uuid)) {
     if (!named.has(resource)) continue;
     // Only this entry tells the target that the resource may still arrive.
-    if (level() >= expiring_proofs_level && is_member(node) && last_migration(history(), uuid, resource).is_pending())
+    if (level() >= expiring_proofs_level && is_member(node) && last_migration(history(), uuid, resource).is_pending()) {
+      if (forget_failures(cib_, uuid, resource)) touch();
       continue;
+    }
     const bool has_failed = has_failure(history(), uuid, resource) ||
                             (level() >= complete_history_level && has_uncounted_failure(history(), uuid, resource));
     if (!refresh && !has_failed) continue;

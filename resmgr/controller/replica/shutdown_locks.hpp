@@ -20,7 +20,8 @@ void update_shutdown_locks(HistoryView history, std::string_view uuid, const exe
 [[nodiscard]] std::map<std::string, std::string> shutdown_locks(HistoryView history, std::string_view uuid);
 
 /// Adds the locks to a history that has been replaced, because a lock lasts until the resource starts again.
-void restore_shutdown_locks(HistoryView history, std::string_view uuid, const std::map<std::string, std::string>& locks);
+void restore_shutdown_locks(HistoryView history, std::string_view uuid,
+                            const std::map<std::string, std::string>& locks);
 
 /// Returns a copy of the CIB that has no locks.
 [[nodiscard]] cib::Document without_shutdown_locks(const cib::Document& cib);

@@ -34,7 +34,9 @@ bool InstanceComparer::can_live_migrate(InstanceIndex i, const ResourceHistory& 
   const Node& node = cluster_.nodes[history.node];
   // A pending migration can be repeated, but not redirected. A pending stop leaves nothing to migrate.
   const auto target = pending_migration_target(cluster_, history);
-  if ((target && target != placement_.assignments[i].assigned) || history.pending == AgentTask::stop) return false;
+  if ((target && target != placement_.assignments[i].assigned) || history.pending == AgentTask::stop ||
+      history.lost_source)
+    return false;
   // Only a healthy instance on a reachable node can migrate. Its own history must show it as active: the role can also
   // come from an unfinished migration to this node.
   return resource.options.allow_migrate && !history.failed() && node.online && !placement_.nodes[history.node].fence &&
@@ -122,6 +124,11 @@ void InstanceComparer::compare_on_assigned_node(InstanceIndex i, const ResourceH
       diff.running = RestartNeed::required;
     return;
   }
+  if (history.lost_source) {
+    diff.running = RestartNeed::required;
+    diff.because = {Why::node_lost, Task::start, history.lost_source->value, no_entry};
+    return;
+  }
   if (history.agent_changed) {
     diff.running = RestartNeed::required;
     diff.because = {Why::definition_changed, Task::start, i.value, no_entry};
@@ -159,7 +166,8 @@ InstanceDiff InstanceComparer::diff(InstanceIndex i) const {
   if (diff.detour) {
     diff.running = RestartNeed::required;
     diff.can_migrate = true;
-    diff.because = {reason_to_leave(cluster_.nodes[diff.detour->target]), Task::start, diff.detour->target.value, no_entry};
+    diff.because = {reason_to_leave(cluster_.nodes[diff.detour->target]), Task::start, diff.detour->target.value,
+                    no_entry};
     return diff;
   }
   if (instance.migration) {
@@ -182,7 +190,8 @@ InstanceDiff InstanceComparer::diff(InstanceIndex i) const {
     diff.stop_extra = true;
     diff.repeat = here->pending == AgentTask::start;
     const ResourceHistory& other = cluster_.histories[instance.active.back()];
-    diff.because = other.failed() ? failure_of(cluster_, other, i) : Because{Why::node_lost, Task::start, other.node.value, no_entry};
+    diff.because = other.failed() ? failure_of(cluster_, other, i)
+                                  : Because{Why::node_lost, Task::start, other.node.value, no_entry};
     return diff;
   }
   if (instance.active.size() > 1) {
@@ -289,7 +298,8 @@ std::vector<ResourceIndex> unfencing_devices(const ClusterState& cluster) {
   return devices;
 }
 
-InstanceDiffs diff_instances(const ClusterState& cluster, const PlacementResult& placement, const PlanOptions& options) {
+InstanceDiffs diff_instances(const ClusterState& cluster, const PlacementResult& placement,
+                             const PlanOptions& options) {
   InstanceDiffs diffs(cluster.instances.size());
   const InstanceComparer comparer(cluster, placement, options);
   for (const InstanceIndex i : diffs.indexes()) diffs[i] = comparer.diff(i);

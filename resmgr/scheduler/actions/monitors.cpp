@@ -199,7 +199,8 @@ void MonitorBuilder::cancel_promoted_monitors(InstanceIndex i, const ResourceHis
   }
 }
 
-/// Cancels the monitors with role=Stopped that were removed, disabled or given another role, or are in maintenance mode.
+/// Cancels the monitors with role=Stopped that were removed, disabled or given another role, or are in maintenance
+/// mode.
 void MonitorBuilder::cancel_obsolete_stopped_monitors(InstanceIndex i) {
   const ResourceIndex primitive = ctx_.cluster.instances[i].resource;
   const Resource& resource = ctx_.cluster.resources[primitive];
@@ -211,7 +212,8 @@ void MonitorBuilder::cancel_obsolete_stopped_monitors(InstanceIndex i) {
       const HistoryEntry& entry = ctx_.cluster.entries[e];
       if (entry.interval.count() == 0 || entry.expected != model::ocf_not_running || entry.has_failure_id()) continue;
       const auto operation = find_operation(ctx_.cluster, primitive, "monitor", entry.interval);
-      const bool is_wanted = operation ? ctx_.cluster.operations[*operation].role == Role::stopped : !stop_orphan_actions_;
+      const bool is_wanted =
+          operation ? ctx_.cluster.operations[*operation].role == Role::stopped : !stop_orphan_actions_;
       if (is_wanted && !resource.options.maintenance && !node.maintenance) continue;
       Action cancel = action(Task::cancel, i, history.node);
       cancel.interval = entry.interval;
@@ -307,8 +309,8 @@ void MonitorBuilder::update_monitors(InstanceIndex i) {
   // Monitors on a remote or guest node do not survive a new connection, so they are started again after it.
   const ActionId connected = host.connection ? graph_.instances[*host.connection].start : no_entry;
   std::vector<ActionId> after{connected, actions.start, actions.promote, actions.reload, actions.migrate_from};
-  const bool stop_unexpected =
-      ctx_.diffs[i].stop_extra && !instance.migration && !instance.incumbent;  // multiple-active=stop_unexpected applies.
+  const bool stop_unexpected = ctx_.diffs[i].stop_extra && !instance.migration &&
+                               !instance.incumbent;  // multiple-active=stop_unexpected applies.
   if (run.migrates || stop_unexpected) after.insert(after.end(), actions.stops.begin(), actions.stops.end());
   if (stop_unexpected) after.insert(after.end(), actions.probes.begin(), actions.probes.end());
   after.insert(after.end(), actions.demotes.begin(), actions.demotes.end());

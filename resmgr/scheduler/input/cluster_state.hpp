@@ -154,8 +154,8 @@ struct Instance {
   /// An orphan, or an instance of a unique clone beyond clone-max. It is never placed. This is not set for anonymous
   /// clones, because the scores decide which of their instances stop.
   bool surplus = false;
-  std::vector<HistoryIndex> active;        ///< Where it is active, by node. Includes failed, starting and stopping.
-  std::optional<Migration> migration{};    ///< If set, `active` has each of the two nodes on which it may be active.
+  std::vector<HistoryIndex> active;      ///< Where it is active, by node. Includes failed, starting and stopping.
+  std::optional<Migration> migration{};  ///< If set, `active` has each of the two nodes on which it may be active.
   /// Set if it is healthy on one node, and counts as active on the others only because their probes have failed.
   /// That history is the first in `active`, and multiple-active does not apply.
   std::optional<HistoryIndex> incumbent{};
@@ -235,12 +235,13 @@ struct ResourceHistory {
   /// Set by failures with on-fail=stop, fence and standby. They apply until cleanup, even if the resource recovers.
   bool keep_stopped = false, fence = false, standby = false;
   std::optional<EntryIndex>
-      migrate_to{};                ///< The last migrate_to from this node, unless the resource started here later.
-  bool banned_here = false;        ///< A hard error (such as "not installed") or a failed stop bans this node.
-  bool banned_everywhere = false;  ///< A fatal error ("not configured") bans all nodes.
-  bool banned_by_probe = false;    ///< The last fatal error was the result of a probe.
-  bool is_unconfirmed = false;     ///< Only a failed probe or stop suggests that the resource is active here.
-  bool agent_changed = false;      ///< The history is of another class, provider or type than the configured one.
+      migrate_to{};  ///< The last migrate_to from this node, unless the resource started here later.
+  std::optional<NodeIndex> lost_source{};  ///< The source of a migration to this node that was fenced during it.
+  bool banned_here = false;                ///< A hard error (such as "not installed") or a failed stop bans this node.
+  bool banned_everywhere = false;          ///< A fatal error ("not configured") bans all nodes.
+  bool banned_by_probe = false;            ///< The last fatal error was the result of a probe.
+  bool is_unconfirmed = false;  ///< Only a failed probe or stop, or `lost_source`, suggests that it is active here.
+  bool agent_changed = false;   ///< The history is of another class, provider or type than the configured one.
   /// A demote has failed and no stop has succeeded since. It is recovered like an unpromoted instance, by a stop.
   bool demote_failed = false;
   WallTime locked_at{};  ///< The time of the shutdown lock, or 0. Instance::lock says whether it still applies.

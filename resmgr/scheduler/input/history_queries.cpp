@@ -102,7 +102,8 @@ bool is_failure_outdated(const ClusterState& cluster, InstanceIndex i, const Res
     if (!entry.has_failure_id() || entry.text("op-digest").empty()) continue;
     const bool is_reload = entry.task == AgentTask::reload;
     if (entry.operation != "monitor" && entry.operation != "start" && !is_reload) continue;
-    const auto operation = is_reload ? std::nullopt : find_operation(cluster, history.resource, entry.operation, entry.interval);
+    const auto operation =
+        is_reload ? std::nullopt : find_operation(cluster, history.resource, entry.operation, entry.interval);
     if (parameter_change(cluster, entry, i, history.node, operation, secrets_masked) != ParameterChange::none)
       return true;
   }
@@ -118,7 +119,8 @@ const HistoryEntry* last_parameters_entry(const ClusterState& cluster, const Res
     const bool begins =
         entry.task == AgentTask::start || entry.task == AgentTask::migrate_from || entry.task == AgentTask::reload ||
         // A promote does not apply new parameters. It counts if it has replaced the entry of the start.
-        (entry.task == AgentTask::promote && (last == nullptr || !op_history::is_last_parameters_id(last->text("id")))) ||
+        (entry.task == AgentTask::promote &&
+         (last == nullptr || !op_history::is_last_parameters_id(last->text("id")))) ||
         (entry.task == AgentTask::monitor && (entry.result == model::ocf_ok || entry.result == model::ocf_promoted));
     if (begins) last = &entry;
   }

@@ -6,6 +6,7 @@
 #include <array>
 
 #include "common/base/text.hpp"
+#include "resmgr/cib/attributes/arrival.hpp"
 #include "resmgr/history/entry.hpp"
 #include "resmgr/history/parsed_entry.hpp"
 #include "resmgr/model/ocf.hpp"
@@ -167,7 +168,8 @@ void HistoryReplay::apply_success(EntryIndex at, int code) {
       if (history_.migrate_to && cluster_.entries[*history_.migrate_to].result != model::ocf_ok)
         history_.migrate_to.reset();
       set_role(Role::stopped);
-      if (resource_.options.multiple_active == MultipleActive::stop_only && op_history::Entry(entry.element).is_stop_only())
+      if (resource_.options.multiple_active == MultipleActive::stop_only &&
+          op_history::Entry(entry.element).is_stop_only())
         history_.banned_everywhere = true;
       break;
     case AgentTask::promote:
@@ -395,6 +397,24 @@ void complete_migrations(ClusterState& cluster) {
   }
 }
 
+void find_interrupted_migrations(ClusterState& cluster) {
+  const auto prefix = attributes::arrival_attribute("");
+  for (const NodeIndex n : cluster.nodes.indexes())
+    for (const auto& [name, value] : cluster.nodes[n].attributes) {
+      if (!name.starts_with(prefix) || !cluster.nodes[n].online) continue;
+      const auto resource = find_resource(cluster, name.substr(prefix.size()));
+      const auto source = find_node(cluster, value);
+      if (!resource || !source || cluster.nodes[*source].online || enclosing_clone(cluster, *resource)) continue;
+      if (const auto* left = history_of(cluster, *resource, *source); left != nullptr && !left->entries.empty())
+        continue;
+      auto* target = history_of(cluster, *resource, n);
+      if (target == nullptr || is_active(target->role) || target->pending != AgentTask::none) continue;
+      target->role = Role::started;
+      target->lost_source = source;
+      target->is_unconfirmed = true;
+    }
+}
+
 void find_migrations(ClusterState& cluster) {
   for (auto& instance : cluster.instances) {
     if (instance.active.size() > 2) continue;  // It is also active on a third node, so multiple-active applies.
@@ -426,7 +446,9 @@ void limit_bans_of_probes(ClusterState& cluster) {
   };
   for (auto& history : cluster.histories) {
     const auto& all = cluster.resources[history.resource].histories;
-    if (!history.banned_everywhere || !history.banned_by_probe || std::none_of(all.begin(), all.end(), accepts_configuration)) continue;
+    if (!history.banned_everywhere || !history.banned_by_probe ||
+        std::none_of(all.begin(), all.end(), accepts_configuration))
+      continue;
     history.banned_everywhere = false;
     history.banned_here = true;
   }

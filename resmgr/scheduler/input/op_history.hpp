@@ -14,6 +14,9 @@ void discard_disconnected_state(ClusterState& cluster);
 /// Compares the histories of the source and the target of each live migration, and corrects the role and the failure
 /// in both records.
 void complete_migrations(ClusterState& cluster);
+/// Counts a resource as active on the target of a migration whose source has been fenced, so that it is stopped there.
+/// Its agent could take a half-received guest for a running one, and a start would then do nothing.
+void find_interrupted_migrations(ClusterState& cluster);
 /// Sets Instance::migration. Instance::active must be filled in.
 void find_migrations(ClusterState& cluster);
 /// Sets Instance::incumbent. Instance::migration must be set.

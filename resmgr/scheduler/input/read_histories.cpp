@@ -56,6 +56,7 @@ class HistoryReader {
     recheck_when_failures_expire();
     discard_disconnected_state(cluster_);
     complete_migrations(cluster_);
+    find_interrupted_migrations(cluster_);
     limit_bans_of_probes(cluster_);
     make_instances();
     apply_histories_to_nodes(cluster_);

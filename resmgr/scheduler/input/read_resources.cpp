@@ -183,7 +183,8 @@ Operation implicit_operation(const ClusterState& cluster, const Resource& resour
   op.task = task_of(name);
   op.interval = interval;
   const auto defaults = operation_settings(cluster, resource, op);
-  if (const auto delay = value_of(defaults, "start-delay")) op.start_delay = parse_duration(*delay).value_or(op.start_delay);
+  if (const auto delay = value_of(defaults, "start-delay"))
+    op.start_delay = parse_duration(*delay).value_or(op.start_delay);
   if (const auto timeout = value_of(defaults, "timeout")) op.timeout = parse_duration(*timeout).value_or(op.timeout);
   const auto on_fail = value_of(defaults, "on-fail");
   op.on_fail = effective_on_fail(cluster, resource, op, on_fail ? parse_on_fail(*on_fail) : std::nullopt);

@@ -228,7 +228,8 @@ bool Parameters::varies_by_node(ResourceIndex resource) {
 
 /// Returns the meta attributes of an operation that its agent receives, apart from those that the action has itself.
 Attributes agent_meta(const ClusterState& cluster, const Resource& resource, const Operation& operation) {
-  constexpr std::array<std::string_view, 6> omitted{"id", "description", "interval", "timeout", "start-delay", "on_fail"};
+  constexpr std::array<std::string_view, 6> omitted{"id",      "description", "interval",
+                                                    "timeout", "start-delay", "on_fail"};
   Attributes meta;
   for (const auto& [name, value] : operation_settings(cluster, resource, operation)) {
     if (std::ranges::find(omitted, name) != omitted.end()) continue;

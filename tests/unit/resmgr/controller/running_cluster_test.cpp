@@ -33,7 +33,8 @@ class RunningCluster : public TestCluster {
 
   void configure(const std::string& section, const std::string& xml) {
     ApplyRequest request;
-    request.change.operations.push_back({cib::Verb::modify, section, fmt::format("<{0}>{1}</{0}>", section, xml), true});
+    request.change.operations.push_back(
+        {cib::Verb::modify, section, fmt::format("<{0}>{1}</{0}>", section, xml), true});
     events.clear();
     ask(1, std::move(request));
     pass(1s);
@@ -47,7 +48,8 @@ class RunningCluster : public TestCluster {
     configure("resources", fmt::format(R"(<clone id="dbs"><meta_attributes id="dm"><nvpair id="dp" name="promotable"
       value="true"/></meta_attributes><primitive id="db" class="ocf" provider="test" type="db"><instance_attributes
       id="di"><nvpair id="d1" name="path" value="{}"/><nvpair id="d2" name="level" value="{}"/></instance_attributes>
-      </primitive></clone>)", path, level));
+      </primitive></clone>)",
+                                       path, level));
   }
 
   /// Returns the actions other than monitors since the events were cleared.
@@ -69,7 +71,8 @@ class RunningCluster : public TestCluster {
 
   /// Powers n2 off, lets n1 take over S2 for good, and returns the list of active resources on the disk of n2.
   std::vector<executor::Operation> fail_over_to_first_node() {
-    configure("rsc_defaults", R"(<meta_attributes id="rd"><nvpair id="rs" name="resource-stickiness" value="500"/></meta_attributes>)");
+    configure("rsc_defaults",
+              R"(<meta_attributes id="rd"><nvpair id="rs" name="resource-stickiness" value="500"/></meta_attributes>)");
     configure("constraints", R"(<rsc_order id="o" first="S2" then="S1"/>)");
     power_off(2);
     connect({{1}});
@@ -135,8 +138,9 @@ TEST_CASE("a failed reload of the primary is recovered with a demotion and a res
   cluster.set_database("a", "1");
   cluster.failures["reload-agent db on n1"] = 1;
   cluster.set_database("a", "2");
-  CHECK(cluster.actions() == "reload-agent db on n1, reload-agent db on n2, demote db on n1, stop db on n1, "
-                             "start db on n1, promote db on n1");
+  CHECK(cluster.actions() ==
+        "reload-agent db on n1, reload-agent db on n2, demote db on n1, stop db on n1, "
+        "start db on n1, promote db on n1");
 }
 
 TEST_CASE("correcting a reloadable parameter clears the failure that it has caused") {
@@ -154,7 +158,8 @@ TEST_CASE("correcting a reloadable parameter clears the failure that it has caus
 TEST_CASE("the parameters of a reload operation do not cause further reloads") {
   RunningCluster cluster(2);
   cluster.set_database("a", "1");
-  cluster.configure("resources", R"(<clone id="dbs"><primitive id="db"><operations><op id="dr" name="reload-agent" interval="0">
+  cluster.configure("resources",
+                    R"(<clone id="dbs"><primitive id="db"><operations><op id="dr" name="reload-agent" interval="0">
     <instance_attributes id="dri"><nvpair id="dr1" name="verbose" value="1"/></instance_attributes></op></operations></primitive></clone>)");
   cluster.set_database("a", "2");
   cluster.ask(1, property("batch-limit", "7"));
@@ -164,7 +169,8 @@ TEST_CASE("the parameters of a reload operation do not cause further reloads") {
 
 TEST_CASE("a node that is cut off stops its resources without their start delay") {
   RunningCluster cluster(3);
-  cluster.configure("op_defaults", R"(<meta_attributes id="od"><nvpair id="os" name="start-delay" value="30s"/></meta_attributes>)");
+  cluster.configure("op_defaults",
+                    R"(<meta_attributes id="od"><nvpair id="os" name="start-delay" value="30s"/></meta_attributes>)");
   std::optional<Duration> delay;
   cluster.adjust_result = [&](std::uint32_t id, executor::OperationResult& result) {
     if (id == 3 && result.operation.task == "stop") delay = result.operation.start_delay;
@@ -337,10 +343,14 @@ TEST_CASE("a resource that a probe finds running on a second node is still resta
 
 TEST_CASE("a cleanup clears a failed live migration") {
   RunningCluster cluster(2);
-  cluster.configure("rsc_defaults", R"(<meta_attributes id="rd"><nvpair id="rm" name="allow-migrate" value="true"/></meta_attributes>)");
+  cluster.configure(
+      "rsc_defaults",
+      R"(<meta_attributes id="rd"><nvpair id="rm" name="allow-migrate" value="true"/></meta_attributes>)");
   cluster.failures[GENERATE("migrate_to S1 on n1", "migrate_from S1 on n2")] = model::ocf_error;
   cluster.configure("constraints", R"(<rsc_location id="l1" rsc="S1" node="n2" score="100"/>)");
-  const auto shows_failure = [&] { return cluster.nodes[1].core.snapshot().cib.find(R"(rc-code="1")") != std::string::npos; };
+  const auto shows_failure = [&] {
+    return cluster.nodes[1].core.snapshot().cib.find(R"(rc-code="1")") != std::string::npos;
+  };
   REQUIRE(shows_failure());
   cluster.events.clear();
   cluster.ask(1, CleanupRequest{});
@@ -350,10 +360,45 @@ TEST_CASE("a cleanup clears a failed live migration") {
   CHECK(cluster.holders("S1") == "n2");
 }
 
+TEST_CASE("a cleanup during a live migration clears the fail count on its source") {
+  RunningCluster cluster(2);
+  cluster.configure(
+      "rsc_defaults",
+      R"(<meta_attributes id="rd"><nvpair id="rm" name="allow-migrate" value="true"/></meta_attributes>)");
+  cluster.ask(1, AttributeRequest{"n1", "fail-count-S1#monitor_10000", "1"});
+  cluster.slow_task = "migrate_to";
+  cluster.configure("constraints", R"(<rsc_location id="l1" rsc="S1" node="n2" score="100"/>)");
+  cluster.slow_task.clear();
+  cluster.ask(1, CleanupRequest{});
+  cluster.finish_slow_operation();
+  cluster.pass(1s);
+  CHECK(cluster.nodes[1].core.snapshot().cib.find("fail-count-S1") == std::string::npos);
+  CHECK(cluster.actions() == "migrate_to S1 on n1, migrate_from S1 on n2, stop S1 on n1");
+}
+
+TEST_CASE("a resource is stopped on the target of a migration whose source has lost power, before it starts again") {
+  RunningCluster cluster(3);
+  cluster.configure(
+      "rsc_defaults",
+      R"(<meta_attributes id="rd"><nvpair id="rm" name="allow-migrate" value="true"/></meta_attributes>)");
+  cluster.slow_task = "migrate_to";
+  cluster.configure("constraints", R"(<rsc_location id="l3" rsc="S3" node="n2" score="1000"/>)");
+  cluster.slow_task = "monitor";  // the probe of the target
+  cluster.events.clear();
+  cluster.power_off(3);
+  cluster.connect({{1, 2}});
+  cluster.pass(10s);
+  CHECK_THAT(cluster.actions(), Catch::EndsWith("stop S3 on n2, start S3 on n2"));
+}
+
 TEST_CASE("a live migration is completed if its target becomes unavailable, and the resource migrates again") {
   RunningCluster cluster(3);
-  cluster.configure("rsc_defaults", R"(<meta_attributes id="rd"><nvpair id="rm" name="allow-migrate" value="true"/></meta_attributes>)");
-  cluster.configure("constraints", R"(<rsc_order id="o" first="S1" then="S3"/><rsc_location id="l2" rsc="S2" node="n3" score="100"/>)");
+  cluster.configure(
+      "rsc_defaults",
+      R"(<meta_attributes id="rd"><nvpair id="rm" name="allow-migrate" value="true"/></meta_attributes>)");
+  cluster.configure(
+      "constraints",
+      R"(<rsc_order id="o" first="S1" then="S3"/><rsc_location id="l2" rsc="S2" node="n3" score="100"/>)");
   const std::string next = GENERATE("n1", "n3");
   cluster.configure("constraints", fmt::format(R"(<rsc_location id="next" rsc="S1" node="{}" score="50"/>)", next));
   cluster.slow_task = GENERATE("migrate_to", "migrate_from", "stop");
@@ -372,7 +417,9 @@ TEST_CASE("a live migration is completed if its target becomes unavailable, and 
 
 TEST_CASE("with a member of the previous release, a resource is stopped on a migration target that shuts down") {
   RunningCluster cluster(3);
-  cluster.configure("rsc_defaults", R"(<meta_attributes id="rd"><nvpair id="rm" name="allow-migrate" value="true"/></meta_attributes>)");
+  cluster.configure(
+      "rsc_defaults",
+      R"(<meta_attributes id="rd"><nvpair id="rm" name="allow-migrate" value="true"/></meta_attributes>)");
   cluster.continue_with_previous_release({1, 2, 3});
   cluster.slow_task = "migrate_to";
   cluster.configure("constraints", R"(<rsc_location id="l1" rsc="S1" node="n2" score="100"/>)");
@@ -433,7 +480,9 @@ TEST_CASE("an agent does not wait for a dead peer when it writes an attribute") 
   cluster.ask(1, AttributeRequest{"n1", "count", "value++"});
   cluster.pass(3s);
   CHECK(cluster.last_reply_is<Done>());
-  const auto has_new_value = [&] { return cluster.nodes[1].core.snapshot().cib.find(R"(name="count" value="5")") != std::string::npos; };
+  const auto has_new_value = [&] {
+    return cluster.nodes[1].core.snapshot().cib.find(R"(name="count" value="5")") != std::string::npos;
+  };
   CHECK(has_new_value());
   cluster.connect({{1}});
   cluster.delays_messages = false;

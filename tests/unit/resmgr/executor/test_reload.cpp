@@ -77,14 +77,16 @@ TEST_CASE("an urgent stop does not wait for the metadata of its agent") {
   Script script;
   script.execute(operation("a", "start"));
   REQUIRE(end_agent(script, 0, "1") == "run a meta-data");
-  CHECK(script.feed(Execute{operation("a", "stop"), true}) == fmt::format("kill {}", script.spawned.back().token.value));
+  CHECK(script.feed(Execute{operation("a", "stop"), true}) ==
+        fmt::format("kill {}", script.spawned.back().token.value));
   CHECK_THAT(end_agent(script, -1, "1"), Catch::EndsWith("run a stop"));
   CHECK(script.core.actives().size() == 1);
 }
 
 TEST_CASE("a stop gets the parameters of the last successful reload") {
   Script script;
-  for (const auto& [task, level, rc] : {std::tuple("start", "1", 0), {"reload-agent", "2", 0}, {"reload-agent", "3", 1}}) {
+  for (const auto& [task, level, rc] :
+       {std::tuple("start", "1", 0), {"reload-agent", "2", 0}, {"reload-agent", "3", 1}}) {
     auto op = operation("a", task);
     op.parameters["level"] = level;
     script.execute(op);
