@@ -124,7 +124,8 @@ TEST_CASE_METHOD(MigratingCluster, "a resource that migrated just before its sou
   connect({{1, 2}});
   watch(15s);
   CAPTURE(events);
-  CHECK(count("start S3") == 0);
+  CHECK(std::ranges::find(events, "stop S3 on n2") < std::ranges::find(events, "start S3 on n1"));
+  CHECK(count("start S3") == 1);
   CHECK(holders("S3") == "n1");
 }
 
