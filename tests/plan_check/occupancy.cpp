@@ -76,7 +76,9 @@ class OccupancyBuilder {
     // A step that repeats a pending operation, or completes a migration, adds nothing to what may be active.
     std::vector<Period>& periods = step.task == "promote" ? result_.promoted : result_.active;
     const bool continues = std::any_of(periods.begin(), periods.end(), [&](const Period& other) {
-      return other.name == period.name && other.node == period.node && other.ends.empty();
+      // The resource may leave the target again after the migration has been completed.
+      const auto is_later = [&](StepId end) { return (leaves || arrives) && graph_.precedes(id, end); };
+      return other.name == period.name && other.node == period.node && std::ranges::all_of(other.ends, is_later);
     });
     if (!continues) periods.push_back(std::move(period));
   }
