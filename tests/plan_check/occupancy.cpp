@@ -131,10 +131,18 @@ std::optional<std::string> find_excess(const Graph& graph, const std::vector<Per
   for (const PeriodSet& ended : candidates) {
     std::int64_t total = 0;
     std::string who;
+    const auto has_begun = [&](std::size_t i) { return std::ranges::includes(ended, forced[i]); };
+    // A second migration moves the instance that the first one has brought.
+    const auto has_moved_on = [&](const Period& period) {
+      return std::ranges::any_of(forced, [&](const auto& entry) {
+        const Period& next = periods[entry.first];
+        return next.name == period.name && next.migration_source == period.node && has_begun(entry.first) &&
+               graph.precedes(*period.begins, *next.begins);
+      });
+    };
     for (std::size_t i = 0; i < periods.size(); ++i) {
       const Period& period = periods[i];
-      const bool holds = period.begins ? std::includes(ended.begin(), ended.end(), forced[i].begin(), forced[i].end())
-                                       : !ended.contains(i);
+      const bool holds = period.begins ? has_begun(i) && !has_moved_on(period) : !ended.contains(i);
       if (!holds) continue;
       total += period.weight;
       who += who.empty() ? "" : ", ";

@@ -357,6 +357,9 @@ TEST_CASE("a change that waits in vain for the fence of the other node names the
   cluster.connect({{1}});
   cluster.ask(1, property("first", "1"));
   cluster.pass(31s);
+  CHECK(cluster.nodes[1].replies.empty());
+  cluster.answer_fence(false);
+  cluster.pass(11s);
   CHECK(std::get<Error>(cluster.nodes[1].replies.at(0).answer).message.find("pcs stonith confirm n2") !=
         std::string::npos);
   FenceRequest confirm{{"n2", "off"}};
