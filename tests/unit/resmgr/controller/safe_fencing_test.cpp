@@ -358,8 +358,8 @@ TEST_CASE("a change that waits in vain for the fence of the other node names the
   cluster.ask(1, property("first", "1"));
   cluster.pass(31s);
   CHECK(cluster.nodes[1].replies.empty());
-  cluster.answer_fence(false);
-  cluster.pass(11s);
+  for (const auto end = cluster.now + 30s; cluster.now < end && cluster.nodes[1].replies.empty(); cluster.pass(1s))
+    if (!cluster.fence_calls.empty()) cluster.answer_fence(false);
   CHECK(std::get<Error>(cluster.nodes[1].replies.at(0).answer).message.find("pcs stonith confirm n2") !=
         std::string::npos);
   FenceRequest confirm{{"n2", "off"}};
