@@ -333,6 +333,9 @@ class Checker {
     if (!cluster_.members.contains(period.resource) || primitive.in_bundle || primitive.meta.contains("container"))
       return;
     if (!flag(cluster_.properties, "enable-startup-probes", true) || step(begins).task == "migrate_from") return;
+    // A migrate_to that is already running cannot wait for a probe.
+    const Presence* source = history_of(period.name, period.migration_source);
+    if (source != nullptr && source->migration_peer == period.node && source->failed_task.empty()) return;
     for (const auto& [name, node] : cluster_.nodes) {
       if (!node.online || history_of(period.name, name) != nullptr || !find("fence", "", name).empty()) continue;
       const auto probes = find("probe", period.name, name);

@@ -212,8 +212,10 @@ void MonitorBuilder::cancel_obsolete_stopped_monitors(InstanceIndex i) {
       const HistoryEntry& entry = ctx_.cluster.entries[e];
       if (entry.interval.count() == 0 || entry.expected != model::ocf_not_running || entry.has_failure_id()) continue;
       const auto operation = find_operation(ctx_.cluster, primitive, "monitor", entry.interval);
+      // An unmanaged resource may be started outside the cluster, and only that monitor would notice it.
       const bool is_wanted =
-          operation ? ctx_.cluster.operations[*operation].role == Role::stopped : !stop_orphan_actions_;
+          operation ? ctx_.cluster.operations[*operation].role == Role::stopped || !resource.options.managed
+                    : !stop_orphan_actions_;
       if (is_wanted && !resource.options.maintenance && !node.maintenance) continue;
       Action cancel = action(Task::cancel, i, history.node);
       cancel.interval = entry.interval;
