@@ -14,6 +14,7 @@ class Known:
     pattern: str  # a regular expression for the beginning of a difference, after the number of the step
     text: str  # the sentence in PAGE that explains the difference
     scenario: str = ""  # empty if the difference can occur in every scenario
+    depends_on_timing: bool = False  # such a difference need not occur in every run
 
     def covers(self, scenario: str, difference: str) -> bool:
         return self.scenario in ("", scenario) and bool(re.match(rf"step \d+: {self.pattern}", difference))
@@ -34,6 +35,8 @@ KNOWN = [
           "If you lower `clone-max` of a globally unique clone, Relevo stops a surplus instance as a member of the clone", "unique_clone"),
     Known("failed reload", r"(action|monitor) only on (Pacemaker: nodo2|Relevo: nodo1) web (start|monitor\S*)=0$",
           "After a failed reload, Relevo restarts the resource on the same node.", "failed_reload"),
+    Known("repeated start", r"action only on Relevo: nodo1 web start=0 #2$",
+          "A node leaves as soon as its own resources have stopped.", "stop_start_node", depends_on_timing=True),
     Known("cleanup after migrate_from", r"action only on Pacemaker: nodo2 vm (stop|start)=0$",
           "A cleanup after a failed `migrate_from` does not restart the recovered resource.", "failed_migrate_from"),
 ]

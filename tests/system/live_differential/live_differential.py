@@ -148,7 +148,7 @@ def test() -> None:
         need_program(f"/usr/sbin/{program}", package)
 
     # Only a whole run shows that a difference which is listed for all scenarios no longer occurs.
-    unseen = {known for known in KNOWN if not options.scenarios or known.scenario in selected}
+    unseen = {known for known in KNOWN if (not options.scenarios or known.scenario in selected) and not known.depends_on_timing}
     # The labs are removed first, so that an interrupted scenario fails at once and the pool can shut down.
     with concurrent.futures.ThreadPoolExecutor() as pool, Pacemaker() as pacemaker, Relevo() as relevo:
         clusters = Clusters(pool, pacemaker, relevo)

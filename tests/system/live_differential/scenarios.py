@@ -126,7 +126,8 @@ SCENARIOS = [
     scenario("failed_reload", WEB, "pcs resource update web tunable=b", preparation=fail_once("nodo1", "web", "reload-agent")),
     scenario("on_fail_standby", primitive("web", (MONITOR + ' on-fail="standby"',)) + primitive("app"), crash("nodo1", "web"),
              "pcs resource cleanup web"),
-    scenario("on_fail_block", primitive("web", (MONITOR + ' on-fail="block"',)), crash("nodo1", "web"), "pcs resource cleanup web"),
+    scenario("on_fail_block", primitive("web", (MONITOR + ' on-fail="block"',)),
+             Step("echo 1 > /run/recorder/web.monitor.once", awaits="nodo1 web monitor-500ms=1"), "pcs resource cleanup web"),
 
     # Live migration
     scenario("live_migration", VM, MOVE_VM, f"pcs node standby {NODE2}"),
