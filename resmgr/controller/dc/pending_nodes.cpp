@@ -11,7 +11,7 @@ void PendingNodes::observe(const Replica& replica, Instant now) {
       if (was_acting_ && !std::ranges::binary_search(ring_, node)) since_.emplace(node, now);
     ring_ = members;
   }
-  was_acting_ = !ring_.empty() && replica.may_act() && replica.is_quorum_current();
+  was_acting_ = !ring_.empty() && replica.may_act();
   std::erase_if(since_,
                 [&](const auto& entry) { return !replica.is_in_ring(entry.first) || replica.is_member(entry.first); });
 }
