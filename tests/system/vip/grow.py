@@ -44,7 +44,7 @@ def check_interrupted_add(lab: Lab) -> None:
     added = shell(lab, "nodo1", add).stdout
     expect("nodo1 holds the virtual IP" in added and "health checks: file /tmp" in added, "a repeated 'vip add' completes an interrupted one")
     expect(shell(lab, "nodo1", add, check=False).returncode != 0, "after that, the address is a duplicate")
-    expect(properties(lab) == {"stonith-enabled"}, "'vip add' sets no property except stonith-enabled")
+    expect(properties(lab) == {"cluster-name", "stonith-enabled"}, "'vip add' sets no property except stonith-enabled, and the cluster has its name")
 
 
 def check_repair(lab: Lab) -> None:
@@ -53,7 +53,7 @@ def check_repair(lab: Lab) -> None:
     for text in (lab.sh("nodo1", "pcs", "status"), verified.stderr):
         expect("unsafe with 3 votes" in text and "relevo vip repair" in text, "the properties of an earlier release cause a warning")
     lab.sh("nodo1", "relevo", "vip", "repair")
-    expect(properties(lab) == {"stonith-enabled"} and "vip repair" not in lab.sh("nodo1", "pcs", "status"), "'vip repair' corrects them")
+    expect(properties(lab) == {"cluster-name", "stonith-enabled"} and "vip repair" not in lab.sh("nodo1", "pcs", "status"), "'vip repair' corrects them")
 
 
 def check_isolated_node(lab: Lab) -> None:
