@@ -8,6 +8,8 @@ from pathlib import Path
 
 TABLES = ("cluster_options.cpp", "meta_attributes.cpp", "fence_options.cpp")
 READERS = ("cib", "controller", "daemon", "doctor", "executor", "fencer", "planner", "scheduler", "transition", "model")
+# The scheduler reads these for the remote nodes and bundles of a CIB file. A running cluster has neither.
+READ_ONLY_FOR_FILES = ("container-attribute-target", "fence-remote-without-quorum", "remote-allow-migrate")
 ENTRY = re.compile(r'(without_effect\(\s*)?\{"([a-z_-]+)",\s+[a-z]+,(.*?)"\}', re.DOTALL)
 ALIAS = re.compile(r'"",\s+"[a-z-]+$')
 
@@ -22,7 +24,7 @@ def main() -> int:
         if not entries:
             findings.append(f"{table}: no option was found")
         for marked, name, rest in entries:
-            if not ALIAS.search(rest) and bool(marked) == (f'"{name}"' in code):
+            if not ALIAS.search(rest) and bool(marked) == (f'"{name}"' in code and name not in READ_ONLY_FOR_FILES):
                 findings.append(f"{table}: {name} is " + ("marked as having no effect, but it is read" if marked else "never read"))
     print("\n".join(findings) or "every option is read or marked")
     return int(bool(findings))
