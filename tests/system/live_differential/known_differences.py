@@ -35,6 +35,8 @@ KNOWN = [
           "If you lower `clone-max` of a globally unique clone, Relevo stops a surplus instance as a member of the clone", "unique_clone"),
     Known("failed reload", r"(action|monitor) only on (Pacemaker: nodo2|Relevo: nodo1) web (start|monitor\S*)=0$",
           "After a failed reload, Relevo restarts the resource on the same node.", "failed_reload"),
+    Known("takeover check", r"action only on Relevo: \S+ \S+ validate-all=0$",
+          "Relevo also calls `validate-all` in the background, on the nodes that do not run the resource.", depends_on_timing=True),
     Known("repeated start", r"action only on Relevo: nodo1 web start=0 #2$",
           "A node leaves as soon as its own resources have stopped.", "stop_start_node", depends_on_timing=True),
     Known("cleanup after migrate_from", r"action only on Pacemaker: nodo2 vm (stop|start)=0$",
