@@ -43,8 +43,8 @@ bool InstanceComparer::can_live_migrate(InstanceIndex i, const ResourceHistory& 
          history.pending != AgentTask::start && is_active(history.role) && !is_known_stopped(cluster_, &history);
 }
 
-/// Returns the unfinished migration of an instance that is assigned to another node than its target, if both of its
-/// nodes can complete it. A standby or a shutdown of the target then costs a second migration instead of a restart.
+/// Returns the migration in progress if the instance is no longer assigned to its target and both nodes can finish it.
+/// If the target goes into standby or shuts down, the instance then migrates a second time instead of restarting.
 std::optional<Migration> InstanceComparer::find_detour(InstanceIndex i) const {
   const Instance& instance = cluster_.instances[i];
   if (!cluster_.resources[instance.resource].options.allow_migrate || enclosing_clone(cluster_, instance.resource) ||
