@@ -2,7 +2,6 @@
 #include "resmgr/takeover/readiness.hpp"
 
 #include <algorithm>
-#include <array>
 
 #include "common/base/text.hpp"
 #include "common/config/cluster_config.hpp"
@@ -12,7 +11,7 @@
 #include "resmgr/scheduler/fence_devices/devices.hpp"
 #include "resmgr/scheduler/placement/placement.hpp"
 #include "resmgr/takeover/dependencies.hpp"
-#include "resmgr/takeover/record.hpp"
+#include "resmgr/takeover/published_checks.hpp"
 
 namespace relevo::takeover {
 namespace {
@@ -139,9 +138,7 @@ struct NodeLoss {
 
 class Assessment {
  public:
-  explicit Assessment(const ClusterState& cluster) : cluster_(cluster), dependencies_(cluster) {
-    for (const auto& node : cluster.nodes) records_.push_back(record_of(node));
-  }
+  explicit Assessment(const ClusterState& cluster) : cluster_(cluster), dependencies_(cluster), checks_(cluster) {}
 
   /// `resources` says for each primitive on the lost node whether it is promoted there.
   [[nodiscard]] Answers answers_for(const NodeLoss& loss, const std::map<ResourceIndex, bool>& resources) const {
@@ -165,28 +162,6 @@ class Assessment {
   }
 
  private:
-  [[nodiscard]] std::optional<CheckResult> result_on(ResourceIndex index, NodeIndex node) const {
-    const auto& record = records_[node.value];
-    const auto found = record.empty() ? record.end() : record.find(record_key(cluster_, index, node));
-    return found == record.end() ? std::nullopt : std::optional(found->second);
-  }
-
-  [[nodiscard]] std::pair<Verdict, UserMessage> judge_target(ResourceIndex index, NodeIndex from, NodeIndex to) const {
-    const auto name = cluster_.nodes[to].name;
-    if (is_in_use_on(cluster_, index, to)) return {Verdict::ready, msg::takeover::already_active(name)};
-    const auto result = result_on(index, to);
-    if (!result) return {Verdict::unchecked, msg::takeover::not_checked(name)};
-    constexpr std::array checks{"takeover.files", "takeover.agent", "takeover.unit", "takeover.interface",
-                                "takeover.validate"};
-    const auto on_active = result_on(index, from);
-    // A file that the active node lacks too is evidently not needed.
-    const bool has_files = (result->missing_files & ~on_active.value_or(*result).missing_files) == 0;
-    if (has_files && result->problem == Problem::validation && on_active && on_active->problem == Problem::validation)
-      return {Verdict::unchecked, msg::takeover::validation_inconclusive(name)};
-    if (has_files && result->problem == Problem::none) return {Verdict::ready, msg::takeover::checks_passed(name)};
-    return {Verdict::blocked, msg::takeover::check_failed(checks.at(static_cast<std::size_t>(result->problem)), name)};
-  }
-
   [[nodiscard]] Readiness answer_for(const NodeLoss& loss, ResourceIndex index, bool is_promoted) const {
     const auto& resource = cluster_.resources[index];
     const auto& lost = cluster_.nodes[loss.node];
@@ -208,22 +183,19 @@ class Assessment {
       answer.reason = loss.fencing_problem;
     } else {
       answer.target = cluster_.nodes[*target].name;
-      std::tie(answer.verdict, answer.reason) = judge_target(index, loss.node, *target);
+      auto judgment = checks_.judge(index, loss.node, *target);
+      answer.verdict = judgment.verdict;
+      answer.reason = std::move(judgment.reason);
     }
     return answer;
   }
 
   const ClusterState& cluster_;
   Dependencies dependencies_;
-  std::vector<Record> records_;  ///< by node
+  PublishedChecks checks_;
 };
 
 }  // namespace
-
-std::string_view verdict_name(Verdict verdict) {
-  constexpr std::array names{"ready", "unchecked", "blocked", "unknown"};
-  return names.at(static_cast<std::size_t>(verdict));
-}
 
 std::vector<Readiness> assess(const cib::Document& document, const ClusterState& cluster,
                               const config::ClusterConfig* config, Arbiter arbiter, std::size_t work_limit) {

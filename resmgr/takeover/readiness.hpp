@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "common/message/message.hpp"
+#include "resmgr/takeover/verdict.hpp"
 
 namespace relevo::cib {
 class Document;
@@ -19,15 +20,6 @@ struct ClusterState;
 }
 
 namespace relevo::takeover {
-
-enum class Verdict : std::uint8_t {
-  ready,      ///< the resource has a target, which has passed the takeover checks
-  unchecked,  ///< the resource has a target, which has not run the checks for it
-  blocked,    ///< the failover would not work
-  unknown,    ///< the cluster is too large for the caller's limit
-};
-/// Returns the name of the enumerator. The names are stable, because JSON output contains them.
-[[nodiscard]] std::string_view verdict_name(Verdict verdict);
 
 /// The answer for one primitive. For a promotable clone, it is about the promoted role.
 struct Readiness {
