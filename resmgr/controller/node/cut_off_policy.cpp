@@ -59,11 +59,13 @@ std::optional<Instant> CutOffPolicy::waits_for_others(const NodeView& node, Inst
   const bool runs_exempt = replica.runs_exempt_resources();
   // The plan would stop the resources that need quorum, and those are kept for the grace period.
   if (runs_exempt && node.grace.is_running(now)) return node.grace.end();
-  if (has_acted_ || !(runs_exempt || replica.ignores_quorum())) return std::nullopt;
+  // With `freeze`, the DC plans without quorum too, and would start a resource that has requires=nothing.
+  if (has_acted_ || replica.stops_without_quorum()) return std::nullopt;
   // A new process may be alone only because the links are not up yet, and its resources may be running elsewhere.
   // Nodes that boot together should not each start the same address. No node is fenced, so a short wait is enough.
   const auto deadtime = replica.option("dc-deadtime");
-  const auto ends = started_at_ + (runs_exempt ? std::min<Duration>(deadtime, std::chrono::seconds(4)) : deadtime);
+  const auto ends =
+      started_at_ + (replica.ignores_quorum() ? deadtime : std::min<Duration>(deadtime, std::chrono::seconds(4)));
   return now < ends ? std::optional(ends) : std::nullopt;
 }
 

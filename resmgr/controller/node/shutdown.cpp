@@ -22,7 +22,10 @@ void Shutdown::advance(Conditions conditions, const NodeView& node, ResourceStop
   const auto& replica = node.replica;
   const bool connected = node.membership.is_connected();
   // The DC normally moves the resources, because only its plan honors constraints that involve other nodes.
-  const bool can_hand_over = connected && node.sync.is_synced() && replica.may_act() && !is_dc_in_safe_mode(replica);
+  // A DC that plans without quorum must learn of the shutdown too. It would otherwise restart what the node stops, and
+  // fence the node for the operations that this interrupts.
+  const bool has_dc = replica.may_act() || (!replica.quorum().quorate && !replica.stops_without_quorum());
+  const bool can_hand_over = connected && node.sync.is_synced() && has_dc && !is_dc_in_safe_mode(replica);
   const bool is_announced = can_hand_over && replica.is_shutting_down(node.id());
   if (can_hand_over && !is_announced && !std::exchange(has_sent_announcement_, true))
     node.send(NodeShutdown{node.id(), turn.wall}, turn);

@@ -5,6 +5,7 @@
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/controller/replica/history.hpp"
+#include "resmgr/controller/replica/status.hpp"
 #include "resmgr/history/resource_state.hpp"
 
 namespace relevo::controller {
@@ -13,8 +14,12 @@ namespace {
 constexpr const char* lock_attribute = "shutdown-lock";
 
 bool may_be_active_anywhere(HistoryView history, std::string_view resource) {
-  for (const auto& state : history.cib().section("status").children("node_state"))
-    if (op_history::may_be_active(history.find(xml::attribute_or(state, "id"), resource))) return true;
+  for (const auto& state : history.cib().section("status").children("node_state")) {
+    // Without fencing, a lost node keeps its history although its resources have been started elsewhere.
+    const auto uuid = xml::attribute_or(state, "id");
+    if (standing(history.cib(), uuid) != Standing::lost && op_history::may_be_active(history.find(uuid, resource)))
+      return true;
+  }
   return false;
 }
 
