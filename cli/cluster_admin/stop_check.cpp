@@ -1,4 +1,5 @@
-// Subtracts the votes of the stopping nodes from the current total, and checks the quorum policy in the CIB.
+// Asks the forecast about a stop. Without a resource manager, it subtracts the votes of the nodes from the current
+// total.
 #include "cli/cluster_admin/stop_check.hpp"
 
 #include <algorithm>
@@ -9,26 +10,15 @@
 #include "common/io/local_time.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
-#include "resmgr/cib/properties.hpp"
-#include "resmgr/cib/quorum_exemptions.hpp"
+#include "resmgr/cib/notices.hpp"
 #include "resmgr/cib/watchdog.hpp"
 #include "resmgr/cib/withdrawal.hpp"
+#include "resmgr/forecast/forecast.hpp"
 #include "resmgr/history/resource_state.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
 
 namespace relevo::cli::cluster_admin {
 namespace {
-
-std::vector<std::string> nodes_shutting_down(const cib::Document& cib) {
-  const auto requests_shutdown = [](const pugi::xml_node& pair) {
-    return xml::attribute_or(pair, "name") == "shutdown" && xml::attribute_or(pair, "value") != "0";
-  };
-  std::vector<std::string> names;
-  for (const auto& state : cib.section("status").children("node_state"))
-    if (state.child("transient_attributes").find_node(requests_shutdown))
-      names.emplace_back(xml::attribute_or(state, "uname"));
-  return names;
-}
 
 bool remaining_nodes_lack_quorum(const nlohmann::json& report, const std::vector<std::string>& stopping) {
   const auto quorum = report.value("quorum", nlohmann::json::object());
@@ -59,10 +49,13 @@ bool stop_costs_quorum(const std::string& prefix, std::vector<std::string> nodes
   const auto session = session::Session::open(source);
   if (!session) return remaining_nodes_lack_quorum(*report, nodes);
   const auto& cib = session->document();
-  for (auto& name : nodes_shutting_down(cib)) nodes.push_back(std::move(name));
-  const bool two_node = report->value("quorum", nlohmann::json::object()).value("two_node", false);
-  return remaining_nodes_lack_quorum(*report, nodes) && cib::property(cib, "no-quorum-policy") != "ignore" &&
-         !cib::are_all_exempt_from_quorum(cib, two_node);
+  std::vector<forecast::SimulatedEvent> stops;
+  for (const auto& name : nodes) stops.push_back({forecast::EventKind::stop, name});
+  // The scheduler could crash this command in safe mode.
+  const auto outcome = cib::has_notice(cib, cib::safe_mode_notice)
+                           ? fail(UserMessage())
+                           : forecast::predict(cib, session->conditions(), stops);
+  return outcome ? outcome->costs_quorum() : remaining_nodes_lack_quorum(*report, nodes);
 }
 
 bool stop_causes_reset(const std::string& prefix) {

@@ -2,63 +2,42 @@
 #include "cli/session/move_simulation.hpp"
 
 #include <algorithm>
-#include <ctime>
 #include <set>
 
 #include "common/io/local_time.hpp"
+#include "common/message/codes/forecast.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/session.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
+#include "resmgr/forecast/effects.hpp"
 #include "resmgr/history/node_history.hpp"
-#include "resmgr/planner/planner.hpp"
+#include "resmgr/model/instance_name.hpp"
 
 namespace relevo::cli::session {
 namespace {
 
-using PlacementMap = std::map<std::string, planner::Placement>;
-
-/// Runs the scheduler and returns the placement of the resource, or of its members and instances.
-Result<PlacementMap> placements_of(const cib::Document& document, const std::string& resource, WallTime now) {
-  planner::PlanOptions options;
-  options.utc_offset = io::utc_offset(now);
-  auto plan = planner::plan(document, now, options);
-  if (!plan) return pass(plan.error());
-  PlacementMap placement_map;
-  for (auto& p : plan->placements)
-    if (p.resource == resource || std::find(p.parents.begin(), p.parents.end(), resource) != p.parents.end())
-      placement_map.emplace(p.resource, std::move(p));
-  return placement_map;
+/// Returns the IDs of the primitives in the resource. For a primitive, that is its own ID.
+std::set<std::string> primitives_of(const cib::Document& document, const std::string& resource) {
+  std::set<std::string> ids;
+  if (const auto element = edit::find_resource(document, resource))
+    for (const auto& primitive : edit::primitives_in(*element)) ids.emplace(xml::attribute_or(primitive, "id"));
+  return ids;
 }
 
-/// Returns the operation history of the node with this name.
-op_history::NodeHistory node_op_history(const cib::Document& document, const std::string& node) {
-  const auto matches = [&](const pugi::xml_node& state) { return xml::attribute_or(state, "uname") == node; };
-  return op_history::NodeHistory(document.section("status").find_child(matches));
-}
-
-/// Simulates a completed move by swapping the resource's operation history between the source and the target node.
-void swap_op_history(const cib::Document& document, const planner::Placement& p) {
-  auto from = node_op_history(document, p.from), to = node_op_history(document, p.to);
-  const auto id = p.resource.substr(0, p.resource.rfind(':'));
-  const auto source_history = from.find(id), target_history = to.find(id);
-  if (!source_history || !to.resource_list()) return;
-  if (target_history) from.resource_list().append_copy(target_history.element());
-  to.resource_list().append_copy(source_history.element());
-  from.remove(source_history);
-  to.remove(target_history);
+forecast::Locations locations_of(const forecast::Forecast& outcome, const std::string& primitive) {
+  const auto found = outcome.running.find(primitive);
+  return found == outcome.running.end() ? forecast::Locations() : found->second;
 }
 
 /// Returns whether a constraint refers to the resource, its members or its parents in `rsc`, `with-rsc` or a set.
 /// `document` no longer contains the move's own constraint.
-bool is_constrained(const cib::Document& document, const PlacementMap& placement_map, const std::string& resource) {
-  const auto matches = [&](std::string_view name) {
-    if (name == resource) return true;
-    return std::any_of(placement_map.begin(), placement_map.end(), [&](const auto& entry) {
-      const auto& inside = entry.second.parents;
-      return entry.first == name || std::find(inside.begin(), inside.end(), name) != inside.end();
-    });
-  };
+bool is_constrained(const cib::Document& document, const std::string& resource) {
+  auto ids = primitives_of(document, resource);
+  for (auto element = edit::find_resource(document, resource).value_or(pugi::xml_node()); element;
+       element = edit::parent_resource(element))
+    ids.emplace(xml::attribute_or(element, "id"));
+  const auto matches = [&](std::string_view name) { return ids.contains(std::string(name)); };
   const auto refers_to_resource = [&](const pugi::xml_node& node) {
     if (std::string_view(node.name()) == "resource_ref") return matches(xml::attribute_or(node, "id"));
     return std::any_of(node.attributes_begin(), node.attributes_end(), [&](const pugi::xml_attribute& a) {
@@ -80,77 +59,63 @@ std::string colocation_primary(const cib::Document& document, const std::string&
 
 /// Returns the error for a resource that would not stay after the move, with the most likely cause.
 /// `to` is the node to which it would go, or empty if it would stop.
-Error move_not_stable_error(const cib::Document& document, const PlacementMap& placement_map, const Move& move,
-                            const std::string& to) {
+Error move_not_stable_error(const cib::Document& document, const Move& move, const std::string& to) {
   const auto primary = colocation_primary(document, move.resource);
-  const auto why = !primary.empty() ? msg::session::move_cause_colocation(primary)
-                   : is_constrained(document, placement_map, move.resource)
-                       ? msg::session::move_cause_constraint(move.resource)
-                       : msg::session::move_cause_no_stickiness(move.resource);
+  const auto why = !primary.empty()                          ? msg::session::move_cause_colocation(primary)
+                   : is_constrained(document, move.resource) ? msg::session::move_cause_constraint(move.resource)
+                                                             : msg::session::move_cause_no_stickiness(move.resource);
   return Error(to.empty() ? msg::session::move_would_stop(move.resource, why)
                           : msg::session::move_would_return(move.resource, to, why));
 }
 
-/// Returns whether the placement belongs to one of `ids`, including as an instance (`web:0`) or as a member.
-bool is_one_of(const planner::Placement& placement, const std::set<std::string>& ids) {
-  return ids.contains(placement.resource.substr(0, placement.resource.rfind(':'))) ||
-         std::any_of(placement.parents.begin(), placement.parents.end(),
-                     [&](const auto& id) { return ids.contains(id); });
+/// Returns the error for a move that would not take the primitive to its node.
+Error move_not_possible_error(const forecast::Forecast& outcome, const Move& move) {
+  const auto failure = std::ranges::find_if(outcome.defects, &forecast::Defect::start_fails);
+  if (failure == outcome.defects.end()) return Error(msg::session::move_has_no_effect(move.resource));
+  return Error(msg::forecast::start_fails(failure->resource, failure->node, failure->reason));
 }
 
 }  // namespace
 
-Result<std::map<std::string, planner::Placement>> placements(const cib::Document& document) {
-  const auto now = io::local_now();
-  planner::PlanOptions options;
-  options.utc_offset = now.utc_offset;
-  const auto plan = planner::plan(document, now.at, options);
-  if (!plan) return pass(plan.error());
-  std::map<std::string, planner::Placement> by_name;
-  for (const auto& placement : plan->placements) by_name.emplace(placement.resource, placement);
-  return by_name;
-}
-
 Result<std::vector<std::string>> others_affected(const cib::Document& document,
                                                  const std::vector<cib::Operation>& operations,
                                                  const std::vector<std::string>& named, bool only_stops) {
-  const auto changed = cib::apply(document, {operations, "", "", "", io::local_now().at});
+  const auto now = io::local_now();
+  const auto changed = cib::apply(document, {operations, "", "", "", now.at});
   if (!changed) return pass(changed.error());
-  const auto before = placements(document), after = placements(changed->document);
-  if (!before) return pass(before.error());
-  if (!after) return pass(after.error());
-  std::vector<std::string> others;
-  for (const auto& [name, placement] : *before) {
-    const auto then = after->find(name);
-    const bool stops = !placement.to.empty() && (then == after->end() || then->second.to.empty());
-    const bool differs =
-        then == after->end() || then->second.to != placement.to || then->second.verdict != placement.verdict;
-    if ((only_stops ? stops : differs) && !is_one_of(placement, {named.begin(), named.end()})) others.push_back(name);
+  const auto effects = forecast::effects_of(document, changed->document, {now});
+  if (!effects) return pass(effects.error());
+  const auto is_named = [&](std::string_view id) { return std::ranges::count(named, id) > 0; };
+  std::set<std::string> others;
+  for (const auto& change : effects->changes) {
+    const bool stops = !change.from.empty() && (change.to.empty() || change.is_blocked);
+    if ((stops || !only_stops) && !is_named(model::primitive_id(change.resource)) &&
+        std::ranges::none_of(change.parents, is_named))
+      others.insert(change.resource);
   }
-  return others;
+  return std::vector(others.begin(), others.end());
 }
 
 Status check_move(const cib::Document& document, const Move& move) {
-  const WallTime now{std::time(nullptr)};
-  auto changed = cib::apply(document, {move.add_constraint, "", "", "", now});
+  const forecast::Conditions conditions{io::local_now()};
+  const auto changed = cib::apply(document, {move.add_constraint, "", "", "", conditions.now.at});
   if (!changed) return pass(changed.error());
-  const auto moved = placements_of(changed->document, move.resource, now);
+  const auto moved = forecast::predict(changed->document, conditions);
   if (!moved) return pass(moved.error());
-  for (const auto& [name, p] : *moved) {
-    const bool reached = move.away ? p.to != move.node && !p.to.empty() : p.to == move.node;
-    if (!reached) return fail(msg::session::move_has_no_effect(move.resource));
+  const auto primitives = primitives_of(document, move.resource);
+  for (const auto& primitive : primitives) {
+    const auto nodes = locations_of(*moved, primitive).active;
+    if (nodes.empty() || nodes.contains(move.node) == move.away) return pass(move_not_possible_error(*moved, move));
   }
   if (move.remove_constraint.empty()) return {};
-  // Run the scheduler again on the state after the move, without the constraint. Stickiness now favors the new node.
-  for (const auto& [name, p] : *moved)
-    if (!p.from.empty() && p.from != p.to) swap_op_history(changed->document, p);
-  auto released = cib::apply(changed->document, {move.remove_constraint, "", "", "", now});
+  // Stickiness now favors the new node, but it may be too weak to keep the resource there without the constraint.
+  const auto released = cib::apply(moved->document, {move.remove_constraint, "", "", "", conditions.now.at});
   if (!released) return pass(released.error());
-  const auto after = placements_of(released->document, move.resource, now);
+  const auto after = forecast::predict(released->document, conditions);
   if (!after) return pass(after.error());
-  for (const auto& [name, p] : *moved)
-    if (const auto found = after->find(name); found != after->end() && found->second.to != p.to)
-      return pass(move_not_stable_error(released->document, *moved, move, found->second.to));
+  for (const auto& primitive : primitives)
+    if (const auto nodes = locations_of(*after, primitive).active; nodes != locations_of(*moved, primitive).active)
+      return pass(move_not_stable_error(released->document, move, nodes.empty() ? "" : *nodes.begin()));
   return {};
 }
 
@@ -158,7 +123,7 @@ UserMessage failed_action(const cib::Document& document, const std::string& reso
   const auto element = edit::find_resource(document, resource);
   if (!element) return {};
   const auto is_part = [&](std::string_view recorded) {
-    const auto primitive = recorded.substr(0, recorded.rfind(':'));
+    const auto primitive = model::primitive_id(recorded);
     return primitive == resource || !xml::find(*element, "primitive", primitive).empty();
   };
   for (const auto& state : document.section("status").children("node_state")) {

@@ -1,15 +1,13 @@
-// Predicts the effect of a move or another change by running the scheduler, and finds failed actions afterwards.
+// Predicts the effect of a move or another change with the forecast, and finds failed actions afterwards.
 // These functions do not change the cluster.
 #pragma once
 
-#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "common/base/result.hpp"
 #include "resmgr/cib/apply.hpp"
-#include "resmgr/planner/plan.hpp"
 
 namespace relevo::cli::session {
 
@@ -25,9 +23,6 @@ struct Move {
 /// Simulates the move. Fails if the resource would not move, or would not stay after the constraint is removed.
 /// The error gives the reason and states that nothing was changed.
 Status check_move(const cib::Document& document, const Move& move);
-
-/// Runs the scheduler and returns the placement of each primitive and instance, by name.
-Result<std::map<std::string, planner::Placement>> placements(const cib::Document& document);
 
 /// Returns the resources outside `named` whose planned node or action the operations would change.
 /// With `only_stops`, returns only those that would no longer run.

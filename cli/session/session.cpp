@@ -14,12 +14,14 @@
 #include "cli/support/process.hpp"
 #include "common/base/rng.hpp"
 #include "common/io/file.hpp"
+#include "common/io/local_time.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
 #include "common/message/codes/session.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/limits.hpp"
 #include "resmgr/cib/offline/file_change.hpp"
+#include "resmgr/status/conditions.hpp"
 #include "resmgr/status/plan_text.hpp"
 
 namespace relevo::cli::session {
@@ -70,6 +72,7 @@ Result<Session> Session::open_for_tool(const std::string& root, const std::strin
 Result<Session> Session::open(const CibSource& source, FileConvention convention) {
   Session session;
   session.file_ = source.file;
+  session.root_ = source.root;
   session.convention_ = convention;
   session.has_timeout_ = source.timeout.has_value();
   if (session.file_.empty()) {
@@ -182,10 +185,15 @@ bool Session::is_conflict(const cib::GuardedChange& change, const Error& refusal
   return change.may_be_conflict(refusal) && refresh() && change.conflicts_with(document_);
 }
 
+forecast::Conditions Session::conditions() const {
+  const auto now = io::local_now();
+  return live() ? status::conditions_of(snapshot_, io::find_root(root_), now) : forecast::Conditions{now};
+}
+
 Status Session::show_plan(std::vector<cib::Operation> operations, const std::string& client) const {
   const auto applied = preview(std::move(operations), client);
   if (!applied) return pass(applied.error());
-  auto text = status::plan_difference(document_, applied->document, wall_now(), snapshot_.holds);
+  auto text = status::plan_difference(document_, applied->document, conditions());
   if (!text) return pass(text.error());
   fmt::print("{}", *text);
   print_plan_footer();

@@ -16,6 +16,7 @@
 #include "resmgr/cib/document.hpp"
 #include "resmgr/cib/guarded_change.hpp"
 #include "resmgr/client/client.hpp"
+#include "resmgr/forecast/conditions.hpp"
 
 namespace relevo::cli::session {
 
@@ -47,6 +48,8 @@ class Session {
   [[nodiscard]] const cib::Document& document() const { return document_; }
   /// Returns the cluster state that was read together with document(). For a file, only Snapshot::cib is set.
   [[nodiscard]] const resmgr::Snapshot& snapshot() const { return snapshot_; }
+  /// Returns what a forecast for document() needs in addition.
+  [[nodiscard]] forecast::Conditions conditions() const;
   /// Returns whether the session uses the running cluster instead of a file.
   [[nodiscard]] bool live() const { return client_.has_value(); }
   /// Returns the connection to the resource manager. Requires live().
@@ -97,7 +100,7 @@ class Session {
 
   std::optional<resmgr::Client> client_;
   bool has_timeout_ = false;
-  std::string file_;
+  std::string file_, root_;
   FileConvention convention_ = FileConvention::pcs;
   resmgr::Snapshot snapshot_;
   cib::Document document_;

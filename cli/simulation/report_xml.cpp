@@ -84,7 +84,7 @@ void put_actions(xml::Writer& out, const Plan& plan) {
   out.close();
 }
 
-void put_transition(xml::Writer& out, const Plan& plan, const relevo::explain::SimulatedPlan& simulated) {
+void put_transition(xml::Writer& out, const Plan& plan, const forecast::SimulatedPlan& simulated) {
   out.open("transition");
   for (const auto id : simulated.executed) {
     const auto& action = plan.actions[id];

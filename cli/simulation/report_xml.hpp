@@ -20,6 +20,6 @@ void put_scores(xml::Writer& out, const scheduler::ClusterState& cluster, const 
 /// Writes the `actions` element, which is the transition summary.
 void put_actions(xml::Writer& out, const scheduler::Plan& plan);
 /// Writes the `transition` element, which lists the simulated actions in the order of execution.
-void put_transition(xml::Writer& out, const scheduler::Plan& plan, const relevo::explain::SimulatedPlan& simulated);
+void put_transition(xml::Writer& out, const scheduler::Plan& plan, const forecast::SimulatedPlan& simulated);
 
 }  // namespace relevo::cli::simulation

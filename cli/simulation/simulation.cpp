@@ -26,8 +26,8 @@
 #include "resmgr/cib/edit.hpp"
 #include "resmgr/cib/offline/file_change.hpp"
 #include "resmgr/cib/offline/schema_version.hpp"
-#include "resmgr/explain/inject.hpp"
-#include "resmgr/explain/simulate_plan.hpp"
+#include "resmgr/forecast/inject.hpp"
+#include "resmgr/forecast/simulate_plan.hpp"
 #include "resmgr/model/clamp_timestamp.hpp"
 #include "resmgr/rules/date.hpp"
 #include "resmgr/scheduler/scheduler.hpp"
@@ -149,7 +149,7 @@ class Simulation {
     if (!request_.quorum.empty()) {
       const auto quorate = parse_bool(request_.quorum);
       if (!quorate) return report_error(exit_usage, msg::pacemaker_tool::not_a_boolean(request_.quorum));
-      relevo::explain::inject_quorum(document_, *quorate);
+      forecast::inject_quorum(document_, *quorate);
     }
     return set_effective_time();
   }
@@ -230,42 +230,42 @@ class Simulation {
       fmt::format_to(std::back_inserter(description), "  * {} {}{}\n", before, what, after);
     };
     const auto node = [&](std::string_view before, std::string_view after, std::string_view action,
-                          relevo::explain::NodeEvent event) {
+                          forecast::NodeEvent event) {
       describe(before, after);
       put_modification("modify_node", "action", action, "node", what);
-      return relevo::explain::inject_node_event(document_, what, event, now_);
+      return forecast::inject_node_event(document_, what, event, now_);
     };
     const auto ticket = [&](std::string_view before, std::string_view after, std::string_view action,
-                            relevo::explain::TicketEvent event) -> Status {
+                            forecast::TicketEvent event) -> Status {
       describe(before, after);
       put_modification("modify_ticket", "action", action, "ticket", what);
-      relevo::explain::inject_ticket_event(document_, what, event);
+      forecast::inject_ticket_event(document_, what, event);
       return {};
     };
     switch (kind) {
       case InjectionKind::node_up:
-        return node("Bringing node", " online", "Online", relevo::explain::NodeEvent::up);
+        return node("Bringing node", " online", "Online", forecast::NodeEvent::up);
       case InjectionKind::node_down:
         down_nodes_.emplace(what);
-        return node("Taking node", " offline", "Offline", relevo::explain::NodeEvent::leave);
+        return node("Taking node", " offline", "Offline", forecast::NodeEvent::leave);
       case InjectionKind::node_fail:
-        return node("Failing node", "", "Failing", relevo::explain::NodeEvent::fail);
+        return node("Failing node", "", "Failing", forecast::NodeEvent::fail);
       case InjectionKind::ticket_grant:
-        return ticket("Granting ticket", "", "Granting", relevo::explain::TicketEvent::grant);
+        return ticket("Granting ticket", "", "Granting", forecast::TicketEvent::grant);
       case InjectionKind::ticket_revoke:
-        return ticket("Revoking ticket", "", "Revoking", relevo::explain::TicketEvent::revoke);
+        return ticket("Revoking ticket", "", "Revoking", forecast::TicketEvent::revoke);
       case InjectionKind::ticket_standby:
-        return ticket("Making ticket", " standby", "Standby", relevo::explain::TicketEvent::standby);
+        return ticket("Making ticket", " standby", "Standby", forecast::TicketEvent::standby);
       case InjectionKind::ticket_activate:
-        return ticket("Activating ticket", "", "Activating", relevo::explain::TicketEvent::activate);
+        return ticket("Activating ticket", "", "Activating", forecast::TicketEvent::activate);
       case InjectionKind::operation_result:
         break;
     }
     describe("Injecting", " into the configuration");
     put_modification("inject_spec", "spec", what);
-    const auto spec = relevo::explain::parse_operation_spec(what);
+    const auto spec = forecast::parse_operation_spec(what);
     if (!spec) return pass(spec.error());
-    return relevo::explain::inject_result(document_, *spec, now_);
+    return forecast::inject_result(document_, *spec, now_);
   }
 
   /// Writes the XML element for an injected event, with one or two attributes. Does nothing for text output.
@@ -319,14 +319,14 @@ class Simulation {
 
   /// Simulates the execution of the plan, prints the revised status, and saves the resulting CIB if requested.
   std::optional<int> simulate_execution(const scheduler::Plan& plan) {
-    relevo::explain::SimulationOptions settings;
+    forecast::SimulationOptions settings;
     for (const auto& text : request_.failures) {
-      const auto spec = relevo::explain::parse_operation_spec(text);
+      const auto spec = forecast::parse_operation_spec(text);
       if (!spec) return report_error(exit_usage, spec.error().reason);
       settings.injected_results.push_back({spec->resource, spec->operation, spec->interval, spec->node, spec->rc});
     }
     cluster_.reset();
-    const auto simulated = relevo::explain::simulate_plan(document_, plan, now_, settings);
+    const auto simulated = forecast::simulate_plan(document_, plan, now_, settings);
     // The revised status assumes that all operations that were pending in the input have succeeded.
     (void)this->cluster();
     for (auto& record : cluster_->histories) {

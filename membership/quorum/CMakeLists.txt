@@ -1,1 +1,1 @@
-relevo_library(membership_quorum PURE DEPS relevo_common_base)
+relevo_library(membership_quorum PURE DEPS relevo_common_base relevo_common_config)

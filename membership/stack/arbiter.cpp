@@ -1,5 +1,6 @@
 // The arbiter in the stack: it hears where this node is, and what it says to one member the ring tells to all.
 #include "membership/stack/impl.hpp"
+#include "membership/quorum/configured.hpp"
 #include "membership/stack/translate.hpp"
 
 #include <algorithm>
@@ -18,10 +19,10 @@ void Stack::Impl::on(const ArbiterToken& input, Instant now) {
   options.token = input.token;
   options.longest_lease = device.timeout;
   arbiter::Client client(std::move(options));
-  if (arbiter && arbiter_id == device_id(device)) client.take_over(*arbiter);
+  if (arbiter && arbiter_id == quorum::device_id(device)) client.take_over(*arbiter);
   if (arbiter) out.arbiter.emplace_back(arbiter::Disconnect{});
   arbiter.emplace(std::move(client));
-  arbiter_id = device_id(device);
+  arbiter_id = quorum::device_id(device);
   take(arbiter->start(now));
 }
 
@@ -47,7 +48,7 @@ void Stack::Impl::configure_arbiter(const config::ClusterConfig& config) {
   const auto& d = config.quorum.device;
   configured_nodes.clear();
   for (const auto& node : config.nodes) configured_nodes.insert(node.id);
-  configured_votes = quorum_options(config).votes;
+  configured_votes = quorum::options_from(config).votes;
   configured_version = config.totem.config_version;
   device = d;
   if (!arbiter || device.configured) return;
@@ -65,7 +66,7 @@ void Stack::Impl::drive_arbiter(Instant now) {
     take(arbiter->report({regular->ring, members, configured_nodes, configured_version, quorum.view().quorate, false, links.patience()}, now));
   }
   const auto& ring_now = quorum.view().ring;
-  const bool keeps_vote = arbiter->keeps_vote() && arbiter_id == device_id(device);
+  const bool keeps_vote = arbiter->keeps_vote() && arbiter_id == quorum::device_id(device);
   if (quorum.set_device_state(arbiter->is_alive(), arbiter->is_refused(ring_now), keeps_vote)) tell_all(quorum.view());
   if (!groups.is_synced() || breaking_up || !regular || ring_now != regular->ring) return;
   if (vote_told_ring != ring_now) {

@@ -1,13 +1,14 @@
 // From the configuration to the parts: what is checked before a stack exists.
 #include "membership/seal/keys.hpp"
 #include "membership/stack/impl.hpp"
+#include "membership/quorum/configured.hpp"
 #include "membership/stack/translate.hpp"
 
 namespace relevo::stack {
 
 Result<std::unique_ptr<Stack>> Stack::create(Options options, Random& random) {
   if (auto ok = check(options); !ok) return pass(ok.error());
-  const auto votes = quorum_options(options.config);
+  const auto votes = quorum::options_from(options.config);
   auto ring_of_keys = options.key;
   seal::assign_ids(ring_of_keys, options.config.totem.cluster_name);
   const seal::ClusterKeys key(ring_of_keys, options.config.totem.cluster_name);

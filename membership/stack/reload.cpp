@@ -3,6 +3,7 @@
 #include "membership/stack/impl.hpp"
 #include "membership/stack/level.hpp"
 #include "membership/stack/sync_note.hpp"
+#include "membership/quorum/configured.hpp"
 #include "membership/stack/translate.hpp"
 
 namespace relevo::stack {
@@ -64,7 +65,7 @@ void Stack::Impl::on(const HostsMoved& input, Instant now) {
 UserMessage Stack::Impl::why_not(const Settings& settings) const {
   if (settings.addresses.count(self) == 0) return {};  // it will leave
   if (auto ok = check({self, settings.config, settings.addresses, {}, {}}); !ok) return ok.error().reason;
-  if (auto ok = quorum.check_reconfigure(quorum_options(settings.config)); !ok) return ok.error().reason;
+  if (auto ok = quorum.check_reconfigure(quorum::options_from(settings.config)); !ok) return ok.error().reason;
   return {};
 }
 
@@ -141,9 +142,9 @@ void Stack::Impl::commit(const reload::Commit& committed) {
 void Stack::Impl::apply(const SettingsPtr& settings, std::optional<reload::Id> id, bool certain) {
   const bool was_quorate = quorum.view().quorate;
   if (id) {
-    quorum.reconfigure(quorum_options(settings->config), certain);
+    quorum.reconfigure(quorum::options_from(settings->config), certain);
   } else {
-    quorum.take_over(quorum_options(settings->config), told_outside == agreement.in_force());
+    quorum.take_over(quorum::options_from(settings->config), told_outside == agreement.in_force());
   }
   tell_quorum(was_quorate);
   to_apply = settings;

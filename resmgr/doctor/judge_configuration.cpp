@@ -3,32 +3,33 @@
 
 #include "common/base/text.hpp"
 #include "common/message/codes/doctor.hpp"
+#include "common/message/codes/forecast.hpp"
 #include "common/message/codes/takeover.hpp"
+#include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/doctor/areas.hpp"
 #include "resmgr/explain/verify.hpp"
+#include "resmgr/forecast/readiness.hpp"
 #include "resmgr/takeover/dependencies.hpp"
-#include "resmgr/takeover/readiness.hpp"
 #include "resmgr/takeover/record.hpp"
 
 namespace relevo::doctor {
 namespace {
 
-void judge_node_loss(const Input& input, scheduler::ClusterState cluster, Findings& out) {
+void judge_node_loss(const Input& input, const scheduler::ClusterState& cluster, Findings& out) {
   if (!cluster.quorum && cluster.options.no_quorum != scheduler::QuorumPolicy::ignore)
     out.push_back(
         {"configuration.node-loss", Grade::fail, "", "", msg::doctor::no_quorum(), msg::doctor::fix_no_quorum()});
   // The area `takeover` has newer results than the published ones.
-  for (auto& node : cluster.nodes)
-    std::erase_if(node.attributes, [](const auto& attribute) { return attribute.name == takeover::record_attribute; });
-  auto arbiter = takeover::Arbiter::voting;
-  for (const auto& [name, host] : input.hosts)
-    if (host.is_arbiter_unreachable) arbiter = takeover::Arbiter::missing;
-  for (const auto& one :
-       takeover::assess(*input.cib, cluster, input.config ? &*input.config : nullptr, arbiter, SIZE_MAX)) {
+  auto document = input.cib->clone();
+  for (const auto& node : cluster.nodes) attributes::remove_transient(document, node.id, takeover::record_attribute);
+  forecast::Conditions conditions{input.now};
+  if (input.config) conditions.config = std::make_shared<const config::ClusterConfig>(*input.config);
+  for (const auto& [name, host] : input.hosts) conditions.is_arbiter_missing |= host.is_arbiter_unreachable;
+  for (const auto& one : forecast::assess(document, conditions, SIZE_MAX)) {
     if (one.verdict != takeover::Verdict::blocked) continue;
     // The other causes can be intended, such as a resource that is restricted to one node.
-    const bool is_fault =
-        one.reason.is_any_of({msg::takeover::quorum_lost, msg::takeover::arbiter_missing, msg::takeover::cannot_fence});
+    const bool is_fault = one.reason.is_any_of({msg::takeover::quorum_lost, msg::takeover::arbiter_missing,
+                                                msg::takeover::cannot_fence, msg::forecast::disks_lost});
     out.push_back({"configuration.node-loss", is_fault ? Grade::fail : Grade::warn, one.node, one.resource,
                    msg::doctor::no_failover(one.reason), msg::doctor::fix_node_loss(one.node)});
   }

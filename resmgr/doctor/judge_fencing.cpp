@@ -3,9 +3,10 @@
 
 #include "common/base/text.hpp"
 #include "common/message/codes/doctor.hpp"
-#include "resmgr/cib/watchdog.hpp"
+#include "common/message/codes/takeover.hpp"
 #include "resmgr/doctor/areas.hpp"
 #include "resmgr/doctor/work.hpp"
+#include "resmgr/forecast/fencing.hpp"
 
 namespace relevo::doctor {
 namespace {
@@ -13,9 +14,9 @@ namespace {
 /// Returns why the device is not known to work for the target, or an empty message.
 UserMessage device_problem(const Input& input, const fencer::Device& device, const std::string& target) {
   if (device.self_fencing) {
-    for (const auto& watchdog : cib::node_watchdogs(*input.cib))
-      if (watchdog.node == target && watchdog.state == cib::watchdog_state::armed) return {};
-    return input.is_live ? msg::doctor::watchdog_not_armed() : msg::doctor::needs_running_cluster();
+    if (!input.is_live) return msg::doctor::needs_running_cluster();
+    auto problem = forecast::watchdog_problem(*input.cib, target);
+    return problem.is(msg::takeover::watchdog_not_armed) ? msg::doctor::watchdog_not_armed() : problem;
   }
   for (const auto& [name, host] : input.hosts)
     for (const auto& query : host.fences)

@@ -1,3 +1,3 @@
-relevo_library(resmgr_explain PURE DEPS relevo_resmgr_scheduler relevo_resmgr_cib relevo_resmgr_history relevo_resmgr_rules
+relevo_library(resmgr_explain PURE DEPS relevo_resmgr_forecast relevo_resmgr_scheduler relevo_resmgr_cib relevo_resmgr_history relevo_resmgr_rules
   relevo_resmgr_model relevo_common_xml relevo_common_base
   relevo_resmgr_secrets)

@@ -10,6 +10,7 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/explain.hpp"
 #include "resmgr/explain/text.hpp"
+#include "resmgr/forecast/unknown_name.hpp"
 
 namespace relevo::explain {
 namespace {
@@ -76,7 +77,7 @@ class ActionExplainer {
     std::vector<std::string> known;
     for (const auto& action : plan_.actions)
       if (action.task != Task::milestone) known.push_back(operation_key(plan_, action));
-    return unknown_name_error(msg::explain::action_not_found(key), key, known);
+    return forecast::unknown_name_error(msg::explain::action_not_found(key), key, known);
   }
 
  private:

@@ -8,6 +8,8 @@
 #include "common/message/codes/monitoring.hpp"
 #include "common/message/codes/scheduler.hpp"
 #include "resmgr/explain/text.hpp"
+#include "resmgr/forecast/positions.hpp"
+#include "resmgr/forecast/unknown_name.hpp"
 #include "resmgr/history/parsed_entry.hpp"
 #include "resmgr/model/agent_result.hpp"
 #include "resmgr/model/ocf.hpp"
@@ -53,7 +55,7 @@ class ExplanationBuilder {
 
  private:
   static std::string_view display_role(Role role, bool promotable) {
-    return role_name(role == Role::started && promotable ? Role::unpromoted : role);
+    return forecast::role_name(role == Role::started && promotable ? Role::unpromoted : role);
   }
   [[nodiscard]] std::string name(NodeIndex node) const { return std::string(cluster_.nodes[node].name); }
   [[nodiscard]] std::string name(std::optional<ResourceIndex> resource) const {
@@ -376,7 +378,7 @@ Result<std::vector<Explanation>> explain(const SchedulerRun& scheduler_run, std:
           ExplanationBuilder(cluster, scheduler_run.placement, &scheduler_run.plan).build(InstanceIndex(i))};
   std::vector<std::string> known;
   for (const auto& one : cluster.resources) known.emplace_back(one.id);
-  return unknown_name_error(msg::explain::resource_not_found(resource), resource, known);
+  return forecast::unknown_name_error(msg::explain::resource_not_found(resource), resource, known);
 }
 
 std::vector<Explanation> explain(const ClusterState& cluster, const PlacementResult& placement,

@@ -10,8 +10,8 @@
 #include "common/message/codes/explain.hpp"
 #include "resmgr/explain/explain.hpp"
 #include "resmgr/explain/remedy_steps.hpp"
-#include "resmgr/explain/simulate.hpp"
 #include "resmgr/explain/text.hpp"
+#include "resmgr/forecast/forecast.hpp"
 
 namespace relevo::explain {
 namespace {
@@ -118,7 +118,7 @@ class RemedySearch {
   [[nodiscard]] std::optional<cib::Document> apply_steps(const Steps& steps) const {
     auto document = current_.document.clone();
     for (const auto& step : steps)
-      if (!apply_event(document, step.event, current_.now)) return {};
+      if (!forecast::apply_event(document, step.event, current_.now)) return {};
     return document;
   }
 
@@ -137,7 +137,7 @@ class RemedySearch {
   /// Replaces the preference of INFINITY with a smaller score, if that is enough once the other steps are applied.
   void lower_preference(Steps& steps, ResourceIndex top, ResourceIndex primitive, NodeIndex node,
                         std::size_t max_assigned) const {
-    if (steps.size() < 2 || steps.front().event.kind != EventKind::location) return;
+    if (steps.size() < 2 || steps.front().event.kind != forecast::EventKind::location) return;
     const auto document = apply_steps({steps.begin() + 1, steps.end()});
     if (!document) return;
     const auto cluster = read_cluster_state(*document, current_.now.at, current_.now.utc_offset);
@@ -192,7 +192,7 @@ class RemedySearch {
   std::optional<Remedy> simulate_remedy(const std::optional<cib::Document>& document, const Steps& steps,
                                         ResourceIndex top, NodeIndex node, std::size_t wanted) {
     if (!document) return {};
-    const auto simulation = simulate_until_stable(*document, current_.now, current_.is_saved);
+    const auto simulation = forecast::predict(*document, {current_.now, current_.is_saved});
     if (!simulation || !simulation->is_stable) return {};
     const auto cluster = read_cluster_state(simulation->document, current_.now.at, current_.now.utc_offset);
     const auto running = count(cluster, top, node, [&](InstanceIndex instance, NodeIndex at) {
@@ -205,17 +205,18 @@ class RemedySearch {
     Remedy remedy;
     remedy.works = true;
     remedy.steps = steps;
-    if (!steps.empty() && steps.front().event.kind == EventKind::location)
-      remedy.replaces = locations_for(current_.document, cluster_.resources[top].id, cluster_.nodes[node].name);
-    remedy.side_effects = find_side_effects(positions(cluster));
+    if (!steps.empty() && steps.front().event.kind == forecast::EventKind::location)
+      remedy.replaces =
+          forecast::locations_for(current_.document, cluster_.resources[top].id, cluster_.nodes[node].name);
+    remedy.side_effects = find_side_effects(forecast::positions(cluster));
     return remedy;
   }
 
   /// Returns the resources whose position differs from the stable state that the cluster reaches without any step.
-  [[nodiscard]] std::vector<SideEffect> find_side_effects(const std::vector<Position>& after) {
+  [[nodiscard]] std::vector<SideEffect> find_side_effects(const std::vector<forecast::Position>& after) {
     if (before_.empty())
-      if (const auto simulation = simulate_until_stable(current_.document, current_.now, current_.is_saved))
-        for (auto& one : positions(simulation->document, current_.now))
+      if (const auto simulation = forecast::predict(current_.document, {current_.now, current_.is_saved}))
+        for (auto& one : forecast::positions(simulation->document, current_.now))
           before_.emplace(std::move(one.resource), std::move(one.state));
     std::vector<SideEffect> all;
     for (const auto& then : after)

@@ -6,13 +6,13 @@
 #include <vector>
 
 #include "common/base/local_time.hpp"
-#include "resmgr/explain/simulated_event.hpp"
+#include "resmgr/forecast/simulated_event.hpp"
 
 namespace relevo::explain {
 
 /// One change, as a simulated event and as a command or instruction for the administrator.
 struct Step {
-  SimulatedEvent event;
+  forecast::SimulatedEvent event;
   UserMessage message;  ///< `relevo constraint location web prefers n2=INFINITY`, `ticket T must be granted`
 };
 

@@ -37,7 +37,7 @@ class CandidateCollector {
   }
 
  private:
-  void add(EventKind what, std::string subject, UserMessage message) {
+  void add(forecast::EventKind what, std::string subject, UserMessage message) {
     const auto is_same = [&](const Step& step) { return step.event.kind == what && step.event.subject == subject; };
     if (std::none_of(steps_.begin(), steps_.end(), is_same))
       steps_.push_back({{what, std::move(subject)}, std::move(message)});
@@ -62,7 +62,8 @@ class CandidateCollector {
   /// Removes the location constraints and anti-colocations that oppose the node. In an opt-in cluster, also allows the
   /// colocated resources on the node.
   void add_constraints() {
-    const auto own = locations_for(scheduler_run_.document, cluster_.resources[colocated_.front()].id, node_name_);
+    const auto own =
+        forecast::locations_for(scheduler_run_.document, cluster_.resources[colocated_.front()].id, node_name_);
     for (const auto& location : cluster_.locations) {
       if (!is_colocated(location.resource)) continue;
       const auto here = std::find_if(location.scores.begin(), location.scores.end(),
@@ -89,7 +90,7 @@ class CandidateCollector {
   }
 
   void remove(std::string_view id) {
-    if (!id.empty()) add(EventKind::remove, std::string(id), msg::explain::step_delete_constraint(id));
+    if (!id.empty()) add(forecast::EventKind::remove, std::string(id), msg::explain::step_delete_constraint(id));
   }
 
   [[nodiscard]] bool is_on_node(ResourceIndex resource) const {
@@ -115,11 +116,11 @@ class CandidateCollector {
     const auto& row = cluster_.resources[top];
     const std::string id(row.id);
     if (row.element && has_meta_value(row, "target-role", true))
-      add(EventKind::enable, id, msg::explain::step_enable(id));
+      add(forecast::EventKind::enable, id, msg::explain::step_enable(id));
     if (row.element && has_meta_value(row, "is-managed", false))
-      add(EventKind::manage, id, msg::explain::step_manage(id));
+      add(forecast::EventKind::manage, id, msg::explain::step_manage(id));
     if (row.element && has_meta_value(row, "maintenance", true))
-      add(EventKind::meta, id + ":maintenance=false", msg::explain::step_end_resource_maintenance(id));
+      add(forecast::EventKind::meta, id + ":maintenance=false", msg::explain::step_end_resource_maintenance(id));
     for (const auto child : row.children) add_resource_steps(child);
     if (row.parent) return;
     const auto is_own = [&](ResourceIndex resource) { return top_of(cluster_, resource) == top; };
@@ -129,7 +130,7 @@ class CandidateCollector {
         std::any_of(cluster_.histories.begin(), cluster_.histories.end(), [&](const ResourceHistory& record) {
           return is_own(record.resource) && (record.failure || record.banned_here || record.banned_everywhere);
         });
-    if (has_failed && row.element) add(EventKind::cleanup, id, msg::explain::step_cleanup(id));
+    if (has_failed && row.element) add(forecast::EventKind::cleanup, id, msg::explain::step_cleanup(id));
   }
 
   void add_tickets() {
@@ -137,21 +138,21 @@ class CandidateCollector {
       if (!is_colocated(constraint.resource)) continue;
       const auto& ticket = cluster_.tickets[constraint.ticket];
       const std::string id(ticket.id);
-      if (!ticket.granted) add(EventKind::grant, id, msg::explain::step_grant_ticket(id));
-      if (ticket.standby) add(EventKind::activate, id, msg::explain::step_activate_ticket(id));
+      if (!ticket.granted) add(forecast::EventKind::grant, id, msg::explain::step_grant_ticket(id));
+      if (ticket.standby) add(forecast::EventKind::activate, id, msg::explain::step_activate_ticket(id));
     }
   }
 
   void add_node() {
     const auto& node = cluster_.nodes[node_];
-    if (node.standby) add(EventKind::unstandby, node_name_, msg::explain::step_unstandby(node_name_));
+    if (node.standby) add(forecast::EventKind::unstandby, node_name_, msg::explain::step_unstandby(node_name_));
     if (node.maintenance)
-      add(EventKind::unmaintenance, node_name_, msg::explain::step_end_node_maintenance(node_name_));
-    if (!node.online) add(EventKind::start, node_name_, msg::explain::step_start_node(node_name_));
+      add(forecast::EventKind::unmaintenance, node_name_, msg::explain::step_end_node_maintenance(node_name_));
+    if (!node.online) add(forecast::EventKind::start, node_name_, msg::explain::step_start_node(node_name_));
   }
 
   void add_property(const std::string& name) {
-    add(EventKind::property, name + "=false", msg::explain::step_disable_property(name));
+    add(forecast::EventKind::property, name + "=false", msg::explain::step_disable_property(name));
   }
 
   const SchedulerRun& scheduler_run_;
@@ -165,7 +166,7 @@ class CandidateCollector {
 }  // namespace
 
 Step preference(std::string_view resource, std::string_view node, Score score) {
-  return {{EventKind::location, fmt::format("{}={}:{}", resource, node, to_string(score))},
+  return {{forecast::EventKind::location, fmt::format("{}={}:{}", resource, node, to_string(score))},
           msg::explain::step_prefer(resource, node, to_string(score))};
 }
 

@@ -32,19 +32,6 @@ UserMessage activation_obstacle(const Plan& plan, const Placement& placement, co
 
 }  // namespace
 
-std::string_view role_name(Role role) {
-  switch (role) {
-    case Role::promoted:
-      return "Promoted";
-    case Role::unpromoted:
-      return "Unpromoted";
-    case Role::started:
-      return "Started";
-    default:
-      return "Stopped";
-  }
-}
-
 UserMessage role_message(Role role) {
   switch (role) {
     case Role::promoted:
@@ -200,12 +187,6 @@ UserMessage blocked_reason(const Plan& plan, const Action& action) {
     at = before;
   }
   return reason_message(plan, *at);
-}
-
-tl::unexpected<Error> unknown_name_error(const UserMessage& error, std::string_view name,
-                                         const std::vector<std::string>& known) {
-  const auto similar = did_you_mean(name, known);
-  return fail(ErrorKind::not_found, similar ? msg::explain::with_suggestion(error, *similar) : error);
 }
 
 }  // namespace relevo::explain

@@ -12,9 +12,7 @@
 
 namespace relevo::explain {
 
-/// Returns `Started`, `Promoted`, `Unpromoted` or `Stopped`.
-[[nodiscard]] std::string_view role_name(scheduler::Role role);
-/// Returns role_name() as a message.
+/// Returns forecast::role_name() as a message.
 [[nodiscard]] UserMessage role_message(scheduler::Role role);
 /// Returns why a node can run no resources, such as `is in standby`.
 [[nodiscard]] UserMessage unusable(const scheduler::Node& node);
@@ -27,9 +25,5 @@ namespace relevo::explain {
 [[nodiscard]] UserMessage action_name(const scheduler::Plan& plan, const scheduler::Action& action);
 /// Returns why an action cannot run: its own reason, or else the nearest reason along its unrunnable dependencies.
 [[nodiscard]] UserMessage blocked_reason(const scheduler::Plan& plan, const scheduler::Action& action);
-
-/// Returns a not_found error for `name`. If `known` has a similar name, the error suggests it.
-[[nodiscard]] tl::unexpected<Error> unknown_name_error(const UserMessage& error, std::string_view name,
-                                                       const std::vector<std::string>& known);
 
 }  // namespace relevo::explain

@@ -11,9 +11,9 @@
 #include "common/message/codes/verify.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/explain/explain.hpp"
-#include "resmgr/explain/inject.hpp"
 #include "resmgr/explain/text.hpp"
 #include "resmgr/explain/verify_parts.hpp"
+#include "resmgr/forecast/inject.hpp"
 #include "resmgr/history/node_history.hpp"
 #include "resmgr/scheduler/scheduler.hpp"
 
@@ -45,7 +45,7 @@ cib::Document with_all_nodes_online(const cib::Document& document, LocalTime now
   std::vector<std::string> names;
   for (const auto node : result.section("nodes").children("node"))
     if (xml::attribute_or(node, "type", "member") != "remote") names.emplace_back(xml::attribute_or(node, "uname"));
-  for (const auto& name : names) (void)inject_node_event(result, name, NodeEvent::up, now.at);
+  for (const auto& name : names) (void)forecast::inject_node_event(result, name, forecast::NodeEvent::up, now.at);
   return result;
 }
 

@@ -8,8 +8,8 @@
 #include "common/message/codes/secret.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/notices.hpp"
-#include "resmgr/explain/simulate.hpp"
 #include "resmgr/explain/verify.hpp"
+#include "resmgr/forecast/forecast.hpp"
 #include "resmgr/manifest/state/revert.hpp"
 #include "resmgr/manifest/stop_step.hpp"
 #include "resmgr/model/secret.hpp"
@@ -33,7 +33,7 @@ class Timeline {
     }
   }
 
-  void add(const explain::SimulatedTransition& transition) {
+  void add(const forecast::SimulatedTransition& transition) {
     const auto& plan = transition.plan;
     const auto start = end_;
     std::vector<Downtime> ends(plan.actions.size());
@@ -77,7 +77,7 @@ class Timeline {
 };
 
 Result<RunningResources> finally_running(const cib::Document& document, LocalTime now) {
-  const auto simulated = explain::simulate_until_stable(document, now);
+  const auto simulated = forecast::predict(document, {now});
   if (!simulated) return pass(simulated.error());
   return running_resources(simulated->document, now);
 }
@@ -107,14 +107,15 @@ std::vector<UserMessage> all_warnings(const cib::Document& current, const ApplyP
   return warnings;
 }
 
-Result<Forecast> forecast(const cib::Document& current, const ApplyPlan& plan, LocalTime now) {
+Result<Forecast> forecast(const cib::Document& current, const ApplyPlan& plan, const forecast::Conditions& conditions) {
+  const auto now = conditions.now;
   Forecast result;
   Timeline timeline(current, result);
   result.applied = plan.document.clone();
   if (!resources_to_stop(current, plan, now).empty()) {
     auto disabled = with_disabled(current, plan.removed_resources);
     if (!disabled) return pass(disabled.error());
-    auto stopped = explain::simulate_until_stable(*disabled, now);
+    auto stopped = forecast::predict(*disabled, conditions);
     if (!stopped) return pass(stopped.error());
     if (const auto active = resources_to_stop(stopped->document, plan, now); !active.empty())
       return fail(ErrorKind::invalid, msg::manifest::cannot_stop(join(active, ", ")));
@@ -124,7 +125,7 @@ Result<Forecast> forecast(const cib::Document& current, const ApplyPlan& plan, L
     result.disabled = std::move(*disabled);
     result.stopped = std::move(stopped->document);
   }
-  const auto simulated = explain::simulate_until_stable(result.applied, now);
+  const auto simulated = forecast::predict(result.applied, conditions);
   if (!simulated) return pass(simulated.error());
   for (const auto& transition : simulated->transitions) timeline.add(transition);
   return result;

@@ -4,6 +4,7 @@
 #include <chrono>
 #include <optional>
 
+#include "resmgr/forecast/conditions.hpp"
 #include "resmgr/manifest/manifest.hpp"
 #include "resmgr/manifest/state/running.hpp"
 
@@ -24,7 +25,7 @@ struct Forecast {
 };
 
 /// Simulates the apply. Fails if a removed resource cannot be stopped, for example because it is unmanaged.
-Result<Forecast> forecast(const cib::Document& current, const ApplyPlan& plan, LocalTime now);
+Result<Forecast> forecast(const cib::Document& current, const ApplyPlan& plan, const forecast::Conditions& conditions);
 
 /// Returns the warnings of the plan, and the findings of crm_verify that the change would add.
 [[nodiscard]] std::vector<UserMessage> all_warnings(const cib::Document& current, const ApplyPlan& plan, LocalTime now);

@@ -37,7 +37,7 @@ json node_watchdog(const cib::NodeWatchdog& w) {
   return {{"node", w.node}, {"state", w.state}, {"grade", w.grade}, {"disks", w.disks}, {"problem", w.problem}};
 }
 
-json readiness(const takeover::Readiness& r) {
+json readiness(const forecast::Readiness& r) {
   return {{"resource", r.resource}, {"node", r.node}, {"target", r.target},
           {"verdict", takeover::verdict_name(r.verdict)}, {"reason", r.reason.text()}};
 }
@@ -63,11 +63,11 @@ json resources_of(const ClusterView& cluster) {
 
 std::string resources_json(const ClusterView& cluster) { return resources_of(cluster).dump(2); }
 
-std::string failover_json(const std::vector<takeover::Readiness>& failover) {
+std::string failover_json(const std::vector<forecast::Readiness>& failover) {
   return list_of(failover, readiness).dump(2);
 }
 
-std::string to_json(const ClusterView& cluster, const std::vector<takeover::Readiness>* failover) {
+std::string to_json(const ClusterView& cluster, const std::vector<forecast::Readiness>* failover) {
   json out{{"format", 1},
                  {"cluster",
                   {{"name", cluster.cluster_name},

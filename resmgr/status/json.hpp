@@ -4,14 +4,14 @@
 #include <string>
 
 #include "resmgr/status/cluster_view.hpp"
-#include "resmgr/takeover/readiness.hpp"
+#include "resmgr/forecast/readiness.hpp"
 
 namespace relevo::status {
 
 /// `{"format": 1, "cluster": ..., "nodes": [...], "resources": [...], "failures": [...]}`, indented.
-[[nodiscard]] std::string to_json(const ClusterView& cluster, const std::vector<takeover::Readiness>* failover = nullptr);
+[[nodiscard]] std::string to_json(const ClusterView& cluster, const std::vector<forecast::Readiness>* failover = nullptr);
 /// Returns only the member `failover`.
-[[nodiscard]] std::string failover_json(const std::vector<takeover::Readiness>& failover);
+[[nodiscard]] std::string failover_json(const std::vector<forecast::Readiness>& failover);
 /// Only the list of resources.
 [[nodiscard]] std::string resources_json(const ClusterView& cluster);
 

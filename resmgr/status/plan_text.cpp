@@ -1,14 +1,10 @@
-// Comparing plans; see plan_text.hpp.
+// Formats the effects of a change.
 #include "resmgr/status/plan_text.hpp"
-
-#include <iterator>
-#include <map>
 
 #include <fmt/format.h>
 
-#include "common/io/local_time.hpp"
+#include "common/message/codes/forecast.hpp"
 #include "common/message/codes/status.hpp"
-#include "resmgr/planner/planner.hpp"
 
 namespace relevo::status {
 namespace {
@@ -44,7 +40,7 @@ UserMessage verb_of(Verdict verdict) {
   return msg::status::leave();
 }
 
-UserMessage action_of(const planner::Placement& p) {
+UserMessage action_of(const forecast::Change& p) {
   const auto verb = verb_of(p.verdict);
   if (p.verdict == Verdict::start) return msg::status::action_on_node(verb, p.resource, p.to);
   if (p.verdict == Verdict::stop) return msg::status::action_on_node(verb, p.resource, p.from);
@@ -53,39 +49,32 @@ UserMessage action_of(const planner::Placement& p) {
   return msg::status::action_on_node(verb, p.resource, p.to.empty() ? p.from : p.to);
 }
 
-std::string line(const planner::Placement& p) {
+std::string line(const forecast::Change& p) {
   const char sign = p.verdict == Verdict::start ? '+' : p.verdict == Verdict::stop ? '-' : '~';
-  return fmt::format("  {} {}\n", sign, placement_message(p));
+  return fmt::format("  {} {}\n", sign, change_message(p));
 }
 
 }  // namespace
 
-UserMessage placement_message(const planner::Placement& placement) {
-  const auto action = action_of(placement);
-  if (placement.hold != scheduler::HoldKind::none) return msg::status::action_held(action, placement.reason);
-  return placement.reason.empty() ? action : msg::status::action_with_reason(action, placement.reason);
+UserMessage change_message(const forecast::Change& change) {
+  const auto action = action_of(change);
+  if (change.reason.empty()) return action;
+  if (change.is_blocked) return msg::status::action_held(action, change.reason);
+  return change.is_held ? msg::forecast::action_delayed(action, change.reason)
+                        : msg::status::action_with_reason(action, change.reason);
 }
 
-Result<std::string> plan_difference(const cib::Document& before, const cib::Document& after, WallTime now,
-                                    const model::Holds& holds) {
-  planner::PlanOptions options;
-  options.holds = holds;
-  options.utc_offset = io::utc_offset(now);
-  auto old_plan = planner::plan(before, now, options);
-  auto new_plan = planner::plan(after, now, options);
-  if (!old_plan) return pass(old_plan.error());
-  if (!new_plan) return pass(new_plan.error());
-  std::map<std::string, planner::Placement> old_places;
-  for (const auto& p : old_plan->placements) old_places[p.resource] = p;
-  std::string out;
-  for (const auto& p : new_plan->placements) {
-    const auto old = old_places.find(p.resource);
-    const bool same = old != old_places.end() && old->second.verdict == p.verdict && old->second.to == p.to &&
-                      old->second.details == p.details && old->second.hold == p.hold;
-    if (!same && p.verdict != Verdict::leave) out += line(p);
-  }
-  if (out.empty()) return std::string("This change would not start, stop or move any resource.\n");
-  return "This change would:\n" + out;
+std::string effects_text(const forecast::Effects& effects) {
+  std::string text =
+      effects.changes.empty() ? "This change would not start, stop or move any resource.\n" : "This change would:\n";
+  for (const auto& change : effects.changes) text += line(change);
+  for (const auto& warning : effects.warnings) text += fmt::format("Warning: {}\n", warning);
+  return text;
+}
+
+Result<std::string> plan_difference(const cib::Document& before, const cib::Document& after,
+                                    const forecast::Conditions& conditions) {
+  return forecast::effects_of(before, after, conditions).map(effects_text);
 }
 
 }  // namespace relevo::status

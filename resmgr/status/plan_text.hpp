@@ -1,22 +1,22 @@
-// What a change would do, before it is made: the plans of two CIBs side by side.
+// Describes what a change would do, before it is made.
 #pragma once
 
 #include <string>
 
 #include "common/base/result.hpp"
-#include "common/base/time.hpp"
 #include "resmgr/cib/document.hpp"
-#include "resmgr/model/holds.hpp"
-#include "resmgr/planner/plan.hpp"
+#include "resmgr/forecast/effects.hpp"
 
 namespace relevo::status {
 
 /// Describes the change of one instance with its reason, such as `move VIP from n1 to n2  (n1 is in standby)`.
-[[nodiscard]] UserMessage placement_message(const planner::Placement& placement);
+[[nodiscard]] UserMessage change_message(const forecast::Change& change);
 
-/// One line a resource that the change would start, stop, move or restart, with the reason; "nothing would move" else.
-/// For a running cluster, pass the `holds` of its snapshot.
-Result<std::string> plan_difference(const cib::Document& before, const cib::Document& after, WallTime now,
-                                    const model::Holds& holds = {});
+/// Returns one line for each resource that would start, stop, move or restart, followed by the warnings.
+[[nodiscard]] std::string effects_text(const forecast::Effects& effects);
+
+/// Returns effects_text() for a change of the CIB from `before` to `after`.
+Result<std::string> plan_difference(const cib::Document& before, const cib::Document& after,
+                                    const forecast::Conditions& conditions);
 
 }  // namespace relevo::status

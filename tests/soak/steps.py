@@ -38,6 +38,7 @@ STEPS = [
     *parts("simulation.fencing", 8, "{build}/tests/relevo_sim_cluster --fencing --hours 250 --jobs 2 {part}001"),
     *parts("simulation.watchdog", 10, "{build}/tests/relevo_sim_cluster --watchdog --hours 100 --jobs 2 {part}001"),
 
+    Step("simulation.forecasts", "{build}/tests/relevo_sim_cluster --forecasts --jobs 2 1 1700"),
     Step("simulation.removed_fixes", "python3 tests/sim/cluster/removed_fixes.py {build}"),
 
     # chaos.py chooses a new seed for each run, and prints it.
@@ -52,6 +53,7 @@ STEPS = [
     Step("endurance.pauses", f"env SPAN_SECONDS=600 {SYSTEM}/endurance/endurance.py pauses 50"),
     Step("endurance.key_rotation", f"{SYSTEM}/membership/rotation.py {{build}} 100"),
 
+    *parts("forecast.labs", 4, f"{SYSTEM}/forecast/compare.py --pairs 25 --seed {{part}}"),
     Step("drill.gap", f"{SYSTEM}/drill/drill.py gap --strict"),
 
     Step("fencing.short_disturbances", f"{SYSTEM}/fencing_safety/short_disturbances.py --runs 10"),

@@ -38,8 +38,8 @@ const events::Entry* last_change(const std::vector<events::Entry>& changes, cons
   return of_object;
 }
 
-Status print_actions(const cib::Document& before, const cib::Document& after, WallTime now, const model::Holds& holds) {
-  const auto text = status::plan_difference(before, after, now, holds);
+Status print_actions(const cib::Document& before, const cib::Document& after, const forecast::Conditions& conditions) {
+  const auto text = status::plan_difference(before, after, conditions);
   if (!text) return pass(text.error());
   print_line(std::string_view(*text).substr(0, text->size() - 1));
   return {};
@@ -74,21 +74,20 @@ void print_unlisted(const manifest::ApplyPlan& plan) {
 }
 
 Result<bool> print_forecast(const session::Session& session, const manifest::ApplyPlan& plan) {
-  const auto now = io::local_now();
+  const auto conditions = session.conditions();
   const auto& current = session.document();
-  const auto& holds = session.snapshot().holds;
   if (cib::has_notice(current, cib::safe_mode_notice)) {
     say("The effect on resources is not shown, because a resource manager is in safe mode.");
     return true;
   }
-  const auto forecast = manifest::forecast(current, plan, now);
+  const auto forecast = manifest::forecast(current, plan, conditions);
   if (!forecast) return pass(forecast.error());
   if (forecast->disabled) {
     say("Step 1 disables the resources that are removed.");
-    if (auto shown = print_actions(current, *forecast->disabled, now.at, holds); !shown) return pass(shown.error());
+    if (auto shown = print_actions(current, *forecast->disabled, conditions); !shown) return pass(shown.error());
     say("Step 2 applies the file.");
   }
-  if (auto shown = print_actions(forecast->stopped ? *forecast->stopped : current, forecast->applied, now.at, holds);
+  if (auto shown = print_actions(forecast->stopped ? *forecast->stopped : current, forecast->applied, conditions);
       !shown)
     return pass(shown.error());
   for (const auto& [resource, downtime] : forecast->downtimes)

@@ -151,7 +151,7 @@ int plan_and_perform(Request request, bool only_plan, bool skip_question) {
   if (const auto node = edit::find_node(session->document(), request.to); node && !request.to.empty())
     request.to = node->attribute("uname").value();
   const auto plan = make_plan(session->document(), session->snapshot(), request,
-                              unique_id(session->snapshot().local_node), io::local_now());
+                              unique_id(session->snapshot().local_node), session->conditions());
   if (!plan) return refuse(plan.error().reason);
   print_plan(request, *plan);
   if (only_plan) return exit_ok;

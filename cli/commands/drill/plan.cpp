@@ -6,8 +6,8 @@
 #include "common/message/codes/drill.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
-#include "resmgr/explain/simulate.hpp"
-#include "resmgr/explain/simulated_event.hpp"
+#include "resmgr/forecast/forecast.hpp"
+#include "resmgr/forecast/simulated_event.hpp"
 
 namespace relevo::cli::drill {
 namespace {
@@ -15,23 +15,28 @@ namespace {
 NodeScore ban(const std::string& node) { return {node, "-INFINITY"}; }
 
 /// The stable state after a simulated step.
-struct Forecast {
+struct StepOutcome {
   std::string node;
-  std::vector<explain::Position> positions;
+  std::vector<forecast::Position> positions;
 };
 
-Result<Forecast> forecast(const cib::Document& document, const Plan& plan, const NodeScores& scores, LocalTime now,
-                          bool loses_source = false) {
+Result<StepOutcome> outcome_of(const cib::Document& document, const Plan& plan, const NodeScores& scores, LocalTime now,
+                               bool loses_source = false) {
   auto changed = cib::apply(document, {plan.constraints.replace(document, scores, now.at), "", "", "", now.at});
   if (!changed) return pass(changed.error());
-  if (loses_source)
-    if (auto done = explain::apply_event(changed->document, {explain::EventKind::kill, plan.source}, now); !done)
-      return pass(done.error());
-  const auto stable = explain::simulate_until_stable(changed->document, now);
+  std::vector<forecast::SimulatedEvent> events;
+  if (loses_source) events.push_back({forecast::EventKind::fence, plan.source});
+  auto conditions = plan.conditions;
+  conditions.now = now;
+  const auto stable = forecast::predict(changed->document, conditions, events);
   if (!stable) return pass(stable.error());
+  // A drill must not run into a failure that is already known.
+  const auto failure = std::ranges::find_if(stable->defects, &forecast::Defect::start_fails);
+  if (failure != stable->defects.end() || !stable->unfenced.empty() || stable->costs_quorum())
+    return fail(forecast::warnings_of(*stable).front());
   const auto view = status::build(stable->document, {}, now);
   if (!view) return pass(view.error());
-  return Forecast{node_of(*view, plan), explain::positions(stable->document, now)};
+  return StepOutcome{node_of(*view, plan), stable->positions};
 }
 
 Status find_source(const pugi::xml_node& resource, const status::ClusterView& view, Plan& plan) {
@@ -90,12 +95,12 @@ Status choose_target(const cib::Document& document, const status::ClusterView& v
   const bool is_fence = request.kind == Kind::fence;
   // The score 0 has no effect. Its constraint only marks the drill as being in progress.
   plan.scores = {is_fence ? NodeScore{plan.source, "0"} : ban(plan.source)};
-  auto result = forecast(document, plan, plan.scores, now, is_fence);
+  auto result = outcome_of(document, plan, plan.scores, now, is_fence);
   if (result && !request.to.empty() && result->node != request.to) {
     // A preference would move the resource before the fault, and would open a node of an opt-in cluster to it.
     for (const auto& node : view.nodes)
       if (node.name != plan.source && node.name != request.to) plan.scores.push_back(ban(node.name));
-    result = forecast(document, plan, plan.scores, now, is_fence);
+    result = outcome_of(document, plan, plan.scores, now, is_fence);
     if (result && result->node != request.to) return fail(msg::drill::target_unusable(request.resource, request.to));
   }
   if (!result) return pass(result.error());
@@ -105,11 +110,11 @@ Status choose_target(const cib::Document& document, const status::ClusterView& v
     auto scores = scores_for_move(document, plan, plan.source, plan.target, now);
     if (!scores) return pass(scores.error());
     plan.scores = std::move(*scores);
-    result = forecast(document, plan, plan.scores, now);
+    result = outcome_of(document, plan, plan.scores, now);
     if (!result) return pass(result.error());
   }
-  for (const auto& before : explain::positions(document, now))
-    if (const auto after = std::ranges::find(result->positions, before.resource, &explain::Position::resource);
+  for (const auto& before : forecast::positions(document, now))
+    if (const auto after = std::ranges::find(result->positions, before.resource, &forecast::Position::resource);
         after != result->positions.end() && *after != before)
       plan.effects.push_back(fmt::format("{}: {} -> {}", before.resource, before.state, after->state));
   return {};
@@ -158,7 +163,7 @@ Result<NodeScores> scores_for_move(const cib::Document& document, const Plan& pl
                                    const std::string& to, LocalTime now) {
   const NodeScore preference{to, "INFINITY"};
   for (const auto& scores : {NodeScores{preference}, NodeScores{preference, ban(from)}}) {
-    const auto result = forecast(document, plan, scores, now);
+    const auto result = outcome_of(document, plan, scores, now);
     if (!result) return pass(result.error());
     if (result->node == to) return scores;
   }
@@ -166,7 +171,8 @@ Result<NodeScores> scores_for_move(const cib::Document& document, const Plan& pl
 }
 
 Result<Plan> make_plan(const cib::Document& document, const resmgr::Snapshot& snapshot, const Request& request,
-                       const std::string& drill_id, LocalTime now) {
+                       const std::string& drill_id, const forecast::Conditions& conditions) {
+  const auto now = conditions.now;
   const auto resource = edit::find_resource(document, request.resource);
   if (!resource) return pass(resource.error());
   if (!request.to.empty())
@@ -178,6 +184,7 @@ Result<Plan> make_plan(const cib::Document& document, const resmgr::Snapshot& sn
   if (auto healthy = check_health(*view); !healthy) return pass(healthy.error());
   if (!snapshot.idle) return fail(msg::drill::busy());
   Plan plan;
+  plan.conditions = conditions;
   plan.constraints = {request.resource, drill_id};
   if (auto found = find_source(*resource, *view, plan); !found) return pass(found.error());
   if (request.to == plan.source) return fail(msg::drill::already_there(request.resource, request.to));

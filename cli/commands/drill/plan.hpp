@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "cli/commands/drill/constraints.hpp"
+#include "resmgr/forecast/conditions.hpp"
 #include "resmgr/status/cluster_view.hpp"
 
 namespace relevo::cli::drill {
@@ -27,6 +28,7 @@ struct Request {
 /// What a drill will do.
 struct Plan {
   DrillConstraints constraints;
+  forecast::Conditions conditions{{{}, {}}};  ///< as they were when the drill was planned
   std::string source, target;
   std::string observer;  ///< runs the probe; the target, if the cluster has no third node
   std::set<std::string> primitives;
@@ -47,7 +49,7 @@ Status check_health(const status::ClusterView& view, const ExpectedFaults& expec
 [[nodiscard]] std::string node_of(const status::ClusterStatus& status, const Plan& plan);
 /// Plans a drill, or fails with the reason for refusing it.
 Result<Plan> make_plan(const cib::Document& document, const resmgr::Snapshot& snapshot, const Request& request,
-                       const std::string& drill_id, LocalTime now);
+                       const std::string& drill_id, const forecast::Conditions& conditions);
 /// Returns the scores that move the resource to `to`. They ban `from` only if a preference is not enough.
 Result<NodeScores> scores_for_move(const cib::Document& document, const Plan& plan, const std::string& from,
                                    const std::string& to, LocalTime now);

@@ -113,7 +113,8 @@ void Runner::read_new_failovers(std::vector<events::Failover>& found) {
 Status Runner::prepare() {
   if (auto read = session_.refresh(); !read) return read;
   const auto now = io::local_now();
-  const auto current = make_plan(session_.document(), session_.snapshot(), request_, plan_.constraints.drill_id, now);
+  const auto current =
+      make_plan(session_.document(), session_.snapshot(), request_, plan_.constraints.drill_id, session_.conditions());
   if (!current) return pass(current.error());
   if (current->effects != plan_.effects) return fail(msg::drill::plan_outdated());
   if (const auto settings = supervisor::check_config(io::find_root(request_.root)))

@@ -7,6 +7,7 @@
 #include "common/message/codes/command.hpp"
 #include "common/message/codes/session.hpp"
 #include "resmgr/rules/date.hpp"
+#include "resmgr/status/conditions.hpp"
 
 namespace relevo::cli::explain {
 
@@ -24,7 +25,9 @@ Result<Input> read_input(const InputOptions& options) {
   auto document = cib::Document::parse(snapshot->cib);
   if (!document)
     return in_context(document.error(), options.file.empty() ? msg::session::live_cib() : verbatim(options.file));
-  return Input{std::move(*document), now, !options.file.empty(), std::move(*snapshot)};
+  auto conditions = options.file.empty() ? status::conditions_of(*snapshot, io::find_root(options.root), now)
+                                         : forecast::Conditions{now, true};
+  return Input{std::move(*document), now, !options.file.empty(), std::move(*snapshot), std::move(conditions)};
 }
 
 }  // namespace relevo::cli::explain

@@ -8,6 +8,7 @@
 #include "common/base/result.hpp"
 #include "resmgr/cib/document.hpp"
 #include "resmgr/client/client.hpp"
+#include "resmgr/forecast/conditions.hpp"
 
 namespace relevo::cli::explain {
 
@@ -32,6 +33,7 @@ struct Input {
   LocalTime now;
   bool is_saved;              ///< the CIB comes from a file, in which private parameters may be masked
   resmgr::Snapshot snapshot;  ///< the state of the running cluster; for a file, only the CIB text is set
+  forecast::Conditions conditions;
 };
 /// Reads the CIB from the file in `options`, or from the running cluster if no file is given.
 Result<Input> read_input(const InputOptions& options);

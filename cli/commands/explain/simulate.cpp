@@ -1,6 +1,7 @@
 // `relevo simulate`: applies simulated events to a copy of the CIB, and prints the resulting placement and actions.
 #include <algorithm>
 #include <iterator>
+#include <utility>
 
 #include <nlohmann/json.hpp>
 
@@ -11,16 +12,16 @@
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
-#include "resmgr/explain/simulate.hpp"
-#include "resmgr/explain/simulated_event.hpp"
+#include "resmgr/forecast/forecast.hpp"
+#include "resmgr/forecast/simulated_event.hpp"
 #include "resmgr/model/cluster_options.hpp"
 
 namespace relevo::cli::explain {
 namespace {
 
+using forecast::Position;
+using forecast::SimulatedTransition;
 using nlohmann::json;
-using relevo::explain::Position;
-using relevo::explain::SimulatedTransition;
 
 struct Comparison {
   std::string resource, before, after;
@@ -59,7 +60,7 @@ bool is_shutdown(const scheduler::Action& action) {
 
 /// Returns one line for each executed action, including pseudo-actions.
 std::vector<std::string> steps_of(const SimulatedTransition& transition) {
-  const relevo::explain::SimulatedPlan simulated{transition.executed, {}};
+  const forecast::SimulatedPlan simulated{transition.executed, {}};
   auto lines = split(status::pacemaker::executed_text(transition.plan, simulated), '\n');
   std::erase(lines, "");
   return lines;
@@ -96,22 +97,34 @@ json json_of(const SimulatedTransition& transition) {
   return {{"changes", std::move(changes)}, {"steps", steps_of(transition)}};
 }
 
+json running_json(const forecast::Running& running) {
+  auto all = json::object();
+  for (const auto& [resource, nodes] : running)
+    all[resource] = {{"active", nodes.active}, {"promoted", nodes.promoted}};
+  return all;
+}
+
 /// Rejects an unknown or invalid cluster property. It would have no effect, but the output would list it as applied.
-Status check_property(relevo::explain::EventKind kind, const std::string& subject) {
+Status check_property(forecast::EventKind kind, const std::string& subject) {
   const auto equals = subject.find('=');
-  if (kind != relevo::explain::EventKind::property || equals == std::string::npos) return {};
+  if (kind != forecast::EventKind::property || equals == std::string::npos) return {};
   return model::check_option(subject.substr(0, equals), subject.substr(equals + 1));
 }
 
 void print(const std::vector<std::string>& descriptions, const std::vector<Comparison>& rows,
-           const relevo::explain::SimulationResult& simulation) {
+           const forecast::Forecast& simulation) {
   auto text =
       descriptions.empty() ? std::string("No simulated events:\n") : "What if " + join(descriptions, ", and ") + ":\n";
   text += table(rows) + "\n";
-  for (std::size_t i = 0; i < simulation.transitions.size(); ++i)
-    text += (i == 0 ? "The cluster would make these changes:\n" : "Next transition:\n") +
-            transition_text(simulation.transitions[i]) + "\n";
-  if (simulation.transitions.empty()) text += "The cluster would take no action.\n";
+  const auto warnings = forecast::warnings_of(simulation);
+  for (const auto& warning : warnings) text += fmt::format("Warning: {}\n", warning);
+  if (!warnings.empty()) text += "\n";
+  bool has_acted = false;
+  for (const auto& transition : simulation.transitions)
+    if (!transition.executed.empty())
+      text += (std::exchange(has_acted, true) ? "Next transition:\n" : "The cluster would make these changes:\n") +
+              transition_text(transition) + "\n";
+  if (!has_acted) text += "The cluster would take no action.\n";
   if (!simulation.is_stable) text += "The cluster would not reach a stable state. Further transitions are not shown.\n";
   print_line(text + "This was a simulation. Nothing was changed.");
 }
@@ -119,7 +132,7 @@ void print(const std::vector<std::string>& descriptions, const std::vector<Compa
 }  // namespace
 
 int simulate(const std::vector<std::string>& args) {
-  const auto kinds = relevo::explain::event_options();
+  const auto kinds = forecast::event_options();
   std::vector<std::vector<std::string>> event_arguments(kinds.size());
   InputOptions input;
   Options options("relevo simulate [--standby NODE] [--kill NODE] [--delete CONSTRAINT] ...",
@@ -138,18 +151,17 @@ int simulate(const std::vector<std::string>& args) {
 
   auto read = read_input(input);
   if (!read) return print_error(read.error());
-  const auto before = relevo::explain::positions(read->document, read->now);
-  std::vector<std::string> descriptions;
+  const auto before = forecast::positions(read->document, read->now);
+  std::vector<forecast::SimulatedEvent> events;
   for (std::size_t i = 0; i < kinds.size(); ++i)
     for (const auto& subject : event_arguments[i]) {
       if (const auto valid = check_property(kinds[i].kind, subject); !valid) return print_error(valid.error());
-      auto done = relevo::explain::apply_event(read->document, {kinds[i].kind, subject}, read->now);
-      if (!done) return print_error(done.error());
-      descriptions.push_back(done->text());
+      events.push_back({kinds[i].kind, subject});
     }
-  const auto simulation = relevo::explain::simulate_until_stable(read->document, read->now, read->is_saved);
+  const auto simulation = forecast::predict(read->document, read->conditions, events);
   if (!simulation) return print_error(simulation.error());
-  const auto rows = compare(before, relevo::explain::positions(simulation->document, read->now));
+  const auto descriptions = texts_of(simulation->descriptions);
+  const auto rows = compare(before, simulation->positions);
   if (!input.json) {
     print(descriptions, rows, *simulation);
     return exit_ok;
@@ -158,10 +170,18 @@ int simulate(const std::vector<std::string>& args) {
   for (const auto& row : rows)
     resources.push_back(
         {{"resource", row.resource}, {"before", row.before}, {"after", row.after}, {"changes", row.changes()}});
-  for (const auto& transition : simulation->transitions) transitions.push_back(json_of(transition));
+  for (const auto& transition : simulation->transitions)
+    if (!transition.executed.empty()) transitions.push_back(json_of(transition));
   print_json({{"supposed", descriptions},
               {"resources", std::move(resources)},
               {"rests", simulation->is_stable},
+              {"quorate", simulation->has_quorum},
+              {"fenced", simulation->fenced},
+              {"reset", simulation->reset},
+              {"running", running_json(simulation->running)},
+              {"open_promotions", simulation->open_promotions},
+              {"open_placements", simulation->open_placements},
+              {"warnings", texts_of(forecast::warnings_of(*simulation))},
               {"transitions", std::move(transitions)}});
   return exit_ok;
 }

@@ -158,13 +158,13 @@ Result<events::Undo> plan_undo(session::Session& session, const io::Root& root, 
 }
 
 /// In safe mode the scheduler crashes on this configuration. It would crash this command too.
-Status print_consequences(const cib::Document& before, const cib::Document& after, WallTime now,
-                          const model::Holds& holds) {
+Status print_consequences(const cib::Document& before, const cib::Document& after,
+                          const forecast::Conditions& conditions) {
   if (cib::has_notice(before, cib::safe_mode_notice)) {
     say("The effect on resources is not shown, because a resource manager is in safe mode.");
     return {};
   }
-  const auto difference = status::plan_difference(before, after, now, holds);
+  const auto difference = status::plan_difference(before, after, conditions);
   if (!difference) return pass(difference.error());
   fmt::print("{}", *difference);
   return {};
@@ -235,7 +235,6 @@ int undo(const std::vector<std::string>& args) {
   Entries history;
   const auto undo = plan_undo(*session, io::find_root(source.root), history);
   if (!undo) return print_error(undo.error());
-  const WallTime now{std::time(nullptr)};
   const auto client = to_string(cib::ClientName{"undo", "", undo->change.version});
   const auto applied = session->preview(undo->operations, client);
   if (!applied) return print_error(applied.error());
@@ -247,8 +246,7 @@ int undo(const std::vector<std::string>& args) {
   for (const auto& object : undo->deletes) say("Warning: this deletes {}.", object);
   if (undo->changes_nothing)
     say("That command did not change the configuration. The next undo reverts the change before it.");
-  if (const auto shown = print_consequences(session->document(), applied->document, now, session->snapshot().holds);
-      !shown)
+  if (const auto shown = print_consequences(session->document(), applied->document, session->conditions()); !shown)
     return print_error(shown.error());
   if (plan || (!force && ::isatty(STDIN_FILENO) == 1 && !says_yes("Revert this change? [y/N] "))) {
     session::print_plan_footer();

@@ -6,12 +6,13 @@
 #include <fmt/format.h>
 
 #include "cli/compat/pcs/manual.hpp"
-#include "cli/session/move_simulation.hpp"
+#include "common/io/local_time.hpp"
 #include "common/message/codes/pcs.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/constraint_checks.hpp"
 #include "resmgr/edit/draft.hpp"
 #include "resmgr/edit/lookup.hpp"
+#include "resmgr/forecast/effects.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
@@ -41,10 +42,13 @@ Result<std::vector<Relocation>> relocations(const cib::Document& document, const
   edit::Draft draft(document);
   zero_stickiness(draft.section("resources"));
   zero_stickiness(draft.section("rsc_defaults"));
-  const auto planned = session::placements(draft.document());
+  const auto planned = forecast::predict(draft.document(), {io::local_now()});
   if (!planned) return pass(planned.error());
   std::vector<Relocation> list;
-  for (const auto& [name, placement] : *planned) {
+  auto changes = forecast::changes_of(*planned);
+  std::ranges::stable_sort(changes, {}, &forecast::Change::resource);
+  for (const auto& placement : changes) {
+    const auto& name = placement.resource;
     if (placement.from.empty() || placement.to.empty() || placement.from == placement.to) continue;
     const auto top_level = placement.parents.empty() ? name : placement.parents.back();
     const auto found = edit::find_resource(document, top_level);

@@ -51,11 +51,10 @@ Status print_membership(const std::string& root, bool with_quorum) {
   return {};
 }
 
-using Failover = std::vector<takeover::Readiness>;
+using Failover = std::vector<forecast::Readiness>;
 
-Failover read_failover(const Session& session, const Arguments& arguments, std::size_t work_limit) {
-  return status::read_takeover_readiness(session.document(), io::find_root(arguments.root), io::local_now(),
-                                         status::arbiter_state(session.snapshot().quorum_reason), work_limit);
+Failover read_failover(const Session& session, std::size_t work_limit) {
+  return status::read_takeover_readiness(session.document(), session.conditions(), work_limit);
 }
 
 /// For a live cluster, also sets `*failover` if it is given and the output needs it.
@@ -70,7 +69,7 @@ Result<status::ClusterView> read_view(const Arguments& arguments, std::optional<
   const bool is_shown =
       arguments.json || ::isatty(STDOUT_FILENO) == 1 || takeover::has_published_problem(session->document());
   if (failover != nullptr && session->live() && is_shown)
-    *failover = read_failover(*session, arguments, takeover::interactive_work_limit);
+    *failover = read_failover(*session, forecast::interactive_work_limit);
   return cluster;
 }
 
@@ -92,7 +91,7 @@ void print_warnings(const status::ClusterView& cluster, const Failover& failover
     warnings.push_back(msg::pcs::status_move_constraints(join(cluster.moved, "', '")));
     warnings.push_back(msg::pcs::status_move_constraints_hint());
   }
-  for (auto& warning : takeover::check_warnings(failover)) warnings.push_back(std::move(warning));
+  for (auto& warning : forecast::check_warnings(failover)) warnings.push_back(std::move(warning));
   if (warnings.empty()) return;
   fmt::print("\nWARNINGS:\n");
   for (const auto& warning : warnings) fmt::print("{}\n", warning);
@@ -113,7 +112,7 @@ Status failover_status(const Arguments& arguments) {
   const auto session = Session::open(arguments);
   if (!session) return pass(session.error());
   status::announce_safe_mode(session->document());
-  const auto all = read_failover(*session, arguments, SIZE_MAX);
+  const auto all = read_failover(*session, SIZE_MAX);
   fmt::print("{}", arguments.json ? status::failover_json(all) + "\n" : status::render_takeover(all));
   return {};
 }

@@ -15,6 +15,7 @@
 #include "common/message/codes/session.hpp"
 #include "resmgr/client/protocol.hpp"
 #include "resmgr/edit/lookup.hpp"
+#include "resmgr/status/conditions.hpp"
 #include "resmgr/status/text.hpp"
 
 namespace relevo::cli::hostd::api {
@@ -115,8 +116,8 @@ void ChangeHandler::plan_with(const ChangeRequest& request, const resmgr::Snapsh
         plan_change(request, parsed->document,
                     {local, load_metadata, session::address_checker(root.prefix), history, undo ? &*undo : nullptr});
     if (!planned) return tl::unexpected(planned.error());
-    auto preview = preview_of(request, parsed->document, *planned, local, address, certificate_names, history,
-                              parsed->snapshot.holds);
+    auto preview = preview_of(request, parsed->document, *planned, status::conditions_of(parsed->snapshot, root, local),
+                              address, certificate_names, history);
     if (!preview) return pass(preview.error());
     return std::make_shared<Job>(Job{request, std::move(*planned), std::move(*preview),
                                      std::make_shared<const cib::Document>(std::move(parsed->document))});

@@ -33,8 +33,7 @@
 #include "resmgr/edit/removal.hpp"
 #include "resmgr/edit/update.hpp"
 #include "resmgr/events/log/undo.hpp"
-#include "resmgr/explain/inject.hpp"
-#include "resmgr/explain/simulated_event.hpp"
+#include "resmgr/forecast/simulated_event.hpp"
 #include "resmgr/metadata/catalogue.hpp"
 #include "resmgr/metadata/services.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
@@ -287,7 +286,7 @@ Result<cib::Document> after_cleanup(const ChangeRequest& request, const cib::Doc
   auto after = document.clone();
   auto ids = request.arg("resource").empty() ? edit::resource_ids(document) : std::vector{request.arg("resource")};
   for (const auto& id : ids)
-    if (const auto done = relevo::explain::apply_event(after, {relevo::explain::EventKind::cleanup, id}, now); !done)
+    if (const auto done = forecast::apply_event(after, {forecast::EventKind::cleanup, id}, now); !done)
       return pass(done.error());
   return after;
 }
@@ -361,10 +360,6 @@ tl::expected<PlannedChange, Rejection> plan_change(const ChangeRequest& wanted, 
   planned.node = request.arg("node");
   if (is_fence(request)) {
     planned.after = document.clone();
-    if (auto injected = relevo::explain::inject_node_event(planned.after, planned.node,
-                                                           relevo::explain::NodeEvent::leave, context.now.at);
-        !injected)
-      return pass(injected.error());
     return planned;
   }
   if (request.action == "undo") {

@@ -18,6 +18,7 @@
 #include "resmgr/manifest/forecast.hpp"
 #include "resmgr/manifest/state/objects.hpp"
 #include "resmgr/manifest/stop_step.hpp"
+#include "resmgr/status/conditions.hpp"
 
 namespace relevo::cli::hostd::api {
 namespace {
@@ -88,17 +89,19 @@ struct ConfigHandler::Step {
     return Step{std::make_shared<const cib::Document>(std::move(parsed->document))};
   }
 
-  Status plan_first(const manifest::Planner& planner, const model::Holds& holds, LocalTime now) {
+  Status plan_first(const manifest::Planner& planner, const forecast::Conditions& conditions) {
+    const auto now = conditions.now;
     auto planned = planner(*read);
     if (!planned) return pass(planned.error());
-    const auto actions = predicted_actions(*read, planned->document, now, holds);
+    const auto actions = predicted_actions(*read, planned->document, conditions);
     if (!actions) return pass(actions.error());
     planned->warnings = manifest::all_warnings(*read, *planned, now);
     summary = summary_of(*planned, *actions);
     operations = planned->operations;
     if (manifest::resources_to_stop(*read, *planned, now).empty()) return {};
     // Refuse before the first step if a removed resource cannot stop, for example because it is unmanaged.
-    if (const auto simulated = manifest::forecast(*read, *planned, now); !simulated) return pass(simulated.error());
+    if (const auto simulated = manifest::forecast(*read, *planned, conditions); !simulated)
+      return pass(simulated.error());
     auto made = manifest::StopStep::make(*read, *planned);
     if (!made) return pass(made.error());
     stop = std::make_shared<const manifest::StopStep>(std::move(*made));
@@ -166,13 +169,13 @@ void ConfigHandler::plan(const std::shared_ptr<Update>& update) {
       if (!planned) planned = fail(planned.error().kind, edit::without_force_hint(planned.error().reason));
       return planned;
     };
-    const auto work = [snapshot, planner, stop = update->stop, etag = update->if_match,
+    const auto work = [snapshot, planner, stop = update->stop, etag = update->if_match, root = services_.root,
                        now = io::local_time(services_.loop.wall())]() -> Result<Step> {
       auto step = Step::from(*snapshot);
       if (!step) return step;
       if (!stop && !matches_etag(etag, etag_of(step->read->version()))) return pass(conflict_error());
-      const auto planned =
-          stop ? step->plan_second(planner, *stop, now) : step->plan_first(planner, snapshot->holds, now);
+      const auto planned = stop ? step->plan_second(planner, *stop, now)
+                                : step->plan_first(planner, status::conditions_of(*snapshot, root, now));
       if (!planned) return pass(planned.error());
       return step;
     };

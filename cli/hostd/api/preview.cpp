@@ -2,79 +2,51 @@
 #include "cli/hostd/api/preview.hpp"
 
 #include <algorithm>
-#include <map>
 #include <set>
+#include <utility>
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "cli/hostd/api/forecast.hpp"
+#include "cli/hostd/api/downtime.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codec.hpp"
 #include "common/message/codes/api.hpp"
+#include "common/message/codes/forecast.hpp"
 #include "common/message/codes/http_api.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/virtual_addresses.hpp"
 #include "resmgr/events/log/event_log.hpp"
 #include "resmgr/explain/verify.hpp"
+#include "resmgr/forecast/effects.hpp"
 #include "resmgr/model/digest.hpp"
-#include "resmgr/planner/planner.hpp"
+#include "resmgr/model/instance_name.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
 #include "resmgr/status/plan_text.hpp"
 
 namespace relevo::cli::hostd::api {
 namespace {
 
+using forecast::Change;
 using nlohmann::json;
-using planner::Placement;
 
 /// Returns what an action contributes to the digest. It has no text from the catalogue, because a host of another
 /// release may receive the confirmation.
-std::string digest_line(const Placement& p) {
+std::string digest_line(const Change& p) {
   // The reason of a hold can change between the preview and its confirmation, for example with each fence attempt.
-  const UserMessage reason = p.hold == scheduler::HoldKind::none ? p.reason : UserMessage();
+  const UserMessage reason = p.is_held ? UserMessage() : p.reason;
   return fmt::format("\n{} {} {} {} {}", scheduler::word(p.verdict), p.resource, p.from, p.to, encode_message(reason));
 }
 
-/// Returns the resource ID without the instance number of a clone.
-std::string base_resource_id(const Placement& p) { return p.resource.substr(0, p.resource.find(':')); }
-
-struct Consequences {
-  std::vector<Placement> placements;  ///< omits the actions that would also happen without the change
-  std::set<std::string> running;      ///< the resources that run afterward; for a clone, one instance suffices
-};
-
-Result<Consequences> consequences(const cib::Document& before, const cib::Document& after, LocalTime now,
-                                  const model::Holds& holds, const std::string& fenced_node) {
-  planner::PlanOptions options;
-  options.holds = holds;
-  options.utc_offset = now.utc_offset;
-  const auto old_plan = planner::plan(before, now.at, options);
-  if (!fenced_node.empty()) {
-    // The preview assumes that the requested fence has succeeded, which ends the holds that concern its target.
-    options.simulated_down_nodes = {fenced_node};
-    options.holds->guarded_nodes.erase(fenced_node);
-    options.holds->fencing_blockers.erase(fenced_node);
-  }
-  auto new_plan = planner::plan(after, now.at, options);
-  if (!old_plan) return pass(old_plan.error());
-  if (!new_plan) return pass(new_plan.error());
-  std::map<std::string, const Placement*> old_placements;
-  for (const auto& p : old_plan->placements) old_placements[p.resource] = &p;
-  std::set<std::string> running;
-  for (const auto& p : new_plan->placements)
-    if (!p.to.empty()) running.insert(base_resource_id(p));
-  std::erase_if(new_plan->placements, [&](const Placement& p) {
-    const auto old = old_placements.find(p.resource);
-    const bool is_same = old != old_placements.end() && old->second->verdict == p.verdict && old->second->to == p.to &&
-                         old->second->details == p.details && old->second->hold == p.hold;
-    // While a fence attempt runs, the old plan also recovers the resources of its target. They are always listed, so
-    // that the retries of a failing device do not change the preview and invalidate its confirmation.
-    const bool awaits_fence = !fenced_node.empty() && p.from == fenced_node;
-    return (is_same && !awaits_fence) || p.verdict == scheduler::Verdict::leave;
-  });
-  return Consequences{std::move(new_plan->placements), std::move(running)};
+/// Returns what a request does besides changing the CIB.
+std::vector<forecast::SimulatedEvent> events_of(const ChangeRequest& request, const PlannedChange& planned) {
+  using forecast::EventKind;
+  if (is_fence(request)) return {{request.action == "fence" ? EventKind::fence : EventKind::confirm, planned.node}};
+  std::vector<forecast::SimulatedEvent> events;
+  if (request.action == "stop")
+    for (const auto& node : request.args["nodes"]) events.push_back({EventKind::stop, node.get<std::string>()});
+  return events;
 }
 
 json warning(std::string_view id, json values, const UserMessage& message) {
@@ -133,65 +105,85 @@ bool makes_constraint(const ChangeRequest& request) {
 
 /// Returns the node from which the request removes resources, or an empty string.
 std::string drained_node(const ChangeRequest& request) {
+  if (request.action == "stop") return request.args["nodes"].front();
   return request.action == "standby" || request.action == "ban" ? request.arg("node") : std::string();
 }
 
 /// Returns whether the change is already in effect. A client that received no response to `apply` uses this to learn
 /// whether the change was applied.
-bool is_in_effect(const ChangeRequest& request, const cib::Document& before, const cib::Document& after,
+bool is_in_effect(const ChangeRequest& request, const cib::Document& before, const PlannedChange& planned,
                   bool has_actions) {
+  const auto& after = planned.after;
   if (request.action == "move") return !has_actions;  // a completed move leaves no constraint behind
-  if (request.action == "cleanup" || is_fence(request)) return before.text() == after.text();
-  if (request.action == "undo") return false;
+  if (request.action == "cleanup") return before.text() == after.text();
+  if (request.action == "undo" || request.action == "stop") return false;
+  if (is_fence(request)) {
+    const auto cluster = scheduler::read_cluster_state(before, {});
+    const auto node = find_node(cluster, planned.node);
+    const auto state = before.section("status").find_child_by_attribute("uname", planned.node.c_str());
+    return node && !cluster.nodes[*node].online && xml::attribute_or(state, "expected") == "down";
+  }
   return events::fingerprint(before) == events::fingerprint(after);
 }
 
 }  // namespace
 
 Result<std::vector<UserMessage>> predicted_actions(const cib::Document& before, const cib::Document& after,
-                                                   LocalTime now, const model::Holds& holds) {
-  const auto moves = consequences(before, after, now, holds, "");
+                                                   const forecast::Conditions& conditions) {
+  const auto moves = forecast::effects_of(before, after, conditions);
   if (!moves) return pass(moves.error());
   std::vector<UserMessage> actions;
-  actions.reserve(moves->placements.size());
-  for (const auto& placement : moves->placements) actions.push_back(status::placement_message(placement));
+  actions.reserve(moves->changes.size());
+  for (const auto& change : moves->changes) actions.push_back(status::change_message(change));
+  actions.insert(actions.end(), moves->warnings.begin(), moves->warnings.end());
   return actions;
 }
 
 Result<Preview> preview_of(const ChangeRequest& request, const cib::Document& document, const PlannedChange& planned,
-                           LocalTime now, const std::string& address, const std::vector<std::string>& certificate_names,
-                           const std::vector<events::Entry>& history, const model::Holds& holds) {
-  const auto moves = consequences(document, planned.after, now, holds, is_fence(request) ? planned.node : "");
+                           const forecast::Conditions& conditions, const std::string& address,
+                           const std::vector<std::string>& certificate_names,
+                           const std::vector<events::Entry>& history) {
+  const auto now = conditions.now;
+  const auto moves = forecast::effects_of(document, planned.after, conditions, events_of(request, planned));
   if (!moves) return pass(moves.error());
   const bool is_restart = request.action == "restart";
-  if (is_restart && std::ranges::count(moves->placements, scheduler::Verdict::stop, &Placement::verdict) == 0)
+  if (is_restart && std::ranges::count(moves->changes, scheduler::Verdict::stop, &Change::verdict) == 0)
     return fail(ErrorKind::invalid, msg::http_api::change_restart_impossible(request.arg("resource")));
   Preview preview;
   auto& index = preview.index;
   auto actions = json::array(), warnings = json::array();
   std::vector<std::string> stopping;
+  preview.costs_quorum = moves->outcome.costs_quorum();
+  for (const auto& message : moves->warnings)
+    warnings.push_back(warning("said", {{"text", index.add(message)}}, message));
   // `digest_input` collects the input of the digest.
   std::string digest_input = request.args.dump(-1, ' ', false, json::error_handler_t::replace) + request.action;
   const DowntimeEstimator downtime(document, moves_in(history, {}),
                                    {});  // planned moves need no failure detection time
   const auto web_ui_vip = resource_with(document, address);
-  for (const auto& p : moves->placements) {
-    const auto id = base_resource_id(p);
+  bool has_warned = false;
+  for (const auto& p : moves->changes) {
+    const auto id = model::primitive_id_string(p.resource);
     digest_input += digest_line(p);
-    actions.push_back({{"text", index.add(status::placement_message(p))},
+    // A start that stays blocked, or that a known defect fails, does not take the resource to its node.
+    const auto running = moves->outcome.running.find(id);
+    const bool runs = running != moves->outcome.running.end();
+    const bool arrives = runs && running->second.active.contains(p.to);
+    actions.push_back({{"text", index.add(status::change_message(p))},
                        {"resource", id},
                        {"from", p.from},
                        {"to", p.to},
-                       {"about_ms", p.from.empty() || p.to.empty() ? 0 : downtime.ms(id, false)}});
-    if (!p.from.empty() && !moves->running.contains(id)) stopping.push_back(id);
-    if (id == web_ui_vip && p.from != p.to && !is_restart)
+                       {"completes", p.to.empty() ? !p.is_blocked : arrives},
+                       {"about_ms", p.from.empty() || !arrives ? 0 : downtime.ms(id, false)}});
+    if (!p.from.empty() && !runs && std::ranges::count(stopping, id) == 0) stopping.push_back(id);
+    if (id == web_ui_vip && p.from != p.to && !is_restart && (arrives || !runs) && !std::exchange(has_warned, true))
       warnings.push_back(
-          warning("page_moves", {{"address", address}, {"to", p.to}},
-                  p.to.empty() ? msg::api::warning_address_stops(address) : msg::api::warning_address_moves(address)));
+          warning("page_moves", {{"address", address}, {"to", arrives ? p.to : ""}},
+                  arrives ? msg::api::warning_address_moves(address) : msg::api::warning_address_stops(address)));
   }
   const auto node = drained_node(request);
   const bool stops_service = !node.empty() && !stopping.empty();
-  if (stops_service)
+  if (stops_service && !preview.costs_quorum)
     warnings.push_back(
         warning("runs_nowhere", {{"resources", stopping}}, msg::api::warning_no_other_node(join(stopping, ", "))));
   for (const auto& change : planned.reverted)
@@ -203,8 +195,8 @@ Result<Preview> preview_of(const ChangeRequest& request, const cib::Document& do
     warnings.push_back(warning("power_cut", {{"node", planned.node}}, msg::api::warning_power_cut(planned.node)));
   if (request.action == "fence_confirm")
     warnings.push_back(warning("vouch", {{"node", planned.node}}, msg::api::warning_fence_confirmation(planned.node)));
-  const auto ready = ready_nodes(planned.after, now);
-  if (ready.size() == 1 && ready_nodes(document, now).size() > 1)
+  const auto ready = ready_nodes(moves->outcome.document, now);
+  if (ready.size() == 1 && !preview.costs_quorum && ready_nodes(document, now).size() > 1)
     warnings.push_back(warning("no_spare", {{"node", ready.front()}}, msg::api::warning_last_node(ready.front())));
   if (makes_constraint(request)) {
     const auto known = contradictions(document, now);
@@ -219,7 +211,7 @@ Result<Preview> preview_of(const ChangeRequest& request, const cib::Document& do
   const auto confirm_name =
       stops_service || is_fence(request) ? planned.node.substr(0, planned.node.find('.')) : std::string();
   preview.digest = model::md5_hex(digest_input);
-  const bool in_effect = is_in_effect(request, document, planned.after, !moves->placements.empty());
+  const bool in_effect = is_in_effect(request, document, planned, !moves->changes.empty());
   preview.body = index.with_said({{"in_force", in_effect},
                                   {"digest", preview.digest},
                                   {"version", cib::to_string(document.version())},
@@ -228,6 +220,20 @@ Result<Preview> preview_of(const ChangeRequest& request, const cib::Document& do
                                   {"same_as", planned.equivalent_command},
                                   {"confirm_name", confirm_name}});
   return preview;
+}
+
+Result<json> stop_preview(const cib::Document& document, const std::vector<std::string>& nodes, bool check_quorum,
+                          const forecast::Conditions& conditions, const std::string& address) {
+  if (nodes.empty()) return fail(ErrorKind::invalid, msg::api::request_nodes_invalid());
+  PlannedChange planned;
+  planned.after = document.clone();
+  planned.node = nodes.front();
+  planned.equivalent_command = fmt::format("pcs cluster stop {}{}", join(nodes, " "), check_quorum ? "" : " --force");
+  auto preview = preview_of({"stop", {{"nodes", nodes}}}, document, planned, conditions, address);
+  if (!preview) return pass(preview.error());
+  if (!check_quorum || !preview->costs_quorum) return std::move(preview->body);
+  preview->body["refusal"] = preview->index.add(msg::forecast::stop_refused());
+  return preview->index.with_said(std::move(preview->body));
 }
 
 }  // namespace relevo::cli::hostd::api

@@ -10,7 +10,7 @@ namespace relevo::cli::hostd::api {
 namespace {
 
 bool changes_configuration(const relevo::explain::Step& step) {
-  using relevo::explain::EventKind;
+  using forecast::EventKind;
   switch (step.event.kind) {
     case EventKind::unstandby:
     case EventKind::unmaintenance:
@@ -43,8 +43,7 @@ edit::EditResult change_from_remedy(const cib::Document& document, const std::st
   }
   auto after = document.clone();
   for (const auto& step : remedy->steps) {
-    if (const auto done = relevo::explain::apply_event(after, step.event, now); !done)
-      change.add_error(done.error().reason);
+    if (const auto done = forecast::apply_event(after, step.event, now); !done) change.add_error(done.error().reason);
     change.info.push_back(step.message);
   }
   // Put the simulated configuration into a draft, which computes the CIB operations from the difference.

@@ -10,6 +10,7 @@
 #include "cli/hostd/api/details.hpp"
 #include "cli/hostd/api/events.hpp"
 #include "cli/hostd/api/placement.hpp"
+#include "cli/hostd/api/preview.hpp"
 #include "cli/hostd/api/responses.hpp"
 #include "cli/hostd/api/routes.hpp"
 #include "cli/hostd/api/said.hpp"
@@ -28,6 +29,7 @@
 #include "common/message/codes/http_api.hpp"
 #include "resmgr/client/protocol.hpp"
 #include "resmgr/manifest/manifest.hpp"
+#include "resmgr/status/conditions.hpp"
 
 namespace relevo::cli::hostd::api {
 
@@ -268,6 +270,8 @@ void Router::dispatch(const AuthenticatedUser& caller, const Call& call) {
       return view.config.put(caller, call.request, call.target, channel);
     case Endpoint::cluster:
       return authenticator_.may_change(caller) ? start_or_stop_cluster(caller, call) : ask_for_password();
+    case Endpoint::plan_stop:
+      return start_or_stop_cluster(caller, call);
     case Endpoint::roles:
       return authenticator_.list_roles(channel);
     case Endpoint::assign_role:
@@ -297,12 +301,14 @@ void Router::serve_token_request(const AuthenticatedUser& caller, const Call& ca
 }
 
 /// Starts or stops the cluster on the named nodes, or on all nodes of the local cluster if none is named.
+/// A preview of a stop passes the same checks of its request.
 void Router::start_or_stop_cluster(const AuthenticatedUser& caller, const Call& call) {
   const auto verb = call.match.route->path.substr(call.match.route->path.find('/') + 1);
   auto known = services_.shared_store().names("host/");
   // Before the first `pcs host auth`, the shared data does not list even this host.
   if (known.empty()) known.push_back(services_.host);
   auto hosts = json::array();
+  std::vector<std::string> node_names;
   if (const auto nodes = call.body.find("nodes"); nodes != call.body.end()) {
     if (!nodes->is_array() || nodes->empty())
       return call.channel.answer(error_response(400, "invalid", msg::api::request_nodes_invalid()));
@@ -311,19 +317,28 @@ void Router::start_or_stop_cluster(const AuthenticatedUser& caller, const Call& 
       const auto found = host_of_node(known, name);
       if (!found) return call.channel.answer(error_response(404, "not_found", msg::api::host_unknown(name)));
       hosts.push_back(*found);
+      node_names.push_back(name);
     }
   } else {
     const auto names = local_cluster_nodes(services_);
     if (!names) return call.channel.answer(error_response(names.error()));
     // A node that is not authenticated stays in the list, so that the response reports it.
     for (const auto& name : *names) hosts.push_back(host_of_node(known, name).value_or(name));
+    node_names = *names;
   }
-  log::write(Level::notice, msg::http_api::log_admin_request(caller.session.user, call.match.route->path));
   // A request without this field stops the nodes in any case, as in earlier releases. Several nodes are first marked as
   // shutting down, which cannot be undone, so only the stop of one node can be checked.
   const auto check = call.body.value("check_quorum", json(false));
   if (!check.is_boolean() || (check.get<bool>() && hosts.size() != 1))
     return call.channel.answer(error_response(400, "invalid", msg::api::request_check_quorum_invalid()));
+  if (call.match.route->endpoint == Endpoint::plan_stop)
+    return view_of(caller).changes.respond_with_query(
+        call.channel, [node_names, check, root = services_.root, now = io::local_time(services_.loop.wall()),
+                       address = address_of(call.request.header("host"))](const ParsedSnapshot& parsed) {
+          return stop_preview(parsed.document, node_names, check.get<bool>(),
+                              status::conditions_of(parsed.snapshot, root, now), address);
+        });
+  log::write(Level::notice, msg::http_api::log_admin_request(caller.session.user, call.match.route->path));
   const auto run = [=, this, channel = call.channel] {
     run_admin_request(caller, channel, "all", {{"verb", verb}, {"hosts", hosts}, {"check_quorum", check}},
                       [channel](const json& answer) { channel.answer(json_response(answer)); });

@@ -9,6 +9,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "cli/hostd/api/downtime.hpp"
 #include "cli/hostd/api/events.hpp"
 #include "cli/hostd/api/moves.hpp"
 #include "cli/hostd/api/said.hpp"
@@ -19,12 +20,14 @@
 #include "common/message/codes/quorum.hpp"
 #include "common/message/codes/status.hpp"
 #include "resmgr/cib/properties.hpp"
-#include "resmgr/cib/quorum_exemptions.hpp"
 #include "resmgr/cib/watchdog.hpp"
 #include "resmgr/events/log/legacy_text.hpp"
+#include "resmgr/forecast/effects.hpp"
+#include "resmgr/forecast/votes.hpp"
 #include "resmgr/model/ocf.hpp"
 #include "resmgr/model/score.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
+#include "resmgr/status/conditions.hpp"
 #include "resmgr/status/dashboard.hpp"
 
 namespace relevo::cli::hostd::api {
@@ -97,30 +100,6 @@ std::int64_t quorum_lost_at(const std::vector<events::Entry>& history) {
   return 0;
 }
 
-/// Returns the quorum reason with its codes. The daemons of an earlier release send only the text, in the wording that
-/// their history has too. They can still be running after an upgrade of this host.
-UserMessage typed_quorum_reason(const UserMessage& reason) {
-  if (!reason.code().empty()) return reason;
-  const auto event = events::read_legacy_event(events::legacy_text(msg::event::quorum_gained(reason)));
-  return event.is(msg::event::quorum_gained) ? event.argument("why") : reason;
-}
-
-/// The vote counts in a quorum reason. A count that the reason does not give is 0.
-struct VoteCounts {
-  std::int64_t present = 0, expected = 0, needed = 0;
-};
-
-VoteCounts vote_counts_in(const UserMessage& reason) {
-  for (const auto code : std::initializer_list<MessageId>{msg::quorum::votes, msg::quorum::votes_with_arbiter,
-                                                          msg::quorum::votes_two_node, msg::quorum::votes_after_split,
-                                                          msg::quorum::waiting_for_all})
-    if (const auto votes = reason.find(code); !votes.empty()) {
-      const auto count = [&](std::string_view name) { return parse_int(votes.argument(name).text()).value_or(0); };
-      return {count("votes"), count("expected"), count("needed")};
-    }
-  return {};
-}
-
 /// Builds one state. Problems are collected while the nodes and resources are serialized, so cluster_json() runs last.
 class StateBuilder {
  public:
@@ -132,8 +111,7 @@ class StateBuilder {
     for (const auto& resource : inputs.cluster.resources) instances_[plain_id(resource.id)].push_back(&resource);
     for (const auto& line : inputs.cluster.history) histories_[plain_id(line.resource)].push_back(&line);
     for (const auto& move : moves_) last_moves_[move.resource] = &move;
-    for (const auto& one : inputs.failover_targets) failover_targets_[one.resource].push_back(&one);
-    for (const auto& one : inputs.readiness)
+    for (const auto& one : inputs.failovers)
       if (one.verdict != takeover::Verdict::unknown) readiness_[{one.resource, one.node}] = &one;
   }
 
@@ -231,6 +209,7 @@ class StateBuilder {
     const bool will_start = move != inputs_.moves.end() || is_about_to_start(id);
     const auto state = is_unknown ? "unknown" : known == "stopped" && will_start ? "starting" : known;
     check_resource(resource, state, row.detail);
+    const auto* failover = resource.nodes.empty() || is_unknown ? nullptr : readiness_[{id, resource.nodes.front()}];
     json out{{"id", id},
              {"agent", resource.agent},
              {"inside", resource.inside.empty() ? "" : collections[resource.inside.front()].id},
@@ -242,10 +221,12 @@ class StateBuilder {
                                               : row.since},
              {"about", index_.add(row.detail)},
              {"last_move", nullptr},
-             {"if_fails", is_unknown ? json::array() : failover_json(id, resource)}};
+             {"if_fails", failover_json(failover)}};
     if (move != inputs_.moves.end()) out["moves_to"] = move->second;
-    if (const auto* one = resource.nodes.empty() || is_unknown ? nullptr : readiness_[{id, resource.nodes.front()}])
-      out["takeover"] = {{"ready", one->verdict != takeover::Verdict::blocked}, {"why", index_.add(one->reason)}};
+    if (failover != nullptr && failover->is_service)
+      out["takeover"] = {{"ready", failover->verdict != takeover::Verdict::blocked},
+                         {"verdict", takeover::verdict_name(failover->verdict)},
+                         {"why", index_.add(failover->reason)}};
     if (is_instance) out["copy"] = next_instance_[id]++;
     if (!is_instance) add_last_move(id, out);
     return out;
@@ -259,17 +240,12 @@ class StateBuilder {
   }
 
   /// Returns the failover target and the estimated downtime for a failure of the resource's node.
-  json failover_json(const std::string& id, const status::ResourceLine& resource) {
+  [[nodiscard]] json failover_json(const forecast::Readiness* failover) const {
     auto list = json::array();
-    // If one more failure would cost quorum, no node takes over, unless the resource does not need quorum.
-    const bool can_fail_over = tolerated_failures() > 0 ||
-                               cib::property(inputs_.document, "no-quorum-policy") == "ignore" ||
-                               exempt_from_quorum_.contains(id);
-    for (const auto* one : failover_targets_[id]) {
-      if (resource.nodes != std::vector{one->node}) continue;
-      const auto to = can_fail_over ? one->to : std::string();
-      list.push_back({{"node", one->node}, {"to", to}, {"about_ms", to.empty() ? 0 : downtime_.ms(id, true)}});
-    }
+    if (failover != nullptr && failover->is_sole)
+      list.push_back({{"node", failover->node},
+                      {"to", failover->target},
+                      {"about_ms", failover->target.empty() ? 0 : downtime_.ms(failover->resource, true)}});
     return list;
   }
 
@@ -381,7 +357,7 @@ class StateBuilder {
     }
     if (!cluster.fencing_enabled) add_problem("no_fencing", json::object(), msg::api::problem_fencing_disabled());
     for (const auto& warning : cluster.safety_warnings) add_warning(warning);
-    for (const auto& warning : takeover::check_warnings(inputs_.readiness)) add_warning(warning);
+    for (const auto& warning : forecast::check_warnings(inputs_.failovers)) add_warning(warning);
     for (const auto& warning : cluster.warnings)
       if (std::none_of(fences.begin(), fences.end(), [&](const auto& fence) {
             // Such a warning repeats the problem `fence_failed`.
@@ -456,10 +432,8 @@ class StateBuilder {
   const StateInputs& inputs_;
   std::vector<cib::NodeWatchdog> watchdogs_ = cib::node_watchdogs(inputs_.document);
   MessageIndex index_{inputs_.history};
-  UserMessage quorum_reason_ = typed_quorum_reason(inputs_.cluster.quorum_reason);
-  VoteCounts votes_ = vote_counts_in(quorum_reason_);
-  // relevo-start-alone is left out: in two-node mode, the survivor of a failure keeps quorum anyway.
-  std::set<std::string> exempt_from_quorum_ = cib::resources_exempt_from_quorum(inputs_.document, false);
+  UserMessage quorum_reason_ = status::typed_quorum_reason(inputs_.cluster.quorum_reason);
+  forecast::VoteCounts votes_ = forecast::vote_counts_in(quorum_reason_);
   status::Dashboard dashboard_;
   std::vector<Move> moves_;
   DowntimeEstimator downtime_;
@@ -467,15 +441,23 @@ class StateBuilder {
   std::map<std::string, int> next_instance_;  ///< the next instance number for each clone
   // These indexes by primitive ID avoid a search of the whole cluster for each resource.
   std::map<std::string, const Move*> last_moves_;
-  std::map<std::string, std::vector<const FailoverTarget*>> failover_targets_;
   std::map<std::string, std::vector<const status::ResourceLine*>> instances_;
   std::map<std::string, std::vector<const status::HistoryLine*>> histories_;
-  std::map<std::pair<std::string, std::string>, const takeover::Readiness*> readiness_;  ///< by resource and node
+  std::map<std::pair<std::string, std::string>, const forecast::Readiness*> readiness_;  ///< by resource and node
   std::set<const status::ResourceLine*> listed_;
   bool is_down_ = false;
 };
 
 }  // namespace
+
+std::map<std::string, std::string> planned_moves(const cib::Document& document,
+                                                 const forecast::Conditions& conditions) {
+  std::map<std::string, std::string> moves;
+  if (const auto outcome = forecast::predict(document, conditions))
+    for (const auto& change : forecast::changes_of(*outcome))
+      if (!change.to.empty() && change.from != change.to && !change.is_blocked) moves[change.resource] = change.to;
+  return moves;
+}
 
 json state_of(const StateInputs& inputs) { return StateBuilder(inputs).build(); }
 

@@ -7,10 +7,9 @@
 
 #include <nlohmann/json_fwd.hpp>
 
-#include "cli/hostd/api/forecast.hpp"
 #include "resmgr/events/log/event_log.hpp"
+#include "resmgr/forecast/readiness.hpp"
 #include "resmgr/status/cluster_view.hpp"
-#include "resmgr/takeover/readiness.hpp"
 
 namespace relevo::cli::hostd::api {
 
@@ -19,13 +18,16 @@ struct StateInputs {
   const cib::Document& document;
   const resmgr::Snapshot& snapshot;
   const status::ClusterView& cluster;
-  const std::vector<events::Entry>& history;            ///< the event history
-  const std::vector<FailoverTarget>& failover_targets;  ///< the failover forecast
-  std::map<std::string, std::string> moves{};           ///< the target node of each resource that will start or move
-  Duration detection_delay{};                           ///< see moves_in()
-  Duration grace{};                              ///< how long a failover waits after the loss of a node is noticed
-  std::vector<takeover::Readiness> readiness{};  ///< from the last time that the cluster was idle
+  const std::vector<events::Entry>& history;          ///< the event history
+  const std::vector<forecast::Readiness>& failovers;  ///< from the last time that the cluster was idle
+  std::map<std::string, std::string> moves{};         ///< the target node of each resource that will start or move
+  Duration detection_delay{};                         ///< see moves_in()
+  Duration grace{};                                   ///< how long a failover waits after the loss of a node is noticed
 };
+
+/// Returns the final node of each resource that will start or move.
+[[nodiscard]] std::map<std::string, std::string> planned_moves(const cib::Document& document,
+                                                               const forecast::Conditions& conditions);
 
 /// Returns the state of a running cluster.
 [[nodiscard]] nlohmann::json state_of(const StateInputs& inputs);

@@ -8,10 +8,12 @@
 
 #include "cli/hostd/api/links.hpp"
 #include "cli/hostd/api/responses.hpp"
+#include "cli/hostd/api/state.hpp"
 #include "cli/hostd/api/state_diff.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/api.hpp"
 #include "resmgr/client/protocol.hpp"
+#include "resmgr/status/conditions.hpp"
 
 namespace relevo::cli::hostd::api {
 namespace {
@@ -70,8 +72,9 @@ void StatePublisher::announce_planned_moves() {
                                        : Result<ParsedSnapshot>(fail(msg::api::cluster_not_running()));
   if (!parsed || parsed->snapshot.idle) return;
   was_idle_ = false;
-  if (const auto moves = planned_moves(parsed->document, io::local_time(services_.loop.wall())); !moves.empty())
-    announce_moves(moves);
+  const auto conditions =
+      status::conditions_of(parsed->snapshot, services_.root, io::local_time(services_.loop.wall()));
+  if (const auto moves = planned_moves(parsed->document, conditions); !moves.empty()) announce_moves(moves);
 }
 
 void StatePublisher::read_journal_later() {

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <utility>
 
 #include <nlohmann/json.hpp>
 
@@ -11,9 +12,10 @@
 #include "common/io/file.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/api.hpp"
+#include "resmgr/cib/notices.hpp"
 #include "resmgr/client/protocol.hpp"
+#include "resmgr/status/conditions.hpp"
 #include "resmgr/status/membership_settings.hpp"
-#include "resmgr/status/takeover.hpp"
 
 namespace relevo::cli::hostd::api {
 namespace {
@@ -77,9 +79,11 @@ nlohmann::json StateSerializer::serialize(const std::shared_ptr<const resmgr::Sn
       relevo::explain::safety_warnings(parsed_->document, status::read_membership_settings(root_));
   // Include the planned moves, so that a browser learns the new node of a virtual IP before it loses its connection.
   const bool is_busy = !parsed_->snapshot.idle;
-  auto moves = is_busy ? planned_moves(parsed_->document, io::local_time(now)) : std::map<std::string, std::string>();
-  auto state = state_of({parsed_->document, parsed_->snapshot, *cluster, history_, failover_targets_, std::move(moves),
-                         detection_time(root_), failover_grace(root_, cluster->fencing_enabled), readiness_});
+  auto moves =
+      is_busy ? planned_moves(parsed_->document, status::conditions_of(parsed_->snapshot, root_, io::local_time(now)))
+              : std::map<std::string, std::string>();
+  auto state = state_of({parsed_->document, parsed_->snapshot, *cluster, history_, failovers_, std::move(moves),
+                         detection_time(root_), failover_grace(root_, cluster->fencing_enabled)});
   state["journal"] = journal_ ? history_hash(*journal_) : 0;
   return state;
 }
@@ -96,17 +100,14 @@ const std::string& StateSerializer::cluster_name() {
 }
 
 bool StateSerializer::update_forecast(WallTime now) {
-  if (!parsed_ || !parsed_->snapshot.idle) return false;
-  auto targets = has_forecast_ ? failover_targets_ : forecast(parsed_->document, io::local_time(now));
-  has_forecast_ = true;
-  auto readiness = status::read_takeover_readiness(parsed_->document, root_, io::local_time(now),
-                                                   status::arbiter_state(parsed_->snapshot.quorum_reason));
-  const auto is_same = [](const takeover::Readiness& a, const takeover::Readiness& b) {
-    return a.resource == b.resource && a.node == b.node && a.verdict == b.verdict && a.reason == b.reason;
-  };
-  if (targets == failover_targets_ && std::ranges::equal(readiness, readiness_, is_same)) return false;
-  readiness_ = std::move(readiness);
-  failover_targets_ = std::move(targets);
+  if (!parsed_ || !parsed_->snapshot.idle || std::exchange(has_forecast_, true)) return false;
+  std::vector<forecast::Readiness> failovers;
+  // In safe mode, the configuration could crash this process too.
+  if (!cib::has_notice(parsed_->document, cib::safe_mode_notice))
+    failovers = forecast::failovers(parsed_->document,
+                                    status::conditions_of(parsed_->snapshot, root_, io::local_time(now)), SIZE_MAX);
+  if (failovers == failovers_) return false;
+  failovers_ = std::move(failovers);
   return true;
 }
 

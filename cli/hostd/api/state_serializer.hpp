@@ -8,11 +8,10 @@
 
 #include <nlohmann/json_fwd.hpp>
 
-#include "cli/hostd/api/forecast.hpp"
 #include "common/io/root.hpp"
 #include "resmgr/client/client.hpp"
 #include "resmgr/events/log/event_log.hpp"
-#include "resmgr/takeover/readiness.hpp"
+#include "resmgr/forecast/readiness.hpp"
 
 namespace relevo::cli::hostd::api {
 
@@ -58,9 +57,8 @@ class StateSerializer {
   std::vector<events::Entry> history_;
   std::shared_ptr<const resmgr::Snapshot> snapshot_;  ///< the source of `parsed_`
   std::unique_ptr<ParsedSnapshot> parsed_;
-  bool has_forecast_ = false;  ///< `failover_targets_` was computed from `parsed_`
-  std::vector<FailoverTarget> failover_targets_;
-  std::vector<takeover::Readiness> readiness_;
+  bool has_forecast_ = false;  ///< `failovers_` was computed from `parsed_`
+  std::vector<forecast::Readiness> failovers_;
 };
 
 }  // namespace relevo::cli::hostd::api

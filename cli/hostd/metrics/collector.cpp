@@ -10,7 +10,9 @@
 #include "cli/hostd/api/state_serializer.hpp"
 #include "cli/hostd/metrics/render/render.hpp"
 #include "common/io/local_time.hpp"
+#include "common/message/codes/quorum.hpp"
 #include "resmgr/client/protocol.hpp"
+#include "resmgr/status/conditions.hpp"
 #include "resmgr/status/takeover.hpp"
 
 namespace relevo::cli::hostd::metrics {
@@ -28,10 +30,13 @@ std::optional<WallTime> last_change_of(const cib::Document& cib) {
   return WallTime{::timegm(&time)};
 }
 
-/// The cached snapshot cannot tell this, because the loss of the arbiter does not change the CIB.
-takeover::Arbiter arbiter_of(const Scrape& scrape) {
-  const bool votes = resmgr::flag_of(object_of(object_of(scrape.host, "membership"), "quorum"), "device_vote");
-  return votes ? takeover::Arbiter::voting : takeover::Arbiter::missing;
+/// Replaces the votes of the cached snapshot, because the loss of the arbiter does not change the CIB.
+void update_votes(forecast::Conditions& conditions, const Scrape& scrape) {
+  const auto quorum = object_of(object_of(scrape.host, "membership"), "quorum");
+  conditions.is_arbiter_missing = !resmgr::flag_of(quorum, "device_vote");
+  conditions.quorum_reason =
+      msg::quorum::votes(resmgr::number_of(quorum, "total_votes"), resmgr::number_of(quorum, "expected_votes"),
+                         resmgr::number_of(quorum, "quorum"));
 }
 
 }  // namespace
@@ -45,6 +50,7 @@ struct Collector::Collection {
   Instant began;
   int missing_parts = 3;
   Scrape scrape;
+  forecast::Conditions conditions{{{}, {}}};
   std::string cib_text, history_text, rendered;
 };
 
@@ -93,6 +99,7 @@ void Collector::collect() {
 void Collector::collect_cib(const std::shared_ptr<Collection>& collection) {
   const auto use_snapshot = [this, collection] {
     collection->cib_text = snapshot_.cib;
+    collection->conditions = status::conditions_of(snapshot_, root_, collection->scrape.now);
     collection->scrape.local_node = snapshot_.local_node;
     collection->scrape.cib_time = loop_.now() - collection->began;
     on_part(collection);
@@ -117,7 +124,8 @@ void Collector::on_part(const std::shared_ptr<Collection>& collection) {
     scrape.events = history->counters.counts();
     if (auto cib = cib::Document::take(std::move(collection->cib_text))) {
       scrape.last_change = last_change_of(*cib);
-      for (const auto& one : status::read_takeover_readiness(*cib, root, scrape.now, arbiter_of(scrape)))
+      update_votes(collection->conditions, scrape);
+      for (const auto& one : status::read_takeover_readiness(*cib, collection->conditions))
         if (one.verdict != takeover::Verdict::unknown)
           scrape.takeover_ready[one.resource] = one.verdict != takeover::Verdict::blocked;
       scrape.cib = std::move(*cib);

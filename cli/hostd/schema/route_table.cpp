@@ -62,6 +62,8 @@ std::span<const Route> routes() {
        "Empty", "Start the cluster on nodes", {"nodes"}},
       {Endpoint::cluster, "POST", "cluster/stop", Role::admin, Right::write_cib, Effect::changes,
        "Empty", "Stop the cluster on nodes", {"nodes", "check_quorum"}},
+      {Endpoint::plan_stop, "POST", "cluster/stop/plan", Role::viewer, Right::read, Effect::reads,
+       "Plan", "Preview a request to cluster/stop", {"nodes", "check_quorum"}},
       {Endpoint::roles, "GET", "roles", Role::admin, Right::exempt, Effect::reads,
        "Roles", "List the assigned roles"},
       {Endpoint::assign_role, "POST", "roles", Role::admin, Right::exempt, Effect::changes,

@@ -42,6 +42,7 @@ enum class Endpoint : std::uint8_t {
   export_config,
   apply_config,
   cluster,
+  plan_stop,
   roles,
   assign_role,
   hosts,

@@ -94,7 +94,7 @@ export interface Resource {
   /** The place in the configuration order. */
   position?: number;
   /** The result of the takeover checks. */
-  takeover?: { ready: boolean; why: string };
+  takeover?: { ready: boolean; verdict?: "ready" | "unchecked" | "blocked"; why: string };
 }
 
 export interface State {
@@ -231,10 +231,12 @@ export interface Plan {
   in_force: boolean;
   digest: string;
   version: string;
-  actions: { text: string; resource: string; from: string; to: string; about_ms?: number }[];
+  actions: { text: string; resource: string; from: string; to: string; completes?: boolean; about_ms?: number }[];
   warnings: (Said | string)[];
   same_as: string;
   confirm_name: string;
+  /** Why the request would be refused. */
+  refusal?: string;
 }
 
 export interface Session {

@@ -38,6 +38,7 @@ SELECTION = {
                   by_* resource_unmanaged resource_blocked node_unreachable resource_disabled resource_orphaned
                   surplus_instance no_quorum stopped_after_failure no_eligible_node no_capacity *_stopped undecided""",
     "fencing": "*",
+    "forecast": "* !event_*",
     "general": "*",
     "history": "nothing_to_undo change_* undo_*",
     "hostd": """command_exit_code no_response connect_* connection_lost protocol_mismatch host_key_changed signature_invalid

@@ -5,8 +5,8 @@
 
 #include "common/base/text.hpp"
 #include "common/message/codes/migrate.hpp"
-#include "resmgr/explain/simulate.hpp"
-#include "resmgr/explain/simulated_event.hpp"
+#include "resmgr/forecast/forecast.hpp"
+#include "resmgr/forecast/simulated_event.hpp"
 #include "resmgr/planner/planner.hpp"
 #include "resmgr/status/cluster_view.hpp"
 
@@ -44,9 +44,9 @@ std::set<std::string> online_nodes(const cib::Document& document, LocalTime time
 }
 
 std::vector<UserMessage> location_changes(const cib::Document& before, const cib::Document& now, LocalTime time) {
-  const auto found = relevo::explain::positions(now, time);
+  const auto found = forecast::positions(now, time);
   std::vector<UserMessage> out;
-  for (const auto& previous : relevo::explain::positions(without_fence_device_history(before), time)) {
+  for (const auto& previous : forecast::positions(without_fence_device_history(before), time)) {
     const auto current =
         std::find_if(found.begin(), found.end(), [&](const auto& one) { return one.resource == previous.resource; });
     // Additional nodes are acceptable, because a node may already have left when the earlier CIB was saved.
@@ -62,9 +62,8 @@ std::vector<UserMessage> location_changes(const cib::Document& before, const cib
 
 std::vector<UserMessage> disruptive_actions(const cib::Document& document, LocalTime time) {
   auto managed = document.clone();
-  using relevo::explain::EventKind;
-  if (const auto off = relevo::explain::apply_event(managed, {EventKind::property, "maintenance-mode=false"}, time);
-      !off)
+  using forecast::EventKind;
+  if (const auto off = forecast::apply_event(managed, {EventKind::property, "maintenance-mode=false"}, time); !off)
     return {off.error().reason};
   planner::PlanOptions options;
   options.utc_offset = time.utc_offset;

@@ -21,7 +21,7 @@
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/migrate.hpp"
 #include "resmgr/edit/properties.hpp"
-#include "resmgr/explain/inject.hpp"
+#include "resmgr/forecast/inject.hpp"
 
 namespace relevo::cli::migrate {
 namespace {
@@ -284,8 +284,7 @@ Result<std::vector<UserMessage>> StackSwitcher::compare(const std::string& saved
   auto before = cib::Document::parse(saved);
   if (!before) return pass(before.error());
   for (const auto& node : settings_.powered_off_nodes)
-    if (const auto off = relevo::explain::inject_node_event(*before, node, relevo::explain::NodeEvent::leave, time.at);
-        !off)
+    if (const auto off = forecast::inject_node_event(*before, node, forecast::NodeEvent::leave, time.at); !off)
       return pass(off.error());
   return location_changes(*before, now, time);
 }

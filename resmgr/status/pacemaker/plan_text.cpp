@@ -59,7 +59,7 @@ std::string summary_text(const Plan& plan) {
   return out;
 }
 
-std::string executed_text(const Plan& plan, const explain::SimulatedPlan& simulated) {
+std::string executed_text(const Plan& plan, const forecast::SimulatedPlan& simulated) {
   std::string out;
   auto to = std::back_inserter(out);
   for (const auto id : simulated.executed) {

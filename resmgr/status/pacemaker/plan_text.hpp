@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "resmgr/explain/simulate_plan.hpp"
+#include "resmgr/forecast/simulate_plan.hpp"
 #include "resmgr/scheduler/placement/placement.hpp"
 #include "resmgr/scheduler/plan.hpp"
 
@@ -16,7 +16,7 @@ namespace relevo::status::pacemaker {
 /// `relevo explain` gives the reasons for a placement.
 [[nodiscard]] std::string reason_of(const scheduler::Plan& plan, const scheduler::Placement& placement);
 /// The lines of `Executing Cluster Transition:`.
-[[nodiscard]] std::string executed_text(const scheduler::Plan& plan, const explain::SimulatedPlan& simulated);
+[[nodiscard]] std::string executed_text(const scheduler::Plan& plan, const forecast::SimulatedPlan& simulated);
 
 struct ScoreOptions {
   bool scores = false;       ///< -s

@@ -5,8 +5,8 @@
 
 #include "common/base/assert.hpp"
 #include "resmgr/explain/explain.hpp"
-#include "resmgr/explain/simulate_plan.hpp"
 #include "resmgr/explain/verify.hpp"
+#include "resmgr/forecast/simulate_plan.hpp"
 #include "resmgr/scheduler/scheduler.hpp"
 
 using namespace relevo;
@@ -36,7 +36,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     check(*plan);
     const auto again = scheduler::plan(*document, now);
     RELEVO_ASSERT(again && again->actions.size() == plan->actions.size());
-    explain::simulate_plan(*document, *plan, now);
+    forecast::simulate_plan(*document, *plan, now);
   }
   const LocalTime here(now, {});
   (void)explain::verify(text, here);

@@ -1,7 +1,7 @@
 relevo_test_program(relevo_sim_cluster SOURCES main.cpp scenario.cpp scenario_file.cpp world.cpp hosts.cpp daemon.cpp network.cpp bus.cpp votes.cpp agents.cpp
   fence_devices.cpp faults.cpp episodes.cpp checks.cpp explain_check.cpp fence_checks.cpp watchdog_daemon.cpp
-  watchdog_devices.cpp administrator.cpp procedures.cpp hypervisor.cpp
-  DEPS relevo_resmgr_controller relevo_resmgr_explain relevo_plan_check
+  watchdog_devices.cpp administrator.cpp procedures.cpp hypervisor.cpp forecasts.cpp
+  DEPS relevo_resmgr_controller relevo_resmgr_explain relevo_resmgr_forecast relevo_plan_check
   relevo_membership_watchdog Threads::Threads)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   target_compile_options(relevo_sim_cluster PRIVATE -Wno-maybe-uninitialized)
@@ -12,6 +12,10 @@ add_test(NAME "sim_cluster: without fencing, seeds 1 to 100 pass all checks" COM
 add_test(NAME "sim_cluster: without fencing, seeds 101 to 200 pass all checks" COMMAND relevo_sim_cluster 101 200)
 add_test(NAME "sim_cluster: with fencing, seeds 1 to 60 pass all checks" COMMAND relevo_sim_cluster --fencing 1 60)
 add_test(NAME "sim_cluster: with watchdogs, seeds 1 to 24 pass all checks" COMMAND relevo_sim_cluster --watchdog 1 24)
+add_test(NAME "sim_cluster: the forecasts for 100 clusters come true" COMMAND relevo_sim_cluster --forecasts 1 100)
+add_test(NAME "sim_cluster: the history of a lost node does not prevent a shutdown lock" COMMAND relevo_sim_cluster --forecasts 118)
+add_test(NAME "sim_cluster: with freeze, a booting node waits before it starts an exempt resource" COMMAND relevo_sim_cluster --forecasts 373)
+add_test(NAME "sim_cluster: a node that stops without quorum is not fenced" COMMAND relevo_sim_cluster --forecasts 509)
 # Each stored scenario once found a bug.
 file(GLOB scenarios CONFIGURE_DEPENDS scenarios/*.txt)
 foreach(scenario IN LISTS scenarios)

@@ -106,7 +106,7 @@ void World::end_operation(Host& host, RunId id, bool succeeds) {
     return exit_agent(host, id, result);
   }
   const bool activates = run.action == "start" || run.action == "promote";
-  const bool possible = (!activates || has_storage_access(host)) &&
+  const bool possible = (!activates || (has_storage_access(host) && !host.unstartable.contains(run.resource))) &&
                         (run.action == "start" || run.action == "stop" || host.services[run.resource].running);
   succeeds = succeeds && possible;
   // A start or promote that fails may still have taken effect.
@@ -173,6 +173,7 @@ int World::monitor_result(Host& host, const std::string& resource) {
   expire_leases(host);
   const auto found = host.services.find(resource);
   if (found == host.services.end() || !found->second.running) return ocf_not_running;
+  if (found->second.is_faulty) return ocf_error;
   if (planted(PlantedBug::monitor_misreports) && rng_.chance(1, 50)) return ocf_error;
   if (has_storage_access(host)) return found->second.promoted ? ocf_promoted : ocf_ok;
   failure_injected_ = true;

@@ -62,7 +62,8 @@ void World::check_fence_call(const Host& caller, const AgentRun& run) {
   count("fence calls");
   // A process that was paused reads its backlog in order, and cannot know yet what has happened since.
   const bool just_resumed = caller.process && now_ < caller.process->resumed_at + reaction_time;
-  if (!caller.evidence.quorate_since && now_ > caller.evidence.quorum_lost_at + reaction_time && !just_resumed)
+  if (!caller.evidence.quorate_since && now_ > caller.evidence.quorum_lost_at + reaction_time && !just_resumed &&
+      !ignores_quorum_)
     violation(Check::fence_without_quorum, call + " without quorum");
   if (target.evidence.requested) return;
   if (target.evidence.fenced_at_fault == faults_)

@@ -88,6 +88,7 @@ void World::call_device(Host& host, RunId id) {
 }
 
 int World::operate_device(Host& caller, const AgentRun& run) {
+  if (dead_devices_.contains(run.resource)) return exit_failed;
   if (run.action == "monitor" || run.action == "list") return exit_ok;
   if (!run.target) return exit_failed;
   auto& target = hosts_.at(*run.target);

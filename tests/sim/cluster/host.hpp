@@ -52,6 +52,7 @@ struct Service {
   bool primary = false;        ///< from the beginning of a promote to the end of the demote or stop
   bool running = false;        ///< what a monitor finds: the start has taken effect
   bool promoted = false;       ///< what a monitor finds: the promote has taken effect
+  bool is_faulty = false;      ///< monitors fail until the service is stopped
   bool score_missing = false;  ///< crm_attribute failed, so the next monitor calls it again
   Instant lease_ends;          ///< of a virtual IP
 };
@@ -132,6 +133,7 @@ struct Host {
   std::optional<NodeId> incoming_from;  ///< the hypervisor waits for a guest from that host
   std::map<std::uint64_t, AgentRun> agents;
   std::map<std::string, Service> services;
+  std::set<std::string> unstartable;   ///< the resources whose start always fails here
   std::optional<Duration> agent_time;  ///< overrides the random duration of resource agents
   /// Without fencing, nothing can stop this host from running a second instance of a resource until this time.
   Instant unprotected_until;

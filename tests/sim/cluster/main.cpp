@@ -30,6 +30,7 @@ Simulate one cluster for each seed, inject faults, and check the cluster's safet
   --long            Run each cluster for one hour.
   --hours N         Run long clusters from FIRST_SEED on, until N hours are simulated.
   --promotions N    Start a promotable clone N times on three nodes, without faults.
+  --forecasts       Let one event happen at a time, and compare the outcome with its forecast.
   --jobs N          Run N clusters at a time.
   --trace           Print every event.
   --ignore CHECKS   Count the violations of these checks and continue. Give names with commas, or "all".
@@ -67,6 +68,7 @@ constexpr std::array plants{
 struct Options {
   std::uint64_t first = 1, last = 1, hours = 0, promotions = 0, jobs = 1;
   bool fencing = false, watchdog = false, long_run = false, trace = false, twice = false, stops_early = false;
+  bool forecasts = false;
   std::set<Check> ignored;
   const Plant* plant = nullptr;
   std::string store_file, scenario_file;
@@ -87,6 +89,7 @@ std::optional<Options> parse_options(const std::vector<std::string>& args) {
   const std::map<std::string, bool*> flags{{"--fencing", &options.fencing},
 {"--watchdog", &options.watchdog},
                                            {"--long", &options.long_run},
+{"--forecasts", &options.forecasts},
                                            {"--trace", &options.trace},
                                            {"--first", &options.stops_early},
                                            {"--twice", &options.twice}};
@@ -115,9 +118,9 @@ std::optional<Options> parse_options(const std::vector<std::string>& args) {
     }
   }
   const bool runs_many = seeds.size() > 1 || options.hours > 0;
-  if (!options.store_file.empty() && (runs_many || options.twice || options.plant != nullptr)) return std::nullopt;
+  if (!options.store_file.empty() && (runs_many || options.forecasts || options.twice || options.plant != nullptr)) return std::nullopt;
   if (!options.scenario_file.empty()) {
-    const bool draws = !seeds.empty() || options.fencing || options.watchdog || options.long_run || options.hours > 0 || options.promotions > 0;
+    const bool draws = !seeds.empty() || options.forecasts || options.fencing || options.watchdog || options.long_run || options.hours > 0 || options.promotions > 0;
     return draws ? std::nullopt : std::optional(options);
   }
   if (seeds.empty() || seeds.size() > 2 || seeds.front() > seeds.back()) return std::nullopt;
@@ -142,6 +145,7 @@ Result<Scenario> load_scenario(const std::string& path) {
 Scenario scenario_of(const Options& options, std::uint64_t seed) {
   auto scenario = options.stored ? *options.stored : options.promotions > 0 ? promotion_scenario(seed, options.promotions)
                                          : options.watchdog ? watchdog_scenario(seed, options.long_run) : draw_scenario(seed, options.fencing, options.long_run);
+  if (options.forecasts) scenario = forecast_scenario(seed);
   scenario.trace = options.trace ? Trace::print : options.twice ? Trace::digest : Trace::off;
   scenario.ignored = options.ignored;
   return scenario;
@@ -150,6 +154,7 @@ Scenario scenario_of(const Options& options, std::uint64_t seed) {
 std::string replay_command(const Options& options, std::uint64_t seed) {
   std::string command = "relevo_sim_cluster --trace";
   if (options.fencing) command += options.watchdog ? " --watchdog" : " --fencing";
+  if (options.forecasts) command += " --forecasts";
   if (options.long_run) command += " --long";
   if (options.promotions > 0) command += fmt::format(" --promotions {}", options.promotions);
   for (const auto check : options.ignored) command += fmt::format(" --ignore {}", name_of(check));
@@ -211,9 +216,13 @@ int run_seeds(const Options& options) {
     fmt::print("To replay the first failed seed, run: {}\n", replay_command(options, *totals.first_failed_seed));
     return exit_violation;
   }
+  if (totals.counters.contains(unforeseen_ties) && totals.counters[unforeseen_ties] > 1 + totals.counters["forecasts"] / 400) {
+    fmt::print("More than one in 400 {}.\n", unforeseen_ties);
+    return exit_violation;
+  }
   if (totals.violations.empty()) fmt::print("No violations.\n");
   // A range of seeds in which nothing happens proves nothing.
-  const auto* essential = options.promotions > 0 ? "promotions"
+  const auto* essential = options.forecasts ? "forecasts" : options.promotions > 0 ? "promotions"
                           : options.fencing      ? "successful fences"
                                                  : "acknowledged changes";
   if (totals.clusters < 10 || totals.counters[essential] >= totals.clusters / 2) return 0;

@@ -36,15 +36,17 @@ enum class Check {
   stale_cache,
   needless_standby,
   dc_in_safe_mode,
+  forecast_differs,
 };
 
 /// The names on the command line and in the output, in the order of `Check`.
-inline constexpr std::array<std::string_view, 20> check_names{
+inline constexpr std::array<std::string_view, 21> check_names{
     "active-twice",       "two-primaries",        "healthy-node-fenced", "double-fence",
     "fence-loop",         "fence-without-quorum", "start-during-fence",  "start-before-unfencing",
     "needless-stop",      "false-failure",        "lost-change",         "not-settled",
     "states-differ",      "controller-bug",       "unsafe-plan",         "explain-differs",
-    "healthy-node-reset", "stale-cache",          "needless-standby",    "dc-in-safe-mode"};
+    "healthy-node-reset", "stale-cache",          "needless-standby",    "dc-in-safe-mode",
+    "forecast-differs"};
 
 [[nodiscard]] inline std::string_view name_of(Check check) { return check_names.at(static_cast<std::size_t>(check)); }
 
@@ -56,6 +58,9 @@ struct Violation {
 
 /// How often each event occurred, by its description. The keys are string literals.
 using Counters = std::map<std::string_view, std::uint64_t>;
+
+/// The counter of the forecasts that name the wrong one of several nodes with the same score.
+inline constexpr std::string_view unforeseen_ties = "forecasts that break a tie in another way";
 
 struct Report {
   std::optional<Violation> violation;  ///< the first one that was not ignored; it ends the run

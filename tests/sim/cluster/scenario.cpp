@@ -173,6 +173,18 @@ Scenario promotion_scenario(std::uint64_t seed, std::uint64_t count) {
   return scenario;
 }
 
+Scenario forecast_scenario(std::uint64_t seed) {
+  const auto kind = Rng(seed).fork(6).below(4);
+  auto scenario = kind == 0 ? watchdog_scenario(seed, false) : draw_scenario(seed, kind != 1, false);
+  // Whether a watchdog expires during a slow stop depends on the duration, which no forecast knows.
+  scenario.agents = {.slow = scenario.has_watchdog() ? 0 : scenario.agents.slow,
+                     .device_slow = scenario.agents.device_slow};
+  scenario.miswired_fallback = false;
+  scenario.workload = Workload::forecasts;
+  scenario.forecasts = 8;
+  return scenario;
+}
+
 std::string describe(const Scenario& scenario) {
   constexpr std::array fencing{"no fencing",   "one power switch", "one device per node",
                                "power levels", "storage fencing",  "storage and power levels",

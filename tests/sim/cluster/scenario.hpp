@@ -47,6 +47,7 @@ enum class PlantedBug {
 enum class Workload {
   faults,      ///< random faults for the scenario's duration
   promotions,  ///< no faults: the promotable clone is disabled and enabled repeatedly
+  forecasts,   ///< one event at a time, each compared with its forecast
 };
 
 enum class Trace { off, digest, print };
@@ -84,7 +85,8 @@ struct Scenario {
   Duration duration = 10min;  ///< no new fault episode begins after this time
   Workload workload = Workload::faults;
   std::uint64_t promotions = 0;
-  std::vector<Step> steps;  ///< from a scenario file; if there are none, the run draws them from the seed
+  std::uint64_t forecasts = 0;  ///< how many events are drawn
+  std::vector<Step> steps;      ///< from a scenario file; if there are none, the run draws them from the seed
 
   PlantedBug bug = PlantedBug::none;
   Trace trace = Trace::off;
@@ -111,6 +113,8 @@ inline constexpr Duration failure_grace = 3s;
 [[nodiscard]] Scenario watchdog_scenario(std::uint64_t seed, bool long_run);
 /// A three-node cluster that starts its promotable clone `count` times.
 [[nodiscard]] Scenario promotion_scenario(std::uint64_t seed, std::uint64_t count);
+/// Draws a cluster of any kind for the comparison of forecasts. Its agents and devices fail only where planted.
+[[nodiscard]] Scenario forecast_scenario(std::uint64_t seed);
 /// One line for the head of a trace.
 [[nodiscard]] std::string describe(const Scenario& scenario);
 

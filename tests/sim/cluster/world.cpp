@@ -36,6 +36,7 @@ Report World::run() {
 }
 
 void World::generate_steps() {
+  if (scenario_.workload == Workload::forecasts) return run_forecasts();
   run_step({"settle"});
   if (scenario_.workload == Workload::promotions) {
     for (std::uint64_t i = 0; i < scenario_.promotions && !failed(); ++i) clone_restart_episode();

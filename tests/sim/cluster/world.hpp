@@ -11,6 +11,7 @@
 #include <tuple>
 #include <vector>
 
+#include "resmgr/forecast/positions.hpp"
 #include "tests/sim/cluster/bus.hpp"
 #include "tests/sim/cluster/host.hpp"
 #include "tests/sim/cluster/report.hpp"
@@ -294,6 +295,20 @@ class World {
   // ---- the comparison of `relevo explain` with the DC's plan (explain_check.cpp)
   void check_explanations(const Host& host, const std::vector<controller::Activation>& planned);
 
+  // ---- the comparison of forecasts with what happens (forecasts.cpp)
+  struct Trial;
+  void run_forecasts();
+  /// Returns a node whose snapshot a command could read, or null.
+  [[nodiscard]] Host* witness();
+  void vary_configuration();
+  void plant_defects();
+  /// Returns nothing if the drawn event is not possible now.
+  [[nodiscard]] std::optional<Trial> draw_trial(const controller::Snapshot& snapshot);
+  /// Returns the services that really run on the nodes of the cluster.
+  [[nodiscard]] forecast::Running running_services();
+  void wait_until_quiet();
+  void compare_forecast(const controller::Snapshot& snapshot, const Trial& trial);
+
   // ---- checks of fencing (fence_checks.cpp)
   void observe_membership();
   [[nodiscard]] bool hears(const Host& observer, const Host& target);
@@ -324,6 +339,8 @@ class World {
   int procedures_ = 0;         ///< those that have not ended
   bool watchdogs_paused_ = false;
   bool fallback_devices_lie_ = false;  ///< the devices of the second fencing level report every node as off
+  std::set<std::string> dead_devices_;  ///< fence devices that fail every call
+  bool ignores_quorum_ = false;  ///< no-quorum-policy is `ignore`
   bool bus_sleeps_ = true;
   bool agents_may_fail_ = false;
   bool failure_injected_ = false;  ///< an operation really failed or was interrupted since the last cleanup

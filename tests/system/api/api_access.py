@@ -15,7 +15,7 @@ def routes(get: str = "", post: str = "", put: str = "") -> set[tuple[str, str]]
 
 PUBLIC = routes("about openapi.json", "login")
 OWN_SESSION = PUBLIC | routes("me", "me confirm logout")
-FILTERED = routes("state live events placement explain/{name} resource/{name} constraints properties fencing alerts agents agents/{name}", "plan")
+FILTERED = routes("state live events placement explain/{name} resource/{name} constraints properties fencing alerts agents agents/{name}", "plan cluster/stop/plan")
 VIEWER = OWN_SESSION | FILTERED | routes("doctor latency")
 OPERATING = VIEWER | routes(post="apply")
 ADMIN = OPERATING | routes("config roles hosts tokens", "cluster/start cluster/stop roles hosts tokens tokens/revoke", "config")
@@ -33,6 +33,7 @@ REQUESTS: dict[str, tuple[Any, str]] = {
     "config": ("unknown: key\n", "400 invalid"),
     "cluster/start": ({"nodes": ["nowhere"]}, "404 not_found"),
     "cluster/stop": ({"nodes": ["nowhere"]}, "404 not_found"),
+    "cluster/stop/plan": ({"nodes": ["nodo1"]}, "200"),
     "roles": ({"user": "unused", "role": ""}, "200"),
     "tokens": ({"name": "unused", "role": "viewer"}, "200"),
     "tokens/revoke": ({"name": "missing"}, "404 not_found"),

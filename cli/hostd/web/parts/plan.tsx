@@ -47,13 +47,14 @@ export function Actions({ plan, isSent, isRestart = false }: { plan: Plan; isSen
   return (
     <ul class="actions">
       {plan.actions.slice(0, MAX_ACTIONS).map((action, index) => {
-        const { resource, from, to, about_ms } = action;
+        const { resource, from, to, completes, about_ms } = action;
         const tone = tones[index];
         return (
           <li key={action.text} title={asSeen(action.text)}>
             {tone && <Sign tone={tone} />}
             <Name of={resource} />
-            <span>{from && to && from !== to ? <Fragment><NodeName of={from} /> → <NodeName of={to} /></Fragment>
+            <span>{completes === false ? <Told text={action.text} />
+              : from && to && from !== to ? <Fragment><NodeName of={from} /> → <NodeName of={to} /></Fragment>
               : from === to ? <Told text={action.text} />
               : say(to ? "plan.starts" : isRestart ? "plan.restarts" : "plan.stops", { node: <NodeName of={to || from} /> })}</span>
             <span class="aside">{tone ? say(`progress.${tone as "good" | "busy" | "bad"}`) : about_ms ? <About ms={about_ms} /> : ""}</span>

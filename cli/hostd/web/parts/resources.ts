@@ -1,7 +1,6 @@
 // Questions about the resources of a state.
 import type { CollectionKind, Resource, ResourceState, State } from "../model";
 import { resourceTone } from "./signs";
-import { meaning } from "../words";
 
 const ADDRESS = /:(IPaddr2?|IPv6addr)$/;
 
@@ -47,8 +46,8 @@ export const matches = (wanted: string, ...texts: string[]) =>
 export const primitiveId = (id: string) => id.replace(/:.*/, "");
 export const isActive = (one: Resource) => resourceTone[one.state] === "good" || one.state === "unmanaged";
 export const isFenceDevice = (one: Resource) => one.agent.startsWith("stonith:");
-/** The target has not run the takeover checks for the resource yet. */
-export const isUnchecked = (takeover: Resource["takeover"]) => meaning(takeover?.why ?? "")?.id === "takeover.not_checked";
+/** Nothing shows yet that the target can start the resource. */
+export const isUnchecked = (takeover: Resource["takeover"]) => takeover?.verdict === "unchecked";
 export const canFailOver = (one: Resource) => one.if_fails.every((next) => next.to) && one.takeover?.ready !== false;
 
 export function groupBy<T>(items: T[], keyOf: (item: T) => string): Map<string, T[]> {

@@ -8,7 +8,7 @@ import { Heading, Panel } from "../parts/layout";
 import { NodeName } from "../parts/names";
 import { NodeTable } from "../parts/node_table";
 import { ResourceTable } from "../parts/resource_table";
-import { canFailOver, hasProblem, isActive, treesOf } from "../parts/resources";
+import { canFailOver, hasProblem, isActive, isUnchecked, treesOf } from "../parts/resources";
 import { resourceTone, Sign, type Tone } from "../parts/signs";
 import { Troubles } from "../parts/troubles";
 import { app } from "../store";
@@ -25,7 +25,9 @@ function Tiles() {
   const online = nodes.filter((one) => one.state === "online").length;
   const enabled = resources.filter((one) => one.state !== "disabled"), active = enabled.filter(isActive).length;
   const problems = resources.filter((one) => hasProblem(one, state));
-  const forecast = resources.filter((one) => one.if_fails.length), ready = forecast.filter(canFailOver).length;
+  const forecast = resources.filter((one) => one.if_fails.length && one.takeover);
+  const blocked = forecast.filter((one) => !canFailOver(one)).length;
+  const unchecked = forecast.filter((one) => canFailOver(one) && isUnchecked(one.takeover)).length, ready = forecast.length - blocked - unchecked;
   const fencing = fencingStatus(state);
   return (
     <ul class="tiles">
@@ -33,8 +35,9 @@ function Tiles() {
         tone={nodes.some((one) => one.state === "unclean") ? "bad" : online < nodes.length ? "warn" : "good"} />
       <Tile route="resources" title="tile.resources" value={ratio(active, enabled.length)} note={say("tile.problems", { count: problems.length })}
         tone={problems.some((one) => resourceTone[one.state] === "bad") ? "bad" : problems.length ? "warn" : active < enabled.length ? "busy" : "good"} />
-      <Tile route="resources" title="tile.failover" value={ratio(ready, forecast.length)} note={say("tile.not_ready", { count: forecast.length - ready })}
-        tone={!forecast.length ? "idle" : ready < forecast.length ? "warn" : "good"} />
+      <Tile route="resources" title="tile.failover" value={ratio(ready, forecast.length)}
+        note={unchecked && !blocked ? say("tile.unchecked", { count: unchecked }) : say("tile.not_ready", { count: blocked })}
+        tone={blocked ? "warn" : !forecast.length || unchecked ? "idle" : "good"} />
       <Tile route="nodes" title="tile.quorum" value={cluster.all_votes ? ratio(cluster.votes, cluster.all_votes) : "–"}
         tone={!cluster.quorate ? "bad" : cluster.may_fail ? "good" : "warn"} note={say(cluster.quorate ? "tile.tolerated" : "page.no_quorum", { count: cluster.may_fail })} />
       <Tile route="fencing" title="view.fencing" tone={fencing.tone} value={say(fencing.label)} note={say("tile.devices", { count: fencing.devices })} />

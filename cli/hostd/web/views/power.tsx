@@ -8,6 +8,7 @@ import { NodeName } from "../parts/names";
 import { Actions, Guard, SameAs, Warnings } from "../parts/plan";
 import { useSending } from "../parts/sending";
 import { Sheet } from "../parts/sheet";
+import { Told } from "../parts/told";
 import { app, change } from "../store";
 import { say } from "../words";
 
@@ -23,8 +24,13 @@ export function Power({ node, verb }: { node: string; verb: "start" | "stop" }) 
   const [plan, setPlan] = useState<Plan | null>(null);
   const [typed, type] = useState("");
   const isStop = verb === "stop";
-  // What has to go is the same as for a standby.
-  useEffect(() => void (isStop && call<Plan>("plan", { do: "standby", node }).then(setPlan, () => {})), []);
+  const [problem, setProblem] = useState("");
+  const body = isStop ? { nodes: [node], check_quorum: true } : { nodes: [node] };
+  // The preview follows the cluster, because another node can fail while the dialog is open.
+  useEffect(() => {
+    if (!isStop || phase !== "asking") return;
+    call<Plan>("cluster/stop/plan", body).then((next) => { setPlan(next); setProblem(""); }, (error: Error) => { setPlan(null); setProblem(error.message); });
+  }, [app.state?.revision]);
   const close = () => change({ power: null });
   const known = app.state?.nodes.find((one) => one.name === node);
   const short = known?.short ?? node;
@@ -35,7 +41,7 @@ export function Power({ node, verb }: { node: string; verb: "start" | "stop" }) 
   const submit = (event: Event) => {
     event.preventDefault();
     if (isOver) close();
-    else void send(`cluster/${verb}`, isStop ? { nodes: [node], check_quorum: true } : { nodes: [node] });
+    else void send(`cluster/${verb}`, body);
   };
   const word = words[verb];
   return (
@@ -47,15 +53,15 @@ export function Power({ node, verb }: { node: string; verb: "start" | "stop" }) 
         {phase === "asking" && isStop && (
           <Fragment>
             {plan && <Warnings plan={plan} />}
-            {app.state?.cluster.may_fail === 0 && <p class="alarm">{say("now.none_may_fail")}</p>}
+            {(plan?.refusal || problem) && <p class="alarm"><Told text={plan?.refusal ?? problem} /></p>}
             <SameAs command={`pcs cluster stop ${node}`} />
-            <Guard word="plan.type_name" name={short} kind="text" value={typed} set={type} />
+            {!plan?.refusal && <Guard word="plan.type_name" name={short} kind="text" value={typed} set={type} />}
           </Fragment>
         )}
         <p class="outcome" role="status">{isOver ? say(isDone ? word.done : word.begun) : phase === "sending" ? say(word.begun) : ""}</p>
         <footer>
           {!isOver && <button type="button" onClick={close}>{say("do.cancel")}</button>}
-          <button class="main" disabled={phase === "sending" || (isStop && !isOver && typed !== short)}>{say(isOver ? "do.close" : word.go)}</button>
+          <button class="main" disabled={phase === "sending" || (isStop && !isOver && (typed !== short || Boolean(plan?.refusal)))}>{say(isOver ? "do.close" : word.go)}</button>
         </footer>
       </form>
     </Sheet>

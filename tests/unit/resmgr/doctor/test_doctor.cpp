@@ -6,10 +6,10 @@
 #include "resmgr/cib/watchdog.hpp"
 #include "resmgr/doctor/judge.hpp"
 #include "resmgr/doctor/work.hpp"
-#include "resmgr/explain/inject.hpp"
-#include "resmgr/explain/simulate.hpp"
-#include "resmgr/explain/simulated_event.hpp"
-#include "resmgr/takeover/readiness.hpp"
+#include "resmgr/forecast/forecast.hpp"
+#include "resmgr/forecast/inject.hpp"
+#include "resmgr/forecast/readiness.hpp"
+#include "resmgr/forecast/simulated_event.hpp"
 
 namespace relevo::doctor {
 namespace {
@@ -45,17 +45,20 @@ struct Cluster {
                 resources.find("fence_") != std::string::npos, nodes, resources, constraints))
             .value();
     for (int n = 1; n <= count; ++n)
-      REQUIRE(explain::inject_node_event(document, fmt::format("n{}", n), explain::NodeEvent::up, now.at));
+      REQUIRE(forecast::inject_node_event(document, fmt::format("n{}", n), forecast::NodeEvent::up, now.at));
     settle();
   }
-  void settle() { document = explain::simulate_until_stable(document, now).value().document; }
-  void apply(explain::EventKind kind, const std::string& subject) {
-    REQUIRE(explain::apply_event(document, {kind, subject}, now));
+  void settle() { document = forecast::predict(document, {now}).value().document; }
+  void apply(forecast::EventKind kind, const std::string& subject) {
+    REQUIRE(forecast::apply_event(document, {kind, subject}, now));
     settle();
   }
   [[nodiscard]] scheduler::ClusterState state() const { return scheduler::read_cluster_state(document, now.at); }
-  [[nodiscard]] takeover::Readiness answer(std::size_t index = 0, const config::ClusterConfig* config = nullptr) const {
-    return takeover::assess(document, state(), config, arbiter).at(index);
+  [[nodiscard]] forecast::Readiness answer(std::size_t index = 0, const config::ClusterConfig* config = nullptr) const {
+    forecast::Conditions conditions{now};
+    if (config != nullptr) conditions.config = std::make_shared<const config::ClusterConfig>(*config);
+    conditions.is_arbiter_missing = is_arbiter_missing;
+    return forecast::assess(document, conditions).at(index);
   }
   [[nodiscard]] std::vector<ResourceCheck> checks(std::uint32_t node) const {
     return plan_resource_checks(state(), scheduler::NodeIndex(node - 1));
@@ -68,15 +71,14 @@ struct Cluster {
     return overall_grade(judge({hosts, document.clone(), true, {}, {}, now}, check));
   }
   cib::Document document;
-  takeover::Arbiter arbiter = takeover::Arbiter::voting;
+  bool is_arbiter_missing = false;
 };
 
 TEST_CASE("the predicted target is the node that a simulated failure selects") {
   Cluster cluster(3, primitive("a"), location("a", "n1", "9") + location("a", "n3", "5"));
   CHECK(cluster.answer().target == "n3");
-  CHECK(takeover::assess(cluster.document, cluster.state(), nullptr, cluster.arbiter, 1).at(0).verdict ==
-        Verdict::unknown);
-  cluster.apply(explain::EventKind::kill, "n1");
+  CHECK(forecast::assess(cluster.document, {now}, 1).at(0).verdict == Verdict::unknown);
+  cluster.apply(forecast::EventKind::kill, "n1");
   CHECK(cluster.answer().node == "n3");
   CHECK(cluster.answer().reason.is(msg::takeover::quorum_lost));
 }
@@ -97,10 +99,10 @@ TEST_CASE("a resource is ready only while its target has passed the checks with 
 
 TEST_CASE("standby, unmanaged resources, order constraints and a missing fence device block a failover") {
   Cluster cluster(2, primitive("a"));
-  cluster.apply(explain::EventKind::standby, "n2");
+  cluster.apply(forecast::EventKind::standby, "n2");
   CHECK(cluster.answer().reason.is(msg::takeover::no_target));
-  cluster.apply(explain::EventKind::unstandby, "n2");
-  cluster.apply(explain::EventKind::unmanage, "a");
+  cluster.apply(forecast::EventKind::unstandby, "n2");
+  cluster.apply(forecast::EventKind::unmanage, "a");
   CHECK(cluster.answer().reason.is(msg::takeover::unmanaged));
   const Cluster ordered(
       2, primitive("a") + primitive("b"),
@@ -142,13 +144,13 @@ TEST_CASE("one of two nodes keeps quorum only with two_node, an arbiter or the t
 TEST_CASE("a missing arbiter blocks a failover only if its vote is needed") {
   const auto count = GENERATE(2U, 4U);
   Cluster cluster(static_cast<int>(count), primitive("a"));
-  cluster.arbiter = takeover::Arbiter::missing;
+  cluster.is_arbiter_missing = true;
   config::ClusterConfig config;
   config.quorum.device.configured = true;
   for (auto n = 1U; n <= count; ++n) config.nodes.push_back({NodeId(n), fmt::format("n{}", n), {}});
   const auto answer = cluster.answer(0, &config);
   CHECK(answer.reason == (count == 2 ? msg::takeover::arbiter_missing("n1") : msg::takeover::not_checked("n2")));
-  CHECK(takeover::check_warnings({answer}).size() == (count == 2 ? 1 : 0));
+  CHECK(forecast::check_warnings({answer}).size() == (count == 2 ? 1 : 0));
 }
 
 TEST_CASE("a failover is blocked when every fence device has failed on all nodes") {
@@ -198,7 +200,7 @@ TEST_CASE("a standby node is not blamed for storage that is mounted elsewhere") 
 TEST_CASE("no agent is called for a resource that is disabled, unmanaged or exempt") {
   for (const std::string meta : {"target-role=Stopped", "is-managed=false", "relevo-takeover-check=false"}) {
     Cluster cluster(2, primitive("a"));
-    cluster.apply(explain::EventKind::meta, "a:" + meta);
+    cluster.apply(forecast::EventKind::meta, "a:" + meta);
     CHECK(cluster.checks(2).empty());
   }
 }
@@ -213,7 +215,7 @@ TEST_CASE("a fence device is queried from another node, and not while a node is 
   CHECK(cluster.grade("fencing.device", hosts) == Grade::fail);
   hosts["n2"].fences = {{"f", "n1", {}}};
   CHECK(cluster.grade("fencing.device", hosts) == Grade::pass);
-  REQUIRE(explain::inject_node_event(cluster.document, "n2", explain::NodeEvent::fail, now.at));
+  REQUIRE(forecast::inject_node_event(cluster.document, "n2", forecast::NodeEvent::fail, now.at));
   CHECK(plan_fence_queries(cluster.document, cluster.state(), "n1").empty());
 }
 

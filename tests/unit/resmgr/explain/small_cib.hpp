@@ -7,7 +7,7 @@
 
 #include "common/base/local_time.hpp"
 #include "resmgr/cib/document.hpp"
-#include "resmgr/explain/simulate.hpp"
+#include "resmgr/forecast/forecast.hpp"
 
 namespace relevo::explain::test {
 
@@ -41,7 +41,7 @@ inline std::string dummy(const std::string& id, const std::string& inside = "") 
 
 /// Simulates transitions until the cluster is stable, and returns the resulting CIB. Returns an empty CIB on failure.
 inline cib::Document at_rest(const cib::Document& document) {
-  auto settled = simulate_until_stable(document, here);
+  auto settled = forecast::predict(document, {here});
   if (settled && settled->is_stable) return std::move(settled->document);
   fmt::print(stderr, "the cluster does not come to rest\n");
   return {};

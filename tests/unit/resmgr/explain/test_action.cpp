@@ -2,11 +2,12 @@
 #include <catch2/catch.hpp>
 
 #include "resmgr/explain/action.hpp"
-#include "resmgr/explain/simulated_event.hpp"
+#include "resmgr/forecast/simulated_event.hpp"
 #include "tests/unit/resmgr/explain/small_cib.hpp"
 
 using namespace relevo;
 using namespace relevo::explain;
+using namespace relevo::forecast;
 using relevo::explain::test::at_rest;
 using relevo::explain::test::dummy;
 using relevo::explain::test::here;

@@ -1,18 +1,19 @@
-// Tests for the simulation of plans (simulate_until_stable() and simulate_plan()) and for the configuration checks of
+// Tests for the simulation of plans (predict() and simulate_plan()) and for the configuration checks of
 // verify().
 #include <algorithm>
 
 #include <catch2/catch.hpp>
 
-#include "resmgr/explain/inject.hpp"
-#include "resmgr/explain/simulate.hpp"
-#include "resmgr/explain/simulated_event.hpp"
 #include "resmgr/explain/verify.hpp"
+#include "resmgr/forecast/forecast.hpp"
+#include "resmgr/forecast/inject.hpp"
+#include "resmgr/forecast/simulated_event.hpp"
 #include "resmgr/scheduler/scheduler.hpp"
 #include "tests/unit/resmgr/explain/small_cib.hpp"
 
 using namespace relevo;
 using namespace relevo::explain;
+using namespace relevo::forecast;
 using relevo::explain::test::at_rest;
 using relevo::explain::test::dummy;
 using relevo::explain::test::here;
@@ -38,7 +39,7 @@ TEST_CASE("simulate: a new cluster starts all resources and then needs no furthe
   const auto after = at_rest(small_cib(dummy("a") + dummy("b")));
   CHECK(state(after, "a") == "Started n1");
   CHECK(state(after, "b") == "Started n2");
-  const auto again = simulate_until_stable(after, here);
+  const auto again = predict(after, {here});
   REQUIRE(again.has_value());
   CHECK(again->transitions.empty());
 }

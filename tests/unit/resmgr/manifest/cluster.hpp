@@ -6,7 +6,7 @@
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
-#include "resmgr/explain/simulate.hpp"
+#include "resmgr/forecast/forecast.hpp"
 #include "resmgr/manifest/manifest.hpp"
 
 namespace relevo::manifest::test {
@@ -54,7 +54,7 @@ struct Cluster {
   }
   void create(const std::string& element) { change({{cib::Verb::create, "", element}}); }
   void apply(const std::string& body) { change(plan(body).operations); }
-  void run_actions() { cib = value_of(explain::simulate_until_stable(cib, start_time)).document; }
+  void run_actions() { cib = value_of(forecast::predict(cib, {start_time})).document; }
 };
 
 }  // namespace relevo::manifest::test

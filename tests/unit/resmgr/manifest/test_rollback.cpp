@@ -111,16 +111,16 @@ TEST_CASE_METHOD(RunningCluster, "a resource that waits for a disabled one is no
 }
 
 TEST_CASE_METHOD(RunningCluster, "the forecast has the downtime of a restart, and refuses a removal that cannot stop") {
-  CHECK(!value_of(forecast(cib, plan(new_resource), start_time)).is_disruptive);
+  CHECK(!value_of(forecast(cib, plan(new_resource), {start_time})).is_disruptive);
   for (const auto& entry : cib.root().select_nodes("//lrm_rsc_op"))
     xml::set_attribute(entry.node(), "exec-time", "300");
-  const auto restart = value_of(forecast(cib, plan(new_parameter), start_time));
+  const auto restart = value_of(forecast(cib, plan(new_parameter), {start_time}));
   CHECK(restart.is_disruptive);
   CHECK(restart.downtimes.at("a").expected == 600ms);
   CHECK(restart.downtimes.at("a").longest == 40s);
-  CHECK(value_of(forecast(cib, plan(""), start_time)).disabled);
+  CHECK(value_of(forecast(cib, plan(""), {start_time})).disabled);
   change(cib::edit::set_cluster_property(cib, "maintenance-mode", "true"));
-  CHECK(!forecast(cib, plan(""), start_time));
+  CHECK(!forecast(cib, plan(""), {start_time}));
 }
 
 }  // namespace relevo::manifest::test

@@ -16,7 +16,7 @@ Result<Plan> plan_for(const cib::Document& document, const Request& request = {"
   resmgr::Snapshot snapshot;
   snapshot.local_node = snapshot.dc = "n1";
   snapshot.quorate = snapshot.synced = snapshot.idle = true;
-  return make_plan(document, snapshot, request, "a1", time);
+  return make_plan(document, snapshot, request, "a1", {time});
 }
 
 std::string location(const char* node, const char* score) {
@@ -39,12 +39,12 @@ TEST_CASE("the constraints of a dead drill exclude other drills until they expir
   const auto plan = plan_for(before).value();
   const auto moved = at_rest(
       cib::apply(before, {plan.constraints.replace(before, plan.scores, now), "", "", "", now}).value().document);
-  CHECK(explain::positions(moved, here).at(0).state == "Started n2");
+  CHECK(forecast::positions(moved, here).at(0).state == "Started n2");
   CHECK(is_refused(plan_for(moved), msg::drill::other_drill));
   const DrillConstraints next{"web", "b2"};
   CHECK(next.replace(moved, {}, now).empty());
   const LocalTime later{{now.seconds + constraint_lifetime.count()}, {}};
-  CHECK(plan_for(explain::simulate_until_stable(moved, later).value().document, {"web"}, later).value().source == "n1");
+  CHECK(plan_for(forecast::predict(moved, {later}).value().document, {"web"}, later).value().source == "n1");
   CHECK(next.replace(moved, {}, later.at).size() == 2);
 }
 

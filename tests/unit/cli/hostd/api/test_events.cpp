@@ -1,8 +1,8 @@
 // Tests for the event history in the web UI: hidden secrets, paging, undo, resource moves and downtime estimates.
 #include <catch2/catch.hpp>
 
+#include "cli/hostd/api/downtime.hpp"
 #include "cli/hostd/api/events.hpp"
-#include "cli/hostd/api/forecast.hpp"
 #include "cli/hostd/api/moves.hpp"
 #include "cli/hostd/api/placement.hpp"
 #include "cli/session/secrets.hpp"

@@ -26,7 +26,7 @@ Result<Planned> planned(const json& body, const cib::Document& document) {
   if (!order) return pass(order.error());
   auto intention = plan_change(*order, document, {today, no_agent, {}, {}});
   if (!intention) return pass(intention.error());
-  auto preview = preview_of(*order, document, *intention, today, "172.31.0.100");
+  auto preview = preview_of(*order, document, *intention, {today}, "172.31.0.100");
   if (!preview) return pass(preview.error());
   return Planned{std::move(*intention), std::move(*preview)};
 }
@@ -298,7 +298,7 @@ TEST_CASE("change request: the preview warns if the web UI's certificate does no
     REQUIRE(order);
     const auto intention = plan_change(*order, document, {today, agent, {}, {}});
     REQUIRE(intention);
-    const auto preview = preview_of(*order, document, *intention, today, "172.31.0.100", certified);
+    const auto preview = preview_of(*order, document, *intention, {today}, "172.31.0.100", certified);
     REQUIRE(preview);
     const auto& warnings = preview->body["warnings"];
     return std::count_if(warnings.begin(), warnings.end(), [](const json& one) {

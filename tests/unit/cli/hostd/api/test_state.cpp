@@ -14,6 +14,7 @@
 #include "common/message/codes/quorum.hpp"
 #include "common/message/codes/takeover.hpp"
 #include "resmgr/events/log/legacy_text.hpp"
+#include "resmgr/status/conditions.hpp"
 #include "tests/unit/cli/hostd/api/cluster.hpp"
 
 using namespace relevo;
@@ -27,8 +28,7 @@ constexpr const char* all_votes = "quorate: 2 of 2 expected votes, one is enough
 
 json picture(const cib::Document& document, bool is_idle = true, const std::string& quorum = all_votes,
              const std::vector<events::Entry>& past = {}, const std::vector<model::Fence>& fences = {},
-             const std::map<std::string, std::string>& moves = {},
-             const std::vector<takeover::Readiness>& readiness = {}) {
+             const std::map<std::string, std::string>& moves = {}) {
   resmgr::Snapshot snapshot;
   snapshot.local_node = snapshot.dc = "nodo1.example.com";
   snapshot.quorate = quorum.starts_with("quorate");
@@ -38,8 +38,9 @@ json picture(const cib::Document& document, bool is_idle = true, const std::stri
   snapshot.fences = fences;
   const auto cluster = status::build(document, snapshot, today);
   REQUIRE(cluster);
-  const auto successors = forecast(document, today);
-  return state_of({document, snapshot, *cluster, past, successors, moves, 305ms, {}, readiness});
+  const auto failovers =
+      forecast::failovers(document, {today, false, {}, nullptr, status::typed_quorum_reason(snapshot.quorum_reason)});
+  return state_of({document, snapshot, *cluster, past, failovers, moves, 305ms});
 }
 
 }  // namespace
@@ -107,7 +108,7 @@ TEST_CASE("state: a resource that is stopping or is about to start does not mark
   text.replace(text.find(started), started.size(), stopped);
   const auto next = cib::Document::parse(text);
   REQUIRE(next);
-  const auto moves = planned_moves(*next, today);
+  const auto moves = planned_moves(*next, {today});
   const auto starting = web_of(picture(*next, false, all_votes, {}, {}, moves));
   CHECK(starting["state"] == "starting");
   CHECK(starting["moves_to"] == moves.at("web"));

@@ -1,5 +1,5 @@
 // Writes simulated results into the status section. The entries have the format that Pacemaker's tools write and read.
-#include "resmgr/explain/status_writer.hpp"
+#include "resmgr/forecast/status_writer.hpp"
 
 #include <algorithm>
 #include <limits>
@@ -12,8 +12,9 @@
 #include "resmgr/history/resource_state.hpp"
 #include "resmgr/history/transition_key.hpp"
 #include "resmgr/model/feature_set.hpp"
+#include "resmgr/model/instance_name.hpp"
 
-namespace relevo::explain {
+namespace relevo::forecast {
 namespace {
 
 /// A placeholder for the controller's UUID at the end of a transition key.
@@ -69,24 +70,6 @@ op_history::Entry entry_of(op_history::ResourceEntries history, const std::strin
   return found ? found : history.append(id);
 }
 
-/// Returns whether `id` has the form `RESOURCE:3`, which older clusters used for an anonymous clone's history.
-bool is_numbered(std::string_view id, std::string_view resource) {
-  return id.size() > resource.size() + 1 && id.starts_with(resource) && id[resource.size()] == ':' &&
-         parse_uint(id.substr(resource.size() + 1)).has_value();
-}
-
-/// Returns the history of a resource. Among several numbered ones, it prefers one that is active.
-op_history::ResourceEntries find_history(const pugi::xml_node& state, std::string_view resource) {
-  using op_history::newest_entry_shows_active;
-  const op_history::NodeHistory all(state);
-  auto found = all.find(resource);
-  for (const auto one : all.resources()) {
-    if (!is_numbered(one.id(), resource)) continue;
-    if (!found || (!newest_entry_shows_active(found) && newest_entry_shows_active(one))) found = one;
-  }
-  return found;
-}
-
 /// Removes the entries of recurring operations, which end when the resource stops. Failures are kept.
 void drop_recurring(op_history::ResourceEntries history) {
   history.remove_if([](op_history::Entry entry) { return entry.is_recurring() && !entry.is_unexpected_result(); });
@@ -120,6 +103,36 @@ pugi::xml_node StatusWriter::node_state(std::string_view node, bool create) {
   return state;
 }
 
+StatusWriter::HistoryIndex& StatusWriter::index_of(const pugi::xml_node& state) {
+  const auto [found, is_new] = indexes_.try_emplace(state);
+  if (is_new)
+    for (const auto one : op_history::NodeHistory(state).resources())
+      found->second[model::primitive_id_string(one.id())].push_back(one);
+  return found->second;
+}
+
+/// Older clusters numbered the histories of an anonymous clone. Among several, this prefers one that is active.
+op_history::ResourceEntries StatusWriter::find_history(const pugi::xml_node& state, std::string_view resource) {
+  using op_history::newest_entry_shows_active;
+  const auto& index = index_of(state);
+  const auto candidates = index.find(model::primitive_id(resource));
+  if (candidates == index.end()) return {};
+  const auto exact = std::ranges::find(candidates->second, resource, &op_history::ResourceEntries::id);
+  auto found = exact == candidates->second.end() ? op_history::ResourceEntries() : *exact;
+  if (model::has_instance_number(resource)) return found;
+  for (const auto one : candidates->second)
+    if (one.id() != resource && (!found || (!newest_entry_shows_active(found) && newest_entry_shows_active(one))))
+      found = one;
+  return found;
+}
+
+void StatusWriter::remove_history(const pugi::xml_node& state, op_history::ResourceEntries history) {
+  if (!history) return;
+  std::erase_if(index_of(state)[model::primitive_id_string(history.id())],
+                [&](op_history::ResourceEntries one) { return one.element() == history.element(); });
+  op_history::NodeHistory(state).remove(history);
+}
+
 op_history::ResourceEntries StatusWriter::history(std::string_view node, const OperationResult& result) {
   auto state = node_state(node);
   if (const auto found = find_history(state, result.resource)) return found;
@@ -128,6 +141,7 @@ op_history::ResourceEntries StatusWriter::history(std::string_view node, const O
   // The `lrm` element of an input file may have no ID, or one that differs from the ID of the node.
   set(all.resource_list().parent(), "id", xml::attribute_or(state, "id"));
   const auto created = all.append(result.resource);
+  index_of(state)[model::primitive_id_string(result.resource)].push_back(created);
   set(created.element(), "class", result.standard);
   if (!result.provider.empty()) set(created.element(), "provider", result.provider);
   set(created.element(), "type", result.type);
@@ -153,7 +167,7 @@ void StatusWriter::cancel(std::string_view node, std::string_view resource, std:
 
 void StatusWriter::delete_history(std::string_view node, std::string_view resource) {
   const auto state = node_state(node, false);
-  op_history::NodeHistory(state).remove(find_history(state, resource));
+  remove_history(state, find_history(state, resource));
 }
 
 pugi::xml_node StatusWriter::attributes(std::string_view node) {
@@ -184,10 +198,16 @@ void StatusWriter::set_transient(std::string_view node, std::string_view name, s
   set(pair, "value", value);
 }
 
-void StatusWriter::count_failure(std::string_view node, std::string_view resource, std::string_view operation) {
+void StatusWriter::remove_transient(std::string_view node, const std::string& name) {
+  for (auto all : node_state(node, false).child("transient_attributes").children("instance_attributes"))
+    all.remove_child(all.find_child_by_attribute("name", name.c_str()));
+}
+
+void StatusWriter::count_failure(std::string_view node, std::string_view resource, std::string_view operation,
+                                 int increase) {
   const auto name = fmt::format("fail-count-{}#{}", resource, operation);
   const auto before = transient(node, name);
-  const auto count = std::min<std::int64_t>(parse_int(before).value_or(0), 1'000'000) + 1;
+  const auto count = std::min<std::int64_t>(parse_int(before).value_or(0), 1'000'000) + increase;
   set_transient(node, name, before == "INFINITY" || count >= 1'000'000 ? "INFINITY" : std::to_string(count));
   set_transient(node, fmt::format("last-failure-{}#{}", resource, operation), std::to_string(now_.seconds));
 }
@@ -200,7 +220,7 @@ void StatusWriter::clear_failures(std::string_view node, std::string_view resour
       for (const std::string_view kind : {"fail-count-", "last-failure-"}) {
         if (!name.starts_with(kind)) continue;
         const auto owner = name.substr(kind.size(), name.find('#') - kind.size());
-        if (owner == resource || is_numbered(owner, resource)) {
+        if (owner == resource || model::primitive_id(owner) == resource) {
           all.remove_child(pair);
           break;
         }
@@ -219,18 +239,32 @@ void StatusWriter::delete_failed_operations(std::string_view node, std::string_v
         entry.has_rc(model::ocf_ok) || entry.has_rc(model::ocf_not_running) || entry.has_rc(model::ocf_promoted);
     return entry.is_last_failure() || (entry.is_unexpected_result() && !is_state_code);
   });
-  if (!from.element().first_child()) op_history::NodeHistory(state).remove(from);
+  if (!from.element().first_child()) remove_history(state, from);
 }
 
-void StatusWriter::set_down(std::string_view node) {
+void StatusWriter::lock(std::string_view node, std::string_view resource) {
+  if (const auto history = find_history(node_state(node), resource))
+    set(history.element(), "shutdown-lock", std::to_string(now_.seconds));
+}
+
+void StatusWriter::set_stopped(std::string_view node) {
   auto state = node_state(node);
-  state.remove_children();
+  state.remove_child("transient_attributes");
   set(state, "in_ccm", "false");
   set(state, "crmd", "offline");
   set(state, "join", "down");
   set(state, "expected", "down");
 }
 
-void StatusWriter::delete_node_history(std::string_view node) { node_state(node).remove_children(); }
+void StatusWriter::set_down(std::string_view node) {
+  set_stopped(node);
+  delete_node_history(node);
+}
 
-}  // namespace relevo::explain
+void StatusWriter::delete_node_history(std::string_view node) {
+  auto state = node_state(node);
+  indexes_.erase(state);
+  state.remove_children();
+}
+
+}  // namespace relevo::forecast

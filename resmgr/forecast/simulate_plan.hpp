@@ -3,7 +3,9 @@
 #pragma once
 
 #include <chrono>
-#include <span>
+#include <map>
+#include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -12,7 +14,7 @@
 #include "resmgr/model/ocf.hpp"
 #include "resmgr/scheduler/plan.hpp"
 
-namespace relevo::explain {
+namespace relevo::forecast {
 
 /// An injected result, as with `crm_simulate --op-fail`: the matching operation returns `rc`.
 struct InjectedResult {
@@ -28,6 +30,10 @@ struct SimulationOptions {
   /// Marks a node as down after its shutdown, and confirms the fencing of a node (`node_fenced`). crm_simulate shows
   /// neither, so it leaves this unset.
   bool mark_nodes_down = false;
+  /// The actions that fail, each with its new fail count. Their dependents are skipped, and all others go on.
+  std::map<scheduler::ActionId, int> fail_counts{};
+  /// The actions that are skipped together with their dependents.
+  std::set<scheduler::ActionId> skipped{};
 };
 
 /// The result of a simulation.
@@ -37,8 +43,12 @@ struct SimulatedPlan {
   std::optional<int> injected_rc{};
 };
 
+/// Returns the runnable actions in order, without those that the options skip.
+[[nodiscard]] std::vector<scheduler::ActionId> actions_to_execute(const scheduler::Plan& plan,
+                                                                  const SimulationOptions& options);
+
 /// Simulates the runnable actions of `plan` and updates `document`. It stops after the first injected result.
 SimulatedPlan simulate_plan(cib::Document& document, const scheduler::Plan& plan, WallTime now,
                             const SimulationOptions& options = {});
 
-}  // namespace relevo::explain
+}  // namespace relevo::forecast

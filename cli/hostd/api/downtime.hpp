@@ -1,4 +1,4 @@
-// Predicts failovers for the web UI: where each resource would run if its node failed, and the expected downtime. Pure.
+// Estimates for the web UI how long a move or a failover interrupts a resource. Pure.
 #pragma once
 
 #include <cstdint>
@@ -7,25 +7,9 @@
 #include <vector>
 
 #include "cli/hostd/api/moves.hpp"
-#include "common/base/local_time.hpp"
 #include "resmgr/cib/document.hpp"
 
 namespace relevo::cli::hostd::api {
-
-/// The predicted failover of one resource.
-struct FailoverTarget {
-  std::string resource;  ///< the ID in the operation history, which the instances of a clone share
-  std::string node;      ///< the node that is assumed to fail
-  std::string to;        ///< the failover target; empty if the resource would not run anywhere
-  bool operator==(const FailoverTarget&) const = default;
-};
-
-/// Simulates the failure of each node that runs a resource. Covers resources that run on exactly one node, and promoted
-/// instances.
-[[nodiscard]] std::vector<FailoverTarget> forecast(const cib::Document& document, LocalTime now);
-
-/// Runs the scheduler on the current state, and returns the target node of each resource that will start or move.
-[[nodiscard]] std::map<std::string, std::string> planned_moves(const cib::Document& document, LocalTime now);
 
 /// Estimates the downtime of resources. Uses the last measured move or failover of the resource. Without one, uses the
 /// duration of its last successful start and stop on any node.

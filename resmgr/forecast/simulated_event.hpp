@@ -12,7 +12,7 @@
 #include "common/base/result.hpp"
 #include "resmgr/cib/document.hpp"
 
-namespace relevo::explain {
+namespace relevo::forecast {
 
 /// The kinds of simulated event, in the order in which they are applied: failures, nodes, tickets, configuration.
 enum class EventKind : std::uint8_t {
@@ -23,6 +23,8 @@ enum class EventKind : std::uint8_t {
   maintenance,
   unmaintenance,
   kill,
+  fence,
+  confirm,  ///< an administrator confirms that the node is off
   stop,
   start,
   grant,
@@ -60,8 +62,11 @@ struct SimulatedEvent {
 /// Fails with not_found for an unknown name, suggesting a similar one, and with `invalid` for an unusable argument.
 Result<UserMessage> apply_event(cib::Document& document, const SimulatedEvent& event, LocalTime now);
 
+/// Returns the node's name as the CIB spells it. It accepts the part before the first dot if that is unambiguous.
+Result<std::string> resolve_node(const cib::Document& document, std::string_view name, LocalTime now);
+
 /// Returns the IDs of the location constraints for this resource and node, which a new preference replaces.
 [[nodiscard]] std::vector<std::string> locations_for(const cib::Document& document, std::string_view resource,
                                                      std::string_view node);
 
-}  // namespace relevo::explain
+}  // namespace relevo::forecast

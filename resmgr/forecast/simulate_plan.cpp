@@ -1,15 +1,16 @@
 // Simulates the actions of a plan one at a time, in the plan's order.
-#include "resmgr/explain/simulate_plan.hpp"
+#include "resmgr/forecast/simulate_plan.hpp"
 
+#include <algorithm>
 #include <map>
 
 #include <fmt/format.h>
 
-#include "resmgr/explain/status_writer.hpp"
+#include "resmgr/forecast/status_writer.hpp"
 #include "resmgr/model/digest.hpp"
 #include "resmgr/model/unfencing_attributes.hpp"
 
-namespace relevo::explain {
+namespace relevo::forecast {
 namespace {
 
 using scheduler::Action;
@@ -30,7 +31,8 @@ class ActionSimulator {
       : plan_(plan), options_(options), now_(now), writer_(document.root(), now) {}
 
   /// Simulates one action. Returns the exit code if a result was injected for it, and nothing otherwise.
-  std::optional<int> perform(const Action& action) {
+  std::optional<int> perform(scheduler::ActionId id) {
+    const auto& action = plan_.actions[id];
     switch (action.task) {
       case Task::milestone:
       case Task::notify:
@@ -56,10 +58,10 @@ class ActionSimulator {
         writer_.set_transient(node(action), model::unfenced_attribute, std::to_string(now_.seconds));
         return {};
       case Task::shutdown:
-        if (options_.mark_nodes_down) writer_.set_down(node(action));
+        if (options_.mark_nodes_down) writer_.set_stopped(node(action));
         return {};
       default:
-        return simulate_operation(action);
+        return simulate_operation(id);
     }
   }
 
@@ -78,7 +80,8 @@ class ActionSimulator {
     return nullptr;
   }
 
-  std::optional<int> simulate_operation(const Action& action) {
+  std::optional<int> simulate_operation(scheduler::ActionId id) {
+    const auto& action = plan_.actions[id];
     const auto& rsc = resource(action);
     // A reload is recorded as a start with the new parameters.
     const auto operation =
@@ -96,6 +99,10 @@ class ActionSimulator {
       result.rc = injected->rc;
       result.reason = "User-injected result";
     }
+    if (const auto failure = options_.fail_counts.find(id); failure != options_.fail_counts.end()) {
+      result.rc = model::ocf_error;
+      writer_.count_failure(node(action), rsc.name, fmt::format("{}_0", operation), failure->second);
+    }
     writer_.write(node(action), result);
     if (injected == nullptr) return {};
     if (result.rc != result.expected && action.task != Task::probe)
@@ -111,17 +118,30 @@ class ActionSimulator {
 
 }  // namespace
 
-SimulatedPlan simulate_plan(cib::Document& document, const Plan& plan, WallTime now, const SimulationOptions& options) {
-  SimulatedPlan result;
-  ActionSimulator simulator(document, plan, now, options);
+std::vector<scheduler::ActionId> actions_to_execute(const Plan& plan, const SimulationOptions& options) {
+  std::vector<scheduler::ActionId> ids;
+  std::vector<bool> holds_up(plan.actions.size());
   for (scheduler::ActionId id = 0; id < plan.actions.size(); ++id) {
     const auto& action = plan.actions[id];
     if (!action.runnable) continue;
+    const bool is_skipped =
+        options.skipped.contains(id) ||
+        std::ranges::any_of(action.after, [&](scheduler::ActionId first) { return holds_up[first]; });
+    holds_up[id] = is_skipped || options.fail_counts.contains(id);
+    if (!is_skipped) ids.push_back(id);
+  }
+  return ids;
+}
+
+SimulatedPlan simulate_plan(cib::Document& document, const Plan& plan, WallTime now, const SimulationOptions& options) {
+  SimulatedPlan result;
+  ActionSimulator simulator(document, plan, now, options);
+  for (const auto id : actions_to_execute(plan, options)) {
     result.executed.push_back(id);
-    result.injected_rc = simulator.perform(action);
+    result.injected_rc = simulator.perform(id);
     if (result.injected_rc) break;
   }
   return result;
 }
 
-}  // namespace relevo::explain
+}  // namespace relevo::forecast

@@ -1,13 +1,13 @@
 // Tests for the simulated events of `relevo simulate`: their effect on placement, their descriptions and their errors.
 #include <catch2/catch.hpp>
 
-#include "resmgr/explain/inject.hpp"
-#include "resmgr/explain/simulated_event.hpp"
-#include "resmgr/explain/status_writer.hpp"
+#include "resmgr/forecast/inject.hpp"
+#include "resmgr/forecast/simulated_event.hpp"
+#include "resmgr/forecast/status_writer.hpp"
 #include "tests/unit/resmgr/explain/small_cib.hpp"
 
 using namespace relevo;
-using namespace relevo::explain;
+using namespace relevo::forecast;
 using relevo::explain::test::at_rest;
 using relevo::explain::test::dummy;
 using relevo::explain::test::here;

@@ -1,5 +1,5 @@
 // Applies each kind of simulated event to the CIB, and describes it in a sentence.
-#include "resmgr/explain/simulated_event.hpp"
+#include "resmgr/forecast/simulated_event.hpp"
 
 #include <algorithm>
 #include <array>
@@ -9,20 +9,22 @@
 
 #include "common/base/text.hpp"
 #include "common/message/codes/explain.hpp"
+#include "common/message/codes/forecast.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
-#include "resmgr/explain/inject.hpp"
-#include "resmgr/explain/status_writer.hpp"
-#include "resmgr/explain/text.hpp"
+#include "resmgr/forecast/inject.hpp"
+#include "resmgr/forecast/status_writer.hpp"
+#include "resmgr/forecast/unknown_name.hpp"
+#include "resmgr/forecast/votes.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
 
-namespace relevo::explain {
+namespace relevo::forecast {
 namespace {
 
 using cib::edit::Operations;
 
 /// In the order of the enum EventKind, because word() uses the enum as an index.
-constexpr std::array<EventOption, 20> words{{
+constexpr std::array<EventOption, 22> words{{
     {EventKind::fail, "fail", "RESOURCE[@NODE]", "Simulate a monitor failure for the resource"},
     {EventKind::cleanup, "cleanup", "RESOURCE", "Simulate cleaning up the resource"},
     {EventKind::standby, "standby", "NODE", "Simulate putting the node into standby"},
@@ -30,6 +32,8 @@ constexpr std::array<EventOption, 20> words{{
     {EventKind::maintenance, "maintenance", "NODE", "Simulate putting the node into maintenance mode"},
     {EventKind::unmaintenance, "unmaintenance", "NODE", "Simulate taking the node out of maintenance mode"},
     {EventKind::kill, "kill", "NODE", "Simulate a node crash"},
+    {EventKind::fence, "fence", "NODE", "Simulate fencing the node"},
+    {EventKind::confirm, "confirm", "NODE", "Simulate confirming that the node is powered off"},
     {EventKind::stop, "stop", "NODE", "Simulate stopping the cluster cleanly on the node"},
     {EventKind::start, "start", "NODE", "Simulate the node coming online"},
     {EventKind::grant, "grant", "TICKET", "Simulate granting the ticket"},
@@ -69,6 +73,8 @@ class EventApplier {
       case EventKind::unmaintenance:
         return set_node(kind, subject);
       case EventKind::kill:
+      case EventKind::fence:
+      case EventKind::confirm:
       case EventKind::stop:
       case EventKind::start:
         return node_event(kind, subject);
@@ -117,21 +123,6 @@ class EventApplier {
 
   [[nodiscard]] scheduler::ClusterState cluster() const {
     return scheduler::read_cluster_state(document_, now_.at, now_.utc_offset);
-  }
-
-  /// Returns the node's name as the CIB spells it.
-  [[nodiscard]] Result<std::string> resolve_node(std::string_view name) const {
-    if (const auto found = configured_node(document_.root(), name))
-      return std::string(xml::attribute_or(found, "uname"));
-    const auto cluster = this->cluster();
-    if (const auto found = find_node(cluster, name)) return std::string(cluster.nodes[*found].name);
-    std::vector<std::string> known;
-    for (const auto& one : cluster.nodes) known.emplace_back(one.name);
-    // A short name such as `nodo1` matches nodo1.example.com if it is unambiguous.
-    const auto matches_name = [&](const std::string& one) { return one.starts_with(std::string(name) + "."); };
-    if (std::count_if(known.begin(), known.end(), matches_name) == 1)
-      return *std::find_if(known.begin(), known.end(), matches_name);
-    return unknown_name_error(msg::explain::node_not_found(name), name, known);
   }
 
   [[nodiscard]] Status check_resource(std::string_view id) const {
@@ -190,7 +181,7 @@ class EventApplier {
       const auto known = check_resource(id);
       return known ? fail(ErrorKind::not_found, msg::explain::cannot_fail_empty(id)) : pass(known.error());
     }
-    const auto wanted = on.empty() ? Result<std::string>(on) : resolve_node(on);
+    const auto wanted = on.empty() ? Result<std::string>(on) : resolve_node(document_, on, now_);
     if (!wanted) return pass(wanted.error());
     for (const auto copy : instances)
       for (const auto record : cluster.instances[copy].active)
@@ -221,7 +212,7 @@ class EventApplier {
   }
 
   Result<UserMessage> set_node(EventKind kind, const std::string& subject) {
-    const auto name = resolve_node(subject);
+    const auto name = resolve_node(document_, subject, now_);
     if (!name) return pass(name.error());
     const bool is_standby = kind == EventKind::standby || kind == EventKind::unstandby;
     const bool on = kind == EventKind::standby || kind == EventKind::maintenance;
@@ -242,14 +233,25 @@ class EventApplier {
   }
 
   Result<UserMessage> node_event(EventKind kind, const std::string& subject) {
-    const auto name = resolve_node(subject);
+    const auto name = resolve_node(document_, subject, now_);
     if (!name) return pass(name.error());
     if (kind == EventKind::stop) {
       // The attribute `shutdown` makes the scheduler move the resources away before the node leaves.
       StatusWriter(document_.root(), now_.at).set_transient(*name, "shutdown", std::to_string(now_.at.seconds));
       return msg::explain::event_node_stops(*name);
     }
+    if (kind == EventKind::fence || kind == EventKind::confirm) {
+      StatusWriter(document_.root(), now_.at).set_down(*name);
+      return kind == EventKind::fence ? msg::forecast::event_fence(*name) : msg::forecast::event_confirm(*name);
+    }
     const bool is_start = kind == EventKind::start;
+    if (is_start) {
+      // A lost node returns from a reboot, so nothing of what its history shows is still running.
+      StatusWriter writer(document_.root(), now_.at);
+      if (!members_of(document_).contains(*name) &&
+          xml::attribute_or(writer.node_state(*name, false), "expected") == "member")
+        writer.delete_node_history(*name);
+    }
     return description_or_error(
         inject_node_event(document_, *name, is_start ? NodeEvent::up : NodeEvent::fail, now_.at),
         is_start ? msg::explain::event_node_starts(*name) : msg::explain::event_node_fails(*name));
@@ -291,7 +293,7 @@ class EventApplier {
     const auto id = subject.substr(0, equals), target = subject.substr(equals + 1);
     if (const auto known = check_resource(id); !known) return pass(known.error());
     const auto colon = target.rfind(':');
-    const auto name = resolve_node(target.substr(0, colon));
+    const auto name = resolve_node(document_, target.substr(0, colon), now_);
     if (!name) return pass(name.error());
     const auto score = colon == std::string::npos ? std::optional(model::Score(model::Score::infinity))
                                                   : model::parse_score(target.substr(colon + 1));
@@ -337,6 +339,19 @@ std::span<const EventOption> event_options() { return words; }
 
 std::string_view word(EventKind kind) { return words[static_cast<std::size_t>(kind)].name; }
 
+Result<std::string> resolve_node(const cib::Document& document, std::string_view name, LocalTime now) {
+  if (const auto found = configured_node(document.root(), name)) return std::string(xml::attribute_or(found, "uname"));
+  const auto cluster = scheduler::read_cluster_state(document, now.at, now.utc_offset);
+  if (const auto found = find_node(cluster, name)) return std::string(cluster.nodes[*found].name);
+  std::vector<std::string> known;
+  for (const auto& one : cluster.nodes) known.emplace_back(one.name);
+  // A short name such as `nodo1` matches nodo1.example.com if it is unambiguous.
+  const auto matches_name = [&](const std::string& one) { return one.starts_with(std::string(name) + "."); };
+  if (std::count_if(known.begin(), known.end(), matches_name) == 1)
+    return *std::find_if(known.begin(), known.end(), matches_name);
+  return unknown_name_error(msg::explain::node_not_found(name), name, known);
+}
+
 std::vector<std::string> locations_for(const cib::Document& document, std::string_view resource,
                                        std::string_view node) {
   std::vector<std::string> ids;
@@ -350,4 +365,4 @@ Result<UserMessage> apply_event(cib::Document& document, const SimulatedEvent& e
   return EventApplier(document, now).apply_one(event.kind, event.subject);
 }
 
-}  // namespace relevo::explain
+}  // namespace relevo::forecast

@@ -8,6 +8,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include <pugixml.hpp>
 
@@ -15,7 +16,7 @@
 #include "resmgr/history/node_history.hpp"
 #include "resmgr/model/ocf.hpp"
 
-namespace relevo::explain {
+namespace relevo::forecast {
 
 /// The result of one completed operation.
 struct OperationResult {
@@ -30,7 +31,8 @@ struct OperationResult {
   std::string digest{};  ///< the digest of the parameters, or empty to record none
 };
 
-/// An editor for the status section of one document.
+/// An editor for the status section of one document. It indexes the histories, so while it is in use, no other code
+/// may add or remove one.
 class StatusWriter {
  public:
   /// `root` is the `<cib>` element, which the methods modify in place.
@@ -48,18 +50,26 @@ class StatusWriter {
   /// Deletes the resource's whole history on the node, as if it had never been probed there.
   void delete_history(std::string_view node, std::string_view resource);
 
-  /// Increments the fail count and sets the time of the last failure. `operation` has the form `monitor_10000`.
-  void count_failure(std::string_view node, std::string_view resource, std::string_view operation);
+  /// Adds `increase` to the fail count, and sets the time of the last failure. `operation` has the form
+  /// `monitor_10000`.
+  void count_failure(std::string_view node, std::string_view resource, std::string_view operation, int increase = 1);
   /// Deletes the resource's fail counts and failure times on the node.
   void clear_failures(std::string_view node, std::string_view resource);
   /// Removes the failed operations from the history. If no entry remains, the resource counts as not yet probed.
   void delete_failed_operations(std::string_view node, std::string_view resource);
   /// Sets a transient node attribute.
   void set_transient(std::string_view node, std::string_view name, std::string_view value);
+  /// Removes a transient node attribute.
+  void remove_transient(std::string_view node, const std::string& name);
   /// Returns a transient node attribute, or an empty string.
   [[nodiscard]] std::string transient(std::string_view node, std::string_view name);
 
-  /// Marks the node as down after fencing or a clean shutdown, and deletes its history and transient attributes.
+  /// Sets the shutdown lock of a resource that has a history on the node.
+  void lock(std::string_view node, std::string_view resource);
+
+  /// Marks the node as down after a clean shutdown. Its history stays, because it shows what the node has left running.
+  void set_stopped(std::string_view node);
+  /// Marks the node as down after fencing, and deletes its history and transient attributes.
   void set_down(std::string_view node);
   /// Deletes the node's history and transient attributes, but keeps its state. For a guest node whose container was
   /// restarted.
@@ -68,9 +78,16 @@ class StatusWriter {
  private:
   op_history::ResourceEntries history(std::string_view node, const OperationResult& result);
   pugi::xml_node attributes(std::string_view node);
+  op_history::ResourceEntries find_history(const pugi::xml_node& state, std::string_view resource);
+  void remove_history(const pugi::xml_node& state, op_history::ResourceEntries history);
+
+  /// The histories of one node, by the ID of their primitive.
+  using HistoryIndex = std::map<std::string, std::vector<op_history::ResourceEntries>, std::less<>>;
+  HistoryIndex& index_of(const pugi::xml_node& state);
 
   pugi::xml_node root_;
   WallTime now_;
+  std::map<pugi::xml_node, HistoryIndex> indexes_;  ///< by `node_state`; it makes a plan linear in its actions
 };
 
 /// Returns the child element with that name, and creates it if it is missing.
@@ -78,4 +95,4 @@ pugi::xml_node child_of(pugi::xml_node parent, const char* name);
 /// Returns the configuration's `node` element with that name, ignoring case, or an empty element.
 [[nodiscard]] pugi::xml_node configured_node(const pugi::xml_node& root, std::string_view name);
 
-}  // namespace relevo::explain
+}  // namespace relevo::forecast

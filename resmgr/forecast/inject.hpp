@@ -11,7 +11,7 @@
 #include "resmgr/cib/document.hpp"
 #include "resmgr/model/ocf.hpp"
 
-namespace relevo::explain {
+namespace relevo::forecast {
 
 enum class NodeEvent {
   up,     ///< the node joins, and is added to the configuration if it is missing
@@ -42,4 +42,4 @@ Result<OperationSpec> parse_operation_spec(std::string_view text);
 /// or the node is unknown.
 Status inject_result(cib::Document& document, const OperationSpec& spec, WallTime now);
 
-}  // namespace relevo::explain
+}  // namespace relevo::forecast

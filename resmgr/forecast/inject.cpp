@@ -1,5 +1,5 @@
 // Writes simulated node, ticket, quorum and operation events into the CIB.
-#include "resmgr/explain/inject.hpp"
+#include "resmgr/forecast/inject.hpp"
 
 #include <algorithm>
 
@@ -8,19 +8,18 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/explain.hpp"
 #include "common/xml/tree.hpp"
-#include "resmgr/explain/status_writer.hpp"
+#include "resmgr/forecast/status_writer.hpp"
+#include "resmgr/model/instance_name.hpp"
 #include "resmgr/model/ocf.hpp"
 
-namespace relevo::explain {
+namespace relevo::forecast {
 namespace {
 
 /// Finds a primitive by its ID, which may be followed by a clone instance number.
 pugi::xml_node find_primitive(const cib::Document& document, std::string_view name) {
   const auto resources = document.section("resources");
   if (const auto found = xml::find(resources, "primitive", name)) return found;
-  const auto colon = name.rfind(':');
-  if (colon == std::string_view::npos || !parse_uint(name.substr(colon + 1))) return {};
-  return xml::find(resources, "primitive", name.substr(0, colon));
+  return xml::find(resources, "primitive", model::primitive_id(name));
 }
 
 /// Returns the element that has the class, provider and type: the primitive's template, or else the primitive.
@@ -136,4 +135,4 @@ Status inject_result(cib::Document& document, const OperationSpec& spec, WallTim
   return {};
 }
 
-}  // namespace relevo::explain
+}  // namespace relevo::forecast

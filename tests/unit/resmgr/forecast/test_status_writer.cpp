@@ -2,11 +2,11 @@
 #include <catch2/catch.hpp>
 
 #include "common/xml/tree.hpp"
-#include "resmgr/explain/status_writer.hpp"
+#include "resmgr/forecast/status_writer.hpp"
 #include "tests/unit/resmgr/explain/small_cib.hpp"
 
 using namespace relevo;
-using namespace relevo::explain;
+using namespace relevo::forecast;
 using relevo::explain::test::dummy;
 using relevo::explain::test::now;
 using relevo::explain::test::small_cib;

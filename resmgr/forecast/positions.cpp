@@ -1,0 +1,85 @@
+// Groups the active instances by resource and role.
+#include "resmgr/forecast/positions.hpp"
+
+#include <algorithm>
+#include <functional>
+#include <iterator>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+namespace relevo::forecast {
+namespace {
+
+using scheduler::ClusterState;
+using scheduler::Role;
+
+/// Sorts after the other roles in a position.
+constexpr Role failed_role = Role::unknown;
+
+std::vector<Position> positions_in(const ClusterState& cluster, bool is_effective) {
+  std::map<std::string_view, std::map<Role, std::vector<std::string_view>, std::greater<>>> where;
+  std::vector<std::string_view> order;
+  for (const auto& instance : cluster.instances) {
+    const auto [found, is_new] = where.try_emplace(instance.history_name);
+    if (is_new && (!cluster.resources[instance.resource].orphan || !instance.active.empty()))
+      order.push_back(instance.history_name);
+    const bool promotable = cluster.resources[instance.resource].clone.promotable;
+    for (const auto at : instance.active) {
+      const auto& record = cluster.histories[at];
+      if (is_effective && !cluster.nodes[record.node].online) continue;
+      const auto role = record.role == Role::promoted ? Role::promoted : promotable ? Role::unpromoted : Role::started;
+      found->second[is_effective && record.failed() ? failed_role : role].push_back(cluster.nodes[record.node].name);
+    }
+  }
+  std::vector<Position> all;
+  for (const auto name : order) {
+    std::string state;
+    for (auto& [role, nodes] : where[name]) {
+      std::ranges::sort(nodes);
+      fmt::format_to(std::back_inserter(state), "{}{} {}", state.empty() ? "" : "; ",
+                     role == failed_role ? "FAILED" : role_name(role), fmt::join(nodes, ", "));
+    }
+    all.push_back({std::string(name), state.empty() ? "Stopped" : state});
+  }
+  return all;
+}
+
+}  // namespace
+
+std::string_view role_name(Role role) {
+  switch (role) {
+    case Role::promoted:
+      return "Promoted";
+    case Role::unpromoted:
+      return "Unpromoted";
+    case Role::started:
+      return "Started";
+    default:
+      return "Stopped";
+  }
+}
+
+std::vector<Position> positions(const cib::Document& document, LocalTime now) {
+  return positions(scheduler::read_cluster_state(document, now.at, now.utc_offset));
+}
+
+std::vector<Position> positions(const ClusterState& cluster) { return positions_in(cluster, false); }
+
+std::vector<Position> effective_positions(const ClusterState& cluster) { return positions_in(cluster, true); }
+
+Running running_in(const ClusterState& cluster) {
+  Running all;
+  for (const auto& instance : cluster.instances)
+    for (const auto at : instance.active) {
+      const auto& history = cluster.histories[at];
+      const auto& node = cluster.nodes[history.node];
+      if (!node.online || history.failed() || !is_active(history.role)) continue;
+      auto& locations = all[std::string(cluster.resources[instance.resource].id)];
+      locations.active.emplace(node.name);
+      if (history.role == Role::promoted) locations.promoted.emplace(node.name);
+    }
+  return all;
+}
+
+}  // namespace relevo::forecast

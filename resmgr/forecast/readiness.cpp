@@ -1,0 +1,190 @@
+// Makes a forecast for the loss of each node, and adds what the takeover checks say about the targets.
+#include "resmgr/forecast/readiness.hpp"
+
+#include <algorithm>
+
+#include "common/message/codes/forecast.hpp"
+#include "common/message/codes/planner.hpp"
+#include "common/message/codes/takeover.hpp"
+#include "resmgr/forecast/forecast.hpp"
+#include "resmgr/takeover/dependencies.hpp"
+#include "resmgr/takeover/published_checks.hpp"
+
+namespace relevo::forecast {
+namespace {
+
+using scheduler::NodeIndex;
+using scheduler::ResourceIndex;
+using takeover::Verdict;
+using Answers = std::map<ResourceIndex, Readiness>;
+
+/// The nodes on which a primitive is promoted or, if there are none, those on which it is active.
+struct Serving {
+  std::set<NodeIndex> nodes;
+  bool is_promoted = false;
+};
+
+Serving serving_nodes(const scheduler::ClusterState& cluster, const scheduler::Resource& resource) {
+  std::set<NodeIndex> active, promoted;
+  for (const auto index : resource.histories) {
+    const auto& history = cluster.histories[index];
+    if (is_active(history.role)) active.insert(history.node);
+    if (history.role == scheduler::Role::promoted) promoted.insert(history.node);
+  }
+  return {promoted.empty() ? active : promoted, !promoted.empty()};
+}
+
+class Assessment {
+ public:
+  explicit Assessment(const scheduler::ClusterState& cluster)
+      : cluster_(cluster), dependencies_(cluster), checks_(cluster) {}
+
+  [[nodiscard]] Answers answers_for(NodeIndex lost, const Forecast& outcome,
+                                    const std::map<ResourceIndex, Serving>& resources) const {
+    Answers answers;
+    for (const auto& [index, serving] : resources)
+      if (serving.nodes.contains(lost)) answers[index] = answer_for(lost, outcome, index, serving);
+    inherit_from_prerequisites(answers);
+    return answers;
+  }
+
+ private:
+  /// A resource is no more ready than the resources that it needs.
+  void inherit_from_prerequisites(Answers& answers) const {
+    std::map<ResourceIndex, Verdict> own;
+    for (const auto& [index, answer] : answers) own[index] = answer.verdict;
+    const auto worst = std::ranges::max_element(own, {}, [](const auto& one) { return one.second; });
+    for (auto& [index, answer] : answers) {
+      // "No other node" does not say why, so the prerequisite is the better reason.
+      const bool lacks_cause = answer.reason.is(msg::takeover::no_target);
+      if (answer.verdict >= worst->second && !lacks_cause) continue;
+      for (const auto needed : dependencies_.prerequisites(index)) {
+        const auto found = own.find(needed);
+        if (found == own.end() || found->second < answer.verdict || (found->second == answer.verdict && !lacks_cause))
+          continue;
+        answer.verdict = found->second;
+        const auto id = cluster_.resources[needed].id;
+        answer.reason = answer.verdict == Verdict::blocked ? msg::takeover::prerequisite_blocked(id)
+                                                           : msg::forecast::prerequisite_unchecked(id);
+        if (answer.verdict == Verdict::blocked) break;
+      }
+    }
+  }
+
+  [[nodiscard]] std::optional<NodeIndex> target_of(const Forecast& outcome, ResourceIndex index,
+                                                   bool is_promoted) const {
+    const auto found = outcome.running.find(cluster_.resources[index].id);
+    if (found == outcome.running.end()) return std::nullopt;
+    std::optional<NodeIndex> target;
+    for (const auto& name : is_promoted ? found->second.promoted : found->second.active)
+      if (const auto node = find_node(cluster_, name);
+          node && (!target || takeover::is_in_use_on(cluster_, index, *node)))
+        target = node;
+    return target;
+  }
+
+  /// Returns why the resource would run nowhere, or would not be promoted.
+  [[nodiscard]] UserMessage obstacle(NodeIndex lost, const Forecast& outcome, ResourceIndex index,
+                                     bool is_promoted) const {
+    const auto& resource = cluster_.resources[index];
+    const auto& node = cluster_.nodes[lost];
+    const auto needs = resource.options.requires_;
+    if (!resource.options.managed || node.maintenance) return msg::takeover::unmanaged();
+    const bool has_other_node = std::ranges::any_of(cluster_.nodes.indexes(), [&](NodeIndex other) {
+      return other != lost && cluster_.nodes[other].online && !cluster_.nodes[other].standby &&
+             dependencies_.may_run_on(index, other);
+    });
+    auto no_target = is_promoted ? msg::takeover::no_promotion_target() : msg::takeover::no_target();
+    if (!has_other_node) return no_target;
+    if (!outcome.has_quorum && cluster_.options.no_quorum != scheduler::QuorumPolicy::ignore &&
+        needs != scheduler::Requires::nothing && (outcome.reset.empty() || outcome.unfenced.empty()))
+      return outcome.needs_arbiter ? msg::takeover::arbiter_missing(node.name) : msg::takeover::quorum_lost(node.name);
+    if (!outcome.unfenced.empty() && needs >= scheduler::Requires::fencing) {
+      const auto own = outcome.unfenced.find(std::string(node.name));
+      const auto& [name, reason] = own == outcome.unfenced.end() ? *outcome.unfenced.begin() : *own;
+      return reason.is(msg::planner::no_fence_device) ? msg::takeover::cannot_fence(name) : reason;
+    }
+    return no_target;
+  }
+
+  [[nodiscard]] Readiness answer_for(NodeIndex lost, const Forecast& outcome, ResourceIndex index,
+                                     const Serving& serving) const {
+    const auto& resource = cluster_.resources[index];
+    Readiness answer{std::string(resource.id), std::string(cluster_.nodes[lost].name), "", Verdict::blocked, {}};
+    answer.is_service = takeover::is_service(resource);
+    answer.is_sole = serving.nodes.size() == 1;
+    const auto target = target_of(outcome, index, serving.is_promoted);
+    if (target) answer.target = cluster_.nodes[*target].name;
+    const auto failure = std::ranges::find_if(
+        outcome.defects, [&](const Defect& one) { return one.resource == resource.id && one.start_fails; });
+    if (failure != outcome.defects.end()) {
+      answer.reason = target ? msg::forecast::starts_after_failure(failure->reason, answer.target) : failure->reason;
+    } else if (!target) {
+      answer.reason = obstacle(lost, outcome, index, serving.is_promoted);
+    } else {
+      auto judgment = checks_.judge(index, lost, *target);
+      answer.verdict = judgment.verdict;
+      answer.reason = std::move(judgment.reason);
+    }
+    return answer;
+  }
+
+  const scheduler::ClusterState& cluster_;
+  takeover::Dependencies dependencies_;
+  takeover::PublishedChecks checks_;
+};
+
+}  // namespace
+
+std::vector<Readiness> failovers(const cib::Document& document, const Conditions& conditions, std::size_t work_limit) {
+  const auto cluster = scheduler::read_cluster_state(document, conditions.now.at, conditions.now.utc_offset);
+  const bool is_too_large = cluster.instances.size() * cluster.nodes.size() * cluster.nodes.size() > work_limit;
+  std::vector<Readiness> all;
+  std::map<ResourceIndex, Serving> resources;
+  std::set<NodeIndex> nodes;
+  for (const auto index : cluster.resources.indexes()) {
+    const auto& resource = cluster.resources[index];
+    if (!takeover::is_service(resource) && (!resource.is_fence_device() || resource.orphan)) continue;
+    auto serving = serving_nodes(cluster, resource);
+    if (serving.nodes.empty()) continue;
+    if (is_too_large)
+      all.push_back({std::string(resource.id), std::string(cluster.nodes[*serving.nodes.begin()].name), "",
+                     Verdict::unknown, msg::takeover::cluster_too_large(), takeover::is_service(resource)});
+    nodes.insert(serving.nodes.begin(), serving.nodes.end());
+    resources.emplace(index, std::move(serving));
+  }
+  if (is_too_large) return all;
+
+  const Assessment assessment(cluster);
+  Answers worst;
+  for (const auto node : nodes) {
+    const auto outcome =
+        predict(document, conditions, {{EventKind::kill, std::string(cluster.nodes[node].name)}}, Timing::ignore);
+    if (!outcome) continue;
+    for (auto& [index, answer] : assessment.answers_for(node, *outcome, resources))
+      if (!worst.contains(index) || answer.verdict > worst[index].verdict) worst[index] = std::move(answer);
+  }
+  for (auto& [index, answer] : worst) all.push_back(std::move(answer));
+  return all;
+}
+
+std::vector<Readiness> assess(const cib::Document& document, const Conditions& conditions, std::size_t work_limit) {
+  auto all = failovers(document, conditions, work_limit);
+  std::erase_if(all, [](const Readiness& one) { return !one.is_service; });
+  return all;
+}
+
+std::vector<UserMessage> check_warnings(const std::vector<Readiness>& all) {
+  const auto count = [&](MessageId code) {
+    return std::ranges::count_if(
+        all, [&](const Readiness& one) { return one.is_service && !one.reason.find(code).empty(); });
+  };
+  std::vector<UserMessage> warnings;
+  if (const auto failed = count(msg::takeover::check_failed); failed != 0)
+    warnings.push_back(msg::takeover::status_warning(failed));
+  if (count(msg::takeover::arbiter_missing) != 0) warnings.push_back(msg::takeover::arbiter_warning());
+  if (count(msg::forecast::disks_lost) != 0) warnings.push_back(msg::forecast::disks_warning());
+  return warnings;
+}
+
+}  // namespace relevo::forecast
