@@ -5,10 +5,10 @@
 
 #include "cli/cib_admin/change_summary.hpp"
 #include "cli/session/address_conflicts.hpp"
-#include "cli/session/move_simulation.hpp"
 #include "cli/session/resource_location.hpp"
 #include "common/message/codes/pcs.hpp"
 #include "common/message/codes/session.hpp"
+#include "resmgr/procedure/failed_action.hpp"
 
 namespace relevo::cli::cib_admin {
 namespace {
@@ -21,7 +21,7 @@ Status report_outcome(const session::Session& session, const std::string& id, bo
     fmt::print(stderr, "{}\n", msg::pcs::resource_location(id, where));
     return {};
   }
-  const auto failure = session::failed_action(session.document(), id, should_run ? "start" : "stop");
+  const auto failure = procedure::failed_action(session.document(), id, should_run ? "start" : "stop");
   if (failure.empty()) return fail(msg::pcs::unexpected_state(id, where));
   return fail(msg::pcs::unexpected_state_after_failure(id, where, failure));
 }

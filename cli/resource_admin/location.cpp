@@ -17,6 +17,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/move_constraints.hpp"
+#include "resmgr/model/instance_name.hpp"
 #include "resmgr/rules/iso8601.hpp"
 #include "resmgr/status/pacemaker/instance_state.hpp"
 
@@ -46,7 +47,7 @@ std::optional<int> read_move_request(const session::Session& session, const Loca
   const auto& id = request.target.resource;
   if (!id.empty() && !edit::find_resource(session.document(), id)) {
     pacemaker::write_error(fmt::format("crm_resource: {}", msg::tool_option::instance_not_movable(id)));
-    return id.find(':') == std::string::npos ? pacemaker::exit_config : pacemaker::exit_invalid_parameter;
+    return model::has_instance_number(id) ? pacemaker::exit_invalid_parameter : pacemaker::exit_config;
   }
   const auto node = full_node_name(session, request.node);
   if (!node) return report_not_found("Node", request.node);
@@ -223,7 +224,7 @@ int clear(const LocationRequest& request) {
   auto session = open_cib(request.target, request.only_expired ? Needs::optional_resource : Needs::resource);
   if (!session) return session.error();
   if (const auto& id = request.target.resource;
-      !id.empty() && id.find(':') == std::string::npos && !edit::find_resource(session->document(), id)) {
+      !id.empty() && !model::has_instance_number(id) && !edit::find_resource(session->document(), id)) {
     print_warning(msg::tool_option::nothing_to_clear(id));
     return pacemaker::exit_ok;
   }

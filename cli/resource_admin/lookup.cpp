@@ -1,10 +1,10 @@
 // Looks up names in the CIB and in the scheduler's tables.
 #include "cli/resource_admin/lookup.hpp"
 
-#include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
+#include "resmgr/model/instance_name.hpp"
 
 namespace relevo::cli::resource_admin {
 
@@ -19,10 +19,10 @@ std::optional<scheduler::ResourceIndex> find_named_resource(const scheduler::Clu
   for (const auto& instance : cluster.instances)
     if (instance.name == name) return instance.resource;
   // The table has no rows for the instances of a cloned group.
-  const auto colon = name.find(':');
-  const auto group = scheduler::find_resource(cluster, name.substr(0, colon));
+  const auto [id, number] = model::parse_instance_name(name);
+  const auto group = scheduler::find_resource(cluster, id);
   const bool is_instance = group && cluster.resources[*group].kind == scheduler::ResourceKind::group &&
-                           scheduler::enclosing_clone(cluster, *group) && parse_uint(name.substr(colon + 1));
+                           scheduler::enclosing_clone(cluster, *group) && number;
   return is_instance ? group : std::nullopt;
 }
 

@@ -14,6 +14,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
 #include "resmgr/edit/lookup.hpp"
+#include "resmgr/model/instance_name.hpp"
 #include "resmgr/model/stored_secret.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
 
@@ -22,7 +23,7 @@ namespace {
 
 /// Returns the ID of the resource without an instance number.
 std::string configured_id(const ParameterRequest& request) {
-  return request.target.resource.substr(0, request.target.resource.find(':'));
+  return model::primitive_id_string(request.target.resource);
 }
 
 /// Returns the resource's attribute sets that the request selects.

@@ -37,7 +37,7 @@ SERVICES = [*COMMON, *SCHEDULER, "resmgr/secrets/store", "membership/client", GR
             "resmgr/planner", "resmgr/fencer", "resmgr/events/log", "resmgr/events/log/file", "resmgr/events/alerts",
             "resmgr/events/alerts/run", "resmgr/explain", "resmgr/edit", "resmgr/edit/vip", "resmgr/metadata",
             "resmgr/manifest", "resmgr/manifest/state", "resmgr/takeover", "resmgr/forecast", "resmgr/doctor",
-            "resmgr/status", "resmgr/status/pacemaker", "resmgr/cib/acl", "resmgr/cib/offline"]
+            "resmgr/status", "resmgr/status/pacemaker", "resmgr/cib/acl", "resmgr/cib/offline", "resmgr/procedure"]
 SHARED = [*SERVICES, "cli/cluster_report",
           "cli/doctor", "cli/support", "cli/terminal", "cli/supervisor", "cli/session", "cli/hostd/protocol",
           "cli/hostd/schema", "cli/hostd/settings", "cli/hostd/client", "cli/cluster_admin", "cli/reports", "cli/cib_admin",
@@ -119,6 +119,7 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "resmgr/doctor": [*SCHEDULER, "resmgr/cib/attributes", "resmgr/explain", "resmgr/forecast", "resmgr/takeover"],
     "resmgr/manifest": [*SCHEDULER, "resmgr/manifest/state", "resmgr/edit", "resmgr/explain", "resmgr/forecast"],
     "resmgr/edit": [*MODEL, "resmgr/cib/offline/schema_version.hpp"],
+    "resmgr/procedure": [*MODEL, "resmgr/edit", "resmgr/scheduler/input"],
     "resmgr/edit/vip": [*MODEL, "resmgr/edit", "resmgr/explain"],
     "resmgr/metadata": [*COMMON, "resmgr/secrets/store", *MODEL, "resmgr/edit"],
     "resmgr/status/pacemaker": [*SCHEDULER, "resmgr/explain", "resmgr/forecast"],

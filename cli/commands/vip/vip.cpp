@@ -12,6 +12,7 @@
 #include "cli/hostd/client/client.hpp"
 #include "cli/hostd/protocol/loopback.hpp"
 #include "cli/reports/vip_status.hpp"
+#include "cli/resource_admin/run_procedure.hpp"
 #include "cli/session/address_conflicts.hpp"
 #include "cli/session/session.hpp"
 #include "cli/support/completion.hpp"
@@ -21,6 +22,7 @@
 #include "cli/support/process.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
+#include "common/message/codes/procedure.hpp"
 #include "common/message/codes/vip_command.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/create.hpp"
@@ -34,6 +36,7 @@
 #include "resmgr/edit/vip/elements.hpp"
 #include "resmgr/edit/vip/quorum_settings.hpp"
 #include "resmgr/metadata/resource_agents.hpp"
+#include "resmgr/procedure/deletion.hpp"
 #include "resmgr/status/cluster_view.hpp"
 
 namespace relevo::cli::vip {
@@ -511,18 +514,27 @@ int remove_address(session::Session& session, const reports::VipStatus& status, 
     edit(draft);
     return commit_and_wait(session, draft);
   };
+  const auto stop_and_delete = [&] {
+    auto steps = procedure::deletion({id});
+    const auto done = resource_admin::run_procedure(session, steps, {"vip", std::chrono::seconds(30)});
+    if (!done && done.error().kind == ErrorKind::no_quorum && done.error().reason.find(msg::procedure::remains).empty())
+      return print_error({msg::vip_command::too_few_nodes(), ErrorKind::no_quorum});
+    return done ? exit_ok : print_error(done.error());
+  };
   int code = exit_ok;
-  // Stop the resource while its definition still exists. A single group member is not disabled, because that would
-  // also stop the later members. The cluster stops it as an orphan after it is deleted.
-  if (id == status.unit_id)
-    code = step([&] { return commit_and_wait(session, edit::disable({session.document(), false, true}, {id})); });
-  else if (!instance.empty())
-    code = step(
-        [&] { return write([&](edit::Draft& draft) { edit::vip::detach_imported_address(draft, instance, id); }); });
+  // A single group member is not disabled, because that would also stop the later members. The cluster stops it as an
+  // orphan after it is deleted.
+  if (id == status.unit_id) {
+    code = step(stop_and_delete);
+  } else {
+    if (!instance.empty())
+      code = step(
+          [&] { return write([&](edit::Draft& draft) { edit::vip::detach_imported_address(draft, instance, id); }); });
+    if (code == exit_ok)
+      code = step([&] { return commit_and_wait(session, edit::remove({session.document(), false, true}, {id})); });
+  }
   if (code == exit_ok && is_last && !status.checks.empty())
     code = step([&] { return apply_checks(session, status.unit_id, {}); });
-  if (code == exit_ok)
-    code = step([&] { return commit_and_wait(session, edit::remove({session.document(), false, true}, {id})); });
   if (code == exit_ok && is_last && !instance.empty())
     code = write([&](edit::Draft& draft) { edit::vip::remove_imported_instance(draft, instance); });
   return code;

@@ -1,4 +1,5 @@
 relevo_library(cli_compat_pacemaker SHELL DEPS
+  relevo_resmgr_procedure
   relevo_cli_cib_admin relevo_cli_compat_tool relevo_cli_node_admin relevo_cli_resource_admin relevo_cli_session
   relevo_cli_support relevo_common_base relevo_common_io relevo_common_xml relevo_resmgr_cib
   relevo_resmgr_cib_attributes relevo_resmgr_client relevo_resmgr_edit relevo_resmgr_explain relevo_resmgr_fencer

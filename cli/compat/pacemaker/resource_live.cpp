@@ -6,17 +6,19 @@
 #include "cli/compat/pacemaker/option_value.hpp"
 #include "cli/resource_admin/location.hpp"
 #include "cli/resource_admin/lookup.hpp"
+#include "cli/resource_admin/run_procedure.hpp"
 #include "cli/resource_admin/target.hpp"
 #include "cli/support/output.hpp"
 #include "cli/support/pacemaker_exit.hpp"
 #include "cli/support/tool_output.hpp"
 #include "common/base/text.hpp"
+#include "common/io/local_time.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
+#include "common/message/codes/procedure.hpp"
 #include "common/message/codes/tool_option.hpp"
 #include "common/xml/tree.hpp"
-#include "resmgr/cib/edit.hpp"
 #include "resmgr/edit/lookup.hpp"
-#include "resmgr/edit/move_constraints.hpp"
+#include "resmgr/procedure/restart.hpp"
 #include "resmgr/scheduler/scheduler.hpp"
 
 namespace relevo::cli::pacemaker::resource {
@@ -62,54 +64,20 @@ int clean_up_history(Call& call, bool whole_history) {
   return exit_ok;
 }
 
-/// Applies the operations, waits until the cluster is idle, and reads the CIB again.
-/// The steps of a restart have no guard, because a busy cluster must not prevent the step that starts the resource.
-Status apply_and_wait(Call& call, std::vector<cib::Operation> operations, Duration limit) {
-  if (!operations.empty())
-    if (auto done = call.session.apply(std::move(operations), "crm_resource"); !done) return done;
-  if (auto idle = call.session.client().wait_idle(limit); !idle) return idle;
-  return call.session.refresh();
-}
-
-/// Returns the operations that set target-role, or that remove it if `role` is empty.
-std::vector<cib::Operation> role_operations(const Call& call, const std::optional<std::string>& role) {
-  const auto& document = call.session.document();
-  return role ? cib::edit::set_meta_attribute(document, call.id, "target-role", *role)
-              : cib::edit::unset_meta_attribute(document, call.id, "target-role");
-}
-
-/// Returns the operations that revert edit::ban(). They restore an existing ban that it would replace.
-std::vector<cib::Operation> unban_operations(const cib::Document& document, const edit::MoveRequest& ban) {
-  const auto id = fmt::format("cli-ban-{}-on-{}", ban.resource, ban.node);
-  std::vector<cib::Operation> operations;
-  operations.push_back(
-      {cib::Verb::remove, "constraints", fmt::format("<rsc_location id=\"{}\"/>", xml::escape(id)), false, true});
-  if (const auto old = xml::find(document.section("constraints"), "rsc_location", id))
-    operations.push_back({cib::Verb::create, "constraints", xml::print(old)});
-  return operations;
-}
-
-/// Returns the ID of the clone or bundle to ban in order to stop the resource on one node.
-/// Returns an empty string if the resource has only one instance.
-/// Errors: unsupported, if the ban would also stop other members of the clone or bundle.
-Result<std::string> resource_to_ban(const Call& call) {
-  const auto resource = edit::find_resource(call.session.document(), call.id);
-  if (!resource) return pass(resource.error());
-  for (auto at = *resource; at; at = at.parent()) {
-    const std::string_view kind = at.name();
-    if (kind != "clone" && kind != "master" && kind != "bundle") continue;
-    std::string id(xml::attribute_or(at, "id"));
-    if (at == *resource || (kind != "bundle" && at == resource->parent())) return id;
-    return fail(ErrorKind::unsupported, msg::pacemaker_tool::member_restart_unsupported(call.id, id));
+/// Prints why a restart has failed. Some errors have a wording or an exit code on which scripts rely.
+int report_restart_error(const Call& call, const Error& error) {
+  const auto& reason = error.reason;
+  if (reason.is(msg::procedure::restart_not_running) || reason.is(msg::procedure::restart_not_running_on_node)) {
+    write_error(fmt::format("{} is not running {} and so cannot be restarted", call.id,
+                            call.node.empty() ? "anywhere" : "on " + call.node));
+    return exit_no_such_object;
   }
-  return std::string();
-}
-
-/// Returns the nodes on which the resource is active. If `node` is not empty, other nodes are omitted.
-std::vector<resource_admin::ActiveAt> active_on(const Call& call, const std::string& node) {
-  auto locations = resource_admin::active_nodes(call.session, call.id);
-  std::erase_if(locations, [&node](const resource_admin::ActiveAt& at) { return !node.empty() && at.node != node; });
-  return locations;
+  if (reason.is(msg::procedure::unmanaged)) {
+    const auto locations = resource_admin::active_nodes(call.session, reason.argument("resource").text());
+    const auto node = call.node.empty() && !locations.empty() ? locations.front().node : call.node;
+    return report("crm_resource", Error(msg::pacemaker_tool::restart_did_not_stop(call.id, node)));
+  }
+  return report("crm_resource", error);
 }
 
 /// Waits until no action is pending. Nothing runs the actions of a CIB file, so a file with any times out at once.
@@ -138,38 +106,22 @@ int refresh(Call& call) { return clean_up_history(call, true); }
 int restart(Call& call) {
   const auto limit = resource_admin::time_limit(option_value(call.arguments, "timeout"), default_wait_timeout);
   if (!limit) return report("crm_resource", limit.error());
-  const auto& node = call.node;
   if (!edit::find_resource(call.session.document(), call.id))
     return resource_admin::report_not_found("Resource", call.id);
-  const auto banned = node.empty() ? Result<std::string>(std::string()) : resource_to_ban(call);
-  if (!banned) return report("crm_resource", banned.error());
-  if (active_on(call, node).empty()) {
-    write_error(fmt::format("{} is not running {} and so cannot be restarted", call.id,
-                            node.empty() ? "anywhere" : "on " + node));
-    return exit_no_such_object;
-  }
+  auto steps = procedure::restart(call.id, call.node);
+  // As in Pacemaker, an invalid request is reported even for a CIB file.
+  if (!call.session.live())
+    if (const auto edits = steps.planned_edits(call.session.document(), io::local_now()); !edits)
+      return report_restart_error(call, edits.error());
   if (require_client(call, "--restart") == nullptr) return exit_usage;
-  // A clone instance has no target-role of its own, so a temporary ban stops it.
-  const bool uses_ban = !banned->empty();
-  const edit::MoveRequest request{*banned, node};
-  const auto unban = uses_ban ? unban_operations(call.session.document(), request) : std::vector<cib::Operation>();
-  const auto before = cib::edit::pair_value(
-      cib::edit::resource_pairs(call.session.document(), call.id, "meta_attributes"), "target-role");
-  const auto stopped = apply_and_wait(
-      call, uses_ban ? edit::ban({call.session.document()}, request).operations : role_operations(call, "Stopped"),
-      *limit);
-  const auto not_stopped = active_on(call, node);
-  // Revert the change even if the stop failed or timed out, so that the resource does not remain disabled.
-  if (auto read = call.session.refresh(); !read) return report("crm_resource", read.error());
-  const auto started = apply_and_wait(call, uses_ban ? unban : role_operations(call, before), *limit);
-  if (!stopped) return report("crm_resource", stopped.error());
-  if (!started) return report("crm_resource", started.error());
-  if (!not_stopped.empty())
-    return report("crm_resource", Error(msg::pacemaker_tool::restart_did_not_stop(call.id, not_stopped[0].node)));
-  // A resource with one instance may start on another node.
-  const auto locations = active_on(call, uses_ban ? node : std::string());
-  if (locations.empty()) return report("crm_resource", Error(msg::pacemaker_tool::restart_did_not_start(call.id)));
-  if (!call.arguments.has("quiet")) write_line("{} was restarted and is running on {}", call.id, locations[0].node);
+  if (const auto done = resource_admin::run_procedure(call.session, steps, {"crm_resource", *limit}); !done)
+    return report_restart_error(call, done.error());
+  const auto locations = resource_admin::active_nodes(call.session, call.id);
+  // A resource with one instance may have started on another node.
+  auto at = std::ranges::find(locations, call.node, &resource_admin::ActiveAt::node);
+  if (at == locations.end()) at = locations.begin();
+  if (at != locations.end() && !call.arguments.has("quiet"))
+    write_line("{} was restarted and is running on {}", call.id, at->node);
   return exit_ok;
 }
 

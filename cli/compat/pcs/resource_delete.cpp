@@ -1,42 +1,50 @@
-// Disables resources, waits for them to stop, and deletes them. resmgr/edit/removal implements the deletion.
+// Runs the deletion procedure and prints its progress, or deletes resources without stopping them.
 #include "cli/compat/pcs/resource_delete.hpp"
+
+#include <algorithm>
+#include <utility>
 
 #include <fmt/format.h>
 
+#include "cli/cib_admin/change_summary.hpp"
 #include "cli/cib_admin/run_edit.hpp"
 #include "cli/compat/pcs/manual.hpp"
-#include "cli/session/resource_location.hpp"
-#include "common/base/text.hpp"
+#include "cli/resource_admin/run_procedure.hpp"
 #include "common/message/codes/pcs.hpp"
-#include "resmgr/edit/enable_manage.hpp"
 #include "resmgr/edit/removal.hpp"
+#include "resmgr/procedure/deletion.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
 
-std::vector<std::string> still_running(const Session& session, const std::vector<std::string>& ids) {
-  std::vector<std::string> running;
-  for (const auto& id : ids)
-    if (!session::nodes_of(session, id).empty()) running.push_back(id);
-  return running;
-}
+/// How long a deletion waits for the resources to stop, unless --wait is longer.
+constexpr Duration shortest_stop_limit = std::chrono::minutes(2);
 
-/// Disables the active resources and waits up to 2 minutes for them to stop.
-/// They are stopped before the deletion, while the configuration still has the parameters that the agent needs.
-Status stop_first(Session& session, const Arguments& arguments) {
-  if (!session.live() || arguments.force || arguments.has("--no-stop") || arguments.plan) return {};
-  const auto running = still_running(session, edit::to_stop_first(session.document(), arguments.words));
-  if (running.empty()) return {};
-  const auto names = join(running, ", ");
-  fmt::print(stderr, "{} ", msg::pcs::stopping_before_delete(names));
-  auto ok = session.commit(edit::disable({session.document()}, running).operations, {});
-  if (ok) ok = session.client().wait_idle(std::chrono::minutes(2));
-  if (ok) ok = session.refresh();
-  const bool stopped = ok && still_running(session, running).empty();
-  fmt::print(stderr, "{}\n", stopped ? msg::pcs::stop_succeeded() : msg::pcs::stop_failed());
-  if (!ok) return ok;
-  if (!stopped) return fail(msg::pcs::not_stopped_before_delete(names));
-  return {};
+/// Stops the resources and deletes them. Prints the line `Attempting to stop: web... Stopped` in two parts.
+Status stop_and_delete(Session& session, const Arguments& arguments) {
+  using procedure::Step;
+  using resource_admin::print_progress;
+  bool is_stopping = false;
+  const auto before_step = [&](const Step& step) {
+    if (step.stage == Step::Stage::temporary_edit && !step.info.empty() && !std::exchange(is_stopping, true))
+      print_progress(fmt::format("{} ", step.info.front()));
+    if (step.stage == Step::Stage::final_edit && std::exchange(is_stopping, false))
+      print_progress(fmt::format("{}\n", msg::pcs::stop_succeeded()));
+  };
+  const auto after_commit = [](const Step& step) {
+    if (step.stage != Step::Stage::final_edit) return;
+    for (const auto& line : step.info) print_progress(fmt::format("{}\n", line));
+    for (const auto& warning : step.warnings) print_progress(fmt::format("Warning: {}\n", warning));
+  };
+  cib_admin::ChangeSummary summary(session, arguments);
+  auto steps = procedure::deletion(arguments.words);
+  const auto limit = std::max(shortest_stop_limit, arguments.wait.value_or(Duration()));
+  auto done = resource_admin::run_procedure(session, steps, {arguments.client, limit, before_step, after_commit});
+  if (is_stopping) print_progress(fmt::format("{}\n", done ? msg::pcs::stop_succeeded() : msg::pcs::stop_failed()));
+  if (!done) return done;
+  summary.print();
+  // An empty commit performs --wait, with the same output as for every other change.
+  return arguments.wait ? session.commit({}, arguments) : Status{};
 }
 
 }  // namespace
@@ -46,11 +54,12 @@ Status resource_delete(Arguments arguments) {
   auto session = Session::open(arguments);
   if (!session) return pass(session.error());
   const auto verb = [&](const edit::EditContext& context) { return edit::remove(context, arguments.words); };
-  // Validate the deletion first, so that a rejected command stops nothing.
+  if (!session->live() || arguments.force || arguments.has("--no-stop") || arguments.plan)
+    return cib_admin::run_edit(*session, arguments, verb);
+  // The procedure would report only the first unknown resource.
   if (const auto refusals = verb({session->document()}).errors; !refusals.empty())
     return fail(ErrorKind::invalid, join_messages(refusals, "\nError: "));
-  if (auto ok = stop_first(*session, arguments); !ok) return ok;
-  return cib_admin::run_edit(*session, arguments, verb);
+  return stop_and_delete(*session, arguments);
 }
 
 }  // namespace relevo::cli::pcs

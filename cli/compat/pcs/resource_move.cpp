@@ -1,21 +1,24 @@
 // Moving resources; see resource_move.hpp.
 #include "cli/compat/pcs/resource_move.hpp"
 
-#include <algorithm>
 #include <ctime>
 
 #include <fmt/format.h>
 
+#include "cli/cib_admin/change_summary.hpp"
 #include "cli/cib_admin/run_edit.hpp"
+#include "cli/resource_admin/run_procedure.hpp"
 #include "cli/session/move_simulation.hpp"
 #include "cli/session/resource_location.hpp"
 #include "common/base/text.hpp"
+#include "common/io/local_time.hpp"
 #include "common/message/codes/pcs.hpp"
 #include "common/message/codes/resource_edit.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/move_constraints.hpp"
 #include "resmgr/edit/resource_settings.hpp"
+#include "resmgr/procedure/move.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
@@ -88,52 +91,43 @@ Status settle_node(const Session& session, edit::MoveRequest& placing) {
   return {};
 }
 
-Status wait_and_look(Session& session, const Arguments& arguments) {
-  fmt::print(stderr, "{}\n", msg::pcs::waiting_for_cluster());
-  if (auto ok = session.client().wait_idle(arguments.wait.value_or(std::chrono::seconds(60))); !ok) return ok;
-  return session.refresh();
+/// Refuses a move that the forecast shows to be impossible, or with --strict one that affects other resources.
+Status check_forecast(const Session& session, const Arguments& arguments, const session::Move& move, bool promoted) {
+  if (!promoted && session.live())
+    if (auto ok = session::check_move(session.document(), move); !ok) return ok;
+  if (!arguments.has("--strict")) return {};
+  const auto others = session::others_affected(session.document(), move.add_constraint, {move.resource}, false);
+  if (!others) return pass(others.error());
+  return others->empty() ? Status{} : fail(msg::pcs::move_affects_others(move.resource, join(*others, "', '")));
 }
 
-/// The cluster has done what it could: it moved, or the error says why it did not.
-Status check_arrival(const Session& session, const edit::MoveRequest& placing, bool away) {
-  if (const auto failure = session::failed_action(session.document(), placing.resource, "stop"); !failure.empty())
-    return fail(msg::pcs::move_stop_failed(placing.resource, failure));
-  const auto nodes = session::nodes_of(session, placing.resource);
-  if (nodes.empty()) return fail(msg::pcs::not_running_after_move(placing.resource));
-  const auto there = placing.promoted ? session::nodes_of(session, placing.resource, true) : nodes;
-  const bool is_there = std::find(there.begin(), there.end(), placing.node) != there.end();
-  if (away == is_there) return fail(msg::pcs::not_moved(placing.resource, nodes.front()));
+/// Runs the move procedure, which leaves no constraint.
+Status move_with_temporary_constraint(Session& session, const Arguments& arguments,
+                                      const procedure::MoveTarget& target) {
+  using procedure::Step;
+  const auto& id = target.resource;
+  auto steps = procedure::move(target);
+  const auto edits = steps.planned_edits(session.document(), io::local_now());
+  if (!edits) return pass(edits.error());
+  const session::Move move{id, target.node, target.away, edits->temporary, edits->final};
+  if (auto ok = check_forecast(session, arguments, move, target.promoted); !ok) return ok;
+  if (arguments.plan) return session.commit(edits->temporary, arguments);
+  const auto print_line = [](const UserMessage& line) { resource_admin::print_progress(line.text() + "\n"); };
+  const auto before_step = [&](const Step& step) {
+    if (step.kind == Step::Kind::wait) print_line(msg::pcs::waiting_for_cluster());
+  };
+  const auto after_commit = [&](const Step& step) {
+    print_line(step.stage == Step::Stage::temporary_edit ? msg::pcs::move_constraint_created(id)
+                                                         : msg::pcs::move_constraint_removed(id));
+  };
+  cib_admin::ChangeSummary summary(session, arguments);
+  const auto limit = arguments.wait.value_or(std::chrono::seconds(60));
+  if (auto done = resource_admin::run_procedure(session, steps, {arguments.client, limit, before_step, after_commit});
+      !done)
+    return done;
+  print_line(msg::pcs::resource_location(id, session::location_message(session, id)));
+  summary.print();
   return {};
-}
-
-Status finish_move(Session& session, const edit::MoveRequest& placing, bool away, const Arguments& arguments) {
-  fmt::print(stderr, "{}\n", msg::pcs::move_constraint_created(placing.resource));
-  if (auto ok = wait_and_look(session, arguments); !ok) return ok;
-  auto arrived = check_arrival(session, placing, away);
-  auto removed = session.commit(
-      edit::clear_move_constraints({session.document()}, {placing.resource, placing.node, placing.promoted}).operations,
-      {});
-  if (!removed) return removed;
-  fmt::print(stderr, "{}\n", msg::pcs::move_constraint_removed(placing.resource));
-  if (!arrived) return arrived;
-  if (auto ok = wait_and_look(session, arguments); !ok) return ok;
-  if (auto stayed = check_arrival(session, placing, away); !stayed) return stayed;
-  fmt::print(stderr, "{}\n",
-             msg::pcs::resource_location(placing.resource, session::location_message(session, placing.resource)));
-  return {};
-}
-
-/// What makes the constraint, and what takes it away again when it is there.
-Result<session::Move> planned(const Session& session, const edit::MoveRequest& placing, bool away, bool temporary) {
-  const edit::EditContext asked{session.document(), false, true};
-  session::Move move{placing.resource, placing.node, away,
-            (away ? edit::ban(asked, placing) : edit::prefer(asked, placing)).operations};
-  if (!temporary) return move;
-  const auto changed = cib::apply(session.document(), {move.add_constraint, "", "", "", wall_now()});
-  if (!changed) return pass(changed.error());
-  move.remove_constraint =
-      edit::clear_move_constraints({changed->document}, {placing.resource, placing.node, placing.promoted}).operations;
-  return move;
 }
 
 }  // namespace
@@ -157,26 +151,16 @@ Status resource_move(Arguments arguments, bool keep_constraint) {
                                        ? msg::pcs::already_promoted_on_node(placing->resource, placing->node)
                                        : msg::pcs::already_running_on_node(placing->resource, placing->node));
   // With a lifetime the constraint ends by itself.
-  const bool temporary = !keep_constraint && placing->until.empty();
-  const auto move = planned(*session, *placing, away, temporary);
-  if (!move) return pass(move.error());
-  if (!placing->promoted && session->live())
-    if (auto ok = session::check_move(session->document(), *move); !ok) return ok;
-  if (arguments.has("--strict")) {
-    const auto others = session::others_affected(session->document(), move->add_constraint, {placing->resource}, false);
-    if (!others) return pass(others.error());
-    if (!others->empty()) return fail(msg::pcs::move_affects_others(placing->resource, join(*others, "', '")));
-  }
-  if (!placing->until.empty()) fmt::print(stderr, "{}\n", msg::pcs::move_expires(placing->until));
-  const auto verb = [&](const edit::EditContext& asked) {
-    auto change = away ? edit::ban(asked, *placing) : edit::prefer(asked, *placing);
-    if (temporary) change.warnings.clear();  // of a ban that lasts
-    return change;
+  if (!keep_constraint && placing->until.empty())
+    return move_with_temporary_constraint(*session, arguments,
+                                          {placing->resource, placing->node, away, placing->promoted});
+  const auto verb = [&](const edit::EditContext& context) {
+    return away ? edit::ban(context, *placing) : edit::prefer(context, *placing);
   };
-  auto first = arguments;
-  if (temporary) first.wait.reset();
-  if (auto ok = cib_admin::run_edit(*session, first, verb); !ok || arguments.plan) return ok;
-  return temporary ? finish_move(*session, *placing, away, arguments) : Status{};
+  const session::Move move{placing->resource, placing->node, away, verb({session->document()}).operations};
+  if (auto ok = check_forecast(*session, arguments, move, placing->promoted); !ok) return ok;
+  if (!placing->until.empty()) fmt::print(stderr, "{}\n", msg::pcs::move_expires(placing->until));
+  return cib_admin::run_edit(*session, arguments, verb);
 }
 
 Status resource_ban(Arguments arguments) {

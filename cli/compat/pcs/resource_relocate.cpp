@@ -6,23 +6,17 @@
 #include <fmt/format.h>
 
 #include "cli/compat/pcs/manual.hpp"
+#include "cli/resource_admin/run_procedure.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/pcs.hpp"
 #include "common/xml/tree.hpp"
-#include "resmgr/edit/constraint_checks.hpp"
 #include "resmgr/edit/draft.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/forecast/effects.hpp"
+#include "resmgr/procedure/move.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
-
-/// The ID prefix of the temporary constraints. `relocate clear` uses it to find those that an interrupted run has left.
-constexpr std::string_view relocate_id_prefix = "pcs-relocate-";
-
-struct Relocation {
-  std::string resource, node;
-};
 
 /// Sets every resource-stickiness value below `top` to 0. Returns whether any value changed.
 bool zero_stickiness(pugi::xml_node top) {
@@ -36,7 +30,8 @@ bool zero_stickiness(pugi::xml_node top) {
 
 /// Returns the top-level primitives and groups that would move without stickiness. A non-empty `named` filters them.
 /// Clones are skipped, because a location constraint would apply to all their instances.
-Result<std::vector<Relocation>> relocations(const cib::Document& document, const std::vector<std::string>& named) {
+Result<std::vector<procedure::MoveTarget>> relocations(const cib::Document& document,
+                                                       const std::vector<std::string>& named) {
   for (const auto& id : named)
     if (const auto found = edit::find_resource(document, id); !found) return pass(found.error());
   edit::Draft draft(document);
@@ -44,7 +39,7 @@ Result<std::vector<Relocation>> relocations(const cib::Document& document, const
   zero_stickiness(draft.section("rsc_defaults"));
   const auto planned = forecast::predict(draft.document(), {io::local_now()});
   if (!planned) return pass(planned.error());
-  std::vector<Relocation> list;
+  std::vector<procedure::MoveTarget> list;
   auto changes = forecast::changes_of(*planned);
   std::ranges::stable_sort(changes, {}, &forecast::Change::resource);
   for (const auto& placement : changes) {
@@ -63,27 +58,13 @@ Result<std::vector<Relocation>> relocations(const cib::Document& document, const
   return list;
 }
 
-/// Returns the operations that create a temporary INFINITY location constraint for each relocation.
-std::vector<cib::Operation> relocation_constraints(const cib::Document& document, const std::vector<Relocation>& list) {
-  edit::Draft draft(document);
-  auto constraints = draft.section("constraints");
-  for (const auto& [resource, node] : list) {
-    auto location = constraints.append_child("rsc_location");
-    xml::set_attribute(location, "id", edit::new_id(draft, fmt::format("{}{}", relocate_id_prefix, resource)));
-    xml::set_attribute(location, "rsc", resource);
-    xml::set_attribute(location, "node", node);
-    xml::set_attribute(location, "score", "INFINITY");
-  }
-  return draft.operations();
-}
-
-/// Removes all temporary constraints. With `plan`, only prints the effect.
+/// Removes the temporary constraints that an earlier run has left. With `plan`, only prints the effect.
 Status clear(Session& session, bool plan) {
   edit::Draft draft(session.document());
   auto constraints = draft.section("constraints");
   for (auto one = constraints.child("rsc_location"); one;) {
     const auto next = one.next_sibling("rsc_location");
-    if (xml::attribute_or(one, "id").starts_with(relocate_id_prefix)) constraints.remove_child(one);
+    if (xml::attribute_or(one, "id").starts_with(procedure::relocate_id_prefix)) constraints.remove_child(one);
     one = next;
   }
   session::CommitOptions options;
@@ -91,7 +72,7 @@ Status clear(Session& session, bool plan) {
   return session.commit(draft.operations(), options);
 }
 
-/// Creates the constraints and waits for the cluster to become idle. Removes them again, even after a timeout.
+/// Moves the resources with the move procedure. With --plan, only prints the effect.
 Status run(Session& session, const Arguments& arguments) {
   const auto list = relocations(session.document(), arguments.words);
   if (!list) return pass(list.error());
@@ -99,17 +80,18 @@ Status run(Session& session, const Arguments& arguments) {
     fmt::print(stderr, "{}\n", msg::pcs::nothing_to_relocate());
     return {};
   }
-  session::CommitOptions options;
-  options.plan = arguments.plan;
-  if (auto committed = session.commit(relocation_constraints(session.document(), *list), options);
-      !committed || arguments.plan)
-    return committed;
-  for (const auto& [resource, node] : *list) fmt::print(stderr, "{}\n", msg::pcs::relocating(resource, node));
+  auto steps = procedure::relocate(*list);
+  if (arguments.plan) {
+    const auto edits = steps.planned_edits(session.document(), io::local_now());
+    return edits ? session.commit(edits->temporary, arguments) : pass(edits.error());
+  }
+  const auto after_commit = [&](const procedure::Step& step) {
+    if (step.stage != procedure::Step::Stage::temporary_edit) return;
+    for (const auto& target : *list)
+      resource_admin::print_progress(fmt::format("{}\n", msg::pcs::relocating(target.resource, target.node)));
+  };
   const auto limit = arguments.wait.value_or(std::chrono::seconds(60));
-  const auto moved = session.client().wait_idle(limit);
-  if (auto read = session.refresh(); !read) return read;
-  if (auto cleared = clear(session, false); !cleared) return cleared;
-  return moved ? session.client().wait_idle(limit) : moved;
+  return resource_admin::run_procedure(session, steps, {arguments.client, limit, {}, after_commit});
 }
 
 /// Prints which resources would move, with the scheduler's reasons. Changes nothing.

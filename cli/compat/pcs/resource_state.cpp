@@ -16,6 +16,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/resource_settings.hpp"
+#include "resmgr/model/instance_name.hpp"
 #include "resmgr/model/score.hpp"
 
 namespace relevo::cli::pcs {
@@ -127,7 +128,7 @@ Status clean_up_operation(const Arguments& arguments, const cib::Document& docum
   }
   std::set<std::pair<std::string, std::string>> selected, others;
   for (const auto& failure : read_failures(document))
-    if (const auto id = failure.resource.substr(0, failure.resource.find(':')); xml::find(*scope, "primitive", id))
+    if (const auto id = model::primitive_id_string(failure.resource); xml::find(*scope, "primitive", id))
       (matches_filter(failure, filter) ? selected : others).emplace(id, failure.node);
   for (const auto& [resource, node] : selected)
     if (others.contains({resource, node}))

@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/hostd/api/preview.hpp"
+#include "cli/hostd/api/procedure_runner.hpp"
 #include "cli/hostd/api/responses.hpp"
 #include "cli/hostd/core/reply.hpp"
 #include "cli/session/address_conflicts.hpp"
@@ -11,10 +12,8 @@
 #include "common/io/local_time.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/api.hpp"
-#include "common/message/codes/http_api.hpp"
-#include "common/message/codes/session.hpp"
+#include "common/message/codes/procedure.hpp"
 #include "resmgr/client/protocol.hpp"
-#include "resmgr/edit/lookup.hpp"
 #include "resmgr/status/conditions.hpp"
 #include "resmgr/status/text.hpp"
 
@@ -28,8 +27,6 @@ constexpr Duration request_timeout = 60s, announce_timeout = 1s;
 constexpr Duration idle_timeout = std::chrono::minutes(30);
 /// Fence devices are slow, and they are tried one after another.
 constexpr Duration fence_timeout = 140s;
-/// The second step of a move or a deletion is abandoned after this many conflicts with other changes.
-constexpr int second_step_conflict_limit = 20;
 
 /// Returns the target node of each resource that the actions of a preview move.
 std::map<std::string, std::string> moved_by(const json& actions) {
@@ -55,14 +52,6 @@ io::HttpResponse rejection_response(const Rejection& rejection) {
   auto index = rejection.index;
   json details{{"fields", rejection.fields}, {"rest", index.add(rejection.other_errors)}};
   return error_response(rejection, std::move(details), std::move(index));
-}
-
-/// Explains that the second step of a change was not applied, and how to complete the change.
-UserMessage unfinished_message(const ChangeRequest& request, const UserMessage& reason) {
-  const auto resource = request.arg("resource");
-  if (request.action == "restart") return msg::http_api::log_restart_incomplete(resource, reason);
-  return request.action == "move" ? msg::api::log_move_incomplete(resource, reason)
-                                  : msg::api::log_deletion_incomplete(resource, reason);
 }
 
 }  // namespace
@@ -186,24 +175,20 @@ bool ChangeHandler::check_planned(const AuthenticatedUser& caller, const Respons
 void ChangeHandler::execute(const AuthenticatedUser& caller, const ResponseChannel& channel, const Job& job,
                             const std::string& address, Duration wait) {
   const auto& request = job.request;
+  if (job.planned.procedure) return run_procedure(caller, channel, job, address, wait);
   publisher_.announce_moves(moved_by(job.preview.body["actions"]));
-  auto second = job.planned.has_second_step ? std::optional(request) : std::nullopt;
-  if (second) second->args["previous_role"] = job.planned.previous_role;
   const auto on_answer = [=, this, read_version = job.read->version()](const Result<json>& answer) {
     if (!answer) {
       // Withdraw the moves that were announced above.
       publisher_.refresh();
       return channel.answer(error_response(answer.error()));
     }
-    const bool is_new = answer->contains("version");
-    const auto version = is_new ? resmgr::version_from((*answer)["version"]) : read_version;
-    const auto response = std::make_shared<ApplyResponse>(services_.loop, channel, cib::to_string(version), wait);
-    if (!second) return response->finish(cluster_);
-    apply_second_step(caller, *second, is_new ? cib::configuration_version(version) : "", response);
+    const auto version = answer->contains("version") ? resmgr::version_from((*answer)["version"]) : read_version;
+    std::make_shared<ApplyResponse>(services_.loop, channel, cib::to_string(version), wait)->finish(cluster_);
   };
   if (request.action == "cleanup")
     return cluster_.request({{"op", "cleanup"},
-                             {"resource", request.arg("resource")},
+                             {"resource", job.planned.resource},
                              {"node", ""},
                              {"refresh", false},
                              {"as_user", caller.account()}},
@@ -236,43 +221,35 @@ void ChangeHandler::respond_with_new_preview(const AuthenticatedUser& caller, co
   });
 }
 
-void ChangeHandler::apply_second_step(const AuthenticatedUser& caller, const ChangeRequest& request,
-                                      const std::string& first_step, const std::shared_ptr<ApplyResponse>& response,
-                                      int conflicts) {
-  // A client that does not wait has already received its response, so the error is also logged.
-  const auto abandon = [request, response](const UserMessage& reason) {
-    const auto message = unfinished_message(request, reason);
-    log::write(Level::error, message);
-    response->report_incomplete(message);
+void ChangeHandler::run_procedure(const AuthenticatedUser& caller, const ResponseChannel& channel, const Job& job,
+                                  const std::string& address, Duration wait, int conflicts) {
+  publisher_.announce_moves(moved_by(job.preview.body["actions"]));
+  // The response exists from the moment at which the cluster accepts the request.
+  const auto response = std::make_shared<std::shared_ptr<ApplyResponse>>();
+  const auto on_accepted = [=, this](const cib::Version& version) {
+    *response = std::make_shared<ApplyResponse>(services_.loop, channel, cib::to_string(version), wait);
   };
-  wait_until_idle([=, this](const Result<json>& idle) {
-    // Removing the constraint too early would cancel the move. For a deletion, second_step() checks the resource state.
-    if (!idle && request.action == "move") return abandon(msg::api::log_wait_failed(idle.error().reason));
-    fetch_snapshot([=, this](const Result<resmgr::Snapshot>& snapshot) {
-      auto parsed = snapshot ? parse_snapshot(*snapshot) : Result<ParsedSnapshot>(pass(snapshot.error()));
-      if (!parsed) return abandon(parsed.error().reason);
-      const auto read = std::make_shared<const cib::Document>(std::move(parsed->document));
-      auto operations = second_step(request, *read, io::local_time(services_.loop.wall()));
-      if (operations.empty()) {
-        if (request.action == "delete" && edit::find_resource(*read, request.arg("resource")))
-          return abandon(msg::api::log_resource_not_stopped());
-        return response->finish(cluster_);
-      }
-      const auto on_answer = [=, this](const Result<json>& applied) {
-        if (!applied) return abandon(applied.error().reason);
-        response->finish(cluster_);
-      };
-      // The other change may start or move the resource, so the next attempt also waits until the cluster is idle.
-      const auto on_conflict = [=, this] {
-        if (conflicts + 1 >= second_step_conflict_limit) return abandon(msg::session::concurrent_change());
-        apply_second_step(caller, request, first_step, response, conflicts + 1);
-      };
-      // A move removes its constraint by ID. The guard protects a constraint that another move has just put in its
-      // place.
-      send(caller, {caller.client_name(), first_step}, read, {std::move(operations), cib::Guard::configuration},
-           on_answer, on_conflict);
+  const auto on_outdated = [=, this, request = job.request, digest = job.preview.digest] {
+    // Withdraw the moves that were announced above.
+    publisher_.refresh();
+    prepare(request, address, [=, this](const JobResult& again) {
+      if (!check_planned(caller, channel, again)) return;
+      if ((*again)->preview.digest != digest || conflicts + 1 >= procedure::Procedure::conflict_limit)
+        return channel.answer(outdated_preview_response((*again)->preview));
+      run_procedure(caller, channel, **again, address, wait, conflicts + 1);
     });
-  });
+  };
+  const auto on_end = [=, this, command = job.planned.equivalent_command](const Status& result) {
+    if (result) return (*response)->finish(cluster_);
+    publisher_.refresh();
+    if (!*response) return channel.answer(error_response(result.error()));
+    // A client that does not wait has already received its response, so the error is also logged.
+    log::write(Level::error, msg::procedure::log_failed(command, result.error().reason));
+    (*response)->report_incomplete(result.error().reason);
+  };
+  std::make_shared<ProcedureRunner>(*this, services_.loop, caller, job.planned.procedure,
+                                    ProcedureRunner::Callbacks{on_accepted, on_outdated, on_end})
+      ->start(job.read);
 }
 
 void ChangeHandler::send(const AuthenticatedUser& caller, const cib::ClientName& client,

@@ -93,12 +93,10 @@ class ChangeHandler {
   /// Plans a request again after a conflict, and responds with status 409 and the new preview.
   void respond_with_new_preview(const AuthenticatedUser& caller, const ResponseChannel& channel,
                                 const ChangeRequest& request, const std::string& address);
-  /// Waits until the cluster is idle, and then applies the second step of a change. `first_step` is the
-  /// configuration version that the first step created. It links both steps, so that one undo reverts them.
-  /// After a conflict it waits and derives the step again; `conflicts` counts the earlier attempts.
-  /// Logs an error if the second step cannot be applied.
-  void apply_second_step(const AuthenticatedUser& caller, const ChangeRequest& request, const std::string& first_step,
-                         const std::shared_ptr<ApplyResponse>& response, int conflicts = 0);
+  /// Runs the procedure of a move, a restart or a deletion. If its first commit conflicts with another change, plans
+  /// the request again, and repeats it if the preview is the same. `conflicts` counts the earlier attempts.
+  void run_procedure(const AuthenticatedUser& caller, const ResponseChannel& channel, const Job& job,
+                     const std::string& address, Duration wait, int conflicts = 0);
 
   const DaemonServices& services_;
   Authenticator& authenticator_;

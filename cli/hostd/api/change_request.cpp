@@ -19,7 +19,6 @@
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/http_api.hpp"
 #include "common/xml/tree.hpp"
-#include "resmgr/cib/edit.hpp"
 #include "resmgr/cib/limits.hpp"
 #include "resmgr/cib/patch.hpp"
 #include "resmgr/edit/clones.hpp"
@@ -30,13 +29,17 @@
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/move_constraints.hpp"
 #include "resmgr/edit/nodes.hpp"
-#include "resmgr/edit/removal.hpp"
+#include "resmgr/edit/resource_settings.hpp"
 #include "resmgr/edit/update.hpp"
 #include "resmgr/events/log/undo.hpp"
 #include "resmgr/forecast/simulated_event.hpp"
 #include "resmgr/metadata/catalogue.hpp"
 #include "resmgr/metadata/services.hpp"
-#include "resmgr/scheduler/input/cluster_state.hpp"
+#include "resmgr/model/agent_class.hpp"
+#include "resmgr/model/instance_name.hpp"
+#include "resmgr/procedure/deletion.hpp"
+#include "resmgr/procedure/move.hpp"
+#include "resmgr/procedure/restart.hpp"
 
 namespace relevo::cli::hostd::api {
 namespace {
@@ -71,8 +74,8 @@ std::string without_omitted_parts(std::string pattern, const json& args) {
 std::string command_of(const ChangeRequest& request, const ChangeType& word, const IsHidden& is_hidden) {
   std::vector<std::string> parts;
   // Fence devices use `pcs stonith` instead of `pcs resource`.
-  constexpr std::string_view fencing = "stonith:";
-  const bool is_device = request.arg("agent").starts_with(fencing);
+  const auto& agent_class = model::class_of_agent(request.arg("agent"));
+  const bool is_device = agent_class.is_fence_agent;
   for (const auto& part : words(without_omitted_parts(std::string(word.command), request.args))) {
     std::string out;
     std::size_t at = 0;
@@ -86,7 +89,7 @@ std::string command_of(const ChangeRequest& request, const ChangeType& word, con
           pairs.push_back(quoted(fmt::format("{}={}", key, is_hidden(key) ? "..." : value)));
         out += join(pairs, " ");
       } else if (const auto value = request.arg(name.c_str()); !value.empty()) {
-        out += quoted(is_device && name == "agent" ? value.substr(fencing.size()) : value);
+        out += quoted(is_device && name == "agent" ? value.substr(agent_class.name.size() + 1) : value);
       }
       at = end + 1;
     }
@@ -116,6 +119,17 @@ Status expand_node_name(const cib::Document& document, ChangeRequest& request) {
   if (!node) return pass(node.error());
   request.args["node"] = std::string(xml::attribute_or(*node, "uname"));
   return {};
+}
+
+/// Replaces the name of a clone instance in the request, such as `db:0`, with the ID of its resource.
+void resolve_instance_names(const cib::Document& document, ChangeRequest& request) {
+  for (const auto* member : {"resource", "other"}) {
+    const auto name = request.arg(member);
+    if (!model::has_instance_number(name)) continue;
+    const auto id = model::primitive_id_string(name);
+    if (const auto found = edit::find_resource(document, id); found && edit::enclosing_clone_or_bundle(*found))
+      request.args[member] = id;
+  }
 }
 
 edit::EditResult create_change(const ChangeRequest& request, const edit::EditContext& edit_context,
@@ -157,7 +171,6 @@ Result<edit::EditResult> change_of(const ChangeRequest& request, const edit::Edi
   const bool is_off = what.starts_with("un");
   if (what.ends_with("standby")) return edit::set_node_flag(edit_context, {node}, "standby", !is_off);
   if (what.ends_with("maintenance")) return edit::set_node_flag(edit_context, {node}, "maintenance", !is_off);
-  if (what == "move") return edit::prefer(edit_context, edit::MoveRequest{resource, node});
   if (what == "ban") return edit::ban(edit_context, {resource, node});
   if (what == "clear") return edit::clear_move_constraints(edit_context, {resource});
   if (what == "enable") return edit::enable(edit_context, {resource});
@@ -169,7 +182,6 @@ Result<edit::EditResult> change_of(const ChangeRequest& request, const edit::Edi
     return edit::update(edit_context, resource, {{}, {}, {{request.arg("name"), request.parameters()}}},
                         context.load_metadata, context.probe_address);
   if (what == "meta") return edit::update_meta(edit_context, resource, request.parameters());
-  if (what == "delete") return edit::remove(edit_context, {resource});
   if (what == "prefer")
     return edit::prefer(edit_context, edit::LocationTarget{resource}, {{node, request.arg("score")}}, false);
   if (what == "together" || what == "apart") return colocation_change(request, edit_context);
@@ -181,7 +193,6 @@ Result<edit::EditResult> change_of(const ChangeRequest& request, const edit::Edi
   if (what == "bring") return change_from_remedy(edit_context.document, resource, node, context.now);
   if (what == "constraint") return edit_constraint(edit_context, request.arg("id"), request.args);
   if (what == "constraint_delete") return edit::remove_constraints(edit_context, {request.arg("id")});
-  if (what == "restart") return edit::update_meta(edit_context, resource, {{"target-role", "Stopped"}});
   if (what == "clone")
     return edit::make_clone(edit_context, resource, {request.arg("id"), request.parameters()}, context.load_metadata);
   if (what == "unclone") return edit::unclone(edit_context, resource);
@@ -255,30 +266,37 @@ Rejection rejection_of(const edit::EditResult& change) {
   return rejection;
 }
 
-/// Fails if the resource would not move to the node, or would move back after the temporary constraint is removed.
-Status check_move(const ChangeRequest& request, const cib::Document& document, const edit::EditResult& change,
-                  LocalTime now) {
-  const auto moved = cib::apply(document, {change.operations, "", "", "", {}});
-  if (!moved) return pass(moved.error());
-  return session::check_move(document, {request.arg("resource"), request.arg("node"), false, change.operations,
-                                        second_step(request, moved->document, now)});
+/// Returns the procedure of a move, a restart or a deletion, and null for any other request.
+std::shared_ptr<procedure::Procedure> procedure_of(const ChangeRequest& request) {
+  const auto resource = request.arg("resource");
+  if (request.action == "move")
+    return std::make_shared<procedure::Procedure>(procedure::move({resource, request.arg("node")}));
+  if (request.action == "restart") return std::make_shared<procedure::Procedure>(procedure::restart(resource));
+  if (request.action == "delete") return std::make_shared<procedure::Procedure>(procedure::deletion({resource}));
+  return nullptr;
 }
 
-bool still_runs(const cib::Document& document, const std::string& resource, LocalTime now) {
-  const auto found = edit::find_resource(document, resource);
-  if (!found) return false;
-  std::vector<std::string> parts;
-  for (const auto& primitive : edit::primitives_in(*found)) parts.emplace_back(xml::attribute_or(primitive, "id"));
-  const auto cluster = scheduler::read_cluster_state(document, now.at, now.utc_offset);
-  return std::ranges::any_of(cluster.instances, [&](const scheduler::Instance& instance) {
-    const std::string_view name = instance.history_name;
-    return !instance.active.empty() && std::ranges::find(parts, name.substr(0, name.find(':'))) != parts.end();
-  });
-}
-
-std::string target_role_of(const cib::Document& document, const std::string& resource) {
-  return cib::edit::pair_value(cib::edit::resource_pairs(document, resource, "meta_attributes"), "target-role")
-      .value_or("");
+/// Takes the edits of the preview from the procedure that will make them.
+Status plan_procedure(const ChangeRequest& request, const cib::Document& document, LocalTime now,
+                      PlannedChange& planned) {
+  const auto& resource = planned.resource;
+  if (const auto found = edit::find_resource(document, resource); !found) return pass(found.error());
+  auto edits = planned.procedure->planned_edits(document, now);
+  // The state of the resource makes the request invalid. It is not a failure of the server.
+  if (!edits) return fail(ErrorKind::invalid, edits.error().reason);
+  if (request.action == "move")
+    if (auto ok = session::check_move(document, {resource, planned.node, false, edits->temporary, edits->final}); !ok)
+      return ok;
+  auto previewed = edits->temporary;
+  if (request.action == "delete") previewed.insert(previewed.end(), edits->final.begin(), edits->final.end());
+  auto applied = cib::apply_within_limits(document, {std::move(previewed), "", "", "", now.at});
+  if (!applied) return pass(applied.error());
+  planned.after = std::move(applied->document);
+  planned.operations = std::move(edits->temporary);
+  planned.final_operations = std::move(edits->final);
+  planned.warnings = std::move(edits->warnings);
+  if (request.action == "restart") planned.warnings.push_back(msg::http_api::change_restart_note(resource));
+  return {};
 }
 
 /// Returns the CIB as it would be after a cleanup of the resource, or of all resources if none is named.
@@ -345,6 +363,9 @@ Role minimum_role(const ChangeRequest& request) {
 tl::expected<PlannedChange, Rejection> plan_change(const ChangeRequest& wanted, const cib::Document& document,
                                                    const PlanningContext& context) {
   auto request = wanted;
+  resolve_instance_names(document, request);
+  // The equivalent command keeps a short node name.
+  const auto displayed = with_level_members(request, document);
   if (auto expanded = expand_node_name(document, request); !expanded) return pass(expanded.error());
   PlannedChange planned;
   const auto agent = agent_for(document, request);
@@ -353,11 +374,16 @@ tl::expected<PlannedChange, Rejection> plan_change(const ChangeRequest& wanted, 
   };
   for (const auto& [name, value] : request.parameters())
     planned.writes_secret = planned.writes_secret || is_hidden(name) || model::without_embedded_secrets(value) != value;
-  planned.equivalent_command =
-      command_of(with_level_members(wanted, document), *find_change_type(request.action), is_hidden);
+  planned.equivalent_command = command_of(displayed, *find_change_type(request.action), is_hidden);
   if (request.action == "constraint")
     planned.equivalent_command += " " + quoted(edit_xml(document, request.arg("id"), request.args));
+  planned.resource = request.arg("resource");
   planned.node = request.arg("node");
+  planned.procedure = procedure_of(request);
+  if (planned.procedure) {
+    if (auto ok = plan_procedure(request, document, context.now, planned); !ok) return pass(ok.error());
+    return planned;
+  }
   if (is_fence(request)) {
     planned.after = document.clone();
     return planned;
@@ -380,44 +406,12 @@ tl::expected<PlannedChange, Rejection> plan_change(const ChangeRequest& wanted, 
   if (const auto errors = duration_errors(request, *change); !errors.empty())
     return tl::unexpected(rejection_of(errors));
   if (request.action == "bring") planned.equivalent_command = join_messages(change->info, " && ").text();
-  if (request.action == "move") {
-    if (auto checked = check_move(request, document, *change, context.now); !checked) return pass(checked.error());
-    change->warnings.clear();
-  }
   auto applied = cib::apply_within_limits(document, {change->operations, "", "", "", context.now.at});
   if (!applied) return pass(applied.error());
   planned.after = std::move(applied->document);
   planned.operations = std::move(change->operations);
   planned.warnings = std::move(change->warnings);
-  planned.has_second_step = request.action == "move" || request.action == "restart";
-  if (request.action == "restart") {
-    planned.previous_role = target_role_of(document, request.arg("resource"));
-    planned.warnings.push_back(msg::http_api::change_restart_note(request.arg("resource")));
-  }
-  // Stop the resource first and delete it in the second step, so that the stop runs with the resource's definition.
-  if (request.action == "delete") {
-    auto stop = edit::disable({document, false, true}, edit::to_stop_first(document, {request.arg("resource")}));
-    planned.operations = std::move(stop.operations);
-    planned.has_second_step = true;
-  }
   return planned;
-}
-
-std::vector<cib::Operation> second_step(const ChangeRequest& wanted, const cib::Document& document, LocalTime now) {
-  auto request = wanted;
-  if (!expand_node_name(document, request)) return {};
-  const edit::EditContext edit_context{document, false, true};
-  if (request.action == "delete") {
-    if (still_runs(document, request.arg("resource"), now)) return {};
-    return edit::remove(edit_context, {request.arg("resource")}).operations;
-  }
-  if (request.action == "restart") {
-    // Another client may have set a different role in the meantime.
-    if (target_role_of(document, request.arg("resource")) != "Stopped") return {};
-    return edit::update_meta(edit_context, request.arg("resource"), {{"target-role", request.arg("previous_role")}})
-        .operations;
-  }
-  return edit::clear_move_constraints(edit_context, {request.arg("resource"), request.arg("node")}).operations;
 }
 
 }  // namespace relevo::cli::hostd::api

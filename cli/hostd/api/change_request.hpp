@@ -2,6 +2,7 @@
 // operations with the same code as the commands (resmgr/edit). Agent metadata and network checks come from the caller.
 #pragma once
 
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -16,6 +17,10 @@
 #include "resmgr/edit/pairs.hpp"
 #include "resmgr/events/log/event_log.hpp"
 #include "resmgr/events/log/undo.hpp"
+
+namespace relevo::procedure {
+class Procedure;
+}
 
 namespace relevo::cli::hostd::api {
 
@@ -49,6 +54,7 @@ struct PlanningContext {
 struct PlannedChange {
   cib::Document after;                     ///< the CIB as it would be after the change
   std::vector<cib::Operation> operations;  ///< empty for `cleanup` and fencing, which are not CIB changes
+  std::string resource;                    ///< the ID of the resource, if the request names it or one of its instances
   std::string node;                        ///< the full name of the node, if the request names one
   std::vector<UserMessage> warnings;
   std::string equivalent_command;  ///< the equivalent command
@@ -56,9 +62,10 @@ struct PlannedChange {
   std::string reverts;                ///< the version of the change that is reverted
   std::vector<UserMessage> reverted;  ///< the history's description of that change
   std::vector<UserMessage> deletes;   ///< the objects that the undo deletes
-  /// True for a move, a restart and a deletion. `operations` is then only the first step; see second_step().
-  bool has_second_step = false;
-  std::string previous_role;   ///< for a restart, the target-role that the second step restores
+  /// The procedure of a move, a restart or a deletion. `operations` is then its temporary edit, which may be empty.
+  /// `after` shows the effect of that edit, or for a deletion that of both edits.
+  std::shared_ptr<procedure::Procedure> procedure;
+  std::vector<cib::Operation> final_operations;  ///< the procedure's final edit, which follows `operations`
   bool writes_secret = false;  ///< the change sets a secret value, which requires a recent password entry
 };
 
@@ -73,11 +80,5 @@ struct Rejection : Error {
 /// Validates a request against the CIB and plans the change. Does not modify the cluster.
 tl::expected<PlannedChange, Rejection> plan_change(const ChangeRequest& request, const cib::Document& document,
                                                    const PlanningContext& context);
-
-/// Returns the operations to apply after the cluster has completed the first step. For a move, they remove the
-/// temporary constraint. For a deletion, they remove the resource, but only if it has stopped. For a restart, they
-/// restore the target-role in the member `previous_role`.
-[[nodiscard]] std::vector<cib::Operation> second_step(const ChangeRequest& request, const cib::Document& document,
-                                                      LocalTime now);
 
 }  // namespace relevo::cli::hostd::api

@@ -143,9 +143,30 @@ TEST_CASE("OpenAPI: every reference resolves, and every route has its own operat
 TEST_CASE("router: a restart restores the previous target-role", "[hostd_page]") {
   World world;
   apply_and_wait(world, {{"do", "meta"}, {"resource", "web"}, {"parameters", {{"target-role", "Started"}}}});
+  // The fake resource manager runs no actions, so the test records the stop and the start.
+  world.manager->before_idle = [&document = world.manager->document] {
+    const bool is_disabled = document.root().select_node("//nvpair[@name='target-role'][@value='Stopped']");
+    const auto entry = document.root().select_node("//node_state[@id='1']//lrm_rsc_op[@id='web_last_0']").node();
+    entry.attribute("operation").set_value(is_disabled ? "stop" : "start");
+  };
   apply_and_wait(world, {{"do", "restart"}, {"resource", "web"}});
   CHECK(world.manager->changes.size() == 3);
   CHECK(world.manager->document.root().select_node("//nvpair[@name='target-role'][@value='Started']"));
+}
+
+TEST_CASE("router: a restart, a move or a deletion that has no effect is reverted and reported as incomplete",
+          "[hostd_page]") {
+  for (auto change : {json{{"do", "restart"}, {"resource", "web"}}, json{{"do", "delete"}, {"resource", "web"}},
+                      json{{"do", "move"}, {"resource", "web"}, {"node", "nodo2"}}}) {
+    World world;
+    const auto login = world.log_in("ana");
+    change["digest"] = json::parse(world.post("plan", change, login).body).at("digest");
+    const auto answer = world.post("apply?wait=20", change, login);
+    CHECK(answer.status == 202);
+    CHECK(json::parse(answer.body)["settled"] == false);
+    CHECK(world.manager->changes.size() == 2);
+    CHECK_FALSE(world.manager->document.root().select_node("//nvpair[@name='target-role'] | //rsc_location"));
+  }
 }
 
 TEST_CASE("router: fencing levels and properties can be changed and listed", "[hostd_page]") {

@@ -213,9 +213,9 @@ TEST_CASE("change request: a move removes its temporary constraint, and is rejec
   const json move{{"do", "move"}, {"resource", "VIP"}, {"node", "nodo2"}};
   const auto done = planned(move, document);
   REQUIRE(done);
-  CHECK(done->intention.has_second_step);
+  CHECK(done->intention.procedure);
   CHECK(done->preview.body["actions"][0]["to"] == "nodo2.example.com");
-  const auto rest = second_step(*parse_change_request(move), done->intention.after, today);
+  const auto& rest = done->intention.final_operations;
   REQUIRE(rest.size() == 1);
   CHECK(rest[0].xml.find("cli-prefer-VIP") != std::string::npos);
 
@@ -327,7 +327,20 @@ TEST_CASE("change request: a running resource is stopped before it is deleted", 
   REQUIRE(done);
   REQUIRE(done->intention.operations.size() == 1);
   CHECK(done->intention.operations[0].xml.find("target-role") != std::string::npos);
-  CHECK(second_step(*parse_change_request(removal), document, today).empty());
+  CHECK(done->intention.final_operations.at(0).verb == cib::Verb::remove);
+}
+
+TEST_CASE("change request: the name of a clone instance stands for its resource", "[hostd_page]") {
+  const auto cloned = planned({{"do", "clone"}, {"resource", "web"}}, test::cluster());
+  REQUIRE(cloned);
+  const auto& document = cloned->intention.after;
+  for (const std::string action : {"restart", "disable", "cleanup", "delete"}) {
+    const auto done = planned({{"do", action}, {"resource", "web:0"}}, document);
+    REQUIRE(done);
+    CHECK(done->intention.resource == "web");
+    CHECK(done->preview.body["same_as"] == "pcs resource " + action + " web");
+  }
+  CHECK_FALSE(planned({{"do", "delete"}, {"resource", "VIP:0"}}, document));
 }
 
 TEST_CASE("change request: a property value is stored verbatim and quoted in the equivalent command", "[hostd_page]") {

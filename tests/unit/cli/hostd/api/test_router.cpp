@@ -529,6 +529,17 @@ TEST_CASE("router: a change that conflicts with a concurrent one is not applied,
   CHECK(world.manager->changes[0].user == "ana");
 }
 
+TEST_CASE("router: the first step of a move is repeated after a conflict that does not change its preview",
+          "[hostd_page]") {
+  World world;
+  const auto login = world.log_in("ana");
+  json request{{"do", "move"}, {"resource", "VIP"}, {"node", "nodo2"}};
+  request["digest"] = json::parse(world.post("plan", request, login).body)["digest"];
+  change_concurrently_before(*world.manager, 1);
+  REQUIRE(world.post("apply", request, login).status == 200);
+  CHECK(world.manager->changes.at(0).operations.at(0).target == "/cib[@admin_epoch='0'][@epoch='8']");
+}
+
 TEST_CASE("router: the second step of a move is derived again after a conflict", "[hostd_page]") {
   World world;
   const auto login = world.log_in("ana");

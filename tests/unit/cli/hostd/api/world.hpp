@@ -48,6 +48,7 @@ class ResourceManager {
   cib::Document document = cluster();
   std::vector<cib::Change> changes;
   std::function<void()> before_change = [] {};
+  std::function<void()> before_idle = [] {};
   std::vector<resmgr::FenceOrder> fences;
   std::string fence_trouble;
   bool is_stuck = false;
@@ -80,6 +81,7 @@ class ResourceManager {
     json answer{{"id", (*request)["id"]}};
     const auto op = resmgr::text_of(*request, "op");
     if (op == "snapshot") answer["snapshot"] = snapshot();
+    if (op == "wait_idle") before_idle();
     if (op == "wait_idle" && fails_wait_idle)
       answer["error"] = resmgr::to_json(Error{verbatim("busy"), ErrorKind::timeout});
     if (op == "fence") {

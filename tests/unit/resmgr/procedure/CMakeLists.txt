@@ -1,0 +1,1 @@
+relevo_test(unit_procedure SOURCES test_restart.cpp test_move.cpp test_deletion.cpp DEPS relevo_resmgr_procedure)
