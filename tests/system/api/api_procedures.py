@@ -48,8 +48,9 @@ class Case:
 
 CASES = (
     Case("a restart stops and starts the resource", "restart", "app", Result(True, "stop start", "nodo1")),
-    Case("the restart of a group includes a member that has its own target-role", "restart", "stack",
-         Result(True, "stop start", "nodo1", "app=Started"), setup="pcs resource meta app target-role=Started"),
+    Case("the restart of a group includes members that have their own target-role", "restart", "stack",
+         Result(True, "stop start", "nodo1", "disk=Started app=Started"),
+         setup="pcs resource meta disk target-role=Started; pcs resource meta app target-role=Started"),
     Case("a restart fails if the stop fails", "restart", "app", Result(False, "stop", "nodo1"), "fail-stop"),
     Case("the restart of a group fails if one member does not start", "restart", "stack", Result(False, "stop start stop", ""), "fail-start"),
     Case("a restart fails if a dependent does not start", "restart", "disk", Result(False, "stop start stop", ""), "fail-start"),
@@ -153,6 +154,7 @@ def procedures() -> None:
             lab.sh(node, "sh", "-ec", 'for name in disk app; do echo "$0" > /etc/init.d/$name; chmod +x /etc/init.d/$name; done', SERVICE)
         shell(lab, """pcs resource defaults update resource-stickiness=100
                       for name in disk app; do pcs resource create $name lsb:$name op stop timeout=120s --group stack; done
+                      pcs constraint location stack prefers nodo1.example.com=10
                       crm_resource --wait; cibadmin -Q -o configuration > /run/saved.xml""")
         wait_until("the group runs", lambda: "running on" in lab.sh("nodo1", "crm_resource", "--locate", "-r", "app"))
         for case in CASES:
