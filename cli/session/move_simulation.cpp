@@ -1,4 +1,4 @@
-// Simulates moves and other changes on a copy of the CIB, and reads failed starts and stops from the operation history.
+// Asks the forecast about a move or another change.
 #include "cli/session/move_simulation.hpp"
 
 #include <algorithm>
@@ -6,12 +6,10 @@
 
 #include "common/io/local_time.hpp"
 #include "common/message/codes/forecast.hpp"
-#include "common/message/codes/general.hpp"
 #include "common/message/codes/session.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/forecast/effects.hpp"
-#include "resmgr/history/node_history.hpp"
 #include "resmgr/model/instance_name.hpp"
 
 namespace relevo::cli::session {
@@ -102,7 +100,11 @@ Status check_move(const cib::Document& document, const Move& move) {
   if (!changed) return pass(changed.error());
   const auto moved = forecast::predict(changed->document, conditions);
   if (!moved) return pass(moved.error());
-  const auto primitives = primitives_of(document, move.resource);
+  // A member that is stopped before and after the move, such as a disabled one, takes no part in it.
+  const auto before = forecast::running_in(scheduler::read_cluster_state(document, conditions.now.at, conditions.now.utc_offset));
+  auto primitives = primitives_of(document, move.resource);
+  std::erase_if(primitives, [&](const std::string& id) { return !before.contains(id) && !moved->running.contains(id); });
+  if (primitives.empty()) return pass(move_not_possible_error(*moved, move));
   for (const auto& primitive : primitives) {
     const auto nodes = locations_of(*moved, primitive).active;
     if (nodes.empty() || nodes.contains(move.node) == move.away) return pass(move_not_possible_error(*moved, move));
@@ -116,28 +118,6 @@ Status check_move(const cib::Document& document, const Move& move) {
   for (const auto& primitive : primitives)
     if (const auto nodes = locations_of(*after, primitive).active; nodes != locations_of(*moved, primitive).active)
       return pass(move_not_stable_error(released->document, move, nodes.empty() ? "" : *nodes.begin()));
-  return {};
-}
-
-UserMessage failed_action(const cib::Document& document, const std::string& resource, std::string_view action) {
-  const auto element = edit::find_resource(document, resource);
-  if (!element) return {};
-  const auto is_part = [&](std::string_view recorded) {
-    const auto primitive = model::primitive_id(recorded);
-    return primitive == resource || !xml::find(*element, "primitive", primitive).empty();
-  };
-  for (const auto& state : document.section("status").children("node_state")) {
-    if (xml::attribute_or(state, "crmd") != "online") continue;  // ignore the history of offline nodes
-    for (const auto record : op_history::NodeHistory(state).resources()) {
-      const auto id = record.id();
-      // The recovery stop overwrites the last result of a failed start, so read the separate failure entry.
-      const auto last = action == "stop" ? record.last() : record.last_failure();
-      if (!is_part(id) || last.task() != action || last.has_rc(model::ocf_ok)) continue;
-      const auto reason = last.exit_reason();
-      const auto failure = msg::session::action_failed(action, id, xml::attribute_or(state, "uname"));
-      return reason.empty() ? failure : msg::general::context(failure, reason);
-    }
-  }
   return {};
 }
 

@@ -1,9 +1,8 @@
-// Predicts the effect of a move or another change with the forecast, and finds failed actions afterwards.
+// Predicts the effect of a move or another change with the forecast.
 // These functions do not change the cluster.
 #pragma once
 
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "common/base/result.hpp"
@@ -29,10 +28,5 @@ Status check_move(const cib::Document& document, const Move& move);
 Result<std::vector<std::string>> others_affected(const cib::Document& document,
                                                  const std::vector<cib::Operation>& operations,
                                                  const std::vector<std::string>& named, bool only_stops);
-
-/// Returns a message such as "the stop of VIP on node 'n1' failed: reason". It is empty if no failure is recorded.
-/// `action` is start or stop. For a group, clone or bundle, all primitives in it are searched.
-[[nodiscard]] UserMessage failed_action(const cib::Document& document, const std::string& resource,
-                                        std::string_view action);
 
 }  // namespace relevo::cli::session
