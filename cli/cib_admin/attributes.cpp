@@ -4,6 +4,7 @@
 #include <set>
 #include <vector>
 
+#include "cli/cib_admin/agent_values.hpp"
 #include "cli/cib_admin/node_lookup.hpp"
 #include "cli/cib_admin/nvpairs.hpp"
 #include "cli/session/session.hpp"
@@ -131,22 +132,45 @@ std::string deletion_line(const AttributeRequest& request, const pugi::xml_node&
                      xml::attribute_or(nvpair, "name"));
 }
 
+/// Adds the record of the names that an agent writes, and returns whether the edit has no other operation.
+bool add_agent_record(cib::Edit& edit, const session::Session& session, const Selection& selection,
+                      const AttributeRequest& request) {
+  const bool is_record_only = edit.operations.empty();
+  // A call that changes nothing must not wait for quorum.
+  if (is_record_only && (!session.snapshot().quorate || !session.snapshot().synced)) return false;
+  std::set<std::string> names{request.name};
+  for (const auto& nvpair : selection.nvpairs) names.emplace(xml::attribute_or(nvpair, "name"));
+  for (const auto& name : names)
+    for (auto& operation : record_if_agent(session, selection.owner, name))
+      edit.operations.push_back(std::move(operation));
+  return is_record_only;
+}
+
 Status change_in_cib(session::Session& session, const AttributeRequest& request,
                      const std::optional<std::string>& value) {
   std::string deleted;
+  bool is_record_only = false;
   auto done = session.update("crm_attribute", [&]() -> Result<cib::Edit> {
+    is_record_only = false;
     auto selection = select_attributes(session, request, value.has_value());
     if (!selection) return pass(selection.error());
     add_property_aliases(*selection, request);
-    if (value) return update_edit(session, std::move(*selection), request, *value);
+    if (value) {
+      auto edit = update_edit(session, *selection, request, *value);
+      if (edit) is_record_only = add_agent_record(*edit, session, *selection, request);
+      return edit;
+    }
     cib::Edit removal{{}, cib::Guard::none};
     deleted.clear();
     for (const auto& nvpair : selection->nvpairs) {
       removal.operations.push_back(remove_nvpair(selection->owner, nvpair));
       deleted += deletion_line(request, nvpair);
     }
+    if (!removal.operations.empty()) add_agent_record(removal, session, *selection, request);
     return removal;
   });
+  // The attribute already has the value. The next call of the agent records its name.
+  if (is_record_only) return {};
   if (done && !request.quiet) pacemaker::write_text(deleted);
   return done;
 }

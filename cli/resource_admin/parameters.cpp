@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "cli/cib_admin/agent_values.hpp"
 #include "cli/cib_admin/node_lookup.hpp"
 #include "cli/cib_admin/nvpairs.hpp"
 #include "cli/resource_admin/lookup.hpp"
@@ -162,9 +163,13 @@ Result<ParameterChange> build_change(const session::Session& session, const Para
     return element_change(owner_of(session, request, configured_id(request)).node, request.name, value);
   ParameterChange change;
   for (const auto& resource : resources_to_change(session, request))
-    for (const auto& owner : owners_to_change(session, request, resource))
+    for (const auto& owner : owners_to_change(session, request, resource)) {
       if (auto added = add_nvpair_change(change, session.document(), owner, {request.name, request.id}, value); !added)
         return pass(added.error());
+      if (change.operations.empty()) continue;
+      for (auto& operation : cib_admin::record_if_agent(session, owner, request.name))
+        change.operations.push_back(std::move(operation));
+    }
   return change;
 }
 

@@ -17,6 +17,7 @@
 #include <pugixml.hpp>
 
 #include "common/io/file.hpp"
+#include "common/message/codes/io.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
 #include "common/message/codes/session.hpp"
 #include "common/xml/tree.hpp"
@@ -27,7 +28,12 @@ namespace {
 /// The maximum size of the input, in bytes. It also applies after decompression.
 constexpr std::size_t max_input_size = 256U << 20;
 
-Result<std::string> unpack(const std::string& packed, const std::string& path) {
+tl::unexpected<Error> too_large(const UserMessage& input, std::size_t limit) {
+  return fail(ErrorKind::invalid,
+              limit == max_input_size ? msg::session::input_too_large(input) : msg::io::input_too_large(input, limit));
+}
+
+Result<std::string> unpack(const std::string& packed, const std::string& path, std::size_t limit) {
   bz_stream stream{};
   if (BZ2_bzDecompressInit(&stream, 0, 0) != BZ_OK) return fail(msg::session::decompression_failed(path));
   auto input = packed;  // the library's pointer is not const
@@ -36,7 +42,7 @@ Result<std::string> unpack(const std::string& packed, const std::string& path) {
   std::string text;
   std::array<char, std::size_t{64} * 1024> buffer;
   int state = BZ_OK;
-  while (state == BZ_OK && text.size() <= max_input_size) {
+  while (state == BZ_OK && text.size() <= limit) {
     stream.next_out = buffer.data();
     stream.avail_out = static_cast<unsigned>(buffer.size());
     state = BZ2_bzDecompress(&stream);
@@ -45,25 +51,24 @@ Result<std::string> unpack(const std::string& packed, const std::string& path) {
     if (state == BZ_OK && stream.avail_in == 0 && got == 0) break;  // truncated input
   }
   BZ2_bzDecompressEnd(&stream);
-  if (text.size() > max_input_size) return fail(ErrorKind::invalid, msg::session::input_too_large(path));
+  if (text.size() > limit) return too_large(verbatim(path), limit);
   if (state != BZ_STREAM_END) return fail(ErrorKind::invalid, msg::session::bzip2_corrupt(path));
   return text;
 }
 
-Result<std::string> read_standard_input() {
+Result<std::string> read_standard_input(std::size_t limit) {
   std::string text;
   std::array<char, std::size_t{64} * 1024> buffer;
   for (std::size_t got = 0; (got = std::fread(buffer.data(), 1, buffer.size(), stdin)) > 0;) {
     text.append(buffer.data(), got);
-    if (text.size() > max_input_size)
-      return fail(ErrorKind::invalid, msg::session::input_too_large(msg::session::standard_input()));
+    if (text.size() > limit) return too_large(msg::session::standard_input(), limit);
   }
   return text;
 }
 
 /// Standard input can be read only once, but a command may read its CIB several times.
 const Result<std::string>& saved_standard_input() {
-  static const auto text = read_standard_input();
+  static const auto text = read_standard_input(max_input_size);
   return text;
 }
 
@@ -73,7 +78,12 @@ bool is_compressed(std::string_view data) { return data.starts_with("BZh"); }
 
 Result<std::string> read_input(const std::string& path) {
   auto text = path == "-" ? saved_standard_input() : io::read_file(path, max_input_size);
-  return text && is_compressed(*text) ? unpack(*text, path) : std::move(text);
+  return text && is_compressed(*text) ? unpack(*text, path, max_input_size) : std::move(text);
+}
+
+Result<std::string> read_input(const std::string& path, std::size_t limit) {
+  auto text = path == "-" ? read_standard_input(limit) : io::read_file(path, limit);
+  return text && is_compressed(*text) ? unpack(*text, path, limit) : std::move(text);
 }
 
 Result<std::string> read_xml_argument() {

@@ -14,6 +14,8 @@ namespace relevo::cli::session {
 /// Reads a file, or standard input for `-`, and decompresses bzip2 data.
 /// Errors: not_found, permission, invalid (corrupt bzip2 data), or input larger than 256 MiB.
 Result<std::string> read_input(const std::string& path);
+/// The same for input that is not a CIB. It stops reading as soon as the input exceeds `limit` bytes.
+Result<std::string> read_input(const std::string& path, std::size_t limit);
 /// Reads the XML argument of cibadmin, crm_diff or crm_rule from standard input. Does not decompress it.
 /// Errors: invalid (larger than 64 MiB), failed (a read error).
 Result<std::string> read_xml_argument();

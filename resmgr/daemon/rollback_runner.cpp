@@ -31,19 +31,27 @@ void RollbackRunner::observe(const controller::Output& output) {
 
 void RollbackRunner::schedule() {
   is_busy_ = manifest::has_rollback(controller_.document());
-  if (is_busy_) timer_.after(rollback_poll_interval, [this] { evaluate(); });
+  if (is_busy_)
+    timer_.after(rollback_poll_interval, [this] { evaluate(); });
+  else
+    failures_ = {};
 }
 
 void RollbackRunner::evaluate() {
   auto snapshot = controller_.snapshot();
   if (!snapshot.synced || !snapshot.quorate) return schedule();
-  const manifest::RollbackContext context{io::local_time(loop_.wall()), controller_.is_leader(), snapshot.idle};
+  const auto context = std::make_shared<manifest::RollbackContext>(
+      manifest::RollbackContext{io::local_time(loop_.wall()), controller_.is_leader(), snapshot.idle, failures_});
   const auto step = std::make_shared<std::optional<manifest::RollbackStep>>();
   loop_.offload(
       [step, context, text = std::move(snapshot.cib)] {
-        if (const auto document = cib::Document::parse(text)) *step = manifest::next_rollback_step(*document, context);
+        const auto document = cib::Document::parse(text);
+        if (!document) return;
+        context->failures = manifest::observe_failures(*document, context->failures, context->now);
+        *step = manifest::next_rollback_step(*document, *context);
       },
-      [this, step] {
+      [this, step, context] {
+        failures_ = context->failures;
         sent_ = std::move(*step);
         if (!sent_) return schedule();
         on_input_(

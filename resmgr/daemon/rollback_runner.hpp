@@ -33,6 +33,7 @@ class RollbackRunner {
   io::Timer timer_;
   bool is_busy_ = false;  ///< the timer is set, or an evaluation or a change is in progress
   std::optional<manifest::RollbackStep> sent_;
+  manifest::ObservedFailures failures_;
   std::uint64_t last_request_ = 0, change_number_ = 0;
 };
 

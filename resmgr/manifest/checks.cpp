@@ -23,6 +23,7 @@
 #include "resmgr/edit/unsupported.hpp"
 #include "resmgr/edit/virtual_addresses.hpp"
 #include "resmgr/manifest/merge.hpp"
+#include "resmgr/manifest/state/agent_state.hpp"
 #include "resmgr/manifest/state/compare.hpp"
 #include "resmgr/manifest/state/references.hpp"
 #include "resmgr/model/cluster_options.hpp"
@@ -31,6 +32,12 @@
 
 namespace relevo::manifest {
 namespace {
+
+/// Returns the same text for all spellings of an address.
+std::string address_key(const std::string& text) {
+  const auto address = parse_ip(text);
+  return address ? to_string(*address) : text;
+}
 
 class ResultChecker {
  public:
@@ -41,8 +48,10 @@ class ResultChecker {
         problems_(problems),
         context_{comparison.new_document, options.force, options.live},
         invalid_(manifest.invalid),
-        nodes_(edit::node_names(comparison.new_document)),
-        old_addresses_(edit::virtual_addresses(comparison.old_document)) {}
+        nodes_(edit::node_names(comparison.new_document)) {
+    for (auto& address : edit::virtual_addresses(comparison.old_document)) old_addresses_.insert(std::move(address));
+    for (const auto& address : edit::virtual_addresses(comparison.new_document)) ++address_uses_[address_key(address)];
+  }
 
   void run() {
     const auto& objects = comparison_.new_objects;
@@ -74,6 +83,8 @@ class ResultChecker {
     if (has_tag(reference.element, {member_tag})) invalid_.insert(owner);
     if (problems_.error_count() > Problems::max_errors) return;
     const auto* listed = manifest_.objects.find(owner);
+    if (is_drbd_constraint(*comparison_.new_objects.find(owner)))
+      return problems_.error(0, msg::manifest::fenced_by_drbd(reference.id, owner.name));
     if (listed == nullptr) return problems_.error(0, msg::manifest::still_referenced(owner.name, reference.id));
     const auto uses = references_in(listed->element);
     const auto use = std::ranges::find(uses, reference.id, &Reference::id);
@@ -163,8 +174,7 @@ class ResultChecker {
       if (option != nullptr && std::ranges::count(split(to_lower(option->choices), '|'), to_lower(value)) != 0)
         return result;
     } else if (kind == Kind::operation_defaults || kind == Kind::operation_defaults_set) {
-      const cib::Document empty;
-      result = edit::update_defaults({empty}, edit::DefaultsKind::operations, {{name, value}});
+      result = edit::update_defaults({empty_}, edit::DefaultsKind::operations, {{name, value}});
     }
     // pcs only warns about an invalid value. An apply often runs unattended, so it refuses the value.
     for (const auto& warning : std::exchange(result.warnings, {})) {
@@ -215,8 +225,10 @@ class ResultChecker {
     if (!name || nodes_.empty() ||
         std::ranges::any_of(nodes_, [&](const auto& node) { return equals_ignoring_case(node, *name); }))
       return;
-    if (!edit::is_remote_node(context_.document, *name))
-      add_forceable(manifest_.line_of(element, attribute), unknown_node(*name, nodes_));
+    // The search reads all resources, so it is made once for each name.
+    const auto [is_remote, is_new] = remote_names_.try_emplace(std::string(*name));
+    if (is_new) is_remote->second = edit::is_remote_node(context_.document, *name);
+    if (!is_remote->second) add_forceable(manifest_.line_of(element, attribute), unknown_node(*name, nodes_));
   }
 
   /// The schema has checked the other options of each operation.
@@ -273,8 +285,12 @@ class ResultChecker {
     std::erase_if(parameters, [](const auto& pair) { return pair.second == model::secret_placeholder; });
     edit::check_parameters_are_supported(context_, agent, parameters, result);
     // The cluster itself would answer the probe for an address that it already has.
-    const bool has_address = std::ranges::count(old_addresses_, edit::value_or(parameters, "ip")) != 0;
-    edit::check_address(context_, id, agent, parameters, has_address ? edit::AddressProbe() : options_.probe, result);
+    const auto address = edit::value_or(parameters, "ip");
+    const auto probe = old_addresses_.contains(address) ? edit::AddressProbe() : options_.probe;
+    // The search for a duplicate reads all resources, so an address that occurs once is checked against an empty CIB.
+    const edit::EditContext alone{empty_, options_.force, options_.live};
+    edit::check_address(address_uses_[address_key(address)] > 1 ? context_ : alone, id, agent, parameters, probe,
+                        result);
     const auto set = element.child("instance_attributes");
     problems_.add(manifest_.line_of(set ? set : element), result);
   }
@@ -302,7 +318,11 @@ class ResultChecker {
   edit::EditContext context_;
   std::set<Key> invalid_;
   std::map<std::pair<std::string, std::string>, int> parameter_uses_;  ///< by name and value
-  std::vector<std::string> nodes_, old_addresses_;
+  std::vector<std::string> nodes_;
+  IdSet old_addresses_;
+  std::map<std::string, int> address_uses_;   ///< by address_key()
+  std::map<std::string, bool> remote_names_;  ///< whether a name is that of a remote or guest node
+  cib::Document empty_;
 };
 
 }  // namespace

@@ -14,6 +14,7 @@ struct Comparison {
   const cib::Document& new_document;
   const Objects& new_objects;
   const std::map<Key, pugi::xml_node>& new_elements;  ///< in `new_document`
+  bool is_origin_known = false;  ///< an export list or the ownership record shows what the manifest used to list
 };
 
 /// Reports broken references, schema violations, and what the equivalent pcs commands would refuse.

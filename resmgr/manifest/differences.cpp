@@ -104,6 +104,7 @@ std::vector<Difference> describe_differences(const Objects& before, const Object
                                              const edit::MetadataLoader& load_metadata) {
   DifferenceList list(load_metadata);
   for (const auto& object : after) {
+    if (object.key.kind == Kind::record) continue;
     if (const auto* old = before.find(object.key)) {
       if (!xml::equal(old->element, object.element)) list.compare(*old, before, object, after);
     } else if (!is_main_set(object.key.kind)) {

@@ -26,7 +26,7 @@ using SecretLoader =
 
 struct ApplyOptions {
   std::string file_name = "config";      ///< for messages
-  bool prune = false;                    ///< also remove what no earlier apply created
+  bool prune = false;                    ///< also remove what the manifest does not own
   bool force = false;                    ///< forceable errors become warnings
   bool live = false;                     ///< the CIB comes from the running cluster
   edit::MetadataLoader load_metadata{};  ///< if empty, parameters are not checked against their agents
@@ -36,6 +36,7 @@ struct ApplyOptions {
   bool track_ownership = true;
   /// Only the differences are needed, so a pending rollback is not an error.
   bool compare_only = false;
+  LocalTime now{{}, {}};  ///< for the rules that decide whether a resource is enabled
 };
 
 /// One difference between the cluster and the manifest.
@@ -53,7 +54,8 @@ struct ApplyPlan {
   std::vector<Difference> differences{};
   std::vector<std::string> removed_resources{};  ///< the primitives and bundles that must stop first
   std::vector<UserMessage> warnings{};
-  std::vector<std::string> unlisted{};  ///< the objects that only `prune` would remove
+  std::vector<std::string> unlisted{};      ///< the objects that only `prune` would remove; they count as drift
+  std::vector<std::string> replacements{};  ///< the new primitives that may be removed ones under another name
 };
 
 /// Compares a manifest with a CIB. Errors: invalid, with one line for each mistake; try_again, if a rollback is

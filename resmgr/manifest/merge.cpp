@@ -10,15 +10,12 @@
 #include "resmgr/manifest/ids.hpp"
 #include "resmgr/manifest/state/compare.hpp"
 #include "resmgr/manifest/state/references.hpp"
+#include "resmgr/model/cluster_options.hpp"
+#include "resmgr/model/score.hpp"
 #include "resmgr/model/stored_secret.hpp"
 
 namespace relevo::manifest {
 namespace {
-
-/// Returns whether a move, a ban or a drill created the constraint.
-bool is_temporary_constraint(const Key& key) {
-  return key.kind == Kind::constraint && (key.name.starts_with("cli-") || key.name.starts_with("pcs-relocate-"));
-}
 
 bool uses_stored_secret(const pugi::xml_node& resource, std::string_view attribute) {
   const auto parameter = attribute.substr(model::secret_attribute_prefix.size());
@@ -29,9 +26,11 @@ bool uses_stored_secret(const pugi::xml_node& resource, std::string_view attribu
 
 class Merger {
  public:
-  Merger(const Objects& current, const Manifest& manifest, const Ownership& ownership, const ApplyOptions& options,
-         Problems& problems)
-      : current_(current),
+  Merger(const Objects& current, const Manifest& manifest, const Ownership& ownership, const AgentState& state,
+         const ApplyOptions& options, Problems& problems)
+      : stored_(current),
+        state_(state),
+        current_(state.without_values(current)),
         manifest_(manifest),
         ownership_(ownership),
         options_(options),
@@ -41,13 +40,16 @@ class Merger {
   Objects run() && {
     const auto& wanted = manifest_.objects;
     // The listed sets of a section fill the positions of the existing ones, in the order of the manifest.
+    // Other YAML tools sort the keys of a map, so an order without an effect is no difference.
     std::map<Kind, std::deque<const Object*>> sets;
+    for (const auto kind : extra_set_kinds)
+      if (has_significant_order(wanted, kind) || has_significant_order(current_, kind)) sets.try_emplace(kind);
     for (const auto& object : wanted)
-      if (is_extra_set(object.key.kind)) sets[object.key.kind].push_back(&object);
+      if (sets.contains(object.key.kind)) sets[object.key.kind].push_back(&object);
     for (const auto& old : current_) {
       if (const auto* listed = wanted.find(old.key); listed == nullptr) {
         add_unlisted(old);
-      } else if (is_extra_set(old.key.kind)) {
+      } else if (sets.contains(old.key.kind)) {
         add_listed(*sets[old.key.kind].front());
         sets[old.key.kind].pop_front();
       } else {
@@ -58,27 +60,48 @@ class Merger {
       if (result_.find(object.key) == nullptr) add_listed(object);
     add_empty_main_set(Kind::resource_defaults, Kind::resource_defaults_set);
     add_empty_main_set(Kind::operation_defaults, Kind::operation_defaults_set);
-    auto taken = defined_ids(result_);
-    for (const auto& object : result_) generate_ids(object, taken);
-    return std::move(result_);
+    auto complete = with_state();
+    auto taken = defined_ids(complete);
+    for (const auto& object : complete) generate_ids(object, taken);
+    return complete;
   }
 
  private:
-  [[nodiscard]] bool is_removed(const Key& key) const {
+  [[nodiscard]] Objects with_state() const {
+    Objects complete;
+    for (const auto& object : result_) {
+      const auto* stored = stored_.find(object.key);
+      if (stored != nullptr && xml::equal(current_.find(object.key)->element, object.element))
+        state_.update_record(complete.add(*stored));
+      else if (const auto& added = complete.add(object); stored != nullptr)
+        state_.copy_values(*stored, added);
+    }
+    return complete;
+  }
+
+  [[nodiscard]] bool is_removed(const Object& old) const {
+    const auto& key = old.key;
     if (key.kind == Kind::record || is_permanent(key.kind) || manifest_.objects.find(key) != nullptr) return false;
-    return ownership_.owns(key) || (options_.prune && is_prunable(key));
+    if (is_state_object(old)) return false;
+    return ownership_.owns(key) || manifest_.exported.contains(key) || (options_.prune && is_prunable(old));
   }
 
   /// Returns whether a shared setting that the manifest does not list remains.
   [[nodiscard]] bool keeps_setting(const Key& key, const std::string& setting, std::string_view name) const {
     if (is_maintained_by_cluster(key.kind, name)) return true;
-    return !ownership_.owns(key, setting) && (!options_.prune || is_operational_setting(name));
+    return !ownership_.owns(key, setting) && !manifest_.exported.contains(key, setting) &&
+           (!options_.prune || is_operational_setting(name));
   }
 
   void add_unlisted(const Object& old) {
-    if (is_removed(old.key)) return;
-    if (const Key resource{Kind::resource, old.element.attribute("rsc").value()};
-        is_temporary_constraint(old.key) && current_.find(resource) != nullptr && is_removed(resource))
+    if (is_removed(old)) {
+      // An agent may use the same property set as the administrator.
+      if (old.key.kind == Kind::property_set && !state_.values_in(*stored_.find(old.key)).empty())
+        pugi::xml_node(result_.add(old).element).remove_children();
+      return;
+    }
+    if (const auto* resource = current_.find({Kind::resource, old.element.attribute("rsc").value()});
+        is_temporary_constraint(old.key) && resource != nullptr && is_removed(*resource))
       return;
     const auto& kept = result_.add(old);
     if (is_permanent(old.key.kind))
@@ -150,7 +173,9 @@ class Merger {
       result_.add({main}, "meta_attributes");
   }
 
-  const Objects& current_;
+  const Objects& stored_;
+  const AgentState& state_;
+  Objects current_;  ///< `stored_` without the state
   const Manifest& manifest_;
   const Ownership& ownership_;
   const ApplyOptions& options_;
@@ -166,13 +191,46 @@ bool is_maintained_by_cluster(Kind kind, std::string_view name) {
   return kind == Kind::resource && name.starts_with(model::secret_attribute_prefix);
 }
 
-bool is_prunable(const Key& key) {
-  return key.kind != Kind::record && !is_permanent(key.kind) && !is_temporary_constraint(key);
+bool has_significant_order(const Objects& objects, Kind kind) {
+  std::map<std::pair<std::int64_t, std::string>, const Object*> first_sets;
+  for (const auto& set : objects) {
+    if (set.key.kind != kind) continue;
+    if (set.element.attribute("id-ref")) return true;
+    const auto score = model::parse_score(xml::attribute_or(set.element, "score", "0")).value_or(model::Score());
+    for (const auto& pair : set.element.children("nvpair")) {
+      const std::string name(model::canonical_name(pair.attribute("name").value()));
+      if (pair.attribute("id-ref") || first_sets.try_emplace({score.value, name}, &set).first->second != &set)
+        return true;
+    }
+  }
+  return false;
 }
 
-Objects merge(const Objects& current, const Manifest& manifest, const Ownership& ownership, const ApplyOptions& options,
-              Problems& problems) {
-  return Merger(current, manifest, ownership, options, problems).run();
+void ignore_state(Manifest& manifest, const Objects& current, const AgentState& state, Problems& problems) {
+  std::set<Key> ignored;
+  IdSet reported;
+  const auto report = [&](const pugi::xml_node& element, const std::string& name) {
+    if (reported.insert(name).second) problems.warning(manifest.line_of(element), msg::manifest::state_ignored(name));
+  };
+  for (const auto& object : manifest.objects) {
+    const auto* old = current.find(object.key);
+    if (object.key.kind == Kind::resource && old == nullptr) continue;
+    const auto values = state.values_in(object);
+    for (const auto& pair : values) report(pair, pair.attribute("name").value());
+    state.remove_values(object);
+    if (object.key.kind == Kind::property_set && !values.empty() && is_state_object(object)) ignored.insert(object.key);
+    // An export omits the nested IDs by which a constraint of DRBD may be recognized.
+    if (object.key.kind == Kind::constraint && (is_state_object(object) || (old != nullptr && is_state_object(*old)))) {
+      report(object.element, object.key.name);
+      ignored.insert(object.key);
+    }
+  }
+  manifest.objects.remove(ignored);
+}
+
+Objects merge(const Objects& current, const Manifest& manifest, const Ownership& ownership, const AgentState& state,
+              const ApplyOptions& options, Problems& problems) {
+  return Merger(current, manifest, ownership, state, options, problems).run();
 }
 
 }  // namespace relevo::manifest

@@ -54,6 +54,7 @@ class SectionReader {
     const auto parsed = parse_fragment(value);
     if (!parsed) return;
     const auto top = parsed->first_child();
+    manifest_.exported.read(top);
     const auto section = cib::home_of(top.name());
     for (auto element = cib::is_configuration_section(top.name()) ? top.first_child() : top; element;
          element = element.next_sibling()) {

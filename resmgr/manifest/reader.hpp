@@ -1,6 +1,7 @@
 // Converts the YAML values of a manifest into objects. Nested elements get an ID only if the manifest gives one.
 #pragma once
 
+#include "resmgr/manifest/export_list.hpp"
 #include "resmgr/manifest/format.hpp"
 #include "resmgr/manifest/yaml.hpp"
 
@@ -15,6 +16,7 @@ struct SecretFile {
 /// The content of a manifest.
 struct Manifest {
   Objects objects;
+  ExportList exported;    ///< empty unless the file is derived from an export
   std::set<Key> invalid;  ///< the objects with reported errors; they remain, so that references to them resolve
   std::map<Key, std::vector<SecretFile>> secrets;
   std::map<std::pair<pugi::xml_node, std::string>, std::size_t> lines;  ///< by element and attribute

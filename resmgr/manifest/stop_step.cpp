@@ -6,6 +6,7 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/manifest.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/manifest/state/agent_state.hpp"
 #include "resmgr/manifest/state/revert.hpp"
 #include "resmgr/manifest/state/running.hpp"
 
@@ -13,6 +14,10 @@ namespace relevo::manifest {
 
 std::vector<std::string> resources_to_stop(const cib::Document& current, const ApplyPlan& plan, LocalTime now) {
   return active_or_enabled(current, plan.removed_resources, now);
+}
+
+bool has_same_differences(const std::vector<Difference>& a, const std::vector<Difference>& b) {
+  return std::ranges::equal(a, b, {}, &Difference::message, &Difference::message);
 }
 
 Result<StopStep> StopStep::make(const cib::Document& base, const ApplyPlan& plan) {
@@ -33,15 +38,16 @@ Result<MainStep> StopStep::plan_main_step(const cib::Document& current, const Pl
   const auto conflict = [] { return fail(ErrorKind::try_again, msg::manifest::concurrent_change()); };
   // Agents write attributes while they stop. Such a change does not abort the apply if the plan stays the same.
   const bool has_other_change = current.version().epoch > base_epoch_ + 1;
-  if (has_other_change && xml::attribute(current.root(), "update-client") != "crm_attribute") return conflict();
+  // A node of an earlier release does not record which names an unknown agent writes.
+  const bool is_by_attribute_tool = xml::attribute(current.root(), "update-client") == "crm_attribute";
+  if (has_other_change && !is_by_attribute_tool && !has_same_configuration(disabled_, current)) return conflict();
   if (const auto left = active_or_enabled(current, resources_, now); !left.empty())
     return fail(ErrorKind::invalid, msg::manifest::cannot_stop(join(left, ", ")));
   auto base = reverted(current);
   if (!base) return conflict();
   auto plan = planner(*base);
   if (!plan) return pass(plan.error());
-  if (!std::ranges::equal(plan->differences, differences_, {}, &Difference::message, &Difference::message))
-    return conflict();
+  if (!has_same_differences(plan->differences, differences_)) return conflict();
   return MainStep{std::move(*base), std::move(*plan), has_other_change};
 }
 

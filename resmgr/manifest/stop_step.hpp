@@ -1,4 +1,4 @@
-// The first step of an apply that removes resources. `relevo apply` and `PUT config` both use it.
+// The first step of an apply that removes resources. procedure.hpp performs it.
 //
 // Resources must stop while they are still configured, because orphans stop in any order. A removed resource and a new
 // one may also be the same service, and nothing orders the stop of an orphan before a start.
@@ -19,6 +19,9 @@ using Planner = std::function<Result<ApplyPlan>(const cib::Document&)>;
 [[nodiscard]] std::vector<std::string> resources_to_stop(const cib::Document& current, const ApplyPlan& plan,
                                                          LocalTime now);
 
+/// Returns whether two plans make the same changes.
+[[nodiscard]] bool has_same_differences(const std::vector<Difference>& a, const std::vector<Difference>& b);
+
 /// The step that follows a StopStep.
 struct MainStep {
   cib::Document base;  ///< the current CIB without the effect of the first step
@@ -34,7 +37,6 @@ class StopStep {
 
   /// Returns the CIB to send.
   [[nodiscard]] const cib::Document& disabled() const { return disabled_; }
-  [[nodiscard]] const std::vector<std::string>& resources() const { return resources_; }
   /// Returns `current` with the resources enabled again. Fails if they have been changed since.
   Result<cib::Document> reverted(const cib::Document& current) const;
   /// Plans the main step after the cluster has become idle.

@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "common/base/assert.hpp"
+#include "common/base/text.hpp"
 #include "common/message/codes/manifest.hpp"
 #include "common/xml/chars.hpp"
 #include "common/xml/parse.hpp"
@@ -17,12 +18,14 @@
 namespace relevo::manifest {
 namespace {
 
+constexpr std::string_view no_break_space = "\xC2\xA0";
+
 /// Returns the first line up to `last` that is indented with a tab or a no-break space. libyaml names neither.
 std::optional<std::size_t> misindented_line(std::string_view text, std::size_t last) {
   for (std::size_t number = 1; number <= last && !text.empty(); ++number) {
     text.remove_prefix(std::min(text.find_first_not_of(' '), text.size()));
     // A tab is valid in some places, such as the indentation of JSON, so it counts only on the line of the error.
-    if (text.starts_with("\xC2\xA0") || (number == last && text.starts_with('\t'))) return number;
+    if (text.starts_with(no_break_space) || (number == last && text.starts_with('\t'))) return number;
     text.remove_prefix(std::min(text.find('\n'), text.size() - 1) + 1);
   }
   return std::nullopt;
@@ -30,6 +33,34 @@ std::optional<std::size_t> misindented_line(std::string_view text, std::size_t l
 
 /// Returns whether YAML reads this text as null unless it is quoted.
 bool is_null_word(std::string_view text) { return text == "null" || text == "Null" || text == "NULL" || text == "~"; }
+
+bool is_ascii_letter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
+
+/// Returns whether every YAML library reads the unquoted text as text. Libraries differ in their numbers and dates, so
+/// the function accepts a few forms instead of rejecting many.
+bool is_always_text(std::string_view text) {
+  if (text.empty()) return false;
+  const auto is_one_of = [](std::string_view word, std::initializer_list<std::string_view> known) {
+    return std::ranges::any_of(known, [&](std::string_view one) { return equals_ignoring_case(word, one); });
+  };
+  constexpr std::string_view digits = "0123456789";
+  // A YAML 1.2 library may read an exponent without a mantissa as a number.
+  if (text.find_first_not_of("eE+-0123456789") == std::string_view::npos)
+    return text.size() == 1 && is_ascii_letter(text[0]);
+  if (is_ascii_letter(text[0]) || text[0] == '/')
+    return !is_one_of(text, {"y", "n", "yes", "no", "on", "off", "true", "false", "null"});
+  const auto unit = text.substr(std::min(text.find_first_not_of(digits), text.size()));
+  const bool is_duration = unit.size() < text.size() && is_one_of(unit, {"ms", "s", "sec", "m", "min", "h"});
+  const bool is_ipv4_address = text.find_first_not_of("0123456789.") == std::string_view::npos &&
+                               std::ranges::count(text, '.') == 3 && text[0] != '.';
+  return is_duration || is_ipv4_address || text == "-INFINITY";
+}
+
+/// Returns whether the text has a character that only YAML 1.1 treats as a line break.
+bool has_unicode_line_break(std::string_view text) {
+  return std::ranges::any_of(std::initializer_list<std::string_view>{"\xC2\x85", "\xE2\x80\xA8", "\xE2\x80\xA9"},
+                             [&](std::string_view one) { return text.find(one) != std::string_view::npos; });
+}
 
 /// Returns the value of the escape `\uXXXX` at the start of `text`, or 0.
 unsigned utf16_escape(std::string_view text) {
@@ -168,11 +199,14 @@ class YamlParser {
     while (advance()) {
       if (event_.type == YAML_MAPPING_END_EVENT) return true;
       Value key, entry;
+      const bool is_plain_key = event_.type == YAML_SCALAR_EVENT && event_.data.scalar.style == YAML_PLAIN_SCALAR_STYLE;
       if (!read_value(key, depth + 1) || !advance() || !read_value(entry, depth + 1)) break;
       entry.key = key.text;
       entry.line = key.line;
       if (key.text.empty())
         problems_.error(key.line, msg::manifest::key_not_text());
+      else if (is_plain_key && key.text.ends_with(no_break_space))
+        problems_.error(key.line, msg::manifest::no_break_space(key.text.substr(0, key.text.find(no_break_space))));
       else if (const auto [first, is_new] = lines.emplace(key.text, key.line); !is_new)
         problems_.error(key.line, msg::manifest::duplicate_key(key.text, first->second));
       else
@@ -233,9 +267,15 @@ class YamlEmitter {
   }
 
   void emit_text(std::string text) {
-    const auto style = text.empty() || is_null_word(text)     ? YAML_DOUBLE_QUOTED_SCALAR_STYLE
-                       : text.find('\n') != std::string::npos ? YAML_LITERAL_SCALAR_STYLE
-                                                              : YAML_ANY_SCALAR_STYLE;
+    // libyaml changes to double quotes if the chosen style cannot represent the text.
+    auto style =
+        text.find('"') == std::string::npos ? YAML_DOUBLE_QUOTED_SCALAR_STYLE : YAML_SINGLE_QUOTED_SCALAR_STYLE;
+    if (has_unicode_line_break(text))
+      style = YAML_DOUBLE_QUOTED_SCALAR_STYLE;
+    else if (text.find('\n') != std::string::npos)
+      style = YAML_LITERAL_SCALAR_STYLE;
+    else if (is_always_text(text) && !text.ends_with(no_break_space))  // the parser refuses such a key
+      style = YAML_ANY_SCALAR_STYLE;
     emit(yaml_scalar_event_initialize(&event_, nullptr, nullptr, reinterpret_cast<yaml_char_t*>(text.data()),
                                       static_cast<int>(text.size()), 1, 1, style));
   }
@@ -292,6 +332,26 @@ std::optional<Value> parse_yaml(std::string_view text, Problems& problems) {
   if (!YamlParser(yaml, problems).check_tokens() || !YamlParser(yaml, problems).read_document(root))
     return std::nullopt;
   return root;
+}
+
+void report_no_break_spaces(std::string_view text, Problems& problems) {
+  if (text.size() > max_manifest_bytes) return;
+  const auto pattern = fmt::format(":{}", no_break_space);
+  std::size_t number = 0;
+  for (const auto& line : split(text, '\n')) {
+    ++number;
+    const auto colon = line.find(pattern);
+    if (colon == std::string::npos) continue;
+    // The key is the only word between the start of the line or of a flow entry and the colon.
+    const auto before = std::string_view(line).substr(0, colon);
+    const auto separator = before.find_last_of("{[,");
+    auto key = before.substr(separator == std::string_view::npos ? 0 : separator + 1);
+    key.remove_prefix(std::min(key.find_first_not_of(" -\"'"), key.size()));
+    key = key.substr(0, key.find_last_not_of("\"'") + 1);
+    if (!key.empty() && key.find_first_of(" #") == std::string_view::npos &&
+        xml::first_bad_character(key) == std::string_view::npos)
+      problems.error(number, msg::manifest::no_break_space(key));
+  }
 }
 
 std::string format_yaml(const Value& root) { return YamlEmitter().format(root); }

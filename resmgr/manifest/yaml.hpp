@@ -40,7 +40,11 @@ struct Value {
 
 /// Parses a document. Returns nothing after a syntax error. A duplicate key is reported and omitted.
 [[nodiscard]] std::optional<Value> parse_yaml(std::string_view text, Problems& problems);
-/// Formats a document. A short list or map is written on one line.
+/// Reports each key that is followed by a no-break space. Call it only after an error, because a valid value can
+/// contain the same characters.
+void report_no_break_spaces(std::string_view text, Problems& problems);
+/// Formats a document. A short list or map is written on one line. A key or value is quoted unless every YAML 1.1 and
+/// 1.2 library reads it as text.
 [[nodiscard]] std::string format_yaml(const Value& root);
 
 }  // namespace relevo::manifest

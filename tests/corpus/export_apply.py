@@ -4,6 +4,7 @@ usage: export_apply.py BIN
 
 The comparison in meaning() is independent of the one in resmgr/manifest.
 """
+import re
 import subprocess
 import sys
 import tempfile
@@ -19,6 +20,9 @@ GENERATED_IDS = (*SETS, "nvpair", "op", "rule", "expression", "date_expression",
 WRITTEN_BY_CLUSTER = ("cluster-infrastructure", "cluster-name", "dc-version", "have-watchdog", "last-lrm-refresh")
 DEFAULTS = {("boolean-op", "and"), ("operation", "in_range"), ("value-source", "literal"), ("type", "member"),
             ("interval", "0"), ("interval", "0s")}
+# An export omits the state of agents, and the operational settings that have their default value.
+WRITTEN_BY_AGENTS = re.compile(r"master-.*|.*-data-status|.*_REPL_INFO|rmq-node-attr-last-known-.*")
+OPERATIONAL_DEFAULTS = re.compile(r"(standby|maintenance|maintenance-mode)=(false|off|no|0)|is-managed=(true|on|yes|1)|target-role=started")
 
 
 def run(program: str, *words: str | Path, text: str = "") -> str:
@@ -33,6 +37,12 @@ def meaning(element: ET.Element, parent: ET.Element) -> list[str]:
     if element.get("id", "").startswith("relevo-apply-"):
         return []
     if parent.get("id") == "cib-bootstrap-options" and element.get("name") in WRITTEN_BY_CLUSTER:
+        return []
+    name = element.get("name", "")
+    is_meta = parent.tag == "meta_attributes"
+    if WRITTEN_BY_AGENTS.fullmatch(name) and not is_meta or element.get("id", "").startswith("drbd-fence-by-handler-"):
+        return []
+    if OPERATIONAL_DEFAULTS.fullmatch(f"{name}={element.get('value')}".lower()):
         return []
     attributes = dict(sorted(set(element.attrib.items()) - DEFAULTS))
     if element.tag in GENERATED_IDS:
@@ -49,6 +59,16 @@ def meaning(element: ET.Element, parent: ET.Element) -> list[str]:
     return [] if is_empty else [f"{element.tag} {attributes}", *lines]
 
 
+def remove_measured_utilization(cib: ET.Element) -> None:
+    """VirtualDomain sets these values unless a parameter prevents it."""
+    for primitive in cib.iterfind("configuration//primitive[@type='VirtualDomain']"):
+        for utilization in primitive.findall("utilization"):
+            for pair in list(utilization):
+                switch = primitive.find(f"instance_attributes/nvpair[@name='autoset_utilization_{pair.get('name')}']")
+                if pair.get("name") in ("cpu", "host_memory", "hv_memory") and (switch is None or switch.get("value") == "true"):
+                    utilization.remove(pair)
+
+
 def check(source: Path, file: Path) -> str:
     """Returns the export."""
     original = source.read_bytes()
@@ -59,6 +79,7 @@ def check(source: Path, file: Path) -> str:
 
     # pcs prints the CIB with its legacy forms converted.
     cib = ET.fromstring(run("compat/pcs", "-f", file, "cluster", "cib"))
+    remove_measured_utilization(cib)
     empty = ET.Element("cib", cib.attrib)
     nodes = ET.SubElement(ET.SubElement(empty, "configuration"), "nodes")
     for node in cib.iterfind("configuration/nodes/node"):

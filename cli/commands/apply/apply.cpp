@@ -37,6 +37,7 @@ struct Request {
   session::CibSource source;
   std::string file, rollback_after;
   bool plan = false, check = false, prune = false, yes = false, force = false, wait = false, cancel_rollback = false;
+  bool json = false;
   std::uint32_t wait_seconds = 600;
 };
 
@@ -69,12 +70,16 @@ manifest::SecretLoader secret_loader(session::Session& session, const Request& r
   };
 }
 
-Result<CommitTimes> check_request(const Request& request, bool is_live) {
+Result<manifest::ProcedureOptions> check_request(const Request& request, bool is_live) {
   const bool waits = request.wait || !request.rollback_after.empty();
   if ((request.plan && request.check) || (request.check && waits))
     return fail(ErrorKind::invalid, msg::manifest::options_conflict());
   if (waits && !is_live) return fail(ErrorKind::invalid, msg::manifest::needs_cluster());
-  CommitTimes times{std::chrono::seconds(request.wait_seconds), request.wait};
+  manifest::ProcedureOptions times{.limit = std::chrono::seconds(request.wait_seconds),
+                                   .live = is_live,
+                                   .wait = request.wait,
+                                   .wait_for_renamed = true,
+                                   .user = session::calling_user()};
   if (request.rollback_after.empty()) return times;
   const auto after = parse_duration(request.rollback_after);
   if (!after || *after < 1s || *after > 24h)
@@ -90,16 +95,17 @@ bool may_write_records(const session::Session& session, const Request& request) 
                              resmgr::require_right(root, resmgr::Right::write_cib));
 }
 
-Status confirm_stops() {
-  if (::isatty(STDIN_FILENO) != 1) return fail(msg::manifest::needs_yes());
+Status confirm_stops(const Request& request) {
+  if (request.json || ::isatty(STDIN_FILENO) != 1) return fail(msg::manifest::needs_yes());
   if (!says_yes("Apply this change? [y/N] ")) return fail(msg::manifest::declined());
   return {};
 }
 
-Result<int> apply_file(session::Session& session, const Request& request) {
+/// Fills `report`, and prints its parts as they become known unless the output is JSON. Returns the exit code.
+Result<int> apply_file(session::Session& session, const Request& request, Report& report) {
   const auto times = check_request(request, session.live());
   if (!times) return pass(times.error());
-  const auto text = session::read_input(request.file);
+  const auto text = session::read_input(request.file, manifest::max_manifest_bytes);
   if (!text) return pass(text.error());
   manifest::ApplyOptions options{request.file == "-" ? "standard input" : request.file, request.prune,
                                  request.force || request.check, session.live(),
@@ -107,6 +113,7 @@ Result<int> apply_file(session::Session& session, const Request& request) {
   options.load_secret = secret_loader(session, request, /*encrypts=*/false);
   options.track_ownership = request.check || may_write_records(session, request);
   options.compare_only = request.check;
+  options.now = io::local_now();
   if (session.live() && !request.check) options.probe = session::address_checker(request.source.root);
   if (!options.track_ownership && times->rollback_after)
     return fail(ErrorKind::permission, msg::manifest::rollback_denied());
@@ -115,76 +122,103 @@ Result<int> apply_file(session::Session& session, const Request& request) {
   if (!plan) return pass(plan.error());
   if (times->rollback_after && !plan->differences.empty() && cib::bool_option(plan->document, "maintenance-mode"))
     return fail(ErrorKind::invalid, msg::manifest::rollback_in_maintenance());
-  for (const auto& warning : manifest::all_warnings(session.document(), *plan, io::local_now())) print_warning(warning);
-  if (!options.track_ownership) print_warning(msg::manifest::not_tracked());
-  print_differences(session, options.file_name, *plan, /*with_authors=*/request.check);
-  print_unlisted(*plan);
-  if (request.check) return plan->differences.empty() ? exit_ok : exit_drift;
-  const auto is_disruptive =
-      !plan->differences.empty() && (session.live() || request.plan) ? print_forecast(session, *plan) : false;
-  if (!is_disruptive) return pass(is_disruptive.error());
+  report.differences = plan->differences;
+  report.unlisted = plan->unlisted;
+  report.warnings = manifest::all_warnings(session.document(), *plan, options.now);
+  if (!options.track_ownership) report.warnings.push_back(msg::manifest::not_tracked());
+  if (request.check) report.last_changes = last_changes(session, plan->differences);
+  if (!request.json) {
+    for (const auto& warning : report.warnings) print_warning(warning);
+    print_differences(report, options.file_name, request.check);
+  }
+  if (request.check) return report.has_drift() ? exit_drift : exit_ok;
+  if (!plan->differences.empty() && (session.live() || request.plan)) {
+    auto effect = predict_effect(session, *plan);
+    if (!effect) return pass(effect.error());
+    if (!request.json) print_effect(*effect);
+    report.effect = std::move(*effect);
+  }
   if (request.plan) {
-    session::print_plan_footer();
+    if (!request.json) session::print_plan_footer();
     return exit_ok;
   }
-  if (*is_disruptive && !request.yes)
-    if (auto confirmed = confirm_stops(); !confirmed) return pass(confirmed.error());
+  if (report.effect && report.effect->is_disruptive && !request.yes)
+    if (auto confirmed = confirm_stops(request); !confirmed) return pass(confirmed.error());
 
   options.load_secret = secret_loader(session, request, /*encrypts=*/true);
   options.probe = {};
-  const auto done = commit(
-      session, [&](const cib::Document& current) { return manifest::plan_apply(current, *text, options); }, *times);
-  if (!done) return pass(done.error());
+  const auto planner = [&](const cib::Document& current) { return manifest::plan_apply(current, *text, options); };
+  const auto done = commit(session, planner, *times, /*is_quiet=*/request.json);
+  report.is_applied = done.is_applied;
+  if (!done.status) return pass(done.status.error());
   return exit_ok;
 }
 
-/// Prints each mistake of a manifest as an error of its own.
-int print_errors(const Error& error) {
-  if (error.reason.code() != UserMessage::list_code) return print_error(error);
-  for (const auto& mistake : error.reason.arguments().subspan(1)) print_error(Error(mistake));
+/// Prints each mistake of a manifest as an error of its own, and adds it to the report. Returns the exit code.
+int report_errors(const Error& error, Report& report, const UserMessage& hint = {}) {
+  if (error.reason.code() != UserMessage::list_code) {
+    report.errors.push_back(error.reason);
+    return print_error(error, hint);
+  }
+  for (const auto& mistake : error.reason.arguments().subspan(1)) {
+    report.errors.push_back(mistake);
+    print_error(Error(mistake));
+  }
   return exit_code_of(error.kind);
+}
+
+/// Returns the exit code.
+int run_request(Request& request, const std::vector<std::string>& files, Report& report) {
+  if (request.cancel_rollback && (!files.empty() || request.plan || request.check || request.prune || request.wait ||
+                                  !request.rollback_after.empty()))
+    return report_errors(Error(msg::manifest::cancel_takes_no_file()), report);
+  if (!request.cancel_rollback && files.empty()) return report_errors(Error(msg::manifest::file_missing()), report);
+
+  auto session = open_session(request.source);
+  if (!session) return report_errors(session.error(), report, start_hint(session.error()));
+  if (request.cancel_rollback) {
+    if (const auto done = cancel_rollback(*session); !done) return report_errors(done.error(), report);
+    if (!request.json) say("The rollback was canceled.");
+    report.is_applied = true;
+    return exit_ok;
+  }
+  request.file = files.front();
+  const auto code = apply_file(*session, request, report);
+  return code ? *code : report_errors(code.error(), report);
 }
 
 }  // namespace
 
 int run_apply(const std::vector<std::string>& args) {
   Request request;
-  Options options("relevo apply FILE [--plan | --check] [--prune] [--yes] [--wait] [--rollback-after TIME]",
+  Options options("relevo apply FILE [--plan | --check] [--prune] [--yes] [--wait] [--rollback-after TIME] [--json]",
                   "Change the cluster configuration to match a YAML or JSON file. Use - for standard input.\n"
-                  "Objects that an earlier apply created are removed if the file no longer has them.\n\n"
+                  "Objects that were in the export or in the last applied file are removed if the file lacks them.\n\n"
                   "Examples:\n"
                   "  relevo apply cluster.yaml --plan\n"
                   "  relevo apply cluster.yaml --yes --rollback-after 2m");
   options.flag("--plan", "Preview the differences and their effect on resources", request.plan);
   options.flag("--check", "Show what differs and who changed it; exit with 2 if anything differs", request.check);
-  options.flag("--prune", "Also remove the objects and settings that no apply created", request.prune);
+  options.flag("--prune", "Also remove the objects and settings that the file has never listed", request.prune);
   options.flag("-y,--yes", "Stop, restart or move resources without asking", request.yes);
   options.flag("--force", "Accept unknown agents, parameters and properties", request.force);
   options.flag("--wait", "Wait for the resources to start; --wait=SECONDS sets the limit (default: 600)", request.wait,
                request.wait_seconds, 1, 86400);
-  options.value("--rollback-after", "TIME", "Revert the change unless its resources start within TIME",
+  options.value("--rollback-after", "TIME",
+                "Revert the change unless its resources start and pass a monitor within TIME, without a failure",
                 request.rollback_after);
   options.flag("--cancel-rollback", "Cancel a pending rollback and keep the change; omit FILE",
                request.cancel_rollback);
+  options.flag("--json", "Print the result as JSON; a change that stops resources then needs --yes", request.json);
   add_source_options(options, request.source);
   std::vector<std::string> files;
   // A usage error must not look like the result of --check.
   if (const auto ended = options.words(0, 1).parse_or_end(args, files))
     return *ended == exit_usage ? exit_failed : *ended;
-  if (request.cancel_rollback && (!files.empty() || request.plan || request.check || request.prune || request.wait ||
-                                  !request.rollback_after.empty()))
-    return print_error(Error(msg::manifest::cancel_takes_no_file()));
-  if (!request.cancel_rollback && files.empty()) return print_error(Error(msg::manifest::file_missing()));
-
-  auto session = open_session(request.source);
-  if (!session) return print_error(session.error(), start_hint(session.error()));
-  if (request.cancel_rollback) {
-    const auto done = cancel_rollback(*session);
-    return done ? exit_ok : print_error(done.error());
-  }
-  request.file = files.front();
-  const auto code = apply_file(*session, request);
-  return code ? *code : print_errors(code.error());
+  Report report;
+  const int code = run_request(request, files, report);
+  if (request.json) print_json_report(report);
+  return code;
 }
 
 int run_export(const std::vector<std::string>& args) {

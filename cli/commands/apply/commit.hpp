@@ -1,23 +1,21 @@
-// Sends the steps of an apply to the cluster, and waits for the result.
+// Performs the steps of an apply through a session. resmgr/manifest/procedure.hpp decides on them.
 #pragma once
 
-#include <chrono>
-#include <optional>
-
 #include "cli/session/session.hpp"
-#include "resmgr/manifest/stop_step.hpp"
+#include "resmgr/manifest/procedure.hpp"
 
 namespace relevo::cli::apply_commands {
 
-struct CommitTimes {
-  std::chrono::seconds limit;  ///< for removed resources to stop, and for --wait
-  bool wait = false;
-  std::optional<std::chrono::seconds> rollback_after{};
+/// The result of commit().
+struct CommitResult {
+  Status status;
+  bool is_applied = false;  ///< the change is in effect, which is also possible after an error
 };
 
-/// Stops the removed resources, and then applies the manifest in one change.
+/// Stops the removed resources, and then applies the manifest in one change. `is_quiet` omits the progress.
 /// Fails if another command has changed the configuration since the session read it, or if the change is rolled back.
-Status commit(session::Session& session, const manifest::Planner& planner, const CommitTimes& times);
+CommitResult commit(session::Session& session, const manifest::Planner& planner,
+                    const manifest::ProcedureOptions& options, bool is_quiet);
 /// Removes the record of a pending rollback.
 Status cancel_rollback(session::Session& session);
 

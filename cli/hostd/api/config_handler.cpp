@@ -1,4 +1,4 @@
-// An update has one step, or two if it must stop resources first. See resmgr/manifest/stop_step.hpp.
+// `PUT config` is the asynchronous driver of manifest::ApplyProcedure.
 #include "cli/hostd/api/config_handler.hpp"
 
 #include <algorithm>
@@ -6,7 +6,6 @@
 
 #include <nlohmann/json.hpp>
 
-#include "cli/hostd/api/preview.hpp"
 #include "cli/hostd/api/responses.hpp"
 #include "cli/session/address_conflicts.hpp"
 #include "common/base/text.hpp"
@@ -16,9 +15,9 @@
 #include "common/message/codes/manifest.hpp"
 #include "resmgr/client/protocol.hpp"
 #include "resmgr/manifest/forecast.hpp"
-#include "resmgr/manifest/state/objects.hpp"
-#include "resmgr/manifest/stop_step.hpp"
+#include "resmgr/manifest/procedure.hpp"
 #include "resmgr/status/conditions.hpp"
+#include "resmgr/status/plan_text.hpp"
 
 namespace relevo::cli::hostd::api {
 namespace {
@@ -45,76 +44,85 @@ json summary_of(const manifest::ApplyPlan& plan, const std::vector<UserMessage>&
   return index.with_said(std::move(body));
 }
 
-}  // namespace
+manifest::Planner planner_of(const SharedText& text, const manifest::ApplyOptions& options) {
+  return [options, text](const cib::Document& current) {
+    auto planned = manifest::plan_apply(current, *text, options);
+    if (!planned) planned = fail(planned.error().kind, edit::without_force_hint(planned.error().reason));
+    return planned;
+  };
+}
 
-/// A `PUT config` request and its progress.
-struct ConfigHandler::Update {
-  AuthenticatedUser caller;
-  ResponseChannel channel;
+/// The input and the progress of a `PUT config` request. The event loop and the worker thread use it in turn.
+struct UpdateState {
   SharedText text;
   std::string if_match;
   bool is_preview = false, prune = false;
   bool tracks_ownership = false;
-  json summary{};                                    ///< the response body, from the first plan
-  std::shared_ptr<const manifest::StopStep> stop{};  ///< set after the stop step
-  std::string stop_version{};                        ///< the configuration version that the stop step has made, if any
+  json summary{};                               ///< the response body, from the first plan
+  std::shared_ptr<const cib::Document> read{};  ///< the CIB that was read last
+  cib::Version version{};                       ///< the newest version that was read or made
+  cib::CommandSteps steps{};                    ///< links the changes, so that one undo reverts all of them
+  std::optional<manifest::ApplyProcedure> procedure{};
+  manifest::ProcedureStep step{};
 
-  void succeed(const cib::Version& version) {
-    summary.update({{"applied", !is_preview}, {"version", cib::to_string(version)}, {"etag", etag_of(version)}});
-    auto response = json_response(summary);
-    response.headers.emplace_back("ETag", etag_of(version));
-    channel.answer(std::move(response));
+  Status take(const Result<resmgr::Snapshot>& snapshot) {
+    auto parsed = snapshot.and_then(parse_snapshot);
+    if (!parsed) return pass(parsed.error());
+    read = std::make_shared<const cib::Document>(std::move(parsed->document));
+    version = read->version();
+    return {};
   }
-  void report(const Error& error) const {
-    if (!error.reason.is(msg::manifest::concurrent_change)) return channel.answer(error_response(error));
-    channel.answer(error_response(if_match == "*" ? 409 : 412, "changed", msg::http_api::config_changed()));
+
+  /// Makes the summary, and starts the procedure unless the request is a preview.
+  Status start(manifest::ApplyOptions options, const forecast::Conditions& conditions) {
+    if (!matches_etag(if_match, etag_of(version))) return pass(conflict_error());
+    const auto now = options.now;
+    auto planned = planner_of(text, options)(*read);
+    if (!planned) return pass(planned.error());
+    const auto effects = forecast::effects_of(*read, planned->document, conditions);
+    if (!effects) return pass(effects.error());
+    std::vector<UserMessage> actions;
+    for (const auto& change : effects->changes) actions.push_back(status::change_message(change));
+    planned->warnings = manifest::all_warnings(*read, *planned, now);
+    planned->warnings.insert(planned->warnings.end(), effects->warnings.begin(), effects->warnings.end());
+    summary = summary_of(*planned, actions);
+    // Refuse before the first step if a removed resource cannot stop, for example because it is unmanaged.
+    if (!manifest::resources_to_stop(*read, *planned, now).empty())
+      if (const auto simulated = manifest::forecast(*read, *planned, conditions); !simulated) return pass(simulated.error());
+    if (is_preview) return {};
+    options.probe = {};
+    procedure.emplace(planner_of(text, options), manifest::ProcedureOptions(), read->clone(), std::move(*planned));
+    step = procedure->start(now);
+    return {};
   }
-  void report_incomplete(const Error& error) const {
-    const auto message = msg::http_api::config_incomplete(error.reason, join(stop->resources(), ", "));
-    log::write(Level::error, message);
-    channel.answer(error_response(409, "incomplete", message));
+
+  void respond(const ResponseChannel& channel, const Status& result) {
+    if (result) {
+      summary.update({{"applied", !is_preview}, {"version", cib::to_string(version)}, {"etag", etag_of(version)}});
+      auto response = json_response(summary);
+      response.headers.emplace_back("ETag", etag_of(version));
+      channel.answer(std::move(response));
+    } else if (procedure && procedure->enable_error()) {
+      const auto message =
+          msg::http_api::config_incomplete(result.error().reason, join(procedure->stopped_resources(), ", "));
+      log::write(Level::error, message);
+      channel.answer(error_response(409, "incomplete", message));
+    } else if (result.error().reason.is(msg::manifest::concurrent_change)) {
+      channel.answer(error_response(if_match == "*" ? 409 : 412, "changed", msg::http_api::config_changed()));
+    } else {
+      channel.answer(error_response(result.error()));
+    }
   }
 };
 
-/// The next step of an update.
-struct ConfigHandler::Step {
-  std::shared_ptr<const cib::Document> read;
-  std::vector<cib::Operation> operations{};
-  std::shared_ptr<const manifest::StopStep> stop{};  ///< if set, `operations` only disables resources
-  json summary{};
+}  // namespace
 
-  static Result<Step> from(const resmgr::Snapshot& snapshot) {
-    auto parsed = parse_snapshot(snapshot);
-    if (!parsed) return pass(parsed.error());
-    return Step{std::make_shared<const cib::Document>(std::move(parsed->document))};
-  }
-
-  Status plan_first(const manifest::Planner& planner, const forecast::Conditions& conditions) {
-    const auto now = conditions.now;
-    auto planned = planner(*read);
-    if (!planned) return pass(planned.error());
-    const auto actions = predicted_actions(*read, planned->document, conditions);
-    if (!actions) return pass(actions.error());
-    planned->warnings = manifest::all_warnings(*read, *planned, now);
-    summary = summary_of(*planned, *actions);
-    operations = planned->operations;
-    if (manifest::resources_to_stop(*read, *planned, now).empty()) return {};
-    // Refuse before the first step if a removed resource cannot stop, for example because it is unmanaged.
-    if (const auto simulated = manifest::forecast(*read, *planned, conditions); !simulated)
-      return pass(simulated.error());
-    auto made = manifest::StopStep::make(*read, *planned);
-    if (!made) return pass(made.error());
-    stop = std::make_shared<const manifest::StopStep>(std::move(*made));
-    operations = {manifest::replace_configuration(stop->disabled())};
-    return {};
-  }
-
-  Status plan_second(const manifest::Planner& planner, const manifest::StopStep& first, LocalTime now) {
-    auto next = first.plan_main_step(*read, planner, now);
-    if (!next) return pass(next.error());
-    operations = std::move(next->plan.operations);
-    return {};
-  }
+/// A `PUT config` request. The worker thread gets only `state`, because the channel must be destroyed on the event
+/// loop.
+struct ConfigHandler::Update {
+  AuthenticatedUser caller;
+  ResponseChannel channel;
+  std::shared_ptr<UpdateState> state;
 };
 
 void ConfigHandler::get(const ResponseChannel& channel) {
@@ -140,16 +148,17 @@ void ConfigHandler::put(const AuthenticatedUser& caller, const io::HttpRequest& 
   const auto is_set = [&](std::string_view name) { return parse_bool(target.value(name)).value_or(false); };
   const bool is_conditional =
       std::ranges::any_of(request.headers, [](const auto& header) { return header.first == "if-match"; });
-  const auto update = std::make_shared<Update>(
-      Update{caller, channel, std::make_shared<const std::string>(request.body),
-             std::string(is_conditional ? request.header("if-match") : "*"), is_set("plan"), is_set("prune")});
+  const auto state = std::make_shared<UpdateState>(
+      UpdateState{std::make_shared<const std::string>(request.body),
+                  std::string(is_conditional ? request.header("if-match") : "*"), is_set("plan"), is_set("prune")});
+  const auto update = std::make_shared<Update>(Update{caller, channel, state});
   // The ownership record covers all objects, so only a user with access to the whole CIB can maintain it.
   const auto check = [this, user = caller.account()](resmgr::Right right, std::function<void(const Status&)> done) {
     resmgr::check_right(services_.loop, services_.root, user, right, std::move(done));
   };
   check(resmgr::Right::read_all, [=, this](const Status& may_read) {
     check(resmgr::Right::write_cib, [=, this](const Status& may_write) {
-      update->tracks_ownership = may_read && may_write;
+      state->tracks_ownership = may_read && may_write;
       plan(update);
     });
   });
@@ -157,77 +166,67 @@ void ConfigHandler::put(const AuthenticatedUser& caller, const io::HttpRequest& 
 
 void ConfigHandler::plan(const std::shared_ptr<Update>& update) {
   changes_.fetch_snapshot([this, update](const Result<resmgr::Snapshot>& snapshot) {
-    if (!snapshot) return abandon(update, snapshot.error());
     manifest::ApplyOptions options;
-    options.prune = update->prune;
+    options.prune = update->state->prune;
     options.live = true;
-    options.track_ownership = update->tracks_ownership;
+    options.track_ownership = update->state->tracks_ownership;
     options.load_metadata = changes_.agents();
-    if (!update->stop) options.probe = session::address_checker(services_.root.prefix);
-    const auto planner = [options, text = update->text](const cib::Document& current) {
-      auto planned = manifest::plan_apply(current, *text, options);
-      if (!planned) planned = fail(planned.error().kind, edit::without_force_hint(planned.error().reason));
-      return planned;
+    options.probe = session::address_checker(services_.root.prefix);
+    options.now = io::local_time(services_.loop.wall());
+    const auto work = [state = update->state, snapshot, options, root = services_.root] {
+      const auto taken = state->take(snapshot);
+      return taken ? state->start(options, status::conditions_of(*snapshot, root, options.now)) : taken;
     };
-    const auto work = [snapshot, planner, stop = update->stop, etag = update->if_match, root = services_.root,
-                       now = io::local_time(services_.loop.wall())]() -> Result<Step> {
-      auto step = Step::from(*snapshot);
-      if (!step) return step;
-      if (!stop && !matches_etag(etag, etag_of(step->read->version()))) return pass(conflict_error());
-      const auto planned = stop ? step->plan_second(planner, *stop, now)
-                                : step->plan_first(planner, status::conditions_of(*snapshot, root, now));
-      if (!planned) return pass(planned.error());
-      return step;
-    };
-    changes_.offload<Result<Step>>(work, [this, update](Result<Step> step) {
-      if (!step) return abandon(update, step.error());
-      if (!update->stop) update->summary = step->summary;
-      if (update->is_preview || step->operations.empty()) return update->succeed(step->read->version());
-      commit(update, std::move(*step));
+    changes_.offload<Status>(work, [this, update](const Status& started) {
+      if (!started || update->state->is_preview) return update->state->respond(update->channel, started);
+      perform(update);
     });
   });
 }
 
-void ConfigHandler::commit(const std::shared_ptr<Update>& update, Step step) {
-  const auto on_answer = [this, update, stop = step.stop, before = step.read->version()](const Result<json>& answer) {
-    // Without an answer, the change may have been applied.
-    if (!answer && answer.error().kind == ErrorKind::timeout) return update->report(answer.error());
-    if (!answer) return abandon(update, answer.error());
-    const auto version = resmgr::version_from(answer->value("version", json::object()));
-    if (!stop) return update->succeed(version);
-    update->stop = stop;
-    if (version.epoch != before.epoch) update->stop_version = cib::configuration_version(version);
-    changes_.wait_until_idle([this, update](const Result<json>& idle) {
-      if (!idle) return abandon(update, idle.error());
-      plan(update);
-    });
+void ConfigHandler::perform(const std::shared_ptr<Update>& update) {
+  using StepAction = manifest::ProcedureStep::Action;
+  const auto report = [this, update](const Status& outcome) { advance(update, [outcome] { return outcome; }); };
+  const auto state = update->state;
+  const auto on_sent = [state, report](const Result<json>& answer) {
+    if (!answer) return report(pass(answer.error()));
+    state->version = resmgr::version_from(answer->value("version", json::object()));
+    state->steps.record(state->read->version(), state->version);
+    report({});
   };
-  send(*update, std::move(step), on_answer);
+  // The procedure pauses only while it waits for a rollback, which the API does not offer. The API has its own limit
+  // for an idle cluster.
+  switch (state->step.action) {
+    case StepAction::read:
+      return read(update);
+    case StepAction::wait_idle:
+      return changes_.wait_until_idle(
+          [this, update, report](const Result<json>& idle) { idle ? read(update) : report(pass(idle.error())); });
+    case StepAction::send:
+      return changes_.send(update->caller,
+                           cib::parse_client_name(state->steps.client_name(update->caller.client_name())), state->read,
+                           {std::move(state->step.operations), cib::Guard::configuration}, on_sent,
+                           [report] { report(pass(conflict_error())); });
+    case StepAction::finish:
+      return state->respond(update->channel, state->step.result);
+  }
 }
 
-void ConfigHandler::abandon(const std::shared_ptr<Update>& update, const Error& error) {
-  if (!update->stop) return update->report(error);
-  changes_.fetch_snapshot([=, this](const Result<resmgr::Snapshot>& snapshot) {
-    const auto work = [snapshot, stop = update->stop]() -> Result<Step> {
-      auto step = snapshot.and_then(Step::from);
-      const auto enabled = step ? stop->reverted(*step->read) : pass(step.error());
-      if (!enabled) return pass(enabled.error());
-      step->operations = {manifest::replace_configuration(*enabled)};
-      return step;
-    };
-    changes_.offload<Result<Step>>(work, [=, this](Result<Step> step) {
-      if (!step) return update->report_incomplete(error);
-      send(*update, std::move(*step),
-           [=](const Result<json>& answer) { answer ? update->report(error) : update->report_incomplete(error); });
-    });
+void ConfigHandler::read(const std::shared_ptr<Update>& update) {
+  changes_.fetch_snapshot([this, update](const Result<resmgr::Snapshot>& snapshot) {
+    advance(update, [state = update->state, snapshot] { return state->take(snapshot); });
   });
 }
 
-void ConfigHandler::send(const Update& update, Step step, const ResmgrConnection::Done& done) {
-  // Linking the steps lets one undo revert both.
-  changes_.send(update.caller, {update.caller.client_name(), update.stop_version}, step.read,
-                {std::move(step.operations), cib::Guard::configuration}, done,
-                [done] { done(pass(conflict_error())); });
+void ConfigHandler::advance(const std::shared_ptr<Update>& update, std::function<Status()> outcome) {
+  const auto work = [state = update->state, outcome = std::move(outcome), now = io::local_time(services_.loop.wall())] {
+    const auto result = outcome();
+    return state->procedure->next(result, *state->read, now);
+  };
+  changes_.offload<manifest::ProcedureStep>(work, [this, update](manifest::ProcedureStep step) {
+    update->state->step = std::move(step);
+    perform(update);
+  });
 }
 
 }  // namespace relevo::cli::hostd::api

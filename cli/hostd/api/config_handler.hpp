@@ -1,6 +1,7 @@
 // Handles `GET config` and `PUT config`, which use the file format of `relevo export` and `relevo apply`.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <string>
 
@@ -22,13 +23,14 @@ class ConfigHandler {
 
  private:
   struct Update;
-  struct Step;
-  /// Plans the next step against a new snapshot, and then previews or sends it.
+  /// Plans the update against a new snapshot, and then responds with the preview or starts the procedure.
   void plan(const std::shared_ptr<Update>& update);
-  void commit(const std::shared_ptr<Update>& update, Step step);
-  /// Enables the resources that the stop step has disabled, and then responds with the error.
-  void abandon(const std::shared_ptr<Update>& update, const Error& error);
-  void send(const Update& update, Step step, const ResmgrConnection::Done& done);
+  /// Performs the current step of the procedure, or responds with its result.
+  void perform(const std::shared_ptr<Update>& update);
+  /// Reads the CIB, and then calls advance().
+  void read(const std::shared_ptr<Update>& update);
+  /// Passes the outcome of a step to the procedure on the worker thread, and then performs the next step.
+  void advance(const std::shared_ptr<Update>& update, std::function<Status()> outcome);
 
   const DaemonServices& services_;
   ChangeHandler& changes_;

@@ -128,17 +128,6 @@ bool is_in_effect(const ChangeRequest& request, const cib::Document& before, con
 
 }  // namespace
 
-Result<std::vector<UserMessage>> predicted_actions(const cib::Document& before, const cib::Document& after,
-                                                   const forecast::Conditions& conditions) {
-  const auto moves = forecast::effects_of(before, after, conditions);
-  if (!moves) return pass(moves.error());
-  std::vector<UserMessage> actions;
-  actions.reserve(moves->changes.size());
-  for (const auto& change : moves->changes) actions.push_back(status::change_message(change));
-  actions.insert(actions.end(), moves->warnings.begin(), moves->warnings.end());
-  return actions;
-}
-
 Result<Preview> preview_of(const ChangeRequest& request, const cib::Document& document, const PlannedChange& planned,
                            const forecast::Conditions& conditions, const std::string& address,
                            const std::vector<std::string>& certificate_names,

@@ -18,10 +18,6 @@ struct Preview {
   bool costs_quorum = false;
 };
 
-/// Describes the actions that the cluster would take because its CIB changes from `before` to `after`.
-Result<std::vector<UserMessage>> predicted_actions(const cib::Document& before, const cib::Document& after,
-                                                   const forecast::Conditions& conditions);
-
 /// Builds the preview of a planned change.
 ///
 /// `address` is the host in the browser's URL. `certificate_names` has the names in the web certificate, and is empty

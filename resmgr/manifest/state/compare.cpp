@@ -80,8 +80,8 @@ void copy_shared_setting(const std::vector<pugi::xml_node>& pairs, const Object&
   auto element = object.element;
   for (const auto& pair : pairs) {
     const auto source = pair.parent();
-    auto set =
-        is_main_set(object.key.kind) ? element : xml::child(element, source.name(), xml::attribute_or(source, "id"));
+    const bool is_set = is_main_set(object.key.kind) || is_extra_set(object.key.kind);
+    auto set = is_set ? element : xml::child(element, source.name(), xml::attribute_or(source, "id"));
     if (!set) {
       set = element.append_child(source.name());
       xml::set_attribute(set, "id", xml::attribute_or(source, "id"));

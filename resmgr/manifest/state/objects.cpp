@@ -129,6 +129,12 @@ const Object& Objects::add_with_members(const Object& object) {
   return added;
 }
 
+void Objects::remove(const std::set<Key>& keys) {
+  std::erase_if(list_, [&](const Object& object) { return keys.contains(object.key); });
+  positions_.clear();
+  for (std::size_t i = 0; i < list_.size(); ++i) positions_[list_[i].key] = i;
+}
+
 const Object* Objects::find(const Key& key) const {
   const auto found = positions_.find(key);
   return found == positions_.end() ? nullptr : &list_[found->second];

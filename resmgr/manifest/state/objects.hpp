@@ -75,6 +75,9 @@ class Objects {
   /// Appends a copy of an element, followed by the resources that are nested in it.
   const Object& add_with_members(const Object& object);
 
+  /// Removes the objects with these keys. This invalidates references to all objects, but not their elements.
+  void remove(const std::set<Key>& keys);
+
   /// Returns the object with this key, or null.
   [[nodiscard]] const Object* find(const Key& key) const;
   [[nodiscard]] auto begin() const { return list_.begin(); }

@@ -2,9 +2,12 @@
 // where a `+` follows an owned key or setting.
 #include "resmgr/manifest/state/ownership.hpp"
 
+#include <algorithm>
+
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/client_name.hpp"
+#include "resmgr/manifest/state/agent_state.hpp"
 #include "resmgr/manifest/state/compare.hpp"
 #include "resmgr/model/digest.hpp"
 #include "resmgr/model/secret.hpp"
@@ -36,14 +39,24 @@ Ownership::Ownership(const cib::Document& document) {
 
 bool Ownership::owns(const Key& key) const {
   const auto entry = entries_.find(key_hash(key));
-  return entry != entries_.end() && entry->second.is_owned;
+  // An earlier release sets the flag only for what an apply has created.
+  return entry != entries_.end() && (entry->second.is_owned || !is_temporary_constraint(key));
+}
+
+std::optional<bool> Ownership::find_setting(const Key& key, const std::string& setting) const {
+  const auto entry = entries_.find(key_hash(key));
+  if (entry == entries_.end()) return std::nullopt;
+  const auto found = entry->second.settings.find(short_hash(setting));
+  if (found == entry->second.settings.end()) return std::nullopt;
+  return found->second;
+}
+
+bool Ownership::lists(const Key& key, const std::string& setting) const {
+  return find_setting(key, setting).has_value();
 }
 
 bool Ownership::owns(const Key& key, const std::string& setting) const {
-  const auto entry = entries_.find(key_hash(key));
-  if (entry == entries_.end()) return false;
-  const auto found = entry->second.settings.find(short_hash(setting));
-  return found != entry->second.settings.end() && found->second;
+  return find_setting(key, setting).value_or(false);
 }
 
 std::string Ownership::digest_of(const Object& object, const Entry& entry) {
@@ -56,23 +69,38 @@ std::string Ownership::digest_of(const Object& object, const Entry& entry) {
   return short_hash(canonical_text(copy.element));
 }
 
-void Ownership::add(const Object& wanted, const Object* existing, const Ownership& previous) {
-  Entry entry{"", existing == nullptr || previous.owns(wanted.key)};
+void Ownership::add(const Object& wanted, const Object* existing, const Ownership& previous, const IdSet& exported) {
+  Entry entry{"", !is_temporary_constraint(wanted.key) || existing == nullptr || previous.owns(wanted.key)};
   const auto settings = shared_settings(wanted);
   const auto old_settings = existing != nullptr ? shared_settings(*existing) : SharedSettings();
   for (const auto& [key, pairs] : settings)
     entry.settings[short_hash(key)] =
+        (!is_operational_setting(pairs.front().attribute("name").value()) && !exported.contains(key)) ||
         previous.owns(wanted.key, key) || values_of(settings, key) != values_of(old_settings, key);
   entry.digest = digest_of(wanted, entry);
   entries_[key_hash(wanted.key)] = std::move(entry);
 }
 
 std::size_t Ownership::count_drifted(const Objects& objects) const {
+  const AgentState state(objects);
   auto drifted = entries_.size();
-  for (const auto& object : objects)
-    if (const auto entry = entries_.find(key_hash(object.key));
-        entry != entries_.end() && digest_of(object, entry->second) == entry->second.digest)
+  for (const auto& object : state.without_values(objects)) {
+    const auto entry = entries_.find(key_hash(object.key));
+    if (entry == entries_.end()) {
+      if (is_prunable(object)) ++drifted;
+      continue;
+    }
+    // A digest can include state: an earlier release has written it, or the agent has first written the name later.
+    // The values of that time are unknown, so such a digest proves no drift. The next apply replaces it.
+    const auto& stored = *objects.find(object.key);
+    const auto is_listed = [&](const pugi::xml_node& pair) {
+      return lists(object.key, fmt::format("{} {}", pair.parent().name(), pair.attribute("name").value()));
+    };
+    const auto& digest = entry->second.digest;
+    if (digest_of(object, entry->second) == digest || digest_of(stored, entry->second) == digest ||
+        is_state_object(object) || std::ranges::any_of(state.values_in(stored), is_listed))
       --drifted;
+  }
   return drifted;
 }
 

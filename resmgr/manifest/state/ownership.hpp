@@ -1,4 +1,4 @@
-// The record of the last applied manifest: which objects it lists, which of them an apply created, and their digests.
+// The record of the last applied manifest: which objects and settings it lists, and their digests.
 // The record is part of the configuration, so it is replicated and undone together with the objects.
 #pragma once
 
@@ -14,13 +14,16 @@ class Ownership {
   explicit Ownership(const cib::Document& document);
 
   [[nodiscard]] bool empty() const { return entries_.empty(); }
-  /// Returns whether an apply created the object.
+  /// Returns whether the manifest listed the object. A move or ban is owned only if an apply created it.
   [[nodiscard]] bool owns(const Key& key) const;
-  /// Returns whether an apply wrote this shared setting (compare.hpp).
+  /// Returns whether the manifest listed this shared setting (compare.hpp).
+  [[nodiscard]] bool lists(const Key& key, const std::string& setting) const;
+  /// The same, except that an operational or exported setting is owned only if an apply wrote it.
   [[nodiscard]] bool owns(const Key& key, const std::string& setting) const;
   /// Adds an object of the manifest. `existing` is that object in the cluster, or null.
-  void add(const Object& wanted, const Object* existing, const Ownership& previous);
-  /// Returns the number of recorded objects that are missing from `objects` or differ.
+  /// `exported` has its settings that the manifest owns through its export list. A different file must not reset them.
+  void add(const Object& wanted, const Object* existing, const Ownership& previous, const IdSet& exported = {});
+  /// Returns the number of objects that are missing, differ or have been added. State is not compared.
   [[nodiscard]] std::size_t count_drifted(const Objects& objects) const;
   /// Writes the record, together with the configuration version on which the apply is based.
   void store(cib::Document& document) const;
@@ -35,6 +38,8 @@ class Ownership {
     bool operator==(const Entry&) const = default;
   };
   static std::string digest_of(const Object& object, const Entry& entry);
+  /// Returns the flag of a listed setting, or nothing if it is not listed.
+  [[nodiscard]] std::optional<bool> find_setting(const Key& key, const std::string& setting) const;
 
   std::map<std::string, Entry> entries_;  ///< by the hash of the key
 };

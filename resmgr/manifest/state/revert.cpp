@@ -6,7 +6,8 @@
 #include "common/message/codes/rollback.hpp"
 #include "common/xml/parse.hpp"
 #include "common/xml/tree.hpp"
-#include "resmgr/cib/edit.hpp"
+#include "resmgr/cib/validate.hpp"
+#include "resmgr/manifest/state/agent_state.hpp"
 #include "resmgr/manifest/state/compare.hpp"
 #include "resmgr/manifest/state/references.hpp"
 
@@ -74,10 +75,12 @@ tl::unexpected<Error> changed_later(const Key& key) {
   return fail(msg::rollback::changed_later(key.name.empty() ? section_of(key.kind) : key.name));
 }
 
-/// Updates `old` with the later changes that can be kept. Fails if there are others.
+/// Updates `old` with the later changes that can be kept. Fails if there are others. The state is not compared.
 Status merge_later_changes(Versions& old, const Objects& applied, const Objects& current) {
   for (const auto& object : old.objects)
-    if (applied.find(object.key) == nullptr && current.find(object.key) != nullptr) return changed_later(object.key);
+    if (const auto* now = current.find(object.key);
+        applied.find(object.key) == nullptr && now != nullptr && !is_state_object(*now))
+      return changed_later(object.key);
   for (const auto& object : applied) {
     const auto* now = current.find(object.key);
     const auto* restored = old.objects.find(object.key);
@@ -92,6 +95,53 @@ Status merge_later_changes(Versions& old, const Objects& applied, const Objects&
     keep_later_settings(*restored, object, *now);
   }
   return {};
+}
+
+/// Gives the old versions the current state. A set that the change has created remains if an agent has written to it.
+void keep_current_state(Versions& old, const Objects& applied, const Objects& current, const AgentState& state) {
+  for (const auto& object : applied)
+    if (const auto* now = current.find(object.key); has_tag(object.element, {"cluster_property_set"}) &&
+                                                    old.objects.find(object.key) == nullptr && now != nullptr &&
+                                                    !state.values_in(*now).empty()) {
+      pugi::xml_node(old.objects.add(*now).element).remove_children();
+      old.positions[object.key] = SIZE_MAX;
+    }
+  for (const auto& object : old.objects)
+    if (const auto* now = current.find(object.key)) state.copy_values(*now, object);
+}
+
+/// An apply by an earlier release can have created or removed a constraint of DRBD. A rollback must not repeat that.
+void forget_state_constraints(Objects& versions) {
+  std::set<Key> keys;
+  for (const auto& object : versions)
+    if (is_drbd_constraint(object)) keys.insert(object.key);
+  versions.remove(keys);
+}
+
+/// Sets target-role in the first set without a rule that has it, or else adds it to the first such set.
+void disable_resource(pugi::xml_node resource, IdSet& taken) {
+  const auto unused_id = [&](const std::string& wanted) {
+    auto id = wanted;
+    for (int number = 1; !taken.insert(id).second; ++number) id = fmt::format("{}-{}", wanted, number);
+    return id;
+  };
+  pugi::xml_node first;
+  for (const auto& set : resource.children("meta_attributes")) {
+    if (set.child("rule") || !set.attribute("id")) continue;
+    if (const auto pair = set.find_child_by_attribute("nvpair", "name", "target-role"); pair.attribute("id")) {
+      xml::set_attribute(pair, "value", "Stopped");
+      return;
+    }
+    if (!first) first = set;
+  }
+  if (!first) {
+    first = resource.append_child("meta_attributes");
+    xml::set_attribute(first, "id", unused_id(fmt::format("{}-meta_attributes", xml::attribute_or(resource, "id"))));
+  }
+  const auto pair = first.append_child("nvpair");
+  xml::set_attribute(pair, "id", unused_id(fmt::format("{}-target-role", xml::attribute_or(first, "id"))));
+  xml::set_attribute(pair, "name", "target-role");
+  xml::set_attribute(pair, "value", "Stopped");
 }
 
 }  // namespace
@@ -109,13 +159,20 @@ Result<cib::Document> revert(const cib::Document& current, std::string_view chan
   const auto parsed = xml::parse(changes);
   if (!parsed) return fail(msg::rollback::record_damaged());
   Versions old((*parsed)->first_child().child("before"));
-  const Versions applied((*parsed)->first_child().child("after"));
+  Versions applied((*parsed)->first_child().child("after"));
+  forget_state_constraints(old.objects);
+  forget_state_constraints(applied.objects);
   const Objects objects(current);
-  if (auto merged = merge_later_changes(old, applied.objects, objects); !merged) return pass(merged.error());
+  const AgentState state(objects);
+  if (auto merged = merge_later_changes(old, state.without_values(applied.objects), state.without_values(objects));
+      !merged)
+    return pass(merged.error());
+  keep_current_state(old, applied.objects, objects, state);
 
   std::map<std::string_view, std::vector<const Object*>> sections;
   for (const auto& object : objects)
-    if (applied.objects.find(object.key) == nullptr) sections[section_of(object.key.kind)].push_back(&object);
+    if (applied.objects.find(object.key) == nullptr && old.objects.find(object.key) == nullptr)
+      sections[section_of(object.key.kind)].push_back(&object);
   for (const auto& object : old.objects) {
     auto& section = sections[section_of(object.key.kind)];
     section.insert(section.begin() + static_cast<std::ptrdiff_t>(std::min(old.positions[object.key], section.size())),
@@ -145,13 +202,16 @@ std::vector<std::string> removed_resources(const cib::Document& before, const ci
 }
 
 Result<cib::Document> with_disabled(const cib::Document& document, const std::vector<std::string>& resources) {
-  cib::Change change;
-  for (const auto& id : resources)
-    for (auto& operation : cib::edit::set_meta_attribute(document, id, "target-role", "Stopped"))
-      change.operations.push_back(std::move(operation));
-  auto applied = cib::apply(document, change);
-  if (!applied) return pass(applied.error());
-  return std::move(applied->document);
+  // One operation for each resource would search the whole CIB each time.
+  auto disabled = document.clone();
+  const IdSet selected(resources.begin(), resources.end());
+  IdSet taken;
+  for (const auto& element : subtree(disabled.configuration())) taken.emplace(element.attribute("id").value());
+  for (const auto& element : subtree(disabled.section("resources")))
+    if (has_tag(element, {"primitive", "bundle"}) && selected.contains(xml::attribute_or(element, "id")))
+      disable_resource(element, taken);
+  if (auto valid = cib::validate(disabled); !valid) return pass(valid.error());
+  return disabled;
 }
 
 }  // namespace relevo::manifest

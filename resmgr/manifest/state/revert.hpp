@@ -10,8 +10,8 @@ namespace relevo::manifest {
 
 /// Returns `current` with the old versions from `changes`, which is a result of changed_objects().
 ///
-/// Later changes of other objects and of shared settings are kept. If any other later change would be lost or would
-/// become invalid, the function fails and names the object.
+/// Later changes of other objects and of shared settings are kept, and so is the current state of agents. If any other
+/// later change would be lost or would become invalid, the function fails and names the object.
 Result<cib::Document> revert(const cib::Document& current, std::string_view changes);
 
 /// Returns the IDs of the primitives and bundles that only `before` has.

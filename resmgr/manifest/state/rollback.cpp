@@ -25,6 +25,10 @@ constexpr std::int64_t other_node_delay_seconds = 5;
 /// The cluster can still appear idle just after a change. After this time, idle means that no stop will follow.
 constexpr std::int64_t stop_delay_seconds = 5;
 
+/// An earlier release keeps a change as soon as it sees the number of instances in `started`, without any monitor.
+/// It never sees this number, so it leaves that decision to the other nodes. It still reverts at the deadline.
+constexpr int unreachable_instance_count = 1'000'000;
+
 /// Each stage has its own ID. An undo patch then deletes the record instead of modifying it, which also works after
 /// the cluster has removed the record.
 std::string record_id(Stage stage) { return fmt::format("{}{}", rollback_record_prefix, static_cast<int>(stage)); }
@@ -33,6 +37,26 @@ void remove_rollback(cib::Document& document) {
   auto section = document.section("crm_config");
   for (const auto stage : all_stages)
     section.remove_child(xml::child(section, "cluster_property_set", record_id(stage)));
+}
+
+std::string baseline_text(const FailureBaseline& baseline) {
+  std::string text = "<baseline>";
+  for (const auto& [key, known] : baseline.counts)
+    text += fmt::format(R"(<failures key="{}" count="{}" last="{}"/>)", xml::escape(key), known.count, known.last);
+  for (const auto& [id, digests] : baseline.old_digests)
+    for (const auto& digest : digests)
+      text += fmt::format(R"(<digest id="{}" value="{}"/>)", xml::escape(id), xml::escape(digest));
+  return text + "</baseline>";
+}
+
+FailureBaseline read_baseline(const pugi::xml_node& element) {
+  FailureBaseline baseline;
+  for (const auto& known : element.children("failures"))
+    baseline.counts[known.attribute("key").value()] = {known.attribute("count").as_llong(),
+                                                       known.attribute("last").as_llong()};
+  for (const auto& digest : element.children("digest"))
+    baseline.old_digests[digest.attribute("id").value()].emplace(digest.attribute("value").value());
+  return baseline;
 }
 
 /// The change has no author, so `relevo undo` skips it. Undoing it would bring the expired record back.
@@ -114,9 +138,11 @@ std::optional<PendingRollback> pending_rollback(const cib::Document& document) {
                              record.attribute("last-version").value()};
     rollback.expected.available_nodes = std::max(0, record.attribute("nodes").as_int());
     for (const auto& resource : record.children("expected"))
-      rollback.expected.resources[resource.attribute("id").value()] = {resource.attribute("started").as_int(),
-                                                                       resource.attribute("promoted").as_int()};
+      rollback.expected.resources[resource.attribute("id").value()] = {
+          resource.attribute("monitored").as_int(resource.attribute("started").as_int()),
+          resource.attribute("promoted").as_int()};
     if (const auto changes = record.child("changes")) rollback.changes = xml::print(changes, xml::Style::compact);
+    if (const auto baseline = record.child("baseline")) rollback.baseline = read_baseline(baseline);
     return rollback;
   }
   return std::nullopt;
@@ -127,8 +153,9 @@ void store_rollback(cib::Document& document, const PendingRollback& rollback) {
                           rollback.deadline.seconds, xml::escape(rollback.user), xml::escape(rollback.first_version),
                           xml::escape(rollback.last_version), rollback.expected.available_nodes);
   for (const auto& [id, count] : rollback.expected.resources)
-    text += fmt::format(R"(<expected id="{}" started="{}" promoted="{}"/>)", xml::escape(id), count.started,
-                        count.promoted);
+    text += fmt::format(R"(<expected id="{}" started="{}" monitored="{}" promoted="{}"/>)", xml::escape(id),
+                        unreachable_instance_count, count.started, count.promoted);
+  if (rollback.baseline) text += baseline_text(*rollback.baseline);
   remove_rollback(document);
   // The old objects can contain passwords. Because of this name, reports and the history hide the value.
   write_record(document, record_id(rollback.stage), "relevo-apply-rollback-secret",
@@ -147,6 +174,15 @@ std::string next_version(const cib::Document& document) {
   return cib::configuration_version(version);
 }
 
+ObservedFailures observe_failures(const cib::Document& document, ObservedFailures known, LocalTime now) {
+  const auto rollback = pending_rollback(document);
+  if (!rollback) return {};
+  if (known.first_version != rollback->first_version) known = {rollback->first_version};
+  if (rollback->baseline && !cib::has_notice(document, cib::safe_mode_notice))
+    known.resources.merge(failed_since(document, *rollback->baseline, now));
+  return known;
+}
+
 std::optional<RollbackStep> next_rollback_step(const cib::Document& document, const RollbackContext& context) {
   auto rollback = pending_rollback(document);
   // In safe mode, evaluating the configuration would crash this process again.
@@ -154,7 +190,8 @@ std::optional<RollbackStep> next_rollback_step(const cib::Document& document, co
   const bool is_due = context.is_dc ? rollback->stage == Stage::reverting || context.now.at >= rollback->deadline
                                     : context.now.at.seconds - other_node_delay_seconds >= rollback->deadline.seconds;
   if (rollback->stage == Stage::applied && (is_due || context.is_idle)) {
-    const auto missing = missing_resources(document, rollback->expected, context.now);
+    const auto missing =
+        missing_resources(document, rollback->expected, context.failures.resources, Evidence::monitored, context.now);
     if (missing.empty())
       return step_to(document, without_rollback(document), {Level::notice, msg::rollback::not_needed()});
     std::erase_if(rollback->expected.resources,

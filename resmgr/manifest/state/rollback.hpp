@@ -8,6 +8,7 @@
 
 #include "common/base/note.hpp"
 #include "resmgr/cib/apply.hpp"
+#include "resmgr/manifest/state/failures.hpp"
 #include "resmgr/manifest/state/running.hpp"
 
 namespace relevo::manifest {
@@ -28,6 +29,7 @@ struct PendingRollback {
   std::string last_version{};   ///< the version that the last step made; empty if another change came between the steps
   RunningResources expected{};  ///< while reverting, only the resources that did not start
   std::string changes{};        ///< see changed_objects()
+  std::optional<FailureBaseline> baseline{};  ///< the record of an earlier release has none
 };
 
 /// Returns whether the document has a rollback record, without parsing it.
@@ -41,11 +43,22 @@ void store_rollback(cib::Document& document, const PendingRollback& rollback);
 /// Returns the configuration version that the next change of the document will have.
 [[nodiscard]] std::string next_version(const cib::Document& document);
 
+/// The resources that have failed since one change. A cleanup, a failure-timeout or the loss of a node removes a
+/// failure from the CIB, so each resource manager remembers them.
+struct ObservedFailures {
+  std::string first_version{};  ///< identifies the change
+  std::set<std::string> resources{};
+};
+
+/// Returns `known` with the failures that the document shows. It drops those of an earlier change.
+[[nodiscard]] ObservedFailures observe_failures(const cib::Document& document, ObservedFailures known, LocalTime now);
+
 /// What a resource manager knows besides the CIB. Its partition must have quorum.
 struct RollbackContext {
   LocalTime now;
   bool is_dc = true;
   bool is_idle = true;
+  ObservedFailures failures{};  ///< from observe_failures() for the same document
 };
 
 /// A change that advances or ends a pending rollback.

@@ -1,6 +1,6 @@
 """Tests `relevo apply` on a running cluster.
 
-usage: apply.py changes|rollback
+usage: apply.py changes|rollback|agents
 """
 import json
 import os
@@ -13,6 +13,7 @@ import tempfile
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
+from typing import Any
 
 from labkit import RELEVO, Lab, expect, main, run, wait_until
 
@@ -25,6 +26,21 @@ def dummy(**params: object) -> Object:
 
 
 BROKEN = dummy(state="/proc/missing/state")  # the agent cannot create this file
+
+# An agent that Relevo does not know. With config=broken it starts, and each monitor then fails after 2 s.
+AGENT = """#!/bin/sh
+state=/run/$OCF_RESOURCE_INSTANCE.state
+case $1 in
+meta-data) echo '<resource-agent name="own"><parameters><parameter name="config"/></parameters><actions/></resource-agent>' ;;
+start)
+  touch $state
+  for place in "crm_attribute --lifetime forever --name started-on" "crm_attribute --type crm_config --name last-start" \\
+      "crm_attribute --type crm_config --set-name own-set --name position"; do $place --update "$(date +%s%N)" || exit 1; done
+  crm_resource --resource $OCF_RESOURCE_INSTANCE --utilization --set-parameter slots --parameter-value $$ ;;
+stop) rm -f $state ;;
+monitor) [ -e $state ] || exit 7; [ "$OCF_RESKEY_config" != broken ] || { sleep 2; exit 1; } ;;
+esac
+"""
 
 
 def read_until(terminal: int, text: bytes) -> bytes:
@@ -170,7 +186,7 @@ def rollback(cluster: Cluster) -> None:
         pass
     cluster.sh("pcs", "property", "set", "batch-limit=7")
     wait_until("the rollback happens without the caller", lambda: "/proc/missing" not in cluster.export(), 60, 0.3)
-    expect("batch-limit: 7" in cluster.export(), "the rollback keeps a later change")
+    expect('batch-limit: "7"' in cluster.export(), "the rollback keeps a later change")
     cluster.wait_running("web")
 
     before = cluster.export()
@@ -182,8 +198,69 @@ def rollback(cluster: Cluster) -> None:
     cluster.wait_running("web")
 
 
+def own_agent(config: str) -> Object:
+    return {"app": {"agent": "ocf:test:own", "params": {"config": config}, "monitor": "10s"}}
+
+
+def agent_values(cluster: Cluster) -> None:
+    install = """mkdir -p /run/ocf/test; printf %s "$0" > /run/ocf/test/own; chmod 755 /run/ocf/test/own
+        mount -t overlay overlay -o lowerdir=/run/ocf:/usr/lib/ocf/resource.d /usr/lib/ocf/resource.d"""
+    for node in cluster.lab.nodes():
+        cluster.lab.sh(node, "sh", "-ec", install, AGENT)
+    cluster.write(own_agent("good"))
+    cluster.apply("--wait")
+    names = ("started-on", "last-start", "position", "slots")
+    exported = cluster.export()
+    expect(all(f'name="{name}"' in cluster.sh("cibadmin", "-Q") for name in names), "the agent has written its values")
+    expect(not any(name in exported for name in names), "the export omits the values of an unknown agent")
+    cluster.file.write_text(exported, encoding="utf-8")
+    cluster.sh("pcs", "resource", "restart", "app")
+
+    def values() -> list[str]:
+        return [line for line in cluster.sh("cibadmin", "-Q").splitlines() if any(f'name="{name}"' in line for name in names)]
+
+    before = values()
+    cluster.apply("--check", "--prune")
+    cluster.apply("--prune")
+    expect(values() == before, "an apply keeps the values")
+    expect("relevo-apply" not in cluster.sh("pcs", "config") + cluster.sh("relevo", "history"), "listings omit the record")
+
+
+def failing_monitor(cluster: Cluster) -> None:
+    cluster.write(own_agent("broken"))
+    expect("was rolled back" in cluster.apply("--yes", "--rollback-after", "7s", code=1), "a service that passes no monitor is rolled back")
+    expect("broken" not in cluster.export(), "the values that the agent has written since do not prevent the rollback")
+    cluster.wait_running("app")
+    cluster.write(own_agent("better"))
+    cluster.apply("--yes", "--rollback-after", "2m")
+
+
+def rename_and_json(cluster: Cluster) -> None:
+    def report(*options: str, code: int = 0) -> Any:
+        done = run(*cluster.command("relevo", "apply", cluster.file, "--json", *options), check=False, stdin=subprocess.DEVNULL)
+        assert done.returncode == code, f"{options}: exit {done.returncode}\n{done.stdout}{done.stderr}"
+        return json.loads(done.stdout)
+
+    cluster.sh("pcs", "resource", "create", "disk", "ocf:heartbeat:Dummy", "state=/run/disk.state", "--group", "site", "--wait")
+    expect(report("--check", code=2)["unlisted"] == ["site", "disk"], "--check reports the objects that were added by hand")
+    cluster.file.write_text(cluster.export().replace("disk:", "data:").replace("[disk]", "[data]"), encoding="utf-8")
+    plan = report("--plan")
+    expect(plan["disruptive"] and not plan["applied"] and [action.split()[:2] for action in plan["actions"]] == [["stop", "disk"], ["start", "data"]],
+           f"the plan replaces the renamed resource: {plan}")
+    expect("--yes" in report(code=1)["errors"][0], "the JSON output has the error")
+    expect(report("--yes")["applied"] and "is running on" in cluster.sh("crm_resource", "-W", "-r", "data"), "a renamed resource runs when the command exits")
+    expect(not report("--check")["drift"], "the old resource is gone")
+    cluster.sh("pcs", "resource", "meta", "data", "priority=1")
+    cluster.wait_history("priority")
+    difference = report("--check", code=2)["differences"][0]
+    expect((difference["object"], difference["setting"], difference["last_change"]["client"]) == ("data", "priority", "pcs"), "a difference has its author")
+    cluster.file.write_text(cluster.file.read_text(encoding="utf-8").replace("data", "lost").replace("/run/disk", "/proc/missing/disk"), encoding="utf-8")
+    expect(report("--yes", code=1)["applied"], "the command fails if a renamed resource does not start")
+
+
 def check() -> None:
-    parts = [rollback] if sys.argv[1] == "rollback" else [plan_and_drift, removal_and_secret, access_control]
+    parts = {"changes": [plan_and_drift, removal_and_secret, access_control], "rollback": [rollback],
+             "agents": [agent_values, failing_monitor, rename_and_json]}[sys.argv[1]]
     with tempfile.TemporaryDirectory(dir=Path(RELEVO).parent.parent) as directory, Lab(nodes=3) as lab:
         cluster = Cluster(lab, Path(directory))
         for part in parts:

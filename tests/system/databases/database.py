@@ -124,9 +124,14 @@ class Database:
 
     def switchover(self) -> None:
         old = self.primary()
+        self.shell("nodo1", "relevo export > cluster.yaml")
         self.move_primary(old, self.others(old)[0])
         self.check_rows("a switchover")
         expect(self.primary() != old, f"the clients have moved away from {old}")
+        # Without --yes, the apply would also fail if it were to move the primary.
+        self.shell("nodo1", """relevo apply cluster.yaml --check --prune
+            sed -i 's/^defaults:/&\\n  operations: {record-pending: "true"}/' cluster.yaml; relevo apply cluster.yaml --prune --wait""")
+        expect(self.primary() != old, "an export from before the switchover shows no drift, and an edit of it moves nothing")
 
     def kill(self) -> None:
         node = self.primary()

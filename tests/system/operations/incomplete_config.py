@@ -45,16 +45,17 @@ def test() -> None:
         current = admin.send("config").body
         expect(outcome(answer) == "409 changed", "a concurrent change of another object gives 'changed'")
         expect(has_file(lab, "slow.active") and "target-role" not in current, "the server enables the resource again")
-        expect("batch-limit: 7" in current and "added" not in current, "the concurrent change is kept, and the document is not applied")
+        expect('batch-limit: "7"' in current and "added" not in current, "the concurrent change is kept, and the document is not applied")
 
         answer = put_with_concurrent_change(lab, admin, document, "pcs resource meta slow priority=5")
         current = admin.send("config").body
         expect(outcome(answer) == "409 incomplete" and "slow" in answer.body, "a concurrent change of the resource gives 'incomplete' with its name")
         expect(not has_file(lab, "slow.active") and "target-role: Stopped" in current, "the resource stays disabled")
-        expect("priority: 5" in current and "added" not in current, "the concurrent change is kept, and the document is not applied")
+        expect('priority: "5"' in current and "added" not in current, "the concurrent change is kept, and the document is not applied")
 
         admin.fetch("config?prune=1", document, method="PUT")
-        expect(admin.send("config").body == document, "repeating the request completes the change")
+        # The list of exported objects now also has the tag.
+        expect(admin.send("config").body.partition("/>'")[2] == document.partition("/>'")[2] != "", "repeating the request completes the change")
 
 
 main(test)

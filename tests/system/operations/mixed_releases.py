@@ -50,7 +50,7 @@ def check_apply(lab: OperationsLab) -> None:
     expect(status == 2 and f"root@{OLD_NAME}" in output, "the drift check names a change that the previous release made")
     lab.script(OLD, "pcs property set batch-limit=7")
     before = lab.script("nodo1", "crm_resource --wait; relevo export")
-    expect("batch-limit: 7" in before, "the previous release does not write a property into the records of 'relevo apply'")
+    expect('batch-limit: "7"' in before, "the previous release does not write a property into the records of 'relevo apply'")
     status, output = lab.attempt("nodo1", "relevo apply - --force --yes --rollback-after 1s", BROKEN)
     expect(status == 1 and "rolled back" in output, "another node performs the rollback that the DC cannot perform")
     expect(lab.script("nodo1", "relevo export") == before, "the rollback restores the configuration")

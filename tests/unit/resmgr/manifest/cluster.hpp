@@ -7,6 +7,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
 #include "resmgr/forecast/forecast.hpp"
+#include "resmgr/forecast/status_writer.hpp"
 #include "resmgr/manifest/manifest.hpp"
 
 namespace relevo::manifest::test {
@@ -17,6 +18,21 @@ template <class T>
 T value_of(Result<T> result) {
   if (!result) FAIL(result.error().message);
   return std::move(*result);
+}
+
+/// Replaces each occurrence of `old`, of which there must be at least one.
+inline std::string replaced(std::string text, const std::string& old, const std::string& replacement) {
+  auto at = text.find(old);
+  if (at == std::string::npos) FAIL("'" << old << "' is not in " << text);
+  for (; at != std::string::npos; at = text.find(old, at + replacement.size()))
+    text.replace(at, old.size(), replacement);
+  return text;
+}
+
+/// Returns an export as an earlier release wrote it. The comment and the list follow the first line.
+inline std::string without_export_list(std::string text) {
+  const auto start = text.find('\n');
+  return text.erase(start, text.find('\n', text.find("<tags exported")) - start);
 }
 
 struct Cluster {
@@ -54,6 +70,10 @@ struct Cluster {
   }
   void create(const std::string& element) { change({{cib::Verb::create, "", element}}); }
   void apply(const std::string& body) { change(plan(body).operations); }
+  /// Counts a failed monitor from which the resource has already recovered.
+  void fail(const std::string& resource, const std::string& node) {
+    forecast::StatusWriter(cib.root(), start_time.at).count_failure(node, resource, "monitor_10000");
+  }
   void run_actions() { cib = value_of(forecast::predict(cib, {start_time})).document; }
 };
 

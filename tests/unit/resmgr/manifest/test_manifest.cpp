@@ -16,7 +16,7 @@ TEST_CASE_METHOD(Cluster, "a manifest with every key is exported as it was writt
   std::getline(std::ifstream(RELEVO_SOURCE_DIR "/tests/fuzz/corpus/manifest/all_keys"), text, '\0');
   options.prune = true;
   change(value_of(plan_apply(cib, text, options)).operations);
-  CHECK(export_manifest(cib) == text);
+  CHECK(without_export_list(export_manifest(cib)) == text);
   CHECK(count_drifted(cib) == 0);
   for (const auto& variant : {text, text + "---\n", "\xEF\xBB\xBF" + text, join(split(text, '\n'), "\r\n")})
     CHECK(value_of(plan_apply(cib, variant, options)).operations.empty());
@@ -82,6 +82,13 @@ TEST_CASE_METHOD(Cluster, "malformed and oversized input is refused with its cau
       {"relevo: 1\n---\nrelevo: 1", m::second_document},
       {"tags:\n\ta: [b]", m::invalid_indentation},
       {"relevo: 1\ntags:\n\xC2\xA0\xC2\xA0x: y\n  z: y", m::invalid_indentation},
+      {"relevo:\xC2\xA0"
+       "1",
+       m::no_break_space},
+      {"relevo: 1\ntags:\xC2\xA0\n  t: [u]", m::no_break_space},
+      {"relevo: 1\nproperties:\n  x:\xC2\xA0y\n  z: y", m::no_break_space},
+      {"relevo: 1\nproperties: {z: y, x:\xC2\xA0y}", m::no_break_space},
+      {"relevo: 1\nnodes: {node1: {attributes: {x\xC2\xA0: y}}}", m::no_break_space},
       {"nodes: {node1: {utilization: {cpu: many}}}", msg::edit::utilization_not_integer},
       {"defaults: {operations: {timeout: soon}}", msg::model::invalid_value},
       {"resources: {a: {agent: 'lsb:a', meta: {target-role: Stoped}}}", msg::model::invalid_choice},
@@ -160,11 +167,12 @@ TEST_CASE_METHOD(Cluster, "a removed resource is disabled first even if it has n
   CHECK(resources_to_stop(cib, renamed, start_time).empty());
 }
 
-TEST_CASE_METHOD(Cluster, "only what an apply created is removed without --prune") {
+TEST_CASE_METHOD(Cluster, "only what the last file listed is removed without --prune") {
   create(R"(<primitive id="manual" class="lsb" type="a"/>)");
   CHECK(plan("").unlisted == std::vector<std::string>{"manual"});
-  apply("properties: {batch-limit: 3}\nresources: {a: {agent: 'lsb:a'}, manual: {agent: 'lsb:b'}}");
-  CHECK(differences("") == "unset properties.batch-limit (currently '3')\nremove resources.a");
+  create(R"(<primitive id="listed" class="lsb" type="b"/>)");
+  apply("properties: {batch-limit: 3}\nresources: {a: {agent: 'lsb:c'}, listed: {agent: 'lsb:b'}}");
+  CHECK(differences("") == "unset properties.batch-limit (currently '3')\nremove resources.listed\nremove resources.a");
   create(R"(<rsc_location id="theirs" rsc="a" node="node1" score="1"/>)");
   CHECK(!errors("relevo: 1").find(msg::manifest::still_referenced).empty());
   options.prune = true;
@@ -184,8 +192,8 @@ TEST_CASE_METHOD(Cluster, "standby, maintenance, bans and target-role are drift 
   CHECK(plan(file).operations.empty());
   CHECK(count_drifted(cib) == 0);
   apply("resources: {a: {agent: 'lsb:a', meta: {priority: 1}}}");
-  CHECK(exports("meta: {priority: 1, target-role: Stopped}"));
-  CHECK(exports("attributes: {standby: on}"));
+  CHECK(exports(R"(meta: {priority: "1", target-role: Stopped})"));
+  CHECK(exports(R"(attributes: {standby: "on"})"));
   apply("resources: {a: {agent: 'lsb:a', meta: {target-role: started}}}");
   change(cib::edit::set_meta_attribute(cib, "a", "target-role", "Stopped"));
   CHECK(count_drifted(cib) == 1);

@@ -11,6 +11,7 @@ namespace {
 
 constexpr int deadline = 60;
 constexpr const char* new_parameter = "resources: {a: {agent: 'ocf:x:a', params: {p: 2}}}";
+constexpr const char* new_monitor = "resources: {a: {agent: 'ocf:x:a', params: {p: 1}, monitor: 10s}}";
 constexpr const char* new_resource = "resources: {a: {agent: 'ocf:x:a', params: {p: 1}}, b: {agent: 'lsb:b'}}";
 
 /// A cluster in which the resource `a` runs.
@@ -29,20 +30,54 @@ struct RunningCluster : Cluster {
                                       next_version(cib),
                                       next_version(cib),
                                       value_of(expected_resources(cib, planned, start_time)),
-                                      changed_objects(cib, planned.document)});
+                                      changed_objects(cib, planned.document),
+                                      failure_baseline(cib, planned.document, start_time)});
     change({replace_configuration(planned.document)});
   }
 
   /// Performs the step that is due after `seconds`, and returns its event.
   UserMessage step(int seconds, bool is_dc = true) {
-    const auto next = next_rollback_step(cib, {LocalTime({start_time.at.seconds + seconds}, {}), is_dc});
+    const LocalTime now({start_time.at.seconds + seconds}, {});
+    failures = observe_failures(cib, failures, now);
+    const auto next = next_rollback_step(cib, {now, is_dc, true, failures});
     if (!next) return {};
     change(next->change.operations);
     CHECK(!cib::apply(cib, next->change));  // another node cannot repeat the step
     return next->event.message;
   }
 
+  /// Returns the history entry of the recurring monitor.
+  [[nodiscard]] pugi::xml_node monitor_entry() const {
+    const auto entry = cib.root().select_node("//lrm_rsc_op[@interval='10000']").node();
+    REQUIRE(entry);
+    return entry;
+  }
+
+  /// Counts a failure of `a` with the parameters of `digest`. The failure is older than the last start.
+  void fail_with(const std::string& digest) {
+    auto history = cib.root().select_node("//node_state[@uname='node1']//lrm_resource[@id='a']").node();
+    const auto entry = history.append_child("lrm_rsc_op");
+    for (const auto& [name, value] : cib::edit::Pairs{{"id", "a_last_failure_0"},
+                                                      {"operation", "monitor"},
+                                                      {"interval", "5000"},
+                                                      {"call-id", "0"},
+                                                      {"rc-code", "7"},
+                                                      {"op-status", "0"},
+                                                      {"op-digest", digest}})
+      xml::set_attribute(entry, name.c_str(), value);
+    fail("a", "node1");
+  }
+
+  [[nodiscard]] std::string current_digest() const {
+    return cib.root()
+        .select_node("//node_state[@uname='node1']//lrm_rsc_op[@operation='start']")
+        .node()
+        .attribute("op-digest")
+        .value();
+  }
+
   std::string original;
+  ObservedFailures failures;
 };
 
 }  // namespace
@@ -54,7 +89,50 @@ TEST_CASE_METHOD(RunningCluster, "a change is kept once its resources run with t
   run_actions();
   CHECK(step(2).is(msg::rollback::not_needed));
   CHECK(!has_rollback(cib));
-  CHECK(exports("p: 2"));
+  CHECK(exports(R"(p: "2")"));
+}
+
+TEST_CASE_METHOD(RunningCluster, "a change is not kept before the first monitor has passed") {
+  apply_with_rollback(new_monitor);
+  CHECK(step(1).empty());
+  run_actions();
+  SECTION("the monitor passes") { CHECK(step(2).is(msg::rollback::not_needed)); }
+  SECTION("the monitor is still pending at the deadline") {
+    xml::set_attribute(monitor_entry(), "op-status", "-1");
+    xml::set_attribute(monitor_entry(), "call-id", GENERATE("-1", "1000"));
+    CHECK(step(2).empty());
+    CHECK(step(deadline) == msg::rollback::reverted("a"));
+  }
+}
+
+TEST_CASE_METHOD(RunningCluster, "a failure since the change causes a rollback, even after a recovery and a cleanup") {
+  apply_with_rollback(new_parameter);
+  run_actions();
+  fail_with(current_digest());
+  CHECK(step(1).empty());
+  forecast::StatusWriter status(cib.root(), start_time.at);
+  status.clear_failures("node1", "a");
+  status.delete_failed_operations("node1", "a");
+  CHECK(step(2).empty());
+  CHECK(step(deadline) == msg::rollback::reverted("a"));
+}
+
+TEST_CASE_METHOD(RunningCluster, "a failure before the change causes no rollback, but a further one does") {
+  fail("a", "node1");
+  apply_with_rollback(new_resource);
+  run_actions();
+  const bool fails_again = GENERATE(false, true);
+  if (fails_again) fail("a", "node1");
+  CHECK(step(1).is(msg::rollback::not_needed) == !fails_again);
+}
+
+TEST_CASE_METHOD(RunningCluster, "a failure with the old parameters does not count against the new ones") {
+  const auto old_digest = current_digest();
+  apply_with_rollback(new_parameter);
+  fail_with(old_digest);
+  CHECK(step(1).empty());
+  run_actions();
+  CHECK(step(2).is(msg::rollback::not_needed));
 }
 
 TEST_CASE_METHOD(RunningCluster, "another node rolls back if the DC does not") {
@@ -87,7 +165,7 @@ TEST_CASE_METHOD(RunningCluster, "a rollback keeps later changes of other object
   create(R"(<primitive id="theirs" class="lsb" type="t"/>)");
   change(cib::edit::set_cluster_property(cib, "batch-limit", "7"));
   CHECK(step(deadline).is(msg::rollback::reverted));
-  for (const auto* text : {"theirs", "batch-limit: 7", "p: 1"}) CHECK(exports(text));
+  for (const auto* text : {"theirs", R"(batch-limit: "7")", R"(p: "1")"}) CHECK(exports(text));
   CHECK(!exports("migration-limit"));
 }
 

@@ -1,0 +1,223 @@
+// One function for the outcome of each phase. The resource managers perform a rollback. The procedure only waits for
+// it.
+#include "resmgr/manifest/procedure.hpp"
+
+#include <algorithm>
+
+#include "common/base/text.hpp"
+#include "common/message/codes/manifest.hpp"
+#include "resmgr/cib/client_name.hpp"
+#include "resmgr/manifest/forecast.hpp"
+#include "resmgr/manifest/state/agent_state.hpp"
+#include "resmgr/manifest/state/ownership.hpp"
+#include "resmgr/manifest/state/revert.hpp"
+
+namespace relevo::manifest {
+namespace {
+
+using StepAction = ProcedureStep::Action;
+
+/// Agents can write at any time, so a guard can fail several times although the configuration stays the same.
+constexpr int max_guard_conflicts = 10;
+constexpr auto decision_poll_interval = std::chrono::milliseconds(500);
+
+tl::unexpected<Error> concurrent_change() { return fail(ErrorKind::try_again, msg::manifest::concurrent_change()); }
+
+}  // namespace
+
+ApplyProcedure::ApplyProcedure(Planner planner, ProcedureOptions options, cib::Document base, ApplyPlan plan)
+    : planner_(std::move(planner)), options_(std::move(options)), base_(std::move(base)), plan_(std::move(plan)) {
+  if (plan_.differences.empty()) options_.rollback_after.reset();
+}
+
+ProcedureStep ApplyProcedure::start(LocalTime now) {
+  // The user may have taken long to confirm the plan. The failures of that time must be in the baseline.
+  return options_.live && !plan_.operations.empty() ? enter(Phase::checking, StepAction::read) : begin_change(now);
+}
+
+ProcedureStep ApplyProcedure::next(const Status& outcome, const cib::Document& current, LocalTime now) {
+  switch (phase_) {
+    case Phase::checking:
+      return outcome ? after_check(current, now) : finish(outcome);
+    case Phase::disabling:
+      if (outcome)
+        return enter(Phase::stopping, StepAction::wait_idle, options_.rollback_after.value_or(options_.limit));
+      return may_retry(outcome) ? enter(Phase::checking, StepAction::read) : finish(outcome);
+    case Phase::stopping:
+      return outcome ? after_stop(current, now) : abandon(outcome.error());
+    case Phase::applying:
+      return after_apply(outcome, now);
+    case Phase::inspecting:
+      return after_inspection(outcome, current);
+    case Phase::enabling:
+      return may_retry(outcome) ? enter(Phase::inspecting, StepAction::read) : finish_abandoned(outcome);
+    case Phase::starting:
+      return outcome ? judge_resources(current, now) : finish(outcome);
+    case Phase::deciding:
+      return outcome ? after_poll(current, now)
+                     : finish(in_context(outcome.error(), msg::manifest::rollback_continues()));
+    case Phase::finished:
+      break;
+  }
+  return finish(outcome);
+}
+
+ProcedureStep ApplyProcedure::finish(Status result) {
+  phase_ = Phase::finished;
+  return {.result = std::move(result)};
+}
+
+ProcedureStep ApplyProcedure::enter(Phase phase, StepAction action, Duration time) {
+  phase_ = phase;
+  return {action, time};
+}
+
+ProcedureStep ApplyProcedure::send(Phase phase, const cib::Document& current, const cib::Document& result,
+                                   LocalTime now) {
+  auto step = enter(phase, StepAction::send);
+  const bool is_main_step = phase == Phase::applying;
+  if (is_main_step && !expected_.resources.empty()) baseline_ = failure_baseline(current, result, now);
+  if (!options_.rollback_after) {
+    step.operations = {replace_configuration(result)};
+    return step;
+  }
+  // The current second is partly over, so it does not count.
+  PendingRollback rollback{is_main_step ? PendingRollback::Stage::applied : PendingRollback::Stage::preparing,
+                           {now.at.seconds + options_.rollback_after->count() + 1},
+                           options_.user,
+                           first_version_};
+  if (!has_other_change_) rollback.last_version = next_version(current);
+  if (is_main_step) {
+    rollback.expected = expected_;
+    rollback.baseline = baseline_;
+  }
+  rollback.changes = changed_objects(base_, result);
+  auto with_record = result.clone();
+  store_rollback(with_record, rollback);
+  step.operations = {replace_configuration(with_record)};
+  return step;
+}
+
+bool ApplyProcedure::may_retry(const Status& outcome) {
+  return !outcome && outcome.error().reason.is(msg::manifest::concurrent_change) && ++conflicts_ <= max_guard_conflicts;
+}
+
+ProcedureStep ApplyProcedure::after_check(const cib::Document& current, LocalTime now) {
+  if (cib::configuration_version(current.version()) != cib::configuration_version(base_.version())) {
+    if (!has_same_configuration(base_, current)) return finish(concurrent_change());
+    // The old plan has the old state, and would write it back.
+    auto plan = planner_(current);
+    if (!plan) return finish(pass(plan.error()));
+    if (!has_same_differences(plan->differences, plan_.differences)) return finish(concurrent_change());
+    plan_ = std::move(*plan);
+  }
+  base_ = current.clone();
+  return begin_change(now);
+}
+
+ProcedureStep ApplyProcedure::begin_change(LocalTime now) {
+  first_version_ = next_version(base_);
+  stop_.reset();
+  if (options_.live) stopped_ = resources_to_stop(base_, plan_, now);
+  if (auto expected = expect_resources(now); !expected) return finish(expected);
+  if (plan_.operations.empty()) {
+    if (options_.wait) baseline_ = failure_baseline(base_, base_, now);
+    return begin_waiting(now);
+  }
+  if (stopped_.empty()) return send(Phase::applying, base_, plan_.document, now);
+  auto stop = StopStep::make(base_, plan_);
+  if (!stop) return finish(pass(stop.error()));
+  stop_ = std::move(*stop);
+  return send(Phase::disabling, base_, stop_->disabled(), now);
+}
+
+Status ApplyProcedure::expect_resources(LocalTime now) {
+  expected_ = {};
+  if (!expects_all() && (!options_.wait_for_renamed || stopped_.empty() || plan_.replacements.empty())) return {};
+  auto expected = expected_resources(base_, plan_, now);
+  if (!expected) return pass(expected.error());
+  expected_ = std::move(*expected);
+  const IdSet replacements(plan_.replacements.begin(), plan_.replacements.end());
+  if (!expects_all())
+    std::erase_if(expected_.resources, [&](const auto& entry) { return !replacements.contains(entry.first); });
+  return {};
+}
+
+ProcedureStep ApplyProcedure::after_stop(const cib::Document& current, LocalTime now) {
+  auto main = stop_->plan_main_step(without_own_rollback(current), planner_, now);
+  if (!main) return abandon(main.error());
+  base_ = std::move(main->base);
+  plan_ = std::move(main->plan);
+  has_other_change_ = main->has_other_change;
+  return send(Phase::applying, current, plan_.document, now);
+}
+
+ProcedureStep ApplyProcedure::after_apply(const Status& outcome, LocalTime now) {
+  is_applied_ = outcome.has_value();
+  if (outcome) return begin_waiting(now);
+  if (may_retry(outcome)) return enter(stop_ ? Phase::stopping : Phase::checking, StepAction::read);
+  // Without an answer, the change may have been applied.
+  return !stop_ || outcome.error().kind == ErrorKind::timeout ? finish(outcome) : abandon(outcome.error());
+}
+
+ProcedureStep ApplyProcedure::begin_waiting(LocalTime now) {
+  if (options_.rollback_after) {
+    decision_deadline_ = {now.at.seconds + (*options_.rollback_after + options_.limit).count()};
+    return enter(Phase::deciding, StepAction::read, decision_poll_interval);
+  }
+  if (!options_.wait && expected_.resources.empty()) return finish({});
+  return enter(Phase::starting, StepAction::wait_idle, options_.limit);
+}
+
+ProcedureStep ApplyProcedure::after_poll(const cib::Document& current, LocalTime now) {
+  if (is_pending(current))
+    return now.at > decision_deadline_ ? finish(fail(ErrorKind::timeout, msg::manifest::rollback_undecided()))
+                                       : enter(Phase::deciding, StepAction::read, decision_poll_interval);
+  if (last_apply(current) == last_apply(base_)) {
+    is_applied_ = false;
+    return finish(fail(msg::manifest::rolled_back()));
+  }
+  // An abandoned rollback leaves the new resources disabled, and disabled resources do not count as missing.
+  const auto enabled = running_resources(current, now).resources;
+  for (const auto& [id, count] : expected_.resources)
+    if (!enabled.contains(id)) return finish(fail(msg::manifest::not_started(id)));
+  return judge_resources(current, now);
+}
+
+ProcedureStep ApplyProcedure::judge_resources(const cib::Document& current, LocalTime now) {
+  const auto missing =
+      missing_resources(current, expected_, failed_since(current, baseline_, now), Evidence::started, now);
+  if (!missing.empty()) return finish(fail(msg::manifest::not_started(join(missing, ", "))));
+  return finish({});
+}
+
+ProcedureStep ApplyProcedure::abandon(const Error& error) {
+  failure_ = pass(error);
+  conflicts_ = 0;
+  return enter(Phase::inspecting, StepAction::read);
+}
+
+ProcedureStep ApplyProcedure::after_inspection(const Status& outcome, const cib::Document& current) {
+  if (!outcome) return finish_abandoned(outcome);
+  const auto enabled = stop_->reverted(without_own_rollback(current));
+  if (!enabled) return finish_abandoned(pass(enabled.error()));
+  auto step = enter(Phase::enabling, StepAction::send);
+  step.operations = {replace_configuration(*enabled)};
+  return step;
+}
+
+ProcedureStep ApplyProcedure::finish_abandoned(const Status& enabled) {
+  if (!enabled) enable_error_ = enabled.error();
+  return finish(failure_);
+}
+
+bool ApplyProcedure::is_pending(const cib::Document& current) const {
+  const auto rollback = pending_rollback(current);
+  return rollback && rollback->first_version == first_version_;
+}
+
+cib::Document ApplyProcedure::without_own_rollback(const cib::Document& current) const {
+  return is_pending(current) ? without_rollback(current) : current.clone();
+}
+
+}  // namespace relevo::manifest
