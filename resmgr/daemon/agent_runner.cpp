@@ -17,9 +17,9 @@
 #include "resmgr/executor/agent_output.hpp"
 #include "resmgr/executor/core.hpp"
 #include "resmgr/executor/fence_agent.hpp"
+#include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/fence_agents.hpp"
 #include "resmgr/model/watchdog_agents.hpp"
-#include "resmgr/secrets/cipher.hpp"
 
 namespace relevo::resmgr {
 namespace {
@@ -99,6 +99,8 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
 
   void step(const executor::Input& input) {
     auto out = core.step(input, loop.now(), loop.wall());
+    for (const auto& output : out.agent_output)
+      for (auto& note : words.filter(output.resource, output.task, output.recurring, output.text)) say(std::move(note));
     for (auto& effect : out.effects) std::visit([this](auto& e) { perform(e); }, effect);
     for (auto& note : out.notes) say(std::move(note));
     if (out.ended && options.on_run_ended) options.on_run_ended(out.ended->operation, out.ended->started);
@@ -124,16 +126,16 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
   }
 
   void perform(executor::Spawn& spawn) {
-    if (spawn.klass != "systemd" && spawn.klass != "service") return run_program(spawn);
+    if (!model::agent_class(spawn.klass).uses_systemd) return run_program(spawn);
     units.run(spawn, [this, spawn](ChildDone done, bool is_unit_missing) mutable {
       // The class `service` means the unit if there is one, and otherwise the init script.
-      if (is_unit_missing && spawn.klass == "service") return run_program(spawn);
+      if (is_unit_missing && model::agent_class(spawn.klass).uses_init_script) return run_program(spawn);
       step(std::move(done));
     });
   }
 
   void run_program(executor::Spawn& spawn) {
-    const bool is_fence_agent = spawn.klass == "stonith";
+    const bool is_fence_agent = model::is_fence_class(spawn.klass);
     // With watchdog fencing, these calls go to the membership daemon. Without it, the agent would report a success
     // although no process reads its message. The exception is a cluster that runs the daemon of the sbd package.
     const bool fences = spawn.task == "off" || spawn.task == "reboot";
@@ -170,17 +172,12 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
     const auto token = spawn.token;
     const ScopedDefaultOomScore oom_score;
     children[token] = options.run_child(loop, std::move(spec),
-                                        [=, this, program = agent.path, version = agent.version,
-                                         resource = spawn.resource, task = spawn.task,
-                                         recurring = spawn.recurring, secrets = spawn.secrets](io::ChildResult result) {
+                                        [=, this, program = agent.path, version = agent.version](io::ChildResult result) {
                                           // The child is still inside its own call: it goes on a later turn.
                                           auto child =
                                               std::shared_ptr<io::Child>(std::exchange(children[token], nullptr));
                                           children.erase(token);
                                           loop.post([child] {});
-                                          result.err = secrets::redact(std::move(result.err), secrets);
-                                          for (auto& note : words.filter(resource, task, recurring, result.err))
-                                            say(std::move(note));
                                           auto done = done_of(token, program, std::move(result));
                                           done.agent_version = version;
                                           step(std::move(done));

@@ -9,6 +9,8 @@
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/resmgrd.hpp"
 #include "resmgr/events/alerts/run/child.hpp"
+#include "resmgr/model/secret.hpp"
+#include "resmgr/secrets/output_mask.hpp"
 
 namespace relevo::resmgr {
 namespace {
@@ -22,7 +24,8 @@ constexpr auto agent_recheck_interval = std::chrono::seconds(10);
 /// The number of output lines that are logged for each call.
 constexpr std::size_t max_logged_lines = 10;
 
-void log_alert_result(const UserMessage& name, Duration limit, const io::ChildResult& result) {
+void log_alert_result(const UserMessage& name, Duration limit, const io::ChildResult& result,
+                      const secrets::OutputMask& mask) {
   if (!result.started)
     log::write(Level::error, msg::general::context(name, result.error));
   else if (result.timed_out)
@@ -32,7 +35,7 @@ void log_alert_result(const UserMessage& name, Duration limit, const io::ChildRe
   else if (result.exit_code != 0)
     log::write(Level::warning, msg::resmgrd::alert_failed(name, result.exit_code));
   std::size_t logged = 0;
-  for (const auto& line : split(result.out + result.err, '\n'))
+  for (const auto& line : split(mask.apply(result.out + result.err), '\n'))
     if (!trim(line).empty() && ++logged <= max_logged_lines)
       log::write(result.exit_code == 0 ? Level::info : Level::warning, msg::general::context(name, line));
 }
@@ -87,8 +90,10 @@ void AlertRunner::run(std::vector<alerts::Call> calls) {
   const auto at = alerts::event_time_now();
   for (auto& call : calls) {
     const auto alert = call.alert;
-    const auto name = call.recipient.empty() ? msg::resmgrd::alert_name(alert)
-                                             : msg::resmgrd::alert_name_with_recipient(alert, call.recipient);
+    // A recipient can be a URL with a password.
+    const auto recipient = model::without_embedded_secrets(std::string_view(call.recipient));
+    const auto name =
+        recipient.empty() ? msg::resmgrd::alert_name(alert) : msg::resmgrd::alert_name_with_recipient(alert, recipient);
     auto spec = alerts::make_child_spec(std::move(call), ++sequence_, at, root_);
     if (spec) {
       queues_[name].waiting.push_back(std::move(*spec));
@@ -107,11 +112,13 @@ void AlertRunner::start(const UserMessage& name) {
     queue.waiting.pop_front();
     const auto number = ++last_child_id_;
     const auto limit = spec.timeout;
+    // An alert agent receives its options and its recipient as environment variables.
+    const secrets::OutputMask mask(spec.environment);
     environment_.add_to(spec.environment);
     const ScopedDefaultOomScore oom_score;
     queue.running[number] =
-        io::Child::run(loop_, std::move(spec), [this, name, number, limit](const io::ChildResult& result) {
-          log_alert_result(name, limit, result);
+        io::Child::run(loop_, std::move(spec), [this, name, number, limit, mask](const io::ChildResult& result) {
+          log_alert_result(name, limit, result, mask);
           // The Child object must not be destroyed inside its own callback, so that is deferred.
           loop_.post([this, name, number] { on_end(name, number); });
         });

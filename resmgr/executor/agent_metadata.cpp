@@ -7,6 +7,8 @@
 #include "common/message/codes/executor.hpp"
 #include "resmgr/executor/core.hpp"
 #include "resmgr/executor/environment.hpp"
+#include "resmgr/executor/private_parameters.hpp"
+#include "resmgr/model/agent_class.hpp"
 
 namespace relevo::executor {
 namespace {
@@ -17,7 +19,7 @@ constexpr std::chrono::minutes metadata_retry_interval{5};
 
 /// Returns whether the operation's history entry shows the parameters with which the resource runs.
 bool records_parameters(const Operation& op) {
-  return op.klass == "ocf" && op.interval.count() == 0 &&
+  return model::agent_class(op.klass).follows_ocf_api && op.interval.count() == 0 &&
          (op.task == "start" || op.task == "monitor" || op.task == "migrate_from" || model::is_reload(op.task));
 }
 
@@ -54,7 +56,8 @@ void Core::remember_metadata(const Run& run, const ChildDone& query, Turn& turn)
   const auto& op = run.job.operation;
   const auto support = read_reload_support(query.out);
   ocf_agents_[{op.provider, op.type}] = {run.held_outcome->agent_version, support.value_or(ReloadSupport{}),
-                                         support ? Instant::max() : turn.now + metadata_retry_interval};
+                                         support ? Instant::max() : turn.now + metadata_retry_interval,
+                                         read_private_parameters(query.out)};
   if (!support) turn.out.notes.push_back({Level::info, msg::executor::metadata_unreadable(op.provider, op.type)});
 }
 

@@ -12,6 +12,7 @@
 #include "resmgr/executor/fence_agent.hpp"
 #include "resmgr/executor/outcome.hpp"
 #include "resmgr/executor/services.hpp"
+#include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/ocf.hpp"
 #include "resmgr/model/stored_secret.hpp"
 #include "resmgr/secrets/cipher.hpp"
@@ -29,11 +30,13 @@ std::pair<std::string, milliseconds> cancel_target(const Operation& op) {
 }
 
 /// Not an agent's work but the cluster's own.
-bool is_connection(const Operation& op) { return op.klass == "ocf" && op.provider == "pacemaker" && op.type == "remote"; }
+bool is_connection(const Operation& op) {
+  return model::agent_class(op.klass).follows_ocf_api && op.provider == "pacemaker" && op.type == "remote";
+}
 
 bool is_supported(const Operation& op) {
   if (is_service(op)) return is_service_task(op);
-  return is_fence_device(op) || (op.klass == "ocf" && !is_connection(op));
+  return model::agent_class(op.klass).is_supported && !is_connection(op);
 }
 
 UserMessage why_unsupported(const Operation& op) {
@@ -263,7 +266,6 @@ void Core::start(Resource& resource, Job job, Turn& turn) {
   // Only this copy is decrypted. Results and saved operations keep the encrypted values.
   auto decrypted = secrets::substitute(secret_keys_, op.resource, op.parameters);
   Spawn spawn{token, op.klass, op.provider, op.type, op.task, agent_environment(op, options_), op.timeout};
-  spawn.secrets = std::move(decrypted.values);
   spawn.resource = op.resource;
   spawn.recurring = op.interval.count() > 0;
   if (is_service(op)) {
@@ -273,6 +275,7 @@ void Core::start(Resource& resource, Job job, Turn& turn) {
   }
   turn.out.effects.emplace_back(std::move(spawn));
   resource.run = Run{token, std::move(job), turn.now, turn.wall};
+  resource.run->mask = secrets::OutputMask(std::move(op.parameters), std::move(decrypted.values));
   begin_trigger(resource, *resource.run, turn);
 }
 

@@ -19,6 +19,7 @@
 #include "resmgr/executor/operation.hpp"
 #include "resmgr/executor/reload_support.hpp"
 #include "resmgr/model/ocf.hpp"
+#include "resmgr/secrets/output_mask.hpp"
 
 namespace relevo::executor {
 
@@ -107,7 +108,6 @@ struct Spawn {
   std::string program{};                 ///< a path: this is run instead of an agent
   std::vector<std::string> arguments{};  ///< for `program`, and for a fence agent
   std::string input{};                   ///< for its standard input
-  std::vector<std::string> secrets{};    ///< to be taken out of all that it says
   std::size_t output_limit = 0;          ///< bytes to keep of each output stream; 0: the default
 };
 struct Kill {
@@ -123,7 +123,15 @@ struct RunEnded {
   std::string unit;  ///< see ChildDone
 };
 
+/// The standard error of a run that has ended, with passwords masked. The shell logs it.
+struct AgentOutput {
+  std::string resource, task;
+  bool recurring = false;
+  std::string text;
+};
+
 struct Output {
+  std::vector<AgentOutput> agent_output;
   std::vector<Effect> effects;
   std::vector<Note> notes;
   std::optional<RunEnded> ended;
@@ -150,6 +158,7 @@ struct FenceAgent {
   std::map<std::string, std::string> parameters{};  ///< name and default value
   bool on_target = false;                           ///< `on` must run on the node that is unfenced
   bool automatic = false;                           ///< every node must be unfenced when it joins
+  std::set<std::string> private_parameters{};       ///< the parameters that the metadata marks as secret
 
   /// Returns whether the agent cuts off storage or a fabric. The fenced node keeps running, so it must stay cut off.
   [[nodiscard]] bool is_storage() const {
@@ -223,12 +232,14 @@ class Core {
     int attempt = 0;
     /// Set while the metadata of an OCF agent is read: how the operation itself has ended.
     std::optional<ChildDone> held_outcome{};
+    secrets::OutputMask mask{};  ///< the passwords that the agent has received
   };
   /// What the metadata of an OCF agent says.
   struct OcfAgent {
     std::string version;  ///< see ChildDone::agent_version
     ReloadSupport reload;
     Instant retry_at;  ///< of a query that has failed
+    std::set<std::string> private_parameters;
   };
   /// The order in which resources get a slot. The DC waits for the result of all operations except repeats.
   enum class Priority : std::uint8_t { stop, awaited, repeat };
@@ -329,6 +340,8 @@ class Core {
   void run_fence_call(FenceCalls& calls, Run run, Turn& turn);
   /// Returns false if `done` does not belong to a fence call.
   bool end_fence_call(const ChildDone& done, Turn& turn);
+  /// Returns `done` with the passwords in its standard error masked, and passes that text to the shell for the log.
+  ChildDone accept_output(const Run& run, const std::string& task, ChildDone done, Turn& turn) const;
   static OperationResult result_of(const Run& run, const ChildDone& done, Outcome outcome);
   void finish(Resource& resource, const Run& run, OperationResult result, Turn& turn);
   void finish_recurring(Resource& resource, const Key& key, OperationResult result, Turn& turn);

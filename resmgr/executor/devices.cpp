@@ -56,8 +56,7 @@ std::optional<Core::Refusal> Core::spawn_fence_agent(Run& run, Turn& turn) {
   spawn.output_limit = fence_output_limit;
   spawn.resource = op.resource;
   spawn.recurring = op.interval.count() > 0;
-  spawn.secrets = secrets_of(op);
-  spawn.secrets.insert(spawn.secrets.end(), decrypted.values.begin(), decrypted.values.end());
+  run.mask = secrets::OutputMask(op.parameters, decrypted.values);
   run.token = spawn.token;
   turn.out.effects.emplace_back(std::move(spawn));
   return std::nullopt;

@@ -11,11 +11,12 @@
 #include "resmgr/executor/agent_output.hpp"
 #include "resmgr/executor/outcome.hpp"
 #include "resmgr/executor/power_status.hpp"
+#include "resmgr/executor/private_parameters.hpp"
+#include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/cluster_options.hpp"
 #include "resmgr/model/fence_agent_traits.hpp"
 #include "resmgr/model/fence_parameters.hpp"
 #include "resmgr/model/ocf.hpp"
-#include "resmgr/model/secret.hpp"
 
 namespace relevo::executor {
 namespace {
@@ -94,7 +95,7 @@ std::optional<std::string_view> parameter_of(const Operation& op, std::string na
   return found == op.parameters.end() ? std::nullopt : std::optional<std::string_view>(found->second);
 }
 
-bool is_fence_device(const Operation& op) { return op.klass == "stonith"; }
+bool is_fence_device(const Operation& op) { return model::is_fence_class(op.klass); }
 
 bool is_fence_call(const Operation& op) {
   static constexpr std::array<std::string_view, 5> tasks{"list", "status", "off", "on", "reboot"};
@@ -122,6 +123,7 @@ Result<FenceAgent> read_fence_agent(std::string_view metadata) {
   for (const auto& parameter : top.child("parameters").children("parameter"))
     agent.parameters.emplace(xml::attribute_or(parameter, "name"),
                              xml::attribute_or(parameter.child("content"), "default"));
+  agent.private_parameters = read_private_parameters(metadata);
   agent.port = agent.parameters.contains("port") ? "port" : agent.parameters.contains("plug") ? "plug" : "";
   return agent;
 }
@@ -196,13 +198,6 @@ Result<std::string> input_of(const Operation& op, const FenceAgent& agent) {
     lines += fmt::format("{}={}\n", name, value);
   }
   return lines;
-}
-
-std::vector<std::string> secrets_of(const Operation& op) {
-  std::vector<std::string> secrets;
-  for (const auto& [name, value] : op.parameters)
-    if (model::is_secret(name) && !value.empty()) secrets.push_back(value);
-  return secrets;
 }
 
 milliseconds timeout_of(const Operation& op) {

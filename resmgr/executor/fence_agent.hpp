@@ -49,8 +49,6 @@ Status prepare_call(const Operation& op, const FenceAgent& agent, Spawn& spawn);
 /// Returns the `name=value` lines for the agent's standard input. Parameters are never passed as arguments, which every
 /// user of the host can read. Fails if a name or value contains a newline or a NUL byte.
 Result<std::string> input_of(const Operation& op, const FenceAgent& agent);
-/// Returns the values of the secret parameters, which must not appear in a log.
-[[nodiscard]] std::vector<std::string> secrets_of(const Operation& op);
 
 /// Returns the timeout. For an operation on the device itself, `pcmk_monitor_timeout` overrides the operation's.
 [[nodiscard]] milliseconds timeout_of(const Operation& op);

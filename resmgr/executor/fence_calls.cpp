@@ -72,6 +72,7 @@ bool Core::end_fence_call(const ChildDone& done, Turn& turn) {
     auto run = std::move(*found);
     calls.runs.erase(found);
     const auto& op = run.job.operation;
+    const auto masked = accept_output(run, op.task, done, turn);
     if (run.killed) {
       answer(run.job, model::ocf_unknown, model::OpStatus::cancelled, msg::fencing::call_cancelled(), turn);
     } else if (!run.agent && done.found && done.started && !done.timed_out) {
@@ -79,7 +80,7 @@ bool Core::end_fence_call(const ChildDone& done, Turn& turn) {
       run.agent = remember_agent(op.type, done);
       run_fence_call(calls, std::move(run), turn);
     } else {
-      auto result = result_of(run, done, outcome_of(fence_to_ocf_result(done, op), op));
+      auto result = result_of(run, done, outcome_of(fence_to_ocf_result(masked, op), op));
       if (is_power_check(op) && op.task == "status" && run.agent && reports_off(done)) mark_power_off(result);
       turn.out.effects.emplace_back(std::move(result));
     }

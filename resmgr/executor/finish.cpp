@@ -39,17 +39,15 @@ void Core::on(const ChildDone& child, Turn& turn) {
   runs_.erase(owner);
   auto run = std::move(*resource.run);
   resource.run.reset();
-  if (is_fence_device(run.job.operation) && continue_device(resource, run, child, turn)) return;
-  if (run.held_outcome) {
-    const auto called = agent_action(run.job.operation);
-    remember_metadata(run, child, turn);
-    // The agent was upgraded. The action of its earlier version may have applied nothing.
-    if (called != agent_action(run.job.operation)) return start(resource, std::move(run.job), turn);
-  } else if (query_metadata(resource, run, child, turn)) {
-    return;
-  }
+  // The output waits for the metadata, which names the private parameters.
+  if (!run.held_outcome && query_metadata(resource, run, child, turn)) return;
+  const auto called = agent_action(run.job.operation);
+  if (run.held_outcome) remember_metadata(run, accept_output(run, "meta-data", child, turn), turn);
+  const auto in = accept_output(run, called, run.held_outcome.value_or(child), turn);
+  // The agent was upgraded. The action of its earlier version may have applied nothing.
+  if (called != agent_action(run.job.operation)) return start(resource, std::move(run.job), turn);
+  if (is_fence_device(run.job.operation) && continue_device(resource, run, in, turn)) return;
 
-  const ChildDone& in = run.held_outcome ? *run.held_outcome : child;
   const auto& op = run.job.operation;
   auto outcome = outcome_of(is_service(op)        ? to_ocf_result(in, op)
                             : is_fence_device(op) ? fence_to_ocf_result(in, op)

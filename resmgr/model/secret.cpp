@@ -7,18 +7,12 @@
 
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/model/embedded_secrets.hpp"
 
 namespace relevo::model {
 namespace {
 
 constexpr auto not_found = std::string_view::npos;
-
-/// Returns the length of the option value at the start of `text`.
-std::size_t option_value_length(std::string_view text) {
-  if (text.starts_with('"') || text.starts_with('\''))
-    if (const auto close = text.find(text.front(), 1); close != not_found) return close + 1;
-  return std::min(text.find_first_of(", \t\n"), text.size());
-}
 
 /// Returns the id of the resource that a pair belongs to. In a patch, the resource can be in the path of the change.
 std::string_view resource_of(pugi::xml_node node) {
@@ -45,27 +39,7 @@ bool is_secret(std::string_view parameter) {
                      [&](std::string_view keyword) { return name.find(keyword) != std::string::npos; });
 }
 
-std::string without_embedded_secrets(std::string_view text) {
-  std::string out;
-  for (auto at = text.find_first_of("=:"); at != not_found; at = text.find_first_of("=:")) {
-    const auto before = text.substr(0, at);
-    const bool is_option = text[at] == '=';
-    std::size_t kept = at + 1, hidden = 0;
-    if (is_option && is_secret(before.substr(before.find_last_of(", \t\n;&?") + 1))) {
-      hidden = option_value_length(text.substr(kept));
-    } else if (text.substr(at).starts_with("://")) {
-      const auto authority = text.substr(at + 3, text.find_first_of("/ \t\n", at + 3) - at - 3);
-      const auto colon = authority.find(':'), end = authority.rfind('@');
-      if (end != not_found && colon < end) {
-        kept = at + 3 + colon + 1;
-        hidden = end - colon - 1;
-      }
-    }
-    out.append(text.substr(0, kept)).append(hidden > 0 ? hidden_secret : "");
-    text.remove_prefix(kept + hidden);
-  }
-  return out.append(text);
-}
+std::string without_embedded_secrets(std::string_view text) { return replace_embedded_secrets(text, hidden_secret); }
 
 UserMessage without_embedded_secrets(const UserMessage& message) {
   const auto has_secret = [](std::string_view text) { return without_embedded_secrets(text) != text; };

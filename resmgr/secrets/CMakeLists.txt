@@ -1,1 +1,1 @@
-relevo_library(resmgr_secrets PURE DEPS relevo_resmgr_cib relevo_common_xml relevo_common_base PkgConfig::SODIUM)
+relevo_library(resmgr_secrets PURE DEPS relevo_resmgr_cib relevo_resmgr_model relevo_common_xml relevo_common_base PkgConfig::SODIUM)

@@ -6,7 +6,6 @@
 #include "resmgr/executor/outcome.hpp"
 #include "resmgr/model/fence_parameters.hpp"
 #include "resmgr/model/ocf.hpp"
-#include "resmgr/secrets/cipher.hpp"
 #include "tests/unit/resmgr/executor/script.hpp"
 
 using namespace relevo;
@@ -146,13 +145,6 @@ TEST_CASE("executor: the exit reason of a failed fence agent is its first error,
   s.execute(of_device("off"));
   s.said("", 1, "Traceback:\n  File x\nModuleNotFoundError: No module named 'y'\n");
   CHECK(s.results.back().exit_reason.text() == "ModuleNotFoundError: No module named 'y'");
-}
-
-TEST_CASE("executor: secrets are redacted from the output of a fence agent", "[executor]") {
-  auto op = of_device("off");
-  op.parameters["snmp_priv_passwd"] = "hunter2-and-more";
-  CHECK(secrets::redact("login admin/hunter2-and-more, then hunter2 at pdu1", secrets_of(op)) ==
-        "login admin/***, then *** at pdu1");
 }
 
 TEST_CASE("executor: a missing fence agent is reported as not installed", "[executor]") {

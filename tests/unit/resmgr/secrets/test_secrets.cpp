@@ -120,8 +120,12 @@ TEST_CASE("secrets: the agent of a clone instance gets the value, and the result
   op.parameters["login"] = encrypted("one\n\n two");
   REQUIRE(script.execute(op) == "run db:1 start");
   CHECK(script.spawned.back().environment.at("OCF_RESKEY_login") == "one\n\n two");
-  CHECK(redact("got two, one", script.spawned.back().secrets) == "got ***, ***");
-  script.done(0);
+  executor::ChildDone done;
+  done.token = script.spawned.back().token;
+  done.exit_code = 1;
+  done.err = "ocf-exit-reason:got two, one";
+  script.feed(done);
+  CHECK(script.results.back().exit_reason.text() == "got ***, ***");
   CHECK(script.results.back().operation.parameters == op.parameters);
 }
 
