@@ -43,6 +43,11 @@ bool is_down(const UnitState& unit) {
          (unit.active_state == "inactive" || unit.active_state == "failed" || unit.active_state == "maintenance");
 }
 
+/// Returns whether systemd is cleaning up after a service that has ended. A requested stop or restart has a job.
+bool is_stopping_without_job(const UnitState& unit) { return unit.active_state == "deactivating" && !unit.has_job; }
+
+bool has_bad_result(const UnitState& unit) { return !unit.result.empty() && unit.result != "success"; }
+
 /// A unit whose file was deleted can still be running.
 bool is_missing(const UnitState& unit) { return unit.load_state == "not-found" && is_down(unit); }
 
@@ -196,6 +201,11 @@ void UnitOperation::monitor(const UnitState& state, Output& out) const {
     // "Not running" would let the cluster start a second instance, just before systemd restarts this one.
     out.verdict = Verdict{model::ocf_error,
                           with_journal_hint(msg::executor::unit_restarting(unit_, failure_cause(state)), state)};
+  } else if (is_stopping_without_job(state) && (task_ == Task::monitor || has_bad_result(state))) {
+    // The unit still has processes, so "not running" would let the cluster start a second instance beside them.
+    // A main process that is killed by SIGTERM leaves the result `success`, so a monitor does not rely on the result.
+    const auto cause = has_bad_result(state) ? failure_cause(state) : msg::executor::unit_exited_cleanly();
+    out.verdict = Verdict{model::ocf_error, with_journal_hint(msg::executor::unit_failed(unit_, cause), state)};
   } else if (is_down(state)) {
     const bool has_failed = task_ == Task::monitor && state.active_state == "failed";
     out.verdict = Verdict{
@@ -269,7 +279,7 @@ void UnitOperation::check_start(const UnitState& state, Instant now, Output& out
 
 UnitOperation::Verdict UnitOperation::failed_start(const UnitState& state) const {
   UserMessage why;
-  if (!state.result.empty() && state.result != "success")
+  if (has_bad_result(state))
     why = failure_cause(state);
   else if (job_result_ == "dependency")
     why = msg::executor::unit_dependency_failed();

@@ -172,6 +172,18 @@ TEST_CASE("units: a stop that waits for the resource manager's own stop is relea
   CHECK(stop.feed(web_unit("active")) == "=1");
 }
 
+TEST_CASE("units: a service that has ended has failed while systemd still stops its other processes", "[executor]") {
+  auto crashed = web_unit("deactivating", "stop-sigterm");
+  crashed.result = "signal";
+  CHECK(Driver(Task::monitor).feed(crashed) == "=1");
+  CHECK(Driver(Task::probe).feed(crashed) == "=1");
+  auto terminated = crashed;
+  terminated.result = "success";
+  CHECK(Driver(Task::monitor).feed(terminated) == "=1");
+  // `systemctl restart` passes through the same state, but with a job.
+  CHECK(Driver(Task::monitor).feed(with_job(terminated)) == "=0");
+}
+
 TEST_CASE("units: a socket whose stop job does not run is released from its ordering", "[executor]") {
   Driver stop(Task::stop);
   auto waiting = with_job(web_unit("active"));
