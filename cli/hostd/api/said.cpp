@@ -5,6 +5,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "cli/hostd/api/legacy_said.hpp"
 #include "common/message/catalogue.hpp"
 #include "common/message/codec.hpp"
 #include "common/message/codes/api.hpp"
@@ -130,6 +131,13 @@ json MessageIndex::describe(const UserMessage& message, int depth) {
 
 json MessageIndex::with_said(json response) const {
   auto list = json::array();
+  // The legacy entries come first, so they have the positions that they had in their release. A client that indexes
+  // the list by text, as the web UI does, keeps the later entry.
+  for (const auto& [text, entry] : said_)
+    if (auto legacy = legacy_entry(entry); !legacy.is_null()) {
+      legacy["replaced_by"] = entry.at("id");
+      list.push_back(std::move(legacy));
+    }
   for (const auto& [text, entry] : said_) list.push_back(entry);
   response["said"] = std::move(list);
   return response;

@@ -45,6 +45,7 @@ class MessageIndex {
   /// `{"id": "event.node_lost", "values": {"node": "n1"}, "text": "node n1 is lost"}`.
   ///
   /// A value is a string or such an object. A list of messages has the ID `list`, and the values `parts` and `between`.
+  /// A text that had an ID in release 00b17e40 also has an entry with that ID, which has the member `replaced_by`.
   [[nodiscard]] nlohmann::json with_said(nlohmann::json response) const;
   /// Removes the recorded messages, so that the index can be used for another response.
   void clear() { said_.clear(); }

@@ -174,7 +174,7 @@ TEST_CASE("events: each placement reason is sent with a message code that the we
     move.placement_reason = model::placement_reason_message(choice.id, "n2");
     MessageIndex index;
     const auto body = index.with_said(move_json(move, index));
-    CHECK(body.at("said").at(0).at("id") == std::string(choice.message.name));
+    CHECK(body.at("said").back().at("id") == std::string(choice.message.name));
     CHECK(body.at("said").at(0).at("text") == body.at("why_there"));
   }
   CHECK(model::placement_reason_message("of a later release", "n2").empty());

@@ -307,7 +307,8 @@ TEST_CASE("router: the error for an invalid value names the field", "[hostd_page
   CHECK(answer.status == 400);
   const auto error = json::parse(answer.body)["error"];
   CHECK(error["details"]["fields"]["score"]["text"] == error["message"]);
-  CHECK(error.at("said").at(0).at("id") == "edit.invalid_score");
+  CHECK(error.at("said").at(0).at("id") == "score_wrong");
+  CHECK(error.at("said").at(1).at("id") == "edit.invalid_score");
 }
 
 TEST_CASE("router: without a login, 'about' reveals only the API version and whether the node is taking over",

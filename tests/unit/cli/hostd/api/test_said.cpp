@@ -18,7 +18,15 @@ using nlohmann::json;
 
 namespace {
 
-json said_of(const MessageIndex& index) { return index.with_said(json::object())["said"]; }
+/// Returns the entries with current IDs. test_message_ids.cpp tests those with legacy IDs.
+json current_entries(const json& said) {
+  auto entries = json::array();
+  for (const auto& entry : said)
+    if (!entry.contains("replaced_by")) entries.push_back(entry);
+  return entries;
+}
+
+json said_of(const MessageIndex& index) { return current_entries(index.with_said(json::object())["said"]); }
 
 /// Returns the entry of `said` for one message.
 json entry_for(const UserMessage& message, const std::vector<events::Entry>& history = {}) {
@@ -58,7 +66,7 @@ TEST_CASE("said: each text is listed once, and verbatim text is not listed", "[h
       {"what", index.add_all({lost, lost, verbatim(msg::event::node_lost("n2").text()), UserMessage()})},
       {"name", json::array({"event.node_lost", "n3"})}};
   auto result = index.with_said(response);
-  CHECK(result["said"].size() == 1);
+  CHECK(current_entries(result["said"]).size() == 1);
   result.erase("said");
   CHECK(result == response);
   index.clear();
@@ -118,7 +126,7 @@ TEST_CASE("said: an error response lists its message and the messages of its det
       json::parse(error_response(400, "invalid", msg::api::role_invalid(), details, index).body)["error"];
   CHECK(error.at("message") == msg::api::role_invalid().text());
   CHECK(error.at("details") == details);
-  CHECK(error.at("said").size() == 2);
+  CHECK(current_entries(error.at("said")).size() == 2);
 }
 
 TEST_CASE("said: each meta attribute of a form has a translatable description", "[hostd_page]") {
