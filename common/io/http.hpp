@@ -68,6 +68,8 @@ struct HttpLimits {
   /// The time allowed for the request head, from the connection or from its first byte; for the body; and between two
   /// requests. `idle_time` also limits how long a client may take to read a response.
   Duration head_time = 10s, body_time = 30s, idle_time = 75s;
+  /// At a connection limit, closes the connection that has been idle the longest, so that a new client is served.
+  bool replaces_idle_connections = false;
   /// Returns a lower body limit for a request, based on its headers. For example, it can restrict anonymous clients.
   std::function<std::size_t(const HttpRequest&)> body_limit_for;
   /// Builds the response to a rejected request. By default, the reason is sent as plain text.

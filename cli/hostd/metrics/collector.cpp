@@ -125,9 +125,11 @@ void Collector::on_part(const std::shared_ptr<Collection>& collection) {
     if (auto cib = cib::Document::take(std::move(collection->cib_text))) {
       scrape.last_change = last_change_of(*cib);
       update_votes(collection->conditions, scrape);
-      for (const auto& one : status::read_takeover_readiness(*cib, collection->conditions))
+      for (const auto& one : status::read_takeover_readiness(*cib, collection->conditions)) {
         if (one.verdict != takeover::Verdict::unknown)
           scrape.takeover_ready[one.resource] = one.verdict != takeover::Verdict::blocked;
+        if (one.verdict == takeover::Verdict::unchecked) scrape.takeover_unchecked.insert(one.resource);
+      }
       scrape.cib = std::move(*cib);
     }
     collection->rendered = render(scrape);

@@ -20,7 +20,7 @@ class Collector {
 
   /// Calls `done` with metrics that were collected after this call.
   void scrape(Done done);
-  /// Restarts the counters of failovers and fence attempts at 0.
+  /// Restarts the counters of failures, failovers and fence attempts at 0.
   void reset_counters();
 
  private:

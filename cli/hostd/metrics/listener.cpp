@@ -21,6 +21,8 @@ Result<std::unique_ptr<Listener>> Listener::open(io::Loop& loop, const Address& 
   };
   io::HttpLimits limits;
   limits.body = 0;
+  // A load balancer takes a node out of service if idle clients keep its health check from being answered.
+  limits.replaces_idle_connections = true;
   listener->server_->serve_web(
       tls ? io::make_http_service(handle, limits) : io::make_plain_http_service(handle, limits),
       max_connections_per_address);

@@ -44,7 +44,7 @@ struct Service {
 class Session : public std::enable_shared_from_this<Session> {
  public:
   Session(Loop& loop, WebClient client, std::shared_ptr<const Service> service)
-      : client_(std::move(client)), service_(std::move(service)), timer_(loop) {}
+      : loop_(loop), client_(std::move(client)), service_(std::move(service)), timer_(loop) {}
 
   void start() {
     // A client that loses its network does not close the connection. Without this timeout, a streamed response would
@@ -52,6 +52,9 @@ class Session : public std::enable_shared_from_this<Session> {
     constexpr unsigned user_timeout_ms = 10'000;
     (void)::setsockopt(client_.stream.next_layer().native_handle(), IPPROTO_TCP, TCP_USER_TIMEOUT, &user_timeout_ms,
                        sizeof user_timeout_ms);
+    client_.slot->close = [weak = weak_from_this()] {
+      if (const auto self = weak.lock()) self->drop();
+    };
     set_timeout(service_->limits.head_time);
     read();
   }
@@ -163,6 +166,7 @@ class Session : public std::enable_shared_from_this<Session> {
     request_->body = in_.substr(0, length_);
     in_.erase(0, length_);
     timer_.cancel();
+    client_.slot->idle_since.reset();
     busy_ = true;
     auto request = std::move(*request_);
     request_.reset();
@@ -192,6 +196,7 @@ class Session : public std::enable_shared_from_this<Session> {
     on_disconnect_ = nullptr;
     is_complete_ = true;
     closing_ = is_last_request_;
+    client_.slot->idle_since = loop_.now();
     set_timeout(service_->limits.idle_time);  // also limits a client that does not read the response
   }
   /// Continues with the next request, or closes, once the whole response has been sent. A client that pipelines
@@ -227,6 +232,7 @@ class Session : public std::enable_shared_from_this<Session> {
     client_.stream.async_shutdown([self = shared_from_this()](const Code&) { self->drop(); });
   }
 
+  Loop& loop_;
   WebClient client_;
   std::shared_ptr<const Service> service_;
   Timer timer_;
@@ -309,6 +315,7 @@ class HttpServiceImpl : public HttpService {
     std::make_shared<Session>(loop, std::move(client), service_)->start();
   }
   [[nodiscard]] bool uses_tls() const override { return service_->uses_tls; }
+  [[nodiscard]] bool replaces_idle_connections() const override { return service_->limits.replaces_idle_connections; }
 
  private:
   std::shared_ptr<const Service> service_;

@@ -32,7 +32,7 @@ struct TlsConnection::Impl : std::enable_shared_from_this<TlsConnection::Impl> {
   bool server;
   Timer timer;
   Handlers handlers;
-  std::shared_ptr<void> place;  ///< in the server's count
+  std::shared_ptr<ConnectionSlot> place;  ///< in the server's count
   std::shared_ptr<const HttpService> door;
   std::string host;  ///< client: where to
   std::uint16_t port = 0;
@@ -225,10 +225,13 @@ void TlsConnection::close() {
 Address TlsConnection::peer() const { return impl_->remote; }
 
 std::unique_ptr<TlsConnection> adopt_tls(Loop& loop, tcp::socket socket, std::shared_ptr<ssl::context> context,
-                                         const TlsLimits& limits, std::shared_ptr<void> place,
+                                         const TlsLimits& limits, std::shared_ptr<ConnectionSlot> place,
                                          std::shared_ptr<const HttpService> door) {
   auto impl = std::make_shared<TlsConnection::Impl>(loop, std::move(socket), std::move(context), limits, true);
   impl->place = std::move(place);
+  impl->place->close = [weak = std::weak_ptr(impl)] {
+    if (const auto self = weak.lock()) self->fail_with(msg::io::tls_handshake_timeout());
+  };
   impl->door = std::move(door);
   Code ignored;
   const auto end = impl->stream.next_layer().remote_endpoint(ignored);

@@ -14,7 +14,7 @@ namespace relevo::io {
 /// frames goes there; the connection then ends with an empty reason.
 std::unique_ptr<TlsConnection> adopt_tls(Loop& loop, boost::asio::ip::tcp::socket socket,
                                          std::shared_ptr<boost::asio::ssl::context> context, const TlsLimits& limits,
-                                         std::shared_ptr<void> place, std::shared_ptr<const HttpService> door);
+                                         std::shared_ptr<ConnectionSlot> place, std::shared_ptr<const HttpService> door);
 /// An address as the sockets of Asio name it, and back.
 boost::asio::ip::tcp::endpoint to_endpoint(const Address& address);
 Address from_endpoint(const boost::asio::ip::tcp::endpoint& endpoint);

@@ -2,6 +2,8 @@
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/ip/v6_only.hpp>
 #include <map>
+#include <optional>
+#include <utility>
 
 #include "common/io/tls/tls_context.hpp"
 #include "common/io/tls/tls_impl.hpp"
@@ -19,35 +21,57 @@ struct TlsServer::Impl : std::enable_shared_from_this<TlsServer::Impl> {
   Timer pause;
   std::shared_ptr<boost::asio::ssl::context> context;
   TlsLimits limits;
-  std::size_t max_connections = 0, connections = 0, per_address = SIZE_MAX;
+  std::size_t max_connections = 0, per_address = SIZE_MAX;
   std::map<std::string, std::size_t> from;  ///< connections by address
+  std::map<ConnectionSlot*, std::string> slots;  ///< the address of each connection
   std::shared_ptr<const HttpService> door;
   std::function<void(std::unique_ptr<TlsConnection>)> on_client;
   bool closed = false, waiting = false;
+
+  [[nodiscard]] bool replaces_idle_connections() const { return door && door->replaces_idle_connections(); }
+
+  /// Closes the connection that has been idle the longest, among those from `address` if it is given.
+  /// Returns false if no connection may be closed.
+  bool close_idle_connection(const std::optional<std::string>& address) {
+    if (!replaces_idle_connections()) return false;
+    ConnectionSlot* oldest = nullptr;
+    for (const auto& [slot, peer] : slots)
+      if (slot->idle_since && slot->close && (!address || peer == *address) &&
+          (oldest == nullptr || slot->idle_since < oldest->idle_since))
+        oldest = slot;
+    if (oldest == nullptr) return false;
+    // The slot is freed on a later turn of the loop, and must not be chosen again until then.
+    std::exchange(oldest->close, nullptr)();
+    return true;
+  }
 
   void take(tcp::socket socket) {
     Code ignored;
     const auto end = socket.remote_endpoint(ignored);
     const auto who = ignored ? std::string() : ip_text(from_endpoint(end));
-    if (from[who] >= per_address) return;  // closed with the socket
-    ++connections;
+    const bool is_address_full = from.contains(who) && from.at(who) >= per_address;
+    if ((is_address_full || slots.size() >= max_connections) &&
+        !close_idle_connection(is_address_full ? std::optional(who) : std::nullopt))
+      return;  // closed with the socket
     ++from[who];
-    const std::shared_ptr<void> place(nullptr, [weak = weak_from_this(), who](void*) {
+    const std::shared_ptr<ConnectionSlot> place(new ConnectionSlot{loop.now(), {}}, [weak = weak_from_this(), who](ConnectionSlot* slot) {
+      const std::unique_ptr<ConnectionSlot> freed(slot);
       const auto me = weak.lock();
       if (!me) return;
-      --me->connections;
+      me->slots.erase(slot);
       if (--me->from[who] == 0) me->from.erase(who);
       me->loop.post([weak] {
         if (const auto again = weak.lock()) again->accept();
       });
     });
+    slots.emplace(place.get(), who);
     if (door && !door->uses_tls())
       return door->serve(loop, {TlsStream(std::move(socket), *context), context, from_endpoint(end), place});
     on_client(adopt_tls(loop, std::move(socket), context, limits, place, door));
   }
 
   void accept() {
-    if (closed || waiting || connections >= max_connections) return;
+    if (closed || waiting || (slots.size() >= max_connections && !replaces_idle_connections())) return;
     waiting = true;
     acceptor.async_accept([self = shared_from_this()](const Code& error, tcp::socket socket) {
       self->waiting = false;

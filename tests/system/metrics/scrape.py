@@ -58,6 +58,8 @@ def check_failover(lab: Lab) -> None:
     expect_series("nodo2", 'relevo_resource_takeover_ready{resource="web"}', 1)
     shell(lab, "rm /run/web.state")
     expect_series("nodo2", counter, 1)
+    for node in lab.nodes():
+        expect_series(node, 'relevo_resource_failures_total{resource="web"}', 1)
     expect_series("nodo2", 'relevo_failover_seconds_count{cause="resource_failed"}', 1)
     expect_series("nodo2", 'relevo_resource_active_here{resource="web"}', 1)
     expect_series("nodo1", 'relevo_resource_active_here{resource="web"}', 0)

@@ -2,6 +2,7 @@
 #include "cli/hostd/metrics/render/event_counters.hpp"
 
 #include "common/message/codes/event.hpp"
+#include "resmgr/model/instance_name.hpp"
 
 namespace relevo::cli::hostd::metrics {
 
@@ -17,11 +18,16 @@ void EventCounters::update(const std::vector<events::Entry>& history, Duration d
   };
   for (const auto& failover : events::analyze_history(history, detection_delay).failovers) {
     if (!is_new(history[failover.start_entry], failover.resource)) continue;
-    ++counts_.failovers[failover.resource.substr(0, failover.resource.find(':'))][failover.cause];
+    ++counts_.failovers[model::primitive_id_string(failover.resource)][failover.cause];
     counts_.failover_durations[failover.cause].add(failover.phases.total_ms());
   }
   for (const auto& entry : history)
     for (const auto& event : entry.description) {
+      if (event.is(msg::event::operation_failed)) {
+        const auto resource = event.argument("resource").text();
+        if (is_new(entry, fmt::format("{} failed on {}", resource, event.argument("node"))))
+          ++counts_.failures[model::primitive_id_string(resource)];
+      }
       const bool has_failed = event.is(msg::event::fence_failed);
       if (!has_failed && !event.is(msg::event::node_fenced)) continue;
       const auto target = event.argument("node").text();

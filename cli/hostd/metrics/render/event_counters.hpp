@@ -1,4 +1,4 @@
-// Counts failovers and fence attempts in successive, overlapping parts of the event history.
+// Counts failures, failovers and fence attempts in successive, overlapping parts of the event history.
 #pragma once
 
 #include <cstdint>
@@ -18,6 +18,7 @@ struct EventCounts {
   struct FenceAttempts {
     std::uint64_t succeeded = 0, failed = 0;
   };
+  std::map<std::string, std::uint64_t> failures;                            ///< the failed operations, by resource
   std::map<std::string, std::map<events::Cause, std::uint64_t>> failovers;  ///< by resource
   std::map<events::Cause, model::DurationHistogram> failover_durations;
   std::map<std::string, FenceAttempts> fence_attempts;  ///< by target

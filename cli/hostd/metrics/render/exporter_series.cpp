@@ -7,6 +7,7 @@
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/properties.hpp"
+#include "resmgr/model/instance_name.hpp"
 #include "resmgr/model/secret.hpp"
 #include "resmgr/status/pacemaker/status_text.hpp"
 
@@ -57,7 +58,7 @@ void write_exporter_resources(Writer& out, const status::ClusterStatus& status) 
     std::string_view clone, group;
     for (const auto index : line.inside) {
       const auto& parent = status.collections[index];
-      (parent.kind == "group" ? group : clone) = std::string_view(parent.id).substr(0, parent.id.find(':'));
+      (parent.kind == "group" ? group : clone) = model::primitive_id(parent.id);
     }
     const auto role = to_lower(line.role_or_pending());
     for (const auto& [name, value] : StatusFlags{{"active", !node.empty()},

@@ -7,7 +7,9 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/hostd/metrics/render/series.hpp"
+#include "common/base/text.hpp"
 #include "resmgr/cib/notices.hpp"
+#include "resmgr/cib/watchdog.hpp"
 #include "resmgr/manifest/state/ownership.hpp"
 
 namespace relevo::cli::hostd::metrics {
@@ -57,6 +59,10 @@ void write_cluster_series(Writer& out, const Scrape& scrape, const scheduler::Cl
   out.gauge("maintenance", "Whether the cluster, a node or a resource is in maintenance mode.")
       .add({}, cluster.options.maintenance || any(cluster.nodes, [](const auto& node) { return node.maintenance; }) ||
                    any(cluster.resources, [](const auto& resource) { return resource.options.maintenance; }));
+  out.gauge("operations_pending", "Operations that are changing the state of a resource.")
+      .add({}, std::count_if(cluster.histories.begin(), cluster.histories.end(), [](const auto& history) {
+             return history.pending != scheduler::AgentTask::none && history.pending != scheduler::AgentTask::monitor;
+           }));
   out.gauge("fencing_enabled", "Whether fencing is enabled.").add({}, cluster.options.fencing);
   out.gauge("config_epoch", "Epoch of the CIB.").add({}, scrape.cib->version().epoch);
   out.gauge("config_drift", "Whether the configuration differs from the file that was applied last.")
@@ -69,6 +75,8 @@ void write_node_series(Writer& out, const Scrape& scrape, const status::ClusterS
   for (const auto& node : status.nodes) out.add({{"node", node.name}}, node.online);
   out.gauge("node_standby", "Whether the node is in standby.");
   for (const auto& node : status.nodes) out.add({{"node", node.name}}, node.standby);
+  out.gauge("node_maintenance", "Whether the node is in maintenance mode.");
+  for (const auto& node : status.nodes) out.add({{"node", node.name}}, node.maintenance);
   out.gauge("node_unclean", "Whether the node must be fenced before its resources can be recovered.");
   for (const auto& node : status.nodes) out.add({{"node", node.name}}, node.unclean);
   out.counter("fence_attempts_total", "Completed fence attempts.");
@@ -77,6 +85,26 @@ void write_node_series(Writer& out, const Scrape& scrape, const status::ClusterS
     out.add({{"target", node.name}, {"result", "success"}}, attempts[node.name].succeeded);
     out.add({{"target", node.name}, {"result", "failed"}}, attempts[node.name].failed);
   }
+}
+
+void write_sbd_series(Writer& out, const Scrape& scrape) {
+  const auto watchdogs = cib::node_watchdogs(*scrape.cib);
+  const auto own = std::ranges::find(watchdogs, scrape.local_node, &cib::NodeWatchdog::node);
+  // /etc/default/sbd can still name disks after SBD has been disabled.
+  if (own == watchdogs.end()) return;
+  // The membership daemon notices a disk that rejects writes, but it reports no disks if it could not arm the watchdog.
+  // Reading the headers covers that case.
+  const auto& devices = member(scrape.host, "sbd");
+  auto disks = std::ssize(devices);
+  auto lost = std::count_if(devices.begin(), devices.end(), [](const auto& header) { return header.is_null(); });
+  if (const auto counts = split(own->disks, '/'); counts.size() == 2) {
+    const auto usable = parse_int(counts[0]).value_or(0), configured = parse_int(counts[1]).value_or(0);
+    disks = std::max<std::ptrdiff_t>(disks, configured);
+    lost = std::max<std::ptrdiff_t>(lost, configured - usable);
+  }
+  if (disks == 0) return;
+  out.gauge("sbd_disks", "SBD disks that are configured on this host.").add({{"node", own->node}}, disks);
+  out.gauge("sbd_disks_lost", "SBD disks that this host cannot use.").add({{"node", own->node}}, lost);
 }
 
 void write_collector_series(Writer& out, const Scrape& scrape, bool is_up) {
@@ -112,6 +140,7 @@ std::string render(const Scrape& scrape) {
   write_membership_series(native, scrape.host);
   write_cluster_series(native, scrape, cluster);
   write_node_series(native, scrape, status);
+  write_sbd_series(native, scrape);
   write_resource_series(native, scrape, cluster, status);
   write_exporter_series(exporter, scrape, cluster, status);
   return text;

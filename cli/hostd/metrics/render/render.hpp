@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 
 #include <nlohmann/json.hpp>
@@ -23,6 +24,7 @@ struct Scrape {
   nlohmann::json statistics;  ///< the resource manager's reply to `statistics`
   EventCounts events;
   std::map<std::string, bool> takeover_ready;  ///< by resource
+  std::set<std::string> takeover_unchecked;    ///< the resources whose target has not run the takeover checks
   Duration cib_time{}, host_time{};            ///< how long collecting `cib` and `host` took
 };
 

@@ -4,6 +4,8 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/hostd/metrics/render/series.hpp"
+#include "cli/hostd/metrics/render/wanted_instances.hpp"
+#include "resmgr/model/instance_name.hpp"
 
 namespace relevo::cli::hostd::metrics {
 namespace {
@@ -13,52 +15,13 @@ using scheduler::ResourceIndex;
 using scheduler::Role;
 
 struct ResourceCounts {
-  std::size_t active_here = 0, promoted_here = 0, wanted = 0, max_active = 0, failed = 0, blocked = 0;
+  std::size_t active_here = 0, promoted_here = 0, wanted = 0, max_active = 0, failed = 0, blocked = 0, maintenance = 0;
   std::optional<std::size_t> max_promoted;  ///< set for a promotable resource
   std::size_t promoted_wanted = 0;
 };
 using ResourceTable = std::map<std::string_view, ResourceCounts>;
 
-/// Returns the number of nodes that are available, and that no location constraint closes to the primitive.
-std::size_t count_eligible_nodes(const ClusterState& cluster, ResourceIndex primitive) {
-  std::set<scheduler::NodeIndex> banned, enabled;
-  for (const auto& location : cluster.locations)
-    for (std::optional at = primitive; at; at = cluster.resources[*at].parent)
-      if (location.resource == *at && location.role != Role::promoted)
-        for (const auto& [node, score] : location.scores) (score < model::Score(0) ? banned : enabled).insert(node);
-  std::size_t count = 0;
-  for (std::uint32_t i = 0; i < cluster.nodes.size(); ++i) {
-    const scheduler::NodeIndex index(i);
-    const auto& node = cluster.nodes[index];
-    if (node.online && !node.standby && !node.shutdown && !banned.contains(index) &&
-        (cluster.options.symmetric || enabled.contains(index)))
-      ++count;
-  }
-  return count;
-}
-
-/// Returns the highest role that the administrator wants for the primitive.
-Role wanted_role(const ClusterState& cluster, ResourceIndex primitive) {
-  const auto& resource = cluster.resources[primitive];
-  if (cluster.options.stop_all || !resource.options.managed || resource.options.target_role == Role::stopped)
-    return Role::stopped;
-  if (resource.parent)
-    for (const auto earlier : cluster.resources[*resource.parent].children) {
-      if (earlier == primitive) break;
-      if (cluster.resources[earlier].options.target_role == Role::stopped) return Role::stopped;
-    }
-  auto role = resource.options.target_role == Role::unpromoted ? Role::unpromoted : Role::promoted;
-  for (const auto& constraint : cluster.ticket_constraints) {
-    const auto& ticket = cluster.tickets[constraint.ticket];
-    if (ticket.granted && !ticket.standby) continue;
-    for (std::optional at = primitive; at; at = cluster.resources[*at].parent)
-      if (constraint.resource == *at)
-        role = std::min(role, constraint.role == Role::promoted ? Role::unpromoted : Role::stopped);
-  }
-  return role;
-}
-
-ResourceCounts count_instances(const ClusterState& cluster, ResourceIndex primitive,
+ResourceCounts count_instances(const ClusterState& cluster, ResourceIndex primitive, const WantedInstances& wanted,
                                std::optional<scheduler::NodeIndex> local) {
   const auto& resource = cluster.resources[primitive];
   ResourceCounts counts;
@@ -74,29 +37,24 @@ ResourceCounts count_instances(const ClusterState& cluster, ResourceIndex primit
     }
   }
   counts.max_active = resource.clone.max;
-  const auto role = wanted_role(cluster, primitive);
-  if (role != Role::stopped) counts.wanted = counts.max_active;
-  // A clone is complete if it runs wherever it can. It is down if it runs nowhere, even if no node is eligible.
-  if (counts.wanted > 1)
-    counts.wanted =
-        std::clamp<std::size_t>(count_eligible_nodes(cluster, primitive) * resource.clone.node_max, 1, counts.wanted);
-  if (resource.has_roles()) {
-    counts.max_promoted = resource.clone.promoted_max;
-    if (role == Role::promoted) counts.promoted_wanted = std::min(counts.wanted, *counts.max_promoted);
-  }
+  counts.wanted = wanted.active;
+  counts.promoted_wanted = wanted.promoted;
+  counts.maintenance = wanted.in_maintenance ? 1 : 0;
+  if (resource.has_roles()) counts.max_promoted = resource.clone.promoted_max;
   return counts;
 }
 
 ResourceTable count_resources(const Scrape& scrape, const ClusterState& cluster, const status::ClusterStatus& status) {
   ResourceTable table;
   const auto local = scheduler::find_node(cluster, scrape.local_node);
-  for (std::uint32_t i = 0; i < cluster.resources.size(); ++i) {
-    const auto& resource = cluster.resources[ResourceIndex(i)];
+  const auto wanted = wanted_instances(cluster);
+  for (const auto index : cluster.resources.indexes()) {
+    const auto& resource = cluster.resources[index];
     if (resource.kind == scheduler::ResourceKind::primitive && !resource.orphan)
-      table[resource.id] = count_instances(cluster, ResourceIndex(i), local);
+      table[resource.id] = count_instances(cluster, index, wanted[index], local);
   }
   for (const auto& line : status.resources) {
-    const auto found = table.find(std::string_view(line.id).substr(0, line.id.find(':')));
+    const auto found = table.find(model::primitive_id(line.id));
     if (found == table.end()) continue;
     if (line.failed) found->second.failed = 1;
     if (line.blocked) found->second.blocked = 1;
@@ -155,6 +113,8 @@ void write_resource_series(Writer& out, const Scrape& scrape, const ClusterState
   write("resource_max_active", "Instances that may be active in the cluster.", &ResourceCounts::max_active);
   write("resource_failed", "Whether an instance has failed and has not been recovered.", &ResourceCounts::failed);
   write("resource_blocked", "Whether recovery waits for an administrator.", &ResourceCounts::blocked);
+  write("resource_maintenance", "Whether the cluster leaves the resource to the administrator.",
+        &ResourceCounts::maintenance);
   out.gauge("resource_promoted_wanted", "Instances that should be promoted in the cluster.");
   for (const auto& [id, counts] : resources)
     if (counts.max_promoted) out.add({{"resource", id}}, counts.promoted_wanted);
@@ -163,6 +123,14 @@ void write_resource_series(Writer& out, const Scrape& scrape, const ClusterState
     if (counts.max_promoted) out.add({{"resource", id}}, *counts.max_promoted);
   out.gauge("resource_takeover_ready", "Whether the resource would fail over if its node were lost now.");
   for (const auto& [id, is_ready] : scrape.takeover_ready) out.add({{"resource", id}}, is_ready);
+  out.gauge("resource_takeover_unchecked", "Whether the node that would take over has not run the takeover checks.");
+  for (const auto& [id, is_ready] : scrape.takeover_ready)
+    out.add({{"resource", id}}, scrape.takeover_unchecked.contains(id));
+  out.counter("resource_failures_total", "Failed operations of the resource on any node.");
+  for (const auto& [id, counts] : resources) {
+    const auto found = scrape.events.failures.find(std::string(id));
+    out.add({{"resource", id}}, found == scrape.events.failures.end() ? 0 : found->second);
+  }
   write_failover_series(out, scrape.events, resources);
   write_operation_series(out, scrape.statistics, resources);
 }

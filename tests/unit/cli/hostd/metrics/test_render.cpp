@@ -5,6 +5,7 @@
 #include "cli/hostd/metrics/render/writer.hpp"
 #include "cli/hostd/protocol/metrics_address.hpp"
 #include "common/message/codes/event.hpp"
+#include "resmgr/cib/watchdog.hpp"
 
 using namespace relevo;
 using namespace relevo::cli::hostd::metrics;
@@ -47,6 +48,17 @@ std::string value_of(const Scrape& scrape, const std::string& name, const std::s
   const auto at = text.find(start);
   return at == std::string::npos ? "" : split(text.substr(at + start.size()), '\n').front();
 }
+
+std::string standby_attribute() { return pair_set("instance_attributes", "standby", "on"); }
+
+/// Returns constraints that ban the resource from n1 and n2. Their IDs start with `prefix`.
+std::string only_on_n3(const std::string& resource, const std::string& prefix) {
+  return fmt::format(R"(<rsc_location id="{1}-1" rsc="{0}" node="n1" score="-INFINITY"/>
+    <rsc_location id="{1}-2" rsc="{0}" node="n2" score="-INFINITY"/>)",
+                     resource, prefix);
+}
+
+pugi::xml_node state_of_n3(Scrape& scrape) { return scrape.cib.value().section("status").last_child(); }
 
 }  // namespace
 
@@ -94,6 +106,88 @@ TEST_CASE("A resource is not wanted if it is disabled, follows a disabled member
                 R"(<rsc_ticket id="t" rsc="D" ticket="T"/>)");
   CHECK(value_of(scrape, "resource_wanted", "A") == "1");
   for (const auto* id : {"B", "C", "D"}) CHECK(value_of(scrape, "resource_wanted", id) == "0");
+}
+
+TEST_CASE("A fence device is not wanted while no node can run it") {
+  const std::string device = R"(<primitive id="F" class="stonith" type="fence_dummy"/>)";
+  CHECK(value_of(scrape_of(device, "", only_on_n3("F", "l")), "resource_wanted", "F") == "1");
+  auto scrape = scrape_of(device, "", only_on_n3("F", "l"));
+  SECTION("in standby") { scrape = scrape_of(device, standby_attribute(), only_on_n3("F", "l")); }
+  SECTION("offline") { state_of_n3(scrape).attribute("crmd").set_value("offline"); }
+  CHECK(value_of(scrape, "resource_wanted", "F") == "0");
+}
+
+TEST_CASE("A service that belongs to one node is not wanted while that node is in standby, nor are its dependents") {
+  const auto resources =
+      "<group id=\"G\">" + primitive("A") + primitive("B") + "</group>" + primitive("C") + primitive("D");
+  const auto constraints = only_on_n3("A", "l") + R"(<rsc_colocation id="c" rsc="C" with-rsc="G" score="INFINITY"/>)";
+  for (const auto* id : {"A", "B", "C"}) {
+    CHECK(value_of(scrape_of(resources, "", constraints), "resource_wanted", id) == "1");
+    CHECK(value_of(scrape_of(resources, standby_attribute(), constraints), "resource_wanted", id) == "0");
+  }
+  CHECK(value_of(scrape_of(resources, standby_attribute(), constraints), "resource_wanted", "D") == "1");
+}
+
+TEST_CASE("A service is still wanted if a ban or the loss of its node leaves it nowhere to run") {
+  CHECK(value_of(scrape_of(primitive("A"), standby_attribute(), only_on_n3("A", "cli-ban-A")), "resource_wanted",
+                 "A") == "1");
+  auto scrape = scrape_of(primitive("A"), "", only_on_n3("A", "l"));
+  state_of_n3(scrape).attribute("crmd").set_value("offline");
+  CHECK(value_of(scrape, "resource_wanted", "A") == "1");
+}
+
+TEST_CASE("A resource is in maintenance if it is unmanaged or runs on a node in maintenance mode") {
+  auto scrape =
+      scrape_of(primitive("A") + primitive("B") + primitive("C", pair_set("meta_attributes", "is-managed", "false")),
+                pair_set("instance_attributes", "maintenance", "true"));
+  const std::string_view history = R"(<lrm id="3"><lrm_resources><lrm_resource id="A" class="ocf" provider="heartbeat"
+    type="Dummy"><lrm_rsc_op id="A_last_0" operation="start" call-id="1" rc-code="0" op-status="0" interval="0"
+    transition-key="1:1:0:x"/></lrm_resource></lrm_resources></lrm>)";
+  state_of_n3(scrape).append_buffer(history.data(), history.size());
+  for (const auto* id : {"A", "C"}) {
+    CHECK(value_of(scrape, "resource_maintenance", id) == "1");
+    CHECK(value_of(scrape, "resource_wanted", id) == "0");
+  }
+  CHECK(value_of(scrape, "resource_maintenance", "B") == "0");
+}
+
+TEST_CASE("An unchecked takeover counts as ready, and has a series of its own") {
+  auto scrape = scrape_of(primitive("A") + primitive("B"));
+  scrape.takeover_ready = {{"A", true}, {"B", true}};
+  scrape.takeover_unchecked = {"A"};
+  CHECK(value_of(scrape, "resource_takeover_ready", "A") == "1");
+  CHECK(value_of(scrape, "resource_takeover_unchecked", "A") == "1");
+  CHECK(value_of(scrape, "resource_takeover_unchecked", "B") == "0");
+}
+
+TEST_CASE("An SBD disk is lost if the membership daemon cannot use it or its header cannot be read") {
+  const auto lost = [](const std::string& usable, const nlohmann::json& header) {
+    auto scrape = scrape_of("");
+    scrape.local_node = "n3";
+    scrape.host["sbd"]["/dev/a"] = header;
+    const auto attributes = fmt::format(R"(<transient_attributes id="3"><instance_attributes id="s">
+      <nvpair id="w" name="{}" value="armed"/><nvpair id="d" name="{}" value="{}"/></instance_attributes></transient_attributes>)",
+                                        cib::watchdog_attribute::state, cib::watchdog_attribute::disks, usable);
+    state_of_n3(scrape).append_buffer(attributes.data(), attributes.size());
+    return render(scrape).find(R"(relevo_sbd_disks_lost{cluster="c",node="n3"} 1)") != std::string::npos;
+  };
+  CHECK_FALSE(lost("1/1", nlohmann::json::object()));
+  CHECK(lost("0/1", nlohmann::json::object()));
+  CHECK(lost("", nullptr));
+}
+
+TEST_CASE("The failures of a resource are counted once each, and the counter starts at 0") {
+  const auto failure = [](std::int64_t at, const char* instance) {
+    return events::event_entry({at},
+                               {msg::event::operation_failed("monitor", instance, "n1", msg::event::result_code(7))});
+  };
+  EventCounters counters({100});
+  counters.update({failure(99, "A"), failure(101, "A")}, {});
+  counters.update({failure(101, "A"), failure(102, "A:1")}, {});
+  auto scrape = scrape_of(primitive("A") + primitive("B"));
+  scrape.events = counters.counts();
+  CHECK(value_of(scrape, "resource_failures_total", "A") == "2");
+  CHECK(value_of(scrape, "resource_failures_total", "B") == "0");
 }
 
 TEST_CASE("The tolerated failures assume that the node with the most votes fails first") {
