@@ -55,6 +55,9 @@ std::optional<std::string> take_value(std::string_view& text) {
 EnvironmentFile parse_environment_file(std::string_view text) {
   EnvironmentFile file;
   const auto size = text.size();
+  // Editors on Windows start a file with a byte order mark, which is invisible to the administrator.
+  if (constexpr std::string_view byte_order_mark = "\xef\xbb\xbf"; text.starts_with(byte_order_mark))
+    text.remove_prefix(byte_order_mark.size());
   for (std::size_t line_number = 1; !text.empty();) {
     const auto start = text;
     const auto line = text.substr(0, text.find('\n'));

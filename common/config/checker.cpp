@@ -12,6 +12,11 @@ namespace {
 
 UserMessage section_label(std::string_view path) { return path.empty() ? msg::config::top_level() : verbatim(path); }
 
+/// Returns whether a word of the value starts with `#`.
+bool has_trailing_comment(std::string_view value) {
+  return std::ranges::any_of(words(value), [](const auto& word) { return word.starts_with('#'); });
+}
+
 class Checker {
  public:
   Checker(std::string_view file, ClusterConfig& out) : file_(file), out_(out) {}
@@ -38,6 +43,11 @@ class Checker {
       return fail(ErrorKind::invalid, msg::config::key_outside_section(file_, entry.line, entry.key));
     if (row == nullptr) return unknown_key(entry, path);
     if (auto ok = check_value(*row, entry, file_); !ok) return ok;
+    // The value stays as it is. Removing the comment would rename a cluster during a rolling upgrade, and an error
+    // would keep an upgraded node from starting.
+    if (row->use == Use::used && has_trailing_comment(entry.value))
+      out_.notes.push_back(
+          {Level::warning, msg::config::value_includes_comment(file_, entry.line, entry.key, entry.value)});
     // pcs writes these lines into every configuration. They ask for encryption and timestamps, which are always on.
     const bool asks_for_encryption =
         (entry.key == "crypto_cipher" || entry.key == "crypto_hash") && entry.value != "none";

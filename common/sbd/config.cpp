@@ -140,6 +140,8 @@ std::vector<std::string> variable_names() {
 }
 
 Result<Variables> parse_variables(std::string_view text) {
+  if (text.starts_with("\xff\xfe") || text.starts_with("\xfe\xff"))
+    return fail(ErrorKind::invalid, msg::sbd::file_is_utf16());
   const auto file = parse_environment_file(text);
   if (!file.invalid_lines.empty()) return fail(ErrorKind::invalid, msg::sbd::line_invalid(file.invalid_lines.front()));
   Variables variables;

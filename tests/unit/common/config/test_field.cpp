@@ -3,6 +3,7 @@
 #include <catch2/catch.hpp>
 
 #include "common/config/normalize_text.hpp"
+#include "common/message/codes/config.hpp"
 #include "tests/unit/common/config/files.hpp"
 
 using namespace relevo;
@@ -211,4 +212,16 @@ TEST_CASE("corosync.conf: Windows encodings, line endings and no-break spaces do
   CHECK(config::normalize_text("\xe2\x82\xac \xf0\x9f\x98\x80\r\n", "f") == "\xe2\x82\xac \xf0\x9f\x98\x80\n");
   CHECK(config::normalize_text(std::string("\xff\xfe\xac\x20\x3d\xd8\x00\xde", 8), "f") ==
         "\xe2\x82\xac\xf0\x9f\x98\x80");
+}
+
+TEST_CASE("a comment after a text value stays part of the value, and causes a warning") {
+  const auto warns = [](const std::string& line) {
+    return std::ranges::any_of(read(without_ids(line + "\n")).notes, [](const Note& note) {
+      return note.level == Level::warning && note.message.is(msg::config::value_includes_comment);
+    });
+  };
+  CHECK(read(without_ids("cluster_name: shop  # note\n")).totem.cluster_name == "shop  # note");
+  CHECK(warns("cluster_name: shop  # note"));
+  CHECK(warns("keyfile: /etc/relevo/key\t#old"));
+  CHECK_FALSE(warns("cluster_name: shop#2"));
 }

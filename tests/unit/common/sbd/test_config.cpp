@@ -34,6 +34,7 @@ TEST_CASE("an invalid SBD setting is an error instead of a default") {
       {"SBD_DEVICE='/a;/a'", msg::sbd::device_repeated},
       {"SBD_DEVICE=$(find_disk)", msg::sbd::path_invalid},
       {"SBD_DEVICE=\"/dev/a", msg::sbd::line_invalid},
+      {"\xff\xfeS", msg::sbd::file_is_utf16},
       {". /etc/other", msg::sbd::line_invalid},
       {"SBD_WATCHDOG_TIMEOUT=0", msg::sbd::seconds_invalid},
       {"SBD_WATCHDOG_TIMEOUT=1500ms", msg::sbd::seconds_invalid},
@@ -49,6 +50,13 @@ TEST_CASE("an invalid SBD setting is an error instead of a default") {
     REQUIRE_FALSE(config);
     CHECK_FALSE(config.error().reason.find(code).empty());
   }
+}
+
+TEST_CASE("a byte order mark at the start of the SBD file is skipped") {
+  const std::string mark = "\xef\xbb\xbf";
+  for (const auto* comment : {"", "# about\n"})
+    CHECK(sbd::parse_variables(mark + comment + "SBD_DEVICE=/dev/a\n").value().at("SBD_DEVICE") == "/dev/a");
+  CHECK(sbd::with_variables(mark + "A=1\nB=2\n", {{"A", "3"}}) == mark + "A=3\nB=2\n");
 }
 
 TEST_CASE("an edit keeps comments, replaces duplicates and quotes values for the shell") {
