@@ -1,4 +1,6 @@
 """The agent that writes mails: what a mail has in it, and when there is none. A program in PATH takes the place of sendmail."""
+import email
+import email.policy
 import os
 import subprocess
 import tempfile
@@ -31,8 +33,9 @@ def run(facts, sendmail=True, host=None, members="", **options):
 
 
 code, said, mail = run(NODE, **{"from": "cluster@example.com"})
+MIME = ["MIME-Version: 1.0", "Content-Type: text/plain; charset=UTF-8", "Content-Transfer-Encoding: 8bit"]
 head = mail.split("\n\n")[0].splitlines()
-expect((code, said) == (0, "") and head == ["To: ops@example.com", "From: cluster@example.com", "Subject: [cluster] node nodo2: lost"], f"a lost node is in the subject: {head} {said}")
+expect((code, said) == (0, "") and head == ["To: ops@example.com", "From: cluster@example.com", "Subject: [cluster] node nodo2: lost", *MIME], f"a lost node is in the subject: {head} {said}")
 expect("2023-11-14 22:13:20 UTC" in mail and "Node nodo2 has left the cluster" in mail and "desc=" not in mail, "the body describes the event in a sentence")
 
 
@@ -48,7 +51,13 @@ expect(senders(NODE, "nodo3 nodo1", all_nodes="true") == ["nodo3", "nodo1"], "wi
 expect(senders(JOINED, "nodo1 nodo2", RELEVO_ALERT_TEST="1") == ["nodo1", "nodo2"], "a test message is sent from any node")
 expect(run(MONITOR)[2] == "", "a monitor that finds all well sends nothing")
 expect("Subject: [cluster] web: monitor on nodo2: not running" in run({**MONITOR, "rc": "7", "desc": "not running"})[2], "one that does not, does")
-expect(len(run({**NODE, "desc": "lost\nBcc: all@example.com"})[2].split("\n\n")[0].splitlines()) == 2, "no value makes a header of its own")
+expect(len(run({**NODE, "desc": "lost\nBcc: all@example.com"})[2].split("\n\n")[0].splitlines()) == 2 + len(MIME), "no value makes a header of its own")
+VALUE = "año 日本語 😀 " * 6 + "=?_ 100%"
+mail = run({**NODE, "kind": "attribute", "attribute_name": "sala", "attribute_value": VALUE}, **{"from": "Clúster <cluster@example.com>"})[2]
+parsed = email.message_from_bytes(mail.encode(), policy=email.policy.default)
+expect(all(line.isascii() and len(line) <= 76 for line in mail.split("\n\n")[0].splitlines()), "the header lines are short and ASCII")
+expect((parsed["Subject"], parsed["From"]) == (f"[cluster] node nodo2: sala={VALUE}", "Clúster <cluster@example.com>") and VALUE in parsed.get_content(),
+       "a mail reader decodes the subject, the sender and the body")
 code, said, mail = run({**NODE, "recipient": ""})
 expect(code == 1 and "recipient add" in said and not mail, "without a recipient it says what is missing")
 code, said, mail = run(NODE, sendmail=False)
