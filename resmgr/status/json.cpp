@@ -61,6 +61,8 @@ json resources_of(const ClusterView& cluster) {
 
 }  // namespace
 
+std::string nodes_json(const ClusterView& cluster) { return list_of(cluster.nodes, node).dump(2); }
+
 std::string resources_json(const ClusterView& cluster) { return resources_of(cluster).dump(2); }
 
 std::string failover_json(const std::vector<forecast::Readiness>& failover) {

@@ -12,6 +12,8 @@ namespace relevo::status {
 [[nodiscard]] std::string to_json(const ClusterView& cluster, const std::vector<forecast::Readiness>* failover = nullptr);
 /// Returns only the member `failover`.
 [[nodiscard]] std::string failover_json(const std::vector<forecast::Readiness>& failover);
+/// Returns only the member `nodes`.
+[[nodiscard]] std::string nodes_json(const ClusterView& cluster);
 /// Only the list of resources.
 [[nodiscard]] std::string resources_json(const ClusterView& cluster);
 

@@ -102,8 +102,8 @@ status resources [RESOURCE|TAG] [node=NODE] [--node NODE] [--hide-inactive] [--j
   Show which resources run on which nodes.
 status failover [--json]
   Show for each active resource whether it would fail over if its node were lost now.
-status nodes [corosync|both]
-status nodes config [--corosync_conf FILE]
+status nodes [corosync|both] [--json]
+status nodes config [--corosync_conf FILE] [--json]
   Show the status of the nodes.
 status cluster|corosync|quorum|xml
 status pcsd [NODE...]

@@ -11,6 +11,7 @@
 #include "cli/cluster_admin/config_target.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/status_filter.hpp"
+#include "cli/compat/pcs/status_nodes_json.hpp"
 #include "cli/node_admin/node_status.hpp"
 #include "cli/reports/quorum_text.hpp"
 #include "cli/session/session.hpp"
@@ -162,6 +163,7 @@ Status configured_nodes_in_file(const Arguments& arguments) {
   const auto file = cluster_admin::read_config({.file = arguments.option("--corosync_conf")});
   const auto listed = file ? config::links_in(file->text) : pass(file.error());
   if (!listed) return pass(listed.error());
+  if (arguments.json) return print_nodes_json(arguments, node_admin::NodeView::config, listed->nodes);
   const auto session = Session::open(arguments);
   if (!session) return pass(session.error());
   fmt::print("Corosync Nodes:\n {}\nPacemaker Nodes:\n {}\n", join(listed->nodes, " "),
@@ -174,7 +176,7 @@ Status nodes(Arguments arguments) {
   if (!view || !arguments.empty()) return usage_error("status nodes");
   if (view == node_admin::NodeView::config && arguments.options.contains("--corosync_conf"))
     return configured_nodes_in_file(arguments);
-  return node_admin::print_node_status(arguments, *view);
+  return arguments.json ? print_nodes_json(arguments, *view) : node_admin::print_node_status(arguments, *view);
 }
 
 /// Runs `status wait [TIMEOUT]`.
