@@ -216,11 +216,11 @@ TEST_CASE("corosync.conf: Windows encodings, line endings and no-break spaces do
 
 TEST_CASE("a comment after a text value stays part of the value, and causes a warning") {
   const auto warns = [](const std::string& line) {
-    return std::ranges::any_of(read(without_ids(line + "\n")).notes, [](const Note& note) {
+    return std::ranges::any_of(read(without_ids("transport: udpu\n" + line + "\n")).notes, [](const Note& note) {
       return note.level == Level::warning && note.message.is(msg::config::value_includes_comment);
     });
   };
-  CHECK(read(without_ids("cluster_name: shop  # note\n")).totem.cluster_name == "shop  # note");
+  CHECK(read(without_ids("transport: udpu\ncluster_name: shop  # note\n")).totem.cluster_name == "shop  # note");
   CHECK(warns("cluster_name: shop  # note"));
   CHECK(warns("keyfile: /etc/relevo/key\t#old"));
   CHECK_FALSE(warns("cluster_name: shop#2"));

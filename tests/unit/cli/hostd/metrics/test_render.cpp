@@ -60,6 +60,11 @@ std::string only_on_n3(const std::string& resource, const std::string& prefix) {
 
 pugi::xml_node state_of_n3(Scrape& scrape) { return scrape.cib.value().section("status").last_child(); }
 
+void stop_n3(Scrape& scrape) {
+  for (const auto& [name, value] : {std::pair{"in_ccm", "false"}, {"crmd", "offline"}, {"expected", "down"}})
+    state_of_n3(scrape).attribute(name).set_value(value);
+}
+
 }  // namespace
 
 TEST_CASE("Label values are escaped, and an empty family is omitted") {
@@ -113,7 +118,7 @@ TEST_CASE("A fence device is not wanted while no node can run it") {
   CHECK(value_of(scrape_of(device, "", only_on_n3("F", "l")), "resource_wanted", "F") == "1");
   auto scrape = scrape_of(device, "", only_on_n3("F", "l"));
   SECTION("in standby") { scrape = scrape_of(device, standby_attribute(), only_on_n3("F", "l")); }
-  SECTION("offline") { state_of_n3(scrape).attribute("crmd").set_value("offline"); }
+  SECTION("offline") { stop_n3(scrape); }
   CHECK(value_of(scrape, "resource_wanted", "F") == "0");
 }
 
@@ -132,7 +137,7 @@ TEST_CASE("A service is still wanted if a ban or the loss of its node leaves it 
   CHECK(value_of(scrape_of(primitive("A"), standby_attribute(), only_on_n3("A", "cli-ban-A")), "resource_wanted",
                  "A") == "1");
   auto scrape = scrape_of(primitive("A"), "", only_on_n3("A", "l"));
-  state_of_n3(scrape).attribute("crmd").set_value("offline");
+  stop_n3(scrape);
   CHECK(value_of(scrape, "resource_wanted", "A") == "1");
 }
 
