@@ -97,7 +97,8 @@ MAY_INCLUDE: dict[str, list[str]] = {
     **{stage: [*MODEL, "resmgr/cib/attributes", *SCHEDULER_INTERFACE, *SCHEDULER_STAGES[:i]]
        for i, stage in enumerate(SCHEDULER_STAGES)},
     "resmgr/scheduler": [*MODEL, *SCHEDULER_STAGES],
-    "resmgr/executor": [*PURE_COMMON, "resmgr/secrets/cipher.hpp", "resmgr/model", "common/systemd/types.hpp"],
+    "resmgr/executor": [*PURE_COMMON, "resmgr/secrets/cipher.hpp", "resmgr/secrets/output_mask.hpp", "resmgr/model",
+                        "common/systemd/types.hpp"],
     "resmgr/fencer": [*SCHEDULER, OPERATION],
     "resmgr/planner": SCHEDULER,
     "resmgr/manifest/state": SCHEDULER,
