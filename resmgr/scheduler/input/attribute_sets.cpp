@@ -59,13 +59,6 @@ bool evaluate_op_expression(const pugi::xml_node& element, const RuleContext& co
   return !interval || (context.interval && parse_duration(*interval) == context.interval);
 }
 
-/// Returns the precedence of an attribute set. The set with the higher value wins.
-int rank_of(const pugi::xml_node& set) {
-  if (xml::attribute_or(set, "id") == "cib-bootstrap-options")
-    return Score::infinity + 1;  // The command line tools write to this set, so it overrides all others.
-  return model::parse_score(xml::attribute_or(set, "score", "0")).value_or(Score(0)).value;
-}
-
 }  // namespace
 
 std::string expand_captures(std::string_view text, const PatternMatch* match) {
@@ -98,22 +91,6 @@ std::optional<std::string_view> value_of(const std::vector<Attribute>& attribute
 
 void AttributeSets::may_change_at(WallTime at) {
   if (at > now_ && (!changes_at_ || at < *changes_at_)) changes_at_ = at;
-}
-
-pugi::xml_node AttributeSets::resolve(const pugi::xml_node& element) {
-  const auto reference = xml::attribute(element, "id-ref");
-  if (!reference) return element;
-  if (by_id_.empty()) {
-    std::vector<pugi::xml_node> stack{configuration_};
-    while (!stack.empty()) {
-      const auto at = stack.back();
-      stack.pop_back();
-      if (const auto id = xml::attribute(at, "id")) by_id_.emplace(*id, at);
-      for (auto inner = xml::first_element(at); inner; inner = xml::next_element(inner)) stack.push_back(inner);
-    }
-  }
-  const auto found = by_id_.find(*reference);
-  return found == by_id_.end() ? pugi::xml_node() : found->second;
 }
 
 std::optional<WallTime> AttributeSets::date(std::string_view text, std::string_view element_id) {
@@ -171,22 +148,10 @@ bool AttributeSets::evaluate(const pugi::xml_node& element, const RuleContext& c
 
 void AttributeSets::collect(std::initializer_list<pugi::xml_node> owners, const char* set_name,
                             const RuleContext& context, std::vector<Attribute>& into) {
-  std::vector<std::pair<int, pugi::xml_node>> sets;
-  for (const auto& owner : owners)
-    for (auto child = owner.last_child(); child; child = child.previous_sibling())
-      if (child.name() == std::string_view(set_name))
-        if (const auto set = resolve(child)) sets.emplace_back(rank_of(set), set);
-  if (sets.size() > 1)
-    std::stable_sort(sets.begin(), sets.end(), [](const auto& a, const auto& b) { return a.first > b.first; });
-  for (const auto& [rank, set] : sets) {
+  for (const auto& set : reader_.sets(owners, set_name)) {
     if (const auto rule = set.child("rule"); rule && !is_true(rule, context)) continue;
-    for (auto child = set.child("nvpair"); child; child = child.next_sibling("nvpair")) {
-      const auto pair = resolve(child);
-      const auto name = xml::attribute(child, "name") ? xml::attribute(child, "name") : xml::attribute(pair, "name");
-      const auto value = xml::attribute(pair, "value");
-      // The value `#default` is equivalent to omitting the pair.
-      if (name && value && *value != "#default" && !value_of(into, *name)) into.push_back({*name, *value});
-    }
+    for (const auto& setting : reader_.settings_in(set))
+      if (!value_of(into, setting.name)) into.push_back({setting.name, setting.value});
   }
 }
 

@@ -1,15 +1,15 @@
-// Reads attribute sets (`meta_attributes`, `instance_attributes`, `utilization` and others) and evaluates the rules
-// that enable them. Location rules and alerts use the same code.
+// Evaluates the rules that enable attribute sets, and merges the sets that rules::AttributeReader has read.
+// Location rules and alerts use the same code.
 #pragma once
 
 #include <optional>
 #include <string>
 #include <string_view>
-#include <unordered_map>
 #include <vector>
 
 #include <pugixml.hpp>
 
+#include "resmgr/rules/attribute_reader.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
 
 namespace relevo::scheduler {
@@ -41,7 +41,7 @@ class AttributeSets {
  public:
   /// `notes` receives warnings and may be null. The configuration and `notes` must outlive this object.
   AttributeSets(const pugi::xml_node& configuration, WallTime now, std::chrono::seconds utc_offset, Notes* notes)
-      : configuration_(configuration), now_(now), utc_offset_(utc_offset), notes_(notes) {}
+      : reader_(configuration), now_(now), utc_offset_(utc_offset), notes_(notes) {}
 
   /// Creates an evaluator for use after read_cluster_state(). It reports no warnings, so that none appears twice.
   explicit AttributeSets(const ClusterState& cluster)
@@ -51,13 +51,13 @@ class AttributeSets {
   [[nodiscard]] bool is_true(const pugi::xml_node& rule, const RuleContext& context);
   /// Appends the name-value pairs of all enabled sets named `set_name` in the `owners`.
   ///
-  /// The first value of a name wins. The precedence is: values already in `into`, the set with the higher score, the
-  /// earlier owner, and the later set within one owner.
+  /// The first value of a name wins. Values that are already in `into` come first, and the others follow in the order
+  /// of rules::AttributeReader::sets().
   void collect(std::initializer_list<pugi::xml_node> owners, const char* set_name, const RuleContext& context,
                std::vector<Attribute>& into);
   /// Returns the target of the element's `id-ref`, or the element itself if it has none.
   /// Returns an empty node if the target does not exist.
-  pugi::xml_node resolve(const pugi::xml_node& element);
+  pugi::xml_node resolve(const pugi::xml_node& element) { return reader_.resolve(element); }
   /// Parses an ISO 8601 date. For invalid text, returns nothing and adds a warning that names the element `element_id`.
   std::optional<WallTime> date(std::string_view text, std::string_view element_id);
   /// Returns the earliest future time at which a result computed so far may change.
@@ -70,12 +70,11 @@ class AttributeSets {
   bool evaluate(const pugi::xml_node& element, const RuleContext& context, std::size_t depth, std::size_t& visited);
   bool evaluate_date_expression(const pugi::xml_node& element);
 
-  pugi::xml_node configuration_;
+  rules::AttributeReader reader_;
   WallTime now_;
   std::chrono::seconds utc_offset_;
   Notes* notes_;
   std::optional<WallTime> changes_at_{};
-  std::unordered_map<std::string_view, pugi::xml_node> by_id_;  ///< Built when the first id-ref is resolved.
 };
 
 }  // namespace relevo::scheduler
