@@ -7,15 +7,13 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/node_membership.hpp"
 
 namespace relevo::cli::node_admin {
 namespace {
 
 bool is_member(const cib::Document& document, std::string_view id) {
-  const auto state = xml::child(document.section("status"), "node_state", id);
-  const auto value = xml::attribute_or(state, "in_ccm", "false");
-  // Pacemaker writes a timestamp since 2.1.7, and a boolean before.
-  return parse_bool(value).value_or(parse_uint(value).value_or(0) > 0);
+  return cib::read_membership(xml::child(document.section("status"), "node_state", id)).is_member;
 }
 
 /// Returns the edit that removes a node from the configuration and from the status section.

@@ -12,6 +12,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/metadata/catalogue.hpp"
+#include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/meta_attributes.hpp"
 #include "resmgr/secrets/parameters.hpp"
 
@@ -79,7 +80,7 @@ model::IsSecret secrets_in(edit::MetadataLoader load_metadata, const cib::Docume
     const auto agent = element ? std::optional(edit::agent_of(element)) : agent_from_history(history, resource);
     if (!agent) return false;
     // An agent that is missing on this host may mark the parameter as private on the hosts that have it.
-    const bool is_parameter = (agent->standard == "ocf" || agent->standard == "stonith") &&
+    const bool is_parameter = model::agent_class(agent->standard).has_metadata &&
                               model::find_option(model::meta_attributes(), parameter) == nullptr;
     return (is_parameter && load_metadata && !load_metadata(*agent)) || is_secret(load_metadata, *agent, parameter);
   };

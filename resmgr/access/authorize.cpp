@@ -13,6 +13,7 @@
 #include "resmgr/cib/configuration_only.hpp"
 #include "resmgr/cib/limits.hpp"
 #include "resmgr/cib/patch.hpp"
+#include "resmgr/model/instance_name.hpp"
 
 namespace relevo::acls {
 namespace {
@@ -122,7 +123,7 @@ Status check_write_cib(const cib::Document& document, const Policy& policy) {
 }
 
 Status check_write_resource(const cib::Document& document, const Policy& policy, std::string_view resource) {
-  const auto id = resource.substr(0, resource.rfind(':'));
+  const auto id = model::primitive_id(resource);
   // The whole section also stands for a resource that only the status has.
   auto top = document.section("resources");
   for (const auto& found : top.select_nodes("* | .//group | .//primitive"))

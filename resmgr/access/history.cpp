@@ -8,6 +8,7 @@
 #include "resmgr/cib/patch.hpp"
 #include "resmgr/events/log/configuration_summary.hpp"
 #include "resmgr/events/log/legacy_text.hpp"
+#include "resmgr/model/instance_name.hpp"
 
 namespace relevo::acls {
 namespace {
@@ -53,7 +54,7 @@ class HistoryFilter {
   [[nodiscard]] UserMessage filter_event(const UserMessage& item) const {
     if (!shows_events_ || !item.code().starts_with("event.")) return {};
     const auto instance = item.argument("resource").text();
-    if (!instance.empty() && !objects_.contains(instance.substr(0, instance.rfind(':')))) return {};
+    if (!instance.empty() && !objects_.contains(model::primitive_id_string(instance))) return {};
     // Free text, such as the output of an agent, can quote a parameter.
     auto shown = item.map_verbatim([](std::string_view) { return std::string(model::hidden_secret); });
     for (const auto* name : {"resource", "node", "nodes", "from", "task", "action", "client", "origin", "delegate",

@@ -10,6 +10,7 @@
 #include "resmgr/cib/notices.hpp"
 #include "resmgr/cib/sections.hpp"
 #include "resmgr/cib/validate.hpp"
+#include "resmgr/model/instance_name.hpp"
 #include "resmgr/model/secret.hpp"
 #include "resmgr/model/takeover_attribute.hpp"
 
@@ -99,7 +100,7 @@ void mask_status(const cib::Document& document, const cib::Document& view, const
   const auto visibility = parameter_visibility(document, view);
   for (const auto& found : view.section("status").select_nodes(".//lrm_resource")) {
     const auto instance = xml::attribute_or(found.node(), "id");
-    const auto known = visibility.find(instance.substr(0, instance.rfind(':')));
+    const auto known = visibility.find(model::primitive_id(instance));
     // The commands would take the history of a hidden resource for that of a removed one, and predict a stop.
     if (known != visibility.end() && !visible_ids.contains(known->first))
       found.parent().remove_child(found.node());

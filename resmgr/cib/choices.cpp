@@ -4,6 +4,7 @@
 #include "common/message/codes/cib.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/validate.hpp"
+#include "resmgr/model/agent_class.hpp"
 
 namespace relevo::cib {
 namespace {
@@ -26,13 +27,15 @@ UserMessage primitive(const pugi::xml_node& node) {
     return has(node, "class") || has(node, "type") || has(node, "provider") ? msg::cib::template_with_agent()
                                                                             : UserMessage();
   if (!has(node, "class") || !has(node, "type")) return msg::cib::agent_missing();
-  if (xml::attribute_or(node, "class") == "ocf" && !has(node, "provider")) return msg::cib::provider_missing();
+  if (model::agent_class(xml::attribute_or(node, "class")).has_provider && !has(node, "provider"))
+    return msg::cib::provider_missing();
   return {};
 }
 
 UserMessage rsc_template(const pugi::xml_node& node) {
-  return xml::attribute_or(node, "class") == "ocf" && !has(node, "provider") ? msg::cib::provider_missing()
-                                                                             : UserMessage();
+  return model::agent_class(xml::attribute_or(node, "class")).has_provider && !has(node, "provider")
+             ? msg::cib::provider_missing()
+             : UserMessage();
 }
 
 UserMessage clone(const pugi::xml_node& node) {

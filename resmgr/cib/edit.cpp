@@ -1,8 +1,11 @@
 // Operations for what people ask for; see edit.hpp.
 #include "resmgr/cib/edit.hpp"
 
+#include <algorithm>
+
 #include "common/xml/chars.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/rules/attribute_reader.hpp"
 
 namespace relevo::cib::edit {
 namespace {
@@ -20,6 +23,14 @@ std::vector<pugi::xml_node> plain_blocks(const PairOwner& owner) {
 pugi::xml_node find_pair(const pugi::xml_node& block, std::string_view name) {
   for (auto pair = xml::child(block, "nvpair"); pair; pair = pair.next_sibling("nvpair"))
     if (xml::attribute_or(pair, "name") == name && xml::attribute(pair, "id")) return pair;
+  return {};
+}
+
+/// Returns the pair of the plain blocks that takes precedence. A change of any other pair would have no effect.
+pugi::xml_node effective_pair(const PairOwner& owner, std::string_view name) {
+  const auto blocks = plain_blocks(owner);
+  for (const auto& block : rules::own_sets(owner.node, owner.block.c_str()))
+    if (const auto pair = find_pair(block, name); pair && std::ranges::find(blocks, block) != blocks.end()) return pair;
   return {};
 }
 
@@ -72,16 +83,13 @@ PairOwner resource_pairs(const Document& document, std::string_view id, const st
 }
 
 std::optional<std::string> pair_value(const PairOwner& owner, std::string_view name) {
-  for (const auto& block : plain_blocks(owner))
-    if (const auto pair = find_pair(block, name)) return std::string(xml::attribute_or(pair, "value"));
-  return std::nullopt;
+  const auto pair = effective_pair(owner, name);
+  return pair ? std::optional(std::string(xml::attribute_or(pair, "value"))) : std::nullopt;
 }
 
 Operations set_pair(const Document& document, const PairOwner& owner, std::string_view name, std::string_view value) {
   const auto blocks = plain_blocks(owner);
-  pugi::xml_node pair;
-  for (const auto& block : blocks)
-    if (!pair) pair = find_pair(block, name);
+  const auto pair = effective_pair(owner, name);
   const auto block_id = pair              ? id_of(pair.parent())
                         : !blocks.empty() ? id_of(blocks.front())
                                           : free_id(document, owner.set.empty() ? owner.new_block_id : owner.set);

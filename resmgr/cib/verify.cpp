@@ -11,6 +11,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/limits.hpp"
 #include "resmgr/cib/properties.hpp"
+#include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/cluster_options.hpp"
 #include "resmgr/rules/unreadable.hpp"
 
@@ -30,7 +31,7 @@ void check_fencing(const Document& document, Notes& notes) {
   }
   bool has_device = bool_option(document, "have-watchdog");
   each_element(document.section("resources"), [&](const pugi::xml_node& node) {
-    if (xml::attribute_or(node, "class") == "stonith") has_device = true;
+    if (model::is_fence_class(xml::attribute_or(node, "class"))) has_device = true;
   });
   if (has_device) return;
   notes.push_back({Level::error, msg::cib::no_fence_device()});

@@ -5,6 +5,8 @@
 
 #include <nlohmann/json.hpp>
 
+#include "resmgr/model/instance_name.hpp"
+
 namespace relevo::resmgr {
 
 void OperationStatistics::advance(Instant now) {
@@ -21,7 +23,7 @@ void OperationStatistics::add(const executor::Operation& operation, Instant star
   const auto provider = operation.provider.empty() ? std::string() : operation.provider + ":";
   durations_[{operation.klass + ":" + provider + operation.type, operation.task}].add(took_ms);
   if (operation.timeout.count() <= 0) return;
-  auto& highest = ratios_[{operation.resource.substr(0, operation.resource.find(':')), operation.task}];
+  auto& highest = ratios_[{model::primitive_id_string(operation.resource), operation.task}];
   highest = std::max(highest, static_cast<double>(took_ms) / static_cast<double>(operation.timeout.count()));
 }
 

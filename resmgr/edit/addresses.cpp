@@ -6,6 +6,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/virtual_addresses.hpp"
+#include "resmgr/rules/attribute_reader.hpp"
 
 namespace relevo::edit {
 namespace {
@@ -13,12 +14,11 @@ namespace {
 /// Calls `inspect(resource ID, address)` for each virtual IP in the configuration.
 template <class Look>
 void for_each_address(const cib::Document& document, const Look& inspect) {
+  rules::AttributeReader reader(document.configuration());
   for (const auto& resource : primitives_in(document.section("resources"))) {
     if (!is_virtual_address(agent_of(resource), "ip")) continue;
-    for (const auto& set : resource.children("instance_attributes"))
-      for (const auto& pair : set.children("nvpair"))
-        if (xml::attribute_or(pair, "name") == "ip")
-          inspect(std::string(xml::attribute_or(resource, "id")), std::string(xml::attribute_or(pair, "value")));
+    for (const auto& ip : reader.possible_values({resource}, "instance_attributes", "ip"))
+      inspect(std::string(xml::attribute_or(resource, "id")), std::string(ip.value));
   }
 }
 

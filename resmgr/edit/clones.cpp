@@ -10,6 +10,7 @@
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/references.hpp"
 #include "resmgr/edit/resource_settings.hpp"
+#include "resmgr/model/agent_class.hpp"
 
 namespace relevo::edit {
 namespace {
@@ -27,7 +28,7 @@ void check_promotable(const EditContext& context, const pugi::xml_node& resource
                       EditResult& change) {
   for (const auto& primitive : primitives_in(resource)) {
     const auto agent = agent_of(primitive);
-    if (agent.standard != "ocf") continue;
+    if (!model::agent_class(agent.standard).is_promotable) continue;
     const auto metadata = load_metadata(agent);
     if (!metadata || metadata->api != "1.1" || (metadata->has_action("promote") && metadata->has_action("demote")))
       continue;
@@ -50,9 +51,12 @@ void check_clone_options(const EditContext& context, const pugi::xml_node& resou
   for (const std::string_view option : {"globally-unique", "promotable"}) {
     if (!parse_bool(value_or(options, option)).value_or(false)) continue;
     // A primitive that uses a template has no class of its own.
-    for (const auto& primitive : primitives_in(resource))
-      if (const auto agent = agent_of(primitive); !agent.standard.empty() && agent.standard != "ocf")
+    for (const auto& primitive : primitives_in(resource)) {
+      const auto agent = agent_of(primitive);
+      const auto& agents = model::agent_class(agent.standard);
+      if (!agent.standard.empty() && !(option == "promotable" ? agents.is_promotable : agents.allows_unique_clones))
         change.add_error(msg::resource_edit::clone_option_needs_ocf(option, id_text(primitive), to_string(agent)));
+    }
     if (option == "promotable") check_promotable(context, resource, load_metadata, change);
   }
 }
@@ -88,7 +92,7 @@ EditResult make_clone(const EditContext& context, const std::string& id, const C
     return change;
   }
   for (const auto& primitive : primitives_in(*found))
-    if (agent_of(primitive).standard == "stonith")
+    if (model::is_fence_class(agent_of(primitive).standard))
       change.add_forceable_error(context, msg::edit::cloning_fence_device(id_text(primitive)));
   auto top_level = kind == "primitive" ? move_to_top_level(draft, *found, change) : *found;
   wrap_in_clone(draft, context, top_level, {clone.id, merged_pairs({}, clone.options)}, load_metadata, change);

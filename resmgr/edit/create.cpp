@@ -13,6 +13,7 @@
 #include "resmgr/edit/parameters.hpp"
 #include "resmgr/edit/resource_settings.hpp"
 #include "resmgr/edit/unsupported.hpp"
+#include "resmgr/model/agent_class.hpp"
 
 namespace relevo::edit {
 namespace {
@@ -101,7 +102,7 @@ EditResult create(const EditContext& context, const NewResource& wanted, const M
   if (metadata) check_parameters(context, wanted.id, wanted.agent, *metadata, wanted.parameters, true, change);
   check_address(context, wanted.id, wanted.agent, wanted.parameters, probe, change);
   operations = with_defaults(std::move(operations), metadata ? &*metadata : nullptr,
-                             wanted.only_monitors || wanted.agent.standard == "stonith", change);
+                             wanted.only_monitors || model::is_fence_class(wanted.agent.standard), change);
   warn_about_meta(wanted.meta, change);
 
   Draft draft(context.document);
@@ -109,7 +110,7 @@ EditResult create(const EditContext& context, const NewResource& wanted, const M
       wanted.group.empty() ? pugi::xml_node() : find_or_create_group(draft, wanted.group, wanted.position, change);
   if (!change.errors.empty()) return change;
   auto completed = wanted;
-  if (metadata && wanted.agent.standard == "stonith") {
+  if (metadata && model::is_fence_class(wanted.agent.standard)) {
     completed.meta = merged_pairs(wanted.meta, with_unfencing({}, *metadata));
     if (const auto given = value_or(wanted.meta, "provides");
         !given.empty() && given != value_or(completed.meta, "provides"))

@@ -14,6 +14,7 @@
 #include "resmgr/edit/draft.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/pairs.hpp"
+#include "resmgr/model/agent_class.hpp"
 
 namespace relevo::edit {
 namespace {
@@ -42,7 +43,7 @@ std::vector<std::string> missing_devices(const cib::Document& document, const st
   std::vector<std::string> missing;
   for (const auto& id : devices) {
     const auto found = find_resource(document, id);
-    if (!found || xml::attribute_or(*found, "class") != "stonith") missing.push_back(id);
+    if (!found || !model::is_fence_class(xml::attribute_or(*found, "class"))) missing.push_back(id);
   }
   return missing;
 }

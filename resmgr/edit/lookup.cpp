@@ -9,6 +9,7 @@
 #include "common/message/codes/general.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/history/node_history.hpp"
+#include "resmgr/model/instance_name.hpp"
 
 namespace relevo::edit {
 namespace {
@@ -72,7 +73,7 @@ bool has_history(const cib::Document& document, std::string_view id) {
   for (const auto& state : document.section("status").children("node_state"))
     for (const auto resource : op_history::NodeHistory(state).resources()) {
       const auto recorded = resource.id();
-      if (!recorded.empty() && (recorded == id || recorded.substr(0, recorded.rfind(':')) == id)) return true;
+      if (!recorded.empty() && (recorded == id || model::primitive_id(recorded) == id)) return true;
     }
   return false;
 }

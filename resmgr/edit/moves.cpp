@@ -6,22 +6,22 @@
 #include <fmt/format.h>
 
 #include "common/base/text.hpp"
+#include "resmgr/model/instance_name.hpp"
 
 namespace relevo::edit {
 
 std::string moves_text(const ResourceLocations& before, const ResourceLocations& after) {
   constexpr std::size_t max_listed = 5;
   std::vector<std::string> moves;
-  const auto name = [](const std::string& instance) { return instance.substr(0, instance.find(':')); };
   for (const auto& [id, node] : after) {
     const auto old = before.find(id);
     if (old == before.end())
-      moves.push_back(fmt::format("{} started on {}", name(id), node));
+      moves.push_back(fmt::format("{} started on {}", model::primitive_id(id), node));
     else if (old->second != node)
-      moves.push_back(fmt::format("{} moved from {} to {}", name(id), old->second, node));
+      moves.push_back(fmt::format("{} moved from {} to {}", model::primitive_id(id), old->second, node));
   }
   for (const auto& [id, node] : before)
-    if (!after.contains(id)) moves.push_back(fmt::format("{} stopped on {}", name(id), node));
+    if (!after.contains(id)) moves.push_back(fmt::format("{} stopped on {}", model::primitive_id(id), node));
   if (moves.size() <= max_listed) return join(moves, ", ");
   const auto rest = moves.size() - max_listed;
   moves.resize(max_listed);

@@ -11,6 +11,7 @@
 #include "resmgr/cib/edit.hpp"
 #include "resmgr/edit/constraint_checks.hpp"
 #include "resmgr/model/meta_attributes.hpp"
+#include "resmgr/rules/attribute_reader.hpp"
 
 namespace relevo::edit {
 namespace {
@@ -51,9 +52,10 @@ void update_block(const Draft& draft, pugi::xml_node owner, const char* tag, con
     if (!block.child("rule") && !xml::attribute(block, "id-ref")) blocks.push_back(block);
   for (const auto& [name, value] : pairs) {
     std::vector<pugi::xml_node> found;
-    for (const auto& block : blocks)
+    // The pair that takes precedence comes first. A change of any other pair would have no effect.
+    for (const auto& block : rules::own_sets(owner, tag))
       for (const auto& pair : block.children("nvpair"))
-        if (xml::attribute_or(pair, "name") == name) found.push_back(pair);
+        if (!block.child("rule") && xml::attribute_or(pair, "name") == name) found.push_back(pair);
     if (value.empty()) {
       for (auto& pair : found) pair.parent().remove_child(pair);
     } else if (!found.empty()) {

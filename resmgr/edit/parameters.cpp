@@ -10,8 +10,10 @@
 #include "resmgr/edit/fence_devices.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/resource_settings.hpp"
+#include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/cluster_options.hpp"
 #include "resmgr/model/stored_secret.hpp"
+#include "resmgr/rules/attribute_reader.hpp"
 
 namespace relevo::edit {
 namespace {
@@ -22,8 +24,9 @@ std::string quoted(const List& names) { return "'" + join(names, "', '") + "'"; 
 
 /// Returns whether every fence device accepts this parameter, whatever the agent's metadata lists.
 bool is_fencer_parameter(const Agent& agent, std::string_view name) {
-  return agent.standard == "stonith" && (model::find_option(model::fence_device_options(), name) != nullptr ||
-                                         name == "priority" || name == "provides" || name == "stonith-timeout");
+  return model::is_fence_class(agent.standard) &&
+         (model::find_option(model::fence_device_options(), name) != nullptr || name == "priority" ||
+          name == "provides" || name == "stonith-timeout");
 }
 
 void check_known(const EditContext& context, const Agent& agent, const AgentMetadata& metadata, const Pairs& parameters,
@@ -32,7 +35,9 @@ void check_known(const EditContext& context, const Agent& agent, const AgentMeta
   for (const auto& parameter : metadata.parameters) known.push_back(parameter.name);
   // The OCF shell functions implement these two parameters for all agents that use them.
   for (const auto* name : {"trace_file", "trace_ra"})
-    if (agent.standard == "ocf" && std::find(known.begin(), known.end(), name) == known.end()) known.emplace_back(name);
+    if (model::agent_class(agent.standard).follows_ocf_api &&
+        std::find(known.begin(), known.end(), name) == known.end())
+      known.emplace_back(name);
   std::sort(known.begin(), known.end());
   for (const auto& [name, value] : parameters)
     if (!std::binary_search(known.begin(), known.end(), name) && !is_fencer_parameter(agent, name))
@@ -72,12 +77,11 @@ void report_missing_parameters(const EditContext& context, const List& missing, 
 List resources_with_value(const cib::Document& document, const std::string& resource, const Agent& agent,
                           std::string_view name, std::string_view value) {
   List duplicates;
+  rules::AttributeReader reader(document.configuration());
   for (const auto& other : primitives_in(document.section("resources"))) {
     if (xml::attribute_or(other, "id") == resource || agent_of(other) != agent) continue;
-    for (const auto& set : other.children("instance_attributes"))
-      for (const auto& pair : set.children("nvpair"))
-        if (xml::attribute_or(pair, "name") == name && xml::attribute_or(pair, "value") == value)
-          duplicates.emplace_back(xml::attribute_or(other, "id"));
+    for (const auto& setting : reader.possible_values({other}, "instance_attributes", name))
+      if (setting.value == value) duplicates.emplace_back(xml::attribute_or(other, "id"));
   }
   return duplicates;
 }
@@ -97,7 +101,7 @@ void check_parameters(const EditContext& context, const std::string& resource, c
     return std::ranges::count(existing, pair.first, &Pairs::value_type::first) != 0;
   });
   check_known(context, agent, metadata, added, change);
-  if (agent.standard == "stonith") check_fence_parameters(context, parameters, change);
+  if (model::is_fence_class(agent.standard)) check_fence_parameters(context, parameters, change);
   auto missing = missing_parameters(metadata, is_new ? parameters : merged_pairs(existing, parameters));
   if (!is_new)
     for (const auto& name : missing_parameters(metadata, existing)) std::erase(missing, name);

@@ -16,7 +16,9 @@
 #include "resmgr/cib/watchdog.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/watchdog_properties.hpp"
+#include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/cluster_options.hpp"
+#include "resmgr/rules/attribute_reader.hpp"
 
 namespace relevo::edit {
 namespace {
@@ -65,7 +67,8 @@ void unset_property(const EditContext& context, const std::map<std::string, std:
 
 bool has_fence_device(const cib::Document& document) {
   const auto all = primitives_in(document.section("resources"));
-  return std::any_of(all.begin(), all.end(), [](const auto& one) { return agent_of(one).standard == "stonith"; });
+  return std::any_of(all.begin(), all.end(),
+                     [](const auto& one) { return model::is_fence_class(agent_of(one).standard); });
 }
 
 }  // namespace
@@ -119,9 +122,14 @@ pugi::xml_node main_property_set(const cib::Document& document) {
 
 std::map<std::string, std::string> properties(const cib::Document& document) {
   std::map<std::string, std::string> values;
-  for (const auto& set : document.section("crm_config").children("cluster_property_set"))
-    for (const auto& pair : set.children("nvpair"))
-      if (!cib::is_apply_record(set)) values.emplace(xml::attribute_or(pair, "name"), xml::attribute_or(pair, "value"));
+  const auto section = document.section("crm_config");
+  rules::AttributeReader reader(section);
+  auto sets = reader.sets({section}, "cluster_property_set");
+  std::erase_if(sets, cib::is_apply_record);
+  // A value that depends on a rule is listed only if the property has no other value.
+  std::ranges::stable_partition(sets, [](const pugi::xml_node& set) { return !set.child("rule"); });
+  for (const auto& set : sets)
+    for (const auto& setting : reader.settings_in(set)) values.emplace(setting.name, setting.value);
   return values;
 }
 

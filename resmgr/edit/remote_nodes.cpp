@@ -9,6 +9,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/removal.hpp"
+#include "resmgr/rules/attribute_reader.hpp"
 
 namespace relevo::edit {
 namespace {
@@ -20,9 +21,7 @@ struct RemoteNode {
 };
 
 std::string nvpair_in(const pugi::xml_node& primitive, const char* set, const char* name) {
-  for (const auto& block : primitive.children(set))
-    if (const auto pair = block.find_child_by_attribute("nvpair", "name", name)) return pair.attribute("value").value();
-  return {};
+  return std::string(rules::AttributeReader(primitive).preferred_value({primitive}, set, name));
 }
 
 std::vector<RemoteNode> configured_remote_nodes(const cib::Document& document) {

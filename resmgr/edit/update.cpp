@@ -10,6 +10,7 @@
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/parameters.hpp"
 #include "resmgr/edit/unsupported.hpp"
+#include "resmgr/rules/attribute_reader.hpp"
 
 namespace relevo::edit {
 namespace {
@@ -44,11 +45,9 @@ EditResult update_clone(const EditContext& context, const std::string& id, const
 
 /// Returns false if the primitive already has this `ip`. The network probe would then find the resource's own address.
 bool is_new_address(const pugi::xml_node& primitive, const Pairs& parameters) {
-  for (const auto& set : primitive.children("instance_attributes"))
-    for (const auto& pair : set.children("nvpair"))
-      if (xml::attribute_or(pair, "name") == "ip" && xml::attribute_or(pair, "value") == value_or(parameters, "ip"))
-        return false;
-  return true;
+  return std::ranges::none_of(
+      rules::AttributeReader(primitive).possible_values({primitive}, "instance_attributes", "ip"),
+      [&](const auto& ip) { return ip.value == value_or(parameters, "ip"); });
 }
 
 }  // namespace

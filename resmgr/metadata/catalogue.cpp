@@ -20,6 +20,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/metadata/services.hpp"
 #include "resmgr/metadata/watchdog_agents.hpp"
+#include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/agent_variables.hpp"
 #include "resmgr/model/fence_agent_traits.hpp"
 #include "resmgr/model/fence_agents.hpp"
@@ -157,19 +158,19 @@ Result<std::string> fence_metadata(const Agent& agent) {
 
 Result<Agent> parse_agent(std::string_view name) {
   auto parts = split(name, ':');
-  if (parts.size() == 2 && parts[0] == "stonith" && model::is_glue_plugin(parts[1]))
+  const auto& agents = model::agent_class(parts[0]);
+  if (parts.size() == 2 && agents.is_fence_agent && model::is_glue_plugin(parts[1]))
     return Agent{parts[0], "", parts[1]};
   // A unit name may contain colons: systemd:worker@a:b.service. Without a suffix or an instance, the middle part is
   // more likely a provider, which services do not have.
-  if (parts.size() > 2 && (parts[0] == "systemd" || parts[0] == "service") &&
+  if (parts.size() > 2 && agents.uses_systemd &&
       (name.find('@') != std::string_view::npos || model::full_unit_name(name) == name))
     parts = {parts[0], std::string(name.substr(parts[0].size() + 1))};
-  const bool is_ocf = parts[0] == "ocf";
-  bool is_valid = parts.size() == (is_ocf ? 3U : 2U);
+  bool is_valid = parts.size() == (agents.has_provider ? 3U : 2U);
   for (const auto& part : parts)
     is_valid = is_valid && !part.empty() && part[0] != '.' && part.find('/') == std::string::npos;
   if (!is_valid) return fail(ErrorKind::invalid, msg::metadata::invalid_agent_specification(name));
-  return is_ocf ? Agent{parts[0], parts[1], parts[2]} : Agent{parts[0], "", parts[1]};
+  return agents.has_provider ? Agent{parts[0], parts[1], parts[2]} : Agent{parts[0], "", parts[1]};
 }
 
 std::string to_string(const Agent& agent) {
@@ -178,8 +179,8 @@ std::string to_string(const Agent& agent) {
 
 std::vector<std::string> standards() {
   std::vector<std::string> found;
-  for (const auto* standard : {"ocf", "lsb", "service", "systemd", "stonith"})
-    if (!types(standard).empty()) found.emplace_back(standard);
+  for (const auto& agents : model::agent_classes)
+    if (agents.is_supported && !types(std::string(agents.name)).empty()) found.emplace_back(agents.name);
   return found;
 }
 
@@ -194,27 +195,28 @@ std::vector<std::string> providers(const std::string& type) {
 std::vector<std::string> types(const std::string& standard, const std::string& provider) {
   Names found;
   if (provider.starts_with('.') || provider.find('/') != std::string::npos) return {};  // stay inside resource.d
-  if (standard == "ocf")
+  const auto& agents = model::agent_class(standard);
+  if (agents.follows_ocf_api)
     for (const auto& one : provider.empty() ? providers() : std::vector{provider}) found.merge(ocf_types(one));
-  if (standard == "lsb" || standard == "service") found.merge(names_in("/etc/init.d", false));
-  if (standard == "systemd" || standard == "service") found.merge(systemd_units());
-  if (standard == "stonith") found.merge(fence_agents());
+  if (agents.uses_init_script) found.merge(names_in("/etc/init.d", false));
+  if (agents.uses_systemd) found.merge(systemd_units());
+  if (agents.is_fence_agent) found.merge(fence_agents());
   return to_vector(found);
 }
 
 Result<std::string> metadata(const Agent& agent) {
-  if (agent.standard == "ocf") return ocf_metadata(agent);
-  if (agent.standard == "stonith") return fence_metadata(agent);
-  const bool any = agent.standard == "service";
-  if (any || agent.standard == "systemd")
-    if (auto text = unit_metadata(agent.type); text || !any) return text;
-  if (any || agent.standard == "lsb") return script_metadata(agent.type);
+  const auto& agents = model::agent_class(agent.standard);
+  if (agents.follows_ocf_api) return ocf_metadata(agent);
+  if (agents.is_fence_agent) return fence_metadata(agent);
+  if (agents.uses_systemd)
+    if (auto text = unit_metadata(agent.type); text || !agents.uses_init_script) return text;
+  if (agents.uses_init_script) return script_metadata(agent.type);
   return fail(ErrorKind::not_found, msg::metadata::unknown_standard(agent.standard));
 }
 
 std::string title(const Agent& agent) {
   constexpr std::size_t max_script_size = 1U << 20;
-  if (agent.standard == "ocf")
+  if (model::agent_class(agent.standard).follows_ocf_api)
     if (const auto spec = ocf_program(agent, agent.type, "meta-data"))
       if (const auto script = io::read_file(spec->program, max_script_size); script && script->starts_with("#!"))
         if (auto shortdesc = shortdesc_from_source(*script)) return *shortdesc;
@@ -234,7 +236,7 @@ void add_agent_variables(std::map<std::string, std::string>& environment, const 
 }
 
 Result<RunResult> run(const Run& run) {
-  if (run.agent.standard != "ocf")
+  if (!model::agent_class(run.agent.standard).follows_ocf_api)
     return fail(ErrorKind::unsupported, msg::metadata::manual_run_needs_ocf(to_string(run.agent)));
   auto spec = ocf_program(run.agent, run.resource, run.action);
   if (!spec) return pass(spec.error());

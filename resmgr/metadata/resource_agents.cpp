@@ -9,6 +9,7 @@
 #include "common/message/codes/metadata.hpp"
 #include "resmgr/metadata/catalogue.hpp"
 #include "resmgr/metadata/fence_agents.hpp"
+#include "resmgr/model/agent_class.hpp"
 #include "resmgr/secrets/store/key_files.hpp"
 
 namespace relevo::metadata {
@@ -38,12 +39,11 @@ Result<RunResult> validate_fence_device(Run run) {
 }  // namespace
 
 Result<edit::Agent> resolve_agent(const std::string& typed) {
-  constexpr std::array known{"ocf", "lsb", "service", "systemd", "stonith", "nagios", "upstart"};
   const auto parts = split(typed, ':');
   if (parts.size() == 1 && !typed.empty()) return from_bare_type(typed);
-  if (parts.size() == 2 && parts[0] == "ocf") return from_bare_type(parts[1]);
+  if (parts.size() == 2 && model::agent_class(parts[0]).has_provider) return from_bare_type(parts[1]);
   const auto agent = parse_agent(typed);
-  if (!agent || std::find(known.begin(), known.end(), agent->standard) == known.end())
+  if (!agent || model::agent_class(agent->standard).id == model::AgentClass::unknown)
     return fail(ErrorKind::invalid, msg::metadata::invalid_agent_name(typed));
   return edit::Agent{agent->standard, agent->provider, agent->type};
 }
@@ -60,7 +60,7 @@ Status validate_by_agent(const edit::Agent& agent, const std::string& resource, 
   Run run{{agent.standard, agent.provider, agent.type}, resource, "validate-all", {}};
   run.parameters.insert(parameters.begin(), parameters.end());
   run.root = root;
-  const auto result = agent.standard == "stonith" ? validate_fence_device(run) : metadata::run(run);
+  const auto result = model::is_fence_class(agent.standard) ? validate_fence_device(run) : metadata::run(run);
   if (!result) return pass(result.error());
   if (result->exit_code == 0) return {};
   // Agents mark the sentence that is for people. Source: OCF resource agent API 1.1, "ocf-exit-reason".

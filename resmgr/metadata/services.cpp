@@ -10,6 +10,7 @@
 #include "common/io/file.hpp"
 #include "common/message/codes/metadata.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/unit_name.hpp"
 
 namespace relevo::metadata {
@@ -148,7 +149,7 @@ Result<std::string> unit_metadata(const std::string& unit) {
 }
 
 UserMessage enabled_service_warning(const std::string& standard, const std::string& type) {
-  if (standard != "systemd" && standard != "service" && standard != "lsb") return {};
+  if (!model::agent_class(standard).is_system_service) return {};
   const auto unit = primary_name(model::full_unit_name(type));
   const auto file = unit_file(unit);
   // A unit that was generated from an init script is enabled by the script's links.

@@ -7,6 +7,7 @@
 #include <initializer_list>
 
 #include "common/message/codes/model.hpp"
+#include "resmgr/model/agent_class.hpp"
 
 namespace relevo::model {
 namespace {
@@ -18,8 +19,8 @@ bool is_listed(std::string_view name, std::initializer_list<std::string_view> na
 }  // namespace
 
 UserMessage why_agent_is_unsupported(std::string_view klass, std::string_view provider, std::string_view type) {
-  if (klass == "stonith") return {};
-  if (klass == "ocf") {
+  if (is_fence_class(klass)) return {};
+  if (agent_class(klass).follows_ocf_api) {
     if (provider == "pacemaker" && type == "remote") return msg::model::needs_pacemaker_remote();
     // Distributions ship these agents under different providers.
     return is_listed(type, {"controld", "lvmlockd", "clvm", "clvmd", "cmirrord", "o2cb"}) ? msg::model::needs_dlm(type)

@@ -10,6 +10,7 @@
 #include "common/base/bytes.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/secret.hpp"
+#include "resmgr/model/instance_name.hpp"
 #include "resmgr/model/stored_secret.hpp"
 
 namespace relevo::secrets {
@@ -120,7 +121,7 @@ Substitution substitute(const Keys& keys, std::string_view resource, std::map<st
   Substitution result;
   for (auto& [name, value] : parameters) {
     if (!model::needs_decryption(value)) continue;
-    const auto decrypted = decrypt(keys, resource.substr(0, resource.find(':')), name, value);
+    const auto decrypted = decrypt(keys, model::primitive_id(resource), name, value);
     value = decrypted.value_or(std::string(model::secret_placeholder));
     if (decrypted) {
       // An agent may print the lines of a value separately, or without the surrounding white space.

@@ -10,15 +10,12 @@
 #include "resmgr/cib/client_name.hpp"
 #include "resmgr/cib/configuration_only.hpp"
 #include "resmgr/cib/edit.hpp"
+#include "resmgr/model/agent_class.hpp"
+#include "resmgr/rules/attribute_reader.hpp"
 #include "resmgr/secrets/cipher.hpp"
 
 namespace relevo::secrets {
 namespace {
-
-pugi::xml_node follow_reference(pugi::xml_node element) {
-  const auto id = xml::attribute(element, "id-ref");
-  return id ? xml::find(element.root().child("cib"), element.name(), id) : element;
-}
 
 pugi::xml_node template_of(pugi::xml_node primitive) {
   const auto id = xml::attribute(primitive, "template");
@@ -27,11 +24,10 @@ pugi::xml_node template_of(pugi::xml_node primitive) {
 }
 
 void add_secret_parameters(pugi::xml_node owner, std::set<std::string>& names) {
-  for (const auto set : owner.children("instance_attributes"))
-    for (const auto child : follow_reference(set).children("nvpair"))
-      if (const auto pair = follow_reference(child); xml::attribute(pair, "value") == model::secret_placeholder)
-        names.emplace(xml::attribute_or(child, "name", xml::attribute_or(pair, "name")));
-  for (const auto operation : follow_reference(owner.child("operations")).children("op"))
+  rules::AttributeReader reader(owner);
+  for (const auto& setting : reader.settings({owner}, "instance_attributes"))
+    if (setting.value == model::secret_placeholder) names.emplace(setting.name);
+  for (const auto operation : reader.resolve(owner.child("operations")).children("op"))
     add_secret_parameters(operation, names);
 }
 
@@ -87,7 +83,8 @@ std::map<std::string, std::string> encrypted_values(pugi::xml_node primitive) {
 Status check_secret(pugi::xml_node primitive, std::string_view parameter, std::string_view value) {
   // The name becomes a file name after a migration to Pacemaker.
   if (!xml::is_ncname(parameter)) return fail(ErrorKind::invalid, msg::secret::invalid_parameter_name());
-  if (xml::attribute_or(primitive, "class", xml::attribute_or(template_of(primitive), "class")) == "stonith") {
+  if (model::is_fence_class(
+          xml::attribute_or(primitive, "class", xml::attribute_or(template_of(primitive), "class")))) {
     if (is_read_by_fencer(parameter))
       return fail(ErrorKind::invalid, msg::secret::parameter_read_by_cluster(parameter));
     if (value.find_first_of("\r\n") != std::string_view::npos)

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "resmgr/model/instance_name.hpp"
 #include "resmgr/status/text.hpp"
 
 namespace relevo::status {
@@ -76,12 +77,13 @@ void keep_nodes(ClusterView& cluster, const std::string& name) {
   keep_instances(cluster, kept);
 }
 
-std::string configured_id(const std::string& id) { return id.substr(0, id.find(':')); }
-
 /// Returns whether `ids` has the instance or one of its parents, with or without the instance number.
 bool is_selected(const ClusterView& cluster, const ResourceLine& line, const NameSet& ids) {
-  const auto is_named = [&](const std::string& id) { return ids.contains(id) || ids.contains(configured_id(id)); };
-  return is_named(line.inside.empty() ? line.id : fmt::format("{}:{}", configured_id(line.id), line.number)) ||
+  const auto is_named = [&](const std::string& id) {
+    return ids.contains(id) || ids.contains(model::primitive_id_string(id));
+  };
+  return is_named(line.inside.empty() ? line.id
+                                      : model::format_instance_name(model::primitive_id(line.id), line.number)) ||
          std::ranges::any_of(line.inside, [&](std::size_t at) { return is_named(cluster.collections[at].id); });
 }
 
@@ -91,7 +93,7 @@ void keep_resources(ClusterView& cluster, const NameSet& ids) {
   for (const auto& line : cluster.resources) {
     if (!is_selected(cluster, line, ids)) continue;
     kept.insert(line.position);
-    related.insert(configured_id(line.id));
+    related.insert(model::primitive_id_string(line.id));
   }
   // The history of a clone or bundle is shown as a whole.
   NameSet parents;
@@ -101,9 +103,9 @@ void keep_resources(ClusterView& cluster, const NameSet& ids) {
   auto with_siblings = related;
   for (const auto& line : cluster.resources)
     if (!line.inside.empty() && parents.contains(cluster.collections[line.inside[0]].id))
-      with_siblings.insert(configured_id(line.id));
+      with_siblings.insert(model::primitive_id_string(line.id));
   const auto not_in = [](const NameSet& names) {
-    return [&names](const auto& line) { return !names.contains(configured_id(line.resource)); };
+    return [&names](const auto& line) { return !names.contains(model::primitive_id_string(line.resource)); };
   };
   std::erase_if(cluster.fail_counts, not_in(with_siblings));
   std::erase_if(cluster.history, not_in(with_siblings));

@@ -19,6 +19,7 @@
 #include "common/message/codes/compat.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
 #include "common/message/codes/tool_option.hpp"
+#include "resmgr/model/agent_class.hpp"
 
 namespace relevo::cli::pacemaker {
 namespace {
@@ -95,7 +96,7 @@ Result<std::optional<metadata::Agent>> named_agent(const tool::Arguments& argume
   if (arguments.has("resource")) return fail(msg::pacemaker_tool::conflicting_commands("resource", option));
   const metadata::Agent agent{arguments.value("class"), arguments.value("provider"), arguments.value("agent")};
   const auto types = metadata::types(agent.standard, agent.provider);
-  if (agent.provider.empty() == (agent.standard == "ocf") ||
+  if (agent.provider.empty() == model::agent_class(agent.standard).has_provider ||
       std::find(types.begin(), types.end(), agent.type) == types.end())
     return fail(msg::tool_option::agent_not_installed(metadata::to_string(agent)));
   return std::optional(agent);

@@ -11,6 +11,7 @@
 #include "common/io/local_time.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/node_membership.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
 #include "resmgr/status/time_format.hpp"
@@ -30,7 +31,7 @@ int print_state(session::Session& session, const std::string& requested, bool qu
   if (const auto read = session.refresh(); !read) return report("crmadmin", read.error());
   const auto& snapshot = session.snapshot();
   for (const auto& state : session.document().section("status").children("node_state"))
-    if (xml::attribute_or(state, "uname") == node && xml::attribute_or(state, "crmd") == "online") {
+    if (xml::attribute_or(state, "uname") == node && cib::read_membership(state).has_controller) {
       const auto* word = node != snapshot.dc ? "S_NOT_DC" : snapshot.idle ? "S_IDLE" : "S_TRANSITION_ENGINE";
       write_line("{}", quiet ? word : fmt::format("Controller on {} in state {}: ok", node, word));
       add_element(xml_result(), "crmd", {{"node_name", node}, {"state", word}, {"result", "ok"}});

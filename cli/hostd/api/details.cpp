@@ -17,6 +17,7 @@
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/explain/explain.hpp"
 #include "resmgr/metadata/catalogue.hpp"
+#include "resmgr/model/agent_class.hpp"
 
 namespace relevo::cli::hostd::api {
 namespace {
@@ -156,13 +157,13 @@ Result<json> settings_of(const cib::Document& document, const std::string& id,
 json agent_names() {
   auto names = json::array();
   for (const auto& standard : metadata::standards()) {
-    if (standard != "ocf") {
+    if (!model::agent_class(standard).has_provider) {
       for (const auto& type : metadata::types(standard)) names.push_back(fmt::format("{}:{}", standard, type));
       continue;
     }
     for (const auto& provider : metadata::providers())
       for (const auto& type : metadata::types(standard, provider))
-        names.push_back(fmt::format("ocf:{}:{}", provider, type));
+        names.push_back(fmt::format("{}:{}:{}", standard, provider, type));
   }
   return {{"agents", std::move(names)}};
 }

@@ -10,6 +10,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/properties.hpp"
+#include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/secret.hpp"
 
 namespace relevo::cli::hostd::api {
@@ -90,7 +91,7 @@ std::string level_target(const pugi::xml_node& level) {
 json list_fencing(const cib::Document& document) {
   auto devices = json::array(), levels = json::array();
   for (const auto& primitive : edit::primitives_in(document.section("resources")))
-    if (const auto agent = edit::agent_of(primitive); agent.standard == "stonith")
+    if (const auto agent = edit::agent_of(primitive); model::is_fence_class(agent.standard))
       devices.push_back({{"id", xml::attribute_or(primitive, "id")}, {"agent", edit::to_string(agent)}});
   for (const auto& level : document.section("fencing-topology").children("fencing-level"))
     levels.push_back({{"id", xml::attribute_or(level, "id")},

@@ -19,6 +19,7 @@
 #include "resmgr/edit/vip/priorities.hpp"
 #include "resmgr/edit/vip/quorum_settings.hpp"
 #include "resmgr/model/vip_score.hpp"
+#include "resmgr/rules/attribute_reader.hpp"
 
 namespace relevo::cli::keepalived {
 namespace {
@@ -113,16 +114,15 @@ void ImportChangeBuilder::check_conflicts(const Service& service, const std::set
       return one == resource || resource_id_of(document_, one) == unit;
     };
     if (std::any_of(before.begin(), before.end(), matches)) continue;
-    for (const auto& set : found->children("instance_attributes"))
-      for (const auto& pair : set.children("nvpair"))
-        for (const auto& address : service.addresses)
-          if (xml::attribute_or(pair, "name") == "ip" && xml::attribute_or(pair, "value") == address.ip) {
-            // A resource from `relevo vip add` is the same address with fewer settings, so the import replaces it.
-            if (resource == sanitize_id("address-" + address.ip))
-              replaced_.push_back(resource);
-            else
-              out_.conflicts.push_back(msg::keepalived::address_already_configured(address.ip));
-          }
+    for (const auto& ip : rules::AttributeReader(*found).possible_values({*found}, "instance_attributes", "ip"))
+      for (const auto& address : service.addresses)
+        if (ip.value == address.ip) {
+          // A resource from `relevo vip add` is the same address with fewer settings, so the import replaces it.
+          if (resource == sanitize_id("address-" + address.ip))
+            replaced_.push_back(resource);
+          else
+            out_.conflicts.push_back(msg::keepalived::address_already_configured(address.ip));
+        }
   }
 }
 

@@ -14,7 +14,9 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/properties.hpp"
+#include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/unsupported_agents.hpp"
+#include "resmgr/rules/attribute_reader.hpp"
 
 namespace relevo::cli::migrate {
 namespace {
@@ -40,10 +42,7 @@ std::vector<pugi::xml_node> all_primitives(const cib::Document& cib) {
 }
 
 bool has_pair(const pugi::xml_node& resource, const char* block, std::string_view name) {
-  for (const auto& set : resource.children(block))
-    for (const auto& pair : set.children("nvpair"))
-      if (xml::attribute_or(pair, "name") == name) return true;
-  return false;
+  return !rules::AttributeReader(resource).possible_values({resource}, block, name).empty();
 }
 
 /// Relevo and Pacemaker each have an ocf:pacemaker:Dummy agent, with different default paths for its state file.
@@ -93,12 +92,8 @@ void check_unsupported(const pugi::xml_node& top, const cib::Document& cib, Find
         msg::migrate::remedy_delete_resource());
   const auto base = xml::child(cib.section("resources"), "template", xml::attribute_or(top, "template"));
   const auto type = base ? edit::agent_of(base).type : agent.type;
-  for (const auto& set : top.children("instance_attributes"))
-    for (const auto& pair : set.children("nvpair")) {
-      const auto value = xml::attribute_or(pair, "value");
-      add(model::why_parameter_is_unsupported(type, xml::attribute_or(pair, "name"), value),
-          msg::migrate::remedy_delete_resource());
-    }
+  for (const auto& setting : rules::AttributeReader(top).settings({top}, "instance_attributes"))
+    add(model::why_parameter_is_unsupported(type, setting.name, setting.value), msg::migrate::remedy_delete_resource());
   for (auto child = xml::first_element(top); child; child = xml::next_element(child))
     check_unsupported(child, cib, out);
 }
@@ -107,10 +102,9 @@ void check_resource(const pugi::xml_node& primitive, Findings& out) {
   const auto id = id_of(primitive);
   const auto agent = edit::agent_of(primitive);
   // A primitive without a standard takes it from its template.
-  const std::set<std::string> known = {"ocf", "systemd", "lsb", "service", ""};
-  if (agent.standard == "stonith")
+  if (model::is_fence_class(agent.standard))
     out.push_back({Severity::warn, msg::migrate::fence_device_unused(id), msg::migrate::remedy_enable_fencing()});
-  else if (!known.contains(agent.standard))
+  else if (!agent.standard.empty() && !model::agent_class(agent.standard).is_supported)
     out.push_back({Severity::fail, msg::migrate::agent_standard_unsupported(id, agent.standard),
                    msg::migrate::remedy_change_agent(id)});
   if ((agent.provider == "pacemaker" && agent.type == "remote") ||
@@ -139,7 +133,7 @@ Findings check_cib(const cib::Document& cib) {
   if (!keeps_fencing) check_fencing(edit::properties(cib), out);
   check_properties(edit::properties(cib), out);
   for (const auto& primitive : all_primitives(cib))
-    if (!keeps_fencing || edit::agent_of(primitive).standard != "stonith") check_resource(primitive, out);
+    if (!keeps_fencing || !model::is_fence_class(edit::agent_of(primitive).standard)) check_resource(primitive, out);
   check_unsupported(cib.section("resources"), cib, out);
   check_dummy_resources(cib, out);
   for (const auto& id : ids_in(cib.section("resources"), "bundle"))
@@ -179,7 +173,7 @@ Findings check_agents(const cib::Document& cib, const HasAgent& has_agent) {
   std::set<std::string> missing;
   for (const auto& primitive : all_primitives(cib)) {
     const auto agent = edit::agent_of(primitive);
-    if (!agent.standard.empty() && agent.standard != "stonith" &&
+    if (!agent.standard.empty() && !model::is_fence_class(agent.standard) &&
         !has_agent(agent.standard, agent.provider, agent.type))
       missing.insert(edit::to_string(agent));
   }

@@ -8,6 +8,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/attributes/private.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
+#include "resmgr/cib/node_membership.hpp"
 #include "resmgr/cib/notices.hpp"
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/executor/fence_agent.hpp"
@@ -49,7 +50,7 @@ Alerting::ObservedState Alerting::read_state(const cib::Document& cib, std::stri
   ObservedState observed;
   for (const auto& state : cib.section("status").children("node_state")) {
     const std::string name(xml::attribute_or(state, "uname")), id(xml::attribute_or(state, "id"));
-    if (xml::attribute_or(state, "in_ccm") == "true") observed.members.emplace(name, id);
+    if (cib::read_membership(state).is_member) observed.members.emplace(name, id);
     if (name != self) continue;
     observed.id = id;
     for (const auto& attribute : attributes::transient_names(cib, id, ""))

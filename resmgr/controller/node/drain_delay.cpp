@@ -8,6 +8,7 @@
 #include "common/message/codes/drain.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/executor/fence_agent.hpp"
+#include "resmgr/model/instance_name.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
 
 namespace relevo::controller {
@@ -86,7 +87,7 @@ std::chrono::milliseconds configured_drain(const scheduler::ClusterState& cluste
 
 std::chrono::milliseconds drain_time(const executor::Operation& operation, const scheduler::ClusterState& cluster,
                                      const LocalHealth& health, const NodeView& node) {
-  const auto resource = scheduler::find_resource(cluster, operation.resource.substr(0, operation.resource.find(':')));
+  const auto resource = scheduler::find_resource(cluster, model::primitive_id(operation.resource));
   if (!resource || !health.was_healthy(operation.resource)) return 0ms;
   const auto time = configured_drain(cluster, *resource);
   const auto parent = cluster.resources[*resource].parent;

@@ -13,14 +13,15 @@
 #include "resmgr/controller/replica/attribute_changes.hpp"
 #include "resmgr/controller/replica/erased_history.hpp"
 #include "resmgr/controller/replica/history.hpp"
-#include "resmgr/history/entry_id.hpp"
-#include "resmgr/history/resource_state.hpp"
-#include "resmgr/model/fence_agent_traits.hpp"
-#include "resmgr/model/ocf.hpp"
 #include "resmgr/controller/replica/migrations.hpp"
 #include "resmgr/controller/replica/replica.hpp"
 #include "resmgr/controller/replica/shutdown_locks.hpp"
 #include "resmgr/executor/core.hpp"
+#include "resmgr/history/entry_id.hpp"
+#include "resmgr/history/resource_state.hpp"
+#include "resmgr/model/fence_agent_traits.hpp"
+#include "resmgr/model/instance_name.hpp"
+#include "resmgr/model/ocf.hpp"
 #include "resmgr/model/text_validation.hpp"
 #include "resmgr/model/unfencing_attributes.hpp"
 
@@ -65,7 +66,7 @@ class NamedResource {
   }
   /// Results are recorded by primitive and instance.
   [[nodiscard]] bool has(std::string_view recorded) const {
-    const auto primitive = recorded.substr(0, recorded.rfind(':'));
+    const auto primitive = model::primitive_id(recorded);
     return name_.empty() || recorded == name_ || primitive == name_ || primitives_.contains(primitive) || (is_bundle_ && is_bundle_part(recorded, name_));
   }
 

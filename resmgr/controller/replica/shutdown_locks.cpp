@@ -7,6 +7,7 @@
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/controller/replica/status.hpp"
 #include "resmgr/history/resource_state.hpp"
+#include "resmgr/model/agent_class.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -34,7 +35,7 @@ void update_shutdown_locks(HistoryView history, std::string_view uuid, const exe
       remove_shutdown_lock(history, xml::attribute_or(state, "id"), op.resource);
     return;
   }
-  if (op.task != "stop" || is_failure(result) || op.klass == "stonith" || op.meta.contains("clone")) return;
+  if (op.task != "stop" || is_failure(result) || model::is_fence_class(op.klass) || op.meta.contains("clone")) return;
   const auto requested = attributes::transient(cib, uuid, "shutdown").value_or("0");
   if (requested == "0" || !cib::bool_option(cib, "shutdown-lock")) return;
   // A stop also follows a live migration or a failed probe. The resource then belongs to another node.

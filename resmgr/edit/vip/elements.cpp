@@ -7,16 +7,14 @@
 
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/vip/quorum_settings.hpp"
+#include "resmgr/rules/attribute_reader.hpp"
 
 namespace relevo::edit::vip {
 namespace {
 
-/// Returns the first value of `name` in the resource's sets with the tag `block`, or an empty string.
+/// Returns the value of `name` that takes precedence in the resource's sets with the tag `block`, or an empty string.
 std::string pair_value(const pugi::xml_node& resource, const char* block, std::string_view name) {
-  for (const auto& set : resource.children(block))
-    for (const auto& pair : set.children("nvpair"))
-      if (xml::attribute_or(pair, "name") == name) return std::string(xml::attribute_or(pair, "value"));
-  return {};
+  return std::string(rules::AttributeReader(resource).preferred_value({resource}, block, name));
 }
 
 }  // namespace

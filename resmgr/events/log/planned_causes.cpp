@@ -6,6 +6,7 @@
 #include "common/message/codes/change.hpp"
 #include "common/message/codes/event.hpp"
 #include "resmgr/events/log/event_class.hpp"
+#include "resmgr/model/instance_name.hpp"
 
 namespace relevo::events {
 namespace {
@@ -40,7 +41,7 @@ bool names_resource_or_node(const CauseRecord& record, const std::string& resour
 
 void PlannedCauses::track_plans(const Entry& entry, std::size_t index) {
   for (const auto& item : entry.description) {
-    const auto instance = item.argument("resource").text(), resource = instance.substr(0, instance.find(':'));
+    const auto instance = item.argument("resource").text(), resource = model::primitive_id_string(instance);
     if (classify_event(item) == EventClass::activated) plans_.erase(resource);
     if (!item.is_any_of(
             {msg::event::plan_stop, msg::event::plan_move, msg::event::plan_migrate, msg::event::plan_demote}))

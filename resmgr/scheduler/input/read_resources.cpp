@@ -7,6 +7,7 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/scheduler.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/meta_attributes.hpp"
 #include "resmgr/model/start_alone.hpp"
 #include "resmgr/scheduler/input/read_context.hpp"
@@ -517,8 +518,9 @@ void apply_clone_defaults(ReadContext& in) {
   // Agents of these classes take no parameters and cannot distinguish instances, so their clones must be anonymous.
   for (const auto r : in.cluster.resources.indexes()) {
     const auto& resource = in.cluster.resources[r];
-    const bool takes_no_parameters = resource.agent_class == "lsb" || resource.agent_class == "systemd" ||
-                                     resource.agent_class == "service" || resource.agent_class == "upstart";
+    // A group or clone has no class, and nothing is known about an agent of an unknown class.
+    const auto& agents = model::agent_class(resource.agent_class);
+    const bool takes_no_parameters = agents.id != model::AgentClass::unknown && !agents.takes_parameters;
     const auto top = top_of(in.cluster, r);
     if (!takes_no_parameters || in.cluster.resources[top].kind != ResourceKind::clone ||
         !in.cluster.resources[top].clone.unique)

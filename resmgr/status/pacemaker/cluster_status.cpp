@@ -9,7 +9,9 @@
 
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/node_membership.hpp"
 #include "resmgr/model/feature_set.hpp"
+#include "resmgr/model/instance_name.hpp"
 #include "resmgr/scheduler/input/attribute_sets.hpp"
 #include "resmgr/status/pacemaker/instance_state.hpp"
 #include "resmgr/status/pacemaker/operation_history.hpp"
@@ -268,7 +270,7 @@ void count_instances(ClusterStatus& status, const ClusterState& cluster) {
 FailLine read_fail_count(const ClusterState& cluster, const scheduler::FailCount& count) {
   const Resource& resource = cluster.resources[count.resource];
   return {std::string(cluster.nodes[count.node].name),
-          count.number ? fmt::format("{}:{}", resource.id, *count.number) : std::string(resource.id),
+          model::format_instance_name(resource.id, count.number),
           model::to_string(count.count),
           std::to_string(resource.options.migration_threshold.value),
           count.last.seconds,
@@ -311,7 +313,7 @@ ClusterStatus read_full_status(const ClusterState& cluster, const cib::Document&
   const auto status_section = document.section("status");
   for (auto& node : status.nodes) {
     const auto state = status_section.find_child_by_attribute("node_state", "uname", node.name.c_str());
-    node.expected_up = xml::attribute_or(state, "expected") == "member";
+    node.expected_up = cib::read_membership(state).is_expected;
   }
   add_expected_ping_scores(status, cluster);
   add_operation_history(status, cluster, status_section);

@@ -9,6 +9,7 @@
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/history/node_history.hpp"
+#include "resmgr/model/instance_name.hpp"
 #include "resmgr/model/ocf.hpp"
 #include "resmgr/model/secret.hpp"
 #include "resmgr/status/pacemaker/instance_state.hpp"
@@ -39,9 +40,6 @@ bool is_failed_action(const HistoryEntry& entry) {
     return false;
   return entry.result != entry.expected || status != OpStatus::done;
 }
-
-/// Removes the instance number from a name such as `web:1`.
-std::string_view without_instance_number(std::string_view name) { return name.substr(0, name.find(':')); }
 
 OperationLine operation_line(const HistoryEntry& entry) {
   OperationLine line;
@@ -85,7 +83,7 @@ class OperationLister {
                      [](const OperationLine& a, const OperationLine& b) { return a.call < b.call; });
     history.node = node;
     history.resource = resource;
-    auto known = scheduler::find_resource(cluster_, without_instance_number(resource));
+    auto known = scheduler::find_resource(cluster_, model::primitive_id(resource));
     // The implicit resources of a bundle are recorded under the names of their instances.
     if (!known)
       for (const auto& instance : cluster_.instances)
@@ -131,7 +129,7 @@ class OperationLister {
 void add_refused_probes(ClusterStatus& status, const scheduler::ClusterState& cluster) {
   std::set<std::string_view> active_or_disabled;
   for (const auto& line : status.resources)
-    if (!line.nodes.empty() || line.disabled) active_or_disabled.insert(without_instance_number(line.id));
+    if (!line.nodes.empty() || line.disabled) active_or_disabled.insert(model::primitive_id(line.id));
   for (const auto& history : cluster.histories) {
     const auto& resource = cluster.resources[history.resource];
     const auto& node = cluster.nodes[history.node];
