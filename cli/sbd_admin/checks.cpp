@@ -11,6 +11,8 @@
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/cib/watchdog.hpp"
 #include "resmgr/edit/lookup.hpp"
+#include "resmgr/edit/resource_settings.hpp"
+#include "resmgr/model/agent_class.hpp"
 
 namespace relevo::cli::sbd_admin {
 namespace {
@@ -55,14 +57,6 @@ void check_properties(const config::ClusterConfig& config, const cib::Document& 
   for (const auto& [node, report] : reports) timeout = std::max(timeout, report.timeout());
   for (const auto& error : cib::unsafe_watchdog_properties(cib, timeout, !reports.begin()->second.headers.empty()))
     errors.push_back(error);
-}
-
-bool is_disabled_resource(pugi::xml_node resource) {
-  for (; resource; resource = resource.parent())
-    for (const auto& set : resource.children("meta_attributes"))
-      if (const auto role = set.find_child_by_attribute("nvpair", "name", "target-role"))
-        return equals_ignoring_case(xml::attribute_or(role, "value"), "Stopped");
-  return false;
 }
 
 }  // namespace
@@ -112,13 +106,13 @@ FenceDevices fence_devices(const cib::Document& cib) {
   for (const auto& primitive : edit::primitives_in(resources)) {
     const auto base = xml::child(resources, "template", xml::attribute_or(primitive, "template"));
     const auto agent = edit::agent_of(primitive.attribute("template") ? base : primitive);
-    if (agent.standard != "stonith") continue;
+    if (!model::is_fence_class(agent.standard)) continue;
     const std::string id(xml::attribute_or(primitive, "id"));
     if (agent.type == "fence_sbd" || agent.type == "external/sbd")
       devices.disk.push_back(id);
     else if (agent.type == "fence_watchdog")
       devices.watchdog.push_back(id);
-    else if (!is_disabled_resource(primitive) && agent.type != "fence_kdump" &&
+    else if (!edit::is_disabled_resource(primitive) && agent.type != "fence_kdump" &&
              !agent.type.starts_with("fence_heuristics"))
       devices.other.push_back(id);
   }

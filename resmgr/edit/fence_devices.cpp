@@ -10,6 +10,7 @@
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/resource_settings.hpp"
+#include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/cluster_options.hpp"
 #include "resmgr/model/fence_parameters.hpp"
 
@@ -36,7 +37,7 @@ Status check_device_option(const model::ClusterOption& option, const std::string
 
 bool has_enabled_fence_device(const cib::Document& document) {
   return std::ranges::any_of(primitives_in(document.section("resources")), [](const auto& primitive) {
-    return agent_of(primitive).standard == "stonith" && !is_disabled_resource(primitive);
+    return model::is_fence_class(agent_of(primitive).standard) && !is_disabled_resource(primitive);
   });
 }
 

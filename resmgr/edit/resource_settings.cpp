@@ -4,12 +4,13 @@
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
+#include "resmgr/rules/attribute_reader.hpp"
 
 namespace relevo::edit {
 
 Pairs configured_pairs(const pugi::xml_node& owner, const char* tag) {
   Pairs pairs;
-  for (const auto& set : owner.children(tag))
+  for (const auto& set : rules::own_sets(owner, tag))
     for (const auto& pair : set.children("nvpair"))
       pairs.emplace_back(xml::attribute_or(pair, "name"), xml::attribute_or(pair, "value"));
   return pairs;
@@ -24,10 +25,8 @@ Pairs merged_pairs(Pairs pairs, const Pairs& changes) {
 }
 
 bool is_disabled_resource(pugi::xml_node resource) {
-  for (; resource; resource = parent_resource(resource))
-    if (equals_ignoring_case(value_or(configured_pairs(resource, "meta_attributes"), "target-role"), "Stopped"))
-      return true;
-  return false;
+  const auto role = rules::AttributeReader(resource).inherited_meta(resource, "target-role");
+  return role && equals_ignoring_case(role->value, "Stopped");
 }
 
 pugi::xml_node enclosing_clone_or_bundle(const pugi::xml_node& resource) {

@@ -44,6 +44,14 @@ MAY_INCLUDE_JSON = {
     "packaging/cmake/precompiled/json.hpp": "none; the build precompiles this header",
 }
 
+# The files that may read the membership attributes of a node_state element. Any file may write them.
+MAY_READ_MEMBERSHIP = {
+    "cli/session/move_simulation.cpp",
+    "resmgr/cib/node_membership.cpp",
+    "resmgr/explain/verify_cluster.cpp",
+}
+READS_MEMBERSHIP = re.compile(r'\battribute(?:_or)?\([^"]*"(?:in_ccm|crmd|join)"|@(?:in_ccm|crmd|join)\b')
+
 # Pattern, where it is allowed, what to use instead.
 BANNED = [
     (r"\b(?:system|popen|wordexp)\s*\(", (), "io::Child or io::run_and_wait"),
@@ -95,6 +103,8 @@ def check_file(path, text):
             for pattern, allowed, instead in BANNED:
                 if re.search(pattern, code) and not path.startswith(tuple(allowed)):
                     yield number, f"'{re.search(pattern, code).group(0).strip()}' is banned here: use {instead}"
+            if path not in MAY_READ_MEMBERSHIP and READS_MEMBERSHIP.search(line):
+                yield number, "in_ccm, crmd and join have several formats: use cib::read_membership()"
             if path.endswith(".hpp") and path not in MAY_INCLUDE_JSON and re.match(r'\s*#include [<"]nlohmann/json\.hpp', line):
                 yield number, "a header may not include nlohmann/json.hpp: use json_fwd.hpp, and move the code to a .cpp file"
 

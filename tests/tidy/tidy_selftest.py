@@ -17,8 +17,11 @@ BAD = [
     ("cli/compat/pcs/a.cpp", "// TODO: later\n"),
     ("resmgr/status/a.cpp", 'auto x = cib::property(document, "no-quorum-policy").value_or("stop");\n'),
     ("cli/hostd/api/a.hpp", "#pragma once\n#include <nlohmann/json.hpp>\n"),
+    ("resmgr/status/a.cpp", 'bool up = xml::attribute_or(state, "in_ccm") == "true";\n'),
+    ("resmgr/status/a.cpp", 'auto up = state.attribute("crmd");\n'),
 ]
 GOOD = [
+    ("resmgr/explain/a.cpp", 'xml::set_attribute(state, "in_ccm", "false");\n'),
     ("cli/hostd/api/a.hpp", "#pragma once\n#include <nlohmann/json_fwd.hpp>\n"),
     ("cli/hostd/api/a.cpp", "#include <nlohmann/json.hpp>\n"),
     ("cli/hostd/core/reply.hpp", "#pragma once\n#include <nlohmann/json.hpp>\n"),

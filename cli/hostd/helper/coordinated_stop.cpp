@@ -13,6 +13,7 @@
 #include "cli/supervisor/running.hpp"
 #include "common/io/file.hpp"
 #include "resmgr/cib/document.hpp"
+#include "resmgr/cib/node_membership.hpp"
 #include "resmgr/client/client.hpp"
 #include "resmgr/client/line.hpp"
 #include "resmgr/client/protocol.hpp"
@@ -73,7 +74,7 @@ std::vector<std::string> offline_nodes(const io::Root& root) {
   const auto cib = snapshot ? cib::Document::parse(snapshot->cib) : pass(snapshot.error());
   if (!cib) return out;
   for (const auto& state : cib->section("status").children("node_state"))
-    if (std::string_view(state.attribute("crmd").value()) == "offline")
+    if (const auto membership = cib::read_membership(state); membership.is_known && !membership.has_controller)
       out.emplace_back(state.attribute("uname").value());
   return out;
 }

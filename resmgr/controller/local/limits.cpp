@@ -12,6 +12,8 @@
 #include "resmgr/controller/replica/status.hpp"
 #include "resmgr/history/node_history.hpp"
 #include "resmgr/history/resource_state.hpp"
+#include "resmgr/model/agent_class.hpp"
+#include "resmgr/model/instance_name.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -27,9 +29,6 @@ struct OtherInstance {
   bool stop_failed = false;
 };
 
-/// Removes the instance number from an ID: returns `db` for `db:1`.
-std::string_view primitive_id(std::string_view instance) { return instance.substr(0, instance.find(':')); }
-
 /// Returns the instances of the requested resource on all other nodes.
 std::vector<OtherInstance> other_instances(HistoryView history, const OpRequest& request) {
   const auto& cib = history.cib();
@@ -43,7 +42,7 @@ std::vector<OtherInstance> other_instances(HistoryView history, const OpRequest&
     // Without fencing, the cluster assumes that an absent node runs nothing.
     const auto node_status = standing(cib, uuid);
     if (node_status == Standing::left || (node_status != Standing::member && !fencing)) continue;
-    for (const auto resource : history.instances(op_history::NodeHistory(state), primitive_id(instance))) {
+    for (const auto resource : history.instances(op_history::NodeHistory(state), model::primitive_id(instance))) {
       const auto id = resource.id();
       const auto active = op_history::certainly_active(resource);
       if (!active) continue;
@@ -104,13 +103,13 @@ std::optional<LimitViolation> find_limit_violation(HistoryView history, const Op
   const auto& operation = request.operation;
   const bool promotes = operation.task == "promote";
   // Starting a fence device only monitors it, so a second instance is harmless.
-  if ((!promotes && operation.task != "start") || operation.klass == "stonith") return std::nullopt;
+  if ((!promotes && operation.task != "start") || model::is_fence_class(operation.klass)) return std::nullopt;
   auto copies = other_instances(history, request);
   if (promotes) std::erase_if(copies, [](const OtherInstance& copy) { return !copy.state.promoted; });
   if (copies.empty()) return std::nullopt;
 
   const auto resources = cib.section("resources");
-  const auto primitive = xml::find(resources, "primitive", primitive_id(operation.resource));
+  const auto primitive = xml::find(resources, "primitive", model::primitive_id(operation.resource));
   if (!primitive) return std::nullopt;
   auto top = primitive;
   while (top.parent() != resources) top = top.parent();
@@ -133,7 +132,7 @@ std::optional<LimitViolation> find_limit_violation(HistoryView history, const Op
   std::int64_t limit = 1;
   if (promotes)
     limit = settings.upper_bound({"promoted-max", "master-max"}, 1);
-  else if (primitive_id(operation.resource) != operation.resource)
+  else if (model::has_instance_number(operation.resource))
     std::erase_if(copies, [](const OtherInstance& copy) { return !copy.same_instance; });
   else if (kind == "clone" || kind == "master")
     limit = settings.upper_bound({"clone-max"}, unlimited);

@@ -7,6 +7,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/controller/local/unsettled_operations.hpp"
 #include "resmgr/controller/replica/migrations.hpp"
+#include "resmgr/model/instance_name.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -76,7 +77,7 @@ void Arrivals::resolve_inherited(const NodeView& node) {
     const auto* known = node.local.running(resource);
     if (known == nullptr) known = node.local.last_operation(resource);
     if (known != nullptr && !has(resource)) adopt(*known, source, node);
-    const auto primitive = resource.substr(0, resource.find(':'));
+    const auto primitive = model::primitive_id_string(resource);
     return has(resource) || !xml::find(node.replica.cib().section("resources"), "primitive", primitive);
   });
 }

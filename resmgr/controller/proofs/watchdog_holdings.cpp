@@ -8,6 +8,7 @@
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/controller/sync/disks.hpp"
 #include "resmgr/executor/fence_agent.hpp"
+#include "resmgr/model/instance_name.hpp"
 #include "resmgr/model/ocf.hpp"
 
 namespace relevo::controller {
@@ -33,7 +34,7 @@ std::set<std::string> find_exempt_resources(const cib::Document& cib) {
 }  // namespace
 
 bool WatchdogHoldings::is_exempt(const std::string& resource) const {
-  return exempt_.contains(resource.substr(0, resource.find(':')));
+  return exempt_.contains(model::primitive_id_string(resource));
 }
 
 bool WatchdogHoldings::needs_fencing(const executor::Operation& operation) const {

@@ -13,6 +13,7 @@
 #include "resmgr/controller/replica/digest.hpp"
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/model/feature_set.hpp"
+#include "resmgr/model/instance_name.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -251,7 +252,7 @@ bool Replica::runs_exempt_resources() const { return policy_stops_resources() &&
 bool Replica::stops_without_quorum() const { return policy_stops_resources() && exempt_resources().empty(); }
 
 bool Replica::may_start_without_quorum(const std::string& resource) const {
-  return !policy_stops_resources() || exempt_resources().contains(resource.substr(0, resource.find(':')));
+  return !policy_stops_resources() || exempt_resources().contains(model::primitive_id_string(resource));
 }
 
 Duration Replica::guard_time() const {

@@ -14,6 +14,7 @@
 #include "resmgr/controller/replica/replica.hpp"
 #include "resmgr/executor/fence_agent.hpp"
 #include "resmgr/history/node_history.hpp"
+#include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/unfencing_attributes.hpp"
 #include "resmgr/scheduler/fence_devices/devices.hpp"
 
@@ -53,7 +54,9 @@ std::optional<NodeId> Replica::unfenced_peer() const {
 }
 
 bool Replica::has_fence_device() const {
-  const auto is_device = [](const pugi::xml_node& node) { return xml::attribute_or(node, "class") == "stonith"; };
+  const auto is_device = [](const pugi::xml_node& node) {
+    return model::is_fence_class(xml::attribute_or(node, "class"));
+  };
   return !cib_.section("resources").find_node(is_device).empty() || cib::assumes_self_reset(cib_);
 }
 

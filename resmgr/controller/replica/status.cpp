@@ -6,6 +6,7 @@
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
+#include "resmgr/cib/node_membership.hpp"
 #include "resmgr/cib/properties.hpp"
 
 namespace relevo::controller {
@@ -107,12 +108,10 @@ bool set_standing(cib::Document& cib, std::string_view uuid, std::string_view na
 bool has_standing(const cib::Document& cib, std::string_view uuid) { return !attributes::node_state(cib, uuid).empty(); }
 
 Standing standing(const cib::Document& cib, std::string_view uuid) {
-  const auto state = attributes::node_state(cib, uuid);
-  const bool member = xml::attribute_or(state, "in_ccm") == "true";
-  const bool online = xml::attribute_or(state, "crmd") == "online";
-  if (member && online) return Standing::member;
-  if (member) return Standing::process_gone;
-  return xml::attribute_or(state, "expected") == "member" ? Standing::lost : Standing::left;
+  const auto membership = cib::read_membership(attributes::node_state(cib, uuid));
+  if (membership.is_member && membership.has_controller) return Standing::member;
+  if (membership.is_member) return Standing::process_gone;
+  return membership.is_expected ? Standing::lost : Standing::left;
 }
 
 }  // namespace relevo::controller

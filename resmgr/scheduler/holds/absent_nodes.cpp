@@ -13,8 +13,10 @@
 #include "common/message/codes/planner.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
+#include "resmgr/cib/node_membership.hpp"
 #include "resmgr/history/resource_state.hpp"
 #include "resmgr/model/unfencing_attributes.hpp"
+#include "resmgr/rules/attribute_reader.hpp"
 #include "resmgr/scheduler/holds/held_actions.hpp"
 
 namespace relevo::scheduler {
@@ -30,12 +32,11 @@ struct AbsentCopy {
 /// Returns whether the node is in maintenance mode. Its resources are then not stopped, even if it leaves or is cut
 /// off.
 bool is_node_in_maintenance(const cib::Document& cib, std::string_view id) {
-  auto value = attributes::transient(cib, id, "maintenance");
+  if (const auto value = attributes::transient(cib, id, "maintenance")) return parse_bool(*value).value_or(false);
   const auto node = xml::child(cib.section("nodes"), "node", id);
-  for (const auto& set : node.children("instance_attributes"))
-    for (const auto& pair : set.children("nvpair"))
-      if (!value && xml::attribute_or(pair, "name") == "maintenance") value = xml::attribute_or(pair, "value");
-  return value && parse_bool(*value).value_or(false);
+  // A rule may have been true when the node was lost, so every possible value counts.
+  return std::ranges::any_of(rules::AttributeReader(node).possible_values({node}, "instance_attributes", "maintenance"),
+                             [](const auto& setting) { return parse_bool(setting.value).value_or(false); });
 }
 
 /// Returns the resources that may be active on absent nodes, by their IDs in the history.
@@ -45,9 +46,9 @@ std::multimap<std::string, AbsentCopy> copies_on_absent_nodes(const cib::Documen
   std::multimap<std::string, AbsentCopy> all;
   for (const auto& state : cib.section("status").children("node_state")) {
     const auto uuid = xml::attribute_or(state, "id");
-    const bool in_membership = xml::attribute_or(state, "in_ccm") == "true";
-    const bool is_member = in_membership && xml::attribute_or(state, "crmd") == "online";
-    const bool has_left = !in_membership && xml::attribute_or(state, "expected") != "member";
+    const auto membership = cib::read_membership(state);
+    const bool is_member = membership.is_member && membership.has_controller;
+    const bool has_left = !membership.is_member && !membership.is_expected;
     const bool is_unmanaged = !is_member && is_node_in_maintenance(cib, uuid);
     if (!has_left && !is_unmanaged) continue;
     for (const auto resource : op_history::NodeHistory(state).resources())

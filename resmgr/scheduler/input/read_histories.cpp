@@ -10,6 +10,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/history/node_history.hpp"
 #include "resmgr/history/parsed_entry.hpp"
+#include "resmgr/model/instance_name.hpp"
 #include "resmgr/scheduler/input/op_history.hpp"
 #include "resmgr/scheduler/input/read_context.hpp"
 
@@ -27,11 +28,9 @@ Number number_of(std::string_view text) {
 /// Splits an instance name such as `A:3` into the resource ID and the instance number.
 /// Returns nothing if the name does not end in a valid instance number.
 std::optional<std::pair<std::string_view, std::uint32_t>> split_instance_name(std::string_view name) {
-  const auto colon = name.rfind(':');
-  if (colon == std::string_view::npos) return std::nullopt;
-  const auto number = parse_uint(name.substr(colon + 1));
+  const auto [id, number] = model::parse_instance_name(name);
   if (!number || *number >= max_instances) return std::nullopt;
-  return std::pair(name.substr(0, colon), static_cast<std::uint32_t>(*number));
+  return std::pair(id, *number);
 }
 
 /// A parsed `lrm_resource` element and the instance number that its name specifies.
@@ -101,8 +100,7 @@ ResourceRef HistoryReader::orphan(std::string_view name, const pugi::xml_node& e
   row.options.container = xml::attribute_or(element, "container");
   row.options.maintenance = cluster_.options.maintenance;
   row.options.managed = !row.options.maintenance && cluster_.options.stop_orphans;
-  row.options.requires_ =
-      cluster_.options.fencing && row.agent_class != "stonith" ? Requires::fencing : Requires::quorum;
+  row.options.requires_ = cluster_.options.fencing && !row.is_fence_device() ? Requires::fencing : Requires::quorum;
   const auto at = cluster_.resources.add(std::move(row));
   orphans_.emplace(name, at);
   return {at, std::nullopt};
@@ -284,7 +282,7 @@ void HistoryReader::add_instances(ResourceIndex primitive, std::uint32_t count, 
     instance.number = number;
     instance.name = is_cloned && resource.part != BundlePart::address && resource.part != BundlePart::container &&
                             resource.part != BundlePart::connection
-                        ? in_.store_string(fmt::format("{}:{}", resource.id, number))
+                        ? in_.store_string(model::format_instance_name(resource.id, number))
                         : resource.id;
     instance.history_name = resource.clone.unique ? instance.name : resource.id;
     instance.surplus = resource.orphan || (number >= wanted && resource.clone.unique);

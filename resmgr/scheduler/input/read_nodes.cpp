@@ -3,6 +3,7 @@
 
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/node_membership.hpp"
 #include "resmgr/cib/watchdog.hpp"
 #include "resmgr/history/node_history.hpp"
 #include "resmgr/scheduler/input/read_context.hpp"
@@ -107,12 +108,6 @@ void add_states(ReadContext& in, Candidates& candidates) {
   }
 }
 
-/// Parses `in_ccm` or `crmd`. The value is a boolean, `online` or `offline`, or a timestamp for which 0 means false.
-bool parse_membership_flag(std::string_view text) {
-  if (const auto time = parse_int(text)) return *time > 0;
-  return text == "online" || parse_bool(text).value_or(false);
-}
-
 /// Returns the value of the built-in node attribute `#kind`.
 std::string_view kind_name(NodeKind kind) {
   if (kind == NodeKind::cluster) return "cluster";
@@ -179,24 +174,19 @@ void mark_lost(Node& node, FenceCause cause, bool is_member = false) {
 
 /// Determines whether a cluster node is online, pending, offline or unclean. `node.shutdown` must be set already.
 /// The state of other nodes depends on their connections; see apply_histories_to_nodes().
-///
-/// `in_ccm` is the membership, `crmd` is the controller process, `join` is the result of joining the DC, and `expected`
-/// is the state that the node should be in.
 void read_membership(ReadContext& in, Node& node, const pugi::xml_node& state) {
   const bool fencing = in.cluster.options.fencing;
-  const auto in_ccm = xml::attribute(state, "in_ccm");
-  const bool member = in_ccm && parse_membership_flag(*in_ccm),
-             has_controller = parse_membership_flag(xml::attribute_or(state, "crmd"));
-  const auto join = xml::attribute_or(state, "join");
-  const bool expected = xml::attribute_or(state, "expected") == "member";
-  node.seen = in_ccm.has_value();
+  const auto recorded = cib::read_membership(state);
+  const bool member = recorded.is_member, has_controller = recorded.has_controller, expected = recorded.is_expected;
+  const auto join = recorded.join;
+  node.seen = recorded.is_known;
   if (!fencing) {
     node.online = member && has_controller && join == "member";
     // The controller has exited unexpectedly. The node cannot be fenced, but it is shown as unclean.
     if (member && !has_controller && expected && !node.shutdown) mark_lost(node, FenceCause::controller_down);
   } else if (node.shutdown) {
     node.online = has_controller;  // The node has requested a shutdown, so it is not fenced when it leaves.
-  } else if (!in_ccm) {
+  } else if (!recorded.is_known) {
     if (in.cluster.options.is_on("startup-fencing")) mark_lost(node, FenceCause::never_seen);
   } else if (join == "banned") {
     mark_lost(node, FenceCause::banned, member);
@@ -208,12 +198,11 @@ void read_membership(ReadContext& in, Node& node, const pugi::xml_node& state) {
     node.online = expected && join == "member";
     node.pending = !node.online && (member || has_controller);
   }
-  if (!in_ccm) return;
-  // node-pending-timeout needs the time at which the node became a member. An `in_ccm` of 1 is a boolean, not a time.
-  const auto since = model::clamp_timestamp(parse_int(*in_ccm).value_or(0)).seconds;
+  // node-pending-timeout needs the time at which the node became a member.
+  if (!recorded.member_since) return;
   const auto timeout = in.cluster.options.duration("node-pending-timeout");
-  if (node.pending && since > 1 && timeout > Milliseconds(0)) {
-    const WallTime until{since + timeout.count() / 1000};
+  if (node.pending && timeout > Milliseconds(0)) {
+    const WallTime until{recorded.member_since->seconds + timeout.count() / 1000};
     node.pending = until > in.cluster.now;
     if (!node.pending)
       mark_lost(node, FenceCause::pending_too_long);

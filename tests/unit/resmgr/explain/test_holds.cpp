@@ -6,6 +6,7 @@
 #include "common/message/codes/planner.hpp"
 #include "common/message/codes/scheduler.hpp"
 #include "resmgr/explain/explain.hpp"
+#include "resmgr/scheduler/holds/absent_nodes.hpp"
 #include "resmgr/scheduler/scheduler.hpp"
 #include "tests/unit/resmgr/explain/small_cib.hpp"
 
@@ -70,6 +71,27 @@ TEST_CASE("holds: a resource of a lost node in maintenance mode stays stopped") 
   pair.append_attribute("name") = "maintenance";
   pair.append_attribute("value") = "true";
   CHECK(stays_stopped_because(explained(document), msg::controller::blocked_by_maintenance));
+}
+
+TEST_CASE("holds: the set with the higher score decides whether a lost node is in maintenance mode") {
+  const bool in_maintenance = GENERATE(true, false);
+  auto document = small_cib(dummy("web"), "", web_on_offline_node("member"));
+  for (const int score : {1, 2}) {
+    auto set = document.section("nodes").last_child().append_child("instance_attributes");
+    set.append_attribute("score") = score;
+    auto pair = set.append_child("nvpair");
+    pair.append_attribute("name") = "maintenance";
+    pair.append_attribute("value") = (score == 2) == in_maintenance;
+  }
+  CHECK(stays_stopped_because(explained(document), msg::controller::blocked_by_maintenance) == in_maintenance);
+}
+
+TEST_CASE("holds: a member with the timestamps of Pacemaker 2.1.7 does not count as a node that has left") {
+  auto document = small_cib(dummy("web"), "", web_on_offline_node("down"));
+  auto state = document.section("status").last_child();
+  state.attribute("in_ccm") = "1700000000";
+  state.attribute("crmd") = "1700000000";
+  CHECK_FALSE(scheduler::has_resources_on_absent_nodes(document));
 }
 
 TEST_CASE("holds: each volatile hold blocks a start") {
