@@ -1,5 +1,5 @@
 relevo_library(resmgr_controller PURE WITH_SUBDIRECTORIES
-  DEPS relevo_resmgr_transition relevo_resmgr_fencer relevo_resmgr_planner relevo_resmgr_cib_attributes
+  DEPS relevo_resmgr_transition relevo_resmgr_fencer relevo_resmgr_scheduler relevo_resmgr_cib_attributes
   relevo_resmgr_executor relevo_resmgr_events_alerts relevo_resmgr_cib relevo_resmgr_history relevo_common_watchdog relevo_common_xml relevo_common_base
   relevo_resmgr_secrets)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")

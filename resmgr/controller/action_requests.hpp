@@ -16,6 +16,7 @@ namespace relevo::controller {
 [[nodiscard]] executor::Operation operation_of(const transition::Firing& firing, NodeId origin, std::uint64_t lineage);
 
 /// Returns the request for a fence action. `origin` is the name of the requesting node.
-[[nodiscard]] FenceRequest fence_request_of(const planner::Action& action, const std::string& origin, WallTime at);
+[[nodiscard]] FenceRequest fence_request_of(const transition::ActionRef& action, const std::string& origin,
+                                            WallTime at);
 
 }  // namespace relevo::controller

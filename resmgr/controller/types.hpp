@@ -290,7 +290,7 @@ struct Told {
   bool by_all = false;  ///< false: this host speaks of itself, or for a part of the cluster without quorum
   // ---- of an operation that has ended
   std::chrono::milliseconds took{0};
-  std::string choice{};  ///< see planner::Action
+  std::string choice{};  ///< for a start, an ID from model::placement_reasons
   bool operator==(const Told&) const = default;
 };
 

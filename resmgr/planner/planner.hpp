@@ -1,4 +1,4 @@
-// Runs the scheduler and returns its plan in executable form. The planner makes no decisions.
+// Runs the scheduler and returns its placements. The planner makes no decisions.
 #pragma once
 
 #include "common/base/result.hpp"
@@ -11,7 +11,7 @@ namespace relevo::planner {
 
 using scheduler::PlanOptions;
 
-/// Returns the result of scheduler::plan() with names and parameters in place of table indexes.
+/// Returns the result of scheduler::plan() with names in place of table indexes.
 Result<Plan> plan(const cib::Document& document, WallTime now, const PlanOptions& options = {});
 
 }  // namespace relevo::planner

@@ -8,14 +8,10 @@
 #include "common/message/codes/scheduler.hpp"
 #include "resmgr/model/ocf.hpp"
 #include "resmgr/scheduler/plan.hpp"
+#include "resmgr/scheduler/plan_lookup.hpp"
 
 namespace relevo::scheduler {
 namespace {
-
-const std::string& node_name(const Plan& plan, std::uint32_t node) {
-  static const std::string no_node;
-  return node < plan.nodes.size() ? plan.nodes[node].name : no_node;
-}
 
 /// Returns the fence action, such as `reboot`, `off` or `on`.
 std::string fence_action_name(const Plan& plan, const Action& action) {
@@ -211,6 +207,16 @@ typename Output::Text describe_reason(const Plan& plan, const Because& because) 
 }
 
 }  // namespace
+
+const std::string& node_name(const Plan& plan, std::uint32_t node) {
+  static const std::string no_node;
+  return node < plan.nodes.size() ? plan.nodes[node].name : no_node;
+}
+
+const PlannedResource& resource_at(const Plan& plan, std::uint32_t resource) {
+  static const PlannedResource no_resource{};
+  return resource < plan.resources.size() ? plan.resources[resource] : no_resource;
+}
 
 std::string_view operation_name(Task task) {
   constexpr std::string_view names[] = {"monitor",     "monitor",  "start",           "stop",         "promote",

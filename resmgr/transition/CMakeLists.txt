@@ -1,1 +1,1 @@
-relevo_library(resmgr_transition PURE DEPS relevo_resmgr_planner relevo_resmgr_model relevo_common_base)
+relevo_library(resmgr_transition PURE DEPS relevo_resmgr_scheduler relevo_common_base)

@@ -2,98 +2,91 @@
 #include "resmgr/transition/engine.hpp"
 
 #include <algorithm>
-#include <array>
+#include <memory>
 
 #include "common/message/codes/planner.hpp"
+#include "resmgr/scheduler/plan_lookup.hpp"
 
 namespace relevo::transition {
 namespace {
 
-using planner::Action;
-using planner::ActionKind;
-
-/// The task that a cancel ends, so that two cancels are told apart.
-std::string cancelled(const Action& action) {
-  const auto it = action.meta.find("operation");
-  return it == action.meta.end() ? std::string() : it->second;
-}
+using scheduler::Task;
 
 /// The same work on the same thing: what a new plan may adopt. Other parameters make it other work.
-bool is_same_work(const Action& a, const Action& b) {
-  return a.kind == b.kind && a.resource == b.resource && a.node == b.node && a.task == b.task &&
-         a.interval == b.interval && a.expected_rc == b.expected_rc && a.parameters == b.parameters &&
-         cancelled(a) == cancelled(b) && (a.task != "notify" || a.meta == b.meta) &&
-         (a.kind != ActionKind::fence || lets_in(a) == lets_in(b));
+bool is_same_work(const ActionRef& a, const ActionRef& b) {
+  if (a->interval != b->interval || a->expected_rc != b->expected_rc || a.resource().name != b.resource().name ||
+      a.node() != b.node() || a.operation() != b.operation())
+    return false;
+  const auto of_a = a.attributes(), of_b = b.attributes();
+  return of_a.parameters == of_b.parameters && (a->task != Task::notify || of_a.meta == of_b.meta) &&
+         (!scheduler::uses_fence_device(a->task) || lets_in(a) == lets_in(b));
 }
 
 /// By what name its result is told.
-std::string_view task_in_results(const Action& action) {
-  switch (action.kind) {
-    case ActionKind::cancel: return "cancel";
-    case ActionKind::clear_failures: return "clear_failcount";
-    case ActionKind::delete_history: return "lrm_delete";
-    default: return action.task;
-  }
+std::string_view task_in_results(const ActionRef& action) {
+  return action->task == Task::forget ? "lrm_delete" : action.operation();
 }
 
-bool is_migration(const Action& action) { return action.task == "migrate_to" || action.task == "migrate_from"; }
-
-/// Returns the source and the target of a step of a live migration.
-std::array<std::string_view, 2> ends_of_migration(const Action& action) {
-  const auto node_in = [&](const char* name) -> std::string_view {
-    const auto found = action.meta.find(name);
-    return found == action.meta.end() ? action.node : found->second;
-  };
-  return {node_in("migrate_source"), node_in("migrate_target")};
+bool is_migration(const ActionRef& action) {
+  return action->task == Task::migrate_to || action->task == Task::migrate_from;
 }
 
 /// One of several that share a name in the histories: those on other nodes are other instances.
-bool is_instance(const Action& action) { return !action.instance.empty() && action.instance != action.resource; }
+bool is_instance(const ActionRef& action) {
+  return !action.resource().instance.empty() && action.resource().instance != action.resource().name;
+}
 
-bool is_pseudo(const Action& action) { return action.kind == ActionKind::pseudo; }
+bool is_pseudo(const ActionRef& action) { return action->task == Task::milestone; }
 
 /// Monitors only look: whatever another plan does with the resource need not wait for them.
-bool changes_resource(const Action& action) {
-  return action.task != "monitor" && action.task != "notify" && action.kind == ActionKind::resource;
+bool changes_resource(const ActionRef& action) {
+  return action.operation() != "monitor" && action->task != Task::notify && scheduler::runs_agent(action->task);
 }
 
 }  // namespace
 
-bool lets_in(const Action& fence) {
-  const auto how = fence.meta.find("stonith_action");
-  return how != fence.meta.end() && how->second == "on";
+bool lets_in(const ActionRef& fence) {
+  const auto meta = fence.attributes().meta;
+  const auto how = meta.find("stonith_action");
+  return how != meta.end() && how->second == "on";
 }
 
 std::string key_of(const Firing& firing) {
-  return std::to_string(firing.action.id) + ":" + std::to_string(firing.plan) + ":" +
-         std::to_string(firing.action.expected_rc) + ":";
+  return std::to_string(firing.action.id()) + ":" + std::to_string(firing.plan) + ":" +
+         std::to_string(firing.action->expected_rc) + ":";
 }
 
-void Engine::set_plan(planner::Plan plan, const Limits& limits, bool nothing_happened) {
+void Engine::set_plan(scheduler::Plan plan, const Limits& limits, bool nothing_happened) {
   keep_tail();
   const auto previous = std::exchange(steps_, {});
-  std::multimap<std::string_view, const Action*> done;
+  std::multimap<std::string_view, const ActionRef*> done;
   for (const Step& step : previous) {
     const bool has_succeeded = step.progress == Progress::done || step.progress == Progress::ahead;
-    if (nothing_happened && has_succeeded && !is_pseudo(step.action)) done.emplace(step.action.resource, &step.action);
+    if (nothing_happened && has_succeeded && !is_pseudo(step.action))
+      done.emplace(step.action.resource().name, &step.action);
   }
   limits_ = limits;
   ++plan_number_;
-  steps_.reserve(plan.actions.size());
-  for (Action& action : plan.actions) {
+  const auto shared = std::make_shared<const scheduler::Plan>(std::move(plan));
+  steps_.reserve(shared->actions.size());
+  for (scheduler::ActionId id = 0; id < shared->actions.size(); ++id) {
     // The dependents of a withheld action never fire, because one of their inputs is dropped. They still count as
     // waiting: such a start paces the stop before it, and an earlier success of such an action is remembered.
-    const bool waits = action.runnable || action.hold == scheduler::HoldKind::waiting;
-    steps_.push_back({std::move(action), waits ? Progress::waiting : Progress::dropped});
+    const auto* hold = scheduler::find_hold(*shared, shared->actions[id]);
+    const bool waits = shared->actions[id].runnable || (hold != nullptr && hold->kind == scheduler::HoldKind::waiting);
+    steps_.push_back({ActionRef(shared, id), waits ? Progress::waiting : Progress::dropped});
   }
   for (Step& step : steps_) {
     const auto is_it = [&](const auto& entry) { return is_same_work(step.action, *entry.second); };
-    const auto [first, last] = done.equal_range(step.action.resource);
+    const auto [first, last] = done.equal_range(step.action.resource().name);
     if (step.progress == Progress::waiting && std::any_of(first, last, is_it))
       step.progress = inputs_done(step) ? Progress::done : Progress::ahead;
   }
   link_moves();
-  for (auto& [serial, flight] : flights_) flight.step.reset();
+  for (auto& [serial, flight] : flights_) {
+    flight.step.reset();
+    flight.firing.action.release_plan();
+  }
   std::vector<bool> reached(steps_.size(), false);
   for (std::size_t i = 0; i < steps_.size(); ++i) adopt(i, reached);
   build_queues();
@@ -101,15 +94,15 @@ void Engine::set_plan(planner::Plan plan, const Limits& limits, bool nothing_hap
 
 /// What is stopped and started again: each stop knows where it goes on.
 void Engine::link_moves() {
-  const auto name = [](const Action& action) -> std::string_view {
-    return action.instance.empty() ? action.resource : action.instance;
+  const auto name = [](const ActionRef& action) -> std::string_view {
+    return action.resource().instance.empty() ? action.resource().name : action.resource().instance;
   };
   std::map<std::string_view, std::string_view> starts;
   for (const Step& step : steps_)
-    if (step.progress == Progress::waiting && step.action.task == "start" && !is_pseudo(step.action))
-      starts.emplace(name(step.action), step.action.node);
+    if (step.progress == Progress::waiting && step.action->task == Task::start)
+      starts.emplace(name(step.action), step.action.node());
   for (Step& step : steps_) {
-    if (step.action.task != "stop" || is_pseudo(step.action)) continue;
+    if (step.action->task != Task::stop) continue;
     if (const auto found = starts.find(name(step.action)); found != starts.end()) step.next_node = found->second;
   }
 }
@@ -120,9 +113,9 @@ void Engine::link_moves() {
 void Engine::adopt(std::size_t i, std::vector<bool>& reached) {
   Step& step = steps_[i];
   if (step.progress != Progress::waiting) return;
-  const auto& after = step.action.after;
-  const bool free =
-      std::all_of(after.begin(), after.end(), [&](planner::ActionId id) { return id >= steps_.size() || reached[id]; });
+  const auto& after = step.action->after;
+  const bool free = std::all_of(after.begin(), after.end(),
+                                [&](scheduler::ActionId id) { return id >= steps_.size() || reached[id]; });
   if (!free) return;
   if (is_pseudo(step.action)) reached[i] = true;
   for (auto& [serial, flight] : flights_) {
@@ -142,47 +135,47 @@ void Engine::clear() {
 }
 
 bool Engine::inputs_done(const Step& step) const {
-  return std::all_of(step.action.after.begin(), step.action.after.end(), [&](planner::ActionId id) {
+  return std::all_of(step.action->after.begin(), step.action->after.end(), [&](scheduler::ActionId id) {
     return id >= steps_.size() || satisfies(steps_[id].progress, step);
   });
 }
 
 /// Something of an older plan still changes this resource, or its result would be taken for this action's: whatever
 /// the new plan wants with it must wait for the end.
-bool Engine::is_held(const Action& action) const {
-  if (action.resource.empty()) return false;
+bool Engine::is_held(const ActionRef& action) const {
+  if (action.resource().name.empty()) return false;
   if (has_tail(action)) return true;
   return std::any_of(flights_.begin(), flights_.end(), [&](const auto& entry) {
     const Flight& flight = entry.second;
-    const Action& other = flight.firing.action;
-    if (flight.step || flight.tail != 0 || other.resource != action.resource) return false;
+    const ActionRef& other = flight.firing.action;
+    if (flight.step || flight.tail != 0 || other.resource().name != action.resource().name) return false;
     // Instances on different nodes are independent, except that they share promoted-max.
-    const bool competes = action.task == "promote" && (other.task == "promote" || other.task == "demote");
-    if (is_instance(action) && other.node != action.node && !competes) return false;
+    const bool competes =
+        action->task == Task::promote && (other->task == Task::promote || other->task == Task::demote);
+    if (is_instance(action) && other.node() != action.node() && !competes) return false;
     const bool same_result =
-        other.node == action.node && other.task == action.task && other.interval == action.interval;
+        other.node() == action.node() && other.operation() == action.operation() && other->interval == action->interval;
     return changes_resource(other) || same_result;
   });
 }
 
-bool Engine::within_limits(const Action& action) const {
+bool Engine::within_limits(const ActionRef& action) const {
   if (limits_.batch_limit > 0 && flights_.size() >= limits_.batch_limit) return false;
   const auto count_flights = [this](auto matches) {
     return static_cast<std::size_t>(
         std::ranges::count_if(flights_, [&](const auto& entry) { return matches(entry.second.firing.action); }));
   };
   // A migrate_from completes a migration that has already been counted, so it never waits.
-  if (action.task == "migrate_to" && limits_.migration_limit)
-    for (const auto node : ends_of_migration(action)) {
-      const auto involves_node = [&](const Action& other) {
-        const auto ends = ends_of_migration(other);
-        return is_migration(other) && (ends[0] == node || ends[1] == node);
+  if (action->task == Task::migrate_to && limits_.migration_limit)
+    for (const auto* node : {&action.node(), &action.peer()}) {
+      const auto involves_node = [&](const ActionRef& other) {
+        return is_migration(other) && (other.node() == *node || other.peer() == *node);
       };
       // A limit of 0 would block the transition forever.
       if (count_flights(involves_node) >= std::max<std::size_t>(*limits_.migration_limit, 1)) return false;
     }
   return limits_.node_limit == 0 ||
-         count_flights([&](const Action& other) { return other.node == action.node; }) < limits_.node_limit;
+         count_flights([&](const ActionRef& other) { return other.node() == action.node(); }) < limits_.node_limit;
 }
 
 Firing Engine::launch(std::size_t i, Instant now) {
@@ -190,9 +183,9 @@ Firing Engine::launch(std::size_t i, Instant now) {
   set_progress(i, Progress::in_flight);
   Firing firing{++last_serial_, plan_number_, step.action};
   // Whoever fences has times of his own, and always comes to an end.
-  const bool ends_by_itself = step.action.kind == ActionKind::fence;
+  const bool ends_by_itself = scheduler::uses_fence_device(step.action->task);
   const auto deadline =
-      ends_by_itself ? Instant::max() : now + step.action.start_delay + step.action.timeout + limits_.cluster_delay;
+      ends_by_itself ? Instant::max() : now + step.action->start_delay + step.action->timeout + limits_.cluster_delay;
   flights_.emplace(firing.serial, Flight{firing, deadline, i, 0});
   return firing;
 }
@@ -205,7 +198,7 @@ std::vector<Firing> Engine::fire(Instant now) {
   return fired;
 }
 
-std::vector<Firing> Engine::fire_early(bool (*matches)(const planner::Action&), Instant now) {
+std::vector<Firing> Engine::fire_early(bool (*matches)(const ActionRef&), Instant now) {
   std::vector<Firing> fired;
   for (std::size_t i = 0; i < steps_.size(); ++i)
     if (steps_[i].progress == Progress::waiting && matches(steps_[i].action)) fired.push_back(launch(i, now));
@@ -230,16 +223,16 @@ Verdict Engine::on_result(const std::string& resource, const std::string& node, 
                           std::chrono::milliseconds interval, int rc, bool executed, std::string_view transition_key) {
   auto found = flights_.end();
   for (auto it = flights_.begin(); it != flights_.end(); ++it) {
-    const Action& action = it->second.firing.action;
-    if (task_in_results(action) != task || action.resource != resource || action.node != node ||
-        action.interval != interval)
+    const ActionRef& action = it->second.firing.action;
+    if (task_in_results(action) != task || action.resource().name != resource || action.node() != node ||
+        action->interval != interval)
       continue;
     const bool exact = transition_key.starts_with(key_of(it->second.firing));
     if (exact || found == flights_.end()) found = it;
     if (exact) break;
   }
   if (found == flights_.end()) return Verdict::foreign;
-  const bool expected = rc == found->second.firing.action.expected_rc || task == "notify";
+  const bool expected = rc == found->second.firing.action->expected_rc || task == "notify";
   const Firing ended = found->second.firing;
   const auto verdict = finish(found, executed && expected);
   end_recurring(ended);
@@ -249,22 +242,23 @@ Verdict Engine::on_result(const std::string& resource, const std::string& node, 
 /// Who cancels a recurring operation, or stops its resource, hears no first result of it any more: nobody must wait for
 /// that.
 void Engine::end_recurring(const Firing& end) {
-  const Action& action = end.action;
-  const bool is_cancel = action.kind == ActionKind::cancel;
-  if (!is_cancel && action.task != "stop") return;
+  const ActionRef& action = end.action;
+  const bool is_cancel = action->task == Task::cancel;
+  if (!is_cancel && action->task != Task::stop) return;
   for (auto it = flights_.begin(); it != flights_.end();) {
     const auto next = std::next(it);
-    const Action& other = it->second.firing.action;
-    const bool is_older = it->first < end.serial && other.kind == ActionKind::resource && other.interval.count() > 0;
-    const bool is_meant = !is_cancel || (other.interval == action.interval && other.task == cancelled(action));
-    if (is_older && is_meant && other.resource == action.resource && other.node == action.node) finish(it, false);
+    const ActionRef& other = it->second.firing.action;
+    const bool is_older = it->first < end.serial && scheduler::runs_agent(other->task) && other->interval.count() > 0;
+    const bool is_meant = !is_cancel || (other->interval == action->interval && other.operation() == "monitor");
+    if (is_older && is_meant && other.resource().name == action.resource().name && other.node() == action.node())
+      finish(it, false);
     it = next;
   }
 }
 
 Verdict Engine::on_shutdown(const std::string& node) {
   for (auto it = flights_.begin(); it != flights_.end(); ++it)
-    if (it->second.firing.action.kind == ActionKind::shutdown && it->second.firing.action.node == node)
+    if (it->second.firing.action->task == Task::shutdown && it->second.firing.action.node() == node)
       return finish(it, true);
   return Verdict::foreign;
 }
@@ -275,8 +269,8 @@ Verdict Engine::on_fenced(const std::string& node, bool on, bool success) {
   auto verdict = Verdict::foreign;
   for (auto it = flights_.begin(); it != flights_.end();) {
     const auto flight = it++;
-    const Action& action = flight->second.firing.action;
-    if (action.kind != ActionKind::fence || action.node != node) continue;
+    const ActionRef& action = flight->second.firing.action;
+    if (!scheduler::uses_fence_device(action->task) || action.node() != node) continue;
     const auto own = finish(flight, success && lets_in(action) == on);
     if (own == Verdict::failed || verdict == Verdict::foreign) verdict = own;
   }
@@ -287,7 +281,7 @@ std::vector<Firing> Engine::on_node_lost(const std::string& node) {
   std::vector<Firing> lost;
   for (auto it = flights_.begin(); it != flights_.end();) {
     const auto next = std::next(it);
-    if (it->second.firing.action.node == node && it->second.firing.action.kind != ActionKind::fence) {
+    if (it->second.firing.action.node() == node && !scheduler::uses_fence_device(it->second.firing.action->task)) {
       lost.push_back(it->second.firing);
       finish(it, false);
     }
@@ -296,7 +290,7 @@ std::vector<Firing> Engine::on_node_lost(const std::string& node) {
   return lost;
 }
 
-std::vector<Firing> Engine::expire(Instant now, const std::function<Instant(const Action&)>& busy_until) {
+std::vector<Firing> Engine::expire(Instant now, const std::function<Instant(const ActionRef&)>& busy_until) {
   std::vector<Firing> late;
   for (auto it = flights_.begin(); it != flights_.end();) {
     const auto next = std::next(it);
@@ -334,18 +328,18 @@ std::vector<Firing> Engine::in_flight() const {
 std::vector<Firing> Engine::recurring_in_flight(const std::string& resource, const std::string& node) const {
   std::vector<Firing> found;
   for (const auto& [serial, flight] : flights_)
-    if (const Action& action = flight.firing.action;
-        action.interval.count() > 0 && action.resource == resource && action.node == node)
+    if (const ActionRef& action = flight.firing.action;
+        action->interval.count() > 0 && action.resource().name == resource && action.node() == node)
       found.push_back(flight.firing);
   return found;
 }
 
 std::vector<UserMessage> Engine::waiting() const {
   std::vector<UserMessage> all;
-  const auto add = [&all](const Action& action) {
-    all.push_back(action.resource.empty()
-                      ? msg::planner::node_action(action.task, action.node)
-                      : msg::planner::resource_action_on_node(action.task, action.resource, action.node));
+  const auto add = [&all](const ActionRef& action) {
+    all.push_back(action.resource().name.empty() ? msg::planner::node_action(action.operation(), action.node())
+                                                 : msg::planner::resource_action_on_node(
+                                                       action.operation(), action.resource().name, action.node()));
   };
   for (const auto& [serial, flight] : flights_) add(flight.firing.action);
   for (const Step& step : steps_)

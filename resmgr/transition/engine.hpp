@@ -14,7 +14,7 @@
 #include <vector>
 
 #include "common/base/time.hpp"
-#include "resmgr/planner/plan.hpp"
+#include "resmgr/transition/action_ref.hpp"
 
 namespace relevo::transition {
 
@@ -27,13 +27,13 @@ struct Limits {
 };
 
 /// A node is switched on, or let in; any other fence takes it down.
-[[nodiscard]] bool lets_in(const planner::Action& fence);
+[[nodiscard]] bool lets_in(const ActionRef& fence);
 
 /// An action that is to be sent now. `serial` is new for every one and never reused by this engine.
 struct Firing {
   std::uint64_t serial = 0;
   std::uint64_t plan = 0;  ///< number of the plan it belongs to (the transition number of its key)
-  planner::Action action;
+  ActionRef action;
 };
 
 /// The beginning of the firing's transition key (`action:plan:expected-rc:`), which its result brings back.
@@ -52,9 +52,11 @@ enum class State : std::uint8_t {
   stuck,    ///< nothing in flight, nothing can be fired, and work is left: the failed or blocked inputs are the reason
 };
 
-/// A notification of something that has happened already. It is sent even when other actions have failed or a newer
-/// plan has come.
-[[nodiscard]] bool is_urgent(const planner::Action& action);
+/// Marks the milestones before each urgent action as urgent. Call it before a plan is passed to the engine.
+///
+/// An urgent action is a notification of something that has happened already. It is sent even when other actions have
+/// failed or a newer plan has come, so the milestones that it waits for must be passed in those cases too.
+void mark_urgent_milestones(scheduler::Plan& plan);
 
 /// One transition after another, merged.
 class Engine {
@@ -63,7 +65,7 @@ class Engine {
   /// waited for before anything else of the same resource is fired. Nothing unrelated waits.
   /// `nothing_happened`: this is one more look after a complete plan. What that plan did is not done a second time: some
   /// work is planned for ever, such as the cancel of an operation whose failure stays in the history.
-  void set_plan(planner::Plan plan, const Limits& limits, bool nothing_happened = false);
+  void set_plan(scheduler::Plan plan, const Limits& limits, bool nothing_happened = false);
   /// Forgets the plan (no longer the leader). What is in flight is forgotten too.
   void clear();
 
@@ -71,7 +73,7 @@ class Engine {
   [[nodiscard]] std::vector<Firing> fire(Instant now);
 
   /// The waiting actions of the plan that match are fired although what they wait for is not done.
-  [[nodiscard]] std::vector<Firing> fire_early(bool (*matches)(const planner::Action&), Instant now);
+  [[nodiscard]] std::vector<Firing> fire_early(bool (*matches)(const ActionRef&), Instant now);
 
   /// A result, matched by resource, node, task and interval. Of several that match (two notifications on one node) it is
   /// the one with that transition key. What a notification gives is not looked at.
@@ -85,7 +87,8 @@ class Engine {
   std::vector<Firing> on_node_lost(const std::string& node);
   /// Actions whose deadline has passed: they count as failed, and are told once.
   /// `busy_until` can extend a deadline. It returns until when the action's node may be working on its resource.
-  [[nodiscard]] std::vector<Firing> expire(Instant now, const std::function<Instant(const planner::Action&)>& busy_until = {});
+  [[nodiscard]] std::vector<Firing> expire(Instant now,
+                                           const std::function<Instant(const ActionRef&)>& busy_until = {});
 
   [[nodiscard]] State state() const;
   [[nodiscard]] std::optional<Instant> next_deadline() const;
@@ -100,14 +103,15 @@ class Engine {
   /// Later steps wait for it as if it were in flight, because they may depend on its inputs through it.
   enum class Progress : std::uint8_t { waiting, in_flight, ahead, done, failed, dropped };
   struct Step {
-    planner::Action action;
+    ActionRef action;
     Progress progress = Progress::waiting;
-    std::string next_node{};  ///< of a stop: where the resource is started again by this plan
+    std::string_view next_node{};  ///< of a stop: where the resource is started again by this plan
     std::size_t open_inputs = 0;  ///< the number of steps that it still waits for
     std::vector<std::size_t> dependents{};
   };
   /// The node of a step and its `next_node`. A limit that blocks one step blocks all steps with the same key.
-  using QueueKey = std::pair<std::string, std::string>;
+  /// These names, like the keys of `ready_starts_`, refer to the current plan.
+  using QueueKey = std::pair<std::string_view, std::string_view>;
   struct Flight {
     Firing firing;
     Instant deadline;
@@ -116,7 +120,7 @@ class Engine {
   };
   /// A step of an older plan that is carried out all the same (tail.cpp).
   struct TailStep {
-    planner::Action action;
+    ActionRef action;
     std::uint64_t plan = 0, number = 0;
     std::set<std::uint64_t> flights, steps;  ///< what it waits for: serials of flights, numbers of other such steps
     bool done = false;
@@ -131,24 +135,24 @@ class Engine {
 
   void adopt(std::size_t step, std::vector<bool>& reached);
   [[nodiscard]] bool inputs_done(const Step& step) const;
-  [[nodiscard]] bool is_held(const planner::Action& action) const;
-  [[nodiscard]] bool within_limits(const planner::Action& action) const;
+  [[nodiscard]] bool is_held(const ActionRef& action) const;
+  [[nodiscard]] bool within_limits(const ActionRef& action) const;
   void pass_pseudo();
   void fire_ready(Instant now, std::vector<Firing>& fired);
   Firing launch(std::size_t step, Instant now);
-  [[nodiscard]] std::map<std::string, std::size_t> work_ahead() const;
+  [[nodiscard]] std::map<std::string_view, std::size_t> work_ahead() const;
   void keep_tail();
   void fire_tail(Instant now, std::vector<Firing>& fired);
   void finish_in_tail(TailStep& done);
   [[nodiscard]] static bool is_ready(const TailStep& step);
   /// An older plan still owes that resource on that node a notification.
-  [[nodiscard]] bool has_tail(const planner::Action& action) const;
+  [[nodiscard]] bool has_tail(const ActionRef& action) const;
   void end_recurring(const Firing& end);
   Verdict finish(std::map<std::uint64_t, Flight>::iterator flight, bool success);
 
   std::vector<Step> steps_;
   std::map<QueueKey, std::set<std::size_t>> ready_;  ///< waiting actions whose inputs are done; no queue is empty
-  std::map<std::string, std::size_t> ready_starts_;  ///< the number of starts among them, by node
+  std::map<std::string_view, std::size_t> ready_starts_;  ///< the number of starts among them, by node
   std::vector<std::size_t> passable_;                ///< steps that need no work, and whose inputs are done
   std::size_t unfinished_ = 0;                       ///< the number of waiting and failed steps
   std::map<std::uint64_t, Flight> flights_;  ///< by serial

@@ -8,7 +8,7 @@
 namespace relevo::transition {
 
 bool Engine::satisfies(Progress input, const Step& dependent) {
-  return input == Progress::done || (input == Progress::failed && is_urgent(dependent.action));
+  return input == Progress::done || (input == Progress::failed && dependent.action->urgent);
 }
 
 void Engine::build_queues() {
@@ -18,7 +18,7 @@ void Engine::build_queues() {
   unfinished_ = 0;
   for (std::size_t i = 0; i < steps_.size(); ++i) {
     Step& step = steps_[i];
-    for (const planner::ActionId input : step.action.after) {
+    for (const scheduler::ActionId input : step.action->after) {
       if (input >= steps_.size() || satisfies(steps_[input].progress, step)) continue;
       steps_[input].dependents.push_back(i);
       ++step.open_inputs;
@@ -31,11 +31,11 @@ void Engine::build_queues() {
 void Engine::enqueue(std::size_t step) {
   const Step& ready = steps_[step];
   const bool waits = ready.progress == Progress::waiting;
-  if (ready.progress == Progress::ahead || (waits && ready.action.kind == planner::ActionKind::pseudo)) {
+  if (ready.progress == Progress::ahead || (waits && ready.action->task == scheduler::Task::milestone)) {
     passable_.push_back(step);
   } else if (waits) {
-    ready_[{ready.action.node, ready.next_node}].insert(step);
-    if (ready.action.task == "start") ++ready_starts_[ready.action.node];
+    ready_[{ready.action.node(), ready.next_node}].insert(step);
+    if (ready.action->task == scheduler::Task::start) ++ready_starts_[ready.action.node()];
   }
 }
 
@@ -43,9 +43,9 @@ void Engine::set_progress(std::size_t step, Progress progress) {
   Step& changed = steps_[step];
   if (std::exchange(changed.progress, progress) == Progress::waiting) {
     --unfinished_;
-    const auto queue = ready_.find({changed.action.node, changed.next_node});
+    const auto queue = ready_.find({changed.action.node(), changed.next_node});
     if (queue != ready_.end() && queue->second.erase(step) > 0) {
-      if (changed.action.task == "start") --ready_starts_[changed.action.node];
+      if (changed.action->task == scheduler::Task::start) --ready_starts_[changed.action.node()];
       if (queue->second.empty()) ready_.erase(queue);
     }
   }
@@ -66,10 +66,10 @@ void Engine::pass_pseudo() {
 }
 
 /// Counts for each node the actions in flight, the starts that are ready, and the starts that follow a stop in flight.
-std::map<std::string, std::size_t> Engine::work_ahead() const {
+std::map<std::string_view, std::size_t> Engine::work_ahead() const {
   auto ahead = ready_starts_;
   for (const auto& [serial, flight] : flights_) {
-    ++ahead[flight.firing.action.node];
+    ++ahead[flight.firing.action.node()];
     if (flight.step && !steps_[*flight.step].next_node.empty()) ++ahead[steps_[*flight.step].next_node];
   }
   return ahead;
@@ -80,10 +80,10 @@ void Engine::fire_ready(Instant now, std::vector<Firing>& fired) {
   // Stops are quicker than starts. Without a limit, most resources of a large move would be down at the same time.
   // A node may have half as many starts coming as it can run at once, so that it never waits for a stop.
   const bool has_moves = std::ranges::any_of(ready_, [](const auto& queue) { return !queue.first.second.empty(); });
-  auto ahead = has_moves ? work_ahead() : std::map<std::string, std::size_t>();
+  auto ahead = has_moves ? work_ahead() : std::map<std::string_view, std::size_t>();
   const auto enough = limits_.node_limit + (limits_.node_limit / 2);
   std::unordered_map<std::string_view, std::size_t> running;
-  for (const auto& [serial, flight] : flights_) ++running[flight.firing.action.node];
+  for (const auto& [serial, flight] : flights_) ++running[flight.firing.action.node()];
 
   std::set<std::size_t> heads;  // the next step of each queue that is not blocked
   for (const auto& [key, queue] : ready_) heads.insert(*queue.begin());
@@ -92,13 +92,13 @@ void Engine::fire_ready(Instant now, std::vector<Firing>& fired) {
     const Step& step = steps_[index];
     const bool moves = !step.next_node.empty();
     if (limits_.node_limit > 0 &&
-        (running[step.action.node] >= limits_.node_limit || (moves && ahead[step.next_node] >= enough)))
+        (running[step.action.node()] >= limits_.node_limit || (moves && ahead[step.next_node] >= enough)))
       continue;
-    const auto& queue = ready_.at({step.action.node, step.next_node});
+    const auto& queue = ready_.at({step.action.node(), step.next_node});
     if (const auto next = queue.upper_bound(index); next != queue.end()) heads.insert(*next);
     if (is_held(step.action) || !within_limits(step.action)) continue;
     if (moves) ++ahead[step.next_node];
-    ++running[step.action.node];
+    ++running[step.action.node()];
     fired.push_back(launch(index, now));
   }
 }

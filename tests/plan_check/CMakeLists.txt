@@ -6,7 +6,7 @@ relevo_test_program(check_plans SOURCES check_plans.cpp DEPS relevo_plan_check r
 
 relevo_test(plan_check
   SOURCES test_extreme_cibs.cpp test_planted_bugs.cpp test_scheduler_safety.cpp ../scheduler/planner/random_cib.cpp
-  DEPS relevo_plan_check relevo_resmgr_planner relevo_resmgr_scheduler relevo_resmgr_model)
+  DEPS relevo_plan_check relevo_resmgr_scheduler relevo_resmgr_model)
 
 # Pacemaker's regression data is not part of the project. These tests are skipped unless it is beside the tree.
 set(corpus ${CMAKE_SOURCE_DIR}/../shared/corpus)

@@ -1,4 +1,4 @@
-// Converts both plan types to a Graph. See graph.hpp.
+// Converts a plan to a Graph. See graph.hpp.
 #include "tests/plan_check/graph.hpp"
 
 #include <utility>
@@ -21,38 +21,12 @@ std::string task_name(scheduler::Task task) {
   return "other";
 }
 
-std::string meta_of(const planner::Action& action, const std::string& name) {
-  const auto found = action.meta.find(name);
-  return found == action.meta.end() ? std::string() : found->second;
-}
-
-std::string task_name(const planner::Action& action) {
-  if (action.kind == planner::ActionKind::fence) return meta_of(action, "stonith_action") == "on" ? "unfence" : "fence";
-  if (action.kind == planner::ActionKind::cancel) return "cancel";
-  if (action.kind != planner::ActionKind::resource) return "other";
-  return action.task == "monitor" && action.interval.count() == 0 ? "probe" : action.task;
-}
-
 /// Returns whether a hold only postpones the action. The checker verifies the plan as it runs after the hold has ended.
-bool is_postponed(const planner::Action& action) {
-  return action.hold == scheduler::HoldKind::withheld || action.hold == scheduler::HoldKind::waiting;
+bool is_postponed(const scheduler::Hold* hold) {
+  return hold != nullptr && (hold->kind == scheduler::HoldKind::withheld || hold->kind == scheduler::HoldKind::waiting);
 }
 
 }  // namespace
-
-Graph::Graph(const planner::Plan& plan) {
-  for (const planner::Action& action : plan.actions)
-    steps_.push_back({task_name(action),
-                      action.resource,
-                      action.node,
-                      meta_of(action, action.task == "migrate_to" ? "migrate_target" : "migrate_source"),
-                      action.interval.count(),
-                      action.runnable || is_postponed(action),
-                      {action.after.begin(), action.after.end()}});
-  for (const planner::Placement& placement : plan.placements)
-    if (placement.blocked) blocked_.insert(placement.resource.substr(0, placement.resource.find(':')));
-  compute_ancestors();
-}
 
 Graph::Graph(const scheduler::Plan& plan) {
   const auto node = [&](std::uint32_t at) { return at < plan.nodes.size() ? plan.nodes[at].name : std::string(); };
@@ -65,7 +39,7 @@ Graph::Graph(const scheduler::Plan& plan) {
                       node(action.node),
                       node(action.peer),
                       action.interval.count(),
-                      action.runnable,
+                      action.runnable || is_postponed(scheduler::find_hold(plan, action)),
                       {action.after.begin(), action.after.end()}});
   for (const scheduler::Placement& placement : plan.placements) {
     const std::string name = resource(placement.resource);

@@ -7,7 +7,6 @@
 #include <string>
 #include <vector>
 
-#include "resmgr/planner/plan.hpp"
 #include "resmgr/scheduler/plan.hpp"
 
 namespace relevo::plan_check {
@@ -27,7 +26,6 @@ struct Step {
 
 class Graph {
  public:
-  explicit Graph(const planner::Plan& plan);
   explicit Graph(const scheduler::Plan& plan);
 
   [[nodiscard]] const std::vector<Step>& steps() const { return steps_; }

@@ -406,10 +406,6 @@ class Checker {
 
 }  // namespace
 
-std::vector<Violation> check(const cib::Document& document, const planner::Plan& plan) {
-  return Checker(document, Graph(plan)).run();
-}
-
 std::vector<Violation> check(const cib::Document& document, const scheduler::Plan& plan) {
   return Checker(document, Graph(plan)).run();
 }

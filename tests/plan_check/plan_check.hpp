@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "resmgr/cib/document.hpp"
-#include "resmgr/planner/plan.hpp"
 #include "resmgr/scheduler/plan.hpp"
 
 namespace relevo::plan_check {
@@ -23,10 +22,8 @@ struct Violation {
   std::string text;  ///< names the action and the resources involved
 };
 
-/// Checks a plan as the controller receives it. `document` is the CIB that the plan was made from.
+/// Checks a plan, including the actions on remote nodes. `document` is the CIB that the plan was made from.
 /// Returns an empty list if the plan is safe.
-[[nodiscard]] std::vector<Violation> check(const cib::Document& document, const planner::Plan& plan);
-/// Checks a plan as the scheduler returns it, including the actions on remote nodes and guest nodes.
 [[nodiscard]] std::vector<Violation> check(const cib::Document& document, const scheduler::Plan& plan);
 
 /// Returns one line for each violation.

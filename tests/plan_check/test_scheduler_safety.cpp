@@ -1,6 +1,6 @@
 // The scheduler's safety rules on small clusters. The plan checker also checks every plan that these tests make.
 #include "resmgr/cib/properties.hpp"
-#include "resmgr/planner/planner.hpp"
+#include "resmgr/scheduler/scheduler.hpp"
 #include "tests/plan_check/graph.hpp"
 #include "tests/plan_check/mutate.hpp"
 #include "tests/plan_check/plan_check.hpp"
@@ -457,7 +457,7 @@ TEST_CASE("scheduler: the controller's plans for random clusters and their mutat
     REQUIRE(document);
     for (int round = 0; round < 2; ++round) {
       INFO("seed " << seed << ": " << (round == 0 ? std::string("unchanged") : mutate(*document, seed)));
-      const auto plan = planner::plan(*document, WallTime{1'700'000'000});
+      const auto plan = scheduler::plan(*document, WallTime{1'700'000'000});
       REQUIRE(plan);
       CHECK(to_string(check(*document, *plan)) == "");
     }

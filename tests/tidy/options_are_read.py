@@ -7,7 +7,7 @@ import sys
 from pathlib import Path
 
 TABLES = ("cluster_options.cpp", "meta_attributes.cpp", "fence_options.cpp")
-READERS = ("cib", "controller", "daemon", "doctor", "executor", "fencer", "planner", "scheduler", "transition", "model")
+READERS = ("cib", "controller", "daemon", "doctor", "executor", "fencer", "scheduler", "transition", "model")
 # The scheduler reads these for the remote nodes and bundles of a CIB file. A running cluster has neither.
 READ_ONLY_FOR_FILES = ("container-attribute-target", "fence-remote-without-quorum", "remote-allow-migrate")
 ENTRY = re.compile(r'(without_effect\(\s*)?\{"([a-z_-]+)",\s+[a-z]+,(.*?)"\}', re.DOTALL)

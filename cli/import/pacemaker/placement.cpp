@@ -7,7 +7,7 @@
 #include "common/message/codes/migrate.hpp"
 #include "resmgr/forecast/forecast.hpp"
 #include "resmgr/forecast/simulated_event.hpp"
-#include "resmgr/planner/planner.hpp"
+#include "resmgr/scheduler/scheduler.hpp"
 #include "resmgr/status/cluster_view.hpp"
 
 namespace relevo::cli::migrate {
@@ -65,22 +65,26 @@ std::vector<UserMessage> disruptive_actions(const cib::Document& document, Local
   using forecast::EventKind;
   if (const auto off = forecast::apply_event(managed, {EventKind::property, "maintenance-mode=false"}, time); !off)
     return {off.error().reason};
-  planner::PlanOptions options;
+  scheduler::PlanOptions options;
   options.utc_offset = time.utc_offset;
-  const auto plan = planner::plan(managed, time.at, options);
+  const auto plan = scheduler::plan(managed, time.at, options);
   if (!plan) return {plan.error().reason};
   std::vector<UserMessage> out;
   for (const auto& placement : plan->placements) {
     // If only the start is withheld, the stop before it is still executed.
-    const bool is_blocked = placement.blocked && placement.hold != scheduler::HoldKind::withheld &&
-                            placement.hold != scheduler::HoldKind::waiting;
-    if (placement.from.empty() || is_blocked || placement.verdict == scheduler::Verdict::leave ||
+    const auto* hold = scheduler::find_hold(*plan, placement);
+    const auto kind = hold != nullptr ? hold->kind : scheduler::HoldKind::none;
+    const bool is_blocked =
+        placement.blocked && kind != scheduler::HoldKind::withheld && kind != scheduler::HoldKind::waiting;
+    if (placement.from == scheduler::no_entry || is_blocked || placement.verdict == scheduler::Verdict::leave ||
         placement.verdict == scheduler::Verdict::promote)
       continue;
+    const auto& resource = plan->resources[placement.resource].instance;
     const auto action = scheduler::verdict_message(placement.verdict);
-    out.push_back(placement.reason.empty() ? msg::migrate::planned_action(placement.resource, action, placement.details)
-                                           : msg::migrate::planned_action_with_reason(
-                                                 placement.resource, action, placement.details, placement.reason));
+    const auto details = scheduler::details_message(*plan, placement);
+    const auto reason = scheduler::reason_message(*plan, placement);
+    out.push_back(reason.empty() ? msg::migrate::planned_action(resource, action, details)
+                                 : msg::migrate::planned_action_with_reason(resource, action, details, reason));
   }
   return out;
 }

@@ -6,17 +6,21 @@
 #include "common/message/codes/controller.hpp"
 #include "common/message/codes/event.hpp"
 #include "resmgr/controller/action_requests.hpp"
+#include "resmgr/controller/dc/placement_reasons.hpp"
 #include "resmgr/controller/local/grace_period.hpp"
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/executor/core.hpp"
 #include "resmgr/model/ocf.hpp"
+#include "resmgr/model/placement_reason.hpp"
+#include "resmgr/scheduler/input/cluster_state.hpp"
+#include "resmgr/scheduler/plan_lookup.hpp"
 
 namespace relevo::controller {
 namespace {
 
 constexpr std::size_t default_node_limit = 8;
 
-transition::Limits limits_of(const planner::ExecutionLimits& pace) {
+transition::Limits limits_of(const scheduler::Pace& pace) {
   transition::Limits limits;
   limits.batch_limit = pace.batch_limit > 0 ? static_cast<std::size_t>(pace.batch_limit) : 0;
   limits.node_limit = pace.node_action_limit > 0 ? static_cast<std::size_t>(pace.node_action_limit) : default_node_limit;
@@ -40,39 +44,43 @@ Duration batching_time_for(std::size_t resources) {
 }
 
 /// Returns the starts and promotions that the DC will execute.
-std::vector<Activation> activations_of(const planner::Plan& plan) {
+std::vector<Activation> activations_of(const scheduler::Plan& plan) {
   std::vector<Activation> all;
   for (const auto& action : plan.actions)
-    if (action.runnable && (action.task == "start" || action.task == "migrate_from" || action.task == "promote"))
-      all.push_back({action.instance, action.node, action.task == "promote"});
+    if (action.runnable && scheduler::activates(action.task))
+      all.push_back({scheduler::resource_at(plan, action.resource).instance, scheduler::node_name(plan, action.node),
+                     action.task == scheduler::Task::promote});
   return all;
 }
 
 /// Returns the end of a plan event: the reason for the change, and whether it is blocked.
-UserMessage plan_suffix(const planner::Placement& placement) {
-  if (placement.reason.empty()) return placement.blocked ? msg::event::plan_blocked() : UserMessage();
-  return placement.blocked ? msg::event::plan_reason_blocked(placement.reason)
-                           : msg::event::plan_reason(placement.reason);
+UserMessage plan_suffix(const UserMessage& reason, bool is_blocked) {
+  if (reason.empty()) return is_blocked ? msg::event::plan_blocked() : UserMessage();
+  return is_blocked ? msg::event::plan_reason_blocked(reason) : msg::event::plan_reason(reason);
 }
 
 /// Returns the event for a planned change of a resource's node or role. It is empty if nothing changes.
-UserMessage plan_event(const planner::Placement& p) {
+UserMessage plan_event(const scheduler::Plan& plan, const scheduler::Placement& p) {
   using scheduler::Verdict;
+  if (p.verdict == Verdict::leave) return {};
+  const auto& resource = plan.resources[p.resource].instance;
+  const auto &from = scheduler::node_name(plan, p.from), &to = scheduler::node_name(plan, p.to);
+  const auto reason = scheduler::reason_message(plan, p);
+  const auto suffix = plan_suffix(reason, p.blocked);
   const auto place = [](const std::string& node) {
     return node.empty() ? msg::event::place_stopped() : verbatim(node);
   };
-  const auto node_change = [&](MessageCode<4> code) {
-    return code(p.resource, place(p.from), place(p.to), plan_suffix(p));
+  const auto node_change = [&](MessageCode<4> code) { return code(resource, place(from), place(to), suffix); };
+  const auto role_change = [&](MessageCode<3> code) {
+    return code(resource, scheduler::details_message(plan, p), suffix);
   };
-  const auto role_change = [&](MessageCode<3> code) { return code(p.resource, p.details, plan_suffix(p)); };
   switch (p.verdict) {
     case Verdict::leave:
       break;
     case Verdict::start:
       return node_change(msg::event::plan_start);
     case Verdict::stop:
-      if (!p.to.empty() && !p.blocked && (p.from != p.to || p.reason.empty()))
-        return msg::event::plan_keep_one(p.resource, p.to);
+      if (!to.empty() && !p.blocked && (from != to || reason.empty())) return msg::event::plan_keep_one(resource, to);
       return node_change(msg::event::plan_stop);
     case Verdict::move:
       return node_change(msg::event::plan_move);
@@ -251,7 +259,7 @@ bool Leader::is_unordered(const executor::Operation& operation, const std::strin
 void Leader::drop_recurring(const std::string& resource, const std::string& node) {
   for (const auto& firing : engine_.recurring_in_flight(resource, node)) {
     const auto& action = firing.action;
-    engine_.on_result(resource, node, action.task, action.interval, 1, false);
+    engine_.on_result(resource, node, std::string(action.operation()), action->interval, 1, false);
     dirty_ = true;
   }
 }
@@ -358,29 +366,28 @@ void Leader::plan(const Replica& replica, Instant now, WallTime wall, Duties& du
   if (!nothing_happened)
     for (auto& [target, failing] : failing_) failing.goes_on = true;
   std::erase_if(refused_, [now](const auto& entry) { return entry.second <= now; });
-  planner::PlanOptions options;
+  scheduler::PlanOptions options;
   options.holds = holds(replica, true, now);
   options.utc_offset = utc_offset_;
   options.may_complete_migration = std::bind_front(&Replica::may_complete_migration, &replica);
-  auto plan = planner::plan(replica.cib(), wall, options);
-  if (!plan) {
-    duties.notes.push_back(Note{Level::error, msg::event::plan_failed(plan.error().reason)});
-    return;
-  }
+  const auto cluster = scheduler::read_cluster_state(replica.cib(), wall, utc_offset_);
+  auto plan = scheduler::plan(replica.cib(), cluster, options);
+  transition::mark_urgent_milestones(plan);
+  placement_reasons_ = placement_reasons_of(cluster, plan);
   for (const auto& [resource, until] : refused_) on_change(now, until - now);
-  replan_after_fence_delays(*plan, delayed_fences(replica, true, now), now);
-  duties.planned = activations_of(*plan);
-  planned_resources_ = plan->placements.size();
-  tell_plan(*plan, duties);
-  auto next_look = plan->limits.recheck_interval;
-  if (plan->recheck_at) {
-    const std::chrono::milliseconds until(std::max<std::int64_t>(1, plan->recheck_at->seconds - wall.seconds) * 1000);
+  replan_after_fence_delays(plan, delayed_fences(replica, true, now), now);
+  duties.planned = activations_of(plan);
+  planned_resources_ = plan.placements.size();
+  tell_plan(plan, duties);
+  auto next_look = plan.pace.recheck_interval;
+  if (plan.recheck_at) {
+    const std::chrono::milliseconds until(std::max<std::int64_t>(1, plan.recheck_at->seconds - wall.seconds) * 1000);
     next_look = next_look.count() > 0 ? std::min(next_look, until) : until;
   }
   constexpr std::chrono::milliseconds longest = std::chrono::days(365);  // an Instant ends after 292
   recheck_ = next_look.count() > 0 ? std::optional(now + std::min(next_look, longest)) : std::nullopt;
-  const auto limits = limits_of(plan->limits);
-  engine_.set_plan(std::move(*plan), limits, nothing_happened);
+  const auto limits = limits_of(plan.pace);
+  engine_.set_plan(std::move(plan), limits, nothing_happened);
 }
 
 model::Holds Leader::holds(const Replica& replica, bool is_dc, Instant now) const {
@@ -407,20 +414,23 @@ void Leader::fire(const Replica& replica, Instant now, WallTime wall, Duties& du
     if (firings.empty()) return;
     for (const auto& firing : firings) {
       const auto& action = firing.action;
-      if (action.kind == planner::ActionKind::shutdown) {
+      if (action->task == scheduler::Task::shutdown) {
         // The node sees for itself that nothing is left to hand over.
-        engine_.on_shutdown(action.node);
+        engine_.on_shutdown(action.node());
         continue;
       }
       fired_ = true;
-      if (action.kind == planner::ActionKind::fence) {
+      if (scheduler::uses_fence_device(action->task)) {
         // One that is at work already serves as well.
-        if (!replica.fences().is_pending(action.node))
+        if (!replica.fences().is_pending(action.node()))
           duties.messages.emplace_back(FencePlanned{fence_request_of(action, replica.name_of(by), wall)});
         continue;
       }
       repeated_.on_fired(action);
-      OpRequest request{action.node, wall, operation_of(firing, by, replica.lineage())};
+      OpRequest request{action.node(), wall, operation_of(firing, by, replica.lineage())};
+      // A start always belongs to the current plan. Only notifications are fired from older plans.
+      if (action->task == scheduler::Task::start && !placement_reasons_[action->resource].empty())
+        request.operation.meta[model::placement_reason_attribute] = placement_reasons_[action->resource];
       unordered_.insert_or_assign(request.operation.transition_key, request);
       duties.messages.emplace_back(std::move(request));
     }
@@ -428,21 +438,23 @@ void Leader::fire(const Replica& replica, Instant now, WallTime wall, Duties& du
 }
 
 void Leader::expire(Instant now, WallTime wall, Duties& duties) {
-  const auto backlog_ends = [this](const planner::Action& one) { return backlog_.ends_at(one.node, one.resource); };
+  const auto backlog_ends = [this](const transition::ActionRef& one) {
+    return backlog_.ends_at(one.node(), one.resource().name);
+  };
   for (const auto& firing : engine_.expire(now, backlog_ends)) {
     const auto& action = firing.action;
     dirty_ = true;
     std::erase_if(unordered_, [&](const auto& entry) { return entry.first.starts_with(transition::key_of(firing)); });
-    if (action.kind != planner::ActionKind::resource) continue;
-    OpResult late{action.node, {}};
-    late.result.operation.resource = action.resource;
-    late.result.operation.klass = action.klass;
-    late.result.operation.provider = action.provider;
-    late.result.operation.type = action.type;
-    late.result.operation.task = action.task;
-    late.result.operation.interval = action.interval;
-    late.result.operation.expected_rc = action.expected_rc;
-    late.result.operation.meta = action.meta;
+    if (!scheduler::runs_agent(action->task)) continue;
+    OpResult late{action.node(), {}};
+    late.result.operation.resource = action.resource().name;
+    late.result.operation.klass = action.resource().standard;
+    late.result.operation.provider = action.resource().provider;
+    late.result.operation.type = action.resource().type;
+    late.result.operation.task = action.operation();
+    late.result.operation.interval = action->interval;
+    late.result.operation.expected_rc = action->expected_rc;
+    late.result.operation.meta = action.attributes().meta;
     late.result.rc = 1;
     late.result.status = model::OpStatus::timeout;
     late.result.exit_reason = msg::controller::no_result();
@@ -452,11 +464,11 @@ void Leader::expire(Instant now, WallTime wall, Duties& duties) {
 }
 
 /// What the plan before this one said already is not said again.
-void Leader::tell_plan(const planner::Plan& plan, Duties& duties) {
+void Leader::tell_plan(const scheduler::Plan& plan, Duties& duties) {
   Notes notes;
   for (const auto& warning : plan.warnings) notes.push_back({Level::warning, warning});
   for (const auto& placement : plan.placements)
-    if (auto event = plan_event(placement); !event.empty()) notes.push_back({Level::notice, std::move(event)});
+    if (auto event = plan_event(plan, placement); !event.empty()) notes.push_back({Level::notice, std::move(event)});
   std::set<UserMessage> told;
   for (const auto& line : notes)
     if (told.insert(line.message).second && !told_.contains(line.message)) duties.notes.push_back(line);

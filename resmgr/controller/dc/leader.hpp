@@ -16,7 +16,7 @@
 #include "resmgr/controller/replica/replica.hpp"
 #include "resmgr/controller/types.hpp"
 #include "resmgr/model/holds.hpp"
-#include "resmgr/planner/planner.hpp"
+#include "resmgr/scheduler/scheduler.hpp"
 #include "resmgr/transition/engine.hpp"
 
 namespace relevo::controller {
@@ -113,7 +113,7 @@ class Leader {
   [[nodiscard]] static std::map<std::string, model::FencingBlocker> fencing_blockers(const Replica& replica,
                                                                                      const Delays& delays);
   /// Another look when a fence that the plan wants may be tried.
-  void replan_after_fence_delays(const planner::Plan& plan, const Delays& delays, Instant now);
+  void replan_after_fence_delays(const scheduler::Plan& plan, const Delays& delays, Instant now);
   [[nodiscard]] bool may_plan(const Replica& replica) const;
   [[nodiscard]] std::set<std::string> guarded(const Replica& replica, Instant now) const;
   /// Returns whether a large cluster still collects the inputs of a membership change before it plans.
@@ -128,9 +128,10 @@ class Leader {
   void drop_recurring(const std::string& resource, const std::string& node);
   void fire(const Replica& replica, Instant now, WallTime wall, Duties& duties);
   void tell_idle(const Replica& replica, bool acting, Duties& duties);
-  void tell_plan(const planner::Plan& plan, Duties& duties);
+  void tell_plan(const scheduler::Plan& plan, Duties& duties);
 
   transition::Engine engine_;
+  std::vector<std::string_view> placement_reasons_;  ///< placement_reasons_of() the engine's current plan
   RepeatedActions repeated_;
   Backlog backlog_;
   FailureGrace grace_;

@@ -3,6 +3,7 @@
 #include "common/message/codes/controller.hpp"
 #include "resmgr/controller/dc/leader.hpp"
 #include "resmgr/controller/replica/status.hpp"
+#include "resmgr/scheduler/plan_lookup.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -49,11 +50,11 @@ std::map<std::string, model::FencingBlocker> Leader::fencing_blockers(const Repl
   return all;
 }
 
-void Leader::replan_after_fence_delays(const planner::Plan& plan, const Delays& delays, Instant now) {
+void Leader::replan_after_fence_delays(const scheduler::Plan& plan, const Delays& delays, Instant now) {
   // No other event may occur when a delay ends, so a new plan is scheduled for that time.
   for (const auto& action : plan.actions) {
-    if (action.kind != planner::ActionKind::fence || action.runnable) continue;
-    const auto delay = delays.find(action.node);
+    if (!scheduler::uses_fence_device(action.task) || action.runnable) continue;
+    const auto delay = delays.find(scheduler::node_name(plan, action.node));
     if (delay != delays.end() && delay->second.until) on_change(now, *delay->second.until - now);
   }
 }

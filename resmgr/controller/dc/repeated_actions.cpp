@@ -7,15 +7,16 @@
 
 namespace relevo::controller {
 
-void RepeatedActions::on_fired(const planner::Action& action) {
-  Key key{action.resource, action.node, action.task, {}, action.interval.count()};
-  if (action.task == "notify") {
+void RepeatedActions::on_fired(const transition::ActionRef& action) {
+  Key key{action.resource().name, action.node(), std::string(action.operation()), {}, action->interval.count()};
+  if (action->task == scheduler::Task::notify) {
+    const auto meta = action.attributes().meta;
     for (const char* name : {"notify_type", "notify_operation"})
-      if (const auto found = action.meta.find(name); found != action.meta.end()) key.notification += found->second;
-  } else if (action.task != "monitor") {
+      if (const auto found = meta.find(name); found != meta.end()) key.notification += found->second;
+  } else if (action.operation() != "monitor") {
     // In a large clone, an instance is legitimately notified once for each of the others. Any real action on the clone
     // is progress, so it resets the notification counts.
-    forget(action.resource, /*only_notifications=*/true);
+    forget(action.resource().name, /*only_notifications=*/true);
   }
   auto& count = counts_[key];
   count = std::min(count + 1, limit);

@@ -11,7 +11,7 @@
 #include <set>
 #include <string>
 
-#include "resmgr/planner/plan.hpp"
+#include "resmgr/transition/action_ref.hpp"
 
 namespace relevo::controller {
 
@@ -22,7 +22,7 @@ class RepeatedActions {
   static constexpr int limit = 10;
 
   /// Counts an action that the DC sends.
-  void on_fired(const planner::Action& action);
+  void on_fired(const transition::ActionRef& action);
   /// Forgets a resource's actions. Recovery repeats them, and the status shows the failure.
   void on_failure(const std::string& resource);
   /// Forgets everything, because the cluster is idle or has a new state.

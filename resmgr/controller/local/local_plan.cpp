@@ -10,14 +10,13 @@
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/controller/replica/status.hpp"
 #include "resmgr/model/ocf.hpp"
-#include "resmgr/planner/planner.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
+#include "resmgr/scheduler/plan_lookup.hpp"
+#include "resmgr/scheduler/scheduler.hpp"
+#include "resmgr/transition/engine.hpp"
 
 namespace relevo::controller {
 namespace {
-
-using planner::Action;
-using planner::ActionKind;
 
 /// Returns this node's name. A process that has not reached its membership daemon takes it from the saved operations.
 std::string name_of(const LocalView& view) {
@@ -68,41 +67,50 @@ cib::Document single_node_cib(const LocalView& view, const std::string& name, bo
   return cib;
 }
 
-Result<planner::Plan> plan_for(const LocalView& view, const std::string& name, bool demote) {
-  planner::PlanOptions options;
+Result<scheduler::Plan> plan_for(const LocalView& view, const std::string& name, bool demote) {
+  scheduler::PlanOptions options;
   options.utc_offset = view.utc_offset;
-  return planner::plan(single_node_cib(view, name, demote), view.now, options);
+  return scheduler::plan(single_node_cib(view, name, demote), view.now, options);
 }
 
-std::set<std::string> stopped_resources(const planner::Plan& plan) {
+std::set<std::string> stopped_resources(const scheduler::Plan& plan) {
   std::set<std::string> stopped;
-  for (const Action& action : plan.actions)
-    if (action.kind == ActionKind::resource && action.task == "stop") stopped.insert(action.resource);
+  for (const auto& action : plan.actions)
+    if (action.task == scheduler::Task::stop) stopped.insert(scheduler::resource_at(plan, action.resource).name);
   return stopped;
 }
 
-/// Turns every action other than a stop, demote or notify into a pseudo-action, which preserves the ordering.
+/// Turns every action other than a stop, demote or notify into a milestone, which preserves the ordering.
 /// All actions become runnable, because other nodes may be about to start these resources.
-void keep_stops_only(planner::Plan& plan) {
-  for (Action& action : plan.actions) {
-    const bool wanted = action.task == "stop" || action.task == "demote" || action.task == "notify";
-    if (action.kind != ActionKind::resource || !wanted) action.kind = ActionKind::pseudo;
+void keep_stops_only(scheduler::Plan& plan) {
+  using scheduler::Task;
+  for (auto& action : plan.actions) {
+    if (action.task != Task::stop && action.task != Task::demote && action.task != Task::notify)
+      action.task = Task::milestone;
     action.runnable = true;
   }
 }
 
-/// Returns a stop without ordering, built from the operation that made the resource active.
-Action unordered_stop(const executor::Operation& active, const std::string& node) {
-  Action stop;
-  stop.resource = stop.instance = active.resource;
-  stop.node = node;
-  stop.task = "stop";
-  stop.klass = active.klass;
-  stop.provider = active.provider;
-  stop.type = active.type;
-  stop.parameters = active.parameters;
-  stop.meta = active.meta;
-  return stop;
+/// Adds a stop without ordering, built from the operation that made the resource active.
+void add_unordered_stop(scheduler::Plan& plan, const executor::Operation& active, const std::string& node) {
+  const auto append = []<class Entry>(std::vector<Entry>& table, Entry entry) {
+    table.push_back(std::move(entry));
+    return static_cast<std::uint32_t>(table.size() - 1);
+  };
+  // The CIB may lack this node, so its ID is taken from the operation.
+  const auto node_id = active.meta.find("on_node_uuid");
+  scheduler::Action stop;
+  stop.task = scheduler::Task::stop;
+  stop.node = append(plan.nodes, scheduler::PlannedNode{node, node_id == active.meta.end() ? "" : node_id->second});
+  stop.resource = append(plan.resources, scheduler::PlannedResource{.name = active.resource,
+                                                                    .instance = active.resource,
+                                                                    .standard = active.klass,
+                                                                    .provider = active.provider,
+                                                                    .type = active.type,
+                                                                    .meta = {active.meta.begin(), active.meta.end()},
+                                                                    .inside = {}});
+  stop.parameters = append(plan.attributes, scheduler::Attributes(active.parameters.begin(), active.parameters.end()));
+  plan.actions.push_back(std::move(stop));
 }
 
 }  // namespace
@@ -136,18 +144,19 @@ Management read_management(const LocalView& view) {
   return management;
 }
 
-planner::Plan plan_local_stop(const LocalView& view, const std::set<std::string>& unmanaged, bool demote) {
+scheduler::Plan plan_local_stop(const LocalView& view, const std::set<std::string>& unmanaged, bool demote) {
   const auto name = name_of(view);
-  planner::Plan plan;
+  scheduler::Plan plan;
   if (view.may_plan)
     if (auto planned = plan_for(view, name, demote)) plan = std::move(*planned);
+  // This comes first, because the actions that are only skipped must not become urgent.
+  transition::mark_urgent_milestones(plan);
   keep_stops_only(plan);
   const auto stopped = stopped_resources(plan);
   // A resource that the plan omits must not keep running on a node that is cut off.
   for (const auto& active : view.actives) {
     if (unmanaged.contains(active.resource) || stopped.contains(active.resource)) continue;
-    plan.actions.push_back(unordered_stop(active, name));
-    plan.actions.back().id = static_cast<planner::ActionId>(plan.actions.size() - 1);
+    add_unordered_stop(plan, active, name);
   }
   return plan;
 }

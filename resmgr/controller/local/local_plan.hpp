@@ -11,7 +11,7 @@
 
 #include "resmgr/cib/document.hpp"
 #include "resmgr/executor/operation.hpp"
-#include "resmgr/planner/plan.hpp"
+#include "resmgr/scheduler/plan.hpp"
 
 namespace relevo::controller {
 
@@ -49,6 +49,7 @@ struct Management {
 /// order constraints are stopped in reverse. A resource gets a stop even if the CIB lacks it or the scheduler fails.
 /// If `demote` is false, promoted instances are stopped directly. A retry uses this, because the demotion may be
 /// what failed.
-[[nodiscard]] planner::Plan plan_local_stop(const LocalView& view, const std::set<std::string>& unmanaged, bool demote);
+[[nodiscard]] scheduler::Plan plan_local_stop(const LocalView& view, const std::set<std::string>& unmanaged,
+                                              bool demote);
 
 }  // namespace relevo::controller

@@ -2,24 +2,27 @@
 #include "resmgr/controller/local/local_stop.hpp"
 
 #include "resmgr/controller/action_requests.hpp"
+#include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/ocf.hpp"
+#include "resmgr/scheduler/plan_lookup.hpp"
 
 namespace relevo::controller {
 namespace {
 
 /// Returns whether the action stops a virtual IP. An address must never be on two nodes, and it can be removed quickly.
-bool is_address_stop(const planner::Action& action) {
-  return action.task == "stop" && action.klass == "ocf" && action.provider == "heartbeat" &&
-         action.type.starts_with("IPaddr");
+bool is_address_stop(const transition::ActionRef& action) {
+  const auto& agent = action.resource();
+  return action->task == scheduler::Task::stop && model::agent_class(agent.standard).id == model::AgentClass::ocf &&
+         agent.provider == "heartbeat" && agent.type.starts_with("IPaddr");
 }
 
 }  // namespace
 
-void LocalStop::begin(const planner::Plan& plan, std::optional<Instant> address_deadline) {
-  engine_.clear();
-  engine_.set_plan(plan, {});
+void LocalStop::begin(scheduler::Plan plan, std::optional<Instant> address_deadline) {
   for (const auto& action : plan.actions)
-    if (action.kind == planner::ActionKind::resource) node_ = action.node;  // the same for all
+    if (scheduler::runs_agent(action.task)) node_ = scheduler::node_name(plan, action.node);  // the same for all
+  engine_.clear();
+  engine_.set_plan(std::move(plan), {});
   address_deadline_ = address_deadline;
 }
 
@@ -35,7 +38,7 @@ std::vector<Execute> LocalStop::next(Instant now) {
   // An urgent operation kills or drops the other operations of its resource, so a hung monitor cannot delay the stop.
   // Notifications are not urgent, because a resource can have several and none may be dropped.
   for (const auto& firing : firings) {
-    commands.push_back({operation_of(firing, NodeId(0), 0), firing.action.task != "notify"});
+    commands.push_back({operation_of(firing, NodeId(0), 0), firing.action->task != scheduler::Task::notify});
     commands.back().operation.start_delay = {};  // the other nodes take over without waiting for it
   }
   return commands;

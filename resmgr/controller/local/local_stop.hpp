@@ -19,7 +19,7 @@ class LocalStop {
   ///
   /// `address_deadline` is the deadline for removing the virtual IPs, because another node is about to start them.
   /// At that time their stops run regardless of the ordering, and take_addresses_due() returns true.
-  void begin(const planner::Plan& plan, std::optional<Instant> address_deadline);
+  void begin(scheduler::Plan plan, std::optional<Instant> address_deadline);
   /// Returns the operations to execute now.
   [[nodiscard]] std::vector<Execute> next(Instant now);
   /// Returns true once after `address_deadline` has passed. The daemon must then remove the addresses itself.

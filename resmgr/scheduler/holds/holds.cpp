@@ -18,11 +18,10 @@
 #include "resmgr/scheduler/holds/absent_nodes.hpp"
 #include "resmgr/scheduler/holds/held_actions.hpp"
 #include "resmgr/scheduler/holds/start_backoff.hpp"
+#include "resmgr/scheduler/plan_lookup.hpp"
 
 namespace relevo::scheduler {
 namespace {
-
-bool is_fence_action(const Action& action) { return action.task == Task::fence || action.task == Task::unfence; }
 
 // ---- actions that cannot be executed
 
@@ -49,7 +48,7 @@ std::optional<model::FencingBlocker> fencing_blocker(const cib::Document& docume
 /// Blocks a fence action during the guard time of its target, or if it has a blocker. A blocker also adds a warning.
 void hold_fencing(const cib::Document& document, const model::Holds& holds, Plan& plan) {
   for (Action& action : plan.actions) {
-    if (!is_fence_action(action) || !action.runnable) continue;
+    if (!uses_fence_device(action.task) || !action.runnable) continue;
     const std::string& target = node_of_action(plan, action);
     if (holds.guarded_nodes.contains(target)) {
       hold_action(plan, action, {HoldKind::cannot_run, msg::planner::node_may_return()});
@@ -128,7 +127,7 @@ void hold_behind_pending_stops(const cib::Document& document, Plan& plan) {
 
 UserMessage held_action_name(const Plan& plan, const Action& action) {
   const std::string& node = node_of_action(plan, action);
-  if (is_fence_action(action)) return msg::planner::fence_action(node);
+  if (uses_fence_device(action.task)) return msg::planner::fence_action(node);
   const std::string_view operation = operation_name(action.task);
   if (action.resource == no_entry)
     return node.empty() ? verbatim(operation) : msg::planner::node_action(operation, node);

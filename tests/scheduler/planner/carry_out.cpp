@@ -9,6 +9,7 @@
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/controller/replica/status.hpp"
 #include "resmgr/model/ocf.hpp"
+#include "resmgr/scheduler/plan_lookup.hpp"
 #include "resmgr/transition/engine.hpp"
 #include "tests/scheduler/planner/support.hpp"
 
@@ -25,23 +26,23 @@ std::string id_of(const cib::Document& document, const std::string& uname) {
 }
 
 executor::OperationResult success(const transition::Firing& firing) {
-  const planner::Action& action = firing.action;
+  const transition::ActionRef& action = firing.action;
   executor::OperationResult result;
   executor::Operation& op = result.operation;
-  op.resource = action.resource;
-  op.klass = action.klass;
-  op.provider = action.provider;
-  op.type = action.type;
-  op.task = action.task;
-  op.interval = action.interval;
-  op.timeout = action.timeout;
-  op.parameters = action.parameters;
-  op.meta = action.meta;
-  op.expected_rc = action.expected_rc;
+  op.resource = action.resource().name;
+  op.klass = action.resource().standard;
+  op.provider = action.resource().provider;
+  op.type = action.resource().type;
+  op.task = action.operation();
+  op.interval = action->interval;
+  op.timeout = action->timeout;
+  op.parameters = action.attributes().parameters;
+  op.meta = action.attributes().meta;
+  op.expected_rc = action->expected_rc;
   op.transition_key =
-      fmt::format("{}:{}:{}:66666666-2222-3333-4444-555555555555", action.id, later, action.expected_rc);
+      fmt::format("{}:{}:{}:66666666-2222-3333-4444-555555555555", action.id(), later, action->expected_rc);
   result.call_id = later + static_cast<int>(firing.serial);
-  result.rc = action.expected_rc;
+  result.rc = action->expected_rc;
   result.status = model::OpStatus::done;
   result.last_rc_change = result.last_run = some_time;
   return result;
@@ -53,12 +54,12 @@ void forget_failures(cib::Document& document, const std::string& uuid, const std
 }
 
 /// As the replicated state has it afterwards.
-void write_fence(cib::Document& document, const planner::Action& fence, const std::string& uuid) {
+void write_fence(cib::Document& document, const transition::ActionRef& fence, const std::string& uuid) {
   if (transition::lets_in(fence)) {
     attributes::set_transient(document, uuid, "#node-unfenced", "1");
     return;
   }
-  controller::set_standing(document, uuid, fence.node, controller::Standing::left);
+  controller::set_standing(document, uuid, fence.node(), controller::Standing::left);
   attributes::clear_transient(document, uuid);
   attributes::node_state(document, uuid).remove_child("lrm");
 }
@@ -66,23 +67,23 @@ void write_fence(cib::Document& document, const planner::Action& fence, const st
 /// Records the request and then the result, as the replica does. The request replaces an older pending operation.
 void write_operation(cib::Document& document, const std::string& uuid, const transition::Firing& firing) {
   const executor::OperationResult result = success(firing);
-  controller::record(document, uuid, firing.action.node, controller::pending(result.operation, some_time));
-  controller::record(document, uuid, firing.action.node, result);
+  controller::record(document, uuid, firing.action.node(), controller::pending(result.operation, some_time));
+  controller::record(document, uuid, firing.action.node(), result);
 }
 
 void write(cib::Document& document, const transition::Firing& firing) {
-  const planner::Action& action = firing.action;
-  const std::string uuid = id_of(document, action.node);
-  if (action.kind == planner::ActionKind::fence)
+  const transition::ActionRef& action = firing.action;
+  const std::string uuid = id_of(document, action.node());
+  if (scheduler::uses_fence_device(action->task))
     write_fence(document, action, uuid);
-  else if (action.kind == planner::ActionKind::shutdown)
-    controller::set_standing(document, uuid, action.node, controller::Standing::left);
-  else if (action.kind == planner::ActionKind::cancel)
-    controller::forget_recurring(document, uuid, action.resource, action.meta.at("operation"), action.interval);
-  else if (action.kind == planner::ActionKind::delete_history)
-    controller::forget_resource(document, uuid, action.resource);
-  else if (action.kind == planner::ActionKind::clear_failures)
-    forget_failures(document, uuid, action.resource);
+  else if (action->task == scheduler::Task::shutdown)
+    controller::set_standing(document, uuid, action.node(), controller::Standing::left);
+  else if (action->task == scheduler::Task::cancel)
+    controller::forget_recurring(document, uuid, action.resource().name, "monitor", action->interval);
+  else if (action->task == scheduler::Task::forget)
+    controller::forget_resource(document, uuid, action.resource().name);
+  else if (action->task == scheduler::Task::clear_failures)
+    forget_failures(document, uuid, action.resource().name);
   else
     write_operation(document, uuid, firing);
 }
@@ -97,20 +98,20 @@ void end_the_rest(cib::Document& document) {
   }
 }
 
-transition::Verdict tell(transition::Engine& engine, const planner::Action& action) {
-  if (action.kind == planner::ActionKind::shutdown) return engine.on_shutdown(action.node);
-  if (action.kind == planner::ActionKind::fence)
-    return engine.on_fenced(action.node, transition::lets_in(action), true);
-  const auto record =
-      action.kind == planner::ActionKind::delete_history ? std::string(controller::forget_task) : action.task;
-  return engine.on_result(action.resource, action.node, record, action.interval, action.expected_rc, true);
+transition::Verdict tell(transition::Engine& engine, const transition::ActionRef& action) {
+  if (action->task == scheduler::Task::shutdown) return engine.on_shutdown(action.node());
+  if (scheduler::uses_fence_device(action->task))
+    return engine.on_fenced(action.node(), transition::lets_in(action), true);
+  const std::string record(action->task == scheduler::Task::forget ? controller::forget_task : action.operation());
+  return engine.on_result(action.resource().name, action.node(), record, action->interval, action->expected_rc, true);
 }
 
 }  // namespace
 
-void carry_out(cib::Document& document, const planner::Plan& plan) {
+void carry_out(cib::Document& document, scheduler::Plan plan) {
+  transition::mark_urgent_milestones(plan);
   transition::Engine engine;
-  engine.set_plan(plan, {});
+  engine.set_plan(std::move(plan), {});
   for (auto fired = engine.fire({}); !fired.empty(); fired = engine.fire({})) {
     for (const transition::Firing& firing : fired) {
       write(document, firing);

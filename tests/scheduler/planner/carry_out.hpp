@@ -2,11 +2,11 @@
 #pragma once
 
 #include "resmgr/cib/document.hpp"
-#include "resmgr/planner/plan.hpp"
+#include "resmgr/scheduler/plan.hpp"
 
 namespace relevo::test {
 
 /// Runs the transition engine over the plan until nothing more can be fired; checks that it neither sticks nor stalls.
-void carry_out(cib::Document& document, const planner::Plan& plan);
+void carry_out(cib::Document& document, scheduler::Plan plan);
 
 }  // namespace relevo::test

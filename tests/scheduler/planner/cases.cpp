@@ -5,7 +5,8 @@
 #include <filesystem>
 
 #include "common/base/text.hpp"
-#include "resmgr/planner/planner.hpp"
+#include "resmgr/cib/document.hpp"
+#include "resmgr/scheduler/scheduler.hpp"
 #include "tests/scheduler/planner/support.hpp"
 
 namespace {
@@ -28,8 +29,8 @@ void compare(const fs::path& file, const std::string& text) {
 }
 
 /// A guarded.txt names the lost nodes whose guard time still runs.
-planner::PlanOptions options_of(const fs::path& folder) {
-  planner::PlanOptions options;
+scheduler::PlanOptions options_of(const fs::path& folder) {
+  scheduler::PlanOptions options;
   for (const std::string& node : words(test::read_text(folder / "guarded.txt")))
     options.holds->guarded_nodes.insert(node);
   return options;
@@ -43,7 +44,7 @@ TEST_CASE("scheduler: every case gives its plan", "[scheduler]") {
     INFO(folder.filename());
     const auto document = cib::Document::parse(test::read_text(folder / "cib.xml"));
     if (!document) FAIL(document.error().message);
-    const auto plan = planner::plan(*document, test::some_time, options_of(folder));
+    const auto plan = scheduler::plan(*document, test::some_time, options_of(folder));
     REQUIRE(plan);
     compare(folder / "plan.txt", test::plan_text(*plan));
   }

@@ -6,7 +6,7 @@
 #include "common/message/codes/event.hpp"
 #include "common/message/codes/self_fencing.hpp"
 #include "resmgr/cib/notices.hpp"
-#include "resmgr/planner/planner.hpp"
+#include "resmgr/scheduler/scheduler.hpp"
 #include "tests/plan_check/plan_check.hpp"
 #include "tests/sim/cluster/world.hpp"
 
@@ -112,7 +112,7 @@ void World::check_plan(Host& host) {
   if (scenario_.duration >= 1h && version.num_updates % 16 != 0) return;
   const auto document = cib::Document::parse(process.controller.snapshot().cib);
   if (!document) return violation(Check::controller_bug, "cannot read the CIB: " + document.error().message);
-  const auto plan = planner::plan(*document, wall());
+  const auto plan = scheduler::plan(*document, wall());
   if (!plan) return violation(Check::controller_bug, "cannot plan: " + plan.error().message);
   count("checked plans");
   const auto violations = plan_check::check(*document, *plan);

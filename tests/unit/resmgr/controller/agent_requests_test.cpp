@@ -10,6 +10,7 @@
 #include "resmgr/controller/sync/packets.hpp"
 #include "tests/unit/resmgr/controller/alone.hpp"
 #include "tests/unit/resmgr/controller/test_cluster.hpp"
+#include "tests/unit/resmgr/transition/plan_builder.hpp"
 
 using namespace relevo;
 using namespace relevo::controller;
@@ -145,19 +146,17 @@ TEST_CASE("A plan that repeats without progress is reported until the cluster is
 
 TEST_CASE("Notifications between other actions and failure recovery do not count as a repeating plan") {
   RepeatedActions repeated;
-  const auto fire = [&](const std::string& task, const std::string& node) {
-    planner::Action action;
-    action.resource = "db";
-    action.task = task;
-    action.node = node;
-    repeated.on_fired(action);
+  const auto fire = [&](scheduler::Task task, const std::string& node) {
+    relevo::test::PlanBuilder builder;
+    const auto id = builder.add("db", task, node);
+    repeated.on_fired({std::make_shared<const scheduler::Plan>(builder.plan), id});
   };
   for (int i = 0; i < 2 * RepeatedActions::limit; ++i) {
-    fire("notify", "n0");
-    fire("start", fmt::format("n{}", i));
+    fire(scheduler::Task::notify, "n0");
+    fire(scheduler::Task::start, fmt::format("n{}", i));
   }
   CHECK_FALSE(repeated.repeating());
-  for (int i = 0; i < RepeatedActions::limit; ++i) fire("start", "n0");
+  for (int i = 0; i < RepeatedActions::limit; ++i) fire(scheduler::Task::start, "n0");
   CHECK(repeated.repeating().value().text() == "start of db on n0");
   repeated.on_failure("db");
   CHECK_FALSE(repeated.repeating());

@@ -1,1 +1,1 @@
-relevo_test(transition SOURCES engine.cpp DEPS relevo_resmgr_transition relevo_resmgr_planner relevo_common_base)
+relevo_test(transition SOURCES engine.cpp DEPS relevo_resmgr_transition relevo_resmgr_scheduler relevo_common_base)

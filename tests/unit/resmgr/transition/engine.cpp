@@ -5,43 +5,23 @@
 
 #include <catch2/catch.hpp>
 
+#include "tests/unit/resmgr/transition/plan_builder.hpp"
+
 namespace {
 
 using namespace relevo;
 using namespace std::chrono_literals;
-using planner::Action;
-using planner::ActionKind;
+using scheduler::Task;
+using Maker = test::PlanBuilder;
 using transition::Engine;
 using transition::State;
 using transition::Verdict;
 
-/// Builds plans action by action.
-class Maker {
- public:
-  planner::ActionId add(std::string resource, std::string task, std::string node,
-                        std::vector<planner::ActionId> after = {}) {
-    Action action;
-    action.id = static_cast<planner::ActionId>(plan.actions.size());
-    action.resource = std::move(resource);
-    action.task = std::move(task);
-    action.node = std::move(node);
-    action.timeout = 20s;
-    action.after = std::move(after);
-    if (action.task == "watch") {
-      action.task = "monitor";
-      action.interval = 10s;
-    }
-    plan.actions.push_back(std::move(action));
-    return plan.actions.back().id;
-  }
-  planner::Plan plan;
-};
-
 std::string told(const std::vector<transition::Firing>& firings) {
   std::string text;
   for (const auto& firing : firings)
-    text += fmt::format("{}{} {} on {}", text.empty() ? "" : ", ", firing.action.task, firing.action.resource,
-                        firing.action.node);
+    text += fmt::format("{}{} {} on {}", text.empty() ? "" : ", ", firing.action.operation(),
+                        firing.action.resource().name, firing.action.node());
   return text;
 }
 
@@ -52,11 +32,11 @@ Verdict ok(Engine& engine, const char* resource, const char* task, const char* n
 constexpr Instant start{};
 
 /// Stop on a, then start on b, then its monitor.
-planner::Plan move_of(const char* resource) {
+scheduler::Plan move_of(const char* resource) {
   Maker maker;
-  const auto stop = maker.add(resource, "stop", "a");
-  const auto begin = maker.add(resource, "start", "b", {stop});
-  maker.add(resource, "watch", "b", {begin});
+  const auto stop = maker.add(resource, Task::stop, "a");
+  const auto begin = maker.add(resource, Task::start, "b", {stop});
+  maker.add(resource, Task::monitor, "b", {begin});
   return maker.plan;
 }
 
@@ -78,10 +58,10 @@ TEST_CASE("engine: an action is fired when all it waits for has succeeded", "[tr
 
 TEST_CASE("engine: a failure keeps what waits for it from being fired, and nothing else", "[transition]") {
   Maker maker;
-  const auto stop = maker.add("vip", "stop", "a");
-  maker.add("vip", "start", "b", {stop});
-  const auto other = maker.add("web", "stop", "a");
-  maker.add("web", "start", "b", {other});
+  const auto stop = maker.add("vip", Task::stop, "a");
+  maker.add("vip", Task::start, "b", {stop});
+  const auto other = maker.add("web", Task::stop, "a");
+  maker.add("web", Task::start, "b", {other});
   Engine engine;
   engine.set_plan(maker.plan, {});
   CHECK(told(engine.fire(start)) == "stop vip on a, stop web on a");
@@ -95,7 +75,7 @@ TEST_CASE("engine: a failure keeps what waits for it from being fired, and nothi
 
 TEST_CASE("engine: a probe succeeds with the code that is expected of it", "[transition]") {
   Maker maker;
-  maker.add("vip", "monitor", "a");
+  maker.add("vip", Task::probe, "a");
   maker.plan.actions[0].expected_rc = 7;
   Engine engine;
   engine.set_plan(maker.plan, {});
@@ -105,8 +85,8 @@ TEST_CASE("engine: a probe succeeds with the code that is expected of it", "[tra
 
 TEST_CASE("engine: what cannot be done is neither fired nor waited for", "[transition]") {
   Maker maker;
-  const auto begin = maker.add("vip", "start", "a");
-  maker.add("vip", "watch", "a", {begin});
+  const auto begin = maker.add("vip", Task::start, "a");
+  maker.add("vip", Task::monitor, "a", {begin});
   maker.plan.actions[0].runnable = maker.plan.actions[1].runnable = false;
   Engine engine;
   engine.set_plan(maker.plan, {});
@@ -116,8 +96,8 @@ TEST_CASE("engine: what cannot be done is neither fired nor waited for", "[trans
 
 TEST_CASE("engine: limits hold actions back, in the cluster and on one node", "[transition]") {
   Maker maker;
-  for (const char* resource : {"p", "q", "r"}) maker.add(resource, "start", "a");
-  maker.add("s", "start", "b");
+  for (const char* resource : {"p", "q", "r"}) maker.add(resource, Task::start, "a");
+  maker.add("s", Task::start, "b");
   Engine engine;
   engine.set_plan(maker.plan, {.batch_limit = 3, .node_limit = 2, .cluster_delay = 60s});
   CHECK(told(engine.fire(start)) == "start p on a, start q on a, start s on b");
@@ -129,8 +109,8 @@ TEST_CASE("engine: limits hold actions back, in the cluster and on one node", "[
 TEST_CASE("engine: a new plan that wants the same adopts what is in flight and does not fire it twice",
           "[transition]") {
   Maker first;
-  const auto begin = first.add("vip", "start", "a");
-  first.add("vip", "watch", "a", {begin});
+  const auto begin = first.add("vip", Task::start, "a");
+  first.add("vip", Task::monitor, "a", {begin});
   Engine engine;
   engine.set_plan(first.plan, {});
   CHECK(told(engine.fire(start)) == "start vip on a");
@@ -142,20 +122,20 @@ TEST_CASE("engine: a new plan that wants the same adopts what is in flight and d
 
 TEST_CASE("engine: a slow start does not block the recovery of something unrelated", "[transition]") {
   Maker slow;
-  slow.add("slow", "start", "a");
+  slow.add("slow", Task::start, "a");
   Engine engine;
   engine.set_plan(slow.plan, {});
   CHECK(engine.fire(start).size() == 1);
   Maker next;
-  next.add("slow", "start", "a");
-  next.add("vip", "start", "b");
+  next.add("slow", Task::start, "a");
+  next.add("vip", Task::start, "b");
   engine.set_plan(next.plan, {});
   CHECK(told(engine.fire(start)) == "start vip on b");
 }
 
 TEST_CASE("engine: other work on the same resource waits for what an older plan has in flight", "[transition]") {
   Maker first;
-  first.add("vip", "start", "a");
+  first.add("vip", Task::start, "a");
   Engine engine;
   engine.set_plan(first.plan, {});
   CHECK(engine.fire(start).size() == 1);
@@ -168,14 +148,14 @@ TEST_CASE("engine: other work on the same resource waits for what an older plan 
 
 TEST_CASE("engine: a monitor from before a restart is not taken for the monitor after it", "[transition]") {
   Maker first;
-  first.add("vip", "watch", "a");
+  first.add("vip", Task::monitor, "a");
   Engine engine;
   engine.set_plan(first.plan, {});
   CHECK(engine.fire(start).size() == 1);
   Maker restart;
-  const auto stop = restart.add("vip", "stop", "a");
-  const auto begin = restart.add("vip", "start", "a", {stop});
-  restart.add("vip", "watch", "a", {begin});
+  const auto stop = restart.add("vip", Task::stop, "a");
+  const auto begin = restart.add("vip", Task::start, "a", {stop});
+  restart.add("vip", Task::monitor, "a", {begin});
   engine.set_plan(restart.plan, {});
   CHECK(told(engine.fire(start)) == "stop vip on a");  // it only looks, so the stop need not wait for it
   CHECK(engine.on_result("vip", "a", "monitor", 10s, 0, false) == Verdict::foreign);
@@ -187,11 +167,11 @@ TEST_CASE("engine: a monitor from before a restart is not taken for the monitor 
 
 TEST_CASE("engine: the same task with other parameters is other work", "[transition]") {
   Maker first;
-  first.add("vip", "start", "a");
+  first.add("vip", Task::start, "a");
   Engine engine;
   engine.set_plan(first.plan, {});
   CHECK(engine.fire(start).size() == 1);
-  first.plan.actions[0].parameters["ip"] = "10.0.0.2";
+  first.plan.actions[0].parameters = first.add_attribute("ip", "10.0.0.2");
   engine.set_plan(first.plan, {});
   CHECK(engine.fire(start).empty());
   CHECK(ok(engine, "vip", "start", "a") == Verdict::foreign);
@@ -212,8 +192,8 @@ TEST_CASE("engine: an action that stays silent beyond its timeout and the cluste
 
 TEST_CASE("engine: the loss of a node ends what is in flight there", "[transition]") {
   Maker maker;
-  maker.add("vip", "start", "a");
-  maker.add("web", "start", "b");
+  maker.add("vip", Task::start, "a");
+  maker.add("web", Task::start, "b");
   Engine engine;
   engine.set_plan(maker.plan, {});
   CHECK(engine.fire(start).size() == 2);
@@ -223,12 +203,9 @@ TEST_CASE("engine: the loss of a node ends what is in flight there", "[transitio
 
 TEST_CASE("engine: a cancel and a shutdown are recognised by their kind", "[transition]") {
   Maker maker;
-  const auto end = maker.add("vip", "cancel", "a");
-  maker.plan.actions[end].kind = ActionKind::cancel;
+  const auto end = maker.add("vip", Task::cancel, "a");
   maker.plan.actions[end].interval = 10s;
-  maker.plan.actions[end].meta["operation"] = "monitor";
-  const auto leave = maker.add("", "do_shutdown", "a", {end});
-  maker.plan.actions[leave].kind = ActionKind::shutdown;
+  maker.add("", Task::shutdown, "a", {end});
   Engine engine;
   engine.set_plan(maker.plan, {});
   CHECK(engine.fire(start).size() == 1);
@@ -241,10 +218,9 @@ TEST_CASE("engine: a cancel and a shutdown are recognised by their kind", "[tran
 TEST_CASE("engine: a fence takes as long as it takes, and what waits for it goes on when it has worked",
           "[transition]") {
   Maker maker;
-  const auto fence = maker.add("", "stonith", "a");
-  maker.plan.actions[fence].kind = ActionKind::fence;
-  maker.plan.actions[fence].meta["stonith_action"] = "reboot";
-  maker.add("vip", "start", "b", {fence});
+  const auto fence = maker.add("", Task::fence, "a");
+  maker.plan.actions[fence].meta = maker.add_attribute("stonith_action", "reboot");
+  maker.add("vip", Task::start, "b", {fence});
   Engine engine;
   engine.set_plan(maker.plan, {});
   CHECK(told(engine.fire(start)) == "stonith  on a");
@@ -275,17 +251,13 @@ TEST_CASE("engine: nobody waits for the first result of a monitor that was cance
           "[transition]") {
   for (const bool is_cancel : {true, false}) {
     Maker before;
-    before.plan.actions[before.add("vip", "monitor", "a")].interval = 10s;
+    before.add("vip", Task::monitor, "a");
     Engine engine;
     engine.set_plan(before.plan, {});
     REQUIRE(engine.fire(start).size() == 1);
     Maker after;
-    const auto end = after.add("vip", is_cancel ? "cancel" : "stop", "a");
-    if (is_cancel) {
-      after.plan.actions[end].kind = ActionKind::cancel;
-      after.plan.actions[end].interval = 10s;
-      after.plan.actions[end].meta["operation"] = "monitor";
-    }
+    const auto end = after.add("vip", is_cancel ? Task::cancel : Task::stop, "a");
+    if (is_cancel) after.plan.actions[end].interval = 10s;
     engine.set_plan(after.plan, {});
     REQUIRE(engine.fire(start).size() == 1);
     CHECK(engine.state() == State::running);
@@ -297,10 +269,9 @@ TEST_CASE("engine: nobody waits for the first result of a monitor that was cance
 
 TEST_CASE("engine: pseudo-actions are passed without being fired", "[transition]") {
   Maker maker;
-  const auto stopped = maker.add("vip", "stop", "a");
-  const auto pseudo = maker.add("", "all_stopped", "", {stopped});
-  maker.plan.actions[pseudo].kind = ActionKind::pseudo;
-  maker.add("web", "start", "b", {pseudo});
+  const auto stopped = maker.add("vip", Task::stop, "a");
+  const auto pseudo = maker.add("", Task::milestone, "", {stopped});
+  maker.add("web", Task::start, "b", {pseudo});
   Engine engine;
   engine.set_plan(maker.plan, {});
   CHECK(told(engine.fire(start)) == "stop vip on a");
@@ -321,28 +292,27 @@ TEST_CASE("engine: nothing is known any more after clear", "[transition]") {
 namespace {
 
 /// An instance of the anonymous clone `web`.
-planner::ActionId instance(Maker& maker, int number, const char* task, const char* node,
-                           std::vector<planner::ActionId> after = {}) {
+scheduler::ActionId instance(Maker& maker, int number, Task task, const char* node,
+                             std::vector<scheduler::ActionId> after = {}) {
   const auto id = maker.add("web", task, node, std::move(after));
-  maker.plan.actions[id].instance = fmt::format("web:{}", number);
+  maker.plan.resources.back().instance = fmt::format("web:{}", number);
   return id;
 }
 
 /// A pseudo-action or a notification that has to be carried out whatever happens.
-planner::ActionId urgent(Maker& maker, const char* resource, const char* task, const char* node,
-                         std::vector<planner::ActionId> after) {
+scheduler::ActionId urgent(Maker& maker, const char* resource, Task task, const char* node,
+                           std::vector<scheduler::ActionId> after) {
   const auto id = maker.add(resource, task, node, std::move(after));
-  maker.plan.actions[id].priority = 1'000'000;
-  if (*resource == 0) maker.plan.actions[id].kind = ActionKind::pseudo;
+  maker.plan.actions[id].urgent = true;
   return id;
 }
 
 /// A start of a clone's instance, and what tells another instance of it afterwards.
-planner::Plan start_with_notification() {
+scheduler::Plan start_with_notification() {
   Maker maker;
-  const auto begin = instance(maker, 0, "start", "a");
-  const auto running = urgent(maker, "", "running", "", {begin});
-  urgent(maker, "web", "notify", "b", {running});
+  const auto begin = instance(maker, 0, Task::start, "a");
+  const auto running = urgent(maker, "", Task::milestone, "", {begin});
+  urgent(maker, "web", Task::notify, "b", {running});
   return maker.plan;
 }
 
@@ -350,34 +320,34 @@ planner::Plan start_with_notification() {
 
 TEST_CASE("engine: instances of a clone that share a name do not wait for those on other nodes", "[transition]") {
   Maker first, second;
-  instance(first, 0, "start", "a");
+  instance(first, 0, Task::start, "a");
   Engine engine;
   engine.set_plan(first.plan, {});
   CHECK(told(engine.fire(start)) == "start web on a");
-  instance(second, 1, "stop", "b");
-  instance(second, 0, "stop", "a");
+  instance(second, 1, Task::stop, "b");
+  instance(second, 0, Task::stop, "a");
   engine.set_plan(second.plan, {});
   CHECK(told(engine.fire(start)) == "stop web on b");
 }
 
 TEST_CASE("engine: a promote waits for an earlier plan's promote or demote on another node", "[transition]") {
-  const std::string task = GENERATE("promote", "demote");
+  const Task task = GENERATE(Task::promote, Task::demote);
   Maker first, second;
-  instance(first, 0, task.c_str(), "a");
+  instance(first, 0, task, "a");
   Engine engine;
   engine.set_plan(first.plan, {});
-  CHECK(told(engine.fire(start)) == task + " web on a");
-  instance(second, 1, "promote", "b");
+  CHECK(told(engine.fire(start)) == std::string(operation_name(task)) + " web on a");
+  instance(second, 1, Task::promote, "b");
   engine.set_plan(second.plan, {});
   CHECK(told(engine.fire(start)).empty());
 }
 
 TEST_CASE("engine: of two notifications on one node a result is that of the one whose key it brings", "[transition]") {
   Maker maker;
-  const auto one = maker.add("web", "notify", "a");
-  const auto two = maker.add("web", "notify", "a");
-  maker.add("x", "start", "a", {one});
-  maker.add("y", "start", "a", {two});
+  const auto one = maker.add("web", Task::notify, "a");
+  const auto two = maker.add("web", Task::notify, "a");
+  maker.add("x", Task::start, "a", {one});
+  maker.add("y", Task::start, "a", {two});
   Engine engine;
   engine.set_plan(maker.plan, {});
   const auto fired = engine.fire(start);
@@ -389,7 +359,7 @@ TEST_CASE("engine: of two notifications on one node a result is that of the one 
 
 TEST_CASE("engine: what a notification gives is not looked at", "[transition]") {
   Maker maker;
-  maker.add("x", "start", "a", {maker.add("web", "notify", "a")});
+  maker.add("x", Task::start, "a", {maker.add("web", Task::notify, "a")});
   Engine engine;
   engine.set_plan(maker.plan, {});
   REQUIRE(engine.fire(start).size() == 1);
@@ -400,12 +370,11 @@ TEST_CASE("engine: what a notification gives is not looked at", "[transition]") 
 TEST_CASE("engine: work in flight is adopted over pseudo-actions that nothing holds up", "[transition]") {
   Engine engine;
   Maker before, after;
-  before.add("vip", "start", "a");
+  before.add("vip", Task::start, "a");
   engine.set_plan(before.plan, {});
   REQUIRE(engine.fire(start).size() == 1);
-  const auto begin = after.add("", "start", "");
-  after.plan.actions[begin].kind = ActionKind::pseudo;
-  after.add("vip", "start", "a", {begin});
+  const auto begin = after.add("", Task::milestone, "");
+  after.add("vip", Task::start, "a", {begin});
   engine.set_plan(after.plan, {});
   CHECK(engine.fire(start).empty());
   CHECK(ok(engine, "vip", "start", "a") == Verdict::expected);
@@ -414,8 +383,8 @@ TEST_CASE("engine: work in flight is adopted over pseudo-actions that nothing ho
 
 TEST_CASE("engine: a node takes no more live migrations at once than it may", "[transition]") {
   Maker maker;
-  for (const char* resource : {"p", "q"}) maker.add(resource, "migrate_to", "a");
-  maker.add("r", "start", "a");
+  for (const char* resource : {"p", "q"}) maker.add(resource, Task::migrate_to, "a");
+  maker.add("r", Task::start, "a");
   transition::Limits limits;
   limits.migration_limit = 1;
   Engine engine;
@@ -428,8 +397,7 @@ TEST_CASE("engine: a node takes no more live migrations at once than it may", "[
 TEST_CASE("engine: migration-limit also counts the migrations to a node", "[transition]") {
   Maker maker;
   for (const auto& [resource, source, target] : {std::tuple("p", "a", "c"), {"q", "b", "c"}, {"r", "d", "e"}})
-    maker.plan.actions[maker.add(resource, "migrate_to", source)].meta = {{"migrate_source", source},
-                                                                          {"migrate_target", target}};
+    maker.plan.actions[maker.add(resource, Task::migrate_to, source)].peer = maker.add_node(target);
   transition::Limits limits;
   limits.migration_limit = 1;
   Engine engine;
@@ -441,7 +409,7 @@ TEST_CASE("engine: migration-limit also counts the migrations to a node", "[tran
 
 TEST_CASE("engine: the start delay of an action does not count toward its timeout", "[transition]") {
   Maker maker;
-  maker.plan.actions[maker.add("p", "start", "a")].start_delay = 1h;
+  maker.plan.actions[maker.add("p", Task::start, "a")].start_delay = 1h;
   Engine engine;
   engine.set_plan(maker.plan, {});
   CHECK(told(engine.fire(start)) == "start p on a");
@@ -453,7 +421,7 @@ TEST_CASE("engine: a new plan does not make it forget to tell of what has happen
   engine.set_plan(start_with_notification(), {});
   CHECK(told(engine.fire(start)) == "start web on a");
   Maker other;
-  instance(other, 1, "stop", "b");
+  instance(other, 1, Task::stop, "b");
   engine.set_plan(other.plan, {});
   // The instance on b hears of the start before anything new is done with it.
   CHECK(engine.fire(start).empty());
@@ -475,25 +443,24 @@ TEST_CASE("engine: what tells of a start is told although the start failed", "[t
 TEST_CASE("engine: a notification of what has not begun is forgotten with its plan", "[transition]") {
   Engine engine;
   Maker first, second;
-  const auto stop = first.add("other", "stop", "a");
-  const auto begin = instance(first, 0, "start", "a", {stop});
-  urgent(first, "web", "notify", "b", {begin});
+  const auto stop = first.add("other", Task::stop, "a");
+  const auto begin = instance(first, 0, Task::start, "a", {stop});
+  urgent(first, "web", Task::notify, "b", {begin});
   engine.set_plan(first.plan, {});
   REQUIRE(engine.fire(start).size() == 1);
-  instance(second, 1, "stop", "b");
+  instance(second, 1, Task::stop, "b");
   engine.set_plan(second.plan, {});
   CHECK(told(engine.fire(start)) == "stop web on b");
 }
 
 TEST_CASE("engine: one more look after a complete plan does nothing a second time", "[transition]") {
   Maker maker;
-  maker.add("vip", "cancel", "a");
-  maker.plan.actions[0].kind = ActionKind::cancel;
+  maker.add("vip", Task::cancel, "a");
   Engine engine;
   engine.set_plan(maker.plan, {});
   REQUIRE(engine.fire(start).size() == 1);
   CHECK(ok(engine, "vip", "cancel", "a") == Verdict::expected);
-  maker.add("vip", "start", "b", {0});
+  maker.add("vip", Task::start, "b", {0});
   engine.set_plan(maker.plan, {}, true);
   CHECK(told(engine.fire(start)) == "start vip on b");
   CHECK(ok(engine, "vip", "start", "b") == Verdict::expected);
@@ -504,8 +471,8 @@ TEST_CASE("engine: one more look after a complete plan does nothing a second tim
 TEST_CASE("engine: what moves is not stopped while enough is on its way to its new node", "[transition]") {
   Maker maker;
   for (const char* resource : {"p", "q", "r", "s"})
-    maker.add(resource, "start", "b", {maker.add(resource, "stop", "a")});
-  maker.add("x", "stop", "a");  // goes nowhere
+    maker.add(resource, Task::start, "b", {maker.add(resource, Task::stop, "a")});
+  maker.add("x", Task::stop, "a");  // goes nowhere
   Engine engine;
   engine.set_plan(maker.plan, {.batch_limit = 0, .node_limit = 2});
   CHECK(told(engine.fire(start)) == "stop p on a, stop q on a");
@@ -521,12 +488,12 @@ TEST_CASE("engine: what moves is not stopped while enough is on its way to its n
 
 TEST_CASE("engine: an action can be fired before its turn, and is not fired again", "[transition]") {
   Maker maker;
-  maker.add("vip", "stop", "a", {maker.add("web", "stop", "a")});
+  maker.add("vip", Task::stop, "a", {maker.add("web", Task::stop, "a")});
   Engine engine;
   engine.set_plan(maker.plan, {});
   CHECK(told(engine.fire(start)) == "stop web on a");
-  CHECK(told(engine.fire_early([](const Action& action) { return action.resource == "vip"; }, start)) ==
-        "stop vip on a");
+  CHECK(told(engine.fire_early([](const transition::ActionRef& action) { return action.resource().name == "vip"; },
+                               start)) == "stop vip on a");
   ok(engine, "vip", "stop", "a");
   ok(engine, "web", "stop", "a");
   CHECK(engine.fire(start).empty());
@@ -535,15 +502,15 @@ TEST_CASE("engine: an action can be fired before its turn, and is not fired agai
 
 TEST_CASE("engine: adopted work that ends early does not let later steps overtake its inputs", "[transition]") {
   Maker first;
-  first.add("db", "start", "a");
-  first.add("db", "monitor", "b");
+  first.add("db", Task::start, "a");
+  first.add("db", Task::probe, "b");
   Engine engine;
   engine.set_plan(first.plan, {});
   REQUIRE(engine.fire(start).size() == 2);
 
   Maker second;
-  const auto probe = second.add("db", "monitor", "b");
-  second.add("db", "promote", "a", {second.add("db", "start", "a", {probe})});
+  const auto probe = second.add("db", Task::probe, "b");
+  second.add("db", Task::promote, "a", {second.add("db", Task::start, "a", {probe})});
   engine.set_plan(second.plan, {});
   CHECK(ok(engine, "db", "start", "a") == Verdict::expected);
   CHECK(told(engine.fire(start)).empty());
@@ -563,9 +530,8 @@ TEST_CASE("engine: a fence that was fired during an unfencing ends with it, so t
           "[transition]") {
   const auto plan_of = [](const char* how) {
     Maker maker;
-    maker.add("", "fence", "a");
-    maker.plan.actions.back().kind = ActionKind::fence;
-    maker.plan.actions.back().meta["stonith_action"] = how;
+    maker.add("", Task::fence, "a");
+    maker.plan.actions.back().meta = maker.add_attribute("stonith_action", how);
     return maker.plan;
   };
   Engine engine;
@@ -575,4 +541,24 @@ TEST_CASE("engine: a fence that was fired during an unfencing ends with it, so t
   }
   CHECK(engine.on_fenced("a", true, true) == Verdict::failed);
   CHECK(engine.in_flight().empty());
+}
+
+TEST_CASE("engine: an action that outlives its plan keeps its key, names and attributes", "[transition]") {
+  Maker maker;
+  maker.add("other", Task::start, "c");
+  const auto id = maker.add("vm", Task::migrate_to, "a");
+  maker.plan.actions[id].peer = maker.add_node("b");
+  maker.plan.actions[id].told = maker.add_attribute("notify_start_uname", "b");
+  maker.plan.actions[id].meta = maker.add_attribute("on_fail", "block");
+  maker.plan.actions[id].parameters = maker.add_attribute("config", "/etc/vm.xml");
+  Engine engine;
+  engine.set_plan(maker.plan, {});
+  const auto before = engine.fire(start).at(1);
+  engine.set_plan({}, {});
+  const auto after = engine.in_flight().at(1);
+  CHECK(told({after}) == "migrate_to vm on a");
+  CHECK(after.action.peer() == "b");
+  CHECK(transition::key_of(after) == transition::key_of(before));
+  CHECK(after.action.attributes().meta == before.action.attributes().meta);
+  CHECK(after.action.attributes().parameters == std::map<std::string, std::string>{{"config", "/etc/vm.xml"}});
 }

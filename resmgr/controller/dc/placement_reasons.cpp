@@ -1,11 +1,13 @@
 // Translates the criterion that selected each node into a stable ID from `model::placement_reasons`.
-#include "resmgr/planner/placement_reasons.hpp"
+#include "resmgr/controller/dc/placement_reasons.hpp"
 
 #include <set>
 
+#include "resmgr/model/instance_name.hpp"
 #include "resmgr/model/placement_reason.hpp"
+#include "resmgr/scheduler/input/cluster_state.hpp"
 
-namespace relevo::planner {
+namespace relevo::controller {
 namespace {
 
 /// Returns the ID for a criterion. It is empty if the resource stays on its node or no criterion is known.
@@ -47,19 +49,18 @@ std::set<scheduler::ResourceIndex> dependents_in(const scheduler::ClusterState& 
 
 }  // namespace
 
-void record_placement_reasons(const scheduler::ClusterState& cluster, const scheduler::Plan& scheduled, Plan& plan) {
+std::vector<std::string_view> placement_reasons_of(const scheduler::ClusterState& cluster,
+                                                   const scheduler::Plan& plan) {
   const auto dependents = dependents_in(cluster);
-  std::vector<std::string_view> choices(scheduled.resources.size());
-  for (const auto& placement : scheduled.placements) {
+  std::vector<std::string_view> choices(plan.resources.size());
+  for (const auto& placement : plan.placements) {
     const auto& instance = cluster.instances[scheduler::InstanceIndex(placement.resource)];
-    if (instance.name.find(':') != std::string_view::npos) continue;  // Clone instances (`A:0`) get no reason.
+    if (model::has_instance_number(instance.name)) continue;
     const bool is_dependent =
         placement.decided_by == scheduler::Decision::only_node && dependents.contains(instance.resource);
     choices[placement.resource] = is_dependent ? model::colocated.id : reason_id(placement.decided_by);
   }
-  for (Action& action : plan.actions)
-    if (const auto& own = scheduled.actions[action.id]; own.task == scheduler::Task::start)
-      action.placement_reason = choices[own.resource];
+  return choices;
 }
 
-}  // namespace relevo::planner
+}  // namespace relevo::controller

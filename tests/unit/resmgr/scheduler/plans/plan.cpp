@@ -4,7 +4,10 @@
 
 #include <fmt/format.h>
 
-#include "resmgr/planner/planner.hpp"
+#include "resmgr/cib/document.hpp"
+#include "resmgr/scheduler/plan_lookup.hpp"
+#include "resmgr/scheduler/scheduler.hpp"
+#include "resmgr/transition/engine.hpp"
 
 namespace {
 
@@ -35,18 +38,19 @@ std::string last(const char* task, int rc) {
       task, rc);
 }
 
-planner::Plan plan_of(const std::string& text, const planner::PlanOptions& options = {}) {
+scheduler::Plan plan_of(const std::string& text, const scheduler::PlanOptions& options = {}) {
   const auto document = cib::Document::parse(text);
   if (!document) FAIL(document.error().message);
-  auto plan = planner::plan(*document, WallTime{1700000000}, options);
+  auto plan = scheduler::plan(*document, WallTime{1700000000}, options);
   REQUIRE(plan);
   return std::move(*plan);
 }
 
-const planner::Action* find(const planner::Plan& plan, std::string_view resource, std::string_view task,
-                            std::string_view node) {
-  const auto found = std::find_if(plan.actions.begin(), plan.actions.end(), [&](const planner::Action& a) {
-    return a.resource == resource && a.task == task && a.node == node;
+const scheduler::Action* find(const scheduler::Plan& plan, std::string_view resource, std::string_view task,
+                              std::string_view node) {
+  const auto found = std::find_if(plan.actions.begin(), plan.actions.end(), [&](const scheduler::Action& a) {
+    return resource_at(plan, a.resource).name == resource && operation_name(a.task) == task &&
+           node_name(plan, a.node) == node;
   });
   return found == plan.actions.end() ? nullptr : &*found;
 }
@@ -59,18 +63,19 @@ TEST_CASE("plan: the members of a group start one after the other, on one node",
   const auto* second = find(plan, "b", "start", "n2");
   REQUIRE(first != nullptr);
   REQUIRE(second != nullptr);
-  CHECK(std::count(second->after.begin(), second->after.end(), first->id) == 1);
-  CHECK(plan.placements.at(0).parents == std::vector<std::string>{"g"});
+  CHECK(std::count(second->after.begin(), second->after.end(), first - plan.actions.data()) == 1);
+  CHECK(resource_at(plan, plan.placements.at(0).resource).inside == std::vector<std::string>{"g"});
 }
 
 TEST_CASE("plan: rules have their hours in local time", "[scheduler]") {
   std::string text = cluster(dummy("web"));  // planned at 22:13 UTC
   const std::string none = "<constraints/>";
-  text.replace(text.find(none), none.size(),
-               R"(<constraints><rsc_location id="l" rsc="web"><rule id="r" score="-INFINITY"><date_expression id="d" operation="date_spec">
+  text.replace(
+      text.find(none), none.size(),
+      R"(<constraints><rsc_location id="l" rsc="web"><rule id="r" score="-INFINITY"><date_expression id="d" operation="date_spec">
 <date_spec id="s" hours="22"/></date_expression></rule></rsc_location></constraints>)");
   CHECK(find(plan_of(text), "web", "start", "n2") == nullptr);
-  planner::PlanOptions further_east;
+  scheduler::PlanOptions further_east;
   further_east.utc_offset = std::chrono::hours(2);
   CHECK(find(plan_of(text, further_east), "web", "start", "n2") != nullptr);
 }
@@ -79,9 +84,9 @@ TEST_CASE("plan: instances of a clone share the name that histories know and kee
   const auto plan = plan_of(cluster("<clone id=\"c\">" + dummy("web") + "</clone>", "", "online"));
   std::vector<std::string> instances;
   for (const auto& action : plan.actions)
-    if (action.task == "start" && action.kind == planner::ActionKind::resource) {
-      CHECK(action.resource == "web");
-      instances.push_back(action.instance + " on " + action.node);
+    if (action.task == scheduler::Task::start) {
+      CHECK(resource_at(plan, action.resource).name == "web");
+      instances.push_back(resource_at(plan, action.resource).instance + " on " + node_name(plan, action.node));
     }
   std::sort(instances.begin(), instances.end());
   CHECK(instances.size() == 2);
@@ -89,8 +94,9 @@ TEST_CASE("plan: instances of a clone share the name that histories know and kee
   CHECK(instances.back().starts_with("web:1 on n"));
 }
 
-TEST_CASE("plan: a start waits for the guard of a lost node unless that node is known not to have run it", "[scheduler]") {
-  planner::PlanOptions guarded;
+TEST_CASE("plan: a start waits for the guard of a lost node unless that node is known not to have run it",
+          "[scheduler]") {
+  scheduler::PlanOptions guarded;
   guarded.holds->guarded_nodes.insert("n1");
   const auto runnable = [&](const std::string& history) {
     const auto plan = plan_of(cluster(dummy("web"), history), guarded);
@@ -109,12 +115,13 @@ TEST_CASE("plan: a start waits for the guard of a lost node unless that node is 
 }
 
 TEST_CASE("plan: what waits for something held back is not runnable either", "[scheduler]") {
-  planner::PlanOptions guarded;
+  scheduler::PlanOptions guarded;
   guarded.holds->guarded_nodes.insert("n1");
-  const auto plan = plan_of(cluster("<group id=\"g\">" + dummy("web") + dummy("b") + "</group>", last("start", 0)), guarded);
+  const auto plan =
+      plan_of(cluster("<group id=\"g\">" + dummy("web") + dummy("b") + "</group>", last("start", 0)), guarded);
   for (const auto& action : plan.actions) {
     for (const auto id : action.after) {
-      CHECK(id < action.id);
+      CHECK(id < &action - plan.actions.data());
       CHECK((plan.actions[id].runnable || !action.runnable));
     }
   }
@@ -130,11 +137,11 @@ TEST_CASE("plan: what may run on a lost node waits for its fence", "[scheduler]"
         nodes);
     return cluster(device + dummy("web"), last("start", 0), "offline", "true");
   };
-  const auto fence_in = [](const planner::Plan& plan) {
+  const auto fence_in = [](const scheduler::Plan& plan) {
     return std::find_if(plan.actions.begin(), plan.actions.end(),
-                        [](const auto& a) { return a.kind == planner::ActionKind::fence; });
+                        [](const auto& a) { return scheduler::uses_fence_device(a.task); });
   };
-  const auto is_told = [](const planner::Plan& plan, std::string_view why) {
+  const auto is_told = [](const scheduler::Plan& plan, std::string_view why) {
     return std::any_of(plan.warnings.begin(), plan.warnings.end(), [&](const auto& w) {
       return w.text().starts_with("the resources of n1 cannot start on another node until it is fenced") &&
              w.text().find(why) != std::string::npos;
@@ -145,14 +152,14 @@ TEST_CASE("plan: what may run on a lost node waits for its fence", "[scheduler]"
     const auto fence = fence_in(plan);
     REQUIRE(fence != plan.actions.end());
     CHECK(fence->runnable);
-    CHECK(fence->node == "n1");
+    CHECK(node_name(plan, fence->node) == "n1");
     const auto* start = find(plan, "web", "start", "n2");
     REQUIRE(start != nullptr);
     CHECK(start->runnable);
-    CHECK(std::count(start->after.begin(), start->after.end(), fence->id) == 1);
+    CHECK(std::count(start->after.begin(), start->after.end(), fence - plan.actions.begin()) == 1);
     CHECK_FALSE(is_told(plan, ""));
   }
-  const auto is_held = [&](const planner::Plan& plan) {
+  const auto is_held = [&](const scheduler::Plan& plan) {
     const auto* start = find(plan, "web", "start", "n2");
     return !fence_in(plan)->runnable && (start == nullptr || !start->runnable);
   };
@@ -162,14 +169,14 @@ TEST_CASE("plan: what may run on a lost node waits for its fence", "[scheduler]"
     CHECK(is_told(plan, "pcs stonith create"));
   }
   SECTION("which the caller knows a reason against") {
-    planner::PlanOptions options;
+    scheduler::PlanOptions options;
     options.holds->fencing_blockers["n1"] = {verbatim("n3 is too old")};
     const auto plan = plan_of(cib("n1"), options);
     CHECK(is_held(plan));
     CHECK(is_told(plan, "n3 is too old"));
   }
   SECTION("which may turn out to be needless") {
-    planner::PlanOptions options;
+    scheduler::PlanOptions options;
     options.holds->guarded_nodes.insert("n1");
     const auto plan = plan_of(cib("n1"), options);
     CHECK(is_held(plan));
@@ -182,23 +189,24 @@ TEST_CASE("plan: the history of what is no longer configured is forgotten when i
   const auto* stop = find(plan, "web", "stop", "n1");
   REQUIRE(stop != nullptr);
   const auto forget = std::find_if(plan.actions.begin(), plan.actions.end(),
-                                   [](const auto& a) { return a.kind == planner::ActionKind::delete_history; });
+                                   [](const auto& a) { return a.task == scheduler::Task::forget; });
   REQUIRE(forget != plan.actions.end());
-  CHECK(std::count(forget->after.begin(), forget->after.end(), stop->id) == 1);
+  CHECK(std::count(forget->after.begin(), forget->after.end(), stop - plan.actions.data()) == 1);
 }
 
 TEST_CASE("plan: what a clone is told of is told behind its milestones, whatever plan comes next", "[scheduler]") {
-  const auto plan = plan_of(cluster(
+  auto plan = plan_of(cluster(
       R"(<clone id="c"><meta_attributes id="m"><nvpair id="mn" name="notify" value="true"/></meta_attributes>)" +
           dummy("web") + "</clone>",
       "", "online"));
+  transition::mark_urgent_milestones(plan);
   std::size_t told = 0;
   for (const auto& action : plan.actions) {
-    if (action.task != "notify") continue;
+    if (action.task != scheduler::Task::notify) continue;
     ++told;
-    CHECK(action.priority >= 1000000);
+    CHECK(action.urgent);
     for (const auto id : action.after)
-      if (plan.actions[id].kind == planner::ActionKind::pseudo) CHECK(plan.actions[id].priority >= 1000000);
+      if (plan.actions[id].task == scheduler::Task::milestone) CHECK(plan.actions[id].urgent);
   }
   CHECK(told == 2);
 }

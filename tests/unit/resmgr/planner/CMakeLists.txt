@@ -1,2 +1,0 @@
-relevo_test(scheduler SOURCES plan.cpp
-  DEPS relevo_resmgr_planner relevo_resmgr_cib relevo_resmgr_model relevo_common_xml relevo_common_base)

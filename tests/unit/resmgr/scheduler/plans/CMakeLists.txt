@@ -1,0 +1,2 @@
+relevo_test(scheduler SOURCES plan.cpp
+  DEPS relevo_resmgr_transition relevo_resmgr_scheduler relevo_resmgr_cib relevo_resmgr_model relevo_common_xml relevo_common_base)
