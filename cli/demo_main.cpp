@@ -17,6 +17,6 @@ int main(int argc, char** argv) {
   const std::vector<std::string> args(argv + 2, argv + argc);
   if (command == "demo") return lab::run_demo(args);
   if (command == "lab") return lab::run(args);
-  if (command == "cluster") return cluster::run(args);
+  if (command == "cluster") return run_command("relevo cluster", cluster::commands(), args);
   return pcs::run({argv + 1, argv + argc});
 }

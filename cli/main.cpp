@@ -29,7 +29,6 @@
 #include "cli/compat/pacemaker/crm_mon/mon.hpp"
 #include "cli/compat/pacemaker/crm_simulate/simulate.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
-#include "cli/compat/pcs/cluster_cib.hpp"
 #include "cli/compat/pcs/completion.hpp"
 #include "cli/compat/pcs/pcs.hpp"
 #include "cli/compat/sbd/sbd.hpp"
@@ -40,11 +39,11 @@
 #include "cli/support/commands.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/output.hpp"
+#include "cli/support/selected_options.hpp"
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/io/root.hpp"
 #include "common/message/codes/cli.hpp"
-#include "cli/compat/pcs/command_order.hpp"
 #include "common/version/version.hpp"
 
 namespace relevo::cli {
@@ -73,25 +72,22 @@ Args with_word(const std::string& word, const Args& args) {
   return out;
 }
 
-/// Dispatches `relevo cluster` to the local, multi-host or pcs implementation of the subcommand.
-int run_cluster(const Args& all_args) {
-  const auto args = pcs::without_ignored_options(all_args);
-  if (pcs::handles_cluster_command(args)) return pcs::run(with_word("cluster", args));
-  return hosts::targets_other_hosts(args) ? hosts::cluster_main(args) : cluster::run(args, hosts::cluster_commands());
+/// Runs `relevo cluster` or `pcs cluster`, whose subcommands are in three tables.
+int run_cluster(const Args& all_args, bool is_pcs) {
+  const auto args = without_ignored_options(all_args);
+  if (pcs::implements(with_word("cluster", args))) return pcs::run(with_word("cluster", args));
+  auto table = cluster::commands(is_pcs);
+  for (auto& command : hosts::cluster_commands()) table.push_back(std::move(command));
+  return run_command("relevo cluster", table, args);
 }
 
 int run_pcs(const Args& args) {
   // `status pcsd` queries each host. Without relevo-hostd, it reports the membership instead.
   const bool asks_hosts = args.size() > 1 && args[0] == "status" && args[1] == "pcsd" &&
                           io::file_exists(io::find_root("").hostd_socket()) &&
-                          std::find(args.begin(), args.end(), "--root") == args.end();
-  return asks_hosts ? hosts::pcsd_main(with_word("status", pcs::without_ignored_options({args.begin() + 2, args.end()}))) : pcs::run(args);
-}
-
-/// `pcs cluster stop` succeeds on a node that has stopped already, as scripts written for pcs expect.
-int run_pcs_cluster(Args args) {
-  if (!args.empty() && args[0] == "stop" && !hosts::targets_other_hosts(args)) args.emplace_back("--if-running");
-  return run_cluster(args);
+                          !select_options(args, {}, {"--root"}).has("--root");
+  return asks_hosts ? hosts::pcsd_main(with_word("status", without_ignored_options({args.begin() + 2, args.end()})))
+                    : pcs::run(args);
 }
 
 /// `quorum status` is an alias of corosync-quorumtool, and accepts all of its options.
@@ -106,12 +102,12 @@ int run_quorum(const Args& args) {
 int dispatch_pcs(const Args& args) {
   if (args.empty()) return run_pcs(args);
   const Args rest(args.begin() + 1, args.end());
-  if (args[0] == "cluster") return run_pcs_cluster(rest);
-  if (args[0] == "host") return hosts::host_main(pcs::without_ignored_options(rest));
-  if (args[0] == "pcsd") return hosts::pcsd_main(pcs::without_ignored_options(rest));
+  if (args[0] == "cluster") return run_cluster(rest, true);
+  if (args[0] == "host") return hosts::host_main(without_ignored_options(rest));
+  if (args[0] == "pcsd") return hosts::pcsd_main(without_ignored_options(rest));
   if (args[0] != "quorum") return run_pcs(args);
   const bool has_subcommand = !rest.empty() && (!rest[0].starts_with("--") || rest[0] == "--help");
-  return run_quorum(pcs::without_ignored_options(has_subcommand ? rest : with_word("config", rest)));
+  return run_quorum(without_ignored_options(has_subcommand ? rest : with_word("config", rest)));
 }
 
 int run_as_pcs(const Args& args) {
@@ -119,13 +115,13 @@ int run_as_pcs(const Args& args) {
   const auto ordered = !args.empty() && args.back() == "help" ? args : pcs::with_command_first(args);
   const int code = dispatch_pcs(ordered);
   // On a file, every failure of these commands has the exit code of pcs.
-  const bool uses_file = std::ranges::any_of(args, [](const auto& word) { return word == "-f" || word.starts_with("--corosync_conf"); });
+  const bool uses_file = !select_options(args, {}, {"-f", "--corosync_conf"}).options.empty();
   return uses_file && (ordered[0] == "cluster" || ordered[0] == "quorum") ? std::min(code, exit_failed) : code;
 }
 
 int run_as(const std::string& name, const Args& args) {
   if (name == "pcs") return run_as_pcs(args);
-  if (name == "crm") return crmsh::run(args, run_cluster);
+  if (name == "crm") return crmsh::run(args);
   if (name == "sbd") return sbd_tool::run(args);
   if (name == "cibsecret") return secret::run_cibsecret(args);
   if (name == "crm_mon") return crm_mon::run(args);
@@ -177,7 +173,8 @@ std::vector<CommandGroup> command_groups() {
         {"vip", "Create and manage virtual IPs", run_vip},
         pcs_command("resource", "Create, move, clean up and delete resources"),
         pcs_command("node", "Put nodes in standby or maintenance mode, and set node attributes"),
-        {"cluster", "Create, start, stop and administer the cluster", run_cluster},
+        {"cluster", "Create, start, stop and administer the cluster",
+         [](const Args& args) { return run_cluster(args, false); }},
         {"mon", "Open the terminal dashboard (acts as crm_mon if given options or piped)", live_view}}},
       {"Cluster configuration",
        {pcs_command("config", "Show, back up or restore the configuration"),
@@ -225,8 +222,8 @@ CommandTable verbs() {
   CommandTable table;
   for (const auto& group : command_groups()) table.insert(table.end(), group.commands.begin(), group.commands.end());
   table.push_back({"pcsd", "", hosts::pcsd_main});
-  // These unsupported pcs commands print the Relevo equivalent.
-  for (const auto* name : {"client", "booth", "dr", "qdevice"}) table.push_back(pcs_command(name, ""));
+  // The remaining pcs commands are unsupported, and print the Relevo equivalent. An earlier row takes precedence.
+  for (const auto& name : pcs::verbs()) table.push_back(pcs_command(name, ""));
   table.push_back({"complete", "", complete});
   table.push_back({"doctor-node", "", doctor::run_on_node});
   table.push_back({"report-node", "", report_command::run_on_node});

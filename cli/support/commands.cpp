@@ -12,13 +12,6 @@
 namespace relevo::cli {
 namespace {
 
-std::vector<std::string> listed_commands(const CommandTable& table) {
-  std::vector<std::string> names;
-  for (const auto& command : table)
-    if (!command.summary.empty()) names.push_back(command.name);
-  return names;
-}
-
 void list(const std::string& program, const CommandTable& table, const std::string& help) {
   if (list_for_completion(listed_commands(table))) return;
   print_help(help.empty() ? fmt::format("Usage: {} COMMAND ...\n\nCommands:\n{}", program, command_lines(table)) : help,
@@ -26,6 +19,38 @@ void list(const std::string& program, const CommandTable& table, const std::stri
 }
 
 }  // namespace
+
+CommandDeclaration::CommandDeclaration(std::string_view names, std::string_view syntax, std::string_view option_names,
+                                       std::string_view help)
+    : aliases(split(names, ',')), arguments(syntax), options(words(option_names)), summary(help) {
+  name = aliases.front();
+  aliases.erase(aliases.begin());
+}
+
+std::size_t CommandDeclaration::matched_words(const std::vector<std::string>& typed) const {
+  const auto length_of = [&typed](const std::string& pattern) {
+    const auto parts = words(pattern);
+    const bool matches = parts.size() <= typed.size() &&
+                         std::equal(typed.begin(), typed.begin() + std::ssize(parts), parts.begin(), is_choice);
+    return matches ? parts.size() : 0;
+  };
+  auto longest = length_of(name);
+  for (const auto& alias : aliases) longest = std::max(longest, length_of(alias));
+  return longest;
+}
+
+bool CommandDeclaration::has_option(std::string_view option) const { return std::ranges::count(options, option) != 0; }
+
+bool is_choice(const std::string& word, std::string_view choices) {
+  return std::ranges::count(split(choices, '|'), word) != 0;
+}
+
+std::vector<std::string> listed_commands(const CommandTable& table) {
+  std::vector<std::string> names;
+  for (const auto& command : table)
+    if (!command.summary.empty()) names.push_back(command.name);
+  return names;
+}
 
 std::string command_lines(const CommandTable& table) {
   std::string lines;
@@ -50,7 +75,8 @@ int run_command(const std::string& program, const CommandTable& table, const std
     return args.empty() ? exit_usage : exit_ok;
   }
   for (const auto& command : table)
-    if (command.name == args[0]) return command.run({args.begin() + 1, args.end()});
+    if (const auto matched = command.matched_words(args); matched != 0)
+      return command.run({args.begin() + static_cast<std::ptrdiff_t>(matched), args.end()});
   const auto known = listed_commands(table);
   const auto near = did_you_mean(args[0], known);
   return print_usage_error(

@@ -127,18 +127,19 @@ bool is_complete(const Matcher& matcher) { return matcher.states.contains(matche
 
 }  // namespace
 
-UsageMatch best_usages(const std::vector<std::string>& usages, const std::vector<std::string>& typed) {
-  UsageMatch match;
+std::vector<std::string> best_usages(const std::vector<std::string>& usages, const std::vector<std::string>& typed) {
+  std::vector<std::string> best;
+  std::size_t matched = 0;
   auto matchers = matchers_of(usages);
-  for (; match.matched_words < typed.size(); ++match.matched_words) {
-    auto next = advance_matchers(matchers, typed[match.matched_words]);
+  for (; matched < typed.size(); ++matched) {
+    auto next = advance_matchers(matchers, typed[matched]);
     if (next.empty()) break;
     matchers = std::move(next);
   }
-  const bool only_complete = match.matched_words == typed.size() && std::ranges::any_of(matchers, is_complete);
+  const bool only_complete = matched == typed.size() && std::ranges::any_of(matchers, is_complete);
   for (const auto& matcher : matchers)
-    if (!only_complete || is_complete(matcher)) match.usages.push_back(matcher.usage);
-  return match;
+    if (!only_complete || is_complete(matcher)) best.push_back(matcher.usage);
+  return best;
 }
 
 bool is_placeholder(const std::string& word) {

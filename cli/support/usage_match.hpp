@@ -11,15 +11,10 @@ namespace relevo::cli {
 [[nodiscard]] std::vector<std::string> next_words(const std::vector<std::string>& usages,
                                                   const std::vector<std::string>& typed);
 
-/// The usage lines that describe a command line.
-struct UsageMatch {
-  std::vector<std::string> usages;
-  std::size_t matched_words = 0;  ///< how many of the typed words these lines accept
-};
-
 /// Returns the usage lines that accept the most words of `typed`. If some of them need no further word, returns only
 /// those.
-[[nodiscard]] UsageMatch best_usages(const std::vector<std::string>& usages, const std::vector<std::string>& typed);
+[[nodiscard]] std::vector<std::string> best_usages(const std::vector<std::string>& usages,
+                                                   const std::vector<std::string>& typed);
 
 /// Returns whether a word of a usage line is a placeholder such as `RESOURCE`: only capitals and underscores.
 [[nodiscard]] bool is_placeholder(const std::string& word);

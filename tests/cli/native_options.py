@@ -52,6 +52,13 @@ def parser_mistakes(command: tuple[str, ...], help_lines: str) -> Iterator[str]:
             yield f"{name} accepts a value that it cannot use"
 
 
+def is_completed(command: tuple[str, ...]) -> bool:
+    """Returns whether shell completion offers the last word of a command."""
+    line = " ".join(("relevo", *command))
+    done = subprocess.run([RELEVO, "complete"], env=os.environ | {"COMP_LINE": line}, text=True, capture_output=True, timeout=60, check=False)
+    return command[-1] in done.stdout.split()
+
+
 def is_used(variable: str, following_code: str, other_code: str) -> bool:
     """Looks for a local variable in the rest of its function, and for a member of a struct in all files."""
     if "." in variable:
@@ -76,6 +83,8 @@ def bindings() -> Iterator[tuple[str, bool]]:
 def main() -> int:
     commands, options = list(native_commands()), list(bindings())
     mistakes = [f"{' '.join(command)}: {mistake}" for command, lines in commands for mistake in parser_mistakes(command, lines)]
+    # `relevo import` has no table: `keepalived` is its first operand.
+    mistakes += [f"{' '.join(command)} is not completed" for command, _ in commands if command[0] != "import" and not is_completed(command)]
     mistakes += [f"{option} sets a variable that no code uses" for option, has_effect in options if not has_effect]
     for mistake in mistakes:
         print(f"FAIL {mistake}")

@@ -8,8 +8,9 @@
 
 namespace relevo::cli::cluster {
 
-/// Everything after `relevo cluster`: start, stop, status, key. `more`: what others do below the same word.
-int run(const std::vector<std::string>& args, const CommandTable& more = {});
+/// Returns the subcommands of `relevo cluster` that this module implements, such as start, stop and key.
+/// With `accepts_stopped_node`, `stop` succeeds on a node that has stopped already, as scripts for pcs expect.
+[[nodiscard]] CommandTable commands(bool accepts_stopped_node = false);
 /// Everything after `relevo keygen`.
 int keygen(const std::vector<std::string>& args);
 /// Everything after `corosync-keygen`: the options and lines of that program.

@@ -10,13 +10,12 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/cluster_admin/config_target.hpp"
+#include "cli/cluster_admin/host_names.hpp"
 #include "cli/cluster_admin/membership_check.hpp"
 #include "cli/cluster_admin/new_cluster.hpp"
-#include "cli/cluster_admin/stop_check.hpp"
 #include "cli/commands/hosts/credentials.hpp"
 #include "cli/commands/hosts/default_address.hpp"
 #include "cli/commands/hosts/links.hpp"
-#include "cli/commands/hosts/names.hpp"
 #include "cli/commands/hosts/nodes.hpp"
 #include "cli/commands/hosts/renew.hpp"
 #include "cli/commands/hosts/setup_arguments.hpp"
@@ -47,6 +46,10 @@ namespace relevo::cli::hosts {
 namespace {
 
 using Args = std::vector<std::string>;
+using cluster_admin::configured_nodes;
+using cluster_admin::expand_host_names;
+using cluster_admin::full_name;
+using cluster_admin::keys_of;
 using resmgr::text_of;
 
 /// Parses `(NAME [addr=ADDRESS[:PORT]])...` into an object that maps each name to its `address` and `port`.
@@ -184,31 +187,6 @@ int auth_nodes(const Args& args) {
   for (const auto& node : config->nodes) words.insert(words.end(), {node.name, "addr=" + config::first_address(node)});
   words.insert(words.end(), args.begin(), args.end());
   return auth(words);
-}
-
-/// Expands short names to the full names that relevo-hostd knows, and removes duplicates. If `names` is not empty,
-/// `all` receives the names of all known hosts.
-Status expand_host_names(const io::Root& root, Args& names, Args* all = nullptr) {
-  if (names.empty()) return {};
-  const auto known = hostd::client::request_hostd(root, "known", nlohmann::json::object());
-  if (!known) return pass(known.error());
-  for (auto& name : names) name = full_name(name, keys_of(*known));
-  std::sort(names.begin(), names.end());
-  names.erase(std::unique(names.begin(), names.end()), names.end());
-  if (all != nullptr) *all = keys_of(*known);
-  return {};
-}
-
-/// Rejects unknown names before any host is changed. Accepts every name if no host is known yet, because this host can
-/// then still be addressed by its own name.
-Status check_known(const Args& names, const Args& all) {
-  for (const auto& name : names) {
-    if (all.empty() || std::find(all.begin(), all.end(), name) != all.end()) continue;
-    const auto suggestion = did_you_mean(name, all);
-    const auto hint = suggestion ? msg::hosts::suggestion(*suggestion) : msg::hosts::auth_hint(name);
-    return fail(ErrorKind::not_found, msg::general::context(msg::hosts::host_unknown(name), hint));
-  }
-  return {};
 }
 
 int deauth(const Args& args) {
@@ -379,25 +357,6 @@ int show_hosts(const Args& args) {
   return code;
 }
 
-/// `pcs cluster status --all`.
-int show_clusters(const io::Root& root, const Args& names) {
-  const auto states = hostd::client::request_hostd(root, "states", {{"hosts", names}});
-  if (!states) return hostd::client::print_errors(states.error());
-  int code = exit_ok;
-  for (const auto& [name, state] : states->items()) {
-    const auto answer = state.value("answer", nlohmann::json::object());
-    const bool runs = resmgr::flag_of(answer, "running");
-    if (!runs) code = exit_failed;
-    // The host name is not repeated if the error already names that host.
-    if (const auto error = hostd::protocol::stored_message(state, "message"); !error.empty())
-      say("  {}", error.argument("host") == verbatim(name) ? error : msg::general::context(name, error));
-    else
-      say("  {}: {}{}", name, runs ? "the cluster is running" : "the cluster is not running",
-          resmgr::flag_of(answer, "enabled") ? " (enabled at boot)" : "");
-  }
-  return code;
-}
-
 int pcsd_deauth(const Args& args) {
   Options options("pcs pcsd deauth [<name>...]",
                   "Revoke the named login tokens of external pcs clients, or all tokens if you name none.\n"
@@ -463,58 +422,6 @@ CommandTable cluster_commands() {
           {"renew", "Restart the cluster daemons after an upgrade, without stopping resources", renew_main},
           {"pcsd-status", "", show_hosts},
           {"certkey", "", install_certificate}};
-}
-
-bool targets_other_hosts(const Args& args) {
-  if (args.empty()) return false;
-  if (args[0] == "status") return std::find(args.begin(), args.end(), "--all") != args.end();
-  const Args verbs = {"start", "stop", "enable", "disable", "destroy"};
-  if (std::find(verbs.begin(), verbs.end(), args[0]) == verbs.end()) return false;
-  for (std::size_t i = 1; i < args.size(); ++i) {
-    if (args[i] == "--root" || args[i] == "--wait-limit")
-      ++i;  // skip the option's value
-    else if (args[i] == "--all" || !args[i].starts_with('-'))
-      return true;
-  }
-  return false;
-}
-
-int cluster_main(const Args& args) {
-  const Args rest(args.begin() + 1, args.end());
-  bool all = false, force = false, wait = false;
-  std::uint32_t seconds = 0;
-  std::string prefix;
-  Options options(fmt::format("pcs cluster {} [--all | <node>...]", args[0]),
-                  fmt::format("Run 'cluster {0}' on the named nodes, or on all nodes.\n\n"
-                              "Examples:\n"
-                              "  pcs cluster {0} --all",
-                              args[0]));
-  options.flag("--all", "Run the command on all nodes of the cluster", all);
-  const bool stops_nodes = args[0] == "stop" || args[0] == "destroy";
-  if (stops_nodes) options.flag("--force", "Stop the nodes even if the remaining nodes lose quorum", force);
-  if (args[0] != "stop")
-    options.ignored(stops_nodes ? "--yes" : "--force", "this command does not ask for confirmation");
-  options.flag("--wait", "Wait for completion (default); for 'start', --wait=N waits up to N seconds", wait, seconds, 1,
-               3600);
-  options.value("--root", "DIR", "Use DIR instead of / as the root directory", prefix);
-  Args names;
-  if (const auto ended = options.parse_or_end(rest, names)) return *ended;
-  const auto root = io::find_root(prefix);
-  if (seconds != 0 && args[0] != "start") warn_no_effect(fmt::format("--wait={}", seconds));
-  if (all && !names.empty()) return print_usage_error(msg::hosts::all_with_nodes());
-  const auto configured = configured_nodes(root);
-  if (!configured && all) return hostd::client::print_errors(configured.error());
-  if (all) names = *configured;
-  Args known;
-  if (!all)
-    if (const auto done = expand_host_names(root, names, &known); !done)
-      return hostd::client::print_errors(done.error());
-  if (const auto all_known = check_known(names, known); !all_known)
-    return hostd::client::print_errors(all_known.error());
-  if (args[0] == "status") return show_clusters(root, names);
-  if (stops_nodes && !all && !force && cluster_admin::stop_costs_quorum(prefix, names))
-    return print_error(Error(msg::hosts::stop_loses_quorum()), msg::hosts::stop_loses_quorum_hint());
-  return hostd::client::run_on_hosts(root, args[0], names, seconds);
 }
 
 int pcsd_main(const Args& args) {

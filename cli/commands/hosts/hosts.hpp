@@ -1,5 +1,5 @@
-// The commands that act on several hosts: `pcs host`, `pcs pcsd`, `pcs cluster setup`, and the cluster commands with
-// --all or node names. relevo-hostd performs the operations.
+// The commands that act on several hosts: `pcs host`, `pcs pcsd`, and `pcs cluster` commands such as setup.
+// relevo-hostd performs the operations.
 #pragma once
 
 #include <string>
@@ -12,11 +12,6 @@ namespace relevo::cli::hosts {
 /// Runs `pcs host` with the arguments that follow it: auth, deauth, invite, join, certificate or tokens.
 int host_main(const std::vector<std::string>& args);
 
-/// Returns whether the arguments after `pcs cluster` are for cluster_main(). That applies to start, stop, enable,
-/// disable and destroy with --all or node names, and to status with --all.
-[[nodiscard]] bool targets_other_hosts(const std::vector<std::string>& args);
-/// Runs a command that targets_other_hosts() has accepted, and returns the exit code.
-int cluster_main(const std::vector<std::string>& args);
 /// Returns the subcommands of `pcs cluster` that this module implements: setup, node, link, auth and renew.
 [[nodiscard]] CommandTable cluster_commands();
 

@@ -6,10 +6,10 @@
 
 #include <nlohmann/json.hpp>
 
+#include "cli/cluster_admin/host_names.hpp"
 #include "cli/cluster_admin/membership_check.hpp"
 #include "cli/cluster_admin/stop_check.hpp"
 #include "cli/commands/hosts/default_address.hpp"
-#include "cli/commands/hosts/names.hpp"
 #include "cli/commands/hosts/quorum_loss.hpp"
 #include "cli/hostd/client/client.hpp"
 #include "cli/node_admin/node_list.hpp"
@@ -34,6 +34,9 @@ namespace relevo::cli::hosts {
 namespace {
 
 using Args = std::vector<std::string>;
+using cluster_admin::configured_nodes;
+using cluster_admin::full_name;
+using cluster_admin::keys_of;
 
 /// Fails if the membership daemon does not answer. The other nodes receive a new configuration only through that
 /// daemon, so this is checked before any host is changed.
@@ -206,8 +209,7 @@ int remove(const Args& args) {
 int node_main(const Args& args) {
   return run_command("pcs cluster node",
                      {{"add", "Add a node to the running cluster", add},
-                      {"remove", "Move the resources off nodes and remove the nodes from the cluster", remove},
-                      {"delete", "", remove}},
+                      {"remove,delete", "Move the resources off nodes and remove the nodes from the cluster", remove}},
                      args);
 }
 

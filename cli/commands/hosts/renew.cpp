@@ -4,10 +4,10 @@
 
 #include <nlohmann/json.hpp>
 
+#include "cli/cluster_admin/host_names.hpp"
 #include "cli/cluster_admin/membership_check.hpp"
 #include "cli/cluster_admin/stop_check.hpp"
 #include "cli/commands/hosts/hostd_restart.hpp"
-#include "cli/commands/hosts/names.hpp"
 #include "cli/hostd/client/client.hpp"
 #include "cli/sbd_admin/pause.hpp"
 #include "cli/supervisor/ring.hpp"
@@ -25,6 +25,7 @@ namespace relevo::cli::hosts {
 namespace {
 
 using Args = std::vector<std::string>;
+using cluster_admin::configured_nodes;
 constexpr const char* maintenance_property = "maintenance-mode";
 
 /// Runs the installed `relevo` tool, which can communicate with the daemons of both releases. Returns its output.

@@ -32,9 +32,8 @@ int update(const Args& args) {
 int device(const Args& args) {
   static const CommandTable table = {
       {"add", "Add a quorum device (arbiter) to the cluster", device_add},
-      {"remove", "Remove the quorum device from the cluster", device_remove},
+      {"remove,delete", "Remove the quorum device from the cluster", device_remove},
       {"status", "Show the connection to the quorum device, and its vote", device_status},
-      {"delete", "", device_remove},
       {"update", "", device_update},
       {"heuristics", "", device_heuristics},
   };

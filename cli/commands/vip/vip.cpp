@@ -4,7 +4,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <array>
 #include <ctime>
 #include <nlohmann/json.hpp>
 
@@ -15,6 +14,7 @@
 #include "cli/resource_admin/run_procedure.hpp"
 #include "cli/session/address_conflicts.hpp"
 #include "cli/session/session.hpp"
+#include "cli/support/commands.hpp"
 #include "cli/support/completion.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
@@ -558,43 +558,40 @@ int remove(const Words& args) {
   return code;
 }
 
+CommandTable commands() {
+  return {{"add", "ADDRESS", "", add, "Create a virtual IP, and a cluster if this host has none"},
+          {"invite", "", "", invite, "Print a join command for one more node"},
+          {"join", "TOKEN", "", join_cluster, "Join this host to the cluster that printed the join command"},
+          {"release", "[ADDRESS] [NODE]", "", release, "Move virtual IPs away from a node"},
+          {"take", "[ADDRESS] [NODE]", "", take, "Move virtual IPs to a node"},
+          {"return", "[ADDRESS]", "", clear_moves, "Undo 'release' and 'take'"},
+          {"prefer", "ADDRESS NODE,NODE", "", prefer, "Set the preferred nodes, highest priority first"},
+          {"check", "ADDRESS CHECK...|none", "", check, "Replace or remove the health checks of a virtual IP"},
+          {"remove", "ADDRESS", "", remove, "Delete a virtual IP"},
+          {"repair", "", "", repair, "Remove the unsafe cluster properties that earlier releases set"}};
+}
+
 }  // namespace
 
 int run(const Words& args) {
-  static const std::array<std::pair<const char*, int (*)(const Words&)>, 10> commands = {{{"add", add},
-                                                                                          {"check", check},
-                                                                                          {"invite", invite},
-                                                                                          {"join", join_cluster},
-                                                                                          {"release", release},
-                                                                                          {"take", take},
-                                                                                          {"prefer", prefer},
-                                                                                          {"return", clear_moves},
-                                                                                          {"repair", repair},
-                                                                                          {"remove", remove}}};
   if (args.empty() || args[0].starts_with("--json")) return show(args);
-  for (const auto& [name, command] : commands)
-    if (args[0] == name) return command({args.begin() + 1, args.end()});
-  const bool wants_help = args[0] == "--help" || args[0] == "-h" || args[0] == "help";
-  Words known;
-  for (const auto& [name, command] : commands) known.emplace_back(name);
+  const auto table = commands();
+  std::string lines;
+  for (const auto& command : table) {
+    if (command.matched_words(args) != 0) return command.run({args.begin() + 1, args.end()});
+    lines += fmt::format("       relevo vip {:<29} {}\n", command.name + " " + command.arguments, command.summary);
+  }
+  const bool wants_help = is_choice(args[0], "--help|-h|help");
+  const auto known = listed_commands(table);
   if (wants_help && list_for_completion(known)) return exit_ok;
   if (!wants_help)
     (void)print_usage_error(msg::vip_command::unknown_command(args[0], edit::suggestion_suffix(args[0], known)));
   say("Usage: relevo vip [--json]                      Show which node holds each virtual IP, and which health checks "
-      "fail\n"
-      "       relevo vip add ADDRESS                   Create a virtual IP, and a cluster if this host has none\n"
-      "       relevo vip invite                        Print a join command for one more node\n"
-      "       relevo vip join TOKEN                    Join this host to the cluster that printed the join command\n"
-      "       relevo vip release [ADDRESS] [NODE]      Move virtual IPs away from a node\n"
-      "       relevo vip take [ADDRESS] [NODE]         Move virtual IPs to a node\n"
-      "       relevo vip return [ADDRESS]              Undo 'release' and 'take'\n"
-      "       relevo vip prefer ADDRESS NODE,NODE      Set the preferred nodes, highest priority first\n"
-      "       relevo vip check ADDRESS CHECK...|none   Replace or remove the health checks of a virtual IP\n"
-      "       relevo vip remove ADDRESS                Delete a virtual IP\n"
-      "       relevo vip repair                        Remove the unsafe cluster properties that earlier releases set\n"
+      "fail\n{}"
       "       relevo vip apply [NODE=]FILE...          Import keepalived files (alias of 'relevo import "
       "keepalived')\n\n"
-      "Run 'relevo vip COMMAND --help' for options and examples.");
+      "Run 'relevo vip COMMAND --help' for options and examples.",
+      lines);
   return wants_help ? exit_ok : exit_usage;
 }
 

@@ -21,8 +21,8 @@ std::vector<std::string> usages() {
   Words all{"help", "quit"};
   for (const auto& [verb, usage] : configure_usages()) all.push_back(fmt::format("configure {} {}", verb, usage));
   for (const auto& [name, level] : levels())
-    for (const auto& [verb, command] : level)
-      all.emplace_back(trim(fmt::format("{} {} {}", name, verb, command.usage)));
+    for (const auto& [verb, usage] : usages_by_name(level))
+      all.emplace_back(trim(fmt::format("{} {} {}", name, verb, usage)));
   return all;
 }
 

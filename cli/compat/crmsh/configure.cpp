@@ -196,47 +196,37 @@ Status discard_pending(PendingCib& pending, const Words& /*words*/) {
   return {};
 }
 
-struct ConfigureCommand {
-  const char* usage;
-  Status (*run)(PendingCib&, const Words&);
-};
+using ConfigureCommand = BasicCommand<Status (*)(PendingCib&, const Words&)>;
 
-const std::map<std::string, ConfigureCommand>& configure_table() {
-  constexpr ConfigureCommand remove{"[--force] ID...", delete_objects},
-      preview{"[nograph|actions]...", preview_pending};
-  static const std::map<std::string, ConfigureCommand> table{
-      {"show", {"[xml] [ID...]", show_objects}},
-      {"save", {"[xml] [ID...] FILE", save_objects}},
-      {"load", {"[xml] replace|update|push FILE", load_objects}},
-      {"edit", {"[xml] [ID...]", edit_objects}},
-      {"filter", {"COMMAND [xml] [ID...]", filter_objects}},
-      {"delete", remove},
-      {"del", remove},
-      {"rm", remove},
-      {"remove", remove},
-      {"rename", {"ID NEW", rename_command}},
-      {"erase", {"[nodes]", erase_objects}},
-      {"set", {"PATH VALUE", set_command}},
-      {"modgroup", {"RESOURCE add|remove RESOURCE [after|before RESOURCE]", modgroup_command}},
-      {"default-timeouts", {"RESOURCE...", default_timeouts}},
-      {"validate-all", {"RESOURCE", validate_resource}},
-      {"get-property", {"[--true] [PROPERTY...]", get_property}},
-      {"show-property", {"[--true] [PROPERTY...]", get_property}},
-      {"schema", {"[SCHEMA]", schema_command}},
-      {"upgrade", {"[force]", upgrade_schema}},
-      {"verify", {"", verify_pending}},
-      {"ptest", preview},
-      {"simulate", preview},
-      {"commit", {"[force] [replace]", commit_pending}},
-      {"refresh", {"", discard_pending}}};
+const std::vector<ConfigureCommand>& configure_table() {
+  static const std::vector<ConfigureCommand> table{
+      {"show", "[xml] [ID...]", "", show_objects},
+      {"save", "[xml] [ID...] FILE", "", save_objects},
+      {"load", "[xml] replace|update|push FILE", "", load_objects},
+      {"edit", "[xml] [ID...]", "", edit_objects},
+      {"filter", "COMMAND [xml] [ID...]", "", filter_objects},
+      {"delete,del,rm,remove", "[--force] ID...", "", delete_objects},
+      {"rename", "ID NEW", "", rename_command},
+      {"erase", "[nodes]", "", erase_objects},
+      {"set", "PATH VALUE", "", set_command},
+      {"modgroup", "RESOURCE add|remove RESOURCE [after|before RESOURCE]", "", modgroup_command},
+      {"default-timeouts", "RESOURCE...", "", default_timeouts},
+      {"validate-all", "RESOURCE", "", validate_resource},
+      {"get-property,show-property", "[--true] [PROPERTY...]", "", get_property},
+      {"schema", "[SCHEMA]", "", schema_command},
+      {"upgrade", "[force]", "", upgrade_schema},
+      {"verify", "", "", verify_pending},
+      {"ptest,simulate", "[nograph|actions]...", "", preview_pending},
+      {"commit", "[force] [replace]", "", commit_pending},
+      {"refresh", "", "", discard_pending}};
   return table;
 }
 
 }  // namespace
 
 std::map<std::string, std::string> configure_usages() {
-  auto usages = statement_usages();
-  for (const auto& [name, command] : configure_table()) usages[name] = command.usage;
+  auto usages = usages_by_name(configure_table());
+  usages.merge(statement_usages());
   return usages;
 }
 
@@ -246,9 +236,9 @@ Status run_configure(PendingCib& pending, const std::string& verb, const Words& 
     return {};
   }
   if (auto opened = pending.open(); !opened && !(verb == "refresh" && pending.has_changes())) return opened;
-  if (const auto found = configure_table().find(verb); found != configure_table().end()) {
-    if (auto valid = check_operands("configure " + verb, found->second.usage, words); !valid) return valid;
-    return found->second.run(pending, words);
+  if (const auto* found = find_command(configure_table(), verb)) {
+    if (auto valid = check_operands("configure " + verb, found->arguments, words); !valid) return valid;
+    return found->run(pending, words);
   }
   if (verb == "property" && words.empty()) return get_property(pending, {});
   // An option such as --plan must not become a parameter without a value.

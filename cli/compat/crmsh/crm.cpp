@@ -11,7 +11,6 @@
 #include <optional>
 #include <utility>
 
-#include "cli/compat/crmsh/level_cluster.hpp"
 #include "cli/compat/crmsh/preferences.hpp"
 #include "cli/compat/crmsh/prompt.hpp"
 #include "cli/compat/crmsh/report.hpp"
@@ -153,8 +152,7 @@ int run_arguments(Shell& shell, Words words) {
 
 }  // namespace
 
-int run(const Words& arguments, const ClusterCommand& cluster_command) {
-  relevo_cluster() = cluster_command;
+int run(const Words& arguments) {
   auto parsed = args::parse(arguments, global_options(),
                             {.short_options = args::ShortOptions::bundled, .stop_after_operands = 1});
   if (parsed.error && parsed.error->kind != args::ParseError::Kind::missing_value)

@@ -1,12 +1,14 @@
 // Starts, stops and checks the cluster. Most commands have the same arguments as those of `relevo cluster`.
-#include "cli/compat/crmsh/level_cluster.hpp"
-
 #include <chrono>
 
 #include "cli/cluster_admin/local_status.hpp"
+#include "cli/cluster_admin/node_control.hpp"
+#include "cli/cluster_admin/rename.hpp"
+#include "cli/compat/crmsh/levels.hpp"
 #include "cli/compat/crmsh/report.hpp"
 #include "cli/session/cib_source.hpp"
 #include "cli/session/session.hpp"
+#include "cli/support/selected_options.hpp"
 #include "common/base/text.hpp"
 #include "common/io/blocking_wait.hpp"
 #include "common/message/codes/crm.hpp"
@@ -14,27 +16,33 @@
 namespace relevo::cli::crmsh {
 namespace {
 
-int run_cluster_verb(const char* verb, Words words) {
-  words.insert(words.begin(), verb);
-  return relevo_cluster()(words);
+using cluster_admin::NodeAction;
+
+Command control_command(const char* name, NodeAction action) {
+  return {name, "[ARGUMENT...]", "", [action](const Words& words) {
+            return cluster_admin::control_nodes({.action = action}, without_ignored_options(words));
+          }};
 }
 
-Command cluster_verb(const char* verb) {
-  return {"[ARGUMENT...]", [verb](const Words& words) { return run_cluster_verb(verb, words); }};
+Status restart_cluster(const Arguments& arguments) {
+  for (const auto action : {NodeAction::stop, NodeAction::start})
+    if (cluster_admin::control_nodes(
+            {.action = action, .nodes = arguments.words, .all = arguments.all, .if_running = true}) != 0)
+      return fail(msg::crm::restart_failed());
+  return {};
 }
 
-Status restart_cluster(const CommandArguments& arguments) {
-  auto words = arguments.operands;
-  if (arguments.all) words.emplace_back("--all");
-  if (run_cluster_verb("stop", words.empty() ? Words{"--if-running"} : words) == 0 &&
-      run_cluster_verb("start", words) == 0)
-    return {};
-  return fail(msg::crm::restart_failed());
+Status rename_cluster(const Arguments& arguments) {
+  if (trim(arguments.words[0]).empty()) return fail(ErrorKind::invalid, msg::crm::usage("cluster rename NAME"));
+  // `crm -F` is not enough, because a name that changes on one node only splits the cluster.
+  const bool force = arguments.given.contains("--force");
+  return cluster_admin::rename_cluster({arguments.root, arguments.option("--corosync_conf"), force},
+                                       arguments.words[0]);
 }
 
 /// Prints the status on one line. The exit code is that of `crm_mon -s`, which monitoring systems evaluate.
 int cluster_health(const Words& words) {
-  return words.empty() ? top_commands().at("status").run({"simple"})
+  return words.empty() ? run_command("status", *find_command(levels().at(""), "status"), {"simple"})
                        : report_error(msg::crm::health_topic_unsupported(words[0]));
 }
 
@@ -53,21 +61,16 @@ int wait_for_startup(const Words& words) {
 
 }  // namespace
 
-ClusterCommand& relevo_cluster() {
-  static ClusterCommand command;
-  return command;
-}
-
 CommandTable cluster_commands() {
-  return {{"status", {"", [](const Words&) { return cluster_admin::print_local_status(io::find_root(""), false); }}},
-          {"start", cluster_verb("start")},
-          {"stop", cluster_verb("stop")},
-          {"enable", cluster_verb("enable")},
-          {"disable", cluster_verb("disable")},
-          {"rename", cluster_verb("rename")},
-          {"restart", {"[NODE...]", {}, {"--all"}, restart_cluster}},
-          {"health", {"[TOPIC]", cluster_health}},
-          {"wait_for_startup", {"[SECONDS]", wait_for_startup}}};
+  return {{"status", "", "", [](const Words&) { return cluster_admin::print_local_status(io::find_root(""), false); }},
+          control_command("start", NodeAction::start),
+          control_command("stop", NodeAction::stop),
+          control_command("enable", NodeAction::enable),
+          control_command("disable", NodeAction::disable),
+          {"rename", "NAME", "--force --corosync_conf --root", rename_cluster},
+          {"restart", "[NODE...]", "--all", restart_cluster},
+          {"health", "[TOPIC]", "", cluster_health},
+          {"wait_for_startup", "[SECONDS]", "", wait_for_startup}};
 }
 
 }  // namespace relevo::cli::crmsh

@@ -6,8 +6,9 @@
 #include <utility>
 
 #include "cli/cluster_admin/corosync_commands.hpp"
+#include "cli/cluster_admin/link_change.hpp"
 #include "cli/cluster_admin/membership_config.hpp"
-#include "cli/compat/crmsh/level_cluster.hpp"
+#include "cli/compat/crmsh/levels.hpp"
 #include "cli/compat/crmsh/report.hpp"
 #include "cli/compat/crmsh/text_programs.hpp"
 #include "cli/session/config_change.hpp"
@@ -106,10 +107,14 @@ int change_link(const Words& words) {
   if (words[0] == "show")
     return words.size() > 1 ? report_error(msg::crm::unexpected_word(words[1]))
                             : report_status(with_config_file(print_links));
-  Words arguments{"link"};
-  for (const auto& word : words)
-    arguments.push_back(has_word(arguments, "options") && word.starts_with("knet_") ? word.substr(5) : word);
-  return relevo_cluster()(arguments);
+  using enum cluster_admin::LinkAction;
+  cluster_admin::LinkRequest request{.action = words[0] == "add" ? add : words[0] == "update" ? update : remove};
+  auto& operands = request.operands;
+  for (const auto& word : words_from(words, 1))
+    operands.push_back(has_word(operands, "options") && word.starts_with("knet_") ? word.substr(5) : word);
+  if (operands.size() < required_operands(request.action))
+    return report_error(msg::crm::usage("corosync link " + find_command(levels().at("corosync"), "link")->arguments));
+  return cluster_admin::change_links(request);
 }
 
 int corosync_status(const Words& words) {
@@ -118,8 +123,8 @@ int corosync_status(const Words& words) {
                                                     words[0] == "cpg" ? "corosync-cpgtool" : "relevo quorum status"));
 }
 
-Status show_config_file(const CommandArguments& arguments) {
-  const auto& operands = arguments.operands;
+Status show_config_file(const Arguments& arguments) {
+  const auto& operands = arguments.words;
   return cluster_admin::print_membership_config(arguments,
                                                 operands.empty() ? std::nullopt : std::optional(operands[0]));
 }
@@ -128,13 +133,13 @@ Status show_config_file(const CommandArguments& arguments) {
 
 CommandTable corosync_commands() {
   return {
-      {"show", {"[NODE]", {}, {"--root"}, show_config_file}},
-      {"status", tool_command("[ring|quorum|qdevice|qnetd|cpg]", corosync_status)},
-      {"reload", tool_command("", [](const Words&) { return cluster_admin::reload_corosync_conf(""); })},
-      {"get", tool_command("KEY", get_key)},
-      {"set", {"KEY VALUE", set_key}},
-      {"edit", {"", edit_config_file}},
-      {"link", tool_command("show|add|update|remove [NUMBER] [NODE=ADDRESS...] [options KEY=VALUE...]", change_link)}};
+      {"show", "[NODE]", "--root", show_config_file},
+      tool_command("status", "[ring|quorum|qdevice|qnetd|cpg]", corosync_status),
+      tool_command("reload", "", [](const Words&) { return cluster_admin::reload_corosync_conf(""); }),
+      tool_command("get", "KEY", get_key),
+      {"set", "KEY VALUE", "", set_key},
+      {"edit", "", "", edit_config_file},
+      tool_command("link", "show|add|update|remove [NUMBER] [NODE=ADDRESS...] [options KEY=VALUE...]", change_link)};
 }
 
 }  // namespace relevo::cli::crmsh

@@ -57,7 +57,7 @@ Elements resources_limited_to(const session::Session& session, const cib::Docume
   return objects;
 }
 
-Status set_node_attribute(session::Session& session, const CommandArguments& arguments, const Words& nodes,
+Status set_node_attribute(session::Session& session, const Arguments& arguments, const Words& nodes,
                           const std::string& name, const std::string& value) {
   return cib_admin::run_edit(session, arguments, [&](const edit::EditContext& context) -> Result<edit::EditResult> {
     edit::Draft draft(context.document);
@@ -79,8 +79,7 @@ Status set_node_attribute(session::Session& session, const CommandArguments& arg
 }
 
 /// Sets or removes the standby mode that lasts until a node leaves the cluster.
-Status set_transient_standby(session::Session& session, const CommandArguments& arguments, const Words& nodes,
-                             bool on) {
+Status set_transient_standby(session::Session& session, const Arguments& arguments, const Words& nodes, bool on) {
   for (const auto& node : nodes) {
     const auto state = session.document().section("status").find_child_by_attribute("uname", node.c_str());
     if (!on &&
@@ -94,10 +93,10 @@ Status set_transient_standby(session::Session& session, const CommandArguments& 
 }
 
 /// Returns a command that sets the node attribute standby or maintenance. An empty value removes the attribute.
-Command mode_command(const std::string& name, const std::string& value) {
+Command mode_command(const char* verb, const std::string& name, const std::string& value) {
   const bool has_lifetime = name == "standby" && !value.empty();
-  const auto run = [=](const CommandArguments& arguments) -> Status {
-    auto names = arguments.operands;
+  const auto run = [=](const Arguments& arguments) -> Status {
+    auto names = arguments.words;
     const bool until_reboot = has_lifetime && !names.empty() && names.back() == "reboot";
     if (until_reboot || (has_lifetime && !names.empty() && names.back() == "forever")) names.pop_back();
     auto session = session::Session::open(arguments);
@@ -108,11 +107,11 @@ Command mode_command(const std::string& name, const std::string& value) {
       if (auto done = set_transient_standby(*session, arguments, *nodes, until_reboot); !done) return done;
     return set_node_attribute(*session, arguments, *nodes, name, until_reboot ? "" : value);
   };
-  return edit_command(has_lifetime ? "[NODE...] [reboot|forever]" : "[NODE...]", run, {"--all"});
+  return edit_command(verb, has_lifetime ? "[NODE...] [reboot|forever]" : "[NODE...]", run, "--all");
 }
 
-Command attribute_command(const char* section, bool utilization) {
-  return value_command("NODE", [section, utilization](const ValueOperands& operands) {
+Command attribute_command(const char* verb, const char* section, bool utilization) {
+  return value_command(verb, "NODE", [section, utilization](const ValueOperands& operands) {
     const cib_admin::AttributeRequest request{
         .section = section, .node = operands.owner, .utilization = utilization, .name = operands.name};
     if (operands.verb == "set") return cib_admin::set_attribute(request, operands.value);
@@ -120,9 +119,9 @@ Command attribute_command(const char* section, bool utilization) {
   });
 }
 
-Status node_status(const CommandArguments& arguments) {
-  return node_admin::print_node_status(
-      arguments, *node_admin::node_view_named(arguments.operands.empty() ? "" : arguments.operands[0]));
+Status node_status(const Arguments& arguments) {
+  return node_admin::print_node_status(arguments,
+                                       *node_admin::node_view_named(arguments.words.empty() ? "" : arguments.words[0]));
 }
 
 int print_nodes(const Words& names, void (*print)(Element)) {
@@ -173,21 +172,20 @@ int clear_state(const Words& words) {
 }  // namespace
 
 CommandTable node_commands() {
-  return {{"standby", mode_command("standby", "on")},
-          {"online", mode_command("standby", "")},
-          {"maintenance", mode_command("maintenance", "true")},
-          {"ready", mode_command("maintenance", "off")},
-          {"list", tool_command("[NODE]", show_nodes)},
-          {"show", tool_command("[NODE]", show_nodes)},
-          {"server", {"[NODE...]", [](const Words& w) { return print_nodes(w, print_server); }}},
-          {"status", {"[corosync|both|config]", {}, {"-f", "--root"}, node_status}},
-          {"fence", tool_command("NODE [force]", fence)},
-          {"clearstate", tool_command("NODE", clear_state)},
-          {"delete",
-           tool_command("NODE", [](const Words& w) { return node_admin::remove_node({.name = w[0], .force = true}); })},
-          {"attribute", attribute_command("nodes", false)},
-          {"status-attr", attribute_command("status", false)},
-          {"utilization", attribute_command("nodes", true)}};
+  return {mode_command("standby", "standby", "on"),
+          mode_command("online", "standby", ""),
+          mode_command("maintenance", "maintenance", "true"),
+          mode_command("ready", "maintenance", "off"),
+          tool_command("list,show", "[NODE]", show_nodes),
+          {"server", "[NODE...]", "", [](const Words& w) { return print_nodes(w, print_server); }},
+          {"status", "[corosync|both|config]", "-f --root", node_status},
+          tool_command("fence", "NODE [force]", fence),
+          tool_command("clearstate", "NODE", clear_state),
+          tool_command("delete", "NODE",
+                       [](const Words& w) { return node_admin::remove_node({.name = w[0], .force = true}); }),
+          attribute_command("attribute", "nodes", false),
+          attribute_command("status-attr", "status", false),
+          attribute_command("utilization", "nodes", true)};
 }
 
 }  // namespace relevo::cli::crmsh

@@ -55,8 +55,8 @@ Status print_fence_agent(const std::string& type) {
   return {};
 }
 
-Status describe_agent(const CommandArguments& arguments) {
-  auto parts = arguments.operands;
+Status describe_agent(const Arguments& arguments) {
+  auto parts = arguments.words;
   std::rotate(parts.begin(), parts.begin() + 1, parts.end());  // TYPE CLASS PROVIDER is an old form of the name
   const auto name = join(parts, ":");
   if (is_one_of(name, {"stonithd", "pacemaker-fenced"})) return print_options(model::fence_device_options());
@@ -81,13 +81,11 @@ int validate_parameters(const Words& words) {
 }  // namespace
 
 CommandTable agent_commands() {
-  const Command info{"AGENT [CLASS] [PROVIDER]", {}, {"--full"}, describe_agent};
-  return {{"classes", {"", list_classes}},
-          {"list", {"CLASS [PROVIDER]", list_agents}},
-          {"providers", {"TYPE [ocf]", list_providers}},
-          {"info", info},
-          {"meta", info},
-          {"validate", {"AGENT [KEY=VALUE...]", validate_parameters}}};
+  return {{"classes", "", "", list_classes},
+          {"list", "CLASS [PROVIDER]", "", list_agents},
+          {"providers", "TYPE [ocf]", "", list_providers},
+          {"info,meta", "AGENT [CLASS] [PROVIDER]", "--full", describe_agent},
+          {"validate", "AGENT [KEY=VALUE...]", "", validate_parameters}};
 }
 
 }  // namespace relevo::cli::crmsh

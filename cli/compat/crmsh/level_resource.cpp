@@ -43,41 +43,39 @@ cib_admin::EditFunction state_edit(const Words& resources, const char* name, con
   };
 }
 
-Status start_resources(const CommandArguments& arguments) {
-  return cib_admin::run_edit(arguments, state_edit(arguments.operands, "target-role", "Started"), arguments.operands,
-                             true);
+Status start_resources(const Arguments& arguments) {
+  return cib_admin::run_edit(arguments, state_edit(arguments.words, "target-role", "Started"), arguments.words, true);
 }
 
-Status stop_resources(const CommandArguments& arguments) {
+Status stop_resources(const Arguments& arguments) {
   using resource_admin::DisableCheck;
-  if (arguments.safe)
-    return resource_admin::disable(arguments, arguments.operands,
-                                   arguments.no_strict ? DisableCheck::stops : DisableCheck::any_effect);
-  if (arguments.no_strict) report_warning(msg::crm::option_without_effect("--no-strict"));
-  return cib_admin::run_edit(arguments, state_edit(arguments.operands, "target-role", "Stopped"), arguments.operands,
-                             false);
+  if (arguments.has("--safe"))
+    return resource_admin::disable(arguments, arguments.words,
+                                   arguments.has("--no-strict") ? DisableCheck::stops : DisableCheck::any_effect);
+  if (arguments.has("--no-strict")) report_warning(msg::crm::option_without_effect("--no-strict"));
+  return cib_admin::run_edit(arguments, state_edit(arguments.words, "target-role", "Stopped"), arguments.words, false);
 }
 
-Command manage_command(bool managed) {
-  const auto run = [managed](const CommandArguments& arguments) {
-    if (arguments.monitor)
-      return (managed ? resource_admin::manage : resource_admin::unmanage)(arguments, arguments.operands, true);
-    return cib_admin::run_edit(arguments, state_edit(arguments.operands, "is-managed", managed ? "true" : "false"));
+Command manage_command(const char* names, bool managed) {
+  const auto run = [managed](const Arguments& arguments) {
+    if (arguments.has("--monitor"))
+      return (managed ? resource_admin::manage : resource_admin::unmanage)(arguments, arguments.words, true);
+    return cib_admin::run_edit(arguments, state_edit(arguments.words, "is-managed", managed ? "true" : "false"));
   };
-  return edit_command("RESOURCE...", run, {"--monitor"});
+  return edit_command(names, "RESOURCE...", run, "--monitor");
 }
 
-Status set_maintenance(const CommandArguments& arguments) {
-  const auto& words = arguments.operands;
+Status set_maintenance(const Arguments& arguments) {
+  const auto& words = arguments.words;
   const bool on = words.size() == 1 || parse_bool(words[1]).value_or(true);
   return cib_admin::run_edit(arguments, state_edit({words[0]}, "maintenance", on ? "true" : "false"));
 }
 
 /// Restarts the resources one after the other. The last operand may be a node, for the instances of a clone.
-Status restart_resources(const CommandArguments& arguments) {
+Status restart_resources(const Arguments& arguments) {
   const auto session = session::Session::open(arguments);
   if (!session) return pass(session.error());
-  auto ids = arguments.operands;
+  auto ids = arguments.words;
   std::string node;
   if (ids.size() > 1 && !find_resources(session->document(), {ids.back()}) &&
       edit::find_node(session->document(), ids.back())) {
@@ -95,8 +93,8 @@ int set_meta_attribute(const std::string& resource, const char* name, const char
   return resource_admin::set_parameter({.target = {resource}, .kind = ParameterKind::meta, .name = name}, value);
 }
 
-Command role_command(const char* role) {
-  return tool_command("RESOURCE", [role](const Words& words) {
+Command role_command(const char* names, const char* role) {
+  return tool_command(names, "RESOURCE", [role](const Words& words) {
     const auto session = resource_admin::open_cib({words[0]}, resource_admin::Needs::resource);
     if (!session) return session.error();
     if (!is_promotable(edit::find_resource(session->document(), words[0]).value_or(Element())))
@@ -105,8 +103,8 @@ Command role_command(const char* role) {
   });
 }
 
-Command parameter_command(ParameterKind kind) {
-  return value_command("RESOURCE", [kind](const ValueOperands& operands) {
+Command parameter_command(const char* names, ParameterKind kind) {
+  return value_command(names, "RESOURCE", [kind](const ValueOperands& operands) {
     const resource_admin::ParameterRequest request{.target = {operands.owner}, .kind = kind, .name = operands.name};
     if (operands.verb == "set") return resource_admin::set_parameter(request, operands.value);
     return operands.verb == "show" ? resource_admin::show_parameter(request)
@@ -127,8 +125,8 @@ bool is_lifetime(const std::string& word) {
   return session && !edit::find_node(session->document(), word);
 }
 
-Command move_command(const char* usage, int (*run)(const resource_admin::LocationRequest&)) {
-  return tool_command(usage, [run](const Words& words) {
+Command move_command(const char* names, int (*run)(const resource_admin::LocationRequest&)) {
+  return tool_command(names, "RESOURCE [NODE] [LIFETIME] [force]", [run](const Words& words) {
     auto rest = words_from(words, 1);
     resource_admin::LocationRequest request{.target = {words[0]},
                                             .force = std::erase(rest, "force") > 0 || is_enabled("force")};
@@ -142,10 +140,10 @@ Command move_command(const char* usage, int (*run)(const resource_admin::Locatio
   });
 }
 
-Command cleanup_command(bool refresh) {
-  const auto run = [refresh](const CommandArguments& arguments) -> Status {
+Command cleanup_command(const char* names, bool refresh) {
+  const auto run = [refresh](const Arguments& arguments) -> Status {
     resource_admin::CleanupRequest request{.node = arguments.node, .refresh = refresh};
-    for (const auto& word : arguments.operands) {
+    for (const auto& word : arguments.words) {
       const bool names_node = word.starts_with("node=");
       auto& field = names_node || !request.resource.empty() ? request.node : request.resource;
       if (word == "force") continue;  // selects only the named resource, which cleanup() always does
@@ -155,7 +153,7 @@ Command cleanup_command(bool refresh) {
     }
     return resource_admin::cleanup(arguments, request);
   };
-  return {"[RESOURCE] [NODE] [force]", {}, {"--node", "--root", "--wait"}, run};
+  return {names, "[RESOURCE] [NODE] [force]", "--node --root --wait", run};
 }
 
 int resource_status(const Words& words) {
@@ -196,10 +194,10 @@ int failcount(const Words& words) {
   return words.size() > 3 ? set_fail_count(words) : report_error(msg::crm::statement_incomplete("COUNT"));
 }
 
-Command trace_command(const char* usage, Status (*change)(edit::Draft&, const TraceRequest&)) {
-  return edit_command(usage, [change](const CommandArguments& arguments) -> Status {
-    TraceRequest request{.resource = arguments.operands[0]};
-    for (const auto& word : words_from(arguments.operands, 1)) {
+Command trace_command(const char* names, const char* usage, Status (*change)(edit::Draft&, const TraceRequest&)) {
+  return edit_command(names, usage, [change](const Arguments& arguments) -> Status {
+    TraceRequest request{.resource = arguments.words[0]};
+    for (const auto& word : words_from(arguments.words, 1)) {
       auto& field = word.starts_with('/') && change == start_tracing ? request.directory
                     : request.action.empty()                         ? request.action
                                                                      : request.interval;
@@ -217,8 +215,8 @@ Command trace_command(const char* usage, Status (*change)(edit::Draft&, const Tr
   });
 }
 
-Command maintenance_mode_command(const char* value) {
-  return tool_command("[RESOURCE]", [value](const Words& words) {
+Command maintenance_mode_command(const char* names, const char* value) {
+  return tool_command(names, "[RESOURCE]", [value](const Words& words) {
     if (!words.empty()) return set_meta_attribute(words[0], "maintenance", value);
     return cib_admin::set_attribute({.section = "crm_config", .name = "maintenance-mode"}, value);
   });
@@ -227,49 +225,39 @@ Command maintenance_mode_command(const char* value) {
 }  // namespace
 
 CommandTable resource_commands() {
-  const auto* move_usage = "RESOURCE [NODE] [LIFETIME] [force]";
-  const auto move = move_command(move_usage, resource_admin::move);
-  const auto clear = tool_command("RESOURCE [NODE]", [](const Words& w) {
+  const auto clear = [](const Words& w) {
     return resource_admin::clear({.target = {w[0]}, .node = w.size() > 1 && w[1] != "force" ? w[1] : ""});
-  });
-  const auto status = tool_command("[RESOURCE...]", resource_status);
-  return {
-      {"start", edit_command("RESOURCE...", start_resources)},
-      {"stop", edit_command("RESOURCE...", stop_resources, {"--safe", "--no-strict", "--force"})},
-      {"restart", {"RESOURCE... [NODE]", {}, {"--root", "--wait"}, restart_resources}},
-      {"manage", manage_command(true)},
-      {"unmanage", manage_command(false)},
-      {"maintenance", edit_command("RESOURCE [on|off|true|false]", set_maintenance)},
-      {"promote", role_command("Promoted")},
-      {"demote", role_command("Unpromoted")},
-      {"move", move},
-      {"migrate", move},
-      {"ban", move_command(move_usage, resource_admin::ban)},
-      {"clear", clear},
-      {"unmigrate", clear},
-      {"unmove", clear},
-      {"unban", clear},
-      {"cleanup", cleanup_command(false)},
-      {"refresh", cleanup_command(true)},
-      {"reprobe", cleanup_command(true)},
-      {"status", status},
-      {"show", status},
-      {"list", status},
-      {"locate", tool_command("RESOURCE...", resource_status)},
-      {"constraints",
-       tool_command("RESOURCE", [](const Words& w) { return resource_admin::show_constraints({.target = {w[0]}}); })},
-      {"operations", tool_command("[RESOURCE] [NODE]", list_operations)},
-      {"meta", parameter_command(ParameterKind::meta)},
-      {"param", parameter_command(ParameterKind::instance)},
-      {"utilization", parameter_command(ParameterKind::utilization)},
-      {"failcount", tool_command("RESOURCE show|delete|set NODE [COUNT] [ACTION] [INTERVAL]", failcount)},
-      {"scores", {"", [](const Words&) { return simulation::simulate({.live = true, .run = true, .scores = true}); }}},
-      {"trace", trace_command("RESOURCE [ACTION] [INTERVAL] [DIRECTORY]", start_tracing)},
-      {"untrace", trace_command("RESOURCE [ACTION] [INTERVAL]", stop_tracing)}};
+  };
+  return {edit_command("start", "RESOURCE...", start_resources),
+          edit_command("stop", "RESOURCE...", stop_resources, "--safe --no-strict --force"),
+          {"restart", "RESOURCE... [NODE]", "--root --wait", restart_resources},
+          manage_command("manage", true),
+          manage_command("unmanage", false),
+          edit_command("maintenance", "RESOURCE [on|off|true|false]", set_maintenance),
+          role_command("promote", "Promoted"),
+          role_command("demote", "Unpromoted"),
+          move_command("move,migrate", resource_admin::move),
+          move_command("ban", resource_admin::ban),
+          tool_command("clear,unmigrate,unmove,unban", "RESOURCE [NODE]", clear),
+          cleanup_command("cleanup", false),
+          cleanup_command("refresh,reprobe", true),
+          tool_command("status,show,list", "[RESOURCE...]", resource_status),
+          tool_command("locate", "RESOURCE...", resource_status),
+          tool_command("constraints", "RESOURCE",
+                       [](const Words& w) { return resource_admin::show_constraints({.target = {w[0]}}); }),
+          tool_command("operations", "[RESOURCE] [NODE]", list_operations),
+          parameter_command("meta", ParameterKind::meta),
+          parameter_command("param", ParameterKind::instance),
+          parameter_command("utilization", ParameterKind::utilization),
+          tool_command("failcount", "RESOURCE show|delete|set NODE [COUNT] [ACTION] [INTERVAL]", failcount),
+          {"scores", "", "",
+           [](const Words&) { return simulation::simulate({.live = true, .run = true, .scores = true}); }},
+          trace_command("trace", "RESOURCE [ACTION] [INTERVAL] [DIRECTORY]", start_tracing),
+          trace_command("untrace", "RESOURCE [ACTION] [INTERVAL]", stop_tracing)};
 }
 
 CommandTable maintenance_commands() {
-  return {{"on", maintenance_mode_command("true")}, {"off", maintenance_mode_command("false")}};
+  return {maintenance_mode_command("on", "true"), maintenance_mode_command("off", "false")};
 }
 
 }  // namespace relevo::cli::crmsh

@@ -78,9 +78,9 @@ int write_report(const Words& words) {
 }  // namespace
 
 CommandTable top_commands() {
-  return {{"status", {fmt::format("[{}]...", status_choices), show_status}},
-          {"report", {"[ARGUMENT...]", write_report}},
-          {"verify", tool_command("[scores]", verify_cib)}};
+  return {{"status", fmt::format("[{}]...", status_choices), "", show_status},
+          {"report", "[ARGUMENT...]", "", write_report},
+          tool_command("verify", "[scores]", verify_cib)};
 }
 
 }  // namespace relevo::cli::crmsh

@@ -8,11 +8,11 @@
 #include <functional>
 #include <map>
 
-#include "cli/compat/crmsh/level_cluster.hpp"
 #include "cli/compat/crmsh/preferences.hpp"
 #include "cli/compat/crmsh/report.hpp"
 #include "cli/compat/crmsh/sbd.hpp"
 #include "cli/compat/crmsh/shadow.hpp"
+#include "cli/session/cib_source.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/crm.hpp"
 #include "common/message/codes/pcs.hpp"
@@ -25,11 +25,18 @@ constexpr std::string_view reported_pcs_version = "0.11.5";
 
 /// Returns how many leading words are operands even if they start with a dash: those up to a VALUE.
 std::size_t literal_operands(const Command& command, const Words& words) {
-  if (command.run_with_options) return 0;
-  const auto parts = relevo::words(command.usage);
+  if (std::holds_alternative<OptionHandler>(command.run)) return 0;
+  const auto parts = relevo::words(command.arguments);
   for (std::size_t i = 0; i < std::min(parts.size(), words.size()); ++i)
     if (is_one_of(parts[i], {"VALUE", "[VALUE]"})) return i + 1;
   return 0;
+}
+
+/// With CIB_file or an active shadow CIB, a final `help` is an ordinary operand.
+bool asks_for_usage(const Words& words) {
+  const auto end = std::find(words.begin(), words.end(), "--");
+  return std::any_of(words.begin(), end, [](const auto& word) { return word == "-h" || word == "--help"; }) ||
+         (!words.empty() && words.back() == "help" && session::selected_file().empty());
 }
 
 /// The commands that crm shares with pcs print their errors with the prefix of pcs.
@@ -110,12 +117,26 @@ Status check_operands(const std::string& name, const std::string& usage, const W
   return fail(ErrorKind::invalid, usage_message(name, usage));
 }
 
+Result<Arguments> parse_command_arguments(const Command& command, const Words& words) {
+  auto arguments = cib_admin::parse_arguments(words, cib_admin::crm_options(), &command.options);
+  if (!arguments) return arguments;
+  for (const auto& name : arguments->ignored)
+    if (is_choice(name, "--plan|--simulate|--safe|--node|--root|-f|--corosync_conf|--promoted|--expired"))
+      return fail(ErrorKind::invalid, msg::crm::option_refused(name));
+  arguments->client = "crm";
+  if (auto file = session::selected_file(); !file.empty()) {
+    if (!arguments->file.empty()) arguments->ignored.emplace_back("-f");
+    arguments->file = std::move(file);
+  }
+  return arguments;
+}
+
 int run_command(const std::string& name, const Command& command, const Words& words) {
-  if (command.usage.ends_with("[ARGUMENT...]")) return command.run(words);
+  if (command.arguments.ends_with("[ARGUMENT...]")) return std::get<OperandHandler>(command.run)(words);
   const auto literal = literal_operands(command, words);
   const auto rest = words_from(words, literal);
   if (asks_for_usage(rest)) {
-    fmt::print("{}\n", usage_message(name, command.usage));
+    fmt::print("{}\n", usage_message(name, command.arguments));
     return 0;
   }
   if (has_word(rest, "--version")) {
@@ -123,27 +144,28 @@ int run_command(const std::string& name, const Command& command, const Words& wo
     if (::isatty(STDOUT_FILENO) != 0) fmt::print(stderr, "{}\n", msg::pcs::version_notice());
     return 0;
   }
-  auto arguments = parse_command_arguments(rest, command.options);
+  auto arguments = parse_command_arguments(command, rest);
   if (!arguments) return report_as_pcs(pass(arguments.error()));
-  arguments->operands.insert(arguments->operands.begin(), words.begin(),
-                             words.begin() + static_cast<std::ptrdiff_t>(literal));
-  arguments->force = arguments->force || (is_enabled("force") && !arguments->safe);
-  if (const auto valid = check_operands(name, command.usage, arguments->operands); !valid) return report_status(valid);
+  arguments->words.insert(arguments->words.begin(), words.begin(),
+                          words.begin() + static_cast<std::ptrdiff_t>(literal));
+  arguments->force = arguments->force || (is_enabled("force") && !arguments->has("--safe"));
+  if (const auto valid = check_operands(name, command.arguments, arguments->words); !valid) return report_status(valid);
   for (const auto& option : arguments->ignored) report_warning(msg::crm::option_without_effect(option));
-  return command.run ? command.run(arguments->operands) : report_as_pcs(command.run_with_options(*arguments));
+  if (const auto* run = std::get_if<OperandHandler>(&command.run)) return (*run)(arguments->words);
+  return report_as_pcs(std::get<OptionHandler>(command.run)(*arguments));
 }
 
-Command tool_command(std::string usage, std::function<int(const Words&)> run) {
-  return {std::move(usage), [run = std::move(run)](const Words& words) { return crm_exit_code(run(words)); }};
+Command tool_command(std::string_view names, std::string_view usage, OperandHandler run) {
+  return {names, usage, "", [run = std::move(run)](const Words& words) { return crm_exit_code(run(words)); }};
 }
 
-Command edit_command(std::string usage, std::function<Status(const CommandArguments&)> run, Words more_options) {
-  more_options.insert(more_options.end(), {"-f", "--root", "--plan", "--simulate", "--wait", "--json"});
-  return {std::move(usage), {}, std::move(more_options), std::move(run)};
+Command edit_command(std::string_view names, std::string_view usage, OptionHandler run,
+                     const std::string& more_options) {
+  return {names, usage, more_options + " -f --root --plan --simulate --wait --json", std::move(run)};
 }
 
-Command value_command(const std::string& owner, std::function<int(const ValueOperands&)> run) {
-  return tool_command(owner + " set|show|delete NAME [VALUE]", [run = std::move(run)](const Words& words) {
+Command value_command(std::string_view names, const std::string& owner, std::function<int(const ValueOperands&)> run) {
+  return tool_command(names, owner + " set|show|delete NAME [VALUE]", [run = std::move(run)](const Words& words) {
     const auto pair = pair_of(words[2]);
     if (words.size() > 3 && (words[1] != "set" || pair)) return report_error(msg::crm::unexpected_word(words[3]));
     if (words[1] != "set") return run({words[0], words[1], words[2], ""});

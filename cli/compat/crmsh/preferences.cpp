@@ -164,15 +164,15 @@ Status save_preferences() {
 }
 
 CommandTable options_commands() {
-  CommandTable table{{"show", {"[NAME]", show_preferences}},
-                     {"set", {"NAME VALUE", [](const Words& w) { return change_preference(w[0], w[1]); }}},
-                     {"reset", {"", reset_preferences}},
-                     {"save", {"", [](const Words&) { return report_status(save_preferences()); }}}};
+  CommandTable table{{"show", "[NAME]", "", show_preferences},
+                     {"set", "NAME VALUE", "", [](const Words& w) { return change_preference(w[0], w[1]); }},
+                     {"reset", "", "", reset_preferences},
+                     {"save", "", "", [](const Words&) { return report_status(save_preferences()); }}};
   for (const auto& entry : preference_table()) {
     auto name = entry.first;
     std::replace(name.begin(), name.end(), '_', '-');
-    table[name] = {entry.second.choices.empty() ? "VALUE" : entry.second.choices,
-                   [name](const Words& w) { return change_preference(name, w[0]); }};
+    table.emplace_back(name, entry.second.choices.empty() ? "VALUE" : entry.second.choices, "",
+                       [name](const Words& w) { return change_preference(name, w[0]); });
   }
   return table;
 }

@@ -1,7 +1,6 @@
 // The arguments of the `crm sbd` commands. cli/sbd_admin performs the operations.
 #include "cli/compat/crmsh/sbd.hpp"
 
-#include "cli/compat/crmsh/command_arguments.hpp"
 #include "cli/sbd_admin/enable.hpp"
 #include "cli/sbd_admin/reconfigure.hpp"
 #include "cli/sbd_admin/report.hpp"
@@ -19,7 +18,7 @@ namespace {
 
 Status sbd_usage_error(const std::string& verb) {
   return fail(ErrorKind::invalid,
-              msg::command::usage(fmt::format("crm sbd {} {}", verb, sbd_commands().at(verb).usage)));
+              msg::command::usage(fmt::format("crm sbd {} {}", verb, usages_by_name(sbd_commands()).at(verb))));
 }
 
 Status show_sbd_variables(const io::Root& root) {
@@ -50,11 +49,11 @@ Status show_sbd_settings(const io::Root& root, const Words& operands) {
   return {};
 }
 
-Status configure_sbd(const io::Root& root, const CommandArguments& arguments) {
-  if (arguments.operands.empty()) return sbd_usage_error("configure");
-  if (arguments.operands[0] == "show") return show_sbd_settings(root, arguments.operands);
+Status configure_sbd(const io::Root& root, const Arguments& arguments) {
+  if (arguments.words.empty()) return sbd_usage_error("configure");
+  if (arguments.words[0] == "show") return show_sbd_settings(root, arguments.words);
   std::map<std::string, std::string> options;
-  for (const auto& word : arguments.operands) {
+  for (const auto& word : arguments.words) {
     const auto name = word.substr(0, word.find('='));
     if (word.size() <= name.size() + 1) return fail(msg::sbd_command::value_missing(name));
     if (!options.emplace(name, word.substr(name.size() + 1)).second)
@@ -63,8 +62,8 @@ Status configure_sbd(const io::Root& root, const CommandArguments& arguments) {
   return sbd_admin::reconfigure(root, options);
 }
 
-Status change_sbd_devices(const io::Root& root, const CommandArguments& arguments) {
-  const auto& operands = arguments.operands;
+Status change_sbd_devices(const io::Root& root, const Arguments& arguments) {
+  const auto& operands = arguments.words;
   if (operands.empty()) return sbd_usage_error("device");
   auto paths = split(join({operands.begin() + 1, operands.end()}, ";"), ';');
   std::erase(paths, "");
@@ -83,33 +82,31 @@ Status purge_sbd_crashdump(const io::Root& root) {
   return {};
 }
 
-Status purge_sbd(const io::Root& root, const CommandArguments& arguments) {
-  if (arguments.operands == Words{"crashdump"}) return purge_sbd_crashdump(root);
-  if (!arguments.operands.empty()) return sbd_usage_error("purge");
+Status purge_sbd(const io::Root& root, const Arguments& arguments) {
+  if (arguments.words == Words{"crashdump"}) return purge_sbd_crashdump(root);
+  if (!arguments.words.empty()) return sbd_usage_error("purge");
   return sbd_admin::disable(root, {.allows_no_fencing = arguments.force, .deletes_devices = true});
 }
 
-Status show_sbd_status(const io::Root& root, const CommandArguments& arguments) {
-  if (!arguments.operands.empty()) return sbd_usage_error("status");
+Status show_sbd_status(const io::Root& root, const Arguments& arguments) {
+  if (!arguments.words.empty()) return sbd_usage_error("status");
   auto shown = sbd_admin::print_fencing(root, arguments.json);
   return shown && !arguments.json && sbd_admin::is_enabled(root) ? sbd_admin::print_slots(root) : shown;
 }
 
-Command sbd_command(const char* usage, Status (*run)(const io::Root&, const CommandArguments&)) {
-  return {
-      usage, {}, {"--root", run == show_sbd_status ? "--json" : "--force"}, [run](const CommandArguments& arguments) {
-        const auto live = session::need_live(arguments);
-        return live ? run(io::find_root(arguments.root), arguments) : live;
-      }};
+Command sbd_command(const char* name, const char* usage, Status (*run)(const io::Root&, const Arguments&)) {
+  return {name, usage, run == show_sbd_status ? "--root --json" : "--root --force", [run](const Arguments& arguments) {
+            const auto live = session::need_live(arguments);
+            return live ? run(io::find_root(arguments.root), arguments) : live;
+          }};
 }
 
 }  // namespace
 
 CommandTable sbd_commands() {
-  return {{"configure", sbd_command("[show [disk_metadata|sysconfig|property]] [NAME=VALUE...]", configure_sbd)},
-          {"device", sbd_command("add|remove PATH...", change_sbd_devices)},
-          {"purge", sbd_command("[crashdump]", purge_sbd)},
-          {"status", sbd_command("", show_sbd_status)}};
+  return {sbd_command("configure", "[show [disk_metadata|sysconfig|property]] [NAME=VALUE...]", configure_sbd),
+          sbd_command("device", "add|remove PATH...", change_sbd_devices),
+          sbd_command("purge", "[crashdump]", purge_sbd), sbd_command("status", "", show_sbd_status)};
 }
 
 }  // namespace relevo::cli::crmsh

@@ -126,14 +126,14 @@ void delete_temporary_shadow() {
 bool live_is_cluster() { return live_cib_file().empty(); }
 
 CommandTable cib_commands() {
-  return {{"new", {"[NAME] [withstatus] [force] [empty]", new_shadow}},
-          {"use", {"[NAME] [withstatus]", select_cib}},
-          {"import", {"FILE [NAME]", import_shadow}},
-          {"list", {"", [](const Words&) { return list_shadows(); }}},
-          {"diff", {"", [](const Words&) { return show_difference(); }}},
-          {"commit", {"[NAME]", commit_shadow}},
-          {"delete", {"NAME", delete_shadow}},
-          {"reset", {"NAME", reset_shadow}}};
+  return {{"new", "[NAME] [withstatus] [force] [empty]", "", new_shadow},
+          {"use", "[NAME] [withstatus]", "", select_cib},
+          {"import", "FILE [NAME]", "", import_shadow},
+          {"list", "", "", [](const Words&) { return list_shadows(); }},
+          {"diff", "", "", [](const Words&) { return show_difference(); }},
+          {"commit", "[NAME]", "", commit_shadow},
+          {"delete", "NAME", "", delete_shadow},
+          {"reset", "NAME", "", reset_shadow}};
 }
 
 }  // namespace relevo::cli::crmsh

@@ -42,10 +42,7 @@ std::string qualified(const std::string& level, const std::string& verb) {
 }
 
 std::map<std::string, std::string> usages_in(const std::string& level) {
-  if (level == "configure") return configure_usages();
-  std::map<std::string, std::string> usages;
-  for (const auto& [name, command] : levels().at(level)) usages[name] = command.usage;
-  return usages;
+  return level == "configure" ? configure_usages() : usages_by_name(levels().at(level));
 }
 
 /// Returns the commands of a level. For the top level, also returns the other levels.
@@ -148,7 +145,8 @@ int Shell::run_in(const std::string& level, const std::string& verb, const Words
     pending_.discard();
     return report_status(done);
   }
-  if (const int code = run_command(qualified(level, verb), levels().at(level).at(verb), words); code != 0) return code;
+  const auto& command = *find_command(levels().at(level), verb);
+  if (const int code = run_command(qualified(level, verb), command, words); code != 0) return code;
   const bool used_cluster =
       level == "cib" ? verb == "commit" && live_is_cluster()
                      : is_one_of(level, {"resource", "node", "maintenance"}) && session::selected_file().empty();

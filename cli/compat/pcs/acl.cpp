@@ -1,10 +1,11 @@
-// Parses the `pcs acl` commands. resmgr/edit/access_lists implements the edits, and tag.hpp declares the entry point.
+// Declares and parses the `pcs acl` commands. resmgr/edit/access_lists implements the edits.
 #include <fmt/format.h>
 
 #include "cli/cib_admin/run_edit.hpp"
+#include "cli/compat/pcs/command_table.hpp"
 #include "cli/compat/pcs/manual.hpp"
-#include "cli/compat/pcs/tag.hpp"
 #include "cli/compat/pcs/tag_alert_acl_text.hpp"
+#include "common/base/text.hpp"
 #include "common/message/codes/pcs.hpp"
 #include "resmgr/edit/acls.hpp"
 #include "resmgr/edit/properties.hpp"
@@ -24,8 +25,9 @@ Result<std::vector<edit::Permission>> read_permissions(const std::vector<std::st
   return out;
 }
 
-/// Runs `acl role assign` if `assigns` is set, and otherwise `unassign`. Arguments: ROLE [to|from] [user|group] NAME.
-Status change_role_assignment(Arguments arguments, bool assigns) {
+/// Runs `acl role assign` or `unassign`. Arguments: ROLE [to|from] [user|group] NAME.
+Status change_role_assignment(Arguments arguments) {
+  const bool assigns = arguments.verb() == "assign";
   const auto role = arguments.take();
   if (arguments.words.size() > 1 && arguments.words.front() == (assigns ? "to" : "from")) arguments.take();
   auto acl_subject = edit::AclSubject::either;
@@ -39,10 +41,8 @@ Status change_role_assignment(Arguments arguments, bool assigns) {
   });
 }
 
-Status role(Arguments arguments) {
-  const auto verb = arguments.take();
-  if (verb == "assign" || verb == "unassign") return change_role_assignment(std::move(arguments), verb == "assign");
-  if (verb != "create" && !is_delete(verb)) return unknown_subcommand("acl role", verb);
+Status change_role(Arguments arguments) {
+  const auto& verb = arguments.verb();
   const auto id = arguments.take();
   if (id.empty() || (is_delete(verb) && !arguments.empty())) return usage_error("acl role " + verb);
   if (is_delete(verb))
@@ -59,21 +59,19 @@ Status role(Arguments arguments) {
 }
 
 /// Runs `acl user` or `acl group`.
-Status acl_subject(Arguments arguments, edit::AclSubject kind) {
-  const std::string command_group = kind == edit::AclSubject::user ? "acl user" : "acl group";
-  const auto verb = arguments.take();
-  if (verb != "create" && !is_delete(verb)) return unknown_subcommand(command_group, verb);
+Status change_acl_subject(Arguments arguments) {
+  const auto kind = arguments.command[1] == "user" ? edit::AclSubject::user : edit::AclSubject::group;
+  const auto& verb = arguments.verb();
   const auto name = arguments.take();
-  if (name.empty() || (is_delete(verb) && !arguments.empty())) return usage_error(command_group + " " + verb);
+  if (name.empty() || (is_delete(verb) && !arguments.empty())) return usage_error(join(arguments.command, " "));
   return cib_admin::run_edit(arguments, [&](const auto& context) {
     return is_delete(verb) ? edit::remove_acl_subject(context, kind, name)
                            : edit::create_acl_subject(context, kind, name, arguments.words);
   });
 }
 
-Status permission(Arguments arguments) {
-  const auto verb = arguments.take();
-  if (verb != "add" && !is_delete(verb)) return unknown_subcommand("acl permission", verb);
+Status change_permission(Arguments arguments) {
+  const auto& verb = arguments.verb();
   const auto id = arguments.take();
   if (id.empty() || arguments.empty() != is_delete(verb)) return usage_error("acl permission " + verb);
   if (is_delete(verb))
@@ -84,27 +82,41 @@ Status permission(Arguments arguments) {
                              [&](const auto& context) { return edit::add_permissions(context, id, *permissions); });
 }
 
+Status show_acls(const Arguments& arguments) {
+  if (!arguments.empty()) return usage_error("acl config");
+  auto session = Session::open(arguments);
+  if (!session) return pass(session.error());
+  fmt::print("{}", acls_text(session->document()));
+  return {};
+}
+
+Status switch_acls(const Arguments& arguments) {
+  if (!arguments.empty()) return usage_error("acl " + arguments.verb());
+  return cib_admin::run_edit(arguments, [&](const auto& context) {
+    return edit::set_properties(context, {{"enable-acl", arguments.verb() == "enable" ? "true" : "false"}});
+  });
+}
+
 }  // namespace
 
-Status acl_command(Arguments arguments) {
-  const auto verb = arguments.take();
-  if (verb.empty() || verb == "config" || verb == "show") {
-    if (!arguments.empty()) return usage_error("acl config");
-    auto session = Session::open(arguments);
-    if (!session) return pass(session.error());
-    fmt::print("{}", acls_text(session->document()));
-    return {};
-  }
-  if ((verb == "enable" || verb == "disable") && !arguments.empty()) return usage_error("acl " + verb);
-  if (verb == "enable" || verb == "disable")
-    return cib_admin::run_edit(arguments, [&](const auto& context) {
-      return edit::set_properties(context, {{"enable-acl", verb == "enable" ? "true" : "false"}});
-    });
-  if (verb == "role") return role(std::move(arguments));
-  if (verb == "user") return acl_subject(std::move(arguments), edit::AclSubject::user);
-  if (verb == "group") return acl_subject(std::move(arguments), edit::AclSubject::group);
-  if (verb == "permission") return permission(std::move(arguments));
-  return unknown_subcommand("acl", verb);
+CommandTable acl_table() {
+  return {
+      {"acl,acl config|show|", "[config]", "", show_acls, "Show the access control lists (ACLs).", default_listing},
+      {"acl enable|disable", "", "", switch_acls,
+       "Set the enable-acl cluster property.\n"
+       "Warning: while ACLs are enabled, users other than root and hacluster have only the rights of their roles."},
+      {"acl role create", "ROLE [description=TEXT] [read|write|deny xpath XPATH|id ID]...", "", change_role,
+       help_of_next_row},
+      {"acl role delete|remove", "ROLE", "--autodelete", change_role, help_of_next_row},
+      {"acl role assign", "ROLE [to] [user|group] NAME", "", change_role_assignment, help_of_next_row},
+      {"acl role unassign", "ROLE [from] [user|group] NAME", "--autodelete", change_role_assignment,
+       "Create or delete an ACL role, or change its assignment to users and groups."},
+      {"acl user|group create", "NAME [ROLE...]", "", change_acl_subject, help_of_next_row},
+      {"acl user|group delete|remove", "NAME", "", change_acl_subject, "Create or delete an ACL user or group."},
+      {"acl permission add", "ROLE read|write|deny xpath XPATH|id ID...", "", change_permission, help_of_next_row},
+      {"acl permission delete|remove", "PERMISSION", "", change_permission,
+       "Add permissions to an ACL role, or delete a permission."},
+  };
 }
 
 }  // namespace relevo::cli::pcs

@@ -1,15 +1,14 @@
-// Parses the `pcs alert` commands and runs `alert test`. resmgr/edit/alerts implements the edits, and tag.hpp declares
-// the entry point.
+// Parses the `pcs alert` commands and runs `alert test`. resmgr/edit/alerts implements the edits.
 #include <fmt/format.h>
 
 #include "cli/cib_admin/run_edit.hpp"
+#include "cli/compat/pcs/command_table.hpp"
 #include "cli/compat/pcs/config_commands.hpp"
 #include "cli/compat/pcs/config_json.hpp"
 #include "cli/compat/pcs/config_listing.hpp"
 #include "cli/compat/pcs/emulated_version.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/resource_arguments.hpp"
-#include "cli/compat/pcs/tag.hpp"
 #include "cli/compat/pcs/tag_alert_acl_text.hpp"
 #include "common/io/local_time.hpp"
 #include "common/io/root.hpp"
@@ -107,14 +106,19 @@ std::string alert_listing(const cib::Document& cib, ListingFormat format) {
   return emulates_pcs_0_12() ? "" : "Alerts:\n No alerts defined\n";
 }
 
-Status recipient(Arguments arguments) {
-  const auto verb = arguments.take();
-  if (verb == "delete" || verb == "remove") {
-    if (arguments.empty()) return usage_error("alert recipient delete");
-    return cib_admin::run_edit(arguments,
-                               [&](const auto& context) { return edit::remove_recipients(context, arguments.words); });
-  }
-  if (verb != "add" && verb != "update") return unknown_subcommand("alert recipient", verb);
+Status show_alerts(const Arguments& arguments) {
+  return arguments.empty() ? show_section(arguments, false, alert_listing) : usage_error("alert config");
+}
+
+Status delete_recipients(const Arguments& arguments) {
+  if (arguments.empty()) return usage_error("alert recipient delete");
+  return cib_admin::run_edit(arguments,
+                             [&](const auto& context) { return edit::remove_recipients(context, arguments.words); });
+}
+
+/// Runs `alert recipient add` or `update`.
+Status write_recipient(Arguments arguments) {
+  const auto& verb = arguments.verb();
   const auto id = arguments.take();
   auto spec = parse_alert_spec(arguments.words, "value", verb == "add");
   if (!spec) return pass(spec.error());
@@ -125,21 +129,15 @@ Status recipient(Arguments arguments) {
   return cib_admin::run_edit(arguments, [&](const auto& context) { return edit::update_recipient(context, *spec); });
 }
 
-}  // namespace
+Status delete_alerts(const Arguments& arguments) {
+  if (arguments.empty()) return usage_error("alert delete");
+  return cib_admin::run_edit(arguments,
+                             [&](const auto& context) { return edit::remove_alerts(context, arguments.words); });
+}
 
-Status alert_command(Arguments arguments) {
-  const auto verb = arguments.take();
-  if (verb.empty() || verb == "config" || verb == "show") {
-    return arguments.empty() ? show_section(arguments, false, alert_listing) : usage_error("alert config");
-  }
-  if (verb == "recipient") return recipient(std::move(arguments));
-  if (verb == "test") return test_alert(std::move(arguments));
-  if (verb == "delete" || verb == "remove") {
-    if (arguments.empty()) return usage_error("alert delete");
-    return cib_admin::run_edit(arguments,
-                               [&](const auto& context) { return edit::remove_alerts(context, arguments.words); });
-  }
-  if (verb != "create" && verb != "update") return unknown_subcommand("alert", verb);
+/// Runs `alert create` or `update`.
+Status write_alert(Arguments arguments) {
+  const auto& verb = arguments.verb();
   const auto id = verb == "update" ? arguments.take() : std::string{};
   auto spec = parse_alert_spec(arguments.words, "path", verb == "create");
   if (!spec) return pass(spec.error());
@@ -152,6 +150,35 @@ Status alert_command(Arguments arguments) {
   return cib_admin::run_edit(arguments, [&](const auto& context) {
     return with_agent_check(edit::update_alert(context, *spec), context, *spec);
   });
+}
+
+}  // namespace
+
+CommandTable alert_table() {
+  return {
+      {"alert,alert config|show|", "[config]", "--output-format", show_alerts, "List the alerts and their recipients.",
+       default_listing},
+      {"alert create", "path=PROGRAM [id=ID] [description=TEXT] [options NAME=VALUE...] [meta NAME=VALUE...]", "",
+       write_alert,
+       "Create an alert. The cluster runs the alert agent PROGRAM on node, resource and fencing events.\n"
+       "Example: relevo alert create id=mail path=/usr/lib/relevo/alerts/mail"},
+      {"alert update", "ALERT [path=PROGRAM] [description=TEXT] [options NAME=VALUE...] [meta NAME=VALUE...]", "",
+       write_alert, "Change the agent, description or options of an alert."},
+      {"alert delete|remove", "ALERT...", "", delete_alerts, "Delete alerts and their recipients."},
+      {"alert recipient add",
+       "ALERT value=TEXT [id=ID] [description=TEXT] [options NAME=VALUE...] [meta NAME=VALUE...]", "--force",
+       write_recipient,
+       "Add a recipient to an alert. The value, such as an email address, is passed to the alert agent.\n"
+       "Example: relevo alert recipient add mail value=ops@example.com"},
+      {"alert recipient update",
+       "RECIPIENT [value=TEXT] [description=TEXT] [options NAME=VALUE...] [meta NAME=VALUE...]", "--force",
+       write_recipient, "Change the value, description or options of a recipient."},
+      {"alert recipient delete|remove", "RECIPIENT...", "", delete_recipients, "Delete recipients."},
+      {"alert test", "ALERT", "", test_alert,
+       "Run an alert agent on this node with a test event.\n"
+       "The test event reports that this node is a cluster member.",
+       without_preview(msg::pcs::effect_run_alert_agent)},
+  };
 }
 
 }  // namespace relevo::cli::pcs

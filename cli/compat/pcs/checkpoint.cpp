@@ -1,6 +1,4 @@
 // Reconstructs an earlier configuration by applying the undo patches from this node's history, newest first.
-#include "cli/compat/pcs/checkpoint.hpp"
-
 #include <algorithm>
 #include <array>
 #include <ctime>
@@ -8,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "cli/compat/pcs/cluster_cib.hpp"
+#include "cli/compat/pcs/command_table.hpp"
 #include "cli/compat/pcs/config.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/session/secrets.hpp"
@@ -69,21 +68,18 @@ void list_changes(const std::vector<events::Entry>& changes, const model::IsSecr
   }
 }
 
-}  // namespace
-
-Status checkpoint_command(Arguments arguments) {
-  const auto verb = arguments.take();
+Status checkpoint_command(const Arguments& arguments) {
+  const auto& verb = arguments.verb();
   const auto history = read_history(arguments);
   if (!history) return pass(history.error());
   const auto stored = session::read_stored_cib(io::find_root(arguments.root));
   const auto is_secret = session::secrets_in(session::with_metadata_cache(metadata::ask_agent), &stored, *history);
-  if (verb.empty()) {
+  if (verb == "checkpoint" && (arguments.empty() || arguments.words.front().empty())) {
     list_changes(events::changes_in_effect(*history), is_secret);
     return {};
   }
   const std::size_t wanted = verb == "diff" ? 2 : 1;
-  if ((verb != "view" && verb != "diff" && verb != "restore") || arguments.words.size() != wanted)
-    return usage_error("config checkpoint");
+  if (verb == "checkpoint" || arguments.words.size() != wanted) return usage_error("config checkpoint");
   auto session = Session::open(arguments);
   if (!session) return pass(session.error());
   const auto first = configuration_at(session->document(), *history, arguments.words.front());
@@ -103,6 +99,23 @@ Status checkpoint_command(Arguments arguments) {
   }
   auto operations = patch_between(session->document(), *first, session->document());
   return operations ? session->commit(std::move(*operations), arguments) : pass(operations.error());
+}
+
+}  // namespace
+
+CommandTable checkpoint_table() {
+  return {
+      {"config checkpoint", "", "", checkpoint_command,
+       "List the checkpoints. A checkpoint is a snapshot of the configuration, taken after each change.\n"
+       "Run 'relevo history' to see the effects of each change.",
+       read_only},
+      {"config checkpoint view", "NUMBER", "", checkpoint_command, "Show the configuration saved in a checkpoint.",
+       read_only},
+      {"config checkpoint diff", "NUMBER NUMBER|live", "", checkpoint_command,
+       "Compare a checkpoint with another checkpoint, or with the current configuration (live).", read_only},
+      {"config checkpoint restore", "NUMBER", "--plan", checkpoint_command,
+       "Restore the configuration from a checkpoint. --plan previews the change without applying it."},
+  };
 }
 
 }  // namespace relevo::cli::pcs

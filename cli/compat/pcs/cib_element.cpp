@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "cli/cib_admin/run_edit.hpp"
+#include "cli/compat/pcs/command_table.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/descriptions.hpp"
@@ -30,16 +31,22 @@ Status show_or_set_description(const Arguments& arguments, std::string_view comm
   });
 }
 
-}  // namespace
-
-Status cib_element_command(Arguments arguments) {
-  if (const auto word = arguments.take(); word != "element") return unknown_subcommand("cib", word);
-  if (const auto word = arguments.take(); word != "description") return unknown_subcommand("cib element", word);
+Status describe_element(const Arguments& arguments) {
   return show_or_set_description(arguments, "cib element description", edit::find_describable_element);
 }
 
+}  // namespace
+
 Status resource_description(const Arguments& arguments) {
   return show_or_set_description(arguments, "resource description", edit::find_resource);
+}
+
+CommandTable cib_element_table() {
+  return {
+      {"cib element description", "ID [TEXT]", "", describe_element,
+       "Set the description of a resource, operation, node, alert or ACL element, or print it if TEXT is omitted.\n"
+       "An empty TEXT removes the description."},
+  };
 }
 
 }  // namespace relevo::cli::pcs

@@ -6,8 +6,6 @@
 
 namespace relevo::cli::pcs {
 
-/// Arguments: element description ID [TEXT]. Without TEXT, prints the description. An empty TEXT removes it.
-Status cib_element_command(Arguments arguments);
 /// Arguments: RESOURCE [TEXT]
 Status resource_description(const Arguments& arguments);
 

@@ -1,5 +1,5 @@
-// Exports, pushes, edits and verifies the CIB as XML. Also shows and reloads cluster.conf, and dispatches the
-// remaining `pcs cluster` commands of this module.
+// Exports, pushes, edits and verifies the CIB as XML, and shows and reloads cluster.conf.
+// Also declares the `pcs cluster` and `pcs host` commands that relevo commands implement.
 #include "cli/compat/pcs/cluster_cib.hpp"
 
 #include <fcntl.h>
@@ -7,19 +7,15 @@
 
 #include <algorithm>
 #include <cstdlib>
-#include <map>
 
 #include <fmt/format.h>
 
 #include "cli/cib_admin/run_edit.hpp"
 #include "cli/cluster_admin/membership_config.hpp"
 #include "cli/cluster_admin/reload.hpp"
-#include "cli/compat/pcs/cluster_config.hpp"
-#include "cli/compat/pcs/cluster_node.hpp"
 #include "cli/compat/pcs/cluster_report.hpp"
-#include "cli/compat/pcs/cluster_uidgid.hpp"
+#include "cli/compat/pcs/command_table.hpp"
 #include "cli/compat/pcs/manual.hpp"
-#include "cli/compat/pcs/node.hpp"
 #include "cli/compat/pcs/status.hpp"
 #include "cli/session/user_file.hpp"
 #include "common/base/text.hpp"
@@ -69,7 +65,7 @@ std::string text_of(const cib::Document& document, const std::string& scope) {
 }
 
 /// Runs `cluster cib`, which prints the CIB or writes it to a file.
-Status get(Arguments arguments) {
+Status export_cib(Arguments arguments) {
   auto scope = take_scope(arguments);
   if (!scope) return pass(scope.error());
   if (arguments.words.size() > 1) return usage_error("cluster cib");
@@ -89,7 +85,7 @@ cib::Operation replacement(const std::string& scope, std::string text) {
 }
 
 /// Runs `cluster cib-push`. With diff-against=, only the difference between the two files is applied.
-Status push(Arguments arguments) {
+Status push_cib(Arguments arguments) {
   auto scope = take_scope(arguments);
   if (!scope) return pass(scope.error());
   std::string original;
@@ -139,7 +135,7 @@ Status run_editor(const std::string& path) {
 }
 
 /// Runs `cluster edit`. If the commit fails, the temporary file is kept so that the edits are not lost.
-Status edit(Arguments arguments) {
+Status edit_cib(Arguments arguments) {
   auto scope = take_scope(arguments);
   if (!scope) return pass(scope.error());
   if (!arguments.empty()) return usage_error("cluster edit");
@@ -166,7 +162,7 @@ Status edit(Arguments arguments) {
   return after ? ok : pass(after.error());
 }
 
-Status verify(const Arguments& arguments) {
+Status verify_cib(const Arguments& arguments) {
   if (!arguments.empty()) return usage_error("cluster verify");
   std::string text;
   std::vector<UserMessage> errors;
@@ -197,7 +193,7 @@ Status show_corosync_conf(const Arguments& arguments) {
 }
 
 /// Runs `cluster cib-upgrade`. Relevo reads legacy syntax directly, so only validate-with needs to change.
-Status upgrade(const Arguments& arguments) {
+Status upgrade_cib(const Arguments& arguments) {
   if (!arguments.empty()) return usage_error("cluster cib-upgrade");
   auto session = Session::open(arguments);
   if (!session) return pass(session.error());
@@ -216,37 +212,8 @@ Status reload_membership(const Arguments& arguments) {
   return cluster_admin::reload_config(arguments.root, false) == 0 ? Status{} : fail(msg::pcs::reload_failed());
 }
 
-Status show_cluster_status(Arguments arguments) {
-  arguments.words.insert(arguments.words.begin(), "cluster");
-  return status_command(std::move(arguments));
-}
-
-Status as_node_command(const char* verb, Arguments arguments) {
-  arguments.words.insert(arguments.words.begin(), verb);
-  return node_command(std::move(arguments));
-}
-
-const std::map<std::string, Status (*)(Arguments)>& cib_subcommands() {
-  // NOLINTBEGIN(performance-unnecessary-value-param): the table's function type takes the arguments by value
-  static const std::map<std::string, Status (*)(Arguments)> table{
-      {"cib", get},
-      {"cib-push", push},
-      {"cib-upgrade", [](Arguments a) { return upgrade(a); }},
-      {"edit", edit},
-      {"config", cluster_config_command},
-      {"rename", [](Arguments a) { return rename_cluster(a); }},
-      {"node", cluster_node_command},
-      {"uidgid", cluster_uidgid_command},
-      {"status", show_cluster_status},
-      {"report", [](Arguments a) { return cluster_report(a); }},
-      {"reload", [](Arguments a) { return reload_membership(a); }},
-      {"sync", [](Arguments a) { return reload_membership(a); }},
-      {"standby", [](Arguments a) { return as_node_command("standby", std::move(a)); }},
-      {"unstandby", [](Arguments a) { return as_node_command("unstandby", std::move(a)); }},
-      {"verify", [](Arguments a) { return verify(a); }},
-      {"corosync", [](Arguments a) { return show_corosync_conf(a); }}};
-  // NOLINTEND(performance-unnecessary-value-param)
-  return table;
+bool names_export_file(const Arguments& arguments) {
+  return std::ranges::any_of(arguments.words, [](const auto& word) { return !word.starts_with("scope="); });
 }
 
 }  // namespace
@@ -263,18 +230,83 @@ Result<std::vector<cib::Operation>> patch_between(const cib::Document& before, c
   return cib::patch_operations(target, xml::first_element(**patch));
 }
 
-bool handles_cluster_command(const std::vector<std::string>& args) {
-  if (args.empty()) return false;
-  if (args[0] == "node") return args.size() > 1 && is_cluster_node_subcommand(args[1]);
-  if (args[0] == "status") return std::ranges::count(args, "-f") != 0;
-  return cib_subcommands().contains(args[0]) || is_unimplemented("cluster " + args[0]);
+CommandTable cluster_cib_table() {
+  constexpr Traits exports_cib{
+      .is_read_only = true, .side_effect = &msg::pcs::effect_write_file, .has_side_effect = names_export_file};
+  return {
+      {"cluster cib", "[FILE] [scope=SECTION|--config]", "--config", export_cib,
+       "Print the CIB as XML, or save it to a file. To edit the saved file, pass '-f FILE' to other commands.\n"
+       "Example: relevo cluster cib cib.xml",
+       exports_cib},
+      {"cluster cib-push", "FILE [diff-against=ORIGINAL|scope=SECTION|--config]", "--config --wait", push_cib,
+       "Push a CIB file to the cluster. With diff-against, apply only the differences between ORIGINAL and FILE.\n"
+       "Example: relevo cluster cib-push cib.xml --config"},
+      {"cluster edit", "[scope=SECTION|--config]", "--config", edit_cib, "Edit the CIB in $EDITOR."},
+      {"cluster report",
+       "[--from TIME] [--to TIME] [--incident ID] [--local] [--max-size MB] FILE [--overwrite|--force]",
+       "--from --to --incident --local --max-size --overwrite --force", cluster_report,
+       "Write the status, configuration, history and logs of all hosts to an archive for troubleshooting.\n"
+       "Passwords in the CIB are omitted. By default, the report covers the last 24 hours and has at most 100 MB.\n"
+       "--incident selects the period around an incident. --local collects only this host.\n"
+       "Example: relevo cluster report --from '2026-12-24 18:00:00' report",
+       writes_named_file},
+      {"cluster verify", "", "--full", verify_cib, "Check the configuration for errors. --full also shows warnings.",
+       read_only},
+      {"cluster cib-upgrade", "", "", upgrade_cib,
+       "Upgrade the CIB to the latest schema version that Relevo supports."},
+      {"cluster corosync", "[NODE]", "", show_corosync_conf,
+       "Print this node's cluster.conf (Relevo's equivalent of corosync.conf).", reads_host},
+  };
 }
 
-Status cluster_command(Arguments arguments) {
-  const auto verb = arguments.take();
-  const auto found = cib_subcommands().find(verb);
-  return found == cib_subcommands().end() ? Status(unknown_subcommand("cluster", verb))
-                                          : found->second(std::move(arguments));
+CommandTable cluster_service_table() {
+  const auto show_summary = [](Arguments arguments) {
+    arguments.words.insert(arguments.words.begin(), "cluster");
+    return status_command(std::move(arguments));
+  };
+  return {
+      {"cluster reload|sync", "[corosync]", "", reload_membership,
+       "Apply this node's cluster.conf to all nodes. If any node rejects the file, no node applies it.",
+       without_preview(msg::pcs::effect_reload)},
+      {"cluster setup",
+       "NAME (NODE [addr=ADDRESS]...)... [transport udp|udpu|knet [OPTIONS]] [totem OPTIONS] [quorum OPTIONS] "
+       "[--corosync_conf FILE [--overwrite]]",
+       "--corosync_conf --overwrite --no-cluster-uuid --force --start --enable", relevo_command,
+       "Create a cluster on hosts that you have authenticated with 'host auth'.\n"
+       "Warning: --force destroys any existing cluster on those hosts.\n"
+       "Example: relevo cluster setup web node1 node2 --start --enable"},
+      {"cluster start|stop|enable|disable|destroy", "[--all|NODE...]", "--all", relevo_command,
+       "Start or stop the cluster, enable or disable it at boot, or destroy it. Without arguments, act on this "
+       "node only.\n"
+       "Warning: 'destroy' stops all resources on the affected nodes and removes their configuration, key and state."},
+      {"cluster node add", "NODE [addr=ADDRESS]...", "--start --enable", relevo_command,
+       "Add a node to the running cluster."},
+      {"cluster node remove", "NODE...", "--skip-offline", relevo_command,
+       "Remove nodes from the running cluster, and move their resources to other nodes.\n"
+       "--skip-offline removes a node that is unreachable."},
+      {"cluster link add", "NODE=ADDRESS... [options NAME=VALUE...]", "", relevo_command, help_of_next_row},
+      {"cluster link delete|remove", "NUMBER...", "", relevo_command, help_of_next_row},
+      {"cluster link update", "NUMBER [NODE=ADDRESS]... [options NAME=VALUE...]", "", relevo_command,
+       "Add, remove or change a network link between the nodes. You do not need to stop the cluster."},
+      {"cluster renew", "[--all|NODE...]", "--all", relevo_command,
+       "Restart the cluster daemons after an upgrade, without stopping resources."},
+      {"cluster status|key", "", "", relevo_command,
+       "Show this node's daemon, membership and quorum status (status), or manage the cluster keys (key).", read_only},
+      {"host auth", "(HOST [addr=ADDRESS[:PORT]])... [-u USER] [-p PASSWORD]", "", relevo_command,
+       "Authenticate the named hosts, so that they and this host can manage each other.\n"
+       "The command logs in to each named host with a user name and password.\n"
+       "Example: relevo host auth node1 node2"},
+      {"host deauth", "[HOST]...", "", relevo_command, "Deauthenticate the named hosts, or all hosts."},
+      {"host invite", "[addr=ADDRESS]", "", relevo_command,
+       "Print a command that authenticates another host without a password. Run the printed command on that host.\n"
+       "The command is single-use and expires in 10 minutes.",
+       read_only},
+      {"host join", "INVITATION", "", relevo_command,
+       "Accept an invitation from 'host invite'. Run this command on the invited host."},
+      {"host tokens", "[end NAME|all]", "", relevo_command,
+       "List the login tokens of external pcs clients, or revoke them with 'end'.", read_only},
+      {"cluster status", "", "", show_summary, "", {.needs_file = true}},
+  };
 }
 
 }  // namespace relevo::cli::pcs

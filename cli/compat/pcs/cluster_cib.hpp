@@ -1,5 +1,4 @@
-// The `pcs cluster` commands that work on the configuration, such as cib, cib-push, edit and verify.
-// The commands that start and stop daemons are in cli/commands/cluster.
+// Computes the difference between two CIBs, for `pcs cluster cib-push` and `pcs config checkpoint restore`.
 #pragma once
 
 #include <string>
@@ -8,10 +7,6 @@
 #include "common/base/result.hpp"
 
 namespace relevo::cli::pcs {
-
-/// Returns whether the arguments after `cluster` are for cluster_command().
-[[nodiscard]] bool handles_cluster_command(const std::vector<std::string>& args);
-Status cluster_command(Arguments arguments);
 
 /// Returns the difference from `before` to `after` as operations on `target`, which may have other changes.
 /// The status sections and the version numbers are ignored.

@@ -1,15 +1,14 @@
-// Validates the arguments, and edits the totem section and the node names.
-#include "cli/compat/pcs/cluster_config.hpp"
-
+// Declares the pcs commands that show and change cluster.conf, or the file that --corosync_conf names.
 #include <map>
 
 #include "cli/cluster_admin/config_options.hpp"
 #include "cli/cluster_admin/config_target.hpp"
 #include "cli/cluster_admin/new_cluster.hpp"
+#include "cli/cluster_admin/rename.hpp"
 #include "cli/compat/pcs/cluster_config_text.hpp"
+#include "cli/compat/pcs/command_table.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/resource_arguments.hpp"
-#include "cli/supervisor/running.hpp"
 #include "common/base/text.hpp"
 #include "common/config/edit/node_list.hpp"
 #include "common/message/codes/cluster_config.hpp"
@@ -74,39 +73,17 @@ Status generate_uuid(const Arguments& arguments, const ParsedConfig& file) {
   return set_totem_options(arguments, file, {{"cluster_uuid", cluster_admin::generate_cluster_uuid()}});
 }
 
-/// Writes a changed name. A running cluster cannot change names, and a stopped one cannot distribute the file.
-Status write_renamed_config(const Arguments& arguments, const ParsedConfig& file, const std::string& text) {
-  const auto target = config_target(arguments);
-  if (!target.file.empty() || text == file.text) return cluster_admin::write_config(target, file, text);
-  if (supervisor::any_daemon(supervisor::what_runs(io::find_root(target.root))))
-    return fail(msg::cluster_config::rename_needs_stop());
-  if (config::sections_at(file.sections, "nodelist.node").size() > 1 && !target.force)
-    return fail(msg::cluster_config::rename_is_local());
-  return session::change_here(file, text);
-}
-
-}  // namespace
-
-Status cluster_config_command(Arguments arguments) {
-  const auto verb = arguments.empty() ? "show" : arguments.take();
-  if (verb != "show" && verb != "update" && verb != "uuid") return unknown_subcommand("cluster config", verb);
-  const auto file = cluster_admin::read_config(config_target(arguments));
-  if (!file) return pass(file.error());
-  if (verb == "show") return show_cluster_config(arguments, *file);
-  return verb == "update" ? update_cluster_config(arguments, *file) : generate_uuid(arguments, *file);
+/// Returns a handler that reads the selected configuration file first.
+StatusHandler with_config(Status (*run)(const Arguments&, const ParsedConfig&)) {
+  return [run](const Arguments& arguments) -> Status {
+    const auto file = cluster_admin::read_config(config_target(arguments));
+    return file ? run(arguments, *file) : pass(file.error());
+  };
 }
 
 Status rename_cluster(const Arguments& arguments) {
   if (arguments.words.size() != 1 || trim(arguments.words[0]).empty()) return usage_error("cluster rename");
-  const auto& name = arguments.words[0];
-  if (auto valid = cluster_admin::check_config_value(name); !valid) return valid;
-  const auto target = config_target(arguments);
-  const auto file = cluster_admin::read_config(target);
-  if (!file) return pass(file.error());
-  if (target.file.empty() && !config::sections_at(file->sections, "quorum.device").empty())
-    return fail(msg::cluster_config::rename_with_device());
-  const auto text = config::set_options(file->text, "totem", {{"cluster_name", name}});
-  return text ? write_renamed_config(arguments, *file, *text) : pass(text.error());
+  return cluster_admin::rename_cluster(config_target(arguments), arguments.words[0]);
 }
 
 Status rename_corosync_node(const Arguments& arguments) {
@@ -115,7 +92,32 @@ Status rename_corosync_node(const Arguments& arguments) {
   const auto file = cluster_admin::read_config(config_target(arguments));
   if (!file) return pass(file.error());
   const auto text = config::rename_node(file->text, arguments.words[0], arguments.words[1]);
-  return text ? write_renamed_config(arguments, *file, *text) : pass(text.error());
+  return text ? cluster_admin::write_renamed_config(config_target(arguments), *file, *text) : pass(text.error());
+}
+
+}  // namespace
+
+CommandTable cluster_config_table() {
+  return {
+      {"cluster config,cluster config show", "[show]", "--output-format --corosync_conf",
+       with_config(show_cluster_config), "Show the nodes, links and options in cluster.conf, or in FILE.",
+       default_host_listing},
+      {"cluster config update",
+       "[transport OPTION=VALUE...] [compression OPTION=VALUE...] [crypto OPTION=VALUE...] [totem OPTION=VALUE...]",
+       "--corosync_conf --force", with_config(update_cluster_config),
+       "Change options in cluster.conf on all nodes, or in FILE. An empty value removes an option.\n"
+       "If the cluster is stopped, --force changes only the local cluster.conf.\n"
+       "Example: relevo cluster config update totem token=5000",
+       writes_host_file},
+      {"cluster config uuid", "generate", "--corosync_conf --force", with_config(generate_uuid),
+       "Generate a UUID for the cluster. --force replaces an existing UUID.", writes_host_file},
+      {"cluster rename", "NAME", "--corosync_conf --force", rename_cluster, help_of_next_row, writes_host_file},
+      {"cluster node rename-corosync", "NODE NAME", "--corosync_conf --force", rename_corosync_node,
+       "Change the cluster name or a node name in the local cluster.conf, or in FILE.\n"
+       "Stop the cluster on all nodes first. Then run the command with --force on every node.\n"
+       "Warning: nodes with different cluster names form separate clusters, and can run the same resources.",
+       writes_host_file},
+  };
 }
 
 }  // namespace relevo::cli::pcs

@@ -1,14 +1,11 @@
 // Parses the arguments of the commands that clear and rename nodes, and of those for remote nodes and guest nodes.
-#include "cli/compat/pcs/cluster_node.hpp"
-
 #include <algorithm>
-#include <functional>
-#include <map>
 
 #include "cli/cib_admin/run_edit.hpp"
 #include "cli/cluster_admin/config_target.hpp"
-#include "cli/compat/pcs/cluster_config.hpp"
+#include "cli/compat/pcs/command_table.hpp"
 #include "cli/compat/pcs/manual.hpp"
+#include "cli/compat/pcs/node.hpp"
 #include "cli/compat/pcs/resource_arguments.hpp"
 #include "cli/node_admin/node_list.hpp"
 #include "common/config/edit/link_list.hpp"
@@ -80,34 +77,39 @@ Status add_guest(Arguments arguments) {
       arguments, [&](const auto& context) { return edit::add_guest_node(context, name, resource, *options); });
 }
 
-Status remove_remote(const Arguments& arguments) {
-  if (arguments.words.size() != 1) return usage_error("cluster node remove-remote");
-  return cib_admin::run_edit(
-      arguments, [&](const auto& context) { return edit::remove_remote_node(context, arguments.words[0]); });
-}
-
-Status remove_guest(const Arguments& arguments) {
-  if (arguments.words.size() != 1) return usage_error("cluster node remove-guest");
-  return cib_admin::run_edit(arguments,
-                             [&](const auto& context) { return edit::remove_guest_node(context, arguments.words[0]); });
-}
-
-const std::map<std::string, std::function<Status(Arguments)>>& cluster_node_subcommands() {
-  static const std::map<std::string, std::function<Status(Arguments)>> table{
-      {"clear", clear_node},      {"rename-cib", rename_cib_node},  {"rename-corosync", rename_corosync_node},
-      {"add-remote", add_remote}, {"delete-remote", remove_remote}, {"remove-remote", remove_remote},
-      {"add-guest", add_guest},   {"delete-guest", remove_guest},   {"remove-guest", remove_guest}};
-  return table;
+Status remove_remote_or_guest(const Arguments& arguments) {
+  const bool is_guest = arguments.verb().ends_with("-guest");
+  if (arguments.words.size() != 1)
+    return usage_error(is_guest ? "cluster node remove-guest" : "cluster node remove-remote");
+  return cib_admin::run_edit(arguments, [&](const auto& context) {
+    return is_guest ? edit::remove_guest_node(context, arguments.words[0])
+                    : edit::remove_remote_node(context, arguments.words[0]);
+  });
 }
 
 }  // namespace
 
-bool is_cluster_node_subcommand(const std::string& word) { return cluster_node_subcommands().contains(word); }
-
-Status cluster_node_command(Arguments arguments) {
-  const auto verb = arguments.take();
-  if (!is_cluster_node_subcommand(verb)) return unknown_subcommand("cluster node", verb);
-  return cluster_node_subcommands().at(verb)(std::move(arguments));
+CommandTable cluster_node_table() {
+  return {
+      {"cluster node rename-cib", "NODE NAME", "--force", rename_cib_node,
+       "Update constraints, rules, fencing levels and fence devices after NODE has been renamed to NAME."},
+      {"cluster node clear", "NODE", "--force", clear_node,
+       "Delete a former cluster node from the CIB. With --force, NODE can be an offline node that is still in "
+       "cluster.conf.\n"
+       "Warning: power off the node before you delete it. Otherwise, its resources can become active on two nodes.",
+       without_preview(msg::pcs_cluster::effect_clear_node)},
+      {"cluster node add-remote",
+       "NAME [ADDRESS] [OPTION=VALUE...] [op ACTION OPTION=VALUE...]... [meta OPTION=VALUE...]",
+       "--no-default-ops --force", add_remote, help_of_next_row},
+      {"cluster node add-guest", "NAME RESOURCE [OPTION=VALUE...]", "", add_guest,
+       "Add a remote or guest node to a CIB file (-f) for use with Pacemaker.\n"
+       "Relevo itself does not support remote or guest nodes."},
+      {"cluster node delete-remote|remove-remote|delete-guest|remove-guest", "NAME", "--force", remove_remote_or_guest,
+       "Remove a remote node or a guest node from the CIB. --force removes all nodes with that name or address."},
+      {"cluster standby|unstandby", "[NODE...|--all]", "--all --wait", set_node_mode,
+       "Put nodes into standby mode, or take them out of it. These are aliases of 'node standby' and 'node "
+       "unstandby'."},
+  };
 }
 
 }  // namespace relevo::cli::pcs

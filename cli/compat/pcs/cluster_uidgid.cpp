@@ -1,10 +1,9 @@
 // Reads and writes the files in the uidgid.d directories. Source: corosync.conf(5), "uidgid".
-#include "cli/compat/pcs/cluster_uidgid.hpp"
-
 #include <algorithm>
 #include <filesystem>
 
 #include "cli/cluster_admin/config_target.hpp"
+#include "cli/compat/pcs/command_table.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "common/config/edit/editor.hpp"
 #include "common/config/edit/section_options.hpp"
@@ -71,18 +70,17 @@ Status write_access_entry(const io::Root& root, const AccessEntry& entry) {
   return io::write_file_durably(path, text + "}\n", 0644);
 }
 
-}  // namespace
+Status list_access_entries(const Arguments& arguments) {
+  const auto entries = read_access_entries(io::find_root(arguments.root));
+  for (const auto& entry : entries) fmt::print("UID/GID: uid={} gid={}\n", entry.uid, entry.gid);
+  if (entries.empty()) fmt::print(stderr, "No uidgids configured\n");
+  return {};
+}
 
-Status cluster_uidgid_command(Arguments arguments) {
+Status change_access_entry(const Arguments& arguments) {
   const auto root = io::find_root(arguments.root);
   auto entries = read_access_entries(root);
-  if (arguments.empty()) {
-    for (const auto& entry : entries) fmt::print("UID/GID: uid={} gid={}\n", entry.uid, entry.gid);
-    if (entries.empty()) fmt::print(stderr, "No uidgids configured\n");
-    return {};
-  }
-  const auto verb = arguments.take();
-  if (verb != "add" && verb != "delete" && verb != "remove") return unknown_subcommand("cluster uidgid", verb);
+  const auto& verb = arguments.verb();
   const auto wanted = parse_access_entry(arguments);
   if (!wanted) return pass(wanted.error());
   std::erase_if(entries, [&](const auto& entry) { return entry.uid != wanted->uid || entry.gid != wanted->gid; });
@@ -95,6 +93,20 @@ Status cluster_uidgid_command(Arguments arguments) {
     if (std::error_code error; !std::filesystem::remove(entry.path, error))
       return fail(msg::general::context(entry.path, error.message()));
   return {};
+}
+
+}  // namespace
+
+CommandTable uidgid_table() {
+  return {
+      {"cluster uidgid", "", "", list_access_entries,
+       "List the users and groups that may connect to the membership daemon on this node (the entries in uidgid.d).",
+       default_host_listing},
+      {"cluster uidgid add|delete|remove", "[uid=USER] [gid=NAME]", "", change_access_entry,
+       "Grant or revoke access to the membership daemon on this node. Run 'cluster reload' to apply the change.\n"
+       "Warning: users with this access can change the cluster key and force nodes to leave the cluster.",
+       writes_host_file},
+  };
 }
 
 }  // namespace relevo::cli::pcs

@@ -1,4 +1,4 @@
-// Matches a partial command line against the usage lines of the manual, and replaces placeholders by names.
+// Matches a partial command line against the declared commands, and replaces placeholders by names.
 #include "cli/compat/pcs/completion.hpp"
 
 #include <algorithm>
@@ -7,8 +7,9 @@
 
 #include <fmt/format.h>
 
-#include "cli/compat/pcs/arguments.hpp"
+#include "cli/compat/pcs/command_table.hpp"
 #include "cli/compat/pcs/manual.hpp"
+#include "cli/compat/pcs/pcs.hpp"
 #include "cli/session/session.hpp"
 #include "cli/support/completion.hpp"
 #include "cli/support/usage_match.hpp"
@@ -113,7 +114,7 @@ std::vector<std::string> expand_choice(const std::string& choice, const Completi
 std::vector<std::string> option_candidates(const CompletionLine& line) {
   auto names = command_words(line.typed).options;
   if (!names.empty()) return names;
-  names = args::completions(option_table(), line.partial);
+  names = args::completions(cib_admin::pcs_options(), line.partial);
   names.emplace_back("--help");  // handled before the options are parsed, so it is not in the table
   return names;
 }
@@ -124,16 +125,15 @@ int complete(const std::vector<std::string>& args, const std::vector<std::string
   const auto line = read_line();
   std::vector<std::string> candidates;
   if (line.typed.empty()) {
-    candidates = command_families();
+    candidates = subcommands_of({});
     candidates.insert(candidates.end(), others.begin(), others.end());
   } else {
     auto choices = next_words(all_usages(), line.typed);
-    // Commands outside the pcs manual have no usage lines here. Offer their subcommands, or resources and nodes.
-    if (const auto known = command_families();
-        std::find(known.begin(), known.end(), line.typed.front()) == known.end()) {
-      choices = command_words(line.typed).subcommands;
-      if (choices.empty()) choices = {"RESOURCE", "NODE"};
-    }
+    // The subcommands of a relevo command, such as `cluster key`, are in the table of that command.
+    if (!implements(line.typed))
+      for (auto& name : command_words(line.typed).subcommands) choices.push_back(std::move(name));
+    if (choices.empty() && std::ranges::count(subcommands_of({}), line.typed.front()) == 0)
+      choices = {"RESOURCE", "NODE"};
     if (line.partial.starts_with('-')) candidates = option_candidates(line);
     for (const auto& choice : choices)
       for (auto& word : expand_choice(choice, line)) candidates.push_back(std::move(word));

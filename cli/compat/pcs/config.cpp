@@ -3,7 +3,7 @@
 
 #include <fmt/format.h>
 
-#include "cli/compat/pcs/checkpoint.hpp"
+#include "cli/compat/pcs/command_table.hpp"
 #include "cli/compat/pcs/config_backup.hpp"
 #include "cli/compat/pcs/constraint_text.hpp"
 #include "cli/compat/pcs/emulated_version.hpp"
@@ -77,6 +77,14 @@ MembershipConfig read_membership(const Arguments& arguments) {
   return out;
 }
 
+Status show_config(const Arguments& arguments) {
+  if (!arguments.empty()) return usage_error("config show");
+  auto session = Session::open(arguments);
+  if (!session) return pass(session.error());
+  print_config(with_displayed_secrets(session->document(), arguments), arguments);
+  return {};
+}
+
 }  // namespace
 
 void print_config(const cib::Document& document, const Arguments& arguments) {
@@ -104,17 +112,24 @@ void print_config(const cib::Document& document, const Arguments& arguments) {
     print_config_section("Quorum:\n", indented(membership.quorum, "  "));
 }
 
-Status config_command(Arguments arguments) {
-  const auto verb = arguments.take();
-  if (verb == "checkpoint") return checkpoint_command(std::move(arguments));
-  if (verb == "backup") return config_backup(arguments);
-  if (verb == "restore") return config_restore(arguments);
-  if (!verb.empty() && verb != "show") return unknown_subcommand("config", verb);
-  if (!arguments.empty()) return usage_error("config show");
-  auto session = Session::open(arguments);
-  if (!session) return pass(session.error());
-  print_config(with_displayed_secrets(session->document(), arguments), arguments);
-  return {};
+CommandTable config_table() {
+  return {
+      {"config,config show|", "[show]", "--corosync_conf --show-secrets", show_config,
+       "Show the whole configuration as text.\n"
+       "With --show-secrets, root also sees the values of secret parameters.\n"
+       "Warning: the output always contains the passwords that are ordinary parameters.",
+       default_listing},
+      {"config backup", "[FILE]", "", config_backup,
+       "Write the configuration and the cluster key to an archive, or to standard output.\n"
+       "Warning: the archive contains the cluster key. Store it securely.\n"
+       "Example: relevo config backup cluster-backup",
+       writes_named_file},
+      {"config restore", "[FILE]", "--local", config_restore,
+       "Restore a backup from a file or from standard input.\n"
+       "If the cluster is running on this node, only the CIB configuration is restored. Otherwise, all files are "
+       "restored.\n"
+       "--local requires the cluster to be stopped on this node."},
+  };
 }
 
 }  // namespace relevo::cli::pcs

@@ -1,4 +1,4 @@
-// `pcs config`: prints the whole configuration, and dispatches the checkpoint, backup and restore subcommands.
+// `pcs config`: prints the whole configuration.
 #pragma once
 
 #include "cli/compat/pcs/arguments.hpp"
@@ -9,7 +9,5 @@ namespace relevo::cli::pcs {
 /// Prints the whole configuration. The cluster name, the Corosync nodes and the quorum settings come from the file
 /// given with --corosync_conf, or else from this node's cluster.conf or corosync.conf.
 void print_config(const cib::Document& document, const Arguments& arguments);
-/// Arguments after `config`: [show] | checkpoint ... | backup ... | restore ...
-Status config_command(Arguments arguments);
 
 }  // namespace relevo::cli::pcs

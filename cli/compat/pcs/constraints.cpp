@@ -1,12 +1,11 @@
-// The words of `constraint ...`; see constraints.hpp. What they do is resmgr/edit.
-#include "cli/compat/pcs/constraints.hpp"
-
+// Declares the `pcs constraint` commands and parses their operands. resmgr/edit implements the edits.
 #include <algorithm>
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
 #include "cli/cib_admin/run_edit.hpp"
+#include "cli/compat/pcs/command_table.hpp"
 #include "cli/compat/pcs/config_commands.hpp"
 #include "cli/compat/pcs/config_json.hpp"
 #include "cli/compat/pcs/config_listing.hpp"
@@ -50,13 +49,10 @@ Result<Read> read_options(const Words& all) {
   return Read{{all.begin(), first}, std::move(*pairs)};
 }
 
-bool is_listing(const std::string& word) {
-  return word.empty() || word == "config" || word == "show" || word == "list";
-}
-bool is_removal(const std::string& word) { return word == "delete" || word == "remove"; }
-
-void warn_of_old_word(const std::string& word, const std::string& command) {
-  if (word == "list" || word == "show") fmt::print(stderr, "{}\n", msg::pcs::deprecated_listing_command(command));
+void warn_of_old_word(const Arguments& arguments) {
+  if (!is_choice(arguments.verb(), "list|show")) return;
+  const auto group = join({arguments.command.begin(), arguments.command.end() - 1}, " ");
+  fmt::print(stderr, "{}\n", msg::pcs::deprecated_listing_command(group));
 }
 
 nlohmann::json as_json(const pugi::xml_node& node) {
@@ -89,7 +85,15 @@ Status print_listing(const Arguments& arguments, const std::string& tag, Constra
   });
 }
 
+/// Lists all constraints, or those of the type that the command names.
+Status list_constraints(const Arguments& arguments) {
+  warn_of_old_word(arguments);
+  const bool has_type = arguments.command.size() > 1 && is_choice(arguments.command[1], "colocation|order|ticket");
+  return print_listing(arguments, has_type ? "rsc_" + arguments.command[1] : "");
+}
+
 Status list_locations(Arguments arguments) {
+  warn_of_old_word(arguments);
   ConstraintListing listing;
   const auto by = arguments.take();
   if (!by.empty() && by != "resources" && by != "nodes") return usage_error("constraint location config");
@@ -145,16 +149,14 @@ Status remove_by_ids(const Arguments& arguments) {
                              [&](const auto& asked) { return edit::remove_constraints(asked, arguments.words); });
 }
 
-Status location(Arguments arguments) {
+Status remove_locations(const Arguments& arguments) {
+  if (arguments.empty()) return usage_error("constraint location delete");
+  return cib_admin::run_edit(arguments,
+                             [&](const auto& context) { return edit::remove_locations(context, arguments.words); });
+}
+
+Status add_location(Arguments arguments) {
   const auto first = arguments.take();
-  warn_of_old_word(first, "constraint location");
-  if (is_listing(first)) return list_locations(std::move(arguments));
-  if (is_removal(first)) {
-    if (arguments.empty()) return usage_error("constraint location delete");
-    return cib_admin::run_edit(arguments,
-                               [&](const auto& context) { return edit::remove_locations(context, arguments.words); });
-  }
-  if (first == "add") return location_with_id(arguments);
   const auto verb = arguments.take();
   if (verb == "rule") return location_rule(arguments, read_subject(first), true);
   if ((verb != "prefers" && verb != "avoids") || arguments.empty()) return usage_error("constraint location");
@@ -169,7 +171,11 @@ Status location(Arguments arguments) {
 }
 
 /// `A B sequential=false set C setoptions kind=Optional`.
-Status sets(const Arguments& arguments, edit::SetKind kind, const char* command) {
+Status add_sets(const Arguments& arguments) {
+  const auto& type = arguments.command[1];
+  const auto kind = type == "colocation" ? edit::SetKind::colocation
+                    : type == "order"    ? edit::SetKind::order
+                                         : edit::SetKind::ticket;
   const auto& all = arguments.words;
   const auto end = std::find(all.begin(), all.end(), "setoptions");
   const auto options = parse_pairs({end == all.end() ? end : end + 1, all.end()});
@@ -183,22 +189,19 @@ Status sets(const Arguments& arguments, edit::SetKind kind, const char* command)
     sets.push_back({resources, *set_options});
     if (first == end) break;
   }
-  if (arguments.empty()) return usage_error(command);
+  if (arguments.empty()) return usage_error(join(arguments.command, " "));
   return cib_admin::run_edit(arguments,
                              [&](const auto& asked) { return edit::add_set_constraint(asked, kind, sets, *options); });
 }
 
-Status colocation(Arguments arguments) {
-  const auto verb = arguments.take();
-  warn_of_old_word(verb, "constraint colocation");
-  if (is_listing(verb)) return print_listing(arguments, "rsc_colocation");
-  if (verb == "set") return sets(arguments, edit::SetKind::colocation, "constraint colocation set");
-  if (is_removal(verb)) {
-    if (arguments.words.size() != 2) return usage_error("constraint colocation delete");
-    return cib_admin::run_edit(arguments, [&](const edit::EditContext& asked) {
-      return edit::remove_colocation(asked, arguments.words[0], arguments.words[1]);
-    });
-  }
+Status remove_colocation(const Arguments& arguments) {
+  if (arguments.words.size() != 2) return usage_error("constraint colocation delete");
+  return cib_admin::run_edit(arguments, [&](const edit::EditContext& asked) {
+    return edit::remove_colocation(asked, arguments.words[0], arguments.words[1]);
+  });
+}
+
+Status add_colocation(const Arguments& arguments) {
   auto read = read_options(arguments.words);
   if (!read) return pass(read.error());
   const auto with = std::find(read->words.begin(), read->words.end(), "with");
@@ -208,7 +211,7 @@ Status colocation(Arguments arguments) {
   const bool has_role = right.size() > 1 && !edit::canonical_role(right[0]).empty() && !model::parse_score(right[1]);
   if (has_role) std::rotate(right.begin(), right.begin() + 1, right.begin() + 2);
   const std::size_t score_at = has_role ? 2 : 1;
-  if (verb != "add" || left.empty() || left.size() > 2 || right.empty() || right.size() > score_at + 1)
+  if (left.empty() || left.size() > 2 || right.empty() || right.size() > score_at + 1)
     return usage_error("constraint colocation add");
   const edit::ConstraintSide first{left.back(), left.size() == 2 ? left.front() : ""},
       second{right[0], has_role ? right[1] : ""};
@@ -221,17 +224,12 @@ Status colocation(Arguments arguments) {
       arguments, [&](const auto& asked) { return edit::colocate(asked, first, second, score, read->options); });
 }
 
-Status order(Arguments arguments) {
-  const auto verb = arguments.empty() ? std::string{} : arguments.words.front();
-  warn_of_old_word(verb, "constraint order");
-  if (verb == "set" || is_removal(verb) || is_listing(verb)) arguments.take();
-  if (is_listing(verb)) return print_listing(arguments, "rsc_order");
-  if (verb == "set") return sets(arguments, edit::SetKind::order, "constraint order set");
-  if (is_removal(verb)) {
-    if (arguments.empty()) return usage_error("constraint order delete");
-    return cib_admin::run_edit(arguments,
-                               [&](const auto& asked) { return edit::remove_orders(asked, arguments.words); });
-  }
+Status remove_orders(const Arguments& arguments) {
+  if (arguments.empty()) return usage_error("constraint order delete");
+  return cib_admin::run_edit(arguments, [&](const auto& asked) { return edit::remove_orders(asked, arguments.words); });
+}
+
+Status add_order(Arguments arguments) {
   // These two words are short forms of the option. The first three arguments cannot be options.
   for (std::size_t i = 3; i < arguments.words.size(); ++i) {
     auto& word = arguments.words[i];
@@ -250,15 +248,12 @@ Status order(Arguments arguments) {
   });
 }
 
-Status ticket(Arguments arguments) {
-  const auto verb = arguments.take();
-  warn_of_old_word(verb, "constraint ticket");
-  if (is_listing(verb)) return print_listing(arguments, "rsc_ticket");
-  if (verb == "set") return sets(arguments, edit::SetKind::ticket, "constraint ticket set");
+Status change_ticket(const Arguments& arguments) {
+  const auto& verb = arguments.verb();
   auto read = read_options(arguments.words);
   if (!read) return pass(read.error());
   const auto& words = read->words;
-  if (is_removal(verb) && words.size() == 2 && read->options.empty())
+  if (verb != "add" && words.size() == 2 && read->options.empty())
     return cib_admin::run_edit(arguments,
                                [&](const auto& asked) { return edit::remove_ticket(asked, words[0], words[1]); });
   if (verb != "add" || words.size() < 2 || words.size() > 3) return usage_error("constraint ticket");
@@ -267,13 +262,14 @@ Status ticket(Arguments arguments) {
       arguments, [&](const auto& asked) { return edit::add_ticket_constraint(asked, words[0], party, read->options); });
 }
 
-Status rule(Arguments arguments) {
-  const auto verb = arguments.take();
-  if (verb == "add" && !arguments.empty()) {
-    const auto constraint = arguments.take();
-    return location_rule(arguments, {constraint, false}, false);
-  }
-  if (!is_removal(verb) || arguments.empty()) return usage_error("constraint rule");
+Status add_rule(Arguments arguments) {
+  if (arguments.empty()) return usage_error("constraint rule");
+  const auto constraint = arguments.take();
+  return location_rule(arguments, {constraint, false}, false);
+}
+
+Status remove_rules(const Arguments& arguments) {
+  if (arguments.empty()) return usage_error("constraint rule");
   return cib_admin::run_edit(arguments, [&](const auto& asked) { return edit::remove_rules(asked, arguments.words); });
 }
 
@@ -297,18 +293,86 @@ Status references(const Arguments& arguments) {
 
 }  // namespace
 
-Status constraint_command(Arguments arguments) {
-  const auto verb = arguments.take();
-  warn_of_old_word(verb, "constraint");
-  if (is_listing(verb)) return print_listing(arguments, "");
-  if (verb == "location") return location(std::move(arguments));
-  if (verb == "colocation") return colocation(std::move(arguments));
-  if (verb == "order") return order(std::move(arguments));
-  if (verb == "ticket") return ticket(std::move(arguments));
-  if (verb == "rule") return rule(std::move(arguments));
-  if (verb == "ref") return references(arguments);
-  if (is_removal(verb)) return remove_by_ids(arguments);
-  return unknown_subcommand("constraint", verb);
+CommandTable constraint_table() {
+  return {
+      {"constraint,constraint config|show|list|", "[config]", "--full --all --output-format", list_constraints,
+       "List all constraints. --full shows their IDs, and --all includes expired rules.", default_listing},
+      {"constraint location", "RESOURCE prefers|avoids NODE[=SCORE]...", "--force", add_location,
+       "Make a resource prefer or avoid the named nodes. The default score is INFINITY.\n"
+       "To apply the constraint to all resources whose names match a pattern, write 'regexp%PATTERN' as the "
+       "resource.\n"
+       "Example: relevo constraint location web prefers node1=100"},
+      {"constraint location",
+       "RESOURCE rule [id=ID] [constraint-id=ID] [score=SCORE|score-attribute=NAME] "
+       "[role=Started|Promoted|Unpromoted] [resource-discovery=always|never|exclusive] EXPRESSION", "--force",
+       add_location, help_of_next_row},
+      {"constraint rule add", "CONSTRAINT [id=ID] [score=SCORE|score-attribute=NAME] [role=ROLE] EXPRESSION", "--force",
+       add_rule,
+       "Create a rule-based location constraint, or add a rule to an existing one. EXPRESSION is one of:\n"
+       "  ATTRIBUTE eq|ne|lt|gt|lte|gte [string|integer|number|version] VALUE\n"
+       "  defined|not_defined ATTRIBUTE\n"
+       "  date gt|lt DATE\n"
+       "  date in_range [DATE] to DATE\n"
+       "  date in_range DATE to duration hours=8\n"
+       "  date-spec hours=9-16 weekdays=1-5\n"
+       "  EXPRESSION and|or EXPRESSION\n"
+       "  ( EXPRESSION )\n"
+       "The attribute '#uname' contains the node name.\n"
+       "Pass the expression as separate words or as one quoted string.\n"
+       "Inside a quoted expression, put double quotes around values that contain spaces.\n"
+       "A rule can have up to 1000 expressions, 32 levels of nesting and 1000000 bytes.\n"
+       "Example: relevo constraint location web rule score=-INFINITY not_defined pingd"},
+      {"constraint location add", "ID RESOURCE NODE [SCORE|score=SCORE] [resource-discovery=always|never|exclusive]",
+       "--force", location_with_id,
+       "Create a location constraint with the given ID. The default score is INFINITY.\n"
+       "The new constraint replaces existing constraints for the same resource and node."},
+      {"constraint location delete|remove", "ID...", "", remove_locations, "Delete location constraints by ID."},
+      {"constraint location,constraint location config|show|list|",
+       "[config [resources [RESOURCE...]|nodes [NODE...]]]", "--full --all --output-format", list_locations,
+       "List the location constraints, grouped by resource or by node.", default_listing},
+      {"constraint colocation add",
+       "[ROLE] RESOURCE with [ROLE] RESOURCE [SCORE|score=SCORE] [id=ID] [influence=true|false] "
+       "[node-attribute=NAME]", "--force", add_colocation,
+       "Colocate the first resource with the second. A negative score keeps them on different nodes.\n"
+       "ROLE is Promoted, Unpromoted, Started or Stopped.\n"
+       "Example: relevo constraint colocation add web with VIP"},
+      {"constraint colocation set",
+       "RESOURCE... [sequential=true|false] [role=ROLE] [set RESOURCE... ]... [setoptions [id=ID] [score=SCORE] "
+       "[influence=true|false]]", "--force", add_sets,
+       "Create a colocation constraint for one or more sets of resources."},
+      {"constraint colocation delete|remove", "RESOURCE RESOURCE", "", remove_colocation,
+       "Delete the colocation constraints between two resources."},
+      {"constraint order",
+       "[ACTION] RESOURCE then [ACTION] RESOURCE [kind=Mandatory|Optional|Serialize] [symmetrical=true|false] "
+       "[require-all=true|false] [id=ID]", "--force", add_order,
+       "Create an ordering constraint. By default, the second resource starts after the first and stops before it.\n"
+       "ACTION is start, stop, promote or demote.\n"
+       "Example: relevo constraint order VIP then web"},
+      {"constraint order set",
+       "RESOURCE... [sequential=true|false] [require-all=true|false] [action=ACTION] [set RESOURCE... ]... "
+       "[setoptions [id=ID] [kind=KIND] [symmetrical=true|false]]", "--force", add_sets,
+       "Create an ordering constraint for one or more sets of resources."},
+      {"constraint order delete|remove", "RESOURCE...", "", remove_orders,
+       "Remove resources from all ordering constraints."},
+      {"constraint ticket add", "TICKET [ROLE] RESOURCE [loss-policy=fence|stop|freeze|demote] [id=ID]", "--force",
+       change_ticket, "Allow a resource to run only while TICKET is granted to the cluster."},
+      {"constraint ticket set",
+       "RESOURCE... [role=ROLE] [set RESOURCE... ]... setoptions ticket=TICKET [loss-policy=POLICY] [id=ID]", "--force",
+       add_sets, "Allow sets of resources to run only while TICKET is granted to the cluster."},
+      {"constraint ticket delete|remove", "TICKET RESOURCE", "", change_ticket,
+       "Delete a ticket constraint from a resource."},
+      {"constraint colocation|order|ticket,constraint colocation|order|ticket config|show|list|", "[config]",
+       "--full --output-format", list_constraints, "List the constraints of one type. --full shows their IDs.",
+       default_listing},
+      {"constraint delete|remove", "ID...", "", remove_by_ids,
+       "Delete constraints by ID. Run 'constraint --full' to see the IDs."},
+      {"constraint rule delete|remove", "ID...", "", remove_rules,
+       "Delete rules by ID. Run 'constraint --full' to see the IDs."},
+      {"constraint ref", "RESOURCE...", "", references, "List the constraints that refer to a resource.", read_only},
+      usage_fallback("constraint colocation", "constraint colocation add"),
+      usage_fallback("constraint ticket", "constraint ticket"),
+      usage_fallback("constraint rule", "constraint rule"),
+  };
 }
 
 }  // namespace relevo::cli::pcs

@@ -1,48 +1,18 @@
-// Parses the manual text (manual_text.hpp) and searches its usage lines.
+// Builds the usage lines from the command table, and searches them for help topics.
 #include "cli/compat/pcs/manual.hpp"
 
 #include <algorithm>
-#include <cctype>
-#include <map>
+#include <utility>
 
 #include <fmt/format.h>
 
-#include "cli/compat/pcs/manual_text.hpp"
+#include "cli/compat/pcs/command_table.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/pcs.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
-
-/// One entry of the manual: consecutive usage lines and the indented description that follows them.
-struct ManualEntry {
-  std::vector<std::string> usages;  ///< several commands may share one description
-  std::string description;
-};
-
-const std::vector<ManualEntry>& manual_entries() {
-  static const std::vector<ManualEntry> all = [] {
-    std::vector<ManualEntry> out;
-    for (const auto text :
-         {manual_of_resources(), manual_of_configuration(), manual_of_fencing(), manual_of_other_commands()}) {
-      bool is_new = true;
-      for (const auto& line : split(text, '\n')) {
-        if (trim(line).empty()) continue;
-        if (line.front() == ' ') {
-          out.back().description += line + "\n";
-          is_new = true;
-          continue;
-        }
-        if (is_new) out.emplace_back();
-        out.back().usages.push_back(line);
-        is_new = false;
-      }
-    }
-    return out;
-  }();
-  return all;
-}
 
 /// Splits a usage line into words. Alternatives such as `prefers|avoids` become separate words.
 std::vector<std::string> fixed_words(const std::string& usage) {
@@ -65,34 +35,14 @@ bool usage_matches(const std::string& usage, const std::vector<std::string>& typ
 }
 
 std::string help_for(const std::vector<std::string>& typed) {
-  std::string out;
-  for (const auto& entry : manual_entries()) {
-    std::string usages;
-    for (const auto& usage : entry.usages)
-      if (usage_matches(usage, typed)) usages += fmt::format("{}\n", usage);
-    if (!usages.empty()) out += usages + entry.description;
+  std::string out, usages;
+  for (const auto& command : command_table()) {
+    if (command.summary.empty()) continue;
+    if (const auto usage = usage_line(command); usage_matches(usage, typed)) usages += usage + "\n";
+    if (usages.empty() || command.summary == help_of_next_row) continue;
+    out += std::exchange(usages, {}) + "  " + join(split(command.summary, '\n'), "\n  ") + "\n";
   }
   return out;
-}
-
-/// Returns the alternative to a pcs command that Relevo does not implement. It is empty for any other command.
-UserMessage alternative_to(std::string_view command) {
-  static const std::map<std::string_view, MessageCode<0>> alternatives{
-      {"stonith update-scsi-devices", msg::pcs::alternative_stonith_update_scsi_devices},
-      {"config export", msg::pcs::alternative_config_export},
-      {"status qdevice", msg::pcs::alternative_status_qdevice},
-      {"status booth", msg::pcs::alternative_status_booth},
-      {"status groups", msg::pcs::alternative_status_groups},
-      {"cluster authkey", msg::pcs::alternative_cluster_authkey},
-      {"cluster kill", msg::pcs::alternative_cluster_kill},
-      {"cluster quorum", msg::pcs::alternative_cluster_quorum},
-      {"client", msg::pcs::alternative_client},
-      {"booth", msg::pcs::alternative_booth},
-      {"dr", msg::pcs::alternative_dr},
-      {"qdevice", msg::pcs::alternative_qdevice},
-  };
-  const auto found = alternatives.find(command);
-  return found == alternatives.end() ? UserMessage() : found->second();
 }
 
 const char* const introduction =
@@ -125,77 +75,45 @@ std::string help_text(const std::vector<std::string>& typed) {
   return introduction;
 }
 
-tl::unexpected<Error> usage_error(std::string_view command) {
+std::string usage_line(const CommandDeclaration& command) {
+  auto line = command.arguments.empty() ? command.name : command.name + " " + command.arguments;
+  for (const auto& name : command.options)
+    for (const auto& option : cib_admin::pcs_options()) {
+      if (option.names.front() != name || command.arguments.find(name) != std::string::npos) continue;
+      if (option.value == args::Value::after_equals)
+        line += fmt::format(" [{}[={}]]", name, option.placeholder);
+      else
+        line += fmt::format(" [{}]", trim(name + " " + option.placeholder));
+    }
+  return line;
+}
+
+std::vector<std::string> all_usages() {
   std::vector<std::string> usages;
-  for (const auto& entry : manual_entries())
-    for (const auto& usage : entry.usages)
-      if (usage_matches(usage, words(command))) usages.push_back(usage);
+  for (const auto& command : command_table())
+    if (!command.summary.empty()) usages.push_back(usage_line(command));
+  return usages;
+}
+
+tl::unexpected<Error> usage_error(std::string_view command) {
+  auto usages = all_usages();
+  std::erase_if(usages, [command](const auto& usage) { return !usage_matches(usage, words(command)); });
   // An optional keyword, such as `config`, selects no usage line.
   if (const auto last = command.rfind(' '); usages.empty() && last != std::string_view::npos)
     return usage_error(command.substr(0, last));
   return fail(ErrorKind::invalid, msg::pcs::invalid_arguments(join(usages, "\n  ")));
 }
 
-bool is_unimplemented(const std::string& command) { return !alternative_to(command).empty(); }
-
 tl::unexpected<Error> unknown_subcommand(const std::string& command_group, const std::string& word) {
   const auto command = command_group.empty() ? word : fmt::format("{} {}", command_group, word);
-  if (const auto alternative = alternative_to(command); !alternative.empty())
-    return fail(ErrorKind::unsupported, msg::pcs::unimplemented_command(command, alternative));
-  // Collect the valid subcommands from the next word of each usage line. Skip placeholders and optional parts.
-  const auto depth = words(command_group).size();
-  std::vector<std::string> known;
-  for (const auto& entry : manual_entries())
-    for (const auto& usage : entry.usages) {
-      const auto parts = words(usage);
-      if (!usage_matches(usage, words(command_group)) || parts.size() <= depth ||
-          to_lower(parts[depth]) != parts[depth] || parts[depth].starts_with('['))
-        continue;
-      for (const auto& choice : split(parts[depth], '|'))
-        if (std::find(known.begin(), known.end(), choice) == known.end()) known.push_back(choice);
-    }
+  for (const auto& row : command_table())
+    if (row.name == command && row.traits.alternative != nullptr)
+      return fail(ErrorKind::unsupported, msg::pcs::unimplemented_command(command, (*row.traits.alternative)()));
+  const auto known = subcommands_of(words(command_group));
   if (word.empty()) return fail(ErrorKind::invalid, msg::pcs::subcommand_missing(command_group, join(known, ", ")));
   if (const auto suggestion = did_you_mean(word, known))
     return fail(ErrorKind::invalid, msg::pcs::unknown_command(command, msg::general::did_you_mean(*suggestion)));
   return fail(ErrorKind::invalid, msg::pcs::unknown_command_with_choices(command, join(known, ", ")));
-}
-
-std::vector<std::string> all_usages() {
-  std::vector<std::string> out;
-  for (const auto& entry : manual_entries()) out.insert(out.end(), entry.usages.begin(), entry.usages.end());
-  return out;
-}
-
-bool is_read_only_usage(const std::string& usage) {
-  static const std::vector<std::string> verbs{"Check", "Compare", "List", "Print", "Show", "Wait"};
-  return std::ranges::any_of(manual_entries(), [&usage](const auto& entry) {
-    if (std::ranges::count(entry.usages, usage) == 0) return false;
-    const auto start = words(entry.description);
-    return start.size() > 1 && std::ranges::count(verbs, start[0]) != 0 && start[1] != "or";
-  });
-}
-
-std::vector<std::string> options_in_usages(const std::vector<std::string>& usages) {
-  std::vector<std::string> out;
-  for (const auto& usage : usages) {
-    for (auto at = usage.find("--"); at != std::string::npos; at = usage.find("--", at + 2)) {
-      const auto end = std::min(usage.find_first_of(" []|=", at), usage.size());
-      const bool has_value =
-          end + 1 < usage.size() && usage[end] == ' ' && std::isalpha(static_cast<unsigned char>(usage[end + 1])) != 0;
-      auto option = usage.substr(at, end - at) + (has_value ? "=" : "");
-      if (std::find(out.begin(), out.end(), option) == out.end()) out.push_back(std::move(option));
-    }
-  }
-  return out;
-}
-
-std::vector<std::string> command_families() {
-  std::vector<std::string> out;
-  for (const auto& entry : manual_entries())
-    for (const auto& usage : entry.usages)
-      if (const auto first = words(usage).front(); std::find(out.begin(), out.end(), first) == out.end())
-        out.push_back(first);
-  return out;
 }
 
 }  // namespace relevo::cli::pcs

@@ -1,10 +1,11 @@
-// The words of `node ...`; see node.hpp. What they do is resmgr/edit/nodes.
+// Declares and implements the `pcs node` commands. resmgr/edit/nodes implements the edits.
 #include "cli/compat/pcs/node.hpp"
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
 #include "cli/cib_admin/run_edit.hpp"
+#include "cli/compat/pcs/command_table.hpp"
 #include "cli/compat/pcs/config_commands.hpp"
 #include "cli/compat/pcs/config_json.hpp"
 #include "cli/compat/pcs/config_listing.hpp"
@@ -62,19 +63,43 @@ Status node_pairs(Arguments arguments, edit::NodeBlock block) {
                              [&](const auto& asked) { return edit::set_node_pairs(asked, node, block, *pairs); });
 }
 
+int node_attribute(const Arguments& arguments) {
+  const auto done = node_pairs(arguments, edit::NodeBlock::attributes);
+  if (done) return 0;
+  const int code = report_failure(done.error());
+  // pcs exits with 2 if the attribute to remove does not exist.
+  return arguments.words.size() > 1 && done.error().kind == ErrorKind::not_found ? 2 : code;
+}
+
+Status node_utilization(const Arguments& arguments) { return node_pairs(arguments, edit::NodeBlock::utilization); }
+
 }  // namespace
 
-Status node_command(Arguments arguments) {
-  const auto verb = arguments.take();
+Status set_node_mode(const Arguments& arguments) {
   using node_admin::NodeMode;
-  if (verb == "standby" || verb == "unstandby")
-    return node_admin::set_mode(arguments, {arguments.words, arguments.all}, NodeMode::standby, verb == "standby");
-  if (verb == "maintenance" || verb == "unmaintenance")
-    return node_admin::set_mode(arguments, {arguments.words, arguments.all}, NodeMode::maintenance,
-                                verb == "maintenance");
-  if (verb == "attribute") return node_pairs(std::move(arguments), edit::NodeBlock::attributes);
-  if (verb == "utilization") return node_pairs(std::move(arguments), edit::NodeBlock::utilization);
-  return unknown_subcommand("node", verb);
+  const auto mode = arguments.verb().ends_with("standby") ? NodeMode::standby : NodeMode::maintenance;
+  return node_admin::set_mode(arguments, {arguments.words, arguments.all}, mode, !arguments.verb().starts_with("un"));
+}
+
+CommandTable node_table() {
+  return {
+      {"node standby|unstandby", "[NODE...|--all]", "--all --wait", set_node_mode,
+       "Move all resources off a node (standby), or allow the node to run resources again (unstandby).\n"
+       "Example: relevo node standby node1"},
+      {"node maintenance|unmaintenance", "[NODE...|--all]", "--all --wait", set_node_mode,
+       "Put a node into maintenance mode, or take it out of maintenance mode.\n"
+       "In maintenance mode, the resources keep running but are not recovered if they fail."},
+      {"node attribute", "[NODE]", "--name --output-format", node_attribute, "Show node attributes.", read_only},
+      {"node attribute", "NODE NAME=VALUE...", "--force", node_attribute,
+       "Set node attributes for use in rules. An empty value removes an attribute.\n"
+       "Example: relevo node attribute node1 site=east"},
+      {"node utilization", "[NODE]", "--name --output-format", node_utilization,
+       "Show node utilization attributes (the capacity that each node provides).", read_only},
+      {"node utilization", "NODE NAME=NUMBER...", "", node_utilization,
+       "Set the utilization attributes of a node. Utilization is ignored unless the placement-strategy property is "
+       "set.\n"
+       "Example: relevo node utilization node1 cpu=8 ram=32000"},
+  };
 }
 
 }  // namespace relevo::cli::pcs

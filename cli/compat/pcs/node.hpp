@@ -6,7 +6,7 @@
 
 namespace relevo::cli::pcs {
 
-/// words after `node`: VERB [NODE...]; without a node the local one, with --all every one.
-Status node_command(Arguments arguments);
+/// Arguments: [NODE...]. Without a node, the command applies to this node, or with --all to every node.
+Status set_node_mode(const Arguments& arguments);
 
 }  // namespace relevo::cli::pcs

@@ -1,34 +1,19 @@
-// The first word of a pcs-like command; see pcs.hpp.
+// Parses a pcs command line, and runs the row of the command table that it selects.
 #include "cli/compat/pcs/pcs.hpp"
 
 #include <unistd.h>
 
 #include <algorithm>
-#include <functional>
-#include <map>
 
 #include <fmt/format.h>
 
-#include "cli/compat/pcs/arguments.hpp"
 #include "cli/compat/pcs/capabilities.hpp"
-#include "cli/compat/pcs/cib_element.hpp"
-#include "cli/compat/pcs/cluster_cib.hpp"
-#include "cli/compat/pcs/config.hpp"
-#include "cli/compat/pcs/constraints.hpp"
+#include "cli/compat/pcs/command_table.hpp"
 #include "cli/compat/pcs/emulated_version.hpp"
 #include "cli/compat/pcs/manual.hpp"
-#include "cli/compat/pcs/node.hpp"
 #include "cli/compat/pcs/option_check.hpp"
-#include "cli/compat/pcs/plan_option.hpp"
-#include "cli/compat/pcs/property.hpp"
-#include "cli/compat/pcs/qdevice.hpp"
-#include "cli/compat/pcs/resource.hpp"
-#include "cli/compat/pcs/resource_state.hpp"
-#include "cli/compat/pcs/status.hpp"
-#include "cli/compat/pcs/status_query.hpp"
-#include "cli/compat/pcs/stonith.hpp"
-#include "cli/compat/pcs/tag.hpp"
 #include "cli/session/user_file.hpp"
+#include "cli/support/selected_options.hpp"
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/pcs.hpp"
@@ -36,24 +21,6 @@
 
 namespace relevo::cli::pcs {
 namespace {
-
-using Command = std::function<Status(Arguments)>;
-
-const std::map<std::string, Command>& top_level_commands() {
-  static const std::map<std::string, Command> table{
-      {"property", property_command}, {"resource", resource_command}, {"constraint", constraint_command},
-      {"node", node_command},         {"status", status_command},     {"stonith", stonith_command},
-      {"cluster", cluster_command},   {"tag", tag_command},           {"alert", alert_command},
-      {"acl", acl_command},           {"config", config_command},     {"qdevice", qdevice_command},
-      {"cib", cib_element_command},
-  };
-  return table;
-}
-
-int report(const Error& error) {
-  fmt::print(stderr, "Error: {}\n", error.message);
-  return 1;
-}
 
 /// The words before the wish for help; nothing when there is no such wish.
 std::optional<std::vector<std::string>> asks_for_help(const std::vector<std::string>& args) {
@@ -66,23 +33,67 @@ std::optional<std::vector<std::string>> asks_for_help(const std::vector<std::str
 }
 
 /// As in pcs, -f starts from an empty CIB if the file does not exist.
-Status create_missing_cib_file(const Arguments& arguments) {
+Status create_missing_cib_file(const Route& route, const Arguments& arguments) {
   if (!arguments.given.contains("-f") || arguments.file == "-" || io::file_exists(arguments.file)) return {};
-  if (arguments.plan || !reads_cib(arguments)) return {};
+  if (arguments.plan || !reads_cib(route)) return {};
   const cib::Document empty;
   xml::set_attribute(empty.root(), "epoch", "1");
   return session::write_user_file(arguments.file, empty.text(), 0600);
 }
 
+int run_route(const Route& route, Arguments arguments) {
+  const auto operands = arguments.words.begin() + static_cast<std::ptrdiff_t>(route.length);
+  arguments.command.assign(arguments.words.begin(), operands);
+  arguments.words.erase(arguments.words.begin(), operands);
+  auto done = check_options(route, arguments);
+  if (done) done = create_missing_cib_file(route, arguments);
+  if (!done) return report_failure(done.error());
+  const auto* handler = route.command == nullptr ? nullptr : &route.command->run;
+  if (const auto* run = std::get_if<ExitCodeHandler>(handler)) return (*run)(std::move(arguments));
+  if (const auto* run = std::get_if<StatusHandler>(handler))
+    done = (*run)(std::move(arguments));
+  else if (handler == nullptr)
+    done = unknown_subcommand(join(arguments.command, " "), arguments.take());
+  else
+    done = unknown_subcommand("", route.command->name);
+  return done ? 0 : report_failure(done.error());
+}
+
 }  // namespace
 
-const std::vector<std::string>& verbs() {
-  static const std::vector<std::string> names = [] {
-    std::vector<std::string> list;
-    for (const auto& [name, command] : top_level_commands()) list.push_back(name);
-    return list;
-  }();
+std::vector<std::string> verbs() {
+  std::vector<std::string> names;
+  for (const auto& command : command_table())
+    for (const auto& name : split(words(command.name).front(), '|'))
+      if (std::ranges::count(names, name) == 0) names.push_back(name);
   return names;
+}
+
+bool implements(const std::vector<std::string>& args) {
+  return std::ranges::any_of(command_table(), [&args](const auto& command) {
+    return (command.run.index() != 0 || command.traits.alternative != nullptr) && command.matched_words(args) != 0 &&
+           (!command.traits.needs_file || select_options(args, {}, {"-f"}).has("-f"));
+  });
+}
+
+std::vector<std::string> with_command_first(const std::vector<std::string>& args) {
+  const auto& table = cib_admin::pcs_options();
+  const auto parsed = args::parse(args, table, {});
+  // An operand can start with a dash only after `--`, which must then stay before it.
+  const auto dashed =
+      std::ranges::find_if(parsed.operands, [](const auto& word) { return word.size() > 1 && word.starts_with('-'); });
+  std::vector ordered(parsed.operands.begin(), dashed);
+  for (const auto& match : parsed.options) {
+    const auto joined = match.name + "=" + match.value.value_or("");
+    const bool is_joined = match.value && std::ranges::count(args, joined) != 0;
+    ordered.push_back(is_joined ? joined : match.name);
+    if (match.value && !is_joined) ordered.push_back(*match.value);
+  }
+  if (dashed != parsed.operands.end()) ordered.emplace_back("--");
+  ordered.insert(ordered.end(), dashed, parsed.operands.end());
+  if (parsed.error)
+    ordered.insert(ordered.end(), args.begin() + static_cast<std::ptrdiff_t>(parsed.error->position), args.end());
+  return ordered;
 }
 
 int run(const std::vector<std::string>& args) {
@@ -90,7 +101,7 @@ int run(const std::vector<std::string>& args) {
     fmt::print("{}", help_text(*words));
     return 0;
   }
-  if (const auto known = check_emulated_version(); !known) return report(known.error());
+  if (const auto known = check_emulated_version(); !known) return report_failure(known.error());
   if (std::find(args.begin(), args.end(), "--version") != args.end()) {
     // Programs ask which commands they can use.
     fmt::print("{}\n", emulated_version());
@@ -102,34 +113,15 @@ int run(const std::vector<std::string>& args) {
     fmt::print(stderr, "{}", help_text({}));
     return 1;
   }
-  // A command that is not there has options that nobody knows either.
-  for (std::size_t depth = 1; depth <= 2 && depth <= args.size(); ++depth)
-    if (const auto command = join({args.begin(), args.begin() + static_cast<std::ptrdiff_t>(depth)}, " ");
-        is_unimplemented(command) && !top_level_commands().contains(command))
-      return report(unknown_subcommand("", command).value());
-  auto arguments = parse_arguments(args);
-  if (!arguments) return report(arguments.error());
-  if (const auto allowed = check_plan_option(*arguments); !allowed) return report(allowed.error());
-  if (const auto allowed = check_options(*arguments); !allowed) return report(allowed.error());
-  if (const auto created = create_missing_cib_file(*arguments); !created) return report(created.error());
-  const auto verb = arguments->take();
-  if (verb == "status" && !arguments->empty() && arguments->words.front() == "query") {
-    const auto is_true = status_query(std::move(*arguments));
-    if (!is_true) return report(is_true.error());
-    return *is_true ? 0 : 2;
-  }
-  // An agent that is run by hand ends the command with its own code.
-  if (verb == "resource" && !arguments->empty() && arguments->words.front().starts_with("debug-"))
-    return resource_debug(std::move(*arguments));
-  const auto found = top_level_commands().find(verb);
-  if (found == top_level_commands().end()) return report(unknown_subcommand("", verb).value());
-  const bool sets_attribute = verb == "node" && arguments->words.size() > 2 && arguments->words.front() == "attribute";
-  const auto ok = found->second(std::move(*arguments));
-  if (ok) return 0;
-  // As pcs ends when it shall take away an attribute that is not there.
-  const bool was_missing = sets_attribute && ok.error().kind == ErrorKind::not_found;
-  const int code = report(ok.error());
-  return was_missing ? 2 : code;
+  // The options of a command that Relevo does not implement are unknown too, so it is reported before parsing.
+  if (const auto* command = find_route(args).command; command != nullptr && command->run.index() == 0)
+    return report_failure(unknown_subcommand("", command->name).value());
+  auto arguments = cib_admin::parse_arguments(args, cib_admin::pcs_options());
+  if (!arguments) return report_failure(arguments.error());
+  // Every program of the cluster works on the file that CIB_file names.
+  arguments->file = session::selected_file(arguments->file);
+  const auto route = find_route(arguments->words);
+  return run_route(route, std::move(*arguments));
 }
 
 }  // namespace relevo::cli::pcs

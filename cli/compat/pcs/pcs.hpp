@@ -10,7 +10,14 @@ namespace relevo::cli::pcs {
 /// Returns the exit code: 0 done, 1 refused or failed (the reason is on standard error).
 int run(const std::vector<std::string>& args);
 
-/// The first words that run() knows, for "did you mean" and completion.
-const std::vector<std::string>& verbs();
+/// Returns the first words of the commands in the table, including the hidden ones.
+[[nodiscard]] std::vector<std::string> verbs();
+
+/// Returns whether run() answers the command at the start of `args`. For `cluster start`, a relevo command does.
+[[nodiscard]] bool implements(const std::vector<std::string>& args);
+
+/// Moves the options behind the operands for a relevo command, because pcs accepts options before the command name.
+/// From the first option that pcs does not know, the order is unchanged.
+[[nodiscard]] std::vector<std::string> with_command_first(const std::vector<std::string>& args);
 
 }  // namespace relevo::cli::pcs

@@ -1,4 +1,4 @@
-// The words of `property ...`; see property.hpp. What they do is resmgr/edit/properties.
+// Declares and implements the `pcs property` commands. resmgr/edit/properties implements the edits.
 #include "cli/compat/pcs/property.hpp"
 
 #include <algorithm>
@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/cib_admin/run_edit.hpp"
+#include "cli/compat/pcs/command_table.hpp"
 #include "cli/compat/pcs/config_commands.hpp"
 #include "cli/compat/pcs/config_json.hpp"
 #include "cli/compat/pcs/config_listing.hpp"
@@ -35,7 +36,7 @@ Status check_writable(const Arguments& arguments, const std::string& name) {
   return fail(ErrorKind::invalid, msg::pcs_config::property_maintained(name));
 }
 
-Status set(const Arguments& arguments) {
+Status set_properties(const Arguments& arguments) {
   auto pairs = parse_pairs(arguments.words);
   if (!pairs) return pass(pairs.error());
   if (pairs->empty()) return usage_error("property set");
@@ -44,7 +45,7 @@ Status set(const Arguments& arguments) {
   return cib_admin::run_edit(arguments, [&](const auto& asked) { return edit::set_properties(asked, *pairs); });
 }
 
-Status unset(const Arguments& arguments) {
+Status unset_properties(const Arguments& arguments) {
   if (arguments.empty()) return usage_error("property unset");
   for (const auto& name : arguments.words) {
     if (auto writable = check_writable(arguments, name); !writable) return writable;
@@ -122,7 +123,7 @@ Status show_property_defaults(const Arguments& arguments) {
   return {};
 }
 
-Status config(const Arguments& arguments) {
+Status show_properties(const Arguments& arguments) {
   if (arguments.has("--defaults")) {
     if (arguments.all || arguments.options.contains("--output-format")) return usage_error("property config");
     return show_property_defaults(arguments);
@@ -149,7 +150,7 @@ void print_property_description(const model::ClusterOption& option) {
   if (!option.default_value.empty()) fmt::print("  Default: {}\n", option.default_value);
 }
 
-Status describe(const Arguments& arguments) {
+Status describe_properties(const Arguments& arguments) {
   const auto format = output_format(arguments);
   if (!format) return pass(format.error());
   if (*format == OutputFormat::cmd) return usage_error("property describe");
@@ -177,14 +178,22 @@ const char* property_type_name(model::OptionType type) {
   return "string";
 }
 
-Status property_command(Arguments arguments) {
-  const auto verb = arguments.take();
-  if (verb == "set") return set(arguments);
-  if (verb == "unset") return unset(arguments);
-  if (verb.empty() || verb == "config" || verb == "show" || verb == "list") return config(arguments);
-  if (verb == "describe") return describe(arguments);
-  if (verb == "defaults") return show_property_defaults(arguments);
-  return unknown_subcommand("property", verb);
+CommandTable property_table() {
+  return {
+      {"property,property config|show|list|", "[config] [NAME...]", "--all --defaults --output-format", show_properties,
+       "Show the cluster properties that are set.\n"
+       "--all includes unset properties with their default values. --defaults shows only the default values.",
+       default_listing},
+      {"property defaults", "[NAME...]", "--full", show_property_defaults,
+       "Show the default values of cluster properties.\n"
+       "With RELEVO_PCS_VERSION=0.12, properties that have no effect are listed only with --full.", read_only},
+      {"property describe", "[NAME...] [--full] [--output-format text|json]", "--full --output-format",
+       describe_properties, "Show the description, allowed values and default of cluster properties.", read_only},
+      {"property set", "NAME=VALUE...", "--force", set_properties,
+       "Set cluster properties.\n"
+       "Example: relevo property set maintenance-mode=true"},
+      {"property unset", "NAME...", "--force", unset_properties, "Reset cluster properties to their defaults."},
+  };
 }
 
 }  // namespace relevo::cli::pcs

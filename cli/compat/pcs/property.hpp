@@ -1,4 +1,4 @@
-// `property set|unset|config`: the cluster options.
+// Formats the cluster properties for other pcs commands.
 #pragma once
 
 #include "cli/compat/pcs/arguments.hpp"
@@ -7,8 +7,6 @@
 
 namespace relevo::cli::pcs {
 
-/// words after `property`: set NAME=VALUE... | unset NAME... | [config|show|list] [NAME...] (--all adds defaults)
-Status property_command(Arguments arguments);
 /// Formats the configured properties with their heading.
 [[nodiscard]] std::string properties_text(const cib::Document& document);
 /// Returns the name that pcs prints for a type, such as `select`.

@@ -1,15 +1,16 @@
 // Checks that this host has no quorum device to destroy.
-#include "cli/compat/pcs/qdevice.hpp"
-
 #include <filesystem>
 
+#include "cli/compat/pcs/command_table.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/pcs_cluster.hpp"
 
 namespace relevo::cli::pcs {
+namespace {
 
-Status qdevice_command(const Arguments& arguments) {
+/// Playbooks run these commands even for a cluster without a quorum device.
+Status check_no_device(const Arguments& arguments) {
   const auto command = join(arguments.words, " ");
   // pcs deletes the client certificates, and Relevo has none. The token of a node is not a certificate, and is kept.
   if (command == "net-client destroy") return {};
@@ -18,6 +19,21 @@ Status qdevice_command(const Arguments& arguments) {
   std::error_code error;
   if (std::filesystem::is_empty(tokens, error) || error == std::errc::no_such_file_or_directory) return {};
   return fail(ErrorKind::exists, msg::pcs_cluster::arbiter_in_use(tokens));
+}
+
+}  // namespace
+
+CommandTable qdevice_table() {
+  const StatusHandler check = with_command_words(1, check_no_device);
+  return {
+      {"qdevice destroy net", "", "", check, help_of_next_row, reads_host},
+      {"qdevice net-client destroy", "", "", check,
+       "Check that no quorum device is set up on this host. This command exists for pcs scripts, and deletes "
+       "nothing.\n"
+       "Use relevo-arbiter to manage a quorum device.",
+       reads_host},
+      {"qdevice", "", "", check, "", {.alternative = &msg::pcs::alternative_qdevice}},
+  };
 }
 
 }  // namespace relevo::cli::pcs

@@ -1,12 +1,13 @@
-// `resource ...`: the dispatch and the short verbs; create and move have files of their own.
+// `pcs resource enable` and `disable`, which `pcs stonith` also offers.
 #pragma once
 
 #include "cli/compat/pcs/arguments.hpp"
-#include "common/base/result.hpp"
 
 namespace relevo::cli::pcs {
 
-/// words after `resource`.
-Status resource_command(Arguments arguments);
+/// Arguments: RESOURCE...
+Status resource_enable(const Arguments& arguments);
+/// Runs `disable` or `safe-disable`. Arguments: RESOURCE...
+Status resource_disable(const Arguments& arguments);
 
 }  // namespace relevo::cli::pcs

@@ -55,7 +55,8 @@ Status resource_describe(Arguments arguments) {
   return resource_admin::describe_agent(arguments.take(), arguments.full);
 }
 
-Status resource_names(Arguments arguments, const std::string& what) {
+Status resource_names(Arguments arguments) {
+  const auto& what = arguments.verb();
   if (auto ok = need_live(arguments); !ok) return ok;
   if (arguments.words.size() > (what == "agents" ? 1U : 0U)) return usage_error("resource " + what);
   std::vector<std::string> names;

@@ -10,7 +10,7 @@ namespace relevo::cli::pcs {
 Status resource_list(Arguments arguments);
 /// Arguments: AGENT. --full includes deprecated parameters.
 Status resource_describe(Arguments arguments);
-/// Lists names. `what` is standards, providers or agents. Arguments for agents: [STANDARD[:PROVIDER]].
-Status resource_names(Arguments arguments, const std::string& what);
+/// Runs `standards`, `providers` or `agents`. Arguments for agents: [STANDARD[:PROVIDER]].
+Status resource_names(Arguments arguments);
 
 }  // namespace relevo::cli::pcs

@@ -64,9 +64,9 @@ Result<edit::BundleSpec> read_bundle(const Words& words, const std::string& verb
 }  // namespace
 
 Status resource_bundle(Arguments arguments) {
-  const auto verb = arguments.take();
+  const auto& verb = arguments.verb();
   const auto id = arguments.take();
-  if (id.empty() || (verb != "create" && verb != "update" && verb != "reset")) return usage_error("resource bundle");
+  if (id.empty()) return usage_error("resource bundle");
   auto wanted = read_bundle(arguments.words, verb);
   if (!wanted) return pass(wanted.error());
   if (arguments.disabled) wanted->meta = edit::merged_pairs(wanted->meta, {{"target-role", "Stopped"}});

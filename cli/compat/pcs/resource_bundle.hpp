@@ -6,7 +6,7 @@
 
 namespace relevo::cli::pcs {
 
-/// Arguments: create|update|reset BUNDLE [container [TYPE] NAME=VALUE...] [network ...] [port-map ...]
+/// Arguments: BUNDLE [container [TYPE] NAME=VALUE...] [network ...] [port-map ...]
 /// [storage-map ...] [meta ...]
 Status resource_bundle(Arguments arguments);
 

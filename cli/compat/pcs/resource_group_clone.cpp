@@ -13,9 +13,8 @@
 #include "resmgr/metadata/resource_agents.hpp"
 
 namespace relevo::cli::pcs {
-namespace {
 
-Status add_members(Arguments arguments) {
+Status resource_group_add(Arguments arguments) {
   const auto group = arguments.take();
   const auto before = arguments.option("--before"), after = arguments.option("--after");
   if (arguments.empty()) return usage_error("resource group add");
@@ -26,7 +25,7 @@ Status add_members(Arguments arguments) {
   return cib_admin::run_edit(arguments, verb, arguments.words, true);
 }
 
-Status list_groups(const Arguments& arguments) {
+Status resource_group_list(const Arguments& arguments) {
   if (!arguments.empty()) return usage_error("resource group list");
   auto session = Session::open(arguments);
   if (!session) return pass(session.error());
@@ -38,16 +37,6 @@ Status list_groups(const Arguments& arguments) {
   return {};
 }
 
-}  // namespace
-
-Status resource_group(Arguments arguments) {
-  const auto verb = arguments.take();
-  if (verb == "add") return add_members(std::move(arguments));
-  if (verb == "remove" || verb == "delete") return resource_ungroup(std::move(arguments));
-  if (verb == "list") return list_groups(arguments);
-  return unknown_subcommand("resource group", verb);
-}
-
 Status resource_ungroup(Arguments arguments) {
   if (arguments.empty()) return usage_error("resource ungroup");
   const auto group = arguments.take();
@@ -55,7 +44,8 @@ Status resource_ungroup(Arguments arguments) {
       arguments, [&](const edit::EditContext& context) { return edit::ungroup(context, group, arguments.words); });
 }
 
-Status resource_clone(Arguments arguments, bool promotable) {
+Status resource_clone(Arguments arguments) {
+  const bool promotable = arguments.verb() == "promotable";
   if (arguments.empty()) return usage_error(promotable ? "resource promotable" : "resource clone");
   const auto resource = arguments.take();
   const auto clone = read_clone(arguments.words, promotable);

@@ -6,12 +6,14 @@
 
 namespace relevo::cli::pcs {
 
-/// Arguments: add GROUP RESOURCE... | remove GROUP [RESOURCE...] | list
-Status resource_group(Arguments arguments);
+/// Arguments: GROUP RESOURCE...
+Status resource_group_add(Arguments arguments);
+/// Lists the groups and their members.
+Status resource_group_list(const Arguments& arguments);
 /// Arguments: GROUP [RESOURCE...]
 Status resource_ungroup(Arguments arguments);
-/// Arguments: RESOURCE [CLONE] [NAME=VALUE]...
-Status resource_clone(Arguments arguments, bool promotable);
+/// Runs `clone` or `promotable`. Arguments: RESOURCE [CLONE] [NAME=VALUE]...
+Status resource_clone(Arguments arguments);
 /// Arguments: the ID of the clone, or of a resource in it.
 Status resource_unclone(Arguments arguments);
 

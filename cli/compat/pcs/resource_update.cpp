@@ -7,7 +7,6 @@
 #include <fmt/format.h>
 
 #include "cli/cib_admin/run_edit.hpp"
-#include "cli/compat/pcs/defaults.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/resource_arguments.hpp"
 #include "cli/compat/pcs/resource_checks.hpp"
@@ -20,31 +19,6 @@
 
 namespace relevo::cli::pcs {
 namespace {
-
-Status op_add(Arguments arguments) {
-  const auto id = arguments.take();
-  const auto action = arguments.take();
-  const auto options = parse_pairs(arguments.words);
-  if (!options) return pass(options.error());
-  if (action.empty() || action.find('=') != std::string::npos) return usage_error("resource op add");
-  return cib_admin::run_edit(arguments, [&](const edit::EditContext& context) {
-    return edit::add_operation(context, id, {action, *options}, load_agent_metadata);
-  });
-}
-
-Status op_remove(Arguments arguments) {
-  if (arguments.empty()) return usage_error("resource op remove");
-  const auto id = arguments.take();
-  if (arguments.empty())
-    return cib_admin::run_edit(arguments,
-                               [&](const edit::EditContext& context) { return edit::remove_operation(context, id); });
-  const auto action = arguments.take();
-  const auto options = parse_pairs(arguments.words);
-  if (!options) return pass(options.error());
-  return cib_admin::run_edit(arguments, [&](const edit::EditContext& context) {
-    return edit::remove_operation(context, id, {action, *options});
-  });
-}
 
 Status show_utilization(const Arguments& arguments, const std::string& only) {
   auto session = Session::open(arguments);
@@ -100,12 +74,29 @@ Status resource_update(Arguments arguments) {
   });
 }
 
-Status resource_op(Arguments arguments) {
-  const auto verb = arguments.take();
-  if (verb == "defaults") return defaults_command(std::move(arguments), edit::DefaultsKind::operations);
-  if (verb == "add") return op_add(std::move(arguments));
-  if (verb == "remove" || verb == "delete") return op_remove(std::move(arguments));
-  return unknown_subcommand("resource op", verb);
+Status resource_op_add(Arguments arguments) {
+  const auto id = arguments.take();
+  const auto action = arguments.take();
+  const auto options = parse_pairs(arguments.words);
+  if (!options) return pass(options.error());
+  if (action.empty() || action.find('=') != std::string::npos) return usage_error("resource op add");
+  return cib_admin::run_edit(arguments, [&](const edit::EditContext& context) {
+    return edit::add_operation(context, id, {action, *options}, load_agent_metadata);
+  });
+}
+
+Status resource_op_remove(Arguments arguments) {
+  if (arguments.empty()) return usage_error("resource op remove");
+  const auto id = arguments.take();
+  if (arguments.empty())
+    return cib_admin::run_edit(arguments,
+                               [&](const edit::EditContext& context) { return edit::remove_operation(context, id); });
+  const auto action = arguments.take();
+  const auto options = parse_pairs(arguments.words);
+  if (!options) return pass(options.error());
+  return cib_admin::run_edit(arguments, [&](const edit::EditContext& context) {
+    return edit::remove_operation(context, id, {action, *options});
+  });
 }
 
 Status resource_meta(Arguments arguments) {

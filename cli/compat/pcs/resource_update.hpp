@@ -8,9 +8,10 @@ namespace relevo::cli::pcs {
 
 /// Arguments: RESOURCE [NAME=VALUE]... [op ACTION NAME=VALUE...]... [meta NAME=VALUE...]
 Status resource_update(Arguments arguments);
-/// Arguments: add RESOURCE ACTION NAME=VALUE... | remove RESOURCE ACTION [NAME=VALUE...] | remove OPERATION_ID |
-/// defaults ...
-Status resource_op(Arguments arguments);
+/// Arguments: RESOURCE ACTION [NAME=VALUE...]
+Status resource_op_add(Arguments arguments);
+/// Arguments: RESOURCE ACTION [NAME=VALUE...] | OPERATION_ID
+Status resource_op_remove(Arguments arguments);
 /// Arguments: RESOURCE NAME=VALUE...
 Status resource_meta(Arguments arguments);
 /// Arguments: [RESOURCE [NAME=VALUE]...]. Without values, prints the utilization.

@@ -1,8 +1,7 @@
 // The arguments and the output formats of `pcs stonith sbd`. cli/sbd_admin performs the operations.
-#include "cli/compat/pcs/sbd.hpp"
-
 #include <map>
 
+#include "cli/compat/pcs/command_table.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/sbd_admin/confirm.hpp"
 #include "cli/sbd_admin/devices.hpp"
@@ -56,7 +55,9 @@ void print_sbd_config(const sbd_admin::NodeReports& reports) {
 }
 
 /// Implements `status` and `config`.
-Status show_sbd(const io::Root& root, const std::string& verb, const Arguments& arguments) {
+Status show_sbd(const Arguments& arguments) {
+  const auto root = io::find_root(arguments.root);
+  const auto& verb = arguments.verb();
   if (!arguments.empty()) return usage_error("stonith sbd " + verb);
   if (!sbd_admin::is_enabled(root)) {
     say("SBD is not in use. To enable it, run 'pcs stonith sbd enable'.");
@@ -100,46 +101,91 @@ Status set_up_sbd_devices(const io::Root& root, const Arguments& arguments) {
   return {};
 }
 
-Status sbd_device_command(const io::Root& root, Arguments arguments) {
-  const auto verb = arguments.take();
-  if (verb == "setup") return set_up_sbd_devices(root, arguments);
+Status send_sbd_message(const io::Root& /*root*/, const Arguments& arguments) {
   const auto& words = arguments.words;
-  if (verb != "message" || words.size() != 3) return usage_error("stonith sbd device");
+  if (words.size() != 3) return usage_error("stonith sbd device");
   const auto type = sbd::parse_message_type(words[2]);
   if (!type) return pass(type.error());
   return sbd_admin::send_message({words[0]}, words[1], {*type, sbd_admin::local_host_name()});
 }
 
-Status sbd_watchdog_command(const io::Root& root, Arguments arguments) {
-  const auto verb = arguments.take();
+Status list_sbd_watchdogs(const io::Root& root, const Arguments& arguments) {
+  if (!arguments.empty()) return usage_error("stonith sbd watchdog");
   const auto available = sbd_admin::list_watchdogs(root);
-  if (verb == "list" && arguments.empty()) {
-    print_line(available.empty() ? "No available watchdog" : "Available watchdog(s):\n  " + join(available, "\n  "));
-    return {};
-  }
-  if (verb != "test" || arguments.words.size() > 1) return usage_error("stonith sbd watchdog");
+  print_line(available.empty() ? "No available watchdog" : "Available watchdog(s):\n  " + join(available, "\n  "));
+  return {};
+}
+
+Status test_sbd_watchdog(const io::Root& root, const Arguments& arguments) {
+  if (arguments.words.size() > 1) return usage_error("stonith sbd watchdog");
+  const auto available = sbd_admin::list_watchdogs(root);
   if (arguments.empty() && available.size() != 1) return fail(msg::sbd_command::watchdog_not_unique(available.size()));
-  const auto path = arguments.empty() ? available.front() : arguments.take();
+  const auto path = arguments.empty() ? available.front() : arguments.words.front();
   if (const auto info = sbd_admin::describe_watchdog(root, path); !info) return pass(info.error());
   if (sbd_admin::read_active_cluster(root)) return fail(msg::sbd_command::test_needs_stopped_node());
   if (auto agreed = confirm_sbd_action(arguments, msg::sbd_command::reset_warning()); !agreed) return agreed;
   return pass(sbd_admin::let_watchdog_expire(root, path));
 }
 
+Status enable_sbd(const io::Root& root, const Arguments& arguments) {
+  return sbd_admin::enable(root, arguments.words, !arguments.has("--no-watchdog-validation"));
+}
+
+Status disable_sbd(const io::Root& root, const Arguments& arguments) {
+  if (!arguments.empty()) return usage_error("stonith sbd");
+  return sbd_admin::disable(root, {.allows_no_fencing = arguments.force, .deletes_devices = arguments.force});
+}
+
+/// Returns a handler that refuses a CIB file and --plan, because the command acts on the hosts.
+StatusHandler on_hosts(Status (*run)(const io::Root&, const Arguments&)) {
+  return [run](const Arguments& arguments) -> Status {
+    if (auto live = need_live(arguments); !live) return live;
+    if (arguments.plan) return fail(ErrorKind::invalid, msg::sbd_command::plan_unsupported());
+    return run(io::find_root(arguments.root), arguments);
+  };
+}
+
 }  // namespace
 
-Status sbd_command(Arguments arguments) {
-  const auto root = io::find_root(arguments.root);
-  const auto verb = arguments.take();
-  if (verb == "status" || verb == "config") return show_sbd(root, verb, arguments);
-  if (auto live = need_live(arguments); !live) return live;
-  if (arguments.plan) return fail(ErrorKind::invalid, msg::sbd_command::plan_unsupported());
-  if (verb == "enable") return sbd_admin::enable(root, arguments.words, !arguments.has("--no-watchdog-validation"));
-  if (verb == "disable" && arguments.empty())
-    return sbd_admin::disable(root, {.allows_no_fencing = arguments.force, .deletes_devices = arguments.force});
-  if (verb == "device") return sbd_device_command(root, std::move(arguments));
-  if (verb == "watchdog") return sbd_watchdog_command(root, std::move(arguments));
-  return usage_error("stonith sbd");
+CommandTable sbd_table() {
+  constexpr Traits changes_sbd{.manages_sbd = true};
+  return {
+      {"stonith sbd enable", "[watchdog=PATH[@NODE]]... [device=PATH[@NODE]]... [SBD_NAME=VALUE]...",
+       "--no-watchdog-validation", on_hosts(enable_sbd),
+       "Enable watchdog fencing (SBD) on all nodes, optionally with up to three shared disks. No restart is "
+       "required.\n"
+       "The command briefly activates each watchdog device as a test. --no-watchdog-validation skips the test.",
+       changes_sbd},
+      {"stonith sbd disable", "", "--force", on_hosts(disable_sbd),
+       "Disable watchdog fencing.\n"
+       "--force proceeds even if the cluster has no other fencing method, and deletes the fence devices that need "
+       "SBD.",
+       changes_sbd},
+      {"stonith sbd status", "", "--full", show_sbd,
+       "Show the SBD status of each node and the messages on the SBD disks. --full adds the disk headers.", read_only},
+      {"stonith sbd config", "", "", show_sbd, "Show the SBD settings, and the watchdog and disks of each node.",
+       read_only},
+      {"stonith sbd device setup", "device=PATH... [NAME=SECONDS]...", "--yes --force", on_hosts(set_up_sbd_devices),
+       "Initialize shared disks for SBD. Warning: this destroys the data on the disks.\n"
+       "--yes or --force skips the confirmation.\n"
+       "NAME is one of watchdog-timeout (default 5), allocate-timeout (2), loop-timeout (1) and msgwait-timeout "
+       "(10).\n"
+       "The timeouts are in seconds.",
+       changes_sbd},
+      {"stonith sbd device message", "PATH NODE TYPE", "", on_hosts(send_sbd_message),
+       "Send an SBD message to a node through the shared disk PATH. TYPE is test, reset, off, crashdump, exit or "
+       "clear.",
+       changes_sbd},
+      {"stonith sbd watchdog list", "", "", on_hosts(list_sbd_watchdogs),
+       "List the watchdog devices of this node without activating them.", read_only},
+      {"stonith sbd watchdog test", "[PATH]", "--yes --force", on_hosts(test_sbd_watchdog),
+       "Test a watchdog device by letting its timer expire.\n"
+       "Warning: this resets the host without a shutdown. --yes or --force skips the confirmation.",
+       changes_sbd},
+      usage_fallback("stonith sbd", "stonith sbd"),
+      usage_fallback("stonith sbd device", "stonith sbd device"),
+      usage_fallback("stonith sbd watchdog", "stonith sbd watchdog"),
+  };
 }
 
 }  // namespace relevo::cli::pcs

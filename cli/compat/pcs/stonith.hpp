@@ -1,4 +1,4 @@
-// `pcs stonith`: manages fence devices and fencing levels, and dispatches the commands for manual fencing.
+// Formats the fencing levels for the `pcs stonith` and `pcs config` commands.
 #pragma once
 
 #include <string>
@@ -10,10 +10,6 @@
 
 namespace relevo::cli::pcs {
 
-Status stonith_command(Arguments arguments);
-
-/// Runs `stonith level`. Arguments: [config] | add ... | delete ... | clear ... | verify
-Status stonith_level(Arguments arguments);
 /// Returns the commands that create all fencing levels with their IDs.
 [[nodiscard]] std::vector<std::string> fencing_level_commands(const cib::Document& document);
 

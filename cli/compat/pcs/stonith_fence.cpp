@@ -1,11 +1,10 @@
 // Requests fencing, confirms manual fencing, and shows or clears the fencing history.
-#include "cli/compat/pcs/stonith_fence.hpp"
-
 #include <unistd.h>
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "cli/compat/pcs/command_table.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
@@ -26,7 +25,9 @@ Result<std::string> full_name(const Session& session, const std::string& word) {
   return std::string(xml::attribute_or(*node, "uname"));
 }
 
-Status show_history(const Arguments& arguments, const std::string& word) {
+Status show_history(Arguments arguments) {
+  const auto word = arguments.take();
+  if (!arguments.empty()) return usage_error("stonith history");
   auto session = Session::open(arguments);
   if (!session) return pass(session.error());
   auto fences = session->snapshot().fences;
@@ -62,8 +63,6 @@ Result<FenceSession> open_fence_session(const Arguments& arguments, std::string_
   return FenceSession{std::move(*session), std::move(*node)};
 }
 
-}  // namespace
-
 Status fence_node(const Arguments& arguments) {
   auto opened = open_fence_session(arguments, "stonith fence");
   if (!opened) return pass(opened.error());
@@ -93,20 +92,43 @@ Status confirm_fenced(const Arguments& arguments) {
   return {};
 }
 
-Status fence_history(Arguments arguments) {
-  const auto verb = arguments.take();
-  const auto node = arguments.take();
-  if (!arguments.empty() || (verb == "update" && !node.empty())) return usage_error("stonith history");
-  if (verb.empty() || verb == "show") return show_history(arguments, node);
-  if (verb != "cleanup" && verb != "update") return unknown_subcommand("stonith history", verb);
+Status update_history(const Arguments& arguments) {
+  if (!arguments.empty()) return usage_error("stonith history");
   if (auto ok = need_live(arguments); !ok) return ok;
-  if (verb == "update") {
-    fmt::print(stderr, "{}\n", msg::pcs::fencing_history_current());
-    return {};
-  }
+  fmt::print(stderr, "{}\n", msg::pcs::fencing_history_current());
+  return {};
+}
+
+Status clean_up_history(Arguments arguments) {
+  const auto node = arguments.take();
+  if (!arguments.empty()) return usage_error("stonith history");
+  if (auto ok = need_live(arguments); !ok) return ok;
   auto session = Session::open(arguments);
   if (!session) return pass(session.error());
   return session->client().forget_failed_fences(node.empty() ? "" : full_name(*session, node).value_or(node));
+}
+
+}  // namespace
+
+CommandTable fencing_table() {
+  return {
+      {"stonith fence", "NODE", "--off", fence_node,
+       "Fence a node now. The node is rebooted, unless you pass --off.\n"
+       "Example: relevo stonith fence node2",
+       without_preview(msg::pcs::effect_fence, "relevo simulate --kill NODE")},
+      {"stonith confirm", "NODE", "--force --yes", confirm_fenced,
+       "Confirm manually that a node is powered off, so that its resources can start on other nodes.\n"
+       "Without --yes or --force, you must type the node name to confirm.\n"
+       "Warning: if the node is still running, this can corrupt data.",
+       without_preview(msg::pcs::effect_confirm_fencing, "relevo simulate --kill NODE")},
+      {"stonith history", "", "--json", show_history, help_of_next_row, default_listing},
+      {"stonith history show,stonith history show|", "[NODE]", "--json", show_history, "Show the fencing history.",
+       read_only},
+      {"stonith history cleanup", "[NODE]", "", clean_up_history, "Remove failed fencing actions from the history.",
+       without_preview(msg::pcs::effect_clear_fencing_failures)},
+      {"stonith history update", "", "", update_history,
+       "Do nothing (accepted for compatibility with pcs). The fencing history is synchronized automatically."},
+  };
 }
 
 }  // namespace relevo::cli::pcs

@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/cib_admin/run_edit.hpp"
+#include "cli/compat/pcs/command_table.hpp"
 #include "cli/compat/pcs/emulated_version.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/output_format.hpp"
@@ -110,8 +111,9 @@ Result<edit::EditResult> remove_levels_by_position(const edit::EditContext& cont
   return unchanged;
 }
 
-/// Runs `stonith level delete` if `needs_index` is set, and otherwise `stonith level clear`.
-Status remove_levels(Arguments arguments, bool needs_index) {
+/// Runs `stonith level delete` or `clear`.
+Status remove_levels(Arguments arguments) {
+  const bool needs_index = arguments.verb() != "clear";
   const auto* command = needs_index ? "stonith level delete" : "stonith level clear";
   const auto index = needs_index ? arguments.take() : std::string();
   // An empty word, as from an unset shell variable, must not select all levels.
@@ -172,14 +174,21 @@ std::vector<std::string> fencing_level_commands(const cib::Document& document) {
   return commands;
 }
 
-Status stonith_level(Arguments arguments) {
-  const auto verb = arguments.take();
-  if (verb.empty() || verb == "config") return show_levels(arguments);
-  if (verb == "add") return add_level(std::move(arguments));
-  if (verb == "delete" || verb == "remove" || verb == "clear")
-    return remove_levels(std::move(arguments), verb != "clear");
-  if (verb == "verify") return verify_levels(arguments);
-  return unknown_subcommand("stonith level", verb);
+CommandTable fencing_level_table() {
+  return {
+      {"stonith level,stonith level config|", "[config]", "--output-format", show_levels, "List the fencing levels.",
+       default_listing},
+      {"stonith level add", "LEVEL TARGET DEVICE... [id=ID]", "--force", add_level,
+       "Add a fencing level from 1 to 9. The cluster tries level 1 first, and tries the next level if that fails.\n"
+       "TARGET is a node name, 'regexp%PATTERN' or 'attrib%NAME=VALUE'.\n"
+       "Example: relevo stonith level add 1 node1 ipmi1"},
+      {"stonith level delete|remove", "LEVEL [target TARGET] [stonith DEVICE...]", "", remove_levels,
+       "Delete a fencing level."},
+      {"stonith level clear", "[target TARGET | stonith DEVICE...]", "", remove_levels,
+       "Delete all fencing levels, or only those with the given target or devices."},
+      {"stonith level verify", "", "", verify_levels, "Check that the nodes and devices in the fencing levels exist.",
+       read_only},
+  };
 }
 
 }  // namespace relevo::cli::pcs

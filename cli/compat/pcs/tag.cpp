@@ -1,7 +1,6 @@
 // Parses the `pcs tag` commands. resmgr/edit/tags implements the edits.
-#include "cli/compat/pcs/tag.hpp"
-
 #include "cli/cib_admin/run_edit.hpp"
+#include "cli/compat/pcs/command_table.hpp"
 #include "cli/compat/pcs/config_commands.hpp"
 #include "cli/compat/pcs/config_json.hpp"
 #include "cli/compat/pcs/config_listing.hpp"
@@ -43,22 +42,32 @@ Status change_tag(Arguments arguments) {
   return cib_admin::run_edit(arguments, [&](const auto& context) { return edit::update_tag(context, id, wish); });
 }
 
-}  // namespace
+Status create_tag(Arguments arguments) {
+  const auto id = arguments.take();
+  if (arguments.empty()) return usage_error("tag create");
+  return cib_admin::run_edit(arguments,
+                             [&](const auto& context) { return edit::create_tag(context, id, arguments.words); });
+}
 
-Status tag_command(Arguments arguments) {
-  const auto verb = arguments.take();
-  if (verb.empty() || verb == "config" || verb == "list" || verb == "show") return show_tags(arguments);
-  if (verb == "update") return change_tag(std::move(arguments));
-  if (verb == "create") {
-    const auto id = arguments.take();
-    if (arguments.empty()) return usage_error("tag create");
-    return cib_admin::run_edit(arguments,
-                               [&](const auto& context) { return edit::create_tag(context, id, arguments.words); });
-  }
-  if (verb != "delete" && verb != "remove") return unknown_subcommand("tag", verb);
+Status delete_tags(const Arguments& arguments) {
   if (arguments.empty()) return usage_error("tag delete");
   return cib_admin::run_edit(arguments,
                              [&](const auto& context) { return edit::remove_tags(context, arguments.words); });
+}
+
+}  // namespace
+
+CommandTable tag_table() {
+  return {
+      {"tag,tag config|list|show|", "[config [TAG...]]", "--output-format", show_tags, "List tags and their resources.",
+       default_listing},
+      {"tag create", "TAG RESOURCE...", "", create_tag,
+       "Create a tag. A tag is a named set of resources that you can use in constraints.\n"
+       "Example: relevo tag create frontend VIP web"},
+      {"tag delete|remove", "TAG...", "", delete_tags, "Delete tags without deleting their resources."},
+      {"tag update", "TAG [add RESOURCE... [--before RESOURCE|--after RESOURCE]] [remove RESOURCE...]",
+       "--before --after", change_tag, "Add resources to a tag, or remove resources from it."},
+  };
 }
 
 }  // namespace relevo::cli::pcs

@@ -1,1 +1,1 @@
-relevo_test(unit_pcs SOURCES test_manual.cpp DEPS relevo_cli_compat_pcs)
+relevo_test(unit_pcs SOURCES test_command_table.cpp test_manual.cpp DEPS relevo_cli_compat_pcs)

@@ -2,6 +2,7 @@
 #include <catch2/catch.hpp>
 
 #include "cli/compat/pcs/manual.hpp"
+#include "cli/compat/pcs/pcs.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/pcs.hpp"
 
@@ -9,8 +10,8 @@ using namespace relevo;
 using namespace relevo::cli;
 
 TEST_CASE("pcs: an unimplemented command names its alternative", "[pcs]") {
-  CHECK(pcs::is_unimplemented("cluster kill"));
-  CHECK_FALSE(pcs::is_unimplemented("cluster"));
+  CHECK(pcs::implements({"cluster", "kill"}));
+  CHECK_FALSE(pcs::implements({"cluster"}));
   const Error error = pcs::unknown_subcommand("cluster", "kill").value();
   CHECK(error.kind == ErrorKind::unsupported);
   CHECK(error.reason == msg::pcs::unimplemented_command("cluster kill", msg::pcs::alternative_cluster_kill()));

@@ -1,14 +1,17 @@
 // Host name lookups for the commands that act on several hosts.
-#include "cli/commands/hosts/names.hpp"
+#include "cli/cluster_admin/host_names.hpp"
+
+#include <algorithm>
 
 #include <nlohmann/json.hpp>
 
+#include "cli/hostd/client/client.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/supervisor/running.hpp"
 #include "common/config/cluster_config.hpp"
 #include "common/message/codes/cluster.hpp"
 
-namespace relevo::cli::hosts {
+namespace relevo::cli::cluster_admin {
 
 std::string full_name(const std::string& name, const std::vector<std::string>& all) {
   std::string found;
@@ -27,6 +30,17 @@ std::vector<std::string> keys_of(const nlohmann::json& known) {
   return names;
 }
 
+Status expand_host_names(const io::Root& root, std::vector<std::string>& names, std::vector<std::string>* all) {
+  if (names.empty()) return {};
+  const auto known = hostd::client::request_hostd(root, "known", nlohmann::json::object());
+  if (!known) return pass(known.error());
+  for (auto& name : names) name = full_name(name, keys_of(*known));
+  std::sort(names.begin(), names.end());
+  names.erase(std::unique(names.begin(), names.end()), names.end());
+  if (all != nullptr) *all = keys_of(*known);
+  return {};
+}
+
 Result<std::vector<std::string>> configured_nodes(const io::Root& root) {
   const auto config = supervisor::check_config(root);
   if (!config) return pass(config.error());
@@ -38,4 +52,4 @@ Result<std::vector<std::string>> configured_nodes(const io::Root& root) {
   return names;
 }
 
-}  // namespace relevo::cli::hosts
+}  // namespace relevo::cli::cluster_admin

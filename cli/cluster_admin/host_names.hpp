@@ -9,13 +9,17 @@
 #include "common/base/result.hpp"
 #include "common/io/root.hpp"
 
-namespace relevo::cli::hosts {
+namespace relevo::cli::cluster_admin {
 
 /// Expands `node2` to `node2.example.com` if exactly one name in `all` matches. Otherwise returns `name` unchanged.
 [[nodiscard]] std::string full_name(const std::string& name, const std::vector<std::string>& all);
 /// Returns the host names in the answer of relevo-hostd to a `known` request.
 [[nodiscard]] std::vector<std::string> keys_of(const nlohmann::json& known);
+/// Expands short names to the full names that relevo-hostd knows, and removes duplicates. If `names` is not empty,
+/// `all` receives the names of all known hosts.
+Status expand_host_names(const io::Root& root, std::vector<std::string>& names,
+                         std::vector<std::string>* all = nullptr);
 /// Returns the node names in the local cluster configuration. Errors: the configuration is missing or invalid.
 Result<std::vector<std::string>> configured_nodes(const io::Root& root);
 
-}  // namespace relevo::cli::hosts
+}  // namespace relevo::cli::cluster_admin

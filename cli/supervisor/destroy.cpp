@@ -1,5 +1,5 @@
-// `relevo cluster enable`, `disable` and `destroy` on this node.
-#include "cli/supervisor/enable_destroy.hpp"
+// `relevo cluster destroy` on this node.
+#include "cli/supervisor/destroy.hpp"
 
 #include <fcntl.h>
 #include <sys/file.h>
@@ -11,7 +11,6 @@
 #include "cli/supervisor/service_manager.hpp"
 #include "cli/supervisor/stop.hpp"
 #include "cli/support/exit_codes.hpp"
-#include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
 #include "common/io/fd.hpp"
 #include "common/io/file.hpp"
@@ -21,23 +20,6 @@ namespace relevo::cli::supervisor {
 namespace {
 
 namespace fs = std::filesystem;
-
-int enable_disable_main(const std::vector<std::string>& args, bool enabled) {
-  std::string prefix;
-  Options options(enabled ? "relevo cluster enable" : "relevo cluster disable",
-                  enabled ? "Enable the cluster to start at boot on this node.\n"
-                            "To do this on other nodes, pass their names or --all.\n\n"
-                            "Example:\n"
-                            "  relevo cluster enable --all"
-                          : "Disable cluster startup at boot on this node. This does not stop a running cluster.\n"
-                            "To do this on other nodes, pass their names or --all.\n\n"
-                            "Example:\n"
-                            "  relevo cluster disable node2");
-  options.value("--root", "DIR", "Use DIR instead of / as the root directory", prefix);
-  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
-  const auto done = ServiceManager::select(io::find_root(prefix))->set_enabled(enabled);
-  return done ? exit_ok : print_error(done.error());
-}
 
 /// Moves a file or a directory. Errors: it cannot be copied. The source is then unchanged.
 Status move_to_backup(const std::string& from, const std::string& to) {
@@ -100,9 +82,6 @@ io::Fd acquire_destroy_lock(const io::Root& root) {
 }
 
 }  // namespace
-
-int enable_main(const std::vector<std::string>& args) { return enable_disable_main(args, true); }
-int disable_main(const std::vector<std::string>& args) { return enable_disable_main(args, false); }
 
 int destroy_local_node(const io::Root& root) {
   const auto destroy_lock = acquire_destroy_lock(root);

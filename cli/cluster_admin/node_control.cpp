@@ -1,0 +1,212 @@
+// Declares the options of each node action, and performs the action on this node or through relevo-hostd.
+#include "cli/cluster_admin/node_control.hpp"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+
+#include <nlohmann/json.hpp>
+
+#include "cli/cluster_admin/host_names.hpp"
+#include "cli/cluster_admin/local_start.hpp"
+#include "cli/cluster_admin/local_status.hpp"
+#include "cli/cluster_admin/stop_check.hpp"
+#include "cli/hostd/client/client.hpp"
+#include "cli/hostd/protocol/stored_message.hpp"
+#include "cli/supervisor/destroy.hpp"
+#include "cli/supervisor/service_manager.hpp"
+#include "cli/supervisor/stop.hpp"
+#include "cli/support/exit_codes.hpp"
+#include "cli/support/options.hpp"
+#include "cli/support/output.hpp"
+#include "cli/support/selected_options.hpp"
+#include "common/base/text.hpp"
+#include "common/message/codes/general.hpp"
+#include "common/message/codes/hosts.hpp"
+#include "resmgr/client/protocol.hpp"
+
+namespace relevo::cli::cluster_admin {
+namespace {
+
+using Args = std::vector<std::string>;
+
+/// The name of an action, and its help for this node.
+struct ActionText {
+  const char *name, *synopsis, *about;
+};
+
+const ActionText& action_text(NodeAction action) {
+  // The rows are in the order of NodeAction.
+  static constexpr std::array<ActionText, 6> texts{{
+      {"start", " [--no-wait | --wait-limit N] [--root DIR]",
+       "Start the cluster daemons on this node, and wait until they are ready.\n"
+       "To start other nodes, pass their names or --all.\n\n"
+       "Examples:\n  relevo cluster start\n  relevo cluster start node1 node2\n  relevo cluster start --all"},
+      {"stop", " [--if-running] [--force] [--root DIR]",
+       "Move the resources off this node, and then stop its cluster daemons.\n"
+       "To stop other nodes, pass their names or --all.\n\n"
+       "Examples:\n  relevo cluster stop\n  relevo cluster stop node2\n  relevo cluster stop --all"},
+      {"enable", "",
+       "Enable the cluster to start at boot on this node.\n"
+       "To do this on other nodes, pass their names or --all.\n\n"
+       "Example:\n  relevo cluster enable --all"},
+      {"disable", "",
+       "Disable cluster startup at boot on this node. This does not stop a running cluster.\n"
+       "To do this on other nodes, pass their names or --all.\n\n"
+       "Example:\n  relevo cluster disable node2"},
+      {"destroy", "",
+       "Stop the cluster on this node, and remove its configuration, key and state.\n"
+       "To destroy the cluster on other nodes, pass their names or --all.\n"
+       "The removed files are kept in /var/lib/relevo/destroyed until the next time you run this command.\n"
+       "Warning: this command stops all resources on the affected nodes, and does not ask for confirmation.\n\n"
+       "Examples:\n  relevo cluster destroy\n  relevo cluster destroy --all"},
+      {"status", " [--json] [--root DIR]",
+       "Show the daemon status, cluster membership and quorum state on this node.\n"
+       "To see which nodes the cluster is running on, use --all.\n\n"
+       "Example:\n  relevo cluster status"},
+  }};
+  return texts.at(static_cast<std::size_t>(action));
+}
+
+bool stops_nodes(NodeAction action) { return action == NodeAction::stop || action == NodeAction::destroy; }
+
+/// Parses the form of a command that acts on this node. Returns an exit code if the command must not run.
+std::optional<int> parse_for_this_node(const Args& args, NodeRequest& request) {
+  const auto& text = action_text(request.action);
+  Options options(fmt::format("relevo cluster {}{}", text.name, text.synopsis), text.about);
+  bool wait = false;
+  if (request.action == NodeAction::destroy) {
+    options.flag("--force", "Continue even if the remaining nodes lose quorum", request.force);
+    options.ignored("--yes", "this command does not ask for confirmation");
+  }
+  options.value("--root", "DIR", "Use DIR instead of / as the root directory", request.root);
+  if (request.action == NodeAction::start) {
+    options.flag("--wait", "Wait until the daemons are ready (default); --wait=N waits at most N seconds", wait,
+                 request.wait_s, 1, longest_start_wait_s);
+    options.flag("--no-wait", "Do not wait for the daemons to become ready", request.no_wait);
+    options.number("--wait-limit", "Wait at most N seconds (default: 60)", request.wait_s, 1, longest_start_wait_s);
+  } else if (request.action == NodeAction::stop) {
+    options.flag("--if-running", "Do not fail if the cluster is already stopped on this node", request.if_running);
+    options.flag("--force", "Stop this node even if the remaining nodes lose quorum, or its watchdog resets it",
+                 request.force);
+  } else if (request.action == NodeAction::status) {
+    options.flag("--json", "Print the result as JSON", request.json);
+  }
+  const auto ended = options.words(0, 0).parse_or_end(args);
+  if (!ended && request.no_wait && (wait || request.wait_s != 0)) warn_no_effect(wait ? "--wait" : "--wait-limit");
+  return ended;
+}
+
+/// Parses the form of a command that has node names or --all. Returns an exit code if the command must not run.
+std::optional<int> parse_for_named_nodes(const Args& args, NodeRequest& request) {
+  const auto* name = action_text(request.action).name;
+  Options options(fmt::format("pcs cluster {} [--all | <node>...]", name),
+                  fmt::format("Run 'cluster {0}' on the named nodes, or on all nodes.\n\n"
+                              "Examples:\n  pcs cluster {0} --all",
+                              name));
+  bool wait = false;
+  options.flag("--all", "Run the command on all nodes of the cluster", request.all);
+  if (stops_nodes(request.action))
+    options.flag("--force", "Stop the nodes even if the remaining nodes lose quorum", request.force);
+  if (request.action != NodeAction::stop)
+    options.ignored(stops_nodes(request.action) ? "--yes" : "--force", "this command does not ask for confirmation");
+  options.flag("--wait", "Wait for completion (default); for 'start', --wait=N waits up to N seconds", wait,
+               request.wait_s, 1, longest_start_wait_s);
+  options.value("--root", "DIR", "Use DIR instead of / as the root directory", request.root);
+  const auto ended = options.parse_or_end(args, request.nodes);
+  if (!ended && request.wait_s != 0 && request.action != NodeAction::start)
+    warn_no_effect(fmt::format("--wait={}", request.wait_s));
+  return ended;
+}
+
+int refuse_quorum_loss() {
+  return print_error(Error(msg::hosts::stop_loses_quorum()), msg::hosts::stop_loses_quorum_hint());
+}
+
+int control_this_node(const NodeRequest& request) {
+  const auto root = io::find_root(request.root);
+  switch (request.action) {
+    case NodeAction::start:
+      return start_local_node(
+          {request.root, request.wait_s == 0 ? StartRequest().wait_s : request.wait_s, request.no_wait});
+    case NodeAction::stop:
+      if (!request.force && stop_costs_quorum(request.root)) return refuse_quorum_loss();
+      if (!request.force && stop_causes_reset(request.root)) return print_error(Error(msg::hosts::stop_resets_node()));
+      return supervisor::stop_local_node(root, request.if_running);
+    case NodeAction::destroy:
+      // Playbooks remove a whole cluster by running this command on every node, so only a person is refused.
+      if (!request.force && ::isatty(STDIN_FILENO) == 1 && stop_costs_quorum(request.root)) return refuse_quorum_loss();
+      return supervisor::destroy_local_node(root);
+    case NodeAction::status:
+      return print_local_status(root, request.json);
+    case NodeAction::enable:
+    case NodeAction::disable:
+      break;
+  }
+  const auto done = supervisor::ServiceManager::select(root)->set_enabled(request.action == NodeAction::enable);
+  return done ? exit_ok : print_error(done.error());
+}
+
+/// Rejects unknown names before any host is changed. Accepts every name if no host is known yet, because this host can
+/// then still be addressed by its own name.
+Status check_known(const Args& names, const Args& all) {
+  for (const auto& name : names) {
+    if (all.empty() || std::find(all.begin(), all.end(), name) != all.end()) continue;
+    const auto suggestion = did_you_mean(name, all);
+    const auto hint = suggestion ? msg::hosts::suggestion(*suggestion) : msg::hosts::auth_hint(name);
+    return fail(ErrorKind::not_found, msg::general::context(msg::hosts::host_unknown(name), hint));
+  }
+  return {};
+}
+
+/// `pcs cluster status --all`.
+int show_clusters(const io::Root& root, const Args& names) {
+  const auto states = hostd::client::request_hostd(root, "states", {{"hosts", names}});
+  if (!states) return hostd::client::print_errors(states.error());
+  int code = exit_ok;
+  for (const auto& [name, state] : states->items()) {
+    const auto answer = state.value("answer", nlohmann::json::object());
+    const bool runs = resmgr::flag_of(answer, "running");
+    if (!runs) code = exit_failed;
+    // The host name is not repeated if the error already names that host.
+    if (const auto error = hostd::protocol::stored_message(state, "message"); !error.empty())
+      say("  {}", error.argument("host") == verbatim(name) ? error : msg::general::context(name, error));
+    else
+      say("  {}: {}{}", name, runs ? "the cluster is running" : "the cluster is not running",
+          resmgr::flag_of(answer, "enabled") ? " (enabled at boot)" : "");
+  }
+  return code;
+}
+
+}  // namespace
+
+int control_nodes(const NodeRequest& request) {
+  if (!request.all && request.nodes.empty()) return control_this_node(request);
+  if (request.all && !request.nodes.empty()) return print_usage_error(msg::hosts::all_with_nodes());
+  const auto root = io::find_root(request.root);
+  auto names = request.all ? configured_nodes(root) : request.nodes;
+  if (!names) return hostd::client::print_errors(names.error());
+  if (!request.all) {
+    Args known;
+    auto valid = expand_host_names(root, *names, &known);
+    if (valid) valid = check_known(*names, known);
+    if (!valid) return hostd::client::print_errors(valid.error());
+    if (stops_nodes(request.action) && !request.force && stop_costs_quorum(request.root, *names))
+      return refuse_quorum_loss();
+  }
+  if (request.action == NodeAction::status) return show_clusters(root, *names);
+  return hostd::client::run_on_hosts(root, action_text(request.action).name, *names, request.wait_s);
+}
+
+int control_nodes(NodeRequest request, const Args& args) {
+  // The two forms have different options. The value of an option must not count as a node name.
+  const auto found = select_options(args, {"--all"}, {"--root", "--wait-limit"});
+  const bool names_nodes = request.action != NodeAction::status &&
+                           std::ranges::any_of(found.others, [](const auto& word) { return !word.starts_with('-'); });
+  const auto parse = names_nodes || found.has("--all") ? parse_for_named_nodes : parse_for_this_node;
+  const auto ended = parse(args, request);
+  return ended ? *ended : control_nodes(request);
+}
+
+}  // namespace relevo::cli::cluster_admin

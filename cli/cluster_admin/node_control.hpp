@@ -1,0 +1,33 @@
+// Starts, stops, enables, disables, destroys or queries the cluster on this node or on other nodes.
+// `relevo cluster`, `pcs cluster` and `crm cluster` share these actions and their options.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+namespace relevo::cli::cluster_admin {
+
+/// What control_nodes() does on each node.
+enum class NodeAction : std::uint8_t { start, stop, enable, disable, destroy, status };
+
+/// The parameters of control_nodes(). Without `nodes` and `all`, the action applies to this node.
+struct NodeRequest {
+  NodeAction action = NodeAction::status;
+  std::vector<std::string> nodes{};
+  bool all = false;
+  std::string root{};        ///< the value of --root
+  std::uint32_t wait_s = 0;  ///< how many seconds a start may take; 0 selects the default
+  bool force = false;        ///< stop even if the remaining nodes lose quorum
+  bool if_running = false;   ///< on this node, a stop succeeds if the cluster is already stopped
+  bool no_wait = false;      ///< on this node, a start does not wait for the daemons
+  bool json = false;         ///< on this node, the status is printed as JSON
+};
+
+/// Performs the action and prints the result. relevo-hostd acts on other nodes. Returns the exit code.
+int control_nodes(const NodeRequest& request);
+
+/// Adds the node names and options in `args` to the request, and performs it. Returns the exit code.
+int control_nodes(NodeRequest request, const std::vector<std::string>& args);
+
+}  // namespace relevo::cli::cluster_admin
