@@ -18,6 +18,7 @@
 #include "resmgr/metadata/fence_agents.hpp"
 #include "resmgr/metadata/resource_agents.hpp"
 #include "resmgr/metadata/services.hpp"
+#include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/cluster_options.hpp"
 #include "resmgr/model/fence_agent_traits.hpp"
 #include "resmgr/model/unsupported_agents.hpp"
@@ -38,7 +39,7 @@ Element follow_reference(const cib::Document& document, Element element) {
 
 void check_parameters(const cib::Document& document, Element primitive, edit::EditResult& result) {
   const auto agent = resolved_agent(document, primitive);
-  if (agent.standard != "ocf") return;
+  if (!model::agent_class(agent.standard).follows_ocf_api) return;
   const auto id = name_of(primitive);
   const auto described = metadata_of(agent);
   // The agent may be installed only on other nodes.
@@ -133,8 +134,8 @@ Result<edit::AgentMetadata> metadata_of(const edit::Agent& agent) {
   static std::map<std::string, Result<edit::AgentMetadata>> cache;
   const auto name = edit::to_string(agent);
   if (!cache.contains(name))
-    cache.emplace(name,
-                  agent.standard == "stonith" ? metadata::fence_agent_metadata(agent) : metadata::ask_agent(agent));
+    cache.emplace(name, model::is_fence_class(agent.standard) ? metadata::fence_agent_metadata(agent)
+                                                              : metadata::ask_agent(agent));
   return cache.at(name);
 }
 
@@ -161,7 +162,7 @@ void prepare_new_resources(const cib::Document& before, edit::Draft& draft, bool
   for (const auto object : objects_of(draft.document())) {
     if (!object.attribute("class") || known.contains(key_of(object))) continue;
     const auto agent = edit::agent_of(object);
-    if (agent.standard == "stonith") prepare_fence_device(draft, object, is_live, result);
+    if (model::is_fence_class(agent.standard)) prepare_fence_device(draft, object, is_live, result);
     for (const auto& warning :
          {model::why_agent_is_unsupported(agent.standard, agent.provider, agent.type),
           is_live ? metadata::enabled_service_warning(agent.standard, agent.type) : UserMessage()})

@@ -11,6 +11,7 @@
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/metadata/catalogue.hpp"
 #include "resmgr/metadata/resource_agents.hpp"
+#include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/cluster_options.hpp"
 #include "resmgr/model/meta_attributes.hpp"
 
@@ -47,7 +48,7 @@ Words agents_for(const std::string& prefix) {
     return names;
   }
   const auto standard = prefix.substr(0, colon);
-  for (const auto& provider : standard == "ocf" ? metadata::providers() : Words{""})
+  for (const auto& provider : model::agent_class(standard).has_provider ? metadata::providers() : Words{""})
     for (const auto& type : metadata::types(standard, provider))
       names.push_back(metadata::to_string({standard, provider, type}));
   return names;

@@ -11,6 +11,7 @@
 #include "common/message/codes/crm.hpp"
 #include "resmgr/metadata/catalogue.hpp"
 #include "resmgr/metadata/resource_agents.hpp"
+#include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/cluster_options.hpp"
 
 namespace relevo::cli::crmsh {
@@ -18,16 +19,18 @@ namespace {
 
 int list_classes(const Words& /*words*/) {
   for (const auto& standard : metadata::standards()) {
-    const auto providers = standard == "ocf" ? metadata::providers() : Words();
+    const auto providers = model::agent_class(standard).has_provider ? metadata::providers() : Words();
     fmt::print("{}{}\n", standard, providers.empty() ? "" : " / " + join(providers, " "));
   }
   return 0;
 }
 
 int list_agents(const Words& words) {
-  if (!is_one_of(words[0], {"ocf", "lsb", "service", "systemd", "stonith"}))
-    return report_error(msg::crm::wrong_word("ocf|lsb|service|systemd|stonith", words[0]));
-  if (words.size() > 1 && (words[0] != "ocf" || !has_word(metadata::providers(), words[1])))
+  Words supported;
+  for (const auto& row : model::agent_classes)
+    if (row.is_supported) supported.emplace_back(row.name);
+  if (!has_word(supported, words[0])) return report_error(msg::crm::wrong_word(join(supported, "|"), words[0]));
+  if (words.size() > 1 && (!model::agent_class(words[0]).has_provider || !has_word(metadata::providers(), words[1])))
     return report_error(msg::crm::provider_missing(words[0], words[1]));
   for (const auto& type : metadata::types(words[0], words.size() > 1 ? words[1] : "")) fmt::print("{}\n", type);
   return 0;
@@ -63,7 +66,7 @@ Status describe_agent(const Arguments& arguments) {
   if (is_one_of(name,
                 {"cluster", "pengine", "crmd", "cib", "pacemaker-schedulerd", "pacemaker-controld", "pacemaker-based"}))
     return print_options(model::cluster_options());
-  if (name.starts_with("stonith:")) return print_fence_agent(split_at_colon(name).second);
+  if (model::class_of_agent(name).is_fence_agent) return print_fence_agent(split_at_colon(name).second);
   return resource_admin::describe_agent(name, arguments.full);
 }
 

@@ -17,6 +17,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/metadata/catalogue.hpp"
+#include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/cluster_options.hpp"
 
 namespace relevo::cli::pcs {
@@ -86,7 +87,7 @@ std::vector<std::string> names_for(const std::string& placeholder, const Complet
   if (placeholder == "BUNDLE") return ids_in(document, "resources", "bundle");
   auto ids = edit::resource_ids(document);
   std::erase_if(ids, [&](const auto& id) {
-    const bool is_device = xml::attribute_or(*edit::find_resource(document, id), "class") == "stonith";
+    const bool is_device = model::is_fence_class(xml::attribute_or(*edit::find_resource(document, id), "class"));
     return is_device != (placeholder == "DEVICE");
   });
   return ids;

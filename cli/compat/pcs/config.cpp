@@ -18,6 +18,7 @@
 #include "common/io/file.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
+#include "resmgr/model/agent_class.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
@@ -30,7 +31,9 @@ std::string indented(const std::string& text, const std::string& indent) {
   return out;
 }
 
-bool is_fence_device(const pugi::xml_node& resource) { return xml::attribute_or(resource, "class") == "stonith"; }
+bool is_fence_device(const pugi::xml_node& resource) {
+  return model::is_fence_class(xml::attribute_or(resource, "class"));
+}
 
 /// Formats either the top-level fence devices or all other resources.
 std::string resources_text(const cib::Document& document, bool fence_devices) {

@@ -11,6 +11,7 @@
 #include "common/message/codes/pcs.hpp"
 #include "resmgr/metadata/catalogue.hpp"
 #include "resmgr/metadata/resource_agents.hpp"
+#include "resmgr/model/agent_class.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
@@ -19,8 +20,8 @@ namespace {
 std::vector<std::string> full_names() {
   std::vector<std::string> names;
   for (const auto& standard : metadata::standards()) {
-    if (standard == "stonith") continue;
-    if (standard == "ocf") {
+    if (model::is_fence_class(standard)) continue;
+    if (model::agent_class(standard).has_provider) {
       for (const auto& provider : metadata::providers())
         for (const auto& type : metadata::types(standard, provider))
           names.push_back(fmt::format("{}:{}:{}", standard, provider, type));
@@ -62,7 +63,7 @@ Status resource_names(Arguments arguments) {
   std::vector<std::string> names;
   if (what == "standards") {
     names = metadata::standards();
-    std::erase(names, "stonith");
+    std::erase_if(names, model::is_fence_class);
   } else if (what == "providers") {
     names = metadata::providers();
   } else if (const auto parts = split(arguments.take(), ':'); parts.front().empty()) {

@@ -15,6 +15,7 @@
 #include "resmgr/edit/resource_settings.hpp"
 #include "resmgr/metadata/fence_agents.hpp"
 #include "resmgr/metadata/resource_agents.hpp"
+#include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/fence_parameters.hpp"
 #include "resmgr/scheduler/fence_devices/devices.hpp"
 #include "resmgr/secrets/parameters.hpp"
@@ -70,7 +71,7 @@ void check_guest_definition(const edit::EditContext& context, const edit::Pairs&
 }  // namespace
 
 Result<edit::AgentMetadata> load_agent_metadata(const edit::Agent& agent) {
-  return agent.standard == "stonith" ? metadata::fence_agent_metadata(agent) : metadata::ask_agent(agent);
+  return model::is_fence_class(agent.standard) ? metadata::fence_agent_metadata(agent) : metadata::ask_agent(agent);
 }
 
 void check_new_resource(const edit::EditContext& context, const Arguments& arguments, const edit::NewResource& wanted,
@@ -83,7 +84,7 @@ void check_new_resource(const edit::EditContext& context, const Arguments& argum
     edit::check_remote_node_is_unique(context, wanted.id, edit::value_or(wanted.parameters, "server", wanted.id),
                                       change);
   }
-  if (wanted.agent.standard == "stonith") {
+  if (model::is_fence_class(wanted.agent.standard)) {
     warn_about_unknown_hosts(context.document, wanted.parameters, change);
     if (context.live && !cib::bool_option(context.document, "stonith-enabled"))
       change.warnings.push_back(msg::pcs::fence_device_unused());
@@ -102,7 +103,7 @@ void check_resource_update(const edit::EditContext& context, const Arguments& ar
   }
   if (std::string_view(resource.name()) != "primitive") return;
   const auto agent = edit::agent_of(resource);
-  if (agent.standard == "stonith") warn_about_unknown_hosts(context.document, wanted.parameters, change);
+  if (model::is_fence_class(agent.standard)) warn_about_unknown_hosts(context.document, wanted.parameters, change);
   if (wanted.parameters.empty() && !arguments.has("--agent-validation")) return;
   const auto parameters =
       edit::merged_pairs(edit::configured_pairs(resource, "instance_attributes"), wanted.parameters);

@@ -13,6 +13,7 @@
 #include "resmgr/edit/clones.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/metadata/resource_agents.hpp"
+#include "resmgr/model/agent_class.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
@@ -48,7 +49,7 @@ TextPairs exported_pairs(const pugi::xml_node& owner, const char* tag) {
 /// Returns the commands that create a primitive with its operations and its utilization.
 Lines create_commands(const pugi::xml_node& primitive) {
   const auto agent = edit::agent_of(primitive);
-  const bool is_device = agent.standard == "stonith";
+  const bool is_device = model::is_fence_class(agent.standard);
   const auto* family = is_device ? "stonith" : "resource";
   Lines lines{fmt::format("pcs {} create --no-default-ops --force -- {} {}", family, id_word(primitive),
                           shell_quote(is_device ? agent.type : to_string(agent)))};

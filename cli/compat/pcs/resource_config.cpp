@@ -16,6 +16,7 @@
 #include "resmgr/edit/draft.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/pairs.hpp"
+#include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/text_validation.hpp"
 #include "resmgr/secrets/parameters.hpp"
 
@@ -127,7 +128,8 @@ Result<std::vector<pugi::xml_node>> chosen(const cib::Document& document, const 
   if (ids.empty()) {
     const auto resources = document.section("resources");
     for (auto r = xml::first_element(resources); r; r = xml::next_element(r))
-      if (std::string_view(r.name()) != "template" && xml::attribute_or(r, "class") != "stonith") list.push_back(r);
+      if (std::string_view(r.name()) != "template" && !model::is_fence_class(xml::attribute_or(r, "class")))
+        list.push_back(r);
     return list;
   }
   for (const auto& id : edit::without_duplicates(ids)) {

@@ -20,6 +20,7 @@
 #include "common/message/codes/pcs.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
+#include "resmgr/model/agent_class.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
@@ -32,7 +33,8 @@ StatusHandler for_devices(StatusHandler run, std::size_t id_count) {
     if (!session) return pass(session.error());
     for (std::size_t i = 0; i < std::min(id_count, arguments.words.size()); ++i) {
       const auto found = edit::find_resource(session->document(), arguments.words[i]);
-      if (!found || std::string_view(found->name()) != "primitive" || xml::attribute_or(*found, "class") == "stonith")
+      if (!found || std::string_view(found->name()) != "primitive" ||
+          model::is_fence_class(xml::attribute_or(*found, "class")))
         continue;
       const auto message = msg::pcs::not_a_fence_device(arguments.words[i], arguments.command[1]);
       if (emulates_pcs_0_12()) return fail(ErrorKind::invalid, message);
@@ -55,7 +57,7 @@ Status show_devices(const Arguments& arguments) {
   std::vector<UserMessage> missing;
   for (const auto& id : arguments.words) {
     const auto found = edit::find_resource(session->document(), id);
-    if (!found || xml::attribute_or(*found, "class") != "stonith")
+    if (!found || !model::is_fence_class(xml::attribute_or(*found, "class")))
       missing.push_back(msg::pcs::fence_device_missing(id));
     else
       chosen.push_back(*found);
@@ -63,7 +65,7 @@ Status show_devices(const Arguments& arguments) {
   if (chosen.empty() && !missing.empty()) return fail(ErrorKind::not_found, join_messages(missing, "\nError: "));
   for (const auto& message : missing) print_warning(message);
   for (const auto& resource : edit::primitives_in(session->document().section("resources")))
-    if (arguments.empty() && xml::attribute_or(resource, "class") == "stonith") chosen.push_back(resource);
+    if (arguments.empty() && model::is_fence_class(xml::attribute_or(resource, "class"))) chosen.push_back(resource);
   const auto format = output_format(arguments);
   if (!format) return pass(format.error());
   const auto shown = with_displayed_secrets(session->document(), arguments);

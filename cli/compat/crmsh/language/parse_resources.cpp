@@ -5,6 +5,7 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/crm.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/model/agent_class.hpp"
 
 namespace relevo::cli::crmsh {
 namespace {
@@ -19,7 +20,7 @@ void parse_agent_name(TokenCursor& words, Element resource, const ParseContext& 
   }
   auto parts = split(agent, ':');
   if (parts.size() == 1) parts.insert(parts.begin(), "ocf");
-  if (parts[0] != "ocf")
+  if (!model::agent_class(parts[0]).has_provider)
     parts = {parts[0], split_at_colon(agent).second};  // the name of a systemd unit may contain colons
   else if (parts.size() == 2)
     parts = {parts[0], context.find_provider ? context.find_provider(parts[1]) : "heartbeat", parts[1]};
