@@ -7,6 +7,7 @@
 
 #include "common/xml/tree.hpp"
 #include "resmgr/history/node_history.hpp"
+#include "resmgr/model/instance_name.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
@@ -42,7 +43,7 @@ void remove_histories(pugi::xml_node status, const std::function<bool(std::strin
 
 /// Returns the name without its instance number: `web` for `web:0`.
 std::string without_instance_number(std::string_view instance) {
-  return std::string(instance.substr(0, instance.find(':')));
+  return model::primitive_id_string(instance);
 }
 
 }  // namespace

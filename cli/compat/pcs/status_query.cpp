@@ -11,6 +11,8 @@
 #include "common/io/local_time.hpp"
 #include "common/message/codes/pcs_cluster.hpp"
 #include "resmgr/edit/lookup.hpp"
+#include "resmgr/model/agent_class.hpp"
+#include "resmgr/model/instance_name.hpp"
 #include "resmgr/status/cluster_view.hpp"
 
 namespace relevo::cli::pcs {
@@ -35,7 +37,7 @@ const std::string& tree_id(const status::ResourceTree& tree) {
 }
 
 /// Returns the ID without an instance number.
-std::string configured_id(const status::ResourceTree& tree) { return tree_id(tree).substr(0, tree_id(tree).find(':')); }
+std::string configured_id(const status::ResourceTree& tree) { return model::primitive_id_string(tree_id(tree)); }
 
 /// Returns whether a bundle generates this resource, such as its container. Queries do not show such resources.
 bool is_bundle_helper(const status::ResourceTree& tree) {
@@ -158,7 +160,8 @@ Result<QueryAnswer> answer_query(const QueriedResource& resource, const std::str
     return query_parent(resource, query, arguments);
   if (!arguments.empty()) return usage_error("status query");
   const auto* instance = resource.trees.front()->instance;
-  if (query == "is-stonith") return QueryAnswer{instance != nullptr && instance->agent.starts_with("stonith:")};
+  if (query == "is-stonith")
+    return QueryAnswer{instance != nullptr && model::class_of_agent(instance->agent).is_fence_agent};
   auto values = query_values(resource, query);
   if (!values) return pass(values.error());
   return QueryAnswer{.lines = std::move(*values)};

@@ -21,8 +21,8 @@ CommandTable status_table() {
        "Show which resources run on which nodes.", read_only},
       {"status failover", "", "--json", show,
        "Show for each active resource whether it would fail over if its node were lost now.", read_only},
-      {"status nodes", "[corosync|both]", "", show, help_of_next_row, read_only},
-      {"status nodes config", "", "--corosync_conf", show, "Show the status of the nodes.", read_only},
+      {"status nodes", "[corosync|both]", "--json", show, help_of_next_row, read_only},
+      {"status nodes config", "", "--corosync_conf --json", show, "Show the status of the nodes.", read_only},
       {"status cluster|corosync|quorum|xml", "", "", show, help_of_next_row, read_only},
       {"status pcsd", "[NODE...]", "", show,
        "Show one section of the status: the summary (cluster), membership (corosync), quorum votes (quorum),\n"
