@@ -24,12 +24,12 @@ MEMBERSHIP_CORES = [f"membership/{name}" for name in
                     ("wire", "seal", "links", "totem", "groups", "quorum", "keys", "reload", "arbiter", "watchdog")]
 MODEL = [*PURE_COMMON, "resmgr/model", "resmgr/rules", "resmgr/cib", "resmgr/history", "resmgr/secrets"]
 PLAN = "resmgr/scheduler/plan.hpp"
-SCHEDULER_INTERFACE = [PLAN, "resmgr/scheduler/scheduler.hpp"]
+SCHEDULER_INTERFACE = [PLAN, "resmgr/scheduler/plan_lookup.hpp", "resmgr/scheduler/scheduler.hpp"]
 SCHEDULER_STAGES = [f"resmgr/scheduler/{name}" for name in
                     ("input", "scores", "placement", "actions", "ordering", "fence_devices", "holds")]
 SCHEDULER = [*MODEL, "resmgr/scheduler", *SCHEDULER_STAGES]
 OPERATION = "resmgr/executor/operation.hpp"
-ENGINE = [*SCHEDULER, "resmgr/cib/attributes", "resmgr/planner", "resmgr/transition", "resmgr/executor", "resmgr/fencer",
+ENGINE = [*SCHEDULER, "resmgr/cib/attributes", "resmgr/transition", "resmgr/executor", "resmgr/fencer",
           "resmgr/events/alerts", GROUP_TYPES]
 CONTROLLER_INTERFACE = ["resmgr/controller/types.hpp", "resmgr/controller/action_requests.hpp"]
 CONTROLLER_PARTS = [f"resmgr/controller/{name}" for name in ("replica", "sync", "fencing", "local", "dc", "node", "proofs")]
@@ -88,7 +88,7 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "resmgr/cib/attributes": MODEL,
     "resmgr/cib/acl": MODEL,
     "resmgr/cib/offline": [*MODEL, "resmgr/cib/acl"],
-    "resmgr/secrets": [*PURE_COMMON, "resmgr/model", "resmgr/cib"],
+    "resmgr/secrets": [*PURE_COMMON, "resmgr/model", "resmgr/rules", "resmgr/cib"],
     "resmgr/secrets/store": [*COMMON, "resmgr/secrets"],
     "resmgr/history": [*PURE_COMMON, "resmgr/model"],
     "resmgr/access": [*MODEL, "resmgr/cib/acl", "resmgr/cib/attributes", "resmgr/events/log"],
@@ -102,7 +102,7 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "resmgr/fencer": [*SCHEDULER, OPERATION],
     "resmgr/planner": SCHEDULER,
     "resmgr/manifest/state": SCHEDULER,
-    "resmgr/transition": [*PURE_COMMON, "resmgr/model", "resmgr/planner", OPERATION],
+    "resmgr/transition": [*PURE_COMMON, "resmgr/model", PLAN, "resmgr/scheduler/plan_lookup.hpp"],
     "resmgr/events/alerts": [*SCHEDULER, OPERATION],
     "resmgr/events/alerts/run": [*COMMON, "resmgr/events/alerts"],
     "resmgr/events/log": MODEL,
