@@ -5,6 +5,7 @@
 
 #include <filesystem>
 
+#include "cli/doctor/service_host.hpp"
 #include "common/base/text.hpp"
 #include "common/io/child.hpp"
 #include "common/io/file.hpp"
@@ -12,6 +13,9 @@
 #include "common/message/codes/doctor.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/net/find_interface.hpp"
+#include "common/systemd/client.hpp"
+#include "resmgr/doctor/configuration_test.hpp"
+#include "resmgr/doctor/unit_checks.hpp"
 #include "resmgr/executor/fence_agent.hpp"
 #include "resmgr/executor/outcome.hpp"
 #include "resmgr/metadata/catalogue.hpp"
@@ -30,11 +34,6 @@ namespace {
 
 using namespace relevo::doctor;
 using Parameters = std::map<std::string, std::string>;
-
-/// Leaves time to kill the agent before the deadline, after which this process may exit.
-Duration agent_timeout(Clock::time_point deadline) {
-  return std::clamp<Duration>(std::chrono::duration_cast<Duration>(deadline - Clock::now() - 2s), 1ms, 60s);
-}
 
 /// Other output than the exit reason is dropped. It can quote files that the reader of the findings may not read.
 UserMessage agent_failure(const std::string& action, int code, std::string err, const Parameters& parameters,
@@ -57,14 +56,14 @@ UserMessage agent_failure(const std::string& action, int code, std::string err, 
   return reason.empty() ? failure : msg::general::context(failure, reason);
 }
 
-UserMessage interface_problem(const ResourceCheck& check) {
-  const auto value = [&](const std::string& name) { return std::string(model::value_in(check.parameters, name)); };
-  const auto ip = parse_ip(value(check.type == "IPv6addr" ? "ipv6addr" : "ip"));
-  const bool is_address = check.type == "IPaddr2" || check.type == "IPaddr" || check.type == "IPv6addr";
-  if (!is_address || !ip || !value("network_namespace").empty()) return {};
+UserMessage interface_problem(const ResourceCheck& check, takeover::Coverage& coverage) {
+  const auto value = [&](const std::string& name) { return check.parameter(name); };
+  const auto ip = parse_ip(value(address_parameter(check.type)));
+  if (!ip || !value("network_namespace").empty()) return {};
   const auto prefix = parse_uint(value("cidr_netmask"));
   // The agent's own validation handles the other forms of the netmask.
   if (!value("netmask").empty() || (!value("cidr_netmask").empty() && prefix.value_or(UINT64_MAX) > 128)) return {};
+  coverage.add(takeover::check::interface);
   const auto nic = value("nic");
   const auto place = net::find_interface(*ip, nic.substr(0, nic.find(':')),
                                          prefix ? std::optional(static_cast<std::uint8_t>(*prefix)) : std::nullopt);
@@ -100,33 +99,64 @@ UserMessage boot_warning(const ResourceCheck& check) {
   return {};
 }
 
+void validate(const io::Root& root, const ResourceCheck& check, const edit::AgentMetadata& agent,
+              Clock::time_point deadline, ResourceFacts& facts) {
+  const auto result = metadata::run({{check.standard, check.provider, check.type},
+                                     check.id,
+                                     "validate-all",
+                                     validation_parameters(check),
+                                     program_timeout(deadline),
+                                     root.prefix});
+  auto& coverage = facts.service.coverage;
+  if (!result && result.error().kind == ErrorKind::timeout) {
+    facts.is_complete = false;
+  } else if (!result) {
+    facts.validation_error = result.error().reason;
+  } else if (result->exit_code == model::ocf_ok) {
+    coverage.add(takeover::check::validation);
+  } else if (mentions_any(result->err, check.later_addresses)) {
+    // Agents such as IPsrcaddr need the virtual IP, which the host gets only during a failover.
+    coverage.omit(takeover::check::validation);
+  } else if (result->exit_code != model::ocf_unimplemented) {
+    facts.validation_error = agent_failure("validate-all", result->exit_code, result->err, check.parameters, agent);
+  }
+}
+
+/// Returns whether systemd would start the resource. The class `service` prefers a unit to an init script.
+bool is_systemd_unit(const ResourceCheck& check) {
+  return systemd::is_running() &&
+         (check.standard == "systemd" || (check.standard == "service" && metadata::unit_metadata(check.type)));
+}
+
 ResourceFacts check_resource(const io::Root& root, const ResourceCheck& check, const Result<edit::AgentMetadata>& agent,
                              Clock::time_point deadline) {
+  namespace part = takeover::check;
   ResourceFacts facts;
   facts.is_complete = true;
   facts.is_active = check.is_active;
   facts.lacks_storage = check.lacks_storage;
+  auto& coverage = facts.service.coverage;
+  coverage.add(part::installation);
+  coverage.omit(address_parameter(check.type).empty()
+                    ? part::programs | part::configuration | part::ports | part::trial_start
+                    : part::interface);
+  if (check.standard == "ocf") coverage.omit(part::validation);
   if (!agent) (check.standard == "ocf" ? facts.agent_error : facts.unit_error) = agent.error().reason;
   if (const auto unit = model::full_unit_name(check.type); check.standard != "ocf" && is_masked(unit))
     facts.unit_error = msg::doctor::unit_masked(unit);
+  // Without systemd, the unit's file is of no use.
+  if (check.standard == "systemd" && !systemd::is_running()) coverage.defer(part::unit_settings);
   facts.unit_warning = boot_warning(check);
-  facts.interface_error = interface_problem(check);
+  facts.interface_error = interface_problem(check, coverage);
   for (const auto& name : check.file_parameters) facts.files[name] = examine_file(check.parameters.at(name));
-  if (!agent || !check.may_validate || !agent->has_action("validate-all") || !facts.interface_error.empty())
-    return facts;
 
-  const auto result = metadata::run({{check.standard, check.provider, check.type},
-                                     check.id,
-                                     "validate-all",
-                                     check.parameters,
-                                     agent_timeout(deadline),
-                                     root.prefix});
-  if (!result && result.error().kind == ErrorKind::timeout)
-    facts.is_complete = false;
-  else if (!result)
-    facts.validation_error = result.error().reason;
-  else if (result->exit_code != model::ocf_ok && result->exit_code != model::ocf_unimplemented)
-    facts.validation_error = agent_failure("validate-all", result->exit_code, result->err, check.parameters, agent);
+  const auto can_continue = [&] { return agent && facts.unit_error.empty() && facts.interface_error.empty(); };
+  const auto host = local_service_host(deadline, [&] { facts.is_complete = false; });
+  const auto launch = can_continue() && is_systemd_unit(check) ? check_unit_start(host, check, facts) : std::nullopt;
+  if (!facts.files.empty()) coverage.add(part::files);
+  if (can_continue() && check.may_test_configuration) test_configuration(host, check, launch, facts.service);
+  if (can_continue() && check.may_validate && agent->has_action("validate-all"))
+    validate(root, check, *agent, deadline, facts);
   return facts;
 }
 
@@ -192,7 +222,7 @@ Status query_fence_device(const io::Root& root, const FenceQuery& query, Clock::
   auto spec = fence_call(op, *agent);
   if (!spec) return pass(spec.error());
   metadata::add_agent_variables(spec->environment, root.prefix);
-  spec->timeout = agent_timeout(deadline);
+  spec->timeout = program_timeout(deadline);
 
   const auto result = io::run_and_wait(*spec, spec->input);
   if (!result.started) return fail(result.error);

@@ -8,6 +8,7 @@
 namespace relevo::cli::doctor {
 
 /// Runs the takeover checks on `threads` threads. The only agent actions are `meta-data` and `validate-all`.
+/// It also runs configuration tests and check commands.
 [[nodiscard]] std::map<std::string, relevo::doctor::ResourceFacts> check_resources(
     const io::Root& root, const std::vector<relevo::doctor::ResourceCheck>& checks, std::size_t threads,
     Clock::time_point deadline);

@@ -19,6 +19,12 @@ struct nlohmann::adl_serializer<relevo::UserMessage> {
   }
 };
 
+namespace relevo::takeover {
+
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Coverage, made, omitted, is_inconclusive)
+
+}  // namespace relevo::takeover
+
 namespace relevo::doctor {
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(PeerFacts, error, is_running, clock_offset_ms)
@@ -27,6 +33,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(LinkFacts, address, interface, port, mtu, is_
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(FileFacts, exists, digest)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ResourceFacts, is_complete, is_active, lacks_storage, agent_error, unit_error,
                                    unit_warning, interface_error, validation_error, files)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ServiceFacts, coverage, configuration_error, is_exact_test)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(FenceFacts, device, target, error)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(StorageProblem, check, resource, is_failure, evidence, remedy)
 // These members are required. encode_facts() adds the optional ones.
@@ -43,6 +50,8 @@ using namespace relevo::doctor;
 std::string encode_facts(const HostFacts& facts) {
   nlohmann::json encoded = facts;
   if (facts.storage) encoded["storage"] = *facts.storage;
+  if (facts.listeners) encoded["listeners"] = takeover::encode_listeners(*facts.listeners);
+  for (const auto& [id, resource] : facts.resources) encoded["resources"][id]["service"] = resource.service;
   return resmgr::write_json(encoded);
 }
 
@@ -55,6 +64,10 @@ HostFacts decode_facts(std::string_view text) {
     if (!parsed) return unreadable;
     auto facts = parsed->get<HostFacts>();
     if (parsed->contains("storage")) facts.storage = parsed->at("storage").get<std::vector<StorageProblem>>();
+    facts.listeners = takeover::decode_listeners(resmgr::text_of(*parsed, "listeners"));
+    for (auto& [id, resource] : facts.resources)
+      if (const auto& one = parsed->at("resources").at(id); one.contains("service"))
+        one.at("service").get_to(resource.service);
     return facts;
   } catch (const nlohmann::json::exception&) {
     return unreadable;
@@ -63,7 +76,12 @@ HostFacts decode_facts(std::string_view text) {
 
 nlohmann::json findings_json(const Hosts& hosts, const Findings& findings) {
   auto names = nlohmann::json::array(), list = nlohmann::json::array();
-  for (const auto& [name, facts] : hosts) names.push_back(name);
+  auto warnings = nlohmann::json::array();
+  for (const auto& [name, facts] : hosts) {
+    names.push_back(name);
+    if (facts.is_running && !facts.record_error.empty())
+      warnings.push_back(msg::doctor::not_published(name, facts.record_error).text());
+  }
   for (const auto& one : findings)
     list.push_back({{"id", one.id},
                     {"status", grade_name(one.grade)},
@@ -73,7 +91,11 @@ nlohmann::json findings_json(const Hosts& hosts, const Findings& findings) {
                     {"remedy", one.remedy.text()},
                     {"typed_evidence", message_to_json(one.evidence)},
                     {"typed_remedy", message_to_json(one.remedy)}});
-  return {{"format", 1}, {"status", grade_name(overall_grade(findings))}, {"hosts", names}, {"findings", list}};
+  return {{"format", 1},
+          {"status", grade_name(overall_grade(findings))},
+          {"hosts", names},
+          {"findings", list},
+          {"warnings", warnings}};
 }
 
 }  // namespace relevo::cli::doctor

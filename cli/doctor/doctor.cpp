@@ -15,6 +15,7 @@
 #include "common/message/codes/doctor.hpp"
 #include "resmgr/client/access.hpp"
 #include "resmgr/client/protocol.hpp"
+#include "resmgr/status/cluster_view.hpp"
 #include "resmgr/status/membership_settings.hpp"
 
 namespace relevo::cli::doctor {
@@ -40,6 +41,10 @@ Input collect_input(const io::Root& root, const Selection& selection) {
   input.config = hosts.config;
   input.membership = status::read_membership_settings(root);
   input.now = io::local_now();
+  input.fences = cib.snapshot.fences;
+  if (input.cib && input.is_live)
+    if (auto view = status::build(*input.cib, cib.snapshot, input.now))
+      input.status_warnings = std::move(view->warnings);
   for (std::size_t next = 0; auto& [name, facts] : input.hosts) facts = running.take(next++).value_or(facts);
   return input;
 }
@@ -55,9 +60,9 @@ Result<nlohmann::json> run_checks(const io::Root& root, const std::string& only,
     if (record) return fail(ErrorKind::permission, msg::doctor::record_needs_root());
     return hostd::client::request_hostd(root, hostd::protocol::doctor_request, {{"only", only}}, false);
   }
-  const auto input = collect_input(root, {only, record});
+  const auto input = collect_input(root, {only, record || only.empty() || only.starts_with("takeover")});
   for (const auto& [name, facts] : input.hosts)
-    if (!facts.record_error.empty())
+    if (record && !facts.record_error.empty())
       return fail(ErrorKind::try_again, msg::doctor::record_failed(name, facts.record_error));
   return findings_json(input.hosts, judge(input, only));
 }

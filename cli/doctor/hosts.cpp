@@ -105,10 +105,14 @@ relevo::doctor::PeerFacts measure_peer(const io::Root& root, const std::string& 
 }
 
 relevo::doctor::HostFacts request_facts(const io::Root& root, const std::string& name, const Selection& selection) {
-  auto reply = forward(root, name, hostd::protocol::doctor_facts_request, selection);
-  // An earlier release rejects the IDs of this area. It is asked for an area that needs no work on the host instead.
-  if (!reply && selection.only.starts_with("storage"))
-    reply = forward(root, name, hostd::protocol::doctor_facts_request, {"configuration", selection.record});
+  // A host gathers the facts of a whole area, and an earlier release rejects the IDs that it does not know.
+  // The areas `cluster` and `configuration` need no work on the host.
+  const auto area = selection.only.substr(0, selection.only.find('.'));
+  const auto request = [&](const std::string& only) {
+    return forward(root, name, hostd::protocol::doctor_facts_request, {only, selection.record});
+  };
+  auto reply = request(area == "cluster" ? "configuration" : area);
+  if (!reply && area == "storage") reply = request("configuration");
   if (reply) return decode_facts(resmgr::text_of(*reply, "text"));
   relevo::doctor::HostFacts facts;
   facts.error = reply.error().reason;

@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/doctor/agents.hpp"
+#include "cli/doctor/listeners.hpp"
 #include "cli/doctor/network.hpp"
 #include "cli/doctor/storage.hpp"
 #include "cli/supervisor/membership_query.hpp"
@@ -30,7 +31,9 @@ constexpr Duration daemon_timeout = 5s;
 struct LocalWork {
   std::vector<ResourceCheck> checks;
   std::vector<FenceQuery> queries;
+  std::set<std::string> virtual_addresses;
   takeover::Record published;
+  std::optional<takeover::Listeners> published_listeners;
 };
 
 LocalWork plan_work(const LocalCib& cib, const std::string& name, bool with_checks, bool with_queries) {
@@ -43,28 +46,35 @@ LocalWork plan_work(const LocalCib& cib, const std::string& name, bool with_chec
   if (with_checks) work.checks = plan_resource_checks(cluster, *node);
   if (with_queries && !cib.is_fencing) work.queries = plan_fence_queries(*cib.document, cluster, name);
   work.published = takeover::record_of(cluster.nodes[*node]);
+  work.published_listeners = takeover::listeners_of(cluster.nodes[*node]);
+  work.virtual_addresses = virtual_addresses(cluster, *node);
   return work;
 }
 
-/// Adds the new results to `record`, and writes it if it has changed.
-Status publish(const io::Root& root, const LocalWork& work, const std::map<std::string, ResourceFacts>& facts,
-               takeover::Record record = {}) {
+/// Returns the results of the checks in the form that the node publishes.
+takeover::Record results_of(const LocalWork& work, const std::map<std::string, ResourceFacts>& facts) {
+  takeover::Record record;
   for (const auto& check : work.checks) {
-    const auto& checked = facts.at(check.id);
     const auto old = work.published.find(check.key);
-    if (const auto result = published_result(checked))
+    if (const auto result = published_result(facts.at(check.id)))
       record[check.key] = *result;
-    else if (!checked.is_complete && old != work.published.end() && old->second != takeover::CheckResult{})
+    else if (old != work.published.end() && old->second.has_finding())
       record.insert(*old);  // a timeout must not clear a warning
   }
-  if (record == work.published) return {};
-  // The write makes the DC plan again, so it must not happen during a transition.
+  return record;
+}
+
+/// Writes the results if they have changed. The write makes the DC plan again, so it normally needs an idle cluster.
+Status publish(const io::Root& root, const LocalWork& work, const takeover::Record& record,
+               const std::optional<takeover::Listeners>& listeners, bool needs_idle) {
+  if (record == work.published && listeners == work.published_listeners) return {};
   const auto cib = read_local_cib(root);
-  if (!cib.is_idle) return fail(ErrorKind::try_again, msg::doctor::cluster_busy());
+  if (needs_idle ? !cib.is_idle : !cib.snapshot.synced || !cib.snapshot.quorate || cib.is_fencing)
+    return fail(ErrorKind::try_again, msg::doctor::cluster_busy());
   auto client = resmgr::Client::connect(root.resmgr_socket(), daemon_timeout);
   if (!client) return pass(client.error());
   resmgr::AttributeUpdate update{cib.node, std::string(takeover::record_attribute)};
-  if (!record.empty()) update.value = takeover::encode_record(record);
+  if (!record.empty()) update.value = takeover::encode_record(record, listeners);
   return client->update_attribute(update);
 }
 
@@ -118,7 +128,7 @@ std::vector<FenceFacts> query_devices(const io::Root& root, const std::vector<Fe
 LocalCib read_local_cib(const io::Root& root) {
   LocalCib local;
   auto client = resmgr::Client::connect(root.resmgr_socket(), daemon_timeout);
-  const auto snapshot = client ? client->snapshot() : pass(client.error());
+  auto snapshot = client ? client->snapshot() : pass(client.error());
   if (snapshot) {
     local.node = snapshot->local_node;
     local.is_fencing = std::ranges::count(snapshot->fences, model::FenceState::pending, &model::Fence::state) != 0;
@@ -135,6 +145,10 @@ LocalCib read_local_cib(const io::Root& root) {
     local.document = std::move(*document);
   else if (snapshot)
     local.error = document.error().reason;
+  if (snapshot) {
+    local.snapshot = std::move(*snapshot);
+    local.snapshot.cib.clear();
+  }
   return local;
 }
 
@@ -145,6 +159,8 @@ HostFacts gather_facts(const io::Root& root, const HostList& hosts, const Select
   const auto cib = read_local_cib(root);
   const auto work = plan_work(cib, cib.node.empty() ? hosts.local : cib.node, wants("takeover") || selection.record,
                               wants("fencing"));
+  // The checks may open sockets themselves, so the sockets are listed first.
+  auto listeners = find_listeners(work.checks, work.virtual_addresses, Clock::now() + 3s);
   auto resources =
       std::async(std::launch::async, [&] { return check_resources(root, work.checks, agent_threads, deadline); });
   auto fences = std::async(std::launch::async, [&] { return query_devices(root, work.queries, deadline); });
@@ -166,16 +182,20 @@ HostFacts gather_facts(const io::Root& root, const HostList& hosts, const Select
     gather_network(root, hosts, membership, facts);
   else if (wants("hosts"))
     facts.peers = measure_peers(root, hosts);
+  facts.listeners = std::move(listeners);
   facts.resources = resources.get();
   facts.fences = fences.get();
   facts.storage = storage.get();
   if (!selection.record) return facts;
-  // The writes of the other hosts keep the cluster busy for a moment.
-  auto published = publish(root, work, facts.resources);
-  for (const auto until = std::min(Clock::now() + 5s, deadline); !published && Clock::now() < until;) {
+  const auto record = results_of(work, facts.resources);
+  // The writes of the other hosts keep the cluster busy for a moment. A longer transition must not hide the results.
+  auto published = publish(root, work, record, facts.listeners, true);
+  for (const auto until = std::min(Clock::now() + 3s, deadline);
+       !published && !cib.node.empty() && Clock::now() < until;) {
     pause_for(200ms);
-    published = publish(root, work, facts.resources);
+    published = publish(root, work, record, facts.listeners, true);
   }
+  if (!published) published = publish(root, work, record, facts.listeners, false);
   if (!published) facts.record_error = published.error().reason;
   return facts;
 }
@@ -184,15 +204,27 @@ Status run_periodic_checks(const io::Root& root, bool all) {
   const auto cib = read_local_cib(root);
   if (!cib.is_idle) return fail(ErrorKind::try_again, msg::doctor::cluster_busy());
   auto work = plan_work(cib, cib.node, true, false);
-  // An unattended run leaves a running resource alone, unless its result is needed to judge another node's failure.
-  for (auto& check : work.checks) check.may_validate &= !check.is_active || check.is_invalid_elsewhere;
-  takeover::Record kept;
-  std::erase_if(work.checks, [&](const ResourceCheck& check) {
-    if (all || (check.is_active && check.may_validate)) return false;
+  const auto listeners = find_listeners(work.checks, work.virtual_addresses, Clock::now() + 1min);
+  takeover::Record passed;
+  for (auto& check : work.checks) {
+    // An unattended run leaves a running resource alone, unless its result is needed to judge another node's failure.
+    check.may_test_configuration = !check.is_active || check.is_invalid_elsewhere;
+    check.may_validate &= check.may_test_configuration;
+    // A node makes fewer checks while it runs the resource, so it repeats them after a move.
     const auto old = work.published.find(check.key);
-    return old != work.published.end() && old->second == takeover::CheckResult{} && kept.insert(*old).second;
-  });
-  return publish(root, work, check_resources(root, work.checks, 1, Clock::now() + 8min), std::move(kept));
+    if (old != work.published.end() && !old->second.has_finding() && old->second.coverage.made != 0 &&
+        !old->second.coverage.is_inconclusive && old->second.was_active == check.is_active &&
+        !(check.is_active && check.is_invalid_elsewhere))
+      passed.insert(*old);
+  }
+  if (!all) std::erase_if(work.checks, [&](const ResourceCheck& check) { return passed.contains(check.key); });
+  auto record = results_of(work, check_resources(root, work.checks, 1, Clock::now() + 8min));
+  for (const auto& [key, old] : passed) {
+    const auto now = record.find(key);
+    // On the active node, the result of `relevo doctor` covers more checks than that of this run.
+    if (!all || (old.was_active && now != record.end() && !now->second.has_finding())) record[key] = old;
+  }
+  return publish(root, work, record, listeners, true);
 }
 
 }  // namespace relevo::cli::doctor

@@ -3,6 +3,7 @@
 
 #include "cli/doctor/hosts.hpp"
 #include "resmgr/cib/document.hpp"
+#include "resmgr/client/client.hpp"
 
 namespace relevo::cli::doctor {
 
@@ -12,7 +13,8 @@ struct LocalCib {
   std::string node;      ///< this node's name; empty for the stored CIB
   bool is_idle = false;  ///< the partition has quorum and no pending actions or fences
   bool is_fencing = false;
-  UserMessage error;  ///< why the resource manager did not answer, or why the CIB cannot be used
+  resmgr::Snapshot snapshot;  ///< without the text of the CIB; empty for the stored CIB
+  UserMessage error;          ///< why the resource manager did not answer, or why the CIB cannot be used
 };
 [[nodiscard]] LocalCib read_local_cib(const io::Root& root);
 

@@ -9,6 +9,10 @@ namespace relevo::doctor {
 void judge_hosts(const Hosts& hosts, Findings& out);
 void judge_network(const Hosts& hosts, Findings& out);
 void judge_takeover(const Hosts& hosts, Findings& out);
+/// Returns the resources for which a host could not make the takeover check with this ID.
+[[nodiscard]] std::vector<std::string> resources_not_checked(const Hosts& hosts, std::string_view id);
+/// Must run after the other areas, because it omits the warnings of the status that they have reported.
+void judge_cluster(const Input& input, const scheduler::ClusterState& cluster, Findings& out);
 void judge_storage(const Hosts& hosts, const scheduler::ClusterState& cluster, Findings& out);
 void judge_fencing(const Input& input, const scheduler::ClusterState& cluster, Findings& out);
 void judge_configuration(const Input& input, const scheduler::ClusterState& cluster, Findings& out);

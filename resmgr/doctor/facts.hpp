@@ -8,6 +8,8 @@
 #include <vector>
 
 #include "common/message/message.hpp"
+#include "resmgr/takeover/checks.hpp"
+#include "resmgr/takeover/listeners.hpp"
 
 namespace relevo::doctor {
 
@@ -45,13 +47,21 @@ struct FileFacts {
   std::string digest;  ///< empty unless it is a small regular file
 };
 
+/// The results for one primitive that earlier releases do not report.
+struct ServiceFacts {
+  takeover::Coverage coverage;
+  UserMessage configuration_error;
+  bool is_exact_test = false;  ///< the configuration test has used the program and the options of the real start
+};
+
 /// The takeover checks of one primitive.
 struct ResourceFacts {
   bool is_complete = false;    ///< the checks ended within the time limit
   bool is_active = false;      ///< the resource is active on this host
   bool lacks_storage = false;  ///< the resource needs storage that is not active on this host
   UserMessage agent_error, unit_error, unit_warning, interface_error, validation_error;
-  std::map<std::string, FileFacts> files;  ///< by parameter
+  std::map<std::string, FileFacts> files;  ///< by parameter, or by path for a file in a unit's command
+  ServiceFacts service;
 };
 
 /// A status query to a fence device.
@@ -80,6 +90,7 @@ struct HostFacts {
   std::map<std::string, ResourceFacts> resources;
   std::vector<FenceFacts> fences;
   std::optional<std::vector<StorageProblem>> storage;  ///< an earlier release does not report it
+  std::optional<takeover::Listeners> listeners;        ///< the same
 };
 
 /// The facts by host name.

@@ -29,11 +29,18 @@ constexpr Check all_checks[] = {
     {"network.mtu", msg::doctor::pass_mtu},
     {"network.interfaces", msg::doctor::pass_interfaces},
     {"network.dhcp", msg::doctor::pass_dhcp},
+    {"cluster.nodes", msg::doctor::pass_cluster_nodes},
+    {"cluster.resources", msg::doctor::pass_cluster_resources},
+    {"cluster.failures", msg::doctor::pass_cluster_failures},
+    {"cluster.watchdog", msg::doctor::pass_cluster_watchdog},
+    {"cluster.warnings", msg::doctor::pass_cluster_warnings},
     {"takeover.agent", msg::doctor::pass_agent},
     {"takeover.validate", msg::doctor::pass_validate},
-    {"takeover.unit", msg::doctor::pass_unit},
+    {"takeover.unit", msg::doctor::pass_unit_settings},
     {"takeover.interface", msg::doctor::pass_interface},
     {"takeover.files", msg::doctor::pass_files},
+    {"takeover.configuration", msg::doctor::pass_configuration},
+    {"takeover.ports", msg::doctor::pass_service_ports},
     {"storage.tools", msg::doctor::pass_tools},
     {"storage.drbd", msg::doctor::pass_drbd},
     {"storage.fstab", msg::doctor::pass_fstab},
@@ -48,10 +55,23 @@ constexpr Check all_checks[] = {
     {"configuration.timeouts", msg::doctor::pass_timeouts},
 };
 
+/// Returns the evidence of a PASS, which names the resources that the check could not examine.
+UserMessage evidence_of_pass(const Hosts& hosts, const Check& check) {
+  constexpr std::size_t max_names = 5;
+  auto omitted = resources_not_checked(hosts, check.id);
+  if (omitted.empty()) return check.pass_evidence();
+  const auto others = omitted.size() - std::min(omitted.size(), max_names);
+  omitted.resize(omitted.size() - others);
+  const auto names = join(omitted, ", ");
+  return msg::doctor::partly_checked(check.pass_evidence(),
+                                     others == 0 ? verbatim(names) : msg::doctor::and_others(names, others));
+}
+
 Finding finding_without_problems(const Input& input, const Check& check) {
   const bool needs_cib = !is_selected(check.id, "hosts") && !is_selected(check.id, "network");
   const bool needs_hosts = !needs_cib || is_selected(check.id, "takeover") || is_selected(check.id, "storage");
-  const bool needs_status = check.id == "configuration.node-loss" || check.id == "configuration.timeouts";
+  const bool needs_status =
+      is_selected(check.id, "cluster") || check.id == "configuration.node-loss" || check.id == "configuration.timeouts";
   std::vector<std::string> silent;
   for (const auto& [name, host] : input.hosts)
     if (!host.error.empty()) silent.push_back(name);
@@ -68,7 +88,7 @@ Finding finding_without_problems(const Input& input, const Check& check) {
           Grade::pass,
           "",
           "",
-          needs_peer && input.hosts.size() == 1 ? msg::doctor::single_host() : check.pass_evidence(),
+          needs_peer && input.hosts.size() == 1 ? msg::doctor::single_host() : evidence_of_pass(input.hosts, check),
           {}};
 }
 
@@ -105,6 +125,7 @@ Findings judge(const Input& input, std::string_view only) {
     judge_storage(reporting, cluster, problems);
     judge_fencing(input, cluster, problems);
     judge_configuration(input, cluster, problems);
+    if (input.is_live) judge_cluster(input, cluster, problems);
   }
   Findings findings;
   for (const auto& check : all_checks) {

@@ -1,5 +1,6 @@
 // The checks of the area `takeover`.
 #include <algorithm>
+#include <set>
 
 #include "common/message/codes/doctor.hpp"
 #include "resmgr/doctor/areas.hpp"
@@ -30,6 +31,20 @@ bool runs_despite(const Hosts& hosts, const std::string& id, const UserMessage& 
   });
 }
 
+/// Compares the sockets of the host with those of each host on which the resource is active.
+std::pair<takeover::PortCheck, std::string> compare_ports(const Hosts& hosts, const HostFacts& target,
+                                                          const std::string& id) {
+  std::pair<takeover::PortCheck, std::string> best;
+  for (const auto& [name, source] : hosts) {
+    const auto resource = source.resources.find(id);
+    if (resource == source.resources.end() || !resource->second.is_active) continue;
+    const auto result = takeover::check_ports(id, source.listeners, target.listeners);
+    if (result.conflict) return {result, name};
+    if (result.is_conclusive) best = {result, name};
+  }
+  return best;
+}
+
 void judge_resource(const Hosts& hosts, const std::string& host, const std::string& id, Findings& out) {
   namespace text = msg::doctor;
   const auto add = [&](const char* check, Grade grade, const UserMessage& evidence, const UserMessage& remedy) {
@@ -47,9 +62,22 @@ void judge_resource(const Hosts& hosts, const std::string& host, const std::stri
     add("takeover.validate", Grade::warn, facts.validation_error, text::fix_runs_anyway(id));
   else
     add("takeover.validate", Grade::fail, facts.validation_error, text::fix_validation(id));
+  if (facts.lacks_storage && !facts.service.is_exact_test)
+    add("takeover.configuration", Grade::warn, facts.service.configuration_error, text::fix_needs_storage(id));
+  else
+    add("takeover.configuration", Grade::fail, facts.service.configuration_error, text::fix_configuration());
+  if (const auto [ports, source] = compare_ports(hosts, hosts.at(host), id); ports.conflict && !facts.is_active)
+    add("takeover.ports", Grade::fail, text::port_in_use(ports.conflict->protocol, ports.conflict->port, source),
+        text::fix_port(ports.conflict->port));
   for (const auto& [parameter, file] : facts.files) {
     const auto [other, reference] = reference_file(hosts, id, parameter);
-    if (!reference.exists)
+    // An argument that names no file on the active node is not an input of the program.
+    if (parameter.starts_with('/'))
+      add("takeover.files", facts.lacks_storage ? Grade::warn : Grade::fail,
+          reference.exists && !file.exists && !facts.is_active ? text::argument_file_missing(parameter, other)
+                                                               : UserMessage(),
+          text::fix_file(other));
+    else if (!reference.exists)
       add("takeover.files", Grade::warn, file.exists ? UserMessage() : text::file_absent(parameter),
           text::fix_file_absent());
     else if (!file.exists)
@@ -61,6 +89,26 @@ void judge_resource(const Hosts& hosts, const std::string& host, const std::stri
 }
 
 }  // namespace
+
+std::vector<std::string> resources_not_checked(const Hosts& hosts, std::string_view id) {
+  namespace check = takeover::check;
+  const takeover::Checks wanted = id == "takeover.unit"            ? check::unit_settings
+                                  : id == "takeover.validate"      ? check::validation
+                                  : id == "takeover.configuration" ? check::configuration
+                                  : id == "takeover.ports"         ? check::ports
+                                                                   : 0;
+  if (wanted == 0) return {};
+  std::set<std::string> resources;
+  for (const auto& [name, host] : hosts)
+    for (const auto& [resource, facts] : host.resources) {
+      const auto& coverage = facts.service.coverage;
+      // An earlier release reports no coverage, and makes none of these checks in full.
+      if (facts.is_active || (coverage.made != 0 && (coverage.omitted & wanted) == 0)) continue;
+      if (wanted != check::ports || !compare_ports(hosts, host, resource).first.is_conclusive)
+        resources.insert(resource);
+    }
+  return {resources.begin(), resources.end()};
+}
 
 void judge_takeover(const Hosts& hosts, Findings& out) {
   for (const auto& [name, host] : hosts) {

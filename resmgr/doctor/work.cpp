@@ -3,8 +3,12 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
+#include "common/base/address.hpp"
 #include "common/base/text.hpp"
+#include "resmgr/model/fence_parameters.hpp"
+#include "resmgr/model/unit_name.hpp"
 #include "resmgr/takeover/dependencies.hpp"
 
 namespace relevo::doctor {
@@ -25,23 +29,33 @@ std::string parameter_of(const ClusterState& cluster, const Resource& resource, 
   return {};
 }
 
-/// Returns the directories whose content exists only where a resource runs. Each ends with a slash.
-std::vector<std::string> transient_directories(const ClusterState& cluster, NodeIndex node) {
-  std::vector<std::string> all{"/run/",     "/var/run/", "/var/lock/", "/var/log/", "/tmp/",
-                               "/var/tmp/", "/dev/shm/", "/proc/",     "/sys/"};
-  for (const auto& resource : cluster.resources)
-    if (is_storage(resource))
-      if (const auto mount_point = parameter_of(cluster, resource, node, "directory"); mount_point.size() > 1)
-        all.push_back(mount_point.ends_with('/') ? mount_point : mount_point + "/");
-  return all;
+/// Returns the mount point of a file system without a final slash, or an empty string.
+std::string mount_point_of(const ClusterState& cluster, const Resource& resource, NodeIndex node) {
+  if (!is_storage(resource)) return {};
+  auto path = parameter_of(cluster, resource, node, "directory");
+  if (resource.type.ends_with(".mount")) {
+    // The name of a mount unit is its escaped path. Source: systemd.mount(5).
+    path = fmt::format("/{}", resource.type.substr(0, resource.type.rfind('.')));
+    std::ranges::replace(path, '-', '/');
+    for (auto at = path.find("\\x2d"); at != std::string::npos; at = path.find("\\x2d")) path.replace(at, 4, "-");
+  }
+  while (path.ends_with('/')) path.pop_back();
+  return path;
 }
 
-/// Metadata has no type for files, so the name and the value decide. Files that an agent creates do not count.
-bool names_input_file(std::string_view name, const std::string& value, const std::vector<std::string>& transient) {
-  constexpr std::array outputs{"pid", "state", "log", "sock", "lock", "tmp", "envfile", "link", "url", "output"};
-  return value.starts_with('/') && !value.starts_with("//") && value.find_first_of(" \t\n,*$") == std::string::npos &&
-         std::ranges::none_of(outputs, [&](const char* part) { return name.find(part) != std::string_view::npos; }) &&
-         std::ranges::none_of(transient, [&](const auto& directory) { return (value + "/").starts_with(directory); });
+/// Returns the address of a virtual IP in its canonical form, or an empty string.
+std::string address_of(const ClusterState& cluster, const Resource& resource, NodeIndex node) {
+  const auto name = takeover::is_service(resource) ? address_parameter(resource.type) : "";
+  const auto address = name.empty() ? std::nullopt : parse_ip(parameter_of(cluster, resource, node, name));
+  return address ? ip_text(*address) : "";
+}
+
+/// Returns a bit for a file in a unit's command. Its position cannot be used, because the units of two nodes can
+/// differ.
+std::uint32_t bit_of_path(std::string_view path) {
+  std::uint32_t hash = 0;
+  for (const char c : path) hash = hash * 33 + static_cast<unsigned char>(c);
+  return 1U << (hash % 31);
 }
 
 std::map<std::string, std::string> meta_variables(const ClusterState& cluster, ResourceIndex index, NodeIndex node) {
@@ -73,9 +87,51 @@ bool has_opted_out(const ClusterState& cluster, ResourceIndex index) {
 
 }  // namespace
 
+std::string ResourceCheck::parameter(const std::string& name) const {
+  return std::string(model::value_in(parameters, name));
+}
+
+std::string address_parameter(std::string_view type) {
+  return type == "IPv6addr" ? "ipv6addr" : type == "IPaddr2" || type == "IPaddr" ? "ip" : "";
+}
+
+std::set<std::string> virtual_addresses(const ClusterState& cluster, NodeIndex node) {
+  std::set<std::string> all;
+  for (const auto& resource : cluster.resources) all.insert(address_of(cluster, resource, node));
+  all.erase("");
+  return all;
+}
+
+bool names_input_file(std::string_view name, const std::string& value) {
+  constexpr std::array outputs{"pid", "state", "log", "sock", "lock", "tmp", "envfile", "link", "url", "output"};
+  constexpr std::array transient{"/run/",     "/var/run/", "/var/lock/", "/var/log/", "/tmp/",
+                                 "/var/tmp/", "/dev/shm/", "/proc/",     "/sys/"};
+  return value.starts_with('/') && !value.starts_with("//") && value.find_first_of(" \t\n,*$") == std::string::npos &&
+         std::ranges::none_of(outputs, [&](const char* part) { return name.find(part) != std::string_view::npos; }) &&
+         std::ranges::none_of(transient, [&](const char* directory) { return (value + "/").starts_with(directory); });
+}
+
+std::map<std::string, std::string> validation_parameters(const ResourceCheck& check) {
+  auto parameters = check.parameters;
+  // With a lower level, an agent checks only its parameters and not the host. Source: OCF resource agent API 1.1.
+  parameters["OCF_CHECK_LEVEL"] = "10";
+  // Unless nginx has a status page, its agent derives a URL without a path, and then rejects that URL.
+  // Only a monitor of depth 10 uses the URL.
+  if (check.provider == "heartbeat" && check.type == "nginx" && check.parameter("status10url").empty())
+    parameters["status10url"] = "http://localhost/";
+  return parameters;
+}
+
 std::vector<ResourceCheck> plan_resource_checks(const ClusterState& cluster, NodeIndex node) {
   const takeover::Dependencies dependencies(cluster);
-  const auto transient = transient_directories(cluster, node);
+  std::map<ResourceIndex, std::string> mount_points;
+  for (const auto index : cluster.resources.indexes())
+    if (auto path = mount_point_of(cluster, cluster.resources[index], node); !path.empty())
+      mount_points[index] = std::move(path);
+  const auto is_on_cluster_storage = [&](const std::string& path) {
+    return std::ranges::any_of(mount_points,
+                               [&](const auto& one) { return (path + "/").starts_with(one.second + "/"); });
+  };
   const auto is_inactive_storage = [&](ResourceIndex index) {
     const auto& resource = cluster.resources[index];
     return is_storage(resource) && (resource.has_roles() || !takeover::is_in_use_on(cluster, index, node));
@@ -83,7 +139,7 @@ std::vector<ResourceCheck> plan_resource_checks(const ClusterState& cluster, Nod
   std::set<std::uint32_t> invalid_elsewhere;
   for (const auto other : cluster.nodes.indexes())
     for (const auto& [key, result] : takeover::record_of(cluster.nodes[other]))
-      if (other != node && result.problem == takeover::Problem::validation) invalid_elsewhere.insert(key);
+      if (other != node && result.problem >= takeover::Problem::validation) invalid_elsewhere.insert(key);
   std::vector<ResourceCheck> checks;
   for (const auto index : cluster.resources.indexes()) {
     const auto& resource = cluster.resources[index];
@@ -97,8 +153,16 @@ std::vector<ResourceCheck> plan_resource_checks(const ClusterState& cluster, Nod
     check.type = resource.type;
     check.key = takeover::record_key(cluster, index, node);
     check.is_active = takeover::is_in_use_on(cluster, index, node);
-    check.lacks_storage =
-        !check.is_active && std::ranges::any_of(dependencies.prerequisites(index), is_inactive_storage);
+    for (const auto needed : dependencies.prerequisites(index)) {
+      check.lacks_storage |= !check.is_active && is_inactive_storage(needed);
+      if (takeover::is_in_use_on(cluster, needed, node)) continue;
+      const auto& other = cluster.resources[needed];
+      if (mount_points.contains(needed)) check.later_mount_points.push_back(mount_points.at(needed));
+      if (auto address = address_of(cluster, other, node); !address.empty())
+        check.later_addresses.push_back(std::move(address));
+      if (other.agent_class != "ocf") check.later_units.push_back(model::full_unit_name(other.type));
+    }
+    check.command = takeover::check_command(cluster, index);
     // The result of the active node shows whether a failure on a standby node prevents a start.
     check.may_validate = check.standard == "ocf" && (!check.is_active || !enclosing_clone(cluster, index));
     check.is_invalid_elsewhere = invalid_elsewhere.contains(check.key);
@@ -106,7 +170,8 @@ std::vector<ResourceCheck> plan_resource_checks(const ClusterState& cluster, Nod
     for (const auto& [name, value] : parameters(cluster, resource.instances[0], node)) {
       check.parameters.emplace(name, value);
       const bool is_inactive_device = check.lacks_storage && value.starts_with("/dev/");
-      if (!is_inactive_device && names_input_file(name, std::string(value), transient))
+      if (!is_inactive_device && names_input_file(name, std::string(value)) &&
+          !is_on_cluster_storage(std::string(value)))
         check.file_parameters.emplace_back(name);
     }
   }
@@ -116,11 +181,21 @@ std::vector<ResourceCheck> plan_resource_checks(const ClusterState& cluster, Nod
 std::optional<takeover::CheckResult> published_result(const ResourceFacts& facts) {
   using takeover::Problem;
   if (!facts.is_complete) return std::nullopt;
-  takeover::CheckResult result;
+  const auto& service = facts.service;
+  takeover::CheckResult result{Problem::none, 0, service.coverage, facts.is_active};
   std::uint32_t bit = 1;
-  for (const auto& [parameter, file] : facts.files) {
-    if (!file.exists) result.missing_files |= bit;
-    bit <<= 1;
+  for (const auto& [name, file] : facts.files) {
+    const bool is_path = name.starts_with('/');
+    if (!file.exists) result.missing_files |= is_path ? bit_of_path(name) : bit;
+    if (!is_path) bit <<= 1;
+  }
+  bool is_rejected = !service.configuration_error.empty(), is_invalid = !facts.validation_error.empty();
+  // These checks may need files on the storage, which the host gets only during a failover.
+  if (facts.lacks_storage) {
+    if (std::exchange(result.missing_files, 0) != 0) result.coverage.defer(takeover::check::files);
+    if (std::exchange(is_invalid, false)) result.coverage.defer(takeover::check::validation);
+    if (!service.is_exact_test && std::exchange(is_rejected, false))
+      result.coverage.defer(takeover::check::configuration);
   }
   if (!facts.agent_error.empty())
     result.problem = Problem::agent;
@@ -128,9 +203,9 @@ std::optional<takeover::CheckResult> published_result(const ResourceFacts& facts
     result.problem = Problem::unit;
   else if (!facts.interface_error.empty())
     result.problem = Problem::interface;
-  else if (facts.lacks_storage && (!facts.validation_error.empty() || result.missing_files != 0))
-    return std::nullopt;
-  else if (!facts.validation_error.empty())
+  else if (is_rejected)
+    result.problem = service.is_exact_test ? Problem::configuration : Problem::command;
+  else if (is_invalid)
     result.problem = Problem::validation;
   return result;
 }

@@ -1,6 +1,8 @@
 // Decides which resources a host checks, and which fence devices it queries.
 #pragma once
 
+#include <set>
+
 #include "resmgr/doctor/facts.hpp"
 #include "resmgr/scheduler/fence_devices/devices.hpp"
 #include "resmgr/takeover/record.hpp"
@@ -15,12 +17,29 @@ struct ResourceCheck {
   std::vector<std::string> file_parameters;       ///< those that name a file which every host needs
   bool is_active = false, lacks_storage = false;  ///< see ResourceFacts
   bool may_validate = false;                      ///< the agent's `validate-all` may run
-  bool is_invalid_elsewhere = false;              ///< another node has published a failed validation
+  bool may_test_configuration = true;             ///< the configuration test or the check command may run
+  bool is_invalid_elsewhere = false;              ///< another node has published a failure of one of those
+  std::string command;                            ///< the value of relevo-check-command
+  /// What the host lacks now, but gets from the cluster before the resource starts. No path ends with a slash.
+  std::vector<std::string> later_mount_points, later_addresses, later_units;
+
+  /// Returns the value of a parameter, or an empty string.
+  [[nodiscard]] std::string parameter(const std::string& name) const;
 };
 /// Returns the checks of the enabled resources that may run on the node.
 [[nodiscard]] std::vector<ResourceCheck> plan_resource_checks(const scheduler::ClusterState& cluster,
                                                               scheduler::NodeIndex node);
-/// Returns the form of the facts that the node publishes. Returns nothing if they prove neither success nor failure.
+/// Returns the addresses of all virtual IPs.
+[[nodiscard]] std::set<std::string> virtual_addresses(const scheduler::ClusterState& cluster,
+                                                      scheduler::NodeIndex node);
+/// Returns the parameter that has the address of a virtual IP, or an empty string for any other agent.
+[[nodiscard]] std::string address_parameter(std::string_view type);
+/// Returns whether a parameter or an option probably names a file that every host needs. Metadata has no type for
+/// files, so the name and the value decide. Files that a service creates do not count.
+[[nodiscard]] bool names_input_file(std::string_view name, const std::string& value);
+/// Returns the variables for `validate-all`.
+[[nodiscard]] std::map<std::string, std::string> validation_parameters(const ResourceCheck& check);
+/// Returns the form of the facts that the node publishes. Returns nothing if the checks did not end.
 [[nodiscard]] std::optional<takeover::CheckResult> published_result(const ResourceFacts& facts);
 
 /// Returns whether the resource is storage that two nodes would damage by using it without coordination.

@@ -1,9 +1,11 @@
-// Names the transient attribute in which a node publishes the results of its takeover checks.
+// Names the attributes of the takeover checks.
 #pragma once
 
 namespace relevo::model {
 
-/// The value of this attribute contains hashes of resource parameters.
+/// The transient attribute in which a node publishes its results. Its value contains hashes of resource parameters.
 inline constexpr const char* takeover_attribute = "#takeover-checks";
+/// The meta attribute that names the check command of a resource. The command runs as root.
+inline constexpr const char* check_command_attribute = "relevo-check-command";
 
 }  // namespace relevo::model

@@ -32,7 +32,8 @@ class PublishedChecks {
                                                      scheduler::NodeIndex node) const;
 
   const scheduler::ClusterState& cluster_;
-  std::vector<Record> records_;  ///< by node
+  std::vector<Record> records_;                      ///< by node
+  std::vector<std::optional<Listeners>> listeners_;  ///< by node
 };
 
 }  // namespace relevo::takeover

@@ -10,6 +10,8 @@
 
 #include "resmgr/model/takeover_attribute.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
+#include "resmgr/takeover/checks.hpp"
+#include "resmgr/takeover/listeners.hpp"
 
 namespace relevo::takeover {
 
@@ -19,27 +21,50 @@ inline constexpr const char* record_attribute = model::takeover_attribute;
 inline constexpr std::size_t max_record_size = 256U << 10;
 
 /// The first check that failed. Other nodes read these numbers, so they must not change.
-enum class Problem : std::uint8_t { none = 0, agent = 1, unit = 2, interface = 3, validation = 4 };
+enum class Problem : std::uint8_t {
+  none = 0,
+  agent = 1,
+  unit = 2,
+  interface = 3,
+  validation = 4,
+  configuration = 5,  ///< the service's own program has rejected the configuration that it would start with
+  command = 6,        ///< a check command has failed, or a test that may differ from the real start
+};
 
 /// The result for one resource.
 struct CheckResult {
   Problem problem = Problem::none;
-  std::uint32_t missing_files = 0;  ///< one bit for each parameter that names a file, in the order of the names
+  /// One bit for each parameter that names a file, in the order of the names. A file in a unit's command has a bit that
+  /// depends on its path.
+  std::uint32_t missing_files = 0;
+  Coverage coverage{};
+  bool was_active = false;  ///< the resource was active on the node during the checks
+
+  /// Returns whether a check has failed or a file is missing.
+  [[nodiscard]] bool has_finding() const { return problem != Problem::none || missing_files != 0; }
   bool operator==(const CheckResult&) const = default;
 };
 /// The results by record_key().
 using Record = std::map<std::uint32_t, CheckResult>;
 
-/// Returns a hash of the primitive's ID, agent and parameters, so that a change of them invalidates its result.
+/// Returns a hash of the primitive's ID, agent, parameters and check command. A change of them invalidates its result.
 [[nodiscard]] std::uint32_t record_key(const scheduler::ClusterState& cluster, scheduler::ResourceIndex primitive,
                                        scheduler::NodeIndex node);
-/// Returns one word for each result: `KEY`, or `KEY:PROBLEM:FILES`. Results beyond the size limit are omitted.
-[[nodiscard]] std::string encode_record(const Record& record);
+/// Returns the value of the meta attribute relevo-check-command, or an empty string.
+[[nodiscard]] std::string check_command(const scheduler::ClusterState& cluster, scheduler::ResourceIndex primitive);
+/// Returns up to two words for each result, and one for the listeners. Words beyond the size limit are omitted.
+///
+/// Earlier releases read only `KEY` and `KEY:PROBLEM:FILES`. `KEY/PROBLEM/FILES/MADE/OMITTED/FLAGS` overrides that
+/// word.
+[[nodiscard]] std::string encode_record(const Record& record, const std::optional<Listeners>& listeners = {});
 /// Skips the words that it cannot read. Their resources count as not checked.
 [[nodiscard]] Record decode_record(std::string_view text);
 /// Returns the results that the node has published.
 [[nodiscard]] Record record_of(const scheduler::Node& node);
-/// Returns whether any node has published a problem or a missing file. It is much faster than an assessment.
+/// Returns the listening sockets that the node has published.
+[[nodiscard]] std::optional<Listeners> listeners_of(const scheduler::Node& node);
+/// Returns whether any node has published a problem, a missing file or a port that is in use on another node.
+/// It is much faster than an assessment.
 [[nodiscard]] bool has_published_problem(const cib::Document& document);
 
 }  // namespace relevo::takeover

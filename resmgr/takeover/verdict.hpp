@@ -10,8 +10,8 @@ namespace relevo::takeover {
 
 /// The answers, from the best to the worst.
 enum class Verdict : std::uint8_t {
-  ready,      ///< the resource has a target, which has passed the takeover checks
-  unchecked,  ///< the resource has a target, which has not run the checks for it
+  ready,      ///< the resource has a target, which has passed checks that go beyond the installation
+  unchecked,  ///< the resource has a target, but there is no evidence that it could start the resource
   blocked,    ///< the failover would not work
   unknown,    ///< the cluster is too large for the caller's limit
 };

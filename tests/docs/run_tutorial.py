@@ -11,8 +11,10 @@ The opening fence of each code block says what to do with it:
   ```text                 lines that the preceding block must print, in this order
 
 In expected output, "..." matches any text, and the amount of white space does not matter.
+Before a tutorial removes its lab, `relevo doctor` must find no problem.
 """
 
+import json
 import re
 import subprocess
 import sys
@@ -20,7 +22,7 @@ import time
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from labkit import RELEVO, Lab, exit_on_signals, expect, main, run
+from labkit import RELEVO, Lab, exit_on_signals, expect, main, run, wait_until
 from markdown import GUIDE, code_blocks
 from skips import need_program
 
@@ -29,6 +31,9 @@ PASSWORD = "lab-only-1"
 # What a reader types at the prompts of interactive commands.
 ANSWERS = {"passwd ": f"{PASSWORD}\n{PASSWORD}\n", "pcs host auth ": f"hacluster\n{PASSWORD}\n"}
 JOIN_PLACEHOLDER = "relevo vip join TOKEN"
+# These warnings depend on the load and the disk of the machine.
+MACHINE_WARNINGS = {("WARN", "hosts.stalls"), ("WARN", "hosts.disk"), ("WARN", "network.mtu")}
+DESERVED_WARNINGS: dict[str, tuple[str, ...]] = {}
 
 
 @dataclass
@@ -97,6 +102,19 @@ class Reader:
         expect(passed, f"line {step.line}, on {host}, exit status {done.returncode}: {step.script.splitlines()[0]}")
 
 
+def check_doctor(lab: Lab, page: str) -> None:
+    """Runs `relevo doctor` on the cluster that the tutorial leaves."""
+    def problems() -> set[tuple[str, str]]:
+        findings = json.loads(lab.sh("nodo1", "relevo", "doctor", "--json", check=False))["findings"]
+        found = [one for one in findings if one["status"] != "PASS" and (one["status"], one["id"]) not in MACHINE_WARNINGS]
+        print(*(f"{one['status']} {one['id']} {one['host']} {one['resource']}: {one['evidence']}\n" for one in found), sep="", end="")
+        return {(one["status"], one["id"]) for one in found}
+
+    lab.sh("nodo1", "crm_resource", "--wait", "--timeout=100s")
+    expected = {("WARN", check) for check in DESERVED_WARNINGS.get(page, ())}
+    wait_until(f"relevo doctor reports only {expected or 'PASS'}", lambda: problems() == expected, 60, 2)
+
+
 def test() -> None:
     page, *required = sys.argv[1:]
     for requirement in required:
@@ -108,6 +126,8 @@ def test() -> None:
     reader = Reader(lab)
     try:
         for step in steps:
+            if step.script.strip() == "relevo lab down":
+                check_doctor(lab, page)
             for host in step.hosts:
                 reader.perform(step, host)
     except AssertionError:

@@ -33,6 +33,7 @@ void print_findings(const nlohmann::json& report) {
   }
   say("\nHosts: {}", join(report.value("hosts", std::vector<std::string>()), ", "));
   say("{} PASS, {} WARN, {} FAIL", counts["PASS"], counts["WARN"], counts["FAIL"]);
+  for (const auto& warning : report.value("warnings", std::vector<std::string>())) print_warning(verbatim(warning));
 }
 
 }  // namespace
@@ -46,10 +47,11 @@ int run(const std::vector<std::string>& args) {
                   "The exit status is 0 if all checks pass, 1 after a warning, and 2 after a failure.\n\n"
                   "Example:\n"
                   "  relevo doctor --only takeover");
-  options.values("--only", "ID", "Run one check, or one area: hosts, network, takeover, fencing or configuration",
+  options.values("--only", "ID",
+                 "Run one check, or one area: hosts, network, cluster, takeover, storage, fencing or configuration",
                  only);
   options.flag("--json", "Print the findings as JSON", as_json);
-  options.flag("--record", "Update the takeover results that the status and the metrics show", record);
+  options.flag("--record", "Fail if a node cannot publish its takeover results for the status", record);
   options.value("--root", "DIR", "Use DIR instead of / as the root directory", root);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   if (only.size() > 1) return print_usage_error(msg::doctor::only_repeated());

@@ -5,10 +5,10 @@
 
 #include <nlohmann/json.hpp>
 
+#include "cli/commands/drill/stop_resource.hpp"
 #include "cli/hostd/client/client.hpp"
 #include "cli/hostd/protocol/probe_target.hpp"
 #include "cli/node_admin/fence.hpp"
-#include "cli/resource_admin/run_agent.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/support/process.hpp"
 #include "common/config/detection_time.hpp"
@@ -24,7 +24,7 @@ using SteadyClock = std::chrono::steady_clock;
 
 constexpr const char* client_name = "drill";
 constexpr std::chrono::milliseconds poll_interval{200};
-constexpr std::chrono::seconds first_probe_timeout{5};
+constexpr std::chrono::seconds first_probe_timeout{5}, publication_timeout{10};
 /// A merge can give an event the time of a node whose clock is behind.
 constexpr std::int64_t clock_offset_seconds = 60;
 constexpr std::size_t max_history_bytes = 4U << 20U;
@@ -111,7 +111,11 @@ void Runner::read_new_failovers(std::vector<events::Failover>& found) {
 }
 
 Status Runner::prepare() {
-  if (auto read = session_.refresh(); !read) return read;
+  // The results that `relevo doctor` has just published make the DC plan once more.
+  for (const auto end = SteadyClock::now() + publication_timeout;; pause_for(poll_interval)) {
+    if (auto read = session_.refresh(); !read) return read;
+    if (session_.snapshot().idle || SteadyClock::now() >= end) break;
+  }
   const auto now = io::local_now();
   const auto current =
       make_plan(session_.document(), session_.snapshot(), request_, plan_.constraints.drill_id, session_.conditions());
@@ -136,11 +140,7 @@ void Runner::start_fault() {
     });
   } else if (request_.kind == Kind::fail) {
     expected_ = {.failed_resource = plan_.failing_primitive, .failed_node = plan_.source};
-    fault_ = std::async(std::launch::async, [this]() -> Status {
-      const int code = resource_admin::run_agent(
-          {.target = {plan_.failing_primitive, request_.root}, .action = resource_admin::AgentAction::stop});
-      return code == 0 ? Status{} : fail(msg::drill::stop_failed(plan_.failing_primitive, code));
-    });
+    fault_ = std::async(std::launch::async, [this] { return stop_resource(plan_.failing_primitive, request_.root); });
   }
 }
 

@@ -8,6 +8,7 @@
 
 #include "common/base/text.hpp"
 #include "common/message/codes/api.hpp"
+#include "common/message/codes/doctor.hpp"
 #include "common/message/codes/http_api.hpp"
 #include "resmgr/model/meta_attributes.hpp"
 #include "resmgr/model/secret.hpp"
@@ -55,6 +56,7 @@ UserMessage description_of(std::string_view meta_attribute) {
       {"promotable", msg::api::meta_promotable},
       {"promoted-max", msg::api::meta_promoted_max},
       {"promoted-node-max", msg::api::meta_promoted_node_max},
+      {"relevo-check-command", msg::doctor::meta_check_command},
       {"relevo-drain", msg::http_api::change_meta_relevo_drain},
       {"relevo-start-alone", msg::api::meta_relevo_start_alone},
       {"relevo-takeover-check", msg::http_api::change_meta_relevo_takeover_check},

@@ -62,7 +62,7 @@ bool DoctorRunner::serve(const std::string& operation, const nlohmann::json& arg
     return answer(error_reply(400, msg::doctor::request_invalid()));
   std::vector<std::string> command{wants_findings ? "doctor" : "doctor-node"};
   if (!only.empty()) command.push_back("--only=" + only);
-  // A viewer may request the findings, so that request never records anything.
+  // A viewer may request the findings, so that request cannot add to the work that `only` selects.
   if (wants_findings)
     command.emplace_back("--json");
   else if (resmgr::flag_of(args, "record"))

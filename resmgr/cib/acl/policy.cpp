@@ -6,11 +6,14 @@
 #include <utility>
 
 #include "common/message/codes/cib_access.hpp"
+#include "common/message/codes/doctor.hpp"
 #include "common/xml/tree.hpp"
 #include "common/xml/xpath.hpp"
+#include "resmgr/cib/acl/check_commands.hpp"
 #include "resmgr/cib/apply_records.hpp"
 #include "resmgr/cib/permission_xpath.hpp"
 #include "resmgr/cib/properties.hpp"
+#include "resmgr/model/takeover_attribute.hpp"
 
 namespace relevo::cib::acl {
 namespace {
@@ -194,7 +197,12 @@ Status Policy::check_change(const pugi::xml_node& before, const pugi::xml_node& 
   if (!may_write(selected, before))
     for (const auto& root : {before, after}) deny_apply_records(root, selected);
   auto denied = ChangeChecker(selected).compare(before, after);
-  if (!denied) return {};
+  if (!denied) {
+    // An operator usually may write meta attributes, to set target-role. That right must not give root access.
+    if (may_write(selected, before.child("configuration").child("resources")) || !sets_check_command(before, after))
+      return {};
+    return fail(ErrorKind::permission, msg::doctor::check_command_denied(user_, model::check_command_attribute));
+  }
   // The error must not reveal an element that the user may not read.
   while (denied && access_to(selected, denied) == Access::deny) denied = denied.parent();
   return fail(ErrorKind::permission, msg::cib_access::write_denied(user_, denied ? xml::path_of(denied) : "/cib"));

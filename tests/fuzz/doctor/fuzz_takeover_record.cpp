@@ -9,5 +9,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   using namespace relevo::takeover;
   const auto record = decode_record({reinterpret_cast<const char*>(data), size});
   if (decode_record(encode_record(record)) != record) std::abort();
+  const auto listeners = decode_listeners({reinterpret_cast<const char*>(data), size});
+  if (listeners && decode_listeners(encode_listeners(*listeners)) != listeners) std::abort();
   return 0;
 }

@@ -21,7 +21,7 @@ case $1 in
   start) touch $state ;;
   stop) rm -f $state ;;
   monitor) [ -e $state ] || exit 7 ;;
-  validate-all) [ -e /tmp/invalid ] || exit 0
+  validate-all) [ -e /tmp/invalid ] && [ "$OCF_CHECK_LEVEL" = 10 ] || exit 0
     echo "a line of a file: planted-0" >&2
     echo "ocf-exit-reason:refused $OCF_RESKEY_password $OCF_RESKEY_pin $OCF_RESKEY_stored" >&2; exit 5 ;;
   meta-data) echo '<resource-agent name="app"><version>1.0</version><parameters><parameter name="pin" private="1"/></parameters>
@@ -80,9 +80,15 @@ def set_up_resources(lab: Lab) -> None:
 def check_healthy_cluster(lab: Lab) -> None:
     for node in lab.nodes():
         shell(lab, node, "rm /tmp/calls")
+    expect(verdict(lab, "app") == "unchecked", "a resource is not ready before its target has checked it")
+    configuration = shell(lab, "nodo1", "cibadmin -Q -o configuration")
+    expect_healthy(doctor(lab))
+    expect(verdict(lab, "app") == "ready", "the status shows the results at once")
+    expect(shell(lab, "nodo1", "cibadmin -Q -o configuration") == configuration, "the checks do not change the configuration")
+    wait_idle(lab, "nodo1")
     before = shell(lab, "nodo1", "cibadmin -Q")
     expect_healthy(doctor(lab))
-    expect(shell(lab, "nodo1", "cibadmin -Q") == before, "the checks do not change the CIB")
+    expect(shell(lab, "nodo1", "cibadmin -Q") == before, "a second run does not change the CIB")
     calls = [set(shell(lab, node, "cat /tmp/calls").split()) - {"meta-data"} for node in lab.nodes()]
     expect(calls == [{"validate-all"}] * 3, "the agent is only asked to validate")
     expect("is not a check" in shell(lab, "nodo1", "relevo doctor --only /etc/shadow || [ $? = 2 ]"), "an unknown check is refused")
@@ -94,7 +100,6 @@ def check_status(lab: Lab) -> None:
         shell(lab, node, f"relevo doctor-node --periodic {options}")
         wait_idle(lab, "nodo1")
 
-    expect(verdict(lab, "app") == "unchecked", "a resource is not ready before its target has checked it")
     doctor(lab, "--only", "takeover", "--record")
     wait_until("the resource is ready", lambda: verdict(lab, "app") == "ready")
     wait_idle(lab, "nodo1")
@@ -122,6 +127,15 @@ def check_status(lab: Lab) -> None:
         shell(lab, node, "rm /tmp/invalid")
     periodic()
     wait_until("the warning ends after the repair", lambda: verdict(lab, "app") == "ready")
+
+
+def check_cluster_state(lab: Lab) -> None:
+    configure(lab, "pcs node standby nodo3.example.com; pcs resource create idle ocf:pacemaker:Dummy state=/missing/state")
+    findings = doctor(lab, "--only", "cluster")
+    finds(findings, "cluster.nodes", "WARN", "nodo3", "standby")
+    finds(findings, "cluster.resources", "FAIL")
+    finds(findings, "cluster.failures", "WARN", "nodo1")
+    configure(lab, "pcs resource delete idle --force; pcs node unstandby nodo3.example.com")
 
 
 def check_takeover(lab: Lab) -> None:
@@ -173,7 +187,7 @@ def check_access(lab: Lab) -> None:
 def test_resources() -> None:
     need_program("script", "bsdutils")
     with Lab(vip=f"{VIP}/16") as lab:
-        for step in (set_up_resources, check_healthy_cluster, check_status, check_takeover, check_fencing_and_configuration, check_access):
+        for step in (set_up_resources, check_healthy_cluster, check_status, check_cluster_state, check_takeover, check_fencing_and_configuration, check_access):
             step(lab)
 
 

@@ -1,4 +1,4 @@
-"""`relevo drill` in a lab. The argument selects the part: `gap` or `faults`.
+"""`relevo drill` in a lab. The argument selects the part: `gap`, `faults` or `classes`.
 
 With `gap --strict`, the measured gap must be within 50 ms of a client's. This needs an idle machine.
 """
@@ -145,6 +145,24 @@ def check_faults(lab: Lab) -> None:
     expect(incident not in output, "the fence is an incident of its own")
 
 
+def test_every_agent_class_can_be_failed() -> None:
+    need_program("/lib/systemd/systemd", "systemd")
+    script = "#!/bin/sh\ncase $1 in start) touch /run/script;; stop) rm -f /run/script;; *) [ -e /run/script ] || exit 3;; esac\n"
+    with Lab(nodes=2, vip=f"{VIP}/16", systemd=True) as lab:
+        for node in lab.nodes():
+            write_file(lab, node, "/etc/systemd/system/unit.service", "[Service]\nExecStart=/bin/sleep infinity\n")
+            write_file(lab, node, "/etc/init.d/script", script, "755")
+            shell(lab, node, "systemctl daemon-reload")
+        for node in lab.nodes():
+            wait_until("the hosts trust each other", lambda: shell(lab, node, "pcs status pcsd", check=False).count("Online") == 2, 90, 0.5)
+        drill(lab, f"{VIP} --plan", 1, "'VIP'")
+        for agent in ("systemd:unit", "service:unit", "lsb:script", "service:script"):
+            shell(lab, "nodo1", f"""pcs resource create app {agent} op monitor interval=1s --disabled
+                pcs constraint location app prefers nodo1.example.com=1; pcs resource enable app""")
+            drill(lab, "app --kind fail -y", 0, "The drill passed")
+            shell(lab, "nodo1", "pcs resource delete app")
+
+
 def test() -> None:
     need_program("setsid", "util-linux")
     with Lab(vip=f"{VIP}/16") as lab:
@@ -153,4 +171,4 @@ def test() -> None:
             check(lab)
 
 
-main(test)
+main(test_every_agent_class_can_be_failed if sys.argv[1] == "classes" else test)

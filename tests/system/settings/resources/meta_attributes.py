@@ -150,6 +150,15 @@ def the_takeover_check_validates_a_resource(cluster: Cluster) -> None:
     expect_equal({call.resource for call in cluster.calls(action="validate-all", since=since)}, {"db"}, "a default applies too")
 
 
+@checks("meta", "relevo-check-command")
+def the_takeover_check_runs_the_check_command(cluster: Cluster) -> None:
+    cluster.apply(*cluster.resource("web", on=N1))
+    for command, grade in (("false", "FAIL"), ("true", "PASS")):
+        cluster.apply(f"resource meta web relevo-check-command={command}")
+        output = cluster.attempt("relevo doctor --only takeover.configuration").stdout
+        expect_equal(output.split()[0], grade, f"the result of the command '{command}'")
+
+
 @checks("meta", "collocated")
 def a_group_can_spread_over_nodes(cluster: Cluster) -> None:
     cluster.apply(*cluster.resource("a"), *cluster.resource("b"), "resource group add pair a b",

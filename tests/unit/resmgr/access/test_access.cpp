@@ -94,6 +94,24 @@ TEST_CASE("the right to write one attribute is enough to see and change it", "[a
   CHECK(cluster.denies({Verb::modify, "resources", R"(<primitive id="db" type="x"/>)"}));
 }
 
+TEST_CASE("the right to write meta attributes does not include the check command", "[acl]") {
+  const auto add_set = [](const std::string& resource, const std::string& set) -> cib::Operation {
+    return {Verb::modify, "resources", fmt::format(R"(<primitive id="{}">{}</primitive>)", resource, set)};
+  };
+  const std::string command =
+      R"(<meta_attributes id="m"><nvpair id="c" name="relevo-check-command" value="true"/></meta_attributes>)";
+  AclCluster cluster(Permissions{{"read", "/cib"}, {"write", "//meta_attributes"}});
+  CHECK(cluster.denies(add_set("web", command)));
+  CHECK(cluster.denies(add_set(
+      "web", R"(<meta_attributes id="m"><nvpair id-ref="port" name="relevo-check-command"/></meta_attributes>)")));
+  cluster.as_root({add_set("web", command)});
+  CHECK(cluster.denies(set_value("c", "false")));
+  CHECK(cluster.denies(add_set("db", R"(<meta_attributes id-ref="m"/>)")));
+  cluster.as_alice({add_set(
+      "web", R"(<meta_attributes id="m"><nvpair id="t" name="target-role" value="Stopped"/></meta_attributes>)")});
+  AclCluster().as_alice({add_set("web", command)});
+}
+
 TEST_CASE("pushing an edited view keeps every hidden element in its place", "[acl]") {
   AclCluster cluster, expected;
   const auto edited = cib::apply(cluster.view(), {{set_value("port", "2")}, "", "", "", {}}).value();

@@ -1,6 +1,8 @@
 // Tests for the failover assessment, and for the pure part of `relevo doctor`.
 #include <catch2/catch.hpp>
 
+#include "common/message/codes/cib.hpp"
+#include "common/message/codes/doctor.hpp"
 #include "common/message/codes/takeover.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/watchdog.hpp"
@@ -10,12 +12,14 @@
 #include "resmgr/forecast/inject.hpp"
 #include "resmgr/forecast/readiness.hpp"
 #include "resmgr/forecast/simulated_event.hpp"
+#include "resmgr/takeover/published_checks.hpp"
 
 namespace relevo::doctor {
 namespace {
 
 using takeover::Verdict;
 using Pairs = std::map<std::string, std::string>;
+constexpr takeover::Coverage validated{takeover::check::installation | takeover::check::validation};
 constexpr LocalTime now{WallTime{1'800'000'000}, {}};
 
 std::string primitive(const std::string& id, const std::string& type = "Dummy", const Pairs& parameters = {}) {
@@ -63,9 +67,16 @@ struct Cluster {
   [[nodiscard]] std::vector<ResourceCheck> checks(std::uint32_t node) const {
     return plan_resource_checks(state(), scheduler::NodeIndex(node - 1));
   }
-  void publish(std::uint32_t node, takeover::CheckResult result) {
+  void publish(std::uint32_t node, takeover::CheckResult result,
+               const std::optional<takeover::Listeners>& listeners = {}) {
     attributes::set_transient(document, std::to_string(node), takeover::record_attribute,
-                              takeover::encode_record({{checks(node).at(0).key, result}}));
+                              takeover::encode_record({{checks(node).at(0).key, result}}, listeners));
+  }
+  /// Judges a move of the first resource from n1 to n2.
+  [[nodiscard]] takeover::Judgment judgment() const {
+    const auto cluster = state();
+    return takeover::PublishedChecks(cluster).judge(scheduler::ResourceIndex(0), scheduler::NodeIndex(0),
+                                                    scheduler::NodeIndex(1));
   }
   [[nodiscard]] Grade grade(const char* check, const Hosts& hosts = {}) const {
     return overall_grade(judge({hosts, document.clone(), true, {}, {}, now}, check));
@@ -89,12 +100,147 @@ TEST_CASE("a resource is ready only while its target has passed the checks with 
   cluster.publish(2, {takeover::Problem::agent});
   CHECK(cluster.answer().verdict == Verdict::blocked);
   cluster.publish(1, {});
-  cluster.publish(2, {takeover::Problem::none, 1});
+  cluster.publish(2, {takeover::Problem::none, 1, validated});
   CHECK(cluster.answer().reason == msg::takeover::check_failed("takeover.files", "n2"));
   cluster.publish(1, {takeover::Problem::none, 1});
   CHECK(cluster.answer().verdict == Verdict::ready);
   cluster.document.root().select_node("//nvpair[@name='fake']/@value").attribute().set_value("2");
   CHECK(cluster.answer().verdict == Verdict::unchecked);
+}
+
+TEST_CASE("a target is ready only with evidence, and the reason names the checks that were not made") {
+  namespace check = takeover::check;
+  Cluster cluster(2, primitive("a"));
+  cluster.publish(2, {});
+  CHECK(cluster.judgment().verdict == Verdict::unchecked);
+  CHECK(cluster.judgment().reason.is(msg::doctor::checked_by_earlier_release));
+  cluster.publish(2, {.coverage = {check::installation | check::files, check::programs}});
+  CHECK(cluster.judgment().verdict == Verdict::unchecked);
+  cluster.publish(2, {.coverage = {check::installation | check::programs, check::configuration}});
+  CHECK(cluster.judgment().verdict == Verdict::ready);
+  CHECK_FALSE(cluster.judgment().reason.argument("omitted").find(msg::doctor::name_configuration).empty());
+  cluster.publish(2, {.coverage = {check::programs, check::configuration, true}});
+  CHECK(cluster.judgment().verdict == Verdict::unchecked);
+  cluster.publish(2, {.missing_files = 1, .coverage = validated});
+  CHECK(cluster.judgment().verdict == Verdict::unchecked);
+}
+
+TEST_CASE("a failed configuration test blocks, and predicts a failed start only if it is exact and passes elsewhere") {
+  Cluster cluster(2, primitive("a"));
+  cluster.publish(2, {takeover::Problem::command, 0, validated});
+  CHECK(cluster.judgment().reason == msg::takeover::check_failed("takeover.configuration", "n2"));
+  CHECK_FALSE(cluster.judgment().start_fails);
+  cluster.publish(2, {takeover::Problem::configuration, 0, validated});
+  CHECK(cluster.judgment().start_fails);
+  cluster.publish(1, {takeover::Problem::configuration, 0, validated});
+  CHECK(cluster.judgment().verdict == Verdict::blocked);
+  CHECK_FALSE(cluster.judgment().start_fails);
+}
+
+TEST_CASE("a new check command invalidates the published result") {
+  Cluster cluster(2, primitive("a"));
+  cluster.publish(2, {.coverage = validated});
+  cluster.apply(explain::EventKind::meta, "a:relevo-check-command=false");
+  CHECK(cluster.checks(2).at(0).command == "false");
+  CHECK(cluster.judgment().reason.is(msg::takeover::not_checked));
+}
+
+TEST_CASE("an earlier release reads a new problem as a failed validation, and an inconclusive result as none") {
+  const takeover::Record record{{1, {.coverage = validated}},
+                                {2, {takeover::Problem::command, 0, validated}},
+                                {3, {.coverage = {1, 2, true}, .was_active = true}}};
+  const auto text = takeover::encode_record(record, takeover::Listeners{{"TCP", 80, "any", "a"}});
+  CHECK(text == "1 1/0/0/9/0/0 2:4:0 2/6/0/9/0/0 3/0/0/1/2/3 @TCP,80,any,a;");
+  CHECK(takeover::decode_record(text) == record);
+}
+
+TEST_CASE("a port blocks a failover only if another program has it on the target alone") {
+  Cluster cluster(2, primitive("a"));
+  const takeover::CheckResult result{.coverage = {validated.made, takeover::check::ports}};
+  const takeover::Listener own{"TCP", 80, "any", "a"}, other{"TCP", 80, "host", ""};
+  cluster.publish(1, result, {{own}});
+  cluster.publish(2, result, {{other}});
+  CHECK(cluster.judgment().reason == msg::takeover::check_failed("takeover.ports", "n2"));
+  CHECK(takeover::has_published_problem(cluster.document));
+  cluster.publish(2, result, {{own, {"UDP", 80, "any", ""}, {"TCP", 81, "any", ""}}});
+  CHECK(cluster.judgment().reason.is(msg::doctor::checked));
+  cluster.publish(2, result, {{{"TCP", 80, "any", "b"}}});
+  CHECK(cluster.judgment().reason.is(msg::doctor::partly_checked));
+  cluster.publish(1, result, {{own, other}});
+  cluster.publish(2, result, {{other}});
+  CHECK(cluster.judgment().verdict == Verdict::ready);
+}
+
+TEST_CASE("an enabled resource that is stopped is a failure, unless it needs a disabled one") {
+  Cluster cluster(2, R"(<group id="g">)" + primitive("a") + primitive("b") + "</group>");
+  CHECK(cluster.grade("cluster") == Grade::pass);
+  SECTION("disabled") {
+    cluster.apply(explain::EventKind::meta, "b:target-role=Stopped");
+    CHECK(cluster.grade("cluster") == Grade::pass);
+  }
+  SECTION("needs a disabled resource") {
+    cluster.apply(explain::EventKind::meta, "a:target-role=Stopped");
+    CHECK(cluster.grade("cluster.resources") == Grade::warn);
+  }
+  SECTION("failed starts") {
+    attributes::set_transient(cluster.document, "1", "fail-count-b#start_0", "INFINITY");
+    cluster.settle();
+    CHECK(cluster.grade("cluster.resources") == Grade::pass);
+    CHECK(cluster.grade("cluster.failures") == Grade::warn);
+    attributes::set_transient(cluster.document, "2", "fail-count-b#start_0", "INFINITY");
+    cluster.settle();
+    CHECK(cluster.grade("cluster.resources") == Grade::fail);
+  }
+  SECTION("unmanaged") {
+    cluster.apply(explain::EventKind::unmanage, "a");
+    CHECK(cluster.grade("cluster.resources") == Grade::warn);
+  }
+}
+
+TEST_CASE("a clone fails the check without a promoted instance, or with an instance that cannot start") {
+  Cluster cluster(
+      2, R"(<clone id="c"><meta_attributes id="m"><nvpair id="p" name="promotable" value="true"/></meta_attributes>)" +
+             primitive("db") + "</clone>");
+  CHECK(cluster.grade("cluster.resources") == Grade::fail);
+  attributes::set_transient(cluster.document, "1", "master-db", "10");
+  cluster.settle();
+  CHECK(cluster.grade("cluster.resources") == Grade::pass);
+  attributes::set_transient(cluster.document, "2", "fail-count-db#start_0", "INFINITY");
+  cluster.settle();
+  CHECK(cluster.grade("cluster.resources") == Grade::fail);
+}
+
+TEST_CASE("standby is a warning, and an unclean node, a lost SBD disk or an unwritable CIB is a failure") {
+  Cluster cluster(3, primitive("a") + primitive("f", "fence_x"));
+  cluster.apply(explain::EventKind::standby, "n2");
+  CHECK(cluster.grade("cluster.nodes") == Grade::warn);
+  REQUIRE(explain::inject_node_event(cluster.document, "n3", explain::NodeEvent::fail, now.at));
+  CHECK(cluster.grade("cluster.nodes") == Grade::fail);
+  attributes::set_transient(cluster.document, "1", cib::watchdog_attribute::state, cib::watchdog_state::armed);
+  attributes::set_transient(cluster.document, "1", cib::watchdog_attribute::disks, "3/3");
+  CHECK(cluster.grade("cluster.watchdog") == Grade::pass);
+  attributes::set_transient(cluster.document, "1", cib::watchdog_attribute::disks, "2/3");
+  CHECK(cluster.grade("cluster.watchdog") == Grade::fail);
+  const Input input{{},
+                    cluster.document.clone(),
+                    true,
+                    {},
+                    {},
+                    now,
+                    {msg::cib::cannot_save_configuration("n1", "full")},
+                    {{"n3", "off", model::FenceState::failed, "", "", "", {}}}};
+  CHECK(overall_grade(judge(input, "cluster.warnings")) == Grade::fail);
+  CHECK(overall_grade(judge(input, "cluster.failures")) == Grade::warn);
+}
+
+TEST_CASE("validate-all gets level 10 and the variables of a clone") {
+  const Cluster cluster(
+      2, R"(<clone id="c"><meta_attributes id="m"><nvpair id="p" name="promotable" value="true"/></meta_attributes>)" +
+             primitive("db") + "</clone>");
+  const auto variables = validation_parameters(cluster.checks(2).at(0));
+  CHECK(variables.at("OCF_CHECK_LEVEL") == "10");
+  CHECK(variables.at("CRM_meta_master_max") == "1");
+  CHECK(variables.at("CRM_meta_clone_max") == "2");
 }
 
 TEST_CASE("standby, unmanaged resources, order constraints and a missing fence device block a failover") {
@@ -190,7 +336,8 @@ TEST_CASE("a standby node is not blamed for storage that is mounted elsewhere") 
   facts.is_complete = facts.lacks_storage = true;
   facts.validation_error = verbatim("no data directory");
   CHECK(cluster.grade("takeover", hosts) == Grade::warn);
-  CHECK_FALSE(published_result(facts));
+  CHECK(published_result(facts)->coverage.is_inconclusive);
+  CHECK_FALSE(published_result(facts)->has_finding());
   facts.lacks_storage = false;
   CHECK(cluster.grade("takeover", hosts) == Grade::fail);
   CHECK(cluster.grade("fencing.storage") == Grade::fail);

@@ -1,0 +1,371 @@
+// Tests the preconditions of a unit's start. Sources: systemd.exec(5), systemd.service(5) and systemd.unit(5).
+#include "resmgr/doctor/unit_checks.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include "common/base/environment_file.hpp"
+#include "common/base/result.hpp"
+#include "common/base/text.hpp"
+#include "common/message/codes/doctor.hpp"
+#include "resmgr/doctor/tool_search.hpp"
+#include "resmgr/doctor/unit_properties.hpp"
+#include "resmgr/model/unit_name.hpp"
+
+namespace relevo::doctor {
+namespace {
+
+/// The checks of one unit. Each function that returns a message returns the first problem, or an empty message.
+class UnitCheck {
+ public:
+  UnitCheck(const ServiceHost& host, const ResourceCheck& check, takeover::Coverage& coverage,
+            std::set<std::string>& seen)
+      : host_(host), check_(check), coverage_(coverage), seen_(seen) {}
+
+  /// `is_required` is set for a unit that the resource's unit pulls in.
+  UserMessage problem_of(const std::string& name, bool is_required) {
+    if (!load(name)) return {};
+    if (is_required && unit_.value("ActiveState") == "active") return {};
+    if (const auto state = unit_.value("LoadState"); state != "loaded")
+      return msg::doctor::unit_not_loaded(name, state);
+    if (is_required && name.ends_with(".device")) coverage_.defer(settings);
+    list_later_directories();
+    if (auto problem = requirement_problem(); !problem.empty()) return problem;
+    // A failed condition does not affect the units that require this one. The running service can change a condition.
+    if (!is_required && check_.is_active) coverage_.omit(settings);
+    if (auto problem = is_required || check_.is_active ? UserMessage() : condition_problem(); !problem.empty())
+      return problem;
+    // The paths of a unit with its own root directory mean nothing on the host.
+    if (!unit_.value("RootDirectory").empty() || !unit_.value("RootImage").empty()) {
+      coverage_.omit(settings | programs);
+      return {};
+    }
+    if (!is_required && unit_.commands("ExecStart").empty()) coverage_.omit(programs);
+    for (const auto step : {&UnitCheck::account_problem, &UnitCheck::environment_problem, &UnitCheck::directory_problem,
+                            &UnitCheck::mount_problem, &UnitCheck::output_problem, &UnitCheck::command_problem})
+      if (auto problem = (this->*step)(); !problem.empty()) return problem;
+    return {};
+  }
+
+  /// Returns how the unit starts its main program. The command is empty if this host cannot reproduce that.
+  [[nodiscard]] const Launch& launch() const { return launch_; }
+
+  /// Returns whether a missing path can appear before the program starts.
+  [[nodiscard]] bool appears_later(const std::string& path) const {
+    return std::ranges::any_of(launch_.later_directories,
+                               [&](const auto& one) { return (path + "/").starts_with(one + "/"); }) ||
+           (check_.lacks_storage && host_.kind_of(path) == PathKind::dangling);
+  }
+
+ private:
+  static constexpr auto settings = takeover::check::unit_settings, programs = takeover::check::programs;
+  static constexpr std::size_t max_units = 32;
+
+  bool load(const std::string& name) {
+    const auto shown = seen_.size() > max_units ? std::nullopt : host_.run({"systemctl", "show", "--", name}, "");
+    if (!shown || shown->exit_code != 0) {
+      coverage_.defer(settings | programs);
+      return false;
+    }
+    unit_ = UnitProperties(shown->output);
+    auto files = unit_.list("DropInPaths");
+    files.insert(files.begin(), unit_.value("FragmentPath"));
+    for (const auto& file : files)
+      for (const auto& line : split(host_.read(file, max_service_file).value_or(""), '\n'))
+        lines_.emplace_back(trim(line));
+    return true;
+  }
+
+  void list_later_directories() {
+    auto& later = launch_.later_directories = check_.later_mount_points;
+    // Other units and ExecStartPre= often create files there.
+    later.insert(later.end(), {"/run", "/var/run"});
+    for (const auto& [setting, parent] :
+         {std::pair("StateDirectory", "/var/lib/"), std::pair("CacheDirectory", "/var/cache/"),
+          std::pair("LogsDirectory", "/var/log/")})
+      for (const auto& name : unit_.list(setting)) later.push_back(parent + name);
+    for (const auto* setting : {"BindPaths", "BindReadOnlyPaths"})
+      for (const auto& entry : unit_.list(setting))
+        if (const auto fields = split(entry, ':'); fields.size() > 1 && fields[0] != fields[1])
+          later.push_back(fields[1]);
+  }
+
+  UserMessage requirement_problem() {
+    for (const std::string setting : {"Requires", "BindsTo", "Requisite"})
+      for (const auto& name : unit_.list(setting)) {
+        // Every service requires its slice and sysinit.target, which exist on any running host.
+        if (name.ends_with(".slice") || name == "sysinit.target" || !seen_.insert(name).second) continue;
+        UnitCheck other(host_, check_, coverage_, seen_);
+        if (const auto problem = other.problem_of(name, true); !problem.empty())
+          return msg::doctor::required_unit_unusable(name, problem);
+        if (const auto state = other.unit_.value("ActiveState"); state.empty() || state == "active") continue;
+        if (setting == "Requisite" && std::ranges::count(check_.later_units, name) == 0)
+          return msg::doctor::requisite_inactive(name);
+        if (const auto where = other.unit_.value("Where"); !where.empty()) launch_.later_directories.push_back(where);
+      }
+    return {};
+  }
+
+  UserMessage condition_problem() {
+    if (std::ranges::none_of(
+            lines_, [](const auto& line) { return line.starts_with("Condition") || line.starts_with("Assert"); }))
+      return {};
+    const auto id = unit_.value("Id");
+    const auto result = host_.run({"systemd-analyze", "condition", "--unit=" + id}, "");
+    if (result && result->exit_code == 0) return {};
+    for (const auto& line : split(result ? result->output : "", '\n')) {
+      if (!line.starts_with(id + ": ") || !line.ends_with(" failed.")) continue;
+      const auto condition = line.substr(id.size() + 2, line.rfind(' ') - id.size() - 2);
+      if (!mentions_any(condition, launch_.later_directories)) return msg::doctor::condition_failed(condition);
+      coverage_.defer(settings);
+    }
+    // systemd has the option --unit since version 250.
+    coverage_.omit(settings);
+    return {};
+  }
+
+  /// Returns the fields of an entry in the user or group database. A numeric ID needs no entry.
+  Result<std::vector<std::string>> look_up(const char* database, const std::string& name, const char* setting) {
+    constexpr int key_not_found = 2;
+    const auto entry = host_.run({"getent", database, "--", name}, "");
+    if (entry && entry->exit_code == key_not_found && !parse_uint(name))
+      return fail(msg::doctor::unit_account_missing(name, setting));
+    auto fields = split(entry && entry->exit_code == 0 ? entry->output : "", ':');
+    if (fields.size() >= 4) return fields;
+    if (!parse_uint(name)) coverage_.omit(settings);
+    knows_account_ = false;
+    return std::vector<std::string>(4);
+  }
+
+  UserMessage account_problem() {
+    launch_.has_capabilities = !unit_.value("AmbientCapabilities").empty();
+    // systemd creates such an account when it starts the unit.
+    knows_account_ = unit_.value("DynamicUser") != "yes";
+    if (!knows_account_) return {};
+    const auto user = unit_.value("User"), group = unit_.value("Group");
+    std::string uid = "0", gid = "0";
+    std::vector<std::string> groups;
+    if (!user.empty()) {
+      const auto entry = look_up("passwd", user, "User");
+      if (!entry) return entry.error().reason;
+      uid = (*entry)[2];
+      gid = (*entry)[3];
+      if (const auto ids = host_.run({"id", "-G", "--", user}, ""); ids && ids->exit_code == 0)
+        groups = words(ids->output);
+    }
+    if (!group.empty()) {
+      const auto entry = look_up("group", group, "Group");
+      if (!entry) return entry.error().reason;
+      gid = (*entry)[2];
+    }
+    for (const auto& name : unit_.list("SupplementaryGroups")) {
+      const auto entry = look_up("group", name, "SupplementaryGroups");
+      if (!entry) return entry.error().reason;
+      groups.push_back((*entry)[2]);
+    }
+    groups.push_back(gid);
+    if (uid != "0") launch_.identity = {"--reuid=" + uid, "--regid=" + gid, "--groups=" + join(groups, ",")};
+    return {};
+  }
+
+  [[nodiscard]] bool exists(const std::string& path) const { return host_.kind_of(path) >= PathKind::executable; }
+
+  UserMessage path_problem(const std::string& path, const std::string& setting, takeover::Checks part = settings) {
+    if (exists(path)) return {};
+    if (!appears_later(path)) return msg::doctor::unit_path_missing(path, setting);
+    coverage_.defer(part);
+    return {};
+  }
+
+  UserMessage permission_problem(const std::string& path, const std::string& setting) {
+    if (!knows_account_ || launch_.identity.empty() || launch_.has_capabilities) return {};
+    const auto result = run_like(host_, {.identity = launch_.identity}, {"test", "-x", path});
+    if (!result) coverage_.omit(settings);
+    return result && result->exit_code == 1 ? msg::doctor::unit_path_denied(unit_.value("User"), path, setting)
+                                            : UserMessage();
+  }
+
+  UserMessage environment_problem() {
+    for (const auto& assignment : unit_.list("Environment"))
+      if (const auto equals = assignment.find('='); equals != std::string::npos)
+        launch_.environment[assignment.substr(0, equals)] = assignment.substr(equals + 1);
+    for (const auto& line : unit_.lines("EnvironmentFiles")) {
+      const auto path = line.substr(0, line.rfind(" (ignore_errors="));
+      if (path.find_first_of("*?[") != std::string::npos) {
+        coverage_.omit(settings);
+        knows_environment_ = false;
+      } else if (const auto text = host_.read(path, max_service_file)) {
+        const auto file = parse_environment_file(*text);
+        for (const auto& one : file.assignments) launch_.environment[one.name] = one.value;
+        // systemd accepts more than a shell does, such as a value with spaces and without quotes.
+        knows_environment_ &= file.invalid_lines.empty();
+      } else {
+        knows_environment_ &= !appears_later(path);
+        if (auto problem = line.ends_with("=no)") ? path_problem(path, "EnvironmentFile") : UserMessage();
+            !problem.empty())
+          return problem;
+      }
+    }
+    return {};
+  }
+
+  UserMessage directory_problem() {
+    auto path = unit_.value("WorkingDirectory");
+    // systemctl prints the prefix `-` as `!`.
+    const bool is_optional = path.starts_with('!');
+    if (is_optional) path.erase(0, 1);
+    if (!path.starts_with('/')) return {};
+    if (!exists(path)) return is_optional ? UserMessage() : path_problem(path, "WorkingDirectory");
+    launch_.directory = path;
+    return is_optional ? UserMessage() : permission_problem(path, "WorkingDirectory");
+  }
+
+  UserMessage mount_problem() {
+    for (const std::string setting :
+         {"ReadWritePaths", "ReadOnlyPaths", "InaccessiblePaths", "BindPaths", "BindReadOnlyPaths"})
+      for (const auto& entry : unit_.list(setting))
+        if (entry.starts_with('/'))
+          if (auto problem =
+                  path_problem(setting.starts_with("Bind") ? entry.substr(0, entry.find(':')) : entry, setting);
+              !problem.empty())
+            return problem;
+    return {};
+  }
+
+  /// systemd creates the file for a service's output, but not its directory. systemctl does not print the path.
+  UserMessage output_problem() {
+    for (const std::string setting : {"StandardOutput", "StandardError"}) {
+      std::string last;
+      for (const auto& line : lines_)
+        if (line.starts_with(setting + "=")) last = line;
+      const auto start = last.find(":/");
+      if (start == std::string::npos) continue;
+      const auto directory = last.substr(start + 1, last.rfind('/') - start);
+      if (directory.find('%') != std::string::npos)
+        coverage_.omit(settings);
+      else if (auto problem = path_problem(directory, setting); !problem.empty())
+        return problem;
+    }
+    return {};
+  }
+
+  /// Returns the file of a program. It returns a name that is not in `search_path` unchanged.
+  [[nodiscard]] std::string find_program(const std::string& name, std::string_view search_path) const {
+    if (!name.starts_with('/'))
+      for (const auto& directory : split(search_path, ':'))
+        if (auto path = fmt::format("{}/{}", directory, name); host_.kind_of(path) == PathKind::executable) return path;
+    return name;
+  }
+
+  UserMessage interpreter_problem(const std::string& program, std::string_view first_line) {
+    const auto command = words(first_line.substr(2));
+    if (command.empty()) return {};
+    auto interpreter = command[0];
+    if (interpreter.ends_with("/env") && command.size() > 1 && !command[1].starts_with('-'))
+      interpreter = find_program(command[1],
+                                 launch_.environment.contains("PATH") ? launch_.environment.at("PATH") : systemd_path);
+    if (interpreter.starts_with('/') && exists(interpreter)) return {};
+    if (!appears_later(interpreter) && (command[0] == interpreter || (knows_environment_ && !check_.lacks_storage)))
+      return msg::doctor::interpreter_missing(interpreter, program);
+    coverage_.defer(programs);
+    return {};
+  }
+
+  UserMessage library_problem(const std::string& program) {
+    // ldd can run code from the program, so it must not have more privileges than the service.
+    auto launch = launch_;
+    if (!knows_account_) launch.identity = {"--reuid=65534", "--regid=65534", "--clear-groups"};
+    const auto result = run_like(host_, launch, {"ldd", program});
+    if (!result) coverage_.omit(programs);
+    for (const auto& line : split(result ? result->output : "", '\n')) {
+      if (line.find(" not found") == std::string::npos || line.find("weak version") != std::string::npos) continue;
+      // The line is `LIBRARY => not found`, or `PROGRAM: LIBRARY: version NAME not found`.
+      const auto fields = words(line);
+      auto library = fields[line.find("=>") == std::string::npos ? 1 : 0];
+      if (library.ends_with(':')) library.pop_back();
+      if (!check_.lacks_storage && knows_environment_ && knows_account_)
+        return msg::doctor::library_missing(program, library);
+      coverage_.defer(programs);
+    }
+    return {};
+  }
+
+  UserMessage program_problem(const std::string& program, const std::string& setting, bool runs_as_user) {
+    constexpr std::size_t max_first_line = 256;
+    if (!program.starts_with('/')) return msg::doctor::unit_path_missing(program, setting);
+    if (!exists(program)) return path_problem(program, setting, programs);
+    if (host_.kind_of(program) != PathKind::executable) return msg::doctor::program_not_executable(program, setting);
+    if (auto problem = runs_as_user ? permission_problem(program, setting) : UserMessage(); !problem.empty())
+      return problem;
+    const auto head = host_.read(program, max_first_line);
+    // A full disk or an interrupted copy leaves an empty file.
+    if (head && head->empty()) return msg::doctor::program_not_executable(program, setting);
+    if (head && head->starts_with("#!")) return interpreter_problem(program, head->substr(0, head->find('\n')));
+    return library_problem(program);
+  }
+
+  UserMessage command_problem() {
+    const auto own_path = join(unit_.list("ExecSearchPath"), ":");
+    for (const std::string setting : {"ExecCondition", "ExecStartPre", "ExecStart", "ExecStartPost"})
+      for (const auto& command : unit_.commands(setting)) {
+        const bool is_main = setting == "ExecStart";
+        if (command.ignores_failure && !is_main) continue;
+        const auto program = find_program(command.program, own_path.empty() ? systemd_path : own_path);
+        // With PermissionsStartOnly=, which systemctl does not print, the other commands run as root.
+        if (auto problem = program_problem(program, setting, is_main && !command.is_privileged); !problem.empty())
+          return problem;
+        if (!is_main || !launch_.command.empty() || !knows_account_ || !knows_environment_) continue;
+        launch_.command = expand_arguments(command.arguments, launch_.environment);
+        launch_.command.insert(launch_.command.begin(), program);
+        launch_.has_capabilities |= command.is_privileged;
+      }
+    return {};
+  }
+
+  const ServiceHost& host_;
+  const ResourceCheck& check_;
+  takeover::Coverage& coverage_;
+  std::set<std::string>& seen_;
+  UnitProperties unit_{""};
+  std::vector<std::string> lines_;  ///< of the unit's file and its drop-ins
+  Launch launch_;
+  bool knows_account_ = true, knows_environment_ = true;
+};
+
+/// Returns the arguments that probably name a script or a configuration file.
+std::vector<std::string> files_in_arguments(const std::vector<std::string>& command) {
+  // A service often creates its own data elsewhere, so only the active node would have it.
+  constexpr std::array installed{"/etc/", "/opt/", "/usr/", "/srv/", "/home/", "/var/opt/", "/var/www/"};
+  std::vector<std::string> paths;
+  for (std::size_t i = 1; i < command.size(); ++i) {
+    const auto equals = command[i].starts_with('-') ? command[i].find('=') : std::string::npos;
+    auto path = equals == std::string::npos ? command[i] : command[i].substr(equals + 1);
+    const auto option = equals != std::string::npos       ? command[i].substr(0, equals)
+                        : command[i - 1].starts_with('-') ? command[i - 1]
+                                                          : "";
+    const auto extension = path.substr(std::min(path.rfind('.'), path.size()));
+    if (names_input_file(option + extension, path) &&
+        std::ranges::any_of(installed, [&](const char* one) { return path.starts_with(one); }))
+      paths.push_back(std::move(path));
+  }
+  return paths;
+}
+
+}  // namespace
+
+std::optional<Launch> check_unit_start(const ServiceHost& host, const ResourceCheck& check, ResourceFacts& facts) {
+  const auto name = model::full_unit_name(check.type);
+  auto& coverage = facts.service.coverage;
+  coverage.add(takeover::check::unit_settings | takeover::check::programs);
+  std::set<std::string> seen{name};
+  UnitCheck unit(host, check, coverage, seen);
+  facts.unit_error = unit.problem_of(name, false);
+  if (!facts.unit_error.empty() || unit.launch().command.empty()) return std::nullopt;
+  // The contents are not compared, because the configuration of a service often differs between nodes.
+  for (const auto& path : files_in_arguments(unit.launch().command))
+    if (const bool exists = host.kind_of(path) >= PathKind::executable; exists || !unit.appears_later(path))
+      facts.files[path] = {exists, ""};
+  return unit.launch();
+}
+
+}  // namespace relevo::doctor

@@ -1,0 +1,22 @@
+// Uses any bytes as every file and every program output that the checks of a service read.
+#include "resmgr/doctor/configuration_test.hpp"
+#include "resmgr/doctor/sockets.hpp"
+#include "resmgr/doctor/unit_checks.hpp"
+
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size);
+
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+  using namespace relevo::doctor;
+  const std::string text(reinterpret_cast<const char*>(data), size);
+  ServiceHost host;
+  host.read = [&](const std::string&, std::size_t limit) { return text.substr(0, limit); };
+  host.kind_of = [](const std::string& path) { return path.ends_with('0') ? PathKind::missing : PathKind::executable; };
+  host.has_address = [](const std::string&) { return false; };
+  host.run = [&](const std::vector<std::string>&, const std::string&) { return ProgramResult{0, text}; };
+  ResourceCheck check;
+  check.type = "haproxy";
+  ResourceFacts facts;
+  test_configuration(host, check, check_unit_start(host, check, facts), facts.service);
+  (void)parse_socket_table(text, "TCP", {});
+  return 0;
+}
