@@ -16,6 +16,13 @@ using CommandLine = std::vector<std::string>;
 
 std::string program_name(const CommandLine& command) { return command[0].substr(command[0].rfind('/') + 1); }
 
+/// Returns the command in a form that an administrator can repeat in a shell.
+std::string printed(CommandLine command) {
+  for (auto& word : command)
+    if (word.find_first_of(" ;") != std::string::npos) word = fmt::format("\"{}\"", word);
+  return fmt::format("'{}'", join(command, " "));
+}
+
 /// Returns the value of each occurrence of an option.
 CommandLine option_values(const CommandLine& command, std::string_view option) {
   CommandLine values;
@@ -156,7 +163,7 @@ void test_configuration(const ServiceHost& host, const ResourceCheck& check, con
   facts.is_exact_test = is_exact;
   // The output is not reported, because it can quote files that the reader of the findings may not read.
   if (result->exit_code != 0 && !lacks_only_address)
-    facts.configuration_error = msg::doctor::action_failed(fmt::format("'{}'", join(test, " ")), result->exit_code);
+    facts.configuration_error = msg::doctor::action_failed(printed(test), result->exit_code);
   else if (program_name(test) == "haproxy")
     facts.configuration_error = bind_problem(host, check, start.command);
 }

@@ -96,8 +96,14 @@ class UnitCheck {
         // Every service requires its slice and sysinit.target, which exist on any running host.
         if (name.ends_with(".slice") || name == "sysinit.target" || !seen_.insert(name).second) continue;
         UnitCheck other(host_, check_, coverage_, seen_);
-        if (const auto problem = other.problem_of(name, true); !problem.empty())
+        if (const auto problem = other.problem_of(name, true); !problem.empty()) {
+          // A loaded unit fails this start only if systemd waits for it and learns of its failure in time.
+          const auto type = other.unit_.value("Type");
+          coverage_.is_inconclusive |=
+              other.unit_.value("LoadState") == "loaded" && (type == "simple" || type == "exec" || type == "idle" ||
+                                                             std::ranges::count(unit_.list("After"), name) == 0);
           return msg::doctor::required_unit_unusable(name, problem);
+        }
         if (const auto state = other.unit_.value("ActiveState"); state.empty() || state == "active") continue;
         if (setting == "Requisite" && std::ranges::count(check_.later_units, name) == 0)
           return msg::doctor::requisite_inactive(name);

@@ -67,7 +67,7 @@ Judgment PublishedChecks::judge(ResourceIndex primitive, std::optional<NodeIndex
     case Problem::agent:
       return blocked("takeover.agent", true);
     case Problem::unit:
-      return blocked("takeover.unit", true);
+      return blocked("takeover.unit", !result->coverage.is_inconclusive);
     case Problem::interface:
       return blocked("takeover.interface", true);
     case Problem::configuration:

@@ -11,7 +11,7 @@ The opening fence of each code block says what to do with it:
   ```text                 lines that the preceding block must print, in this order
 
 In expected output, "..." matches any text, and the amount of white space does not matter.
-Before a tutorial removes its lab, `relevo doctor` must find no problem.
+Before a tutorial removes its lab, `relevo doctor` must find no problem other than those in DESERVED_WARNINGS.
 """
 
 import json
@@ -33,7 +33,11 @@ ANSWERS = {"passwd ": f"{PASSWORD}\n{PASSWORD}\n", "pcs host auth ": f"hacluster
 JOIN_PLACEHOLDER = "relevo vip join TOKEN"
 # These warnings depend on the load and the disk of the machine.
 MACHINE_WARNINGS = {("WARN", "hosts.stalls"), ("WARN", "hosts.disk"), ("WARN", "network.mtu")}
-DESERVED_WARNINGS: dict[str, tuple[str, ...]] = {}
+DESERVED_WARNINGS = {
+    "lab.md": ("hosts.boot",),  # the lab starts the cluster itself, and does not enable it
+    "tutorial.md": ("configuration.verify", "fencing.device", "fencing.two-node"),  # the cluster has no fencing
+    "tutorial-postgresql.md": ("hosts.boot",),  # a former primary must be rebuilt before it rejoins
+}
 
 
 @dataclass

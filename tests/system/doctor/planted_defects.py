@@ -19,7 +19,7 @@ FILES = {
     ssl_certificate_key /etc/ssl/site.key;
 }}
 """,
-    "/etc/static.conf": "pid /run/static.pid;\nevents {}\nhttp {\n  server {\n    listen 8081;\n  }\n}\n",
+    "/etc/static.conf": "pid /run/static.pid;\nerror_log /var/log/static.log;\nevents {}\nhttp {\n  server {\n    listen 8081;\n  }\n}\n",
     "/etc/haproxy/haproxy.cfg": """global
     user haproxy
 defaults
@@ -43,7 +43,7 @@ EnvironmentFile=/etc/default/shop
 StandardOutput=append:/var/log/shop/output
 ExecStart=/var/opt/shop/server --config /etc/shop/shop.json
 """,
-    "/etc/systemd/system/shop-cache.service": "[Unit]\nStopWhenUnneeded=yes\n[Service]\nType=exec\nExecStart=/var/opt/cache/cached infinity\n",
+    "/etc/systemd/system/shop-cache.service": "[Service]\nType=oneshot\nExecStart=/var/opt/cache/warm-up\n",
     "/etc/default/shop": "PORT=8000\n",
     "/etc/shop/shop.json": "{}\n",
     "/etc/shop/license": "valid\n",
@@ -60,14 +60,14 @@ signal.pause()
     "/etc/dns.conf": "port=5300\nno-resolv\n",
 }
 PREPARE = """useradd -r shop; mkdir -p /var/log/shop /var/opt/cache /var/opt/shop/venv
-    chmod 755 /var/opt/shop/server; ln -s /usr/bin/python3 /var/opt/shop/venv/python3; cp /bin/sleep /var/opt/cache/cached
+    chmod 755 /var/opt/shop/server; ln -s /usr/bin/python3 /var/opt/shop/venv/python3; cp /bin/true /var/opt/cache/warm-up
     openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=site -keyout /etc/ssl/site.key -out /etc/ssl/site.crt
     systemctl disable --now nginx haproxy; systemctl daemon-reload; relevo cluster enable"""
 RESOURCES = """pcs resource create nginx systemd:nginx --disabled; pcs resource group add site VIP nginx
     pcs resource create proxy systemd:haproxy op start timeout=20s --disabled
     pcs resource create shop systemd:shop --disabled
     pcs resource create dns service:dns meta 'relevo-check-command=dnsmasq --test -C /etc/dns.conf' --disabled
-    pcs resource create static ocf:heartbeat:nginx configfile=/etc/static.conf --disabled
+    pcs resource create static ocf:heartbeat:nginx configfile=/etc/static.conf op monitor interval=10s --no-default-ops --disabled
     pcs resource create backend-ip ocf:heartbeat:IPaddr2 ip=10.9.0.100 --disabled
     for id in site proxy shop dns static backend-ip; do pcs constraint location $id prefers nodo1.example.com=100; done
     pcs resource enable nginx proxy shop dns static backend-ip"""
@@ -118,7 +118,7 @@ DEFECTS = [
     removed("the log directory of the application is missing", "shop", "unit settings", "/var/log/shop"),
     removed("the configuration file of the application is missing", "shop", "files", "/etc/shop/shop.json"),
     changed("the configuration file of the application is truncated", "shop", "configuration", "/etc/shop/shop.json", "echo '{' > $path"),
-    changed("a required service was built for another C library", "shop", "programs", "/var/opt/cache/cached",
+    changed("a required service was built for another C library", "shop", "programs", "/var/opt/cache/warm-up",
             "LC_ALL=C sed -i s/libc.so.6/libc.so.7/ $path"),
     changed("the configuration of dnsmasq has a misspelled option", "dns", "configuration", "/etc/dns.conf", "echo no-reslov >> $path"),
     changed("the configuration of the OCF nginx includes a missing file", "static", "configuration", "/etc/static.conf",

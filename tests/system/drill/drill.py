@@ -145,22 +145,26 @@ def check_faults(lab: Lab) -> None:
     expect(incident not in output, "the fence is an incident of its own")
 
 
+def check_agent_classes(lab: Lab, *agents: str) -> None:
+    script = "#!/bin/sh\ncase $1 in start) touch /run/script;; stop) rm -f /run/script;; *) [ -e /run/script ] || exit 3;; esac\n"
+    for node in lab.nodes():
+        write_file(lab, node, "/etc/systemd/system/unit.service", "[Service]\nExecStart=/bin/sleep infinity\n")
+        write_file(lab, node, "/etc/init.d/script", script, "755")
+        wait_until("the hosts trust each other", lambda: shell(lab, node, "pcs status pcsd", check=False).count("Online") == 2, 90, 0.5)
+    for agent in agents:
+        shell(lab, "nodo1", f"""pcs resource create app {agent} op monitor interval=1s --disabled
+            pcs constraint location app prefers nodo1.example.com=1; pcs resource enable app""")
+        drill(lab, "app --kind fail -y", 0, "The drill passed")
+        shell(lab, "nodo1", "pcs resource delete app")
+
+
 def test_every_agent_class_can_be_failed() -> None:
     need_program("/lib/systemd/systemd", "systemd")
-    script = "#!/bin/sh\ncase $1 in start) touch /run/script;; stop) rm -f /run/script;; *) [ -e /run/script ] || exit 3;; esac\n"
-    with Lab(nodes=2, vip=f"{VIP}/16", systemd=True) as lab:
-        for node in lab.nodes():
-            write_file(lab, node, "/etc/systemd/system/unit.service", "[Service]\nExecStart=/bin/sleep infinity\n")
-            write_file(lab, node, "/etc/init.d/script", script, "755")
-            shell(lab, node, "systemctl daemon-reload")
-        for node in lab.nodes():
-            wait_until("the hosts trust each other", lambda: shell(lab, node, "pcs status pcsd", check=False).count("Online") == 2, 90, 0.5)
+    with Lab(nodes=2, systemd=True) as lab:
+        check_agent_classes(lab, "systemd:unit", "service:unit", "lsb:script")
+    with Lab(nodes=2, vip=f"{VIP}/16") as lab:
+        check_agent_classes(lab, "service:script")
         drill(lab, f"{VIP} --plan", 1, "'VIP'")
-        for agent in ("systemd:unit", "service:unit", "lsb:script", "service:script"):
-            shell(lab, "nodo1", f"""pcs resource create app {agent} op monitor interval=1s --disabled
-                pcs constraint location app prefers nodo1.example.com=1; pcs resource enable app""")
-            drill(lab, "app --kind fail -y", 0, "The drill passed")
-            shell(lab, "nodo1", "pcs resource delete app")
 
 
 def test() -> None:
