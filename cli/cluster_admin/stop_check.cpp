@@ -15,6 +15,7 @@
 #include "resmgr/cib/withdrawal.hpp"
 #include "resmgr/forecast/forecast.hpp"
 #include "resmgr/history/resource_state.hpp"
+#include "resmgr/model/agent_class.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
 
 namespace relevo::cli::cluster_admin {
@@ -103,7 +104,7 @@ std::vector<std::string> resources_left_on(const std::string& prefix, const std:
   };
   std::vector<std::string> names;
   for (const auto resource : op_history::NodeHistory(attributes::node_state(session->document(), state.id)).resources())
-    if (op_history::may_be_active(resource) && xml::attribute_or(resource.element(), "class") != "stonith" &&
+    if (op_history::may_be_active(resource) && !model::is_fence_class(xml::attribute_or(resource.element(), "class")) &&
         (!state.online || state.maintenance || is_unmanaged(resource.id())))
       names.emplace_back(resource.id());
   return names;

@@ -21,6 +21,7 @@
 #include "resmgr/metadata/catalogue.hpp"
 #include "resmgr/metadata/resource_agents.hpp"
 #include "resmgr/metadata/services.hpp"
+#include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/digest.hpp"
 #include "resmgr/model/fence_agent_traits.hpp"
 #include "resmgr/model/fence_agents.hpp"
@@ -89,7 +90,8 @@ bool is_masked(const std::string& unit) {
 
 /// Some OCF agents control a service that also has a unit of its own. That unit must not start at boot either.
 UserMessage boot_warning(const ResourceCheck& check) {
-  if (check.standard != "ocf") return metadata::enabled_service_warning(check.standard, check.type);
+  if (!model::agent_class(check.standard).follows_ocf_api)
+    return metadata::enabled_service_warning(check.standard, check.type);
   std::vector<std::string> units;
   if (check.type == "drbd")
     units = {"drbd", fmt::format("drbd@{}.target", model::value_in(check.parameters, "drbd_resource"))};
@@ -124,8 +126,9 @@ void validate(const io::Root& root, const ResourceCheck& check, const edit::Agen
 
 /// Returns whether systemd would start the resource. The class `service` prefers a unit to an init script.
 bool is_systemd_unit(const ResourceCheck& check) {
-  return systemd::is_running() &&
-         (check.standard == "systemd" || (check.standard == "service" && metadata::unit_metadata(check.type)));
+  const auto& agent_class = model::agent_class(check.standard);
+  return systemd::is_running() && agent_class.uses_systemd &&
+         (!agent_class.uses_init_script || metadata::unit_metadata(check.type));
 }
 
 ResourceFacts check_resource(const io::Root& root, const ResourceCheck& check, const Result<edit::AgentMetadata>& agent,
@@ -140,12 +143,13 @@ ResourceFacts check_resource(const io::Root& root, const ResourceCheck& check, c
   coverage.omit(address_parameter(check.type).empty()
                     ? part::programs | part::configuration | part::ports | part::trial_start
                     : part::interface);
-  if (check.standard == "ocf") coverage.omit(part::validation);
-  if (!agent) (check.standard == "ocf" ? facts.agent_error : facts.unit_error) = agent.error().reason;
-  if (const auto unit = model::full_unit_name(check.type); check.standard != "ocf" && is_masked(unit))
+  const auto& agent_class = model::agent_class(check.standard);
+  if (agent_class.can_validate) coverage.omit(part::validation);
+  if (!agent) (agent_class.follows_ocf_api ? facts.agent_error : facts.unit_error) = agent.error().reason;
+  if (const auto unit = model::full_unit_name(check.type); agent_class.is_system_service && is_masked(unit))
     facts.unit_error = msg::doctor::unit_masked(unit);
   // Without systemd, the unit's file is of no use.
-  if (check.standard == "systemd" && !systemd::is_running()) coverage.defer(part::unit_settings);
+  if (agent_class.id == model::AgentClass::systemd && !systemd::is_running()) coverage.defer(part::unit_settings);
   facts.unit_warning = boot_warning(check);
   facts.interface_error = interface_problem(check, coverage);
   for (const auto& name : check.file_parameters) facts.files[name] = examine_file(check.parameters.at(name));

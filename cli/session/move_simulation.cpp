@@ -101,9 +101,11 @@ Status check_move(const cib::Document& document, const Move& move) {
   const auto moved = forecast::predict(changed->document, conditions);
   if (!moved) return pass(moved.error());
   // A member that is stopped before and after the move, such as a disabled one, takes no part in it.
-  const auto before = forecast::running_in(scheduler::read_cluster_state(document, conditions.now.at, conditions.now.utc_offset));
+  const auto before =
+      forecast::running_in(scheduler::read_cluster_state(document, conditions.now.at, conditions.now.utc_offset));
   auto primitives = primitives_of(document, move.resource);
-  std::erase_if(primitives, [&](const std::string& id) { return !before.contains(id) && !moved->running.contains(id); });
+  std::erase_if(primitives,
+                [&](const std::string& id) { return !before.contains(id) && !moved->running.contains(id); });
   if (primitives.empty()) return pass(move_not_possible_error(*moved, move));
   for (const auto& primitive : primitives) {
     const auto nodes = locations_of(*moved, primitive).active;

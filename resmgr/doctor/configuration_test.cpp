@@ -7,6 +7,7 @@
 #include "common/base/address.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/doctor.hpp"
+#include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/takeover_attribute.hpp"
 
 namespace relevo::doctor {
@@ -78,7 +79,9 @@ CommandLine usual_start_command(const ServiceHost& host, const ResourceCheck& ch
   const auto add_words = [&](const char* parameter) {
     std::ranges::copy(words(check.parameter(parameter)), std::back_inserter(command));
   };
-  if (check.standard == "systemd" || (check.standard == "ocf" && check.provider != "heartbeat")) return {};
+  const auto& agent_class = model::agent_class(check.standard);
+  if (agent_class.id == model::AgentClass::systemd || (agent_class.has_provider && check.provider != "heartbeat"))
+    return {};
   if (check.type == "nginx") {
     use_program("httpd", "nginx");
     add_words("options");

@@ -7,6 +7,7 @@
 
 #include "common/base/address.hpp"
 #include "common/base/text.hpp"
+#include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/unit_name.hpp"
 
 namespace relevo::doctor {
@@ -63,7 +64,7 @@ bool belongs_to(const ProcessFiles& process, const ResourceCheck& resource) {
   const auto contains = [](const std::string& text, const std::string& part) {
     return text.find(part) != std::string::npos;
   };
-  if (resource.standard != "ocf") {
+  if (!model::agent_class(resource.standard).follows_ocf_api) {
     const auto group = "/" + model::full_unit_name(resource.type);
     return contains(process.cgroup, group + "\n") || contains(process.cgroup, group + "/");
   }

@@ -9,6 +9,7 @@
 #include "resmgr/doctor/boot_activation.hpp"
 #include "resmgr/doctor/drbd_config.hpp"
 #include "resmgr/doctor/tool_search.hpp"
+#include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/unit_name.hpp"
 #include "resmgr/takeover/dependencies.hpp"
 
@@ -19,8 +20,9 @@ using Problems = std::vector<StorageProblem>;
 using StorageKind = StorageResource::Kind;
 
 std::optional<StorageKind> storage_kind(const scheduler::Resource& resource) {
-  if (resource.agent_class == "systemd" || resource.agent_class == "service") return StorageKind::unit;
-  if (resource.agent_class != "ocf") return std::nullopt;
+  const auto& agent_class = model::agent_class(resource.agent_class);
+  if (agent_class.uses_systemd) return StorageKind::unit;
+  if (!agent_class.follows_ocf_api) return std::nullopt;
   if (resource.type == "drbd") return StorageKind::drbd;
   if (resource.type == "Filesystem") return StorageKind::file_system;
   if (resource.type == "LVM" || resource.type == "LVM-activate") return StorageKind::volume_group;

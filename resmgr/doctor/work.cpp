@@ -7,6 +7,7 @@
 
 #include "common/base/address.hpp"
 #include "common/base/text.hpp"
+#include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/fence_parameters.hpp"
 #include "resmgr/model/unit_name.hpp"
 #include "resmgr/takeover/dependencies.hpp"
@@ -160,11 +161,13 @@ std::vector<ResourceCheck> plan_resource_checks(const ClusterState& cluster, Nod
       if (mount_points.contains(needed)) check.later_mount_points.push_back(mount_points.at(needed));
       if (auto address = address_of(cluster, other, node); !address.empty())
         check.later_addresses.push_back(std::move(address));
-      if (other.agent_class != "ocf") check.later_units.push_back(model::full_unit_name(other.type));
+      if (model::agent_class(other.agent_class).is_system_service)
+        check.later_units.push_back(model::full_unit_name(other.type));
     }
     check.command = takeover::check_command(cluster, index);
     // The result of the active node shows whether a failure on a standby node prevents a start.
-    check.may_validate = check.standard == "ocf" && (!check.is_active || !enclosing_clone(cluster, index));
+    check.may_validate =
+        model::agent_class(check.standard).can_validate && (!check.is_active || !enclosing_clone(cluster, index));
     check.is_invalid_elsewhere = invalid_elsewhere.contains(check.key);
     check.parameters = meta_variables(cluster, index, node);
     for (const auto& [name, value] : parameters(cluster, resource.instances[0], node)) {
@@ -212,7 +215,8 @@ std::optional<takeover::CheckResult> published_result(const ResourceFacts& facts
 
 bool needs_exclusive_access(const ClusterState& cluster, ResourceIndex index) {
   const auto& resource = cluster.resources[index];
-  if (!is_storage(resource) || resource.agent_class != "ocf" || cluster.nodes.empty()) return false;
+  if (!is_storage(resource) || !model::agent_class(resource.agent_class).follows_ocf_api || cluster.nodes.empty())
+    return false;
   constexpr std::array<std::string_view, 9> safe_types{"nfs",       "nfs4",  "cifs",    "smbfs", "ceph",
                                                        "glusterfs", "tmpfs", "overlay", "none"};
   return std::ranges::count(safe_types, parameter_of(cluster, resource, NodeIndex(0), "fstype")) == 0;

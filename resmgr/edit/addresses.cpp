@@ -6,6 +6,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/virtual_addresses.hpp"
+#include "resmgr/model/agent_class.hpp"
 #include "resmgr/rules/attribute_reader.hpp"
 
 namespace relevo::edit {
@@ -35,7 +36,7 @@ std::string resource_with_address(const cib::Document& document, const std::stri
 }  // namespace
 
 bool is_virtual_address(const Agent& agent, std::string_view parameter) {
-  return agent.standard == "ocf" && agent.provider == "heartbeat" &&
+  return model::agent_class(agent.standard).has_provider && agent.provider == "heartbeat" &&
          (agent.type == "IPaddr2" || agent.type == "IPaddr") && parameter == "ip";
 }
 

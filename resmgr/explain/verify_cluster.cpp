@@ -10,6 +10,7 @@
 #include "common/message/codes/explain.hpp"
 #include "common/message/codes/verify.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/node_membership.hpp"
 #include "resmgr/explain/explain.hpp"
 #include "resmgr/explain/text.hpp"
 #include "resmgr/explain/verify_parts.hpp"
@@ -151,9 +152,8 @@ class ClusterStateCheck {
     const bool is_remote = parse_bool(xml::attribute_or(state, "remote_node")).value_or(false);
     if (!at || (is_remote && !cluster_.nodes[*at].connection)) return add(name, msg::verify::unknown_node_state(name));
     // With fencing enabled, such a node is unclean, and check_fencing() has already reported it.
-    const bool is_member = parse_bool(xml::attribute_or(state, "in_ccm")).value_or(false);
-    const bool lost_process =
-        is_member && xml::attribute_or(state, "crmd") != "online" && xml::attribute_or(state, "expected") == "member";
+    const auto membership = cib::read_membership(state);
+    const bool lost_process = membership.is_member && !membership.has_controller && membership.is_expected;
     if (!is_remote && lost_process && !cluster_.options.fencing) add(name, msg::verify::cluster_process_lost(name));
   }
 

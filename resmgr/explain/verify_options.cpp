@@ -7,6 +7,7 @@
 #include "common/message/codes/verify.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/explain/verify_parts.hpp"
+#include "resmgr/model/agent_class.hpp"
 #include "resmgr/scheduler/input/attribute_sets.hpp"
 #include "resmgr/secrets/parameters.hpp"
 
@@ -68,7 +69,7 @@ class OptionCheck {
     if (name != "globally-unique" || !parse_bool(value).value_or(false)) return;
     for (const auto part : resource.children)
       for (const auto inner : primitives_of(cluster_, part))
-        if (cluster_.resources[inner].agent_class == "lsb")
+        if (model::agent_class(cluster_.resources[inner].agent_class).id == model::AgentClass::lsb)
           add(Level::warning, resource.id,
               msg::verify::globally_unique_ignored(resource.id, cluster_.resources[inner].id));
   }

@@ -9,6 +9,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/cib/watchdog.hpp"
+#include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/watchdog_agents.hpp"
 
 namespace relevo::explain {
@@ -26,7 +27,7 @@ FencingResources fencing_resources(const cib::Document& document) {
   for (const auto& match : document.section("resources").select_nodes(".//primitive | .//template")) {
     const auto type = xml::attribute_or(match.node(), "type"), id = xml::attribute_or(match.node(), "id");
     if (type == "Filesystem" || type == "LVM" || type == "LVM-activate") found.has_shared_storage = true;
-    if (xml::attribute_or(match.node(), "class") != "stonith") continue;
+    if (!model::is_fence_class(xml::attribute_or(match.node(), "class"))) continue;
     if (type == model::watchdog_agent)
       found.watchdog_devices.emplace_back(id);
     else if (model::is_sbd_agent(type))

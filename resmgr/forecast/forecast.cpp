@@ -315,7 +315,8 @@ class Predictor {
         stops.push_back(stop_of(cluster, history));
     StatusWriter writer(document().root(), time_);
     for (const auto& stop : stops) writer.write(name, stop);
-    writer.set_stopped(name);
+    // The DC receives the results, and plans again, before the node leaves.
+    if (stops.empty()) writer.set_stopped(name);
     return true;
   }
 

@@ -12,6 +12,7 @@
 #include "common/message/codes/forecast.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
+#include "resmgr/cib/node_membership.hpp"
 #include "resmgr/forecast/inject.hpp"
 #include "resmgr/forecast/status_writer.hpp"
 #include "resmgr/forecast/unknown_name.hpp"
@@ -248,8 +249,7 @@ class EventApplier {
     if (is_start) {
       // A lost node returns from a reboot, so nothing of what its history shows is still running.
       StatusWriter writer(document_.root(), now_.at);
-      if (!members_of(document_).contains(*name) &&
-          xml::attribute_or(writer.node_state(*name, false), "expected") == "member")
+      if (!members_of(document_).contains(*name) && cib::read_membership(writer.node_state(*name, false)).is_expected)
         writer.delete_node_history(*name);
     }
     return description_or_error(

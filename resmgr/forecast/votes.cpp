@@ -8,6 +8,7 @@
 #include "common/message/codes/quorum.hpp"
 #include "common/xml/tree.hpp"
 #include "membership/quorum/configured.hpp"
+#include "resmgr/cib/node_membership.hpp"
 
 namespace relevo::forecast {
 namespace {
@@ -19,8 +20,7 @@ bool is_cluster_node(const pugi::xml_node& node) { return xml::attribute_or(node
 Members members_of(const cib::Document& document) {
   Members members;
   for (const auto state : document.section("status").children("node_state"))
-    if (const auto value = xml::attribute_or(state, "in_ccm");
-        !state.attribute("remote_node").as_bool() && (value == "true" || parse_uint(value).value_or(0) > 0))
+    if (!state.attribute("remote_node").as_bool() && cib::read_membership(state).is_member)
       members.emplace(xml::attribute_or(state, "uname"));
   return members;
 }

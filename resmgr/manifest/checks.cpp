@@ -26,6 +26,7 @@
 #include "resmgr/manifest/state/agent_state.hpp"
 #include "resmgr/manifest/state/compare.hpp"
 #include "resmgr/manifest/state/references.hpp"
+#include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/cluster_options.hpp"
 #include "resmgr/model/meta_attributes.hpp"
 #include "resmgr/model/stored_secret.hpp"
@@ -201,7 +202,7 @@ class ResultChecker {
     for (const auto& id : split(level.attribute("devices").value(), ','))
       if (const auto* device = comparison_.new_objects.find({Kind::resource, id});
           device != nullptr && !device->element.attribute("template") &&
-          xml::attribute(device->element, "class") != "stonith")
+          !model::is_fence_class(xml::attribute_or(device->element, "class")))
         add_forceable(manifest_.line_of(level, "devices"), msg::edit::fence_devices_missing(id));
   }
 
@@ -262,7 +263,7 @@ class ResultChecker {
     const auto old_parameters = edit::configured_pairs(old, "instance_attributes");
     const auto meta = edit::configured_pairs(comparison_.new_objects.find(object.key)->element, "meta_attributes");
     auto metadata = metadata_of(element);
-    if (metadata && agent.standard == "stonith" && edit::with_unfencing(meta, *metadata) != meta)
+    if (metadata && model::is_fence_class(agent.standard) && edit::with_unfencing(meta, *metadata) != meta)
       add_forceable(manifest_.line_of(element), msg::manifest::unfencing_missing(id));
     if (!is_new && std::ranges::is_permutation(parameters, old_parameters)) return;
 

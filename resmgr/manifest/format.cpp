@@ -5,6 +5,7 @@
 
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/schema.hpp"
+#include "resmgr/model/agent_class.hpp"
 
 namespace relevo::manifest {
 namespace {
@@ -84,7 +85,7 @@ std::span<const Section> sections() { return section_table; }
 
 const Section& section_for(const Object& object) {
   const auto type = schema_type(object.element.name());
-  const bool is_device = type == "primitive" && xml::attribute(object.element, "class") == "stonith";
+  const bool is_device = type == "primitive" && model::is_fence_class(xml::attribute_or(object.element, "class"));
   for (const auto& section : section_table) {
     if (section.kind != object.key.kind) continue;
     if (section.kind != Kind::resource) return section;

@@ -8,6 +8,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/sections.hpp"
 #include "resmgr/manifest/element_reader.hpp"
+#include "resmgr/model/agent_class.hpp"
 
 namespace relevo::manifest {
 namespace {
@@ -81,7 +82,7 @@ class SectionReader {
     if (problems_.error_count() != errors || !has_tag(object.element, {"primitive", "template"})) return;
     if (value.find("agent") == nullptr && value.find("template") == nullptr)
       problems_.error(value.line, msg::manifest::key_missing("agent"));
-    else if (section.key == "devices" && xml::attribute_or(object.element, "class", "stonith") != "stonith")
+    else if (section.key == "devices" && !model::is_fence_class(xml::attribute_or(object.element, "class", "stonith")))
       problems_.error(value.line, msg::manifest::not_a_fence_agent(key.name));
   }
 

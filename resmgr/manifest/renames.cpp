@@ -11,6 +11,7 @@
 #include "resmgr/manifest/state/agent_state.hpp"
 #include "resmgr/manifest/state/compare.hpp"
 #include "resmgr/manifest/state/running.hpp"
+#include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/stored_secret.hpp"
 
 namespace relevo::manifest {
@@ -96,7 +97,7 @@ class RenameChecker {
     for (const auto& element : {primitive.element, definition})
       for (const auto& pair : edit::configured_pairs(element, "instance_attributes")) parameters.insert(pair);
     // The other parameters can change together with the name. One fence device can differ from another in any of them.
-    if (options_.load_metadata && agent.standard == "ocf")
+    if (options_.load_metadata && model::agent_class(agent.standard).follows_ocf_api)
       if (const auto metadata = options_.load_metadata(agent))
         for (const auto& parameter : metadata->parameters)
           if ((parameter.required || parameter.unique) && parameters.contains(parameter.name))
@@ -104,7 +105,7 @@ class RenameChecker {
     auto text = to_string(agent);
     for (const auto& [name, value] : identifying.empty() ? parameters : identifying)
       text += fmt::format(" {}=\"{}\"", name, xml::escape(value));
-    if (!parameters.empty() || agent.standard != "ocf") return text;
+    if (!parameters.empty() || !model::agent_class(agent.standard).follows_ocf_api) return text;
     // An OCF agent may derive its defaults from the resource name, so only an exact copy in a file of unknown origin
     // counts. A file with known content would own the resource if it had ever listed it.
     return text +

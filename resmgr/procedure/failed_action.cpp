@@ -4,6 +4,7 @@
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/procedure.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/node_membership.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/history/node_history.hpp"
 #include "resmgr/model/instance_name.hpp"
@@ -19,7 +20,7 @@ UserMessage failed_action(const cib::Document& document, const std::string& reso
     return primitive == resource || !xml::find(*element, "primitive", primitive).empty();
   };
   for (const auto& state : document.section("status").children("node_state")) {
-    if (xml::attribute_or(state, "crmd") != "online") continue;  // ignore the history of offline nodes
+    if (!cib::read_membership(state).has_controller) continue;  // ignore the history of offline nodes
     for (const auto record : op_history::NodeHistory(state).resources()) {
       const auto id = record.id();
       // The recovery stop overwrites the last result of a failed start, so read the separate failure entry.

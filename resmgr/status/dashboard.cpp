@@ -9,6 +9,7 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/status.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/model/instance_name.hpp"
 #include "resmgr/model/ocf.hpp"
 
 namespace relevo::status {
@@ -62,7 +63,7 @@ std::map<std::string, PrimitiveData> index_primitives(const ClusterView& cluster
   for (const auto& found : document.section("resources").select_nodes("descendant::primitive"))
     index[found.node().attribute("id").value()].element = found.node();
   for (const auto& history : cluster.history)
-    index[history.resource.substr(0, history.resource.find(':'))].histories.push_back(&history);
+    index[model::primitive_id_string(history.resource)].histories.push_back(&history);
   return index;
 }
 
@@ -83,7 +84,7 @@ std::int64_t since(const PrimitiveData& primitive, const ResourceLine& resource)
 UserMessage failure_of(const ClusterView& cluster, const ResourceLine& line) {
   const auto& resource = line.id;
   for (const auto& failure : cluster.failed) {
-    if (failure.resource.substr(0, failure.resource.find(':')) != resource.substr(0, resource.find(':'))) continue;
+    if (model::primitive_id(failure.resource) != model::primitive_id(resource)) continue;
     if (failure.exit_reason.empty()) return msg::status::operation_failed(failure.task, failure.node);
     // If the resource now runs on another node, name the node that failed. The row would otherwise blame the new one.
     const bool runs_elsewhere = !line.nodes.empty() && line.nodes.front() != failure.node;
@@ -167,7 +168,7 @@ Dashboard make_dashboard(const ClusterView& cluster, const cib::Document& docume
   auto primitives = index_primitives(cluster, document);
   for (const auto& resource : cluster.resources)
     dashboard.resources.push_back(
-        resource_row(cluster, resource, primitives[resource.id.substr(0, resource.id.find(':'))], domain));
+        resource_row(cluster, resource, primitives[model::primitive_id_string(resource.id)], domain));
   const auto by_severity = [](const auto& a, const auto& b) {
     const auto rank = [](RowStyle row_style) {
       return row_style == RowStyle::bad ? 0 : row_style == RowStyle::warning ? 1 : 2;

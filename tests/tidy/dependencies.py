@@ -34,7 +34,7 @@ ENGINE = [*SCHEDULER, "resmgr/cib/attributes", "resmgr/transition", "resmgr/exec
 CONTROLLER_INTERFACE = ["resmgr/controller/types.hpp", "resmgr/controller/action_requests.hpp"]
 CONTROLLER_PARTS = [f"resmgr/controller/{name}" for name in ("replica", "sync", "fencing", "local", "dc", "node", "proofs")]
 SERVICES = [*COMMON, *SCHEDULER, "resmgr/secrets/store", "membership/client", GROUP_TYPES, "resmgr/client", "resmgr/cib/attributes",
-            "resmgr/planner", "resmgr/fencer", "resmgr/events/log", "resmgr/events/log/file", "resmgr/events/alerts",
+            "resmgr/fencer", "resmgr/events/log", "resmgr/events/log/file", "resmgr/events/alerts",
             "resmgr/events/alerts/run", "resmgr/explain", "resmgr/edit", "resmgr/edit/vip", "resmgr/metadata",
             "resmgr/manifest", "resmgr/manifest/state", "resmgr/takeover", "resmgr/forecast", "resmgr/doctor",
             "resmgr/status", "resmgr/status/pacemaker", "resmgr/cib/acl", "resmgr/cib/offline", "resmgr/procedure"]
@@ -100,7 +100,6 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "resmgr/executor": [*PURE_COMMON, "resmgr/secrets/cipher.hpp", "resmgr/secrets/output_mask.hpp", "resmgr/model",
                         "common/systemd/types.hpp"],
     "resmgr/fencer": [*SCHEDULER, OPERATION],
-    "resmgr/planner": SCHEDULER,
     "resmgr/manifest/state": SCHEDULER,
     "resmgr/transition": [*PURE_COMMON, "resmgr/model", PLAN, "resmgr/scheduler/plan_lookup.hpp"],
     "resmgr/events/alerts": [*SCHEDULER, OPERATION],

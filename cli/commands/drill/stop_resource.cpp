@@ -11,6 +11,7 @@
 #include "resmgr/doctor/tool_search.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/metadata/services.hpp"
+#include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/unit_name.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
 
@@ -18,14 +19,15 @@ namespace relevo::cli::drill {
 namespace {
 
 /// Returns the command that has the effect of the cluster's own stop operation.
-Result<io::ChildSpec> stop_command(std::string_view agent_class, const std::string& type) {
+Result<io::ChildSpec> stop_command(const model::AgentClassInfo& agent_class, const std::string& type) {
   const std::map<std::string, std::string> environment{{"PATH", std::string(relevo::doctor::systemd_path)}};
   // The class `service` means the unit if there is one, and otherwise the init script.
-  if (agent_class == "systemd" || (agent_class == "service" && systemd::is_running() && metadata::unit_metadata(type)))
+  if (!agent_class.uses_init_script ||
+      (agent_class.uses_systemd && systemd::is_running() && metadata::unit_metadata(type)))
     return find_tool("systemctl").map([&](const std::string& program) {
       return io::ChildSpec{program, {"stop", "--", model::full_unit_name(type)}, environment};
     });
-  if (agent_class == "service") return io::ChildSpec{"/usr/sbin/service", {type, "stop"}, environment};
+  if (agent_class.uses_systemd) return io::ChildSpec{"/usr/sbin/service", {type, "stop"}, environment};
   return io::ChildSpec{"/etc/init.d/" + type, {"stop"}, environment};
 }
 
@@ -49,8 +51,8 @@ Status stop_resource(const std::string& primitive, const std::string& root) {
   const auto now = io::local_now();
   const auto cluster = scheduler::read_cluster_state(session->document(), now.at, now.utc_offset);
   const auto index = scheduler::find_resource(cluster, primitive);
-  const auto agent_class = index ? cluster.resources[*index].agent_class : "";
-  if (agent_class != "systemd" && agent_class != "service" && agent_class != "lsb") {
+  const auto& agent_class = model::agent_class(index ? cluster.resources[*index].agent_class : "");
+  if (!agent_class.is_system_service) {
     const int code =
         resource_admin::run_agent({.target = {primitive, root}, .action = resource_admin::AgentAction::stop});
     return code == 0 ? Status{} : fail(msg::drill::stop_failed(primitive, code));

@@ -22,6 +22,7 @@
 #include "common/io/root.hpp"
 #include "common/message/codes/status.hpp"
 #include "resmgr/client/client.hpp"
+#include "resmgr/model/instance_name.hpp"
 
 #include <ncurses.h>
 
@@ -230,7 +231,7 @@ class Console {
   void on_resource(Arguments args, bool has_plan) {
     const auto at = selected(dashboard_, view_state_);
     if (at.resource.empty()) return show(msg::status::select_resource().text() + "\n", "Press any key to return");
-    args.push_back(at.resource.substr(0, at.resource.find(':')));
+    args.push_back(model::primitive_id_string(at.resource));
     change(args, has_plan ? with_option(args, "--plan") : Arguments{});
   }
 

@@ -42,9 +42,7 @@ void remove_histories(pugi::xml_node status, const std::function<bool(std::strin
 }
 
 /// Returns the name without its instance number: `web` for `web:0`.
-std::string without_instance_number(std::string_view instance) {
-  return model::primitive_id_string(instance);
-}
+std::string without_instance_number(std::string_view instance) { return model::primitive_id_string(instance); }
 
 }  // namespace
 

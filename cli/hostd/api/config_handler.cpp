@@ -88,7 +88,8 @@ struct UpdateState {
     summary = summary_of(*planned, actions);
     // Refuse before the first step if a removed resource cannot stop, for example because it is unmanaged.
     if (!manifest::resources_to_stop(*read, *planned, now).empty())
-      if (const auto simulated = manifest::forecast(*read, *planned, conditions); !simulated) return pass(simulated.error());
+      if (const auto simulated = manifest::forecast(*read, *planned, conditions); !simulated)
+        return pass(simulated.error());
     if (is_preview) return {};
     options.probe = {};
     procedure.emplace(planner_of(text, options), manifest::ProcedureOptions(), read->clone(), std::move(*planned));

@@ -15,6 +15,7 @@
 #include "common/message/codes/forecast.hpp"
 #include "common/message/codes/http_api.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/node_membership.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/virtual_addresses.hpp"
 #include "resmgr/events/log/event_log.hpp"
@@ -121,7 +122,7 @@ bool is_in_effect(const ChangeRequest& request, const cib::Document& before, con
     const auto cluster = scheduler::read_cluster_state(before, {});
     const auto node = find_node(cluster, planned.node);
     const auto state = before.section("status").find_child_by_attribute("uname", planned.node.c_str());
-    return node && !cluster.nodes[*node].online && xml::attribute_or(state, "expected") == "down";
+    return node && !cluster.nodes[*node].online && state && !cib::read_membership(state).is_expected;
   }
   return events::fingerprint(before) == events::fingerprint(after);
 }

@@ -24,6 +24,7 @@
 #include "resmgr/events/log/legacy_text.hpp"
 #include "resmgr/forecast/effects.hpp"
 #include "resmgr/forecast/votes.hpp"
+#include "resmgr/model/instance_name.hpp"
 #include "resmgr/model/ocf.hpp"
 #include "resmgr/model/score.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
@@ -42,8 +43,6 @@ std::string short_name(const std::string& node, const std::vector<status::NodeLi
       nodes, [&](const auto& other) { return other.name != node && first_label(other.name) == first_label(node); });
   return is_ambiguous ? node : first_label(node);
 }
-
-std::string plain_id(const std::string& instance) { return instance.substr(0, instance.find(':')); }
 
 std::string_view state_of(const status::NodeLine& node) {
   // An online node can be unclean too, after a failed stop.
@@ -108,8 +107,10 @@ class StateBuilder {
         dashboard_(status::make_dashboard(inputs.cluster, inputs.document, {})),
         moves_(moves_in(inputs.history, inputs.detection_delay)),
         downtime_(inputs.document, moves_, inputs.detection_delay + inputs.grace) {
-    for (const auto& resource : inputs.cluster.resources) instances_[plain_id(resource.id)].push_back(&resource);
-    for (const auto& line : inputs.cluster.history) histories_[plain_id(line.resource)].push_back(&line);
+    for (const auto& resource : inputs.cluster.resources)
+      instances_[model::primitive_id_string(resource.id)].push_back(&resource);
+    for (const auto& line : inputs.cluster.history)
+      histories_[model::primitive_id_string(line.resource)].push_back(&line);
     for (const auto& move : moves_) last_moves_[move.resource] = &move;
     for (const auto& one : inputs.failovers)
       if (one.verdict != takeover::Verdict::unknown) readiness_[{one.resource, one.node}] = &one;
@@ -159,7 +160,7 @@ class StateBuilder {
 
   /// Returns the resource for a table row. The instances of an anonymous clone share one ID, so each is returned once.
   const status::ResourceLine* resource_for_row(const status::ResourceRow& row) {
-    for (const auto* instance : instances_[plain_id(row.id)]) {
+    for (const auto* instance : instances_[model::primitive_id_string(row.id)]) {
       const auto& resource = *instance;
       const auto node = resource.nodes.empty() ? std::string() : resource.nodes.front();
       const auto shown = row.node.substr(0, row.node.find(' '));  // the domain may be left out
@@ -189,7 +190,7 @@ class StateBuilder {
   }
 
   json resource_json(status::ResourceLine resource, const status::ResourceRow& row) {
-    const auto id = plain_id(resource.id);
+    const auto id = model::primitive_id_string(resource.id);
     const auto& collections = inputs_.cluster.collections;
     const bool is_instance = std::any_of(resource.inside.begin(), resource.inside.end(),
                                          [&](std::size_t i) { return collections[i].kind != "group"; });
@@ -251,12 +252,13 @@ class StateBuilder {
 
   [[nodiscard]] bool has_failed(const std::string& id) const {
     return std::any_of(inputs_.cluster.failed.begin(), inputs_.cluster.failed.end(),
-                       [&](const auto& one) { return plain_id(one.resource) == id; });
+                       [&](const auto& one) { return model::primitive_id_string(one.resource) == id; });
   }
 
   /// Returns whether this is a stopped, surplus clone instance. It is not shown, because it is not a problem.
   [[nodiscard]] bool is_stopped_surplus(const status::ResourceLine& resource) const {
-    return state_of(resource, has_failed(plain_id(resource.id))) == "stopped" && has_running_instance(resource);
+    return state_of(resource, has_failed(model::primitive_id_string(resource.id))) == "stopped" &&
+           has_running_instance(resource);
   }
 
   /// Records a problem for a resource that has failed or should be running, and updates the cluster health.
@@ -291,7 +293,7 @@ class StateBuilder {
 
   /// Returns whether any instance with the same ID is running, as when a clone has more instances than online nodes.
   [[nodiscard]] bool has_running_instance(const status::ResourceLine& resource) const {
-    return std::ranges::any_of(instances_.at(plain_id(resource.id)),
+    return std::ranges::any_of(instances_.at(model::primitive_id_string(resource.id)),
                                [](const auto* other) { return !other->nodes.empty(); });
   }
 
@@ -299,19 +301,21 @@ class StateBuilder {
   void find_uncleared_failures() {
     std::set<std::string> reported;
     for (const auto& one : problems_)
-      if (one["id"] == "resource_failed") reported.insert(plain_id(one["values"]["resource"].get<std::string>()));
+      if (one["id"] == "resource_failed")
+        reported.insert(model::primitive_id_string(one["values"]["resource"].get<std::string>()));
     const auto report = [&](const std::string& id, const std::string& node, const UserMessage& why) {
       if (reported.contains(id) || !reported.insert(id + " " + node).second) return;
       add_problem("failure_not_cleared", {{"resource", id}, {"node", node}, {"why", index_.add(why)}},
                   msg::api::problem_failure_not_cleared(id, why, node));
     };
     for (const auto& failure : inputs_.cluster.failed)
-      report(plain_id(failure.resource), failure.node,
+      report(model::primitive_id_string(failure.resource), failure.node,
              failure.exit_reason.empty() ? verbatim(failure.task)
                                          : msg::status::failure_reason(failure.task, failure.exit_reason));
     // A fail count bars the resource even if the failed operation is no longer in the operation history.
     for (const auto& count : inputs_.cluster.fail_counts)
-      if (!count.orphan) report(plain_id(count.resource), count.node, verbatim("fail-count=" + count.fail_count));
+      if (!count.orphan)
+        report(model::primitive_id_string(count.resource), count.node, verbatim("fail-count=" + count.fail_count));
   }
 
   /// A promotable clone whose instances are all unpromoted has no primary, although no operation has failed.
@@ -322,7 +326,7 @@ class StateBuilder {
     for (const auto& one : inputs_.cluster.resources)
       if (!one.inside.empty() && one.role == "Unpromoted" && one.managed && !one.disabled &&
           one.target_role != scheduler::Role::unpromoted)
-        candidates.emplace(one.inside.front(), plain_id(one.id));
+        candidates.emplace(one.inside.front(), model::primitive_id_string(one.id));
     for (const auto& one : inputs_.cluster.resources)
       if (!one.inside.empty() && one.role == "Promoted") candidates.erase(one.inside.front());
     if (candidates.empty()) return;

@@ -15,6 +15,7 @@
 #include "common/base/time.hpp"
 #include "resmgr/cib/document.hpp"
 #include "resmgr/history/parsed_entry.hpp"
+#include "resmgr/model/agent_class.hpp"
 #include "resmgr/scheduler/input/options.hpp"
 #include "resmgr/scheduler/input/table.hpp"
 
@@ -124,7 +125,7 @@ struct Resource {
   pugi::xml_node element{};                                   ///< Empty for orphans and implicit resources.
   pugi::xml_node template_element{};
 
-  [[nodiscard]] bool is_fence_device() const { return agent_class == "stonith"; }
+  [[nodiscard]] bool is_fence_device() const { return model::is_fence_class(agent_class); }
   /// Returns whether this is the connection resource of a remote, guest or bundle node.
   [[nodiscard]] bool is_connection() const { return type == "remote" && provider == "pacemaker"; }
   /// Returns whether the instances can be promoted. In a bundle, only the resource inside the container can.

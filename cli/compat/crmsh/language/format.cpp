@@ -9,6 +9,7 @@
 #include "cli/compat/crmsh/language/parsers.hpp"
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/model/agent_class.hpp"
 
 namespace relevo::cli::crmsh {
 namespace {
@@ -24,7 +25,8 @@ std::string with_qualifier(const std::string& name, const std::string& qualifier
 
 std::string agent_word(Element resource) {
   if (resource.attribute("template")) return "@" + attr(resource, "template");
-  if (attr(resource, "class") == "ocf" && attr(resource, "provider") == "heartbeat") return attr(resource, "type");
+  if (model::agent_class(attr(resource, "class")).has_provider && attr(resource, "provider") == "heartbeat")
+    return attr(resource, "type");
   return quote(with_qualifier(attr(resource, "class"), attr(resource, "provider")) + ":" + attr(resource, "type"));
 }
 

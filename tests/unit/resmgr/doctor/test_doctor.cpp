@@ -140,7 +140,7 @@ TEST_CASE("a failed configuration test blocks, and predicts a failed start only 
 TEST_CASE("a new check command invalidates the published result") {
   Cluster cluster(2, primitive("a"));
   cluster.publish(2, {.coverage = validated});
-  cluster.apply(explain::EventKind::meta, "a:relevo-check-command=false");
+  cluster.apply(forecast::EventKind::meta, "a:relevo-check-command=false");
   CHECK(cluster.checks(2).at(0).command == "false");
   CHECK(cluster.judgment().reason.is(msg::takeover::not_checked));
 }
@@ -175,11 +175,11 @@ TEST_CASE("an enabled resource that is stopped is a failure, unless it needs a d
   Cluster cluster(2, R"(<group id="g">)" + primitive("a") + primitive("b") + "</group>");
   CHECK(cluster.grade("cluster") == Grade::pass);
   SECTION("disabled") {
-    cluster.apply(explain::EventKind::meta, "b:target-role=Stopped");
+    cluster.apply(forecast::EventKind::meta, "b:target-role=Stopped");
     CHECK(cluster.grade("cluster") == Grade::pass);
   }
   SECTION("needs a disabled resource") {
-    cluster.apply(explain::EventKind::meta, "a:target-role=Stopped");
+    cluster.apply(forecast::EventKind::meta, "a:target-role=Stopped");
     CHECK(cluster.grade("cluster.resources") == Grade::warn);
   }
   SECTION("failed starts") {
@@ -192,7 +192,7 @@ TEST_CASE("an enabled resource that is stopped is a failure, unless it needs a d
     CHECK(cluster.grade("cluster.resources") == Grade::fail);
   }
   SECTION("unmanaged") {
-    cluster.apply(explain::EventKind::unmanage, "a");
+    cluster.apply(forecast::EventKind::unmanage, "a");
     CHECK(cluster.grade("cluster.resources") == Grade::warn);
   }
 }
@@ -212,9 +212,9 @@ TEST_CASE("a clone fails the check without a promoted instance, or with an insta
 
 TEST_CASE("standby is a warning, and an unclean node, a lost SBD disk or an unwritable CIB is a failure") {
   Cluster cluster(3, primitive("a") + primitive("f", "fence_x"));
-  cluster.apply(explain::EventKind::standby, "n2");
+  cluster.apply(forecast::EventKind::standby, "n2");
   CHECK(cluster.grade("cluster.nodes") == Grade::warn);
-  REQUIRE(explain::inject_node_event(cluster.document, "n3", explain::NodeEvent::fail, now.at));
+  REQUIRE(forecast::inject_node_event(cluster.document, "n3", forecast::NodeEvent::fail, now.at));
   CHECK(cluster.grade("cluster.nodes") == Grade::fail);
   attributes::set_transient(cluster.document, "1", cib::watchdog_attribute::state, cib::watchdog_state::armed);
   attributes::set_transient(cluster.document, "1", cib::watchdog_attribute::disks, "3/3");

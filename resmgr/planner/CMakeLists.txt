@@ -1,1 +1,0 @@
-relevo_library(resmgr_planner PURE DEPS relevo_resmgr_scheduler relevo_resmgr_cib relevo_common_base)
