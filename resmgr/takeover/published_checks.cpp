@@ -29,9 +29,11 @@ Judgment judge_coverage(const Coverage& coverage, std::string_view node) {
   if (coverage.made == 0) return {Verdict::unchecked, msg::doctor::checked_by_earlier_release(node)};
   // The other checks pass on a node that has the agent or the unit, but not the software.
   constexpr Checks evidence = check::programs | check::validation | check::interface | check::configuration;
-  const auto checked = msg::doctor::checked(node, names_of_checks(coverage.made));
-  return {(coverage.made & evidence) != 0 && !coverage.is_inconclusive ? Verdict::ready : Verdict::unchecked,
-          coverage.omitted == 0 ? checked : msg::doctor::partly_checked(checked, names_of_checks(coverage.omitted))};
+  auto checks = names_of_checks(coverage.made);
+  if (coverage.omitted != 0) checks = msg::doctor::partly_checked(checks, names_of_checks(coverage.omitted));
+  if ((coverage.made & evidence) == 0 || coverage.is_inconclusive)
+    return {Verdict::unchecked, msg::doctor::checks_inconclusive(node, checks)};
+  return {Verdict::ready, msg::takeover::checks_passed(node, checks)};
 }
 
 }  // namespace

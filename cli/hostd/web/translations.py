@@ -51,6 +51,7 @@ SELECTION = {
     "model": "invalid_* allowed_* unknown_* text_invalid_byte needs_* dlm_unsupported sbd_service default_used placed_*",
     "net": "no_network* interface_missing",
     "planner": "*",
+    "procedure": "*",
     "quorum": """quorate not_quorate no_provider waiting_for_all votes* no_membership node_left has_tie_breaker arbiter_undecided
                  arbiter_pending arbiter_unreachable arbiter_refused minority_of_last_partition new_nodes_not_counted""",
     "resmgrd": "membership_unresponsive crash_loop orphan_unkillable agent_not_executable alert_*",

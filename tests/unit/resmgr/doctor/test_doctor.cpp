@@ -118,7 +118,7 @@ TEST_CASE("a target is ready only with evidence, and the reason names the checks
   CHECK(cluster.judgment().verdict == Verdict::unchecked);
   cluster.publish(2, {.coverage = {check::installation | check::programs, check::configuration}});
   CHECK(cluster.judgment().verdict == Verdict::ready);
-  CHECK_FALSE(cluster.judgment().reason.argument("omitted").find(msg::doctor::name_configuration).empty());
+  CHECK_FALSE(cluster.judgment().reason.find(msg::doctor::name_configuration).empty());
   cluster.publish(2, {.coverage = {check::programs, check::configuration, true}});
   CHECK(cluster.judgment().verdict == Verdict::unchecked);
   cluster.publish(2, {.missing_files = 1, .coverage = validated});
@@ -163,9 +163,9 @@ TEST_CASE("a port blocks a failover only if another program has it on the target
   CHECK(cluster.judgment().reason == msg::takeover::check_failed("takeover.ports", "n2"));
   CHECK(takeover::has_published_problem(cluster.document));
   cluster.publish(2, result, {{own, {"UDP", 80, "any", ""}, {"TCP", 81, "any", ""}}});
-  CHECK(cluster.judgment().reason.is(msg::doctor::checked));
+  CHECK(cluster.judgment().reason.find(msg::doctor::partly_checked).empty());
   cluster.publish(2, result, {{{"TCP", 80, "any", "b"}}});
-  CHECK(cluster.judgment().reason.is(msg::doctor::partly_checked));
+  CHECK_FALSE(cluster.judgment().reason.find(msg::doctor::partly_checked).empty());
   cluster.publish(1, result, {{own, other}});
   cluster.publish(2, result, {{other}});
   CHECK(cluster.judgment().verdict == Verdict::ready);
