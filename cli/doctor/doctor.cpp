@@ -16,6 +16,7 @@
 #include "resmgr/client/access.hpp"
 #include "resmgr/client/protocol.hpp"
 #include "resmgr/status/cluster_view.hpp"
+#include "resmgr/status/conditions.hpp"
 #include "resmgr/status/membership_settings.hpp"
 
 namespace relevo::cli::doctor {
@@ -41,7 +42,7 @@ Input collect_input(const io::Root& root, const Selection& selection) {
   input.config = hosts.config;
   input.membership = status::read_membership_settings(root);
   input.now = io::local_now();
-  input.fences = cib.snapshot.fences;
+  if (input.is_live) input.conditions = status::conditions_of(cib.snapshot, root, input.now);
   if (input.cib && input.is_live)
     if (auto view = status::build(*input.cib, cib.snapshot, input.now))
       input.status_warnings = std::move(view->warnings);

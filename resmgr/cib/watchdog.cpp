@@ -10,6 +10,12 @@
 
 namespace relevo::cib {
 
+DiskCounts NodeWatchdog::disk_counts() const {
+  const auto parts = split(disks, '/');
+  if (parts.size() != 2) return {};
+  return {parse_uint(parts[0]).value_or(0), parse_uint(parts[1]).value_or(0)};
+}
+
 UserMessage NodeWatchdog::start_blocker() const {
   if (state != watchdog_state::failed && state != watchdog_state::waiting) return {};
   return problem.empty() ? msg::self_fencing::not_armed_yet(node) : msg::self_fencing::cannot_arm(node, problem);

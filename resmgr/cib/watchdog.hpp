@@ -36,6 +36,11 @@ inline constexpr const char* failed = "failed";
 inline constexpr const char* hardware_grade = "hardware";
 inline constexpr const char* best_effort_grade = "best effort";
 
+/// The number of SBD disks of one node.
+struct DiskCounts {
+  std::size_t usable = 0, configured = 0;
+};
+
 /// The watchdog of one online node.
 struct NodeWatchdog {
   std::string node, state;
@@ -45,6 +50,8 @@ struct NodeWatchdog {
 
   /// Returns why the node starts no resources, or an empty message if it does.
   [[nodiscard]] UserMessage start_blocker() const;
+  /// Returns the numbers in `disks`. Both are 0 if the node has no disks.
+  [[nodiscard]] DiskCounts disk_counts() const;
 };
 
 /// Returns the watchdogs of the online nodes. The list is empty if watchdog fencing is disabled.

@@ -7,7 +7,7 @@
 #include "common/config/cluster_config.hpp"
 #include "resmgr/doctor/facts.hpp"
 #include "resmgr/explain/verify_safety.hpp"
-#include "resmgr/model/fence.hpp"
+#include "resmgr/forecast/conditions.hpp"
 
 namespace relevo::doctor {
 
@@ -36,8 +36,8 @@ struct Input {
   std::optional<config::ClusterConfig> config;
   std::optional<explain::MembershipSettings> membership;
   LocalTime now{{}, {}};
-  std::vector<UserMessage> status_warnings{};  ///< the warnings that `relevo status` shows
-  std::vector<model::Fence> fences{};          ///< the fence history, with the newest entry first
+  std::vector<UserMessage> status_warnings{};        ///< the warnings that `relevo status` shows
+  std::optional<forecast::Conditions> conditions{};  ///< absent unless the CIB is live
 };
 
 /// Returns the problems of each selected check, or one PASS for it. An unreachable host is reported with any selection.

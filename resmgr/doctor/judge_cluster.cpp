@@ -131,18 +131,17 @@ void judge_failures(const Input& input, const ClusterState& cluster, const takeo
                    count == scheduler::Score(0) ? text::banned_by_error() : text::failure_not_cleared(to_string(count)),
                    text::fix_cleanup(id)});
   }
-  std::set<std::string> seen;
-  for (const auto& fence : input.fences)
-    if (seen.insert(fence.target).second && fence.state == model::FenceState::failed)
-      out.push_back({"cluster.failures", Grade::warn, fence.target, "", text::fence_failed(fence.reason_message()),
-                     text::fix_fence_history(fence.target)});
+  if (!input.conditions) return;
+  for (const auto& [node, reason] : input.conditions->failed_fences)
+    out.push_back(
+        {"cluster.failures", Grade::warn, node, "", text::fence_failed(reason), text::fix_fence_history(node)});
 }
 
 void judge_watchdogs(const cib::Document& document, Findings& out) {
   for (const auto& watchdog : cib::node_watchdogs(document)) {
     auto evidence = watchdog.start_blocker();
-    if (const auto disks = split(watchdog.disks, '/'); evidence.empty() && disks.size() == 2 && disks[0] != disks[1])
-      evidence = msg::doctor::sbd_disk_lost(disks[0], disks[1]);
+    if (const auto disks = watchdog.disk_counts(); evidence.empty() && disks.usable < disks.configured)
+      evidence = msg::doctor::sbd_disk_lost(disks.usable, disks.configured);
     if (!evidence.empty())
       out.push_back({"cluster.watchdog", Grade::fail, watchdog.node, "", evidence, msg::doctor::fix_watchdog()});
   }

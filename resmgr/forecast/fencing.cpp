@@ -19,22 +19,15 @@ namespace {
 using scheduler::ClusterState;
 using scheduler::ResourceIndex;
 
-struct DiskCounts {
-  std::size_t usable = 0, configured = 0;
+bool can_write_request(const cib::NodeWatchdog& watchdog) {
+  const auto [usable, configured] = watchdog.disk_counts();
+  return configured == 0 || usable >= sbd::required_devices(configured);
+}
 
-  [[nodiscard]] bool can_write_request() const {
-    return configured == 0 || usable >= sbd::required_devices(configured);
-  }
-  /// The disks that give a proof must share one with every set of disks that can hold a fence request.
-  [[nodiscard]] bool can_read_proof() const {
-    return configured > 0 && usable + sbd::required_devices(configured) > configured;
-  }
-};
-
-DiskCounts disks_of(const cib::NodeWatchdog& watchdog) {
-  const auto parts = split(watchdog.disks, '/');
-  if (parts.size() != 2) return {};
-  return {parse_uint(parts[0]).value_or(0), parse_uint(parts[1]).value_or(0)};
+/// The disks that give a proof must share one with every set of disks that can hold a fence request.
+bool can_read_proof(const cib::NodeWatchdog& watchdog) {
+  const auto [usable, configured] = watchdog.disk_counts();
+  return configured > 0 && usable + sbd::required_devices(configured) > configured;
 }
 
 /// Returns whether the device works on an online node.
@@ -102,11 +95,11 @@ void arm_watchdogs_of_new_members(cib::Document& document, WallTime now) {
   auto members = members_of(document);
   std::optional<cib::NodeWatchdog> example;
   for (auto& one : cib::node_watchdogs(document))
-    if (members.erase(one.node) > 0 && (!example || disks_of(one).usable > disks_of(*example).usable))
+    if (members.erase(one.node) > 0 && (!example || one.disk_counts().usable > example->disk_counts().usable))
       example = std::move(one);
   if (!example) return;
   // A node needs as many disks to arm as to fence. Without them, the scheduler treats it as being in standby.
-  const bool can_arm = example->state == cib::watchdog_state::paused || disks_of(*example).can_write_request();
+  const bool can_arm = example->state == cib::watchdog_state::paused || can_write_request(*example);
   StatusWriter writer(document.root(), now);
   for (const auto& node : members) {
     writer.set_transient(node, cib::watchdog_attribute::state, can_arm ? example->state : cib::watchdog_state::failed);
@@ -124,8 +117,8 @@ UserMessage watchdog_problem(const cib::Document& document, const std::string& t
     return msg::takeover::watchdog_not_armed(target);
   bool has_disks = false, has_writer = false;
   for (const auto& one : watchdogs) {
-    has_disks |= disks_of(one).configured > 0;
-    has_writer |= one.node != target && members.contains(one.node) && disks_of(one).can_write_request();
+    has_disks |= one.disk_counts().configured > 0;
+    has_writer |= one.node != target && members.contains(one.node) && can_write_request(one);
   }
   return has_disks && !has_writer ? msg::forecast::disks_lost(target) : UserMessage();
 }
@@ -161,7 +154,7 @@ std::vector<std::string> resetting_nodes(const cib::Document& document, const Cl
   for (const auto& watchdog : cib::node_watchdogs(document)) {
     const auto node = find_node(cluster, watchdog.node);
     if (node && cluster.nodes[*node].online && watchdog.state == cib::watchdog_state::armed &&
-        !disks_of(watchdog).can_read_proof() && holds_resources(cluster, *node))
+        !can_read_proof(watchdog) && holds_resources(cluster, *node))
       nodes.push_back(watchdog.node);
   }
   return nodes;

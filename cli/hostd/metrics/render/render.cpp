@@ -95,13 +95,11 @@ void write_sbd_series(Writer& out, const Scrape& scrape) {
   // The membership daemon notices a disk that rejects writes, but it reports no disks if it could not arm the watchdog.
   // Reading the headers covers that case.
   const auto& devices = member(scrape.host, "sbd");
-  auto disks = std::ssize(devices);
-  auto lost = std::count_if(devices.begin(), devices.end(), [](const auto& header) { return header.is_null(); });
-  if (const auto counts = split(own->disks, '/'); counts.size() == 2) {
-    const auto usable = parse_int(counts[0]).value_or(0), configured = parse_int(counts[1]).value_or(0);
-    disks = std::max<std::ptrdiff_t>(disks, configured);
-    lost = std::max<std::ptrdiff_t>(lost, configured - usable);
-  }
+  const auto [usable, configured] = own->disk_counts();
+  const auto unreadable =
+      std::count_if(devices.begin(), devices.end(), [](const auto& header) { return header.is_null(); });
+  const auto disks = std::max(devices.size(), configured);
+  const auto lost = std::max(static_cast<std::size_t>(unreadable), configured - std::min(usable, configured));
   if (disks == 0) return;
   out.gauge("sbd_disks", "SBD disks that are configured on this host.").add({{"node", own->node}}, disks);
   out.gauge("sbd_disks_lost", "SBD disks that this host cannot use.").add({{"node", own->node}}, lost);

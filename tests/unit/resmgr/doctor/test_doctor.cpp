@@ -228,7 +228,7 @@ TEST_CASE("standby is a warning, and an unclean node, a lost SBD disk or an unwr
                     {},
                     now,
                     {msg::cib::cannot_save_configuration("n1", "full")},
-                    {{"n3", "off", model::FenceState::failed, "", "", "", {}}}};
+                    forecast::Conditions{.now = now, .failed_fences = {{"n3", verbatim("timeout")}}}};
   CHECK(overall_grade(judge(input, "cluster.warnings")) == Grade::fail);
   CHECK(overall_grade(judge(input, "cluster.failures")) == Grade::warn);
 }
