@@ -115,12 +115,12 @@ CommandTable fencing_table() {
       {"stonith fence", "NODE", "--off", fence_node,
        "Fence a node now. The node is rebooted, unless you pass --off.\n"
        "Example: relevo stonith fence node2",
-       without_preview(msg::pcs::effect_fence, "relevo simulate --kill NODE")},
+       without_preview(msg::pcs::effect_fence, "relevo simulate --fence NODE")},
       {"stonith confirm", "NODE", "--force --yes", confirm_fenced,
        "Confirm manually that a node is powered off, so that its resources can start on other nodes.\n"
        "Without --yes or --force, you must type the node name to confirm.\n"
        "Warning: if the node is still running, this can corrupt data.",
-       without_preview(msg::pcs::effect_confirm_fencing, "relevo simulate --kill NODE")},
+       without_preview(msg::pcs::effect_confirm_fencing, "relevo simulate --confirm NODE")},
       {"stonith history", "", "--json", show_history, help_of_next_row, default_listing},
       {"stonith history show,stonith history show|", "[NODE]", "--json", show_history, "Show the fencing history.",
        read_only},
