@@ -6,8 +6,10 @@
 
 #include "common/message/codes/controller.hpp"
 #include "common/message/codes/event.hpp"
+#include "common/xml/tree.hpp"
 #include "resmgr/controller/node/safe_mode.hpp"
 #include "resmgr/controller/replica/history.hpp"
+#include "resmgr/controller/replica/status.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -15,6 +17,14 @@ namespace {
 constexpr int max_stop_attempts = 3;
 /// The withdrawal of a watchdog promise takes one round trip and one disk write, unless too few nodes are online.
 constexpr auto withdrawal_time = std::chrono::seconds(3);
+
+/// Without quorum, the DC cannot declare a node lost whose resource manager has died, and therefore never becomes idle.
+bool waits_for_quorum(const Replica& replica) {
+  if (replica.may_act()) return false;
+  for (const auto& state : replica.cib().section("status").children("node_state"))
+    if (standing(replica.cib(), xml::attribute_or(state, "id")) == Standing::process_gone) return true;
+  return false;
+}
 }  // namespace
 
 void Shutdown::advance(Conditions conditions, const NodeView& node, ResourceStopper& stopper, LocalHistory& history,
@@ -25,13 +35,15 @@ void Shutdown::advance(Conditions conditions, const NodeView& node, ResourceStop
   // A DC that plans without quorum must learn of the shutdown too. It would otherwise restart what the node stops, and
   // fence the node for the operations that this interrupts.
   const bool has_dc = replica.may_act() || (!replica.quorum().quorate && !replica.stops_without_quorum());
-  const bool can_hand_over = connected && node.sync.is_synced() && has_dc && !is_dc_in_safe_mode(replica);
+  const bool can_hand_over =
+      connected && node.sync.is_synced() && has_dc && !conditions.is_waiting_dc && !is_dc_in_safe_mode(replica);
   const bool is_announced = can_hand_over && replica.is_shutting_down(node.id());
   if (can_hand_over && !is_announced && !std::exchange(has_sent_announcement_, true))
     node.send(NodeShutdown{node.id(), turn.wall}, turn);
   const bool has_resources = node.has_to_stop();
   // If the DC is idle while a resource is still active here, the stop has failed.
-  const bool dc_stop_failed = is_announced && replica.is_idle();
+  const bool is_dc_finished = replica.is_idle() || waits_for_quorum(replica);
+  const bool dc_stop_failed = is_announced && is_dc_finished;
   // A sync is short, so the node waits for it. The DC then moves the resources in the correct cluster-wide order.
   const bool is_in_round = connected && node.sync.was_synced() && node.sync.round().is_active();
   const bool is_syncing = is_in_round && replica.quorum().quorate;
@@ -40,14 +52,14 @@ void Shutdown::advance(Conditions conditions, const NodeView& node, ResourceStop
                     conditions.is_cut_off, node, history, turn);
   // The node leaves only after its results have been ordered. Otherwise its history would still show them as pending.
   // It also waits for the recovery of a failed operation, because the history shows that resource as active until then.
-  const bool is_recovered = replica.is_idle() || history.unsettled().empty();
+  const bool is_recovered = is_dc_finished || history.unsettled().empty();
   const bool recorded = !is_announced || (is_recovered && !has_pending(replica.cib(), node.uuid()));
   // The node also waits for a fence device that it has called. Its successor would not know what the device has done,
   // and would call it again.
   const bool is_fencing = can_hand_over && conditions.has_fence_calls;
   // Rules P5 and P6 in docs/internals/safety.md: the history must show every resource that stays here.
-  const bool awaits_probes =
-      (can_hand_over || is_syncing) && (conditions.has_arrivals || replica.has_incomplete_history(node.id()));
+  const bool awaits_probes = ((can_hand_over && replica.may_act()) || is_syncing) &&
+                             (conditions.has_arrivals || replica.has_incomplete_history(node.id()));
   // A sync can begin just before the departure. Its image must then show the announcement and every result.
   const bool awaits_delivery =
       is_in_round || (can_hand_over && !is_announced) || (connected && node.sync.is_synced() && undelivered_result_);

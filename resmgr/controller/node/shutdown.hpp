@@ -18,6 +18,7 @@ class Shutdown {
     bool has_fence_calls = false;    ///< this node has called a fence device, and that fence has not ended
     bool has_arrivals = false;       ///< see Arrivals::has_any()
     bool awaits_withdrawal = false;  ///< see WatchdogGuard::awaits_withdrawal()
+    bool is_waiting_dc = false;  ///< this node is the DC, and does not plan yet; see CutOffPolicy::waits_for_others()
   };
 
   /// Begins the shutdown. Does nothing if it has already begun.

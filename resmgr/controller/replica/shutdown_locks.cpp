@@ -15,11 +15,12 @@ namespace {
 constexpr const char* lock_attribute = "shutdown-lock";
 
 bool may_be_active_anywhere(HistoryView history, std::string_view resource) {
+  const bool has_fencing = cib::bool_option(history.cib(), "stonith-enabled");
   for (const auto& state : history.cib().section("status").children("node_state")) {
     // Without fencing, a lost node keeps its history although its resources have been started elsewhere.
     const auto uuid = xml::attribute_or(state, "id");
-    if (standing(history.cib(), uuid) != Standing::lost && op_history::may_be_active(history.find(uuid, resource)))
-      return true;
+    if (!has_fencing && standing(history.cib(), uuid) == Standing::lost) continue;
+    if (op_history::may_be_active(history.find(uuid, resource))) return true;
   }
   return false;
 }

@@ -205,6 +205,40 @@ TEST_CASE("with a member of the previous release, a reloadable parameter causes 
   CHECK(cluster.count("promote db on n2") == 0);
 }
 
+TEST_CASE("a shutdown ends in a partition that plans without quorum") {
+  RunningCluster cluster(5, {{"no-quorum-policy", "freeze"}});
+  cluster.connect({{2, 3}});
+  cluster.pass(5s);
+  SECTION("if the node has unknown resources") {
+    Started started;
+    started.may_run_anything = true;
+    cluster.restart_process(3, std::move(started));
+    cluster.pass(5s);
+  }
+  SECTION("if the resource manager of the other node has died, and the first stop fails") {
+    cluster.disconnect(2);
+    cluster.failures["stop S3 on n3"] = model::ocf_error;
+  }
+  cluster.events.clear();
+  cluster.input(3, ShutdownRequested{});
+  cluster.pass(30s);
+  CHECK(cluster.nodes[3].exited);
+  CHECK(cluster.holders("S3").empty());
+  CHECK(cluster.count("start S3") == 0);
+}
+
+TEST_CASE("a DC that still waits for the other nodes stops its resources itself, and fences no node") {
+  RunningCluster cluster(3, {{"no-quorum-policy", "ignore"}});
+  cluster.shut_down(1, {2, 3});
+  cluster.shut_down(2, {3});
+  cluster.restart_process(3);
+  cluster.input(3, ShutdownRequested{});
+  cluster.pass(5s);
+  CHECK(cluster.nodes[3].exited);
+  CHECK(cluster.holders("S3").empty());
+  CHECK(cluster.fence_calls.empty());
+}
+
 TEST_CASE("shutdown-lock keeps a resource stopped while its node is down") {
   RunningCluster cluster(3, {{"shutdown-lock", "true"}, {"shutdown-lock-limit", "60s"}});
   cluster.shut_down(3, {1, 2});
