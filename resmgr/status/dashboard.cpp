@@ -11,6 +11,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/model/instance_name.hpp"
 #include "resmgr/model/ocf.hpp"
+#include "resmgr/rules/attribute_reader.hpp"
 
 namespace relevo::status {
 namespace {
@@ -96,12 +97,9 @@ UserMessage failure_of(const ClusterView& cluster, const ResourceLine& line) {
 
 /// Returns the resource's `ip` parameter with its netmask, or else the agent type.
 std::string address_or_agent(const ResourceLine& resource, const pugi::xml_node& element) {
-  std::string ip, prefix;
-  for (const auto& set : element.children("instance_attributes"))
-    for (const auto& pair : set.children("nvpair")) {
-      if (xml::attribute_or(pair, "name") == "ip") ip = xml::attribute_or(pair, "value");
-      if (xml::attribute_or(pair, "name") == "cidr_netmask") prefix = xml::attribute_or(pair, "value");
-    }
+  rules::AttributeReader reader(element);
+  const std::string ip(reader.preferred_value({element}, "instance_attributes", "ip"));
+  const auto prefix = reader.preferred_value({element}, "instance_attributes", "cidr_netmask");
   if (!ip.empty()) return prefix.empty() ? ip : fmt::format("{}/{}", ip, prefix);
   const auto last = resource.agent.rfind(':');
   return last == std::string::npos ? resource.agent : resource.agent.substr(last + 1);

@@ -45,11 +45,7 @@ MAY_INCLUDE_JSON = {
 }
 
 # The files that may read the membership attributes of a node_state element. Any file may write them.
-MAY_READ_MEMBERSHIP = {
-    "cli/session/move_simulation.cpp",
-    "resmgr/cib/node_membership.cpp",
-    "resmgr/explain/verify_cluster.cpp",
-}
+MAY_READ_MEMBERSHIP = {"resmgr/cib/node_membership.cpp"}
 READS_MEMBERSHIP = re.compile(r'\battribute(?:_or)?\([^"]*"(?:in_ccm|crmd|join)"|@(?:in_ccm|crmd|join)\b')
 
 # Pattern, where it is allowed, what to use instead.
