@@ -7,6 +7,7 @@
 #include "resmgr/explain/verify.hpp"
 #include "resmgr/forecast/forecast.hpp"
 #include "resmgr/forecast/inject.hpp"
+#include "resmgr/forecast/simulate_plan.hpp"
 #include "resmgr/forecast/simulated_event.hpp"
 #include "resmgr/scheduler/scheduler.hpp"
 #include "tests/unit/resmgr/explain/small_cib.hpp"
@@ -58,9 +59,9 @@ TEST_CASE("simulate: no action runs after an operation with an injected failure"
   auto document = small_cib(dummy("a") + dummy("b"));
   const auto plan = scheduler::plan(document, now);
   REQUIRE(plan.has_value());
-  SimulationOptions options;
+  forecast::SimulationOptions options;
   options.injected_results.push_back({"a", "start", std::chrono::milliseconds(0), "n1", 1});
-  const auto enacted = simulate_plan(document, *plan, now, options);
+  const auto enacted = forecast::simulate_plan(document, *plan, now, options);
   REQUIRE(enacted.injected_rc.has_value());
   CHECK(*enacted.injected_rc == 1);
   const auto& last = plan->actions[enacted.executed.back()];

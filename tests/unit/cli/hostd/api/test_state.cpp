@@ -28,7 +28,8 @@ constexpr const char* all_votes = "quorate: 2 of 2 expected votes, one is enough
 
 json picture(const cib::Document& document, bool is_idle = true, const std::string& quorum = all_votes,
              const std::vector<events::Entry>& past = {}, const std::vector<model::Fence>& fences = {},
-             const std::map<std::string, std::string>& moves = {}) {
+             const std::map<std::string, std::string>& moves = {},
+             const std::optional<std::vector<forecast::Readiness>>& readiness = {}) {
   resmgr::Snapshot snapshot;
   snapshot.local_node = snapshot.dc = "nodo1.example.com";
   snapshot.quorate = quorum.starts_with("quorate");
@@ -40,7 +41,7 @@ json picture(const cib::Document& document, bool is_idle = true, const std::stri
   REQUIRE(cluster);
   const auto failovers =
       forecast::failovers(document, {today, false, {}, nullptr, status::typed_quorum_reason(snapshot.quorum_reason)});
-  return state_of({document, snapshot, *cluster, past, failovers, moves, 305ms});
+  return state_of({document, snapshot, *cluster, past, readiness.value_or(failovers), moves, 305ms});
 }
 
 }  // namespace
@@ -429,11 +430,12 @@ TEST_CASE("state: a fail count needs attention, even without a failed operation"
 TEST_CASE("state: a failed takeover check marks the resource as not ready, and needs attention", "[hostd_page]") {
   const std::string first = "nodo1.example.com", second = "nodo2.example.com";
   const auto reason = msg::takeover::check_failed("takeover.agent", second);
-  const auto state = picture(test::cluster(), true, all_votes, {}, {}, {},
-                             {{"VIP", first, second, takeover::Verdict::blocked, reason},
-                              {"web", second, first, takeover::Verdict::ready, {}}});
+  const auto state =
+      picture(test::cluster(), true, all_votes, {}, {}, {},
+              std::vector<forecast::Readiness>{{"VIP", first, second, takeover::Verdict::blocked, reason},
+                                               {"web", second, first, takeover::Verdict::ready, {}}});
   CHECK(state["cluster"]["verdict"] == "attention");
-  CHECK(state["resources"][0]["takeover"] == json{{"ready", false}, {"why", reason.text()}});
+  CHECK(state["resources"][0]["takeover"] == json{{"ready", false}, {"verdict", "blocked"}, {"why", reason.text()}});
   CHECK_FALSE(state["resources"][1].contains("takeover"));  // web has moved since the assessment
 }
 
