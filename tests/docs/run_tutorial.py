@@ -14,7 +14,6 @@ In expected output, "..." matches any text, and the amount of white space does n
 Before a tutorial removes its lab, `relevo doctor` must find no problem other than those in DESERVED_WARNINGS.
 """
 
-import json
 import re
 import subprocess
 import sys
@@ -22,6 +21,7 @@ import time
 from dataclasses import dataclass, field
 from pathlib import Path
 
+from doctor_findings import problems_in
 from labkit import RELEVO, Lab, exit_on_signals, expect, main, run, wait_until
 from markdown import GUIDE, code_blocks
 from skips import need_program
@@ -31,8 +31,6 @@ PASSWORD = "lab-only-1"
 # What a reader types at the prompts of interactive commands.
 ANSWERS = {"passwd ": f"{PASSWORD}\n{PASSWORD}\n", "pcs host auth ": f"hacluster\n{PASSWORD}\n"}
 JOIN_PLACEHOLDER = "relevo vip join TOKEN"
-# These warnings depend on the load and the disk of the machine.
-MACHINE_WARNINGS = {("WARN", "hosts.stalls"), ("WARN", "hosts.disk"), ("WARN", "network.mtu")}
 DESERVED_WARNINGS = {
     "lab.md": ("hosts.boot",),  # the lab starts the cluster itself, and does not enable it
     "tutorial.md": ("configuration.verify", "fencing.device", "fencing.two-node"),  # the cluster has no fencing
@@ -108,15 +106,10 @@ class Reader:
 
 def check_doctor(lab: Lab, page: str) -> None:
     """Runs `relevo doctor` on the cluster that the tutorial leaves."""
-    def problems() -> set[tuple[str, str]]:
-        findings = json.loads(lab.sh("nodo1", "relevo", "doctor", "--json", check=False))["findings"]
-        found = [one for one in findings if one["status"] != "PASS" and (one["status"], one["id"]) not in MACHINE_WARNINGS]
-        print(*(f"{one['status']} {one['id']} {one['host']} {one['resource']}: {one['evidence']}\n" for one in found), sep="", end="")
-        return {(one["status"], one["id"]) for one in found}
-
     lab.sh("nodo1", "crm_resource", "--wait", "--timeout=100s")
     expected = {("WARN", check) for check in DESERVED_WARNINGS.get(page, ())}
-    wait_until(f"relevo doctor reports only {expected or 'PASS'}", lambda: problems() == expected, 60, 2)
+    wait_until(f"relevo doctor reports only {expected or 'PASS'}",
+               lambda: problems_in(lab.sh("nodo1", "relevo", "doctor", "--json", check=False)) == expected, 60, 2)
 
 
 def test() -> None:

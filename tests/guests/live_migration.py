@@ -11,6 +11,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 from counting_machine import DEFINITION, DISK, Counts, boot_sector
+from doctor_findings import problems_in
 from labkit import RELEVO, Lab, expect, main, need_disks, run, wait_until
 from skips import need_program
 from tutorial import Administrator
@@ -72,6 +73,7 @@ class Cluster:
         wait_until("the machine boots", lambda: self.counts.received, LIMIT)
         admin.finish()
         self.expect_history(["migration to nodo2"])
+        wait_until("relevo doctor is silent", lambda: not problems_in(self.sh("nodo1", "relevo doctor --json", check=False)), 60, 2)
         # The machine ignores a request to shut down, so a stop would take its whole timeout without force_stop.
         self.sh(self.source, """pcs resource disable guest1; virsh destroy guest1; crm_resource --wait
             pcs resource update guest1 migration_speed=1 force_stop=true; pcs resource enable guest1""")
