@@ -51,6 +51,7 @@ bool stop_costs_quorum(const std::string& prefix, std::vector<std::string> nodes
   if (!session) return remaining_nodes_lack_quorum(*report, nodes);
   const auto& cib = session->document();
   std::vector<forecast::SimulatedEvent> stops;
+  stops.reserve(nodes.size());
   for (const auto& name : nodes) stops.push_back({forecast::EventKind::stop, name});
   // The scheduler could crash this command in safe mode.
   const auto outcome = cib::has_notice(cib, cib::safe_mode_notice)
