@@ -106,6 +106,9 @@ def check_refusals(lab: Lab) -> None:
     shell(lab, "nodo3", f"mv {AGENT_PATH} /tmp/agent")
     drill(lab, "site -y", 1, "reports FAIL")
     shell(lab, "nodo3", f"mv /tmp/agent {AGENT_PATH}")
+    drill(lab, "site --to nodo3.example.com --plan", 1, "would fail to start")
+    shell(lab, "nodo1", "relevo doctor --only takeover")
+    wait_idle(lab, "nodo1")
 
 
 def check_kill(lab: Lab) -> None:
