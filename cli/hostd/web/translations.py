@@ -14,7 +14,7 @@ from generate import Entry, read_catalogue  # noqa: E402
 SELECTION = {
     "acl": "needs_* affects_hidden undo_denied lookup_failed cannot_check invalid_permission",
     "alerts": "*",
-    "api": "* !request_* !log_* !field_* !problem_* !warning_* !constraint_*",
+    "api": "* !request_* !field_* !problem_* !warning_* !constraint_*",
     "change": "*",
     "cib": """cannot_save_configuration cannot_send_alerts configuration_discarded repeating_plan safe_mode
               operation_failed nth_operation_failed invalid_pattern invalid_rule element_exists id_not_found""",

@@ -24,6 +24,7 @@ STATUS_ELEMENTS = {
     "absent_nodes.cpp": {"state": "node_state"},
     "start_backoff.cpp": {"state": "node_state"},
     "holds.cpp": {"state": "node_state"},
+    "node_membership.cpp": {"node_state": "node_state"},
 }
 # Expressions that denote an element of the configuration. "*" stands for all others in the file.
 CONFIGURATION_ELEMENTS = {
@@ -74,5 +75,6 @@ def history_fields(source: Path) -> Iterator[Entry]:
 
 def status_fields(source: Path) -> set[Entry]:
     constants = attribute_constants(source)
-    return {*history_fields(source), *(field for path in (source / "resmgr/scheduler").rglob("*.?pp")
-                                       for field in fields_of_file(path.name, read_source(source, str(path)), constants))}
+    readers = [*(source / "resmgr/scheduler").rglob("*.?pp"), source / "resmgr/cib/node_membership.cpp"]
+    return {*history_fields(source),
+            *(field for path in readers for field in fields_of_file(path.name, read_source(source, str(path)), constants))}

@@ -109,11 +109,15 @@ def check_backoff(lab: Lab) -> None:
 def check_move_of_colocated_resource(lab: Lab) -> None:
     address = f"address-{NEEDS_QUORUM}"
     shell(lab, "nodo1", f"pcs resource create web ocf:heartbeat:Dummy --with {address} --wait=30")
-    target = next(node for node in lab.nodes() if node not in lab.owners(NEEDS_QUORUM))
-    refused = shell(lab, "nodo1", f"pcs resource move web {target}", check=False)
+    source = lab.owners(NEEDS_QUORUM)[0]
+    target = next(node for node in lab.nodes() if node != source)
+    shell(lab, "nodo1", f"pcs resource move web {target}")
+    expect(lab.owners(NEEDS_QUORUM) == [target], "a move takes the address along")
+    shell(lab, "nodo1", f"pcs constraint location add stay {address} {target}.example.com 10000")
+    refused = shell(lab, "nodo1", f"pcs resource move web {source}", check=False)
     expect(refused.returncode == 1 and f"Move '{address}' instead" in refused.stderr,
            f"a refused move names the resource to move instead: {refused.stderr}")
-    shell(lab, "nodo1", "pcs resource delete web")
+    shell(lab, "nodo1", "pcs resource delete web; pcs constraint remove stay")
 
 
 def check_private_parameter(lab: Lab) -> None:
