@@ -33,7 +33,7 @@ REQUESTS: dict[str, tuple[Any, str]] = {
     "config": ("unknown: key\n", "400 invalid"),
     "cluster/start": ({"nodes": ["nowhere"]}, "404 not_found"),
     "cluster/stop": ({"nodes": ["nowhere"]}, "404 not_found"),
-    "cluster/stop/plan": ({"nodes": ["nodo1"]}, "200"),
+    "cluster/stop/plan": ({"nodes": ["nodo1.example.com"]}, "200"),
     "roles": ({"user": "unused", "role": ""}, "200"),
     "tokens": ({"name": "unused", "role": "viewer"}, "200"),
     "tokens/revoke": ({"name": "missing"}, "404 not_found"),
