@@ -36,7 +36,7 @@ constexpr Check all_checks[] = {
     {"cluster.warnings", msg::doctor::pass_cluster_warnings},
     {"takeover.agent", msg::doctor::pass_agent},
     {"takeover.validate", msg::doctor::pass_validate},
-    {"takeover.unit", msg::doctor::pass_unit_settings},
+    {"takeover.unit", msg::doctor::pass_unit},
     {"takeover.interface", msg::doctor::pass_interface},
     {"takeover.files", msg::doctor::pass_files},
     {"takeover.configuration", msg::doctor::pass_configuration},

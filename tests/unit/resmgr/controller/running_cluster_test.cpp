@@ -212,6 +212,7 @@ TEST_CASE("a shutdown ends in a partition that plans without quorum") {
   SECTION("if the node has unknown resources") {
     Started started;
     started.may_run_anything = true;
+    started.remembered = {running("S3")};
     cluster.restart_process(3, std::move(started));
     cluster.pass(5s);
   }
@@ -222,16 +223,19 @@ TEST_CASE("a shutdown ends in a partition that plans without quorum") {
   cluster.events.clear();
   cluster.input(3, ShutdownRequested{});
   cluster.pass(30s);
+  INFO(cluster.actions());
   CHECK(cluster.nodes[3].exited);
-  CHECK(cluster.holders("S3").empty());
-  CHECK(cluster.count("start S3") == 0);
+  CHECK(cluster.holders("S3").find("n3") == std::string::npos);
+  CHECK(cluster.count("start S3 on n3") == 0);
 }
 
 TEST_CASE("a DC that still waits for the other nodes stops its resources itself, and fences no node") {
   RunningCluster cluster(3, {{"no-quorum-policy", "ignore"}});
   cluster.shut_down(1, {2, 3});
   cluster.shut_down(2, {3});
-  cluster.restart_process(3);
+  Started started;
+  started.remembered = {running("S1"), running("S2"), running("S3")};
+  cluster.restart_process(3, std::move(started));
   cluster.input(3, ShutdownRequested{});
   cluster.pass(5s);
   CHECK(cluster.nodes[3].exited);

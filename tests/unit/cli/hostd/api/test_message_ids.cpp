@@ -51,12 +51,14 @@ std::string legacy_outline(const UserMessage& message) { return outline_of(said_
 
 }  // namespace
 
-TEST_CASE("message IDs: each ID of release d7ada0de has the same values", "[hostd_page]") {
+TEST_CASE("message IDs: each ID of release d7ada0de keeps its values", "[hostd_page]") {
   for (const auto& [code, values] : pinned_ids("d7ada0de")) {
     CAPTURE(code);
     const auto entry = find_in_catalogue(code).value_or(CatalogueEntry{});
     CHECK(entry.code == code);
-    CHECK(values.contains(entry.argument_list.empty() ? "-" : std::string(entry.argument_list)));
+    // A value may be added, like any other field of the API.
+    const auto names = entry.argument_list.empty() ? "-," : std::string(entry.argument_list) + ",";
+    CHECK(std::ranges::any_of(values, [&](const std::string& old) { return names.starts_with(old + ","); }));
   }
 }
 

@@ -151,17 +151,24 @@ TEST_CASE("change request: standby requires typing the node name if a resource c
 
 TEST_CASE("change request: fencing and confirming fencing require typing the node name, and preview the failover",
           "[hostd_page]") {
+  const auto without_device = planned({{"do", "fence"}, {"node", "nodo1"}}, test::cluster());
+  REQUIRE(without_device);
+  CHECK(without_device->preview.body.dump().find("forecast.fence_fails") != std::string::npos);
+  auto text = test::cluster_text();
+  text.insert(text.find("</resources>"), R"(<primitive id="power" class="stonith" type="fence_x">
+    <instance_attributes id="p"><nvpair id="p-h" name="pcmk_host_list" value="nodo1.example.com"/></instance_attributes>
+    </primitive>)");
   for (const auto* what : {"fence", "fence_confirm"}) {
     const json order{{"do", what}, {"node", "nodo1"}};
     CHECK(minimum_role(*parse_change_request(order)) == Role::admin);
-    const auto done = planned(order, test::cluster());
+    const auto done = planned(order, cib::Document::parse(text).value());
     REQUIRE(done);
     INFO(done->preview.body.dump(2));
     CHECK(done->intention.node == "nodo1.example.com");
     CHECK(done->intention.operations.empty());
     CHECK(done->preview.body["confirm_name"] == "nodo1");
-    CHECK(done->preview.body["actions"].size() == 2);
-    CHECK(done->preview.body["actions"][0]["to"] == "nodo2.example.com");
+    CHECK(done->preview.body["actions"].size() == 3);  // the third one starts the device
+    for (const auto& action : done->preview.body["actions"]) CHECK(action["to"] == "nodo2.example.com");
     CHECK(done->preview.body["in_force"] == false);
     CHECK_FALSE(planned({{"do", what}, {"node", "nodo9"}}, test::cluster()));
   }
