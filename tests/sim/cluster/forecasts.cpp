@@ -226,14 +226,30 @@ forecast::Running World::running_services() {
   return running;
 }
 
+namespace {
+
+/// Returns whether a fence is in progress for the first time. One that has failed is repeated without end.
+bool has_first_fence(const std::vector<model::Fence>& fences) {
+  return std::ranges::any_of(fences, [&](const model::Fence& one) {
+    return one.state == model::FenceState::pending && std::ranges::none_of(fences, [&](const model::Fence& other) {
+             return other.target == one.target && other.state == model::FenceState::failed;
+           });
+  });
+}
+
+}  // namespace
+
 void World::wait_until_quiet() {
   auto last = running_services();
   auto since = now_;
   wait_for([&]() -> std::string {
-    const bool is_busy = std::ranges::any_of(nodes_, [](const Host* host) {
-      return std::ranges::any_of(host->agents, [](const auto& run) { return !run.second.recurring; }) ||
-             (host->process && host->process->stops_cluster);
-    });
+    const auto snapshot = witness() != nullptr ? witness()->process->controller.snapshot() : controller::Snapshot();
+    // An action of the DC can wait for a slow monitor.
+    const auto is_work = [&](const auto& run) { return !run.second.recurring || !snapshot.idle; };
+    const bool is_busy =
+        has_first_fence(snapshot.fences) || std::ranges::any_of(nodes_, [&](const Host* host) {
+          return std::ranges::any_of(host->agents, is_work) || (host->process && host->process->stops_cluster);
+        });
     if (auto current = running_services(); is_busy || current != last) {
       last = std::move(current);
       since = now_;
