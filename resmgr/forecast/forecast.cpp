@@ -368,6 +368,22 @@ bool can_end_early(const Forecast& forecast, Replanning replanning) {
   });
 }
 
+bool is_return_of_unfenced_node(const cib::Document& document, const SimulatedEvent& event, LocalTime now) {
+  if (event.kind != EventKind::start) return false;
+  const auto cluster = scheduler::read_cluster_state(document, now.at, now.utc_offset);
+  const auto node = find_node(cluster, resolve_node(document, event.subject, now).value_or(""));
+  return node && cluster.options.fencing && cluster.nodes[*node].unclean;
+}
+
+/// Records the nodes that another order of events gives to the resources.
+void add_alternatives(const Result<Forecast>& other, Forecast& result) {
+  if (!other || !other->is_stable) return;
+  for (const auto& [resource, nodes] : other->running)
+    if (const auto first = result.running.find(resource); first != result.running.end())
+      for (const auto& node : nodes.active)
+        if (!first->second.active.contains(node)) result.open_placements[resource].insert(node);
+}
+
 }  // namespace
 
 Result<Forecast> predict(const cib::Document& document, const Conditions& conditions,
@@ -376,14 +392,16 @@ Result<Forecast> predict(const cib::Document& document, const Conditions& condit
   if (!result || timing == Timing::ignore) return result;
   // A stopped resource has no stickiness and adds no load. If the DC plans again between a stop and the start, it can
   // therefore choose another node. The user must learn that from the forecast.
-  for (const auto replanning : {Replanning::after_stops, Replanning::after_failures}) {
-    if (!can_end_early(*result, replanning)) continue;
-    const auto other = run_events(document, conditions, events, replanning);
-    if (!other || !other->is_stable) continue;
-    for (const auto& [resource, nodes] : other->running)
-      if (const auto first = result->running.find(resource); first != result->running.end())
-        for (const auto& node : nodes.active)
-          if (!first->second.active.contains(node)) result->open_placements[resource].insert(node);
+  for (const auto replanning : {Replanning::after_stops, Replanning::after_failures})
+    if (can_end_early(*result, replanning))
+      add_alternatives(run_events(document, conditions, events, replanning), *result);
+  // A node that returns while it is being fenced becomes eligible only after the other nodes have begun the recovery.
+  if (events.size() == 1 && is_return_of_unfenced_node(document, events.front(), conditions.now)) {
+    const auto run = [&](const cib::Document& from, EventKind kind) {
+      return run_events(from, conditions, {{kind, events.front().subject}}, Replanning::after_transition);
+    };
+    if (const auto recovered = run(document, EventKind::confirm))
+      add_alternatives(run(recovered->document, EventKind::start), *result);
   }
   return result;
 }

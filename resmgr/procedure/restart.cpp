@@ -18,7 +18,7 @@ namespace {
 /// Returns the clone or bundle to ban in order to stop the resource on one node, or an empty string if the resource
 /// has only one instance. Errors: unsupported, if the ban would also stop other members of the clone or bundle.
 Result<std::string> resource_to_ban(const pugi::xml_node& resource) {
-  const std::string id(xml::attribute_or(resource, "id"));
+  std::string id(xml::attribute_or(resource, "id"));
   if (const std::string_view kind = resource.name(); kind == "clone" || kind == "master" || kind == "bundle") return id;
   const auto outer = edit::enclosing_clone_or_bundle(resource);
   std::string outer_id(xml::attribute_or(outer, "id"));

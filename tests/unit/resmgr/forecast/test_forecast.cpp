@@ -157,6 +157,14 @@ TEST_CASE("forecast: a lost node whose last fence has failed stays unfenced") {
   CHECK(cluster.what_if({}).unfenced.contains("n1"));
 }
 
+TEST_CASE("forecast: the recovery can begin without a node that returns while it is being fenced") {
+  TestCluster cluster(3, service("a", {{"resource-stickiness", "100"}}) + power_switch, with_fencing);
+  REQUIRE(inject_node_event(cluster.document, "n1", NodeEvent::fail, today.at));
+  const auto outcome = cluster.what_if({{EventKind::start, "n1"}});
+  CHECK(nodes_of(outcome) == Names{"n1"});
+  CHECK(outcome.open_placements.at("a") == Names{"n2"});
+}
+
 TEST_CASE("forecast: a fence needs a majority of the SBD disks") {
   const auto [disks, works] = GENERATE(table<const char*, bool>(
       {{"", true}, {"1/1", true}, {"0/1", false}, {"1/2", false}, {"2/3", true}, {"1/3", false}}));
