@@ -49,22 +49,25 @@ std::set<std::string_view> nodes_with_failed_start(const ClusterState& cluster, 
 }
 
 /// Returns whether the device would fail on the nodes that may run it for this fence.
-bool would_fail(const ClusterState& cluster, ResourceIndex index, const fencer::Device& device) {
+bool would_fail(const ClusterState& cluster, ResourceIndex index, const fencer::Device& device,
+                const DeviceIds& failed_earlier) {
   const auto failed = nodes_with_failed_start(cluster, index);
   const auto has_failed = [&](const fencer::Runner& runner) { return failed.contains(runner.node); };
   if (std::ranges::all_of(device.runners, has_failed)) return true;
   // A device that runs only on the target has worked until now, and the other nodes that have not tried may reach it.
-  return !failed.empty() && std::ranges::none_of(cluster.resources[index].instances, [&](scheduler::InstanceIndex one) {
-    return !cluster.instances[one].active.empty();
-  });
+  const bool has_failed_anywhere = !failed.empty() || failed_earlier.contains(device.id);
+  return has_failed_anywhere &&
+         std::ranges::none_of(cluster.resources[index].instances,
+                              [&](scheduler::InstanceIndex one) { return !cluster.instances[one].active.empty(); });
 }
 
 UserMessage level_problem(const cib::Document& document, const ClusterState& cluster, const fencer::Level& level,
-                          const std::string& target) {
+                          const std::string& target, const DeviceIds& failed_earlier) {
   for (const auto& device : level) {
     if (device.self_fencing) {
       if (auto problem = watchdog_problem(document, target); !problem.empty()) return problem;
-    } else if (const auto index = find_resource(cluster, device.id); index && would_fail(cluster, *index, device)) {
+    } else if (const auto index = find_resource(cluster, device.id);
+               index && would_fail(cluster, *index, device, failed_earlier)) {
       return msg::takeover::device_failed(device.id, target);
     }
   }
@@ -82,8 +85,8 @@ bool holds_resources(const ClusterState& cluster, scheduler::NodeIndex node) {
 
 }  // namespace
 
-std::set<std::string> failed_devices(const ClusterState& cluster) {
-  std::set<std::string> ids;
+DeviceIds failed_devices(const ClusterState& cluster) {
+  DeviceIds ids;
   for (const auto index : cluster.resources.indexes())
     if (cluster.resources[index].is_fence_device() && !is_healthy(cluster, index) &&
         !nodes_with_failed_start(cluster, index).empty())
@@ -123,7 +126,8 @@ UserMessage watchdog_problem(const cib::Document& document, const std::string& t
   return has_disks && !has_writer ? msg::forecast::disks_lost(target) : UserMessage();
 }
 
-UserMessage fencing_problem(const cib::Document& document, const ClusterState& cluster, const std::string& target) {
+UserMessage fencing_problem(const cib::Document& document, const ClusterState& cluster, const std::string& target,
+                            const DeviceIds& failed_earlier) {
   fencer::FenceTarget fence{target, false, {}};
   for (const auto& node : cluster.nodes)
     if (node.online && node.name != target) fence.online.emplace_back(node.name);
@@ -133,7 +137,8 @@ UserMessage fencing_problem(const cib::Document& document, const ClusterState& c
       const auto& device = cluster.resources[index];
       const bool uses_watchdog = device.type == model::watchdog_agent || model::is_sbd_agent(device.type);
       if (!device.is_fence_device() || device.orphan || uses_watchdog) continue;
-      if (const auto usable = fencer::device_for(cluster, index, fence); usable && !would_fail(cluster, index, *usable))
+      if (const auto usable = fencer::device_for(cluster, index, fence);
+          usable && !would_fail(cluster, index, *usable, failed_earlier))
         return {};
     }
   auto problem = msg::takeover::cannot_fence(target);
@@ -142,7 +147,7 @@ UserMessage fencing_problem(const cib::Document& document, const ClusterState& c
     // The implicit watchdog does not replace a device that has accepted the target and failed.
     if (level.front().is_fallback && has_tried_device) continue;
     has_tried_device |= level.front().host_check == fencer::Device::HostCheck::known;
-    problem = level_problem(document, cluster, level, target);
+    problem = level_problem(document, cluster, level, target, failed_earlier);
     if (problem.empty()) break;
   }
   return problem;

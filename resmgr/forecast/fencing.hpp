@@ -10,13 +10,17 @@
 
 namespace relevo::forecast {
 
+/// The IDs of fence devices.
+using DeviceIds = std::set<std::string>;
+
 /// Returns why the other online nodes could not fence `target`, or an empty message.
-/// `cluster` must have been read from `document`.
+/// `cluster` must have been read from `document`. A lost node has no fail counts, so `failed_earlier` lists the
+/// devices that had failed before its loss.
 [[nodiscard]] UserMessage fencing_problem(const cib::Document& document, const scheduler::ClusterState& cluster,
-                                          const std::string& target);
+                                          const std::string& target, const DeviceIds& failed_earlier);
 
 /// Returns the fence devices that run nowhere, and whose start has failed on an online node.
-[[nodiscard]] std::set<std::string> failed_devices(const scheduler::ClusterState& cluster);
+[[nodiscard]] DeviceIds failed_devices(const scheduler::ClusterState& cluster);
 
 /// Gives each member without a watchdog state the one that it would publish. It sees the same disks as the others.
 void arm_watchdogs_of_new_members(cib::Document& document, WallTime now);

@@ -62,6 +62,15 @@ void end_early(const Plan& plan, Replanning replanning, SimulationOptions& simul
     simulation = std::move(shortened);
 }
 
+/// This test is much cheaper than reading the cluster state.
+bool has_fail_count(const cib::Document& document) {
+  for (const auto state : document.section("status").children("node_state"))
+    for (const auto set : state.child("transient_attributes").children())
+      for (const auto pair : set.children())
+        if (std::string_view(pair.attribute("name").value()).starts_with("fail-count-")) return true;
+  return false;
+}
+
 class Predictor {
  public:
   Predictor(const cib::Document& document, const Conditions& conditions, Replanning replanning)
@@ -73,6 +82,7 @@ class Predictor {
         had_quorum_(rule_.has_quorum(members_)),
         time_(conditions.now.at),
         result_{document.clone()} {
+    if (has_fail_count(document)) failed_earlier_ = failed_devices(read());
     options_.holds = conditions.holds;
     options_.is_saved = conditions.is_saved;
     options_.utc_offset = conditions.now.utc_offset;
@@ -88,7 +98,7 @@ class Predictor {
     const auto node = is_fence ? resolve_node(document(), event.subject, conditions_.now) : std::string();
     if (!node) return pass(node.error());
     if (event.kind == EventKind::fence)
-      if (auto problem = fencing_problem(document(), read(), *node); !problem.empty()) {
+      if (auto problem = fencing_problem(document(), read(), *node, failed_earlier_); !problem.empty()) {
         result_.descriptions.push_back(msg::forecast::event_fence(*node));
         result_.unfenced.emplace(*node, std::move(problem));
         return {};
@@ -199,7 +209,7 @@ class Predictor {
       if (action.task != Task::fence || !action.runnable || action.because.why == scheduler::Why::guest_unclean)
         continue;
       const auto& node = plan.nodes[action.node].name;
-      auto problem = fencing_problem(document(), cluster, node);
+      auto problem = fencing_problem(document(), cluster, node, failed_earlier_);
       if (problem.empty() || !options_.holds) continue;
       options_.holds->fencing_blockers[node] = {std::move(problem), msg::controller::confirm_fence_advice(node)};
       has_new_hold = true;
@@ -345,7 +355,8 @@ class Predictor {
   Replanning replanning_;
   QuorumRule rule_;
   KnownDefects defects_;
-  std::optional<std::set<std::string>> failed_devices_;  ///< as they were before the first transition
+  DeviceIds failed_earlier_;                 ///< before the events
+  std::optional<DeviceIds> failed_devices_;  ///< as they were before the first transition
   Members members_;
   bool had_quorum_;
   WallTime time_;

@@ -149,6 +149,15 @@ TEST_CASE("forecast: nothing fails over while the only fence device has failed")
   CHECK(nodes_of(cluster.what_if({{EventKind::kill, "n1"}, {EventKind::confirm, "n1"}})) == Names{"n2"});
 }
 
+TEST_CASE("forecast: a device that runs nowhere has failed, even if only the target has tried it") {
+  TestCluster cluster(2, service("a") + power_switch, with_fencing);
+  attributes::set_transient(cluster.document, "1", "fail-count-power#start_0", "INFINITY");
+  cluster.happen({});
+  CHECK(cluster.what_if({{EventKind::kill, "n1"}}).fenced == Names{"n1"});
+  cluster.happen({{EventKind::standby, "n2"}});
+  CHECK(cluster.what_if({{EventKind::kill, "n1"}}).unfenced.contains("n1"));
+}
+
 TEST_CASE("forecast: a lost node whose last fence has failed stays unfenced") {
   TestCluster cluster(3, service("a") + power_switch, with_fencing);
   cluster.conditions.failed_fences["n1"] = verbatim("timed out");
