@@ -119,6 +119,9 @@ void validate(const io::Root& root, const ResourceCheck& check, const edit::Agen
   } else if (mentions_any(result->err, check.later_addresses)) {
     // Agents such as IPsrcaddr need the virtual IP, which the host gets only during a failover.
     coverage.omit(takeover::check::validation);
+  } else if (mentions_any(result->err, check.later_mount_points)) {
+    // Agents such as exportfs need a directory on a file system that the host mounts only during a failover.
+    coverage.defer(takeover::check::validation);
   } else if (result->exit_code != model::ocf_unimplemented) {
     facts.validation_error = agent_failure("validate-all", result->exit_code, result->err, check.parameters, agent);
   }

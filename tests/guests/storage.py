@@ -5,12 +5,12 @@ power stays down until the writes have resumed. Run `make deb` first.
 """
 import argparse
 import contextlib
-import json
 import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 from xml.etree import ElementTree
 
+from doctor_findings import problems_in
 from guest import Guest
 from image import STORAGE_SERVERS, Image, need_guest_tools
 from labkit import BIN, expect, main, run, wait_until
@@ -171,13 +171,9 @@ FAULTS: list[Callable[[Services], Guest | None]] = [standby, clean_reboot, activ
 
 def check_doctor(services: Services) -> None:
     """The checks of the hosts and the network measure time, so their results on an emulated processor do not count."""
-    findings = json.loads(services.active.run("relevo doctor --json 2>/dev/null").stdout)["findings"]
-    problems = [finding for finding in findings if finding["status"].lower() != "pass"]
-    for finding in problems:
-        print(f"     {finding}")
-    failed = [finding["id"] for finding in problems if "storage" in finding["id"]
-              or (finding["status"].lower() == "fail" and not finding["id"].startswith(("hosts.", "network.")))]
-    expect(any("storage" in finding["id"] for finding in findings) and not failed, f"relevo doctor finds no fault in the storage {failed or ''}")
+    output = services.active.run("relevo doctor --json 2>/dev/null").stdout
+    problems = [check for _, check in problems_in(output) if not check.startswith(("hosts.", "network."))]
+    expect('"storage.drbd"' in output and not problems, f"relevo doctor is silent {problems or ''}")
 
 
 def test() -> None:
