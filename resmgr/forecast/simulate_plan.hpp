@@ -30,7 +30,7 @@ struct SimulationOptions {
   /// Marks a node as down after its shutdown, and confirms the fencing of a node (`node_fenced`). crm_simulate shows
   /// neither, so it leaves this unset.
   bool mark_nodes_down = false;
-  /// The actions that fail, each with its new fail count. Their dependents are skipped, and all others go on.
+  /// The actions that fail, each with its new fail count. Only their dependents are skipped.
   std::map<scheduler::ActionId, int> fail_counts{};
   /// The actions that are skipped together with their dependents.
   std::set<scheduler::ActionId> skipped{};

@@ -30,7 +30,7 @@ Ownership ownership_of(const Manifest& manifest, const Objects& old_objects, con
                        const Ownership& previous) {
   Ownership ownership;
   for (const auto& object : state.without_values(manifest.objects)) {
-    // An empty main set is no difference, so it may never be created.
+    // An empty main set counts as equal to a missing one. The apply might not create it, so it is not owned.
     if (is_main_set(object.key.kind) && !object.element.first_child()) continue;
     IdSet exported;
     for (const auto& [setting, pairs] : shared_settings(object))

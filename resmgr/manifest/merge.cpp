@@ -40,7 +40,7 @@ class Merger {
   Objects run() && {
     const auto& wanted = manifest_.objects;
     // The listed sets of a section fill the positions of the existing ones, in the order of the manifest.
-    // Other YAML tools sort the keys of a map, so an order without an effect is no difference.
+    // That order is ignored unless it affects a value, because other YAML tools sort the keys of a map.
     std::map<Kind, std::deque<const Object*>> sets;
     for (const auto kind : extra_set_kinds)
       if (has_significant_order(wanted, kind) || has_significant_order(current_, kind)) sets.try_emplace(kind);

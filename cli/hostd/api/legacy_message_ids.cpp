@@ -1,4 +1,4 @@
-// The table of legacy message IDs.
+// The table of legacy message IDs. API clients depend on these exact IDs, so they must not be reworded.
 #include "cli/hostd/api/legacy_message_ids.hpp"
 
 namespace relevo::cli::hostd::api {

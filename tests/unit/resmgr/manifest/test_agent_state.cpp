@@ -90,7 +90,7 @@ struct AgentCluster : Cluster {
 
 }  // namespace
 
-TEST_CASE_METHOD(AgentCluster, "state is not exported, is no drift, and survives a prune and a rollback") {
+TEST_CASE_METHOD(AgentCluster, "export, drift checks, pruning and rollback all ignore the state of agents") {
   const auto kind = GENERATE(range(0U, state_kinds));
   CAPTURE(kind);
   const auto exported = export_manifest(cib);
