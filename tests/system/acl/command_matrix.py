@@ -35,8 +35,11 @@ cibadmin -Q -o configuration > original.xml
 
 
 def stored_configuration() -> list[str]:
-    """Returns the configuration files of this node. A change is stored before it is acknowledged."""
-    return [path.read_text() for path in map(Path, CONFIGURATION_FILES) if path.exists()]
+    """Returns the configuration files of this node. A change is stored before it is acknowledged.
+
+    The resource manager also stores the quorum and the DC in the CIB, whenever they change. They are left out.
+    """
+    return [re.sub(r' (have-quorum|dc-uuid)="[^"]*"', "", path.read_text()) for path in map(Path, CONFIGURATION_FILES) if path.exists()]
 
 
 def check_entry(entry: Entry) -> Iterator[str]:
