@@ -1,9 +1,6 @@
-// The outputs over spdlog's sinks (the one file that includes it) and the black box.
+// The outputs of the log, and the black box.
 #include "common/log/log.hpp"
 
-#include <spdlog/logger.h>
-#include <spdlog/details/null_mutex.h>
-#include <spdlog/sinks/base_sink.h>
 #include <syslog.h>
 #include <unistd.h>
 
@@ -33,19 +30,6 @@ struct Entry {
   std::string text;
 };
 
-/// spdlog has no notice: it is an info that the journal shows as notice, and both pass at the same level.
-spdlog::level::level_enum spd_level(Level level) {
-  switch (level) {
-    case Level::trace: return spdlog::level::trace;
-    case Level::debug: return spdlog::level::debug;
-    case Level::info:
-    case Level::notice: return spdlog::level::info;
-    case Level::warning: return spdlog::level::warn;
-    case Level::error: return spdlog::level::err;
-  }
-  return spdlog::level::info;
-}
-
 int severity_of(Level level) {
   switch (level) {
     case Level::trace:
@@ -63,46 +47,6 @@ int severity_of(Level level) {
   return LOG_INFO;
 }
 
-/// Of the note that is being written: spdlog's own levels have no notice. Guarded by the mutex of write().
-Level writing = Level::info;
-
-/// Sinks without a mutex of their own: write() holds the one there is.
-class StderrSink : public spdlog::sinks::base_sink<spdlog::details::null_mutex> {
-  void sink_it_(const spdlog::details::log_msg& message) override {
-    spdlog::memory_buf_t line;
-    formatter_->format(message, line);
-    outlet_.write({line.data(), line.size()});
-  }
-  void flush_() override {}
-  StderrOutlet outlet_;
-};
-
-class SyslogSink : public spdlog::sinks::base_sink<spdlog::details::null_mutex> {
- public:
-  explicit SyslogSink(const std::string& name) : outlet_(name) {}
-
- private:
-  void sink_it_(const spdlog::details::log_msg& message) override {
-    outlet_.write(severity_of(writing), {message.payload.data(), message.payload.size()});
-  }
-  void flush_() override {}
-  SyslogOutlet outlet_;
-};
-
-class FileSink : public spdlog::sinks::base_sink<spdlog::details::null_mutex> {
- public:
-  explicit FileSink(std::shared_ptr<FileOutlet> outlet) : outlet_(std::move(outlet)) {}
-
- private:
-  void sink_it_(const spdlog::details::log_msg& message) override {
-    spdlog::memory_buf_t line;
-    formatter_->format(message, line);
-    outlet_->write({line.data(), line.size()});
-  }
-  void flush_() override {}
-  std::shared_ptr<FileOutlet> outlet_;
-};
-
 /// How long the end of the process waits for the log file.
 constexpr Duration last_words = std::chrono::seconds(1);
 /// How long init() waits for the log file to open. A disk that hangs must not block the daemon.
@@ -111,7 +55,9 @@ constexpr Duration open_wait = std::chrono::milliseconds(20);
 /// The one state of the process's log. The helper thread of the loop may write too, hence the mutex.
 struct State {
   std::mutex mutex;
-  std::shared_ptr<spdlog::logger> logger;
+  std::optional<std::string> name;  ///< set by init()
+  std::optional<StderrOutlet> terminal;
+  std::optional<SyslogOutlet> syslog;
   std::shared_ptr<FileOutlet> file;
   bool to_journal = false, is_json = false;
   StderrOutlet journal_stream;           ///< for entries without fields
@@ -145,8 +91,6 @@ std::string time_text(std::chrono::system_clock::time_point when) {
   const auto n = strftime(text, sizeof text, "%Y-%m-%d %H:%M:%S", &parts);
   return fmt::format("{}.{:03}", std::string_view(text, n), ms);
 }
-
-const char* line_pattern(bool is_json) { return is_json ? "%v" : "%Y-%m-%d %H:%M:%S.%e %n[%P] %v"; }
 
 /// Returns the time in the format of RFC 3339, in UTC.
 std::string utc_time_text(std::chrono::system_clock::time_point when) {
@@ -185,21 +129,17 @@ void on_assert(const std::string&) {
 }  // namespace
 
 Status init(const LogConfig& config) {
-  std::vector<spdlog::sink_ptr> sinks;
   // The journal takes both, so one of them would be a second copy.
   const bool journal = config.to_stderr && is_journal(STDERR_FILENO, std::getenv("JOURNAL_STREAM"));
-  if (config.to_stderr && !journal) sinks.push_back(std::make_shared<StderrSink>());
-  if (config.to_syslog && !journal) sinks.push_back(std::make_shared<SyslogSink>(config.name));
   const auto file = config.logfile.empty() ? nullptr : std::make_shared<FileOutlet>(config.logfile);
-  if (file) sinks.push_back(std::make_shared<FileSink>(file));
-  auto logger = std::make_shared<spdlog::logger>(config.name, sinks.begin(), sinks.end());
-  logger->set_level(spdlog::level::trace);  // the level is decided before spdlog sees the note
-  logger->flush_on(spdlog::level::trace);
   auto& s = state();
   {
     const std::lock_guard lock(s.mutex);
-    s.logger = std::move(logger);
-    s.logger->set_pattern(line_pattern(s.is_json));
+    s.name = config.name;
+    s.terminal.reset();
+    s.syslog.reset();
+    if (config.to_stderr && !journal) s.terminal.emplace();
+    if (config.to_syslog && !journal) s.syslog.emplace(config.name);
     s.to_journal = journal;
     s.file = file;
     s.level = config.level;
@@ -221,7 +161,6 @@ void use_json_format(bool is_json) {
   auto& s = state();
   const std::lock_guard lock(s.mutex);
   s.is_json = is_json;
-  if (s.logger) s.logger->set_pattern(line_pattern(is_json));
 }
 
 void write(Level level, const UserMessage& message) { write(level, message, {}); }
@@ -235,11 +174,15 @@ void write(Level level, const UserMessage& message, const Fields& fields) {
   entry.level = level;
   entry.text = text.substr(0, black_box_text);
   if (level < s.level) return;
-  if (s.logger) {
-    writing = level;
-    const Record record{s.logger->name(), severity_of(level), fmt::format("{}: {}", to_string(level), text), fields};
+  if (s.name) {
+    const Record record{*s.name, severity_of(level), fmt::format("{}: {}", to_string(level), text), fields};
     if (s.to_journal) write_to_journal(s, record);
-    s.logger->log(spd_level(level), "{}", s.is_json ? json_line_of(record, entry.when) : record.message);
+    const auto payload = s.is_json ? json_line_of(record, entry.when) : record.message;
+    const auto line = s.is_json ? payload + "\n"
+                                : fmt::format("{} {}[{}] {}\n", time_text(entry.when), *s.name, ::getpid(), payload);
+    if (s.terminal) s.terminal->write(line);
+    if (s.syslog) s.syslog->write(record.priority, payload);
+    if (s.file) s.file->write(line);
   } else {
     const auto line = fmt::format("{}: {}", to_string(level), text);
     if (is_journal(STDERR_FILENO, std::getenv("JOURNAL_STREAM")))

@@ -36,7 +36,8 @@ void StderrOutlet::write(std::string_view line) {
   if (dropped_ != 0 && put(STDERR_FILENO, lost_text(dropped_) + "\n")) dropped_ = 0;
   std::string cut;
   if (line.size() > max_line) {
-    cut = std::string(line.substr(0, max_line - 1)) + "\n";
+    cut = line.substr(0, max_line);
+    cut.back() = '\n';
     line = cut;
   }
   if (dropped_ != 0 || !put(STDERR_FILENO, line)) ++dropped_;

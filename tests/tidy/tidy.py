@@ -64,7 +64,6 @@ BANNED = [
     (r"\bthrow\b", (), "Result and fail()"),
     (r"#include <(?:iostream|regex)>", (), "fmt, common/log; hand-written matching"),
     (r"#include [<\"]boost/", ("common/io/",), "common/io, the one door to Asio"),
-    (r"#include [<\"]spdlog/", ("common/log/",), "common/log"),
     (r"std::this_thread::sleep|\busleep\s*\(", ("common/io/blocking_wait.hpp",), "io::Timer"),
     (r"\bproperty\([^)]*\)\s*\.value_or\b", (), "cib::text_option and its kin: a default stands only in the table"),
     (r"\bTODO\b|\bFIXME\b|\bXXX\b|\bHACK\b", (), "an issue, or the work itself"),
