@@ -12,7 +12,7 @@ namespace relevo::net {
 namespace {
 
 std::optional<InterfaceAddress> read_address(const nlmsghdr* message) {
-  const auto* info = static_cast<const ifaddrmsg*>(mnl_nlmsg_get_payload(message));
+  const auto* info = family_header<ifaddrmsg>(message);
   const Attributes attributes(message, sizeof(ifaddrmsg));
   const auto local = attributes.ip(IFA_LOCAL);
   const auto remote = attributes.ip(IFA_ADDRESS);
@@ -29,10 +29,11 @@ std::optional<InterfaceAddress> read_address(const nlmsghdr* message) {
   address.no_dad = (flags & IFA_F_NODAD) != 0;
   address.no_prefix_route = (flags & IFA_F_NOPREFIXROUTE) != 0;
   address.tentative = (flags & IFA_F_TENTATIVE) != 0;
+  address.is_secondary = info->ifa_family == AF_INET && (flags & IFA_F_SECONDARY) != 0;
   address.dad_failed = (flags & IFA_F_DADFAILED) != 0;
   if (const auto* cache = attributes[IFA_CACHEINFO];
-      cache != nullptr && mnl_attr_get_payload_len(cache) >= sizeof(ifa_cacheinfo)) {
-    const auto* times = static_cast<const ifa_cacheinfo*>(mnl_attr_get_payload(cache));
+      cache != nullptr && payload_of(cache).size() >= sizeof(ifa_cacheinfo)) {
+    const auto* times = reinterpret_cast<const ifa_cacheinfo*>(payload_of(cache).data());
     address.preferred_lft = times->ifa_prefered;
     address.valid_lft = times->ifa_valid;
     address.created = times->cstamp;
@@ -125,6 +126,10 @@ bool in_network(const Address& address, const Address& network, std::uint8_t pre
     if ((address.bytes[i] & mask) != (network.bytes[i] & mask)) return false;
   }
   return true;
+}
+
+bool is_link_local(const Address& ip) {
+  return ip.family == Address::Family::v6 && ip.bytes[0] == 0xfe && (ip.bytes[1] & 0xc0) == 0x80;
 }
 
 Address network_of(const Address& address, std::uint8_t prefix) {

@@ -26,6 +26,7 @@ struct InterfaceAddress {
   bool no_prefix_route = false;
   std::optional<std::uint32_t> metric;
   bool tentative = false, dad_failed = false;  ///< as listed; ignored when added
+  bool is_secondary = false;                   ///< as listed: the interface has an older IPv4 address in this subnet
   std::uint32_t created = 0;                   ///< as listed: another one after it was removed and added. Unit: 10 ms.
 };
 
@@ -41,6 +42,8 @@ Status remove_address(const InterfaceAddress& address, const std::string& interf
 
 /// `address` lies in the network of `network`/`prefix`.
 [[nodiscard]] bool in_network(const Address& address, const Address& network, std::uint8_t prefix);
+/// Returns whether the address is in fe80::/10.
+[[nodiscard]] bool is_link_local(const Address& ip);
 /// The lowest address of the network (IPv4).
 [[nodiscard]] Address network_of(const Address& address, std::uint8_t prefix);
 /// The highest address of the network (IPv4).

@@ -26,7 +26,7 @@ Result<std::vector<Subnet>> connected_routes() {
   std::vector<Subnet> list;
   auto done = netlink->query(request, [&](const nlmsghdr* message) {
     if (message->nlmsg_type != RTM_NEWROUTE) return;
-    const auto* info = static_cast<const rtmsg*>(mnl_nlmsg_get_payload(message));
+    const auto* info = family_header<rtmsg>(message);
     if (info->rtm_table != RT_TABLE_MAIN || info->rtm_type != RTN_UNICAST || info->rtm_dst_len == 0) return;
     const Attributes attributes(message, sizeof(rtmsg));
     const auto to = attributes.ip(RTA_DST);
@@ -36,10 +36,6 @@ Result<std::vector<Subnet>> connected_routes() {
   });
   if (!done) return in_context(done.error(), msg::net::list_routes_failed());
   return list;
-}
-
-bool is_link_local(const Address& ip) {
-  return ip.family == Address::Family::v6 && ip.bytes[0] == 0xfe && (ip.bytes[1] & 0xc0) == 0x80;
 }
 
 const Subnet* best(const std::vector<Subnet>& list, const Address& ip, int interface) {

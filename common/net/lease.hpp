@@ -48,6 +48,8 @@ Status write_lease(const std::string& folder, const std::string& resource, const
 [[nodiscard]] std::vector<std::string> leased_resources(const std::string& folder);
 /// With this option and the folder of the records, IPaddr2 starts its route guard.
 constexpr const char* route_guard_option = "--route-guard";
+/// How long the resource manager tries to put back an address that a network manager has removed.
+constexpr std::chrono::seconds restoration_time{1};
 /// Never waits: nothing, too, when the record is being replaced or removed.
 [[nodiscard]] std::optional<HeldLease> try_hold_lease(const std::string& folder, const std::string& resource);
 /// Waits while the record is held: nobody renews the address after this.

@@ -17,19 +17,12 @@ namespace {
 
 std::vector<std::uint8_t> hardware_address(const nlattr* attribute) {
   if (attribute == nullptr) return {};
-  const auto* bytes = static_cast<const std::uint8_t*>(mnl_attr_get_payload(attribute));
-  return {bytes, bytes + mnl_attr_get_payload_len(attribute)};
-}
-
-int take_alt_name(const nlattr* attribute, void* data) {
-  if (mnl_attr_get_type(attribute) == IFLA_ALT_IFNAME) {
-    static_cast<std::vector<std::string>*>(data)->emplace_back(mnl_attr_get_str(attribute));
-  }
-  return MNL_CB_OK;
+  const auto bytes = payload_of(attribute);
+  return {bytes.begin(), bytes.end()};
 }
 
 Link read_link(const nlmsghdr* message) {
-  const auto* info = static_cast<const ifinfomsg*>(mnl_nlmsg_get_payload(message));
+  const auto* info = family_header<ifinfomsg>(message);
   const Attributes attributes(message, sizeof(ifinfomsg));
   Link link;
   link.index = info->ifi_index;
@@ -42,10 +35,14 @@ Link read_link(const nlmsghdr* message) {
   link.mac = hardware_address(attributes[IFLA_ADDRESS]);
   link.broadcast = hardware_address(attributes[IFLA_BROADCAST]);
   if (const auto* state = attributes[IFLA_OPERSTATE]) {
-    const auto value = mnl_attr_get_u8(state);
+    const auto value = static_cast<unsigned char>(payload_of(state).front());
     link.operational = value != IF_OPER_DOWN && value != IF_OPER_LOWERLAYERDOWN;
   }
-  if (const auto* list = attributes[IFLA_PROP_LIST]) mnl_attr_parse_nested(list, take_alt_name, &link.alt_names);
+  if (const auto* list = attributes[IFLA_PROP_LIST]) {
+    for_each_attribute(payload_of(list), [&](std::size_t type, const nlattr* name) {
+      if (type == IFLA_ALT_IFNAME) link.alt_names.emplace_back(payload_of(name).data());
+    });
+  }
   return link;
 }
 
@@ -65,13 +62,14 @@ char read_switch(const std::string& path) {
 
 }  // namespace
 
-void promote_secondaries(const Link& link) {
+bool promote_secondaries(const Link& link) {
   const auto path = switch_of(link, "ipv4", "promote_secondaries");
-  if (read_switch(path) != '0') return;
+  if (read_switch(path) != '0') return true;
   const int fd = ::open(path.c_str(), O_WRONLY | O_CLOEXEC);
-  if (fd < 0) return;
-  [[maybe_unused]] const auto written = ::write(fd, "1", 1);
+  if (fd < 0) return false;
+  const auto written = ::write(fd, "1", 1);
   ::close(fd);
+  return written == 1;
 }
 
 bool routes_ipv6(const Link& link) { return read_switch(switch_of(link, "ipv6", "forwarding")) != '0'; }

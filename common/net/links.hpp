@@ -31,7 +31,8 @@ Result<Link> find_link(std::string_view name);
 Status set_link_up(const Link& link);
 /// When the first IPv4 address of a network is removed, Linux removes the others of that network with it, unless it is
 /// told to put the next one in its place. Where that cannot be set (a container's /proc) it stays as it is.
-void promote_secondaries(const Link& link);
+/// Returns whether it is set.
+bool promote_secondaries(const Link& link);
 /// The host passes IPv6 packets on that come in on this interface.
 [[nodiscard]] bool routes_ipv6(const Link& link);
 

@@ -1,13 +1,14 @@
 // One rtnetlink request and its answer. Only for the files of this folder; nothing is kept between requests.
 #pragma once
 
-#include <libmnl/libmnl.h>
+#include <linux/filter.h>
 #include <linux/rtnetlink.h>
 
 #include <array>
 #include <functional>
-#include <memory>
+#include <span>
 #include <string_view>
+#include <utility>
 
 #include "common/base/address.hpp"
 #include "common/base/result.hpp"
@@ -17,6 +18,22 @@ namespace relevo::net {
 /// The words of an errno.
 [[nodiscard]] std::string errno_text(int error);
 
+/// Returns the data that follows the header of a message or of an attribute.
+[[nodiscard]] std::span<const char> payload_of(const nlmsghdr* message);
+[[nodiscard]] std::span<const char> payload_of(const nlattr* attribute);
+
+/// Returns the structure at the start of a message's payload, such as `rtmsg`.
+template <class T>
+[[nodiscard]] const T* family_header(const nlmsghdr* message) {
+  return reinterpret_cast<const T*>(payload_of(message).data());
+}
+
+/// Calls `each` for every complete message in `bytes`, which must be aligned to four bytes.
+void for_each_message(std::span<const char> bytes, const std::function<void(const nlmsghdr*)>& each);
+/// Calls `each` for every complete attribute in `bytes`. `type` has no flag bits.
+void for_each_attribute(std::span<const char> bytes,
+                        const std::function<void(std::size_t type, const nlattr* attribute)>& each);
+
 /// A request under construction: header, family message, attributes.
 class Request {
  public:
@@ -24,17 +41,18 @@ class Request {
   Request(std::uint16_t type, std::uint16_t flags);
   template <class T>
   T* extra() {
-    return static_cast<T*>(mnl_nlmsg_put_extra_header(header_, sizeof(T)));
+    return reinterpret_cast<T*>(append(sizeof(T)));
   }
-  void put(std::uint16_t type, const void* data, std::size_t size) { mnl_attr_put(header_, type, size, data); }
-  void put_u32(std::uint16_t type, std::uint32_t value) { mnl_attr_put_u32(header_, type, value); }
-  void put_text(std::uint16_t type, const std::string& value) { mnl_attr_put_strz(header_, type, value.c_str()); }
+  /// Appends an attribute, and returns its copy of the data.
+  std::span<char> put(std::uint16_t type, const void* data, std::size_t size);
+  void put_u32(std::uint16_t type, std::uint32_t value) { put(type, &value, sizeof value); }
+  void put_text(std::uint16_t type, const std::string& value) { put(type, value.c_str(), value.size() + 1); }
   void put_ip(std::uint16_t type, const Address& ip);
-  [[nodiscard]] nlmsghdr* header() { return header_; }
+  [[nodiscard]] nlmsghdr* header() { return reinterpret_cast<nlmsghdr*>(buffer_.data()); }
 
  private:
+  char* append(std::size_t size);
   alignas(8) std::array<char, capacity> buffer_{};
-  nlmsghdr* header_;
 };
 
 /// The attributes of one message by type; a type that is absent or out of range is null.
@@ -57,6 +75,9 @@ class Netlink {
  public:
   /// Errors: as the kernel gives them.
   static Result<Netlink> open();
+  Netlink(Netlink&& other) noexcept : socket_(std::exchange(other.socket_, -1)), sequence_(other.sequence_) {}
+  Netlink& operator=(Netlink&&) = delete;
+  ~Netlink();
   /// Sends and waits for the kernel's verdict. The errno of a refusal is kept in last_errno().
   Status change(Request& request);
   /// Sends and calls `each` for every message of the answer, single or dump. A dump that was interrupted by a change is
@@ -65,14 +86,14 @@ class Netlink {
   [[nodiscard]] int last_errno() const { return last_errno_; }
 
  private:
-  struct Close {
-    void operator()(mnl_socket* socket) const { mnl_socket_close(socket); }
-  };
-  explicit Netlink(mnl_socket* socket) : socket_(socket) {}
-  std::unique_ptr<mnl_socket, Close> socket_;
+  explicit Netlink(int socket) : socket_(socket) {}
+  int socket_;
   unsigned sequence_ = 0;
   int last_errno_ = 0;
 };
+
+/// Returns a non-blocking socket for the notifications of `groups` that pass `filter`, or -1. The caller owns it.
+[[nodiscard]] int open_events(std::uint32_t groups, std::span<sock_filter> filter);
 
 [[nodiscard]] std::uint8_t family_of(const Address& ip);  ///< AF_INET or AF_INET6
 [[nodiscard]] std::size_t ip_size(const Address& ip);     ///< 4 or 16

@@ -13,9 +13,9 @@ namespace {
 /// Returns the seconds until the route expires. Returns nothing for a permanent route.
 std::optional<long> seconds_until_expiry(const Attributes& route) {
   const auto* attribute = route[RTA_CACHEINFO];
-  if (attribute == nullptr || mnl_attr_get_payload_len(attribute) < sizeof(rta_cacheinfo)) return std::nullopt;
+  if (attribute == nullptr || payload_of(attribute).size() < sizeof(rta_cacheinfo)) return std::nullopt;
   rta_cacheinfo times{};
-  std::memcpy(&times, mnl_attr_get_payload(attribute), sizeof times);
+  std::memcpy(&times, payload_of(attribute).data(), sizeof times);
   return times.rta_expires == 0 ? std::nullopt : std::optional(times.rta_expires / ::sysconf(_SC_CLK_TCK));
 }
 
@@ -32,7 +32,7 @@ bool host_owns_prefix_route(const InterfaceAddress& address) {
   request.extra<rtmsg>()->rtm_family = AF_INET6;
   bool is_found = false;
   (void)netlink->query(request, [&](const nlmsghdr* message) {
-    const auto* route = static_cast<const rtmsg*>(mnl_nlmsg_get_payload(message));
+    const auto* route = family_header<rtmsg>(message);
     if (route->rtm_type != RTN_UNICAST || route->rtm_dst_len != address.prefix) return;
     // A copy in a policy routing table does not replace the route. The table of a VRF has one from the kernel.
     if (route->rtm_table != RT_TABLE_MAIN && route->rtm_protocol != RTPROT_KERNEL) return;

@@ -20,11 +20,11 @@ namespace relevo::net {
 namespace {
 
 const nlmsghdr* header_of(const std::vector<char>& bytes) { return reinterpret_cast<const nlmsghdr*>(bytes.data()); }
-const rtmsg& route_of(const nlmsghdr* message) { return *static_cast<const rtmsg*>(mnl_nlmsg_get_payload(message)); }
+const rtmsg& route_of(const nlmsghdr* message) { return *family_header<rtmsg>(message); }
 
 /// Appends the message to `routes` if it describes a SourceRoute.
 void collect_source_route(const nlmsghdr* message, std::vector<SourceRoute>& routes) {
-  if (message->nlmsg_type != RTM_NEWROUTE || mnl_nlmsg_get_payload_len(message) < sizeof(rtmsg)) return;
+  if (message->nlmsg_type != RTM_NEWROUTE || payload_of(message).size() < sizeof(rtmsg)) return;
   const auto& route = route_of(message);
   // A VRF has the kernel's local and broadcast routes in its own table.
   const bool is_for_delivery = route.rtm_type == RTN_LOCAL || route.rtm_type == RTN_BROADCAST;
@@ -35,9 +35,7 @@ void collect_source_route(const nlmsghdr* message, std::vector<SourceRoute>& rou
 }
 
 void collect_source_routes(const std::vector<char>& bytes, std::size_t size, std::vector<SourceRoute>& routes) {
-  int left = static_cast<int>(size);
-  for (const auto* message = header_of(bytes); mnl_nlmsg_ok(message, left); message = mnl_nlmsg_next(message, &left))
-    collect_source_route(message, routes);
+  for_each_message({bytes.data(), size}, [&](const nlmsghdr* message) { collect_source_route(message, routes); });
 }
 
 /// Returns whether the route leads directly to the subnet of `address`, through its interface.
@@ -60,13 +58,11 @@ std::optional<Address> replacement_source(const SourceRoute& route, const std::v
 }
 
 /// The kernel lists flags such as "link down" that it refuses in a request.
-void clear_next_hop_state(nlattr* multipath) {
-  auto* bytes = static_cast<char*>(mnl_attr_get_payload(multipath));
-  const std::size_t size = mnl_attr_get_payload_len(multipath);
-  for (std::size_t at = 0; at + sizeof(rtnexthop) <= size;) {
-    auto* hop = reinterpret_cast<rtnexthop*>(bytes + at);
+void clear_next_hop_state(std::span<char> multipath) {
+  for (std::size_t at = 0; at + sizeof(rtnexthop) <= multipath.size();) {
+    auto* hop = reinterpret_cast<rtnexthop*>(multipath.data() + at);
     hop->rtnh_flags &= RTNH_F_ONLINK;
-    at += std::max<std::size_t>(MNL_ALIGN(hop->rtnh_len), sizeof(rtnexthop));
+    at += std::max<std::size_t>(NLMSG_ALIGN(hop->rtnh_len), sizeof(rtnexthop));
   }
 }
 
@@ -84,8 +80,7 @@ bool change_route(Netlink& netlink, std::uint16_t type, std::uint16_t flags, con
     for (const auto kind : kinds) {
       const auto* attribute = attributes[kind];
       if (attribute == nullptr) continue;
-      auto* added = static_cast<nlattr*>(mnl_nlmsg_get_payload_tail(request.header()));
-      request.put(kind, mnl_attr_get_payload(attribute), mnl_attr_get_payload_len(attribute));
+      const auto added = request.put(kind, payload_of(attribute).data(), payload_of(attribute).size());
       if (kind == RTA_MULTIPATH) clear_next_hop_state(added);
     }
   };
@@ -127,6 +122,10 @@ std::vector<SourceRoute> take_saved_routes(const std::string& directory, const A
 }
 
 }  // namespace
+
+bool SourceRoute::operator==(const SourceRoute& other) const {
+  return std::ranges::equal(payload_of(header_of(message)), payload_of(header_of(other.message)));
+}
 
 Result<std::vector<SourceRoute>> source_routes() {
   auto netlink = Netlink::open();
@@ -212,16 +211,7 @@ int open_route_events(bool with_removals) {
   std::array<sock_filter, 4> filter{{BPF_STMT(BPF_LD | BPF_H | BPF_ABS, offsetof(nlmsghdr, nlmsg_type)),
                                      BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, unwanted, 1, 0),
                                      BPF_STMT(BPF_RET | BPF_K, UINT32_MAX), BPF_STMT(BPF_RET | BPF_K, 0)}};
-  const sock_fprog program{filter.size(), filter.data()};
-  sockaddr_nl groups{};
-  groups.nl_family = AF_NETLINK;
-  groups.nl_groups = with_removals ? RTMGRP_IPV4_ROUTE | RTMGRP_IPV4_IFADDR : RTMGRP_IPV4_ROUTE;
-  const int socket = ::socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC | SOCK_NONBLOCK, NETLINK_ROUTE);
-  if (socket < 0 || (::setsockopt(socket, SOL_SOCKET, SO_ATTACH_FILTER, &program, sizeof program) == 0 &&
-                     ::bind(socket, reinterpret_cast<const sockaddr*>(&groups), sizeof groups) == 0))
-    return socket;
-  ::close(socket);
-  return -1;
+  return open_events(with_removals ? RTMGRP_IPV4_ROUTE | RTMGRP_IPV4_IFADDR : RTMGRP_IPV4_ROUTE, filter);
 }
 
 std::optional<std::vector<Address>> read_route_events(int socket) {

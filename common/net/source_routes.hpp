@@ -17,6 +17,8 @@ namespace relevo::net {
 struct SourceRoute {
   Address source;
   std::vector<char> message;  ///< as the kernel lists it
+  /// Compares the routes, and not the requests that have listed them.
+  [[nodiscard]] bool operator==(const SourceRoute& other) const;
 };
 
 /// Lists these routes. A route comes after those that make its gateway reachable.

@@ -279,8 +279,10 @@ void Daemon::make_executor(const std::string& node_name, const std::string& node
   runner_->on_result([this](const executor::OperationResult& result) { feed(result); });
   runner_->on_note([](const Note& n) { log::write(n); });
   claims_ = std::make_unique<AddressAnnouncer>(loop_, runner_->state_folder());
-  leases_ = std::make_unique<LeaseKeeper>(loop_, LeaseKeeperOptions{runner_->state_folder()});
-  lease_backup_ = std::make_unique<LeaseBackup>(root_.membership_socket(), runner_->state_folder());
+  lease_guard_ = std::make_unique<LeaseGuard>(native_ipaddr2(), runner_->state_folder());
+  const LeaseKeeperOptions lease_options{.record_folder = runner_->state_folder(), .guard = lease_guard_.get()};
+  leases_ = std::make_unique<LeaseKeeper>(loop_, lease_options);
+  lease_backup_ = std::make_unique<LeaseBackup>(root_.membership_socket(), lease_options);
   route_watch_ = std::make_unique<RouteWatch>(loop_, native_ipaddr2(), runner_->state_folder());
   leases_->on_note([](const Note& n) { log::write(n); });
   leases_->on_lost([this](const std::string& resource, const UserMessage& reason) {
@@ -351,6 +353,7 @@ void Daemon::remember(const controller::ActiveChanges& changes) {
   lease_backup_->set_resources(resources);
   route_watch_->set_resources(resources);
   leases_->set_resources(resources);
+  lease_guard_->keep_only(resources);
 }
 
 void Daemon::finish() {

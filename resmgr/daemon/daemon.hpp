@@ -25,6 +25,7 @@
 #include "resmgr/daemon/event_log_queue.hpp"
 #include "resmgr/daemon/health_requests.hpp"
 #include "resmgr/daemon/lease_backup.hpp"
+#include "resmgr/daemon/lease_guard.hpp"
 #include "resmgr/daemon/lease_keeper.hpp"
 #include "resmgr/daemon/link_watch.hpp"
 #include "resmgr/daemon/operation_statistics.hpp"
@@ -107,6 +108,7 @@ class Daemon {
   AlertRunner alerts_;
   RollbackRunner rollback_{loop_, controller_, [this](controller::Input input) { feed(std::move(input)); },
                            [this](const controller::Output& event) { write_down(event); }};
+  std::unique_ptr<LeaseGuard> lease_guard_;
   std::unique_ptr<LeaseKeeper> leases_;
   std::unique_ptr<LeaseBackup> lease_backup_;
   std::unique_ptr<RouteWatch> route_watch_;

@@ -10,7 +10,6 @@
 
 #include "membership/client/client.hpp"
 #include "resmgr/daemon/agent_runner.hpp"
-#include "resmgr/daemon/lease_keeper.hpp"
 
 namespace relevo::resmgr {
 namespace {
@@ -28,9 +27,9 @@ void set_period(const io::Fd& timer, long nanoseconds) {
 
 }  // namespace
 
-LeaseBackup::LeaseBackup(std::string membership_socket, std::string record_dir)
+LeaseBackup::LeaseBackup(std::string membership_socket, LeaseKeeperOptions options)
     : membership_socket_(std::move(membership_socket)),
-      record_dir_(std::move(record_dir)),
+      options_(std::move(options)),
       timer_(::timerfd_create(CLOCK_MONOTONIC, TFD_CLOEXEC)) {}
 
 LeaseBackup::~LeaseBackup() {
@@ -105,7 +104,7 @@ void LeaseBackup::renew() {
   const auto lease_end = std::chrono::steady_clock::now() + AgentRunnerOptions{}.lease + expiry_margin;
   if (lease_end > *step_start_ + takeover_time_) return;
   io::Loop loop;
-  LeaseKeeper keeper(loop, LeaseKeeperOptions{record_dir_});
+  LeaseKeeper keeper(loop, options_);
   keeper.set_resources(resources_);
   keeper.allow(true);  // renews once; the loop never runs
 }

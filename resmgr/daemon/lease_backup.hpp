@@ -13,6 +13,7 @@
 #include "common/base/time.hpp"
 #include "common/base/view.hpp"
 #include "common/io/fd.hpp"
+#include "resmgr/daemon/lease_keeper.hpp"
 
 namespace relevo::resmgr {
 
@@ -20,8 +21,8 @@ namespace relevo::resmgr {
 /// the quorum have not changed, and each lease must expire before the other nodes can declare this process lost.
 class LeaseBackup {
  public:
-  /// `record_dir` is the same as for the LeaseKeeper.
-  LeaseBackup(std::string membership_socket, std::string record_dir);
+  /// `options` are those of the main loop's LeaseKeeper.
+  LeaseBackup(std::string membership_socket, LeaseKeeperOptions options);
   ~LeaseBackup();
   LeaseBackup(const LeaseBackup&) = delete;
   LeaseBackup& operator=(const LeaseBackup&) = delete;
@@ -47,7 +48,8 @@ class LeaseBackup {
   void renew();
   [[nodiscard]] std::optional<Permit> ask_membership() const;
 
-  std::string membership_socket_, record_dir_;
+  std::string membership_socket_;
+  LeaseKeeperOptions options_;
   io::Fd timer_;
   std::thread thread_;  ///< started with the first resource
 

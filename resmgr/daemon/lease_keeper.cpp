@@ -1,14 +1,7 @@
 // See lease_keeper.hpp.
 #include "resmgr/daemon/lease_keeper.hpp"
 
-#include <arpa/inet.h>
-#include <linux/filter.h>
-#include <linux/rtnetlink.h>
-#include <sys/socket.h>
-
 #include <algorithm>
-#include <array>
-#include <cerrno>
 #include <cstddef>
 #include <map>
 #include <optional>
@@ -22,6 +15,8 @@
 #include "common/net/lease.hpp"
 #include "common/net/prefix_route.hpp"
 #include "common/net/source_routes.hpp"
+#include "resmgr/daemon/address_restorer.hpp"
+#include "resmgr/daemon/lease_guard.hpp"
 
 namespace relevo::resmgr {
 namespace {
@@ -30,35 +25,28 @@ constexpr std::size_t held_together = 64;  // each is an open file
 /// An agent that is asked while its look is under way has answered for the time before.
 constexpr auto stranded_again = std::chrono::seconds(5);
 
-/// Readable when an address was removed. The kernel keeps all other news to itself: each renewal is one.
-io::Fd removals() {
-  std::array<sock_filter, 4> only_removals{{BPF_STMT(BPF_LD | BPF_H | BPF_ABS, offsetof(nlmsghdr, nlmsg_type)),
-                                            BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, htons(RTM_DELADDR), 0, 1),
-                                            BPF_STMT(BPF_RET | BPF_K, UINT32_MAX), BPF_STMT(BPF_RET | BPF_K, 0)}};
-  const sock_fprog program{only_removals.size(), only_removals.data()};
-  sockaddr_nl to{};
-  to.nl_family = AF_NETLINK;
-  to.nl_groups = RTMGRP_IPV4_IFADDR | RTMGRP_IPV6_IFADDR;
-  io::Fd fd(::socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC | SOCK_NONBLOCK, NETLINK_ROUTE));
-  if (::setsockopt(fd.get(), SOL_SOCKET, SO_ATTACH_FILTER, &program, sizeof program) != 0 ||
-      ::bind(fd.get(), reinterpret_cast<const sockaddr*>(&to), sizeof to) != 0)
-    fd.reset();
-  return fd;
-}
+/// With a guard, the kernel's lifetime is up to this much longer than the lease, and changes once in that time.
+/// It still ends the lease if the guard is killed or frozen together with this process. Unit: s.
+constexpr std::uint32_t guarded_margin = 6;
+/// The delay of the first round after a start. The address cannot be restored before that round has seen it.
+constexpr auto first_round_delay = std::chrono::milliseconds(100);
+constexpr auto restoration_retry = std::chrono::milliseconds(20);
 
 }  // namespace
 
 struct LeaseKeeper::Impl : std::enable_shared_from_this<LeaseKeeper::Impl> {
-  Impl(io::Loop& l, LeaseKeeperOptions o) : loop(l), options(std::move(o)), timer(l, [this] { round(); }) {
+  Impl(io::Loop& l, LeaseKeeperOptions o)
+      : loop(l), options(std::move(o)), timer(l, [this] { round(); }), restorer(options.record_folder) {
     // Without it a removal is seen in the next round.
-    if (auto fd = removals(); fd.valid()) removed.emplace(loop, std::move(fd));
+    if (io::Fd fd(net::open_address_removals()); fd.valid()) removed.emplace(loop, std::move(fd));
   }
 
   io::Loop& loop;
   LeaseKeeperOptions options;
   io::Alarm timer;
   std::optional<io::Readable> removed;
-  Instant last_round{};
+  AddressRestorer restorer;
+  Instant last_round{}, next_round{};
   bool allowed = false;
   std::vector<std::string> resources;
   std::optional<std::set<std::string>> unmanaged;
@@ -88,17 +76,25 @@ struct LeaseKeeper::Impl : std::enable_shared_from_this<LeaseKeeper::Impl> {
     removed->wait([weak = weak_from_this()] {
       const auto self = weak.lock();
       if (!self) return;
-      std::array<char, 4096> news{};
-      while (::recv(self->removed->fd(), news.data(), news.size(), MSG_DONTWAIT) > 0 || errno == ENOBUFS) {
-      }
+      self->read_removals();
       self->wait_for_removals();
       if (self->allowed) self->round();
     });
   }
 
+  void read_removals() {
+    if (removed) restorer.note_removals(net::read_address_removals(removed->fd()), loop.now());
+  }
+
+  void advance_next_round(Duration delay) {
+    next_round = std::min(next_round, loop.now() + delay);
+    timer.set(next_round);
+  }
+
   void round() {
     last_round = loop.now();
-    timer.set(last_round + options.period * 5 / 4);
+    next_round = last_round + options.period * 5 / 4;
+    timer.set(next_round);
     const auto names = possibly_leased();
     for (std::size_t first = 0; first < names.size(); first += held_together) {
       look_after(names, first, std::min(first + held_together, names.size()));
@@ -129,34 +125,92 @@ struct LeaseKeeper::Impl : std::enable_shared_from_this<LeaseKeeper::Impl> {
       }
     }
     if (held.empty()) return;
+    // A lease counts from before the address was seen, so that a stall in this round cannot extend it.
+    const auto start = loop.now();
     const auto list = net::addresses();
     if (!list) return say(Note{Level::error, msg::resmgrd::renewal_failed(list.error().reason)});
-    bool any = false;
-    for (const auto& [resource, lease] : held) any = look_after(resource, lease.record(), *list) || any;
-    if (any) undo_returns(held, *list);
+    std::vector<Renewal> renewals;
+    for (const auto& [resource, lease] : held)
+      if (const auto* address = renewable_address(resource, lease.record(), *list))
+        renewals.push_back({resource, lease.record(), *address});
+    if (!renewals.empty() && renew(renewals, start)) undo_returns(renewals);
   }
 
-  /// Whether it was renewed.
-  bool look_after(const std::string& resource, const net::LeaseRecord& record,
-                  const std::vector<net::InterfaceAddress>& list) {
+  /// An address whose lease is to be renewed in this round.
+  struct Renewal {
+    const std::string& resource;
+    const net::LeaseRecord& record;
+    const net::InterfaceAddress& address;
+  };
+
+  [[nodiscard]] bool is_unmanaged(const std::string& resource) const {
+    return unmanaged && unmanaged->contains(resource);
+  }
+
+  /// Returns the address of the resource, or null if it is missing, has expired or was just added again.
+  const net::InterfaceAddress* renewable_address(const std::string& resource, const net::LeaseRecord& record,
+                                                 const std::vector<net::InterfaceAddress>& list) {
     const auto* address = net::find_leased(list, record);
     if (address == nullptr) {
-      report_lost(resource, record);
-      return false;
+      handle_missing(resource, record);
+      return nullptr;
     }
     lost.erase(resource);
     look_for_carrier(resource, record);
-    const auto wanted = wanted_lifetime(resource, record, *address);
-    if (!wanted) return false;
-    if (address->valid_lft == 0) {
-      // This process slept through the lease, and the kernel is about to drop it. Another node may hold it already.
+    if (is_unmanaged(resource) && options.guard != nullptr) options.guard->forget(resource);
+    if (address->valid_lft == 0 || (options.guard != nullptr && options.guard->has_expired(resource, *address))) {
+      // This process slept through the lease. Another node may hold the address already.
       say(Note{Level::warning, msg::resmgrd::lease_expired(resource, ip_text(record.ip))});
-      return false;
+      if (address->valid_lft != 0) (void)net::remove_address(*address, record.interface_name);
+      return nullptr;
     }
-    auto changed = *address;
-    changed.valid_lft = *wanted;
-    if (address->preferred_lft != 0) changed.preferred_lft = *wanted;  // 0: deprecated on purpose
-    if (const auto done = net::change_lifetime(*address, changed, record.interface_name); !done) {
+    if (is_unmanaged(resource) || !restorer.complete(resource, record, *address, list, loop.now())) return address;
+    // The next round finds the address with a new creation time, or reports that it is lost.
+    advance_next_round(restoration_retry);
+    return nullptr;
+  }
+
+  void handle_missing(const std::string& resource, const net::LeaseRecord& record) {
+    using Outcome = AddressRestorer::Outcome;
+    read_removals();
+    const auto outcome = is_unmanaged(resource) ? Outcome::lost : restorer.restore(resource, record, loop.now());
+    if (outcome == Outcome::lost) return report_lost(resource, record);
+    advance_next_round(restoration_retry);
+    if (outcome != Outcome::restored) return;
+    renewed.erase(resource);
+    say(Note{Level::notice, msg::resmgrd::address_restored(resource, ip_text(record.ip), record.interface_name)});
+  }
+
+  /// Returns whether a lifetime in the kernel was changed.
+  bool renew(const std::vector<Renewal>& renewals, Instant start) {
+    const std::chrono::steady_clock::time_point guard_start(start.time_since_epoch());
+    // The guard must know the end of a lease before the kernel's lifetime exceeds it.
+    std::vector<net::GuardedLease> leases;
+    for (const auto& [resource, record, address] : renewals)
+      if (!is_unmanaged(resource))
+        leases.push_back({resource, address.ip, address.interface, address.created, guard_start + record.lease + extension});
+    const bool is_guarded = options.guard != nullptr && !leases.empty() && options.guard->renew(leases);
+    // Changing all lifetimes together wakes the programs that watch addresses only once.
+    const bool is_any_due = is_guarded && std::ranges::any_of(renewals, [&](const Renewal& one) {
+                              return one.address.valid_lft <= lease_seconds(one.record);
+                            });
+    bool is_changed = false;
+    for (const auto& renewal : renewals) {
+      const auto& [resource, record, address] = renewal;
+      const auto wanted = wanted_lifetime(renewal, is_guarded, is_any_due);
+      if (wanted && !set_lifetime(renewal, *wanted)) continue;
+      is_changed = is_changed || wanted;
+      if (wanted || is_guarded) restorer.note_renewal(resource, address, start + record.lease + extension);
+    }
+    return is_changed;
+  }
+
+  bool set_lifetime(const Renewal& renewal, std::uint32_t seconds) {
+    const auto& [resource, record, address] = renewal;
+    auto changed = address;
+    changed.valid_lft = seconds;
+    if (address.preferred_lft != 0) changed.preferred_lft = seconds;  // 0: deprecated on purpose
+    if (const auto done = net::change_lifetime(address, changed, record.interface_name); !done) {
       say(Note{Level::error, msg::general::context(resource, done.error().reason)});
       return false;
     }
@@ -179,11 +233,12 @@ struct LeaseKeeper::Impl : std::enable_shared_from_this<LeaseKeeper::Impl> {
   }
 
   void drop_addresses() {
+    restorer.keep_only({});
     const auto list = net::addresses();
     if (!list) return say(Note{Level::error, msg::resmgrd::removal_failed(list.error().reason)});
     std::optional<std::vector<net::SourceRoute>> routes;
     for (const auto& resource : resources) {
-      if (unmanaged && unmanaged->contains(resource)) continue;
+      if (is_unmanaged(resource)) continue;
       auto record = net::read_lease(options.record_folder, resource);
       if (const auto known = seen.find(resource); !record && known != seen.end()) record = known->second;
       const auto* address = record ? net::find_leased(*list, *record) : nullptr;
@@ -200,26 +255,34 @@ struct LeaseKeeper::Impl : std::enable_shared_from_this<LeaseKeeper::Impl> {
 
   /// An address that went between the look and the renewal (its time was over, somebody removed it by hand) was added
   /// by that. It has another birthday now, and goes again.
-  void undo_returns(const Held& held, const std::vector<net::InterfaceAddress>& before) {
+  void undo_returns(const std::vector<Renewal>& renewals) {
     const auto after = net::addresses();
     if (!after) return;
-    for (const auto& [resource, lease] : held) {
-      const auto* was = net::find_leased(before, lease.record());
-      const auto* is = net::find_leased(*after, lease.record());
-      if (was == nullptr || is == nullptr || was->created == is->created) continue;
-      (void)net::remove_address(*is, lease.record().interface_name);
-      report_lost(resource, lease.record());
+    for (const auto& [resource, record, was] : renewals) {
+      const auto* is = net::find_leased(*after, record);
+      if (is == nullptr || was.created == is->created) continue;
+      // It matters who removed the address the first time.
+      read_removals();
+      (void)net::remove_address(*is, record.interface_name);
+      if (removed) (void)net::read_address_removals(removed->fd());
+      handle_missing(resource, record);
     }
   }
 
+  [[nodiscard]] std::uint32_t lease_seconds(const net::LeaseRecord& record) const {
+    return static_cast<std::uint32_t>((record.lease + extension).count());
+  }
+
   /// What its lifetime should become now; nothing when it is good for another round.
-  [[nodiscard]] std::optional<std::uint32_t> wanted_lifetime(const std::string& resource,
-                                                             const net::LeaseRecord& record,
-                                                             const net::InterfaceAddress& address) const {
+  [[nodiscard]] std::optional<std::uint32_t> wanted_lifetime(const Renewal& renewal, bool is_guarded,
+                                                             bool is_any_due) const {
+    const auto& [resource, record, address] = renewal;
     const bool endless = address.valid_lft == net::forever;
-    if (unmanaged && unmanaged->contains(resource)) return endless ? std::nullopt : std::optional(net::forever);
-    const auto lease = static_cast<std::uint32_t>((record.lease + extension).count());
+    if (is_unmanaged(resource)) return endless ? std::nullopt : std::optional(net::forever);
+    const auto lease = lease_seconds(record) + (is_guarded ? guarded_margin : 0);
     if (endless) return unmanaged ? std::optional(lease) : std::nullopt;
+    if (address.valid_lft > lease) return lease;
+    if (is_guarded) return is_any_due ? std::optional(lease) : std::nullopt;
     // Each renewal wakes all who listen to the kernel's changes: not each round, but before half of the lease is over.
     const auto last = renewed.find(resource);
     const bool can_wait = last != renewed.end() && 2 * (loop.now() - last->second + options.period) <= record.lease &&
@@ -257,6 +320,9 @@ void LeaseKeeper::set_resources(std::vector<std::string> resources) {
   std::erase_if(impl_->renewed, [&](const auto& entry) { return gone(entry.first); });
   std::erase_if(impl_->seen, [&](const auto& entry) { return gone(entry.first); });
   std::erase_if(impl_->stranded, [&](const auto& entry) { return gone(entry.first); });
+  impl_->restorer.keep_only(resources);
+  if (impl_->allowed && !std::ranges::includes(impl_->resources, resources))
+    impl_->advance_next_round(first_round_delay);
   impl_->resources = std::move(resources);
 }
 

@@ -1,5 +1,6 @@
 // Renews the kernel lifetime of the addresses that our IPaddr2 has in its care, while the controller allows it.
-// It never adds an address and never decides what should run. On a host that is cut off it takes the addresses away.
+// It never decides what should run. It adds an address only to undo a removal by a network manager. On a host that is
+// cut off it takes the addresses away.
 #pragma once
 
 #include <chrono>
@@ -14,9 +15,12 @@
 
 namespace relevo::resmgr {
 
+class LeaseGuard;
+
 struct LeaseKeeperOptions {
   std::string record_folder;  ///< AgentRunner::state_folder()
   Duration period = std::chrono::milliseconds(800);
+  LeaseGuard* guard = nullptr;  ///< without a guard, each renewal changes the lifetime in the kernel
 };
 
 /// Every `period`, or a little earlier or later when the process is awake then: looks whether the addresses of active

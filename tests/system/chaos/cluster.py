@@ -111,7 +111,8 @@ class Cluster:
         wrong = []
         for host in self.lab.status()["nodes"]:
             names = sorted(name for name in map(command_of, host["pids"]) if name)
-            if names != sorted(AT_REST):
+            # A host with an address also runs the lease guard.
+            if names not in (sorted(AT_REST), sorted([*AT_REST, "IPaddr2"])):
                 wrong.append(f"{host['name']} runs {names}")
         return wrong
 

@@ -1,6 +1,7 @@
 // The actions that look or remove: monitor, validate-all, stop. Start is in start.cpp.
 #include "agents/ocf/resource.d/heartbeat/IPaddr2/actions.hpp"
 
+#include <poll.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -44,13 +45,25 @@ Call bare(const Call& call) {
   return {call.action(), std::move(kept)};
 }
 
+/// The resource manager puts back an address that a network manager has removed. A monitor waits for that.
+Result<Presence> find_restored_presence(const Call& call, const Settings& s) {
+  constexpr auto interval = std::chrono::milliseconds(20);
+  for (auto time_left = std::chrono::milliseconds(net::restoration_time);; time_left -= interval) {
+    auto presence = find_presence(s);
+    if (!presence || presence->condition != Condition::absent || time_left.count() <= 0 || call.is_probe() ||
+        !net::read_lease(s.state_folder, s.resource))
+      return presence;
+    ::poll(nullptr, 0, static_cast<int>(interval.count()));
+  }
+}
+
 }  // namespace
 
 Answer monitor(const Call& call) {
   const auto s = read_settings(call);
   if (!s) return s.error();
   if (const auto entered = enter_namespace(*s); !entered) return not_running(call, entered.error().reason);
-  const auto presence = find_presence(*s);
+  const auto presence = find_restored_presence(call, *s);
   if (!presence) return {model::ocf_error, presence.error().reason};
   const auto ip = ip_text(s->ip);
   switch (presence->condition) {

@@ -21,6 +21,7 @@ namespace {
 struct GuardedRoutes {
   std::string resource;
   Address ip;
+  std::uint32_t created;
   std::vector<net::SourceRoute> routes;
 };
 
@@ -33,8 +34,14 @@ void update_guarded(const std::string& folder, std::vector<GuardedRoutes>& guard
   if (!routes || !all) return;
   for (const auto& entry : guarded) {
     // A stop removes the lease record first, and takes care of the routes itself.
-    const bool is_gone = std::ranges::find(*all, entry.ip, &net::InterfaceAddress::ip) == all->end();
-    if (is_gone && net::read_lease(folder, entry.resource)) net::restore_routes(folder, entry.ip, entry.routes);
+    if (!net::read_lease(folder, entry.resource)) continue;
+    const auto address = std::ranges::find(*all, entry.ip, &net::InterfaceAddress::ip);
+    if (address != all->end() && address->created == entry.created) continue;
+    // If the resource manager has already put the address back, its routes are still missing.
+    auto deleted = entry.routes;
+    if (address != all->end())
+      std::erase_if(deleted, [&](const auto& route) { return std::ranges::find(*routes, route) != routes->end(); });
+    net::restore_routes(folder, entry.ip, deleted);
   }
   guarded.clear();
   for (const auto& resource : net::leased_resources(folder)) {
@@ -42,7 +49,7 @@ void update_guarded(const std::string& folder, std::vector<GuardedRoutes>& guard
     const auto* address = record ? net::find_leased(*all, *record) : nullptr;
     if (address == nullptr) continue;
     if (auto dependent = net::routes_depending_on(*address, *routes, *all); !dependent.empty())
-      guarded.push_back({resource, address->ip, std::move(dependent)});
+      guarded.push_back({resource, address->ip, address->created, std::move(dependent)});
   }
 }
 

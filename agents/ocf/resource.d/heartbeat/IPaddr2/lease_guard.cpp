@@ -1,0 +1,125 @@
+// The lease guard process. It replaces a timer of the kernel, so it must also run on a host that is overloaded.
+#include "agents/ocf/resource.d/heartbeat/IPaddr2/lease_guard.hpp"
+
+#include <poll.h>
+#include <sched.h>
+#include <sys/mman.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <csignal>
+#include <ctime>
+#include <fstream>
+#include <map>
+
+#include "common/base/time.hpp"
+#include "common/net/guarded_lease.hpp"
+#include "common/net/lease.hpp"
+
+namespace relevo::agents::ipaddr2 {
+namespace {
+
+using GuardClock = std::chrono::steady_clock;
+using GuardedLeases = std::map<std::string, net::GuardedLease>;  // by resource
+
+constexpr auto guard_retry_delay = 10ms;
+
+/// A container may refuse each of these steps. The guard then still works, unless the host is overloaded.
+void protect_guard() {
+  for (const int signal : {SIGHUP, SIGINT, SIGTERM}) std::signal(signal, SIG_IGN);
+  // Without a handler, the kernel would restart an interrupted wait with the time that was left.
+  std::signal(SIGCONT, [](int) {});
+  std::ofstream("/proc/self/oom_score_adj") << "-1000";
+  const sched_param priority{::sched_get_priority_min(SCHED_RR)};
+  ::sched_setscheduler(0, SCHED_RR, &priority);
+  // The listing loads the code that the end of a lease needs, so that it is locked too.
+  (void)net::addresses();
+  ::mlockall(MCL_CURRENT | MCL_ONFAULT);
+}
+
+/// Sleeps until a message arrives or `end` has come. The timer sends SIGCONT, which also ends a SIGSTOP.
+void wait_for_message(int socket, timer_t timer, std::optional<GuardClock::time_point> end) {
+  const auto time_left = end ? std::max<Duration>(*end - GuardClock::now(), 1ms) : Duration(0);
+  const itimerspec times{{0, Duration(guard_retry_delay).count()}, {time_left / 1s, (time_left % 1s).count()}};
+  ::timer_settime(timer, 0, &times, nullptr);
+  pollfd input{socket, POLLIN, 0};
+  ::ppoll(&input, 1, end ? &times.it_value : nullptr, nullptr);
+}
+
+/// Reads all waiting messages. Returns false if the resource manager has closed the socket.
+bool receive_leases(GuardedLeases& leases) {
+  static char buffer[net::max_guard_message];
+  for (;;) {
+    const auto size = ::recv(STDIN_FILENO, buffer, sizeof buffer, MSG_DONTWAIT);
+    if (size <= 0) return size < 0 && (errno == EAGAIN || errno == EINTR);
+    for (const auto& lease : net::decode_guarded_leases({buffer, static_cast<std::size_t>(size)}))
+      leases.insert_or_assign(lease.resource, lease);
+  }
+}
+
+/// Removes the address if its lease has ended, or else makes the kernel end it. Returns whether nothing is left to do.
+bool enforce_lease(const net::GuardedLease& lease, bool is_locked, const std::vector<net::InterfaceAddress>& all) {
+  const auto found = std::ranges::find_if(all, [&](const net::InterfaceAddress& one) {
+    return one.created == lease.created && one.interface == lease.interface && one.ip == lease.ip;
+  });
+  // The address of an unmanaged resource has no lease.
+  if (found == all.end() || found->valid_lft == net::forever) return true;
+  const auto time_left = std::chrono::ceil<std::chrono::seconds>(lease.end - GuardClock::now()).count();
+  if (time_left <= 0) {
+    const auto removed = net::remove_address(*found, "");
+    return removed || removed.error().kind == ErrorKind::not_found;
+  }
+  auto shortened = *found;
+  shortened.valid_lft = static_cast<std::uint32_t>(time_left);
+  shortened.preferred_lft = std::min(shortened.preferred_lft, shortened.valid_lft);
+  return found->valid_lft <= shortened.valid_lft || (is_locked && net::extend_address(shortened, ""));
+}
+
+/// Enforces the leases that have ended, or all of them, and forgets those for which that has succeeded.
+void enforce_leases(const std::string& folder, GuardedLeases& leases, bool all_leases) {
+  constexpr std::size_t batch_size = 256;  // each lock is an open file
+  for (auto next = leases.begin(); next != leases.end();) {
+    std::vector<std::pair<GuardedLeases::iterator, std::optional<net::HeldLease>>> batch;
+    // Setting a lifetime would add an address that a stop has just removed, so it needs the lock. A removal must not
+    // wait for the lock, which a hung resource manager may hold.
+    for (; next != leases.end() && batch.size() < batch_size; ++next) {
+      if (next->second.end <= GuardClock::now())
+        batch.emplace_back(next, std::nullopt);
+      else if (all_leases)
+        batch.emplace_back(next, net::try_hold_lease(folder, next->first));
+    }
+    if (batch.empty()) return;
+    const auto addresses = net::addresses();
+    for (const auto& [lease, lock] : batch)
+      if (addresses && enforce_lease(lease->second, lock.has_value(), *addresses)) leases.erase(lease);
+  }
+}
+
+}  // namespace
+
+int run_lease_guard(const std::string& state_folder) {
+  sigevent resume{};
+  resume.sigev_notify = SIGEV_SIGNAL;
+  resume.sigev_signo = SIGCONT;
+  timer_t timer{};
+  if (::timer_create(CLOCK_MONOTONIC, &resume, &timer) != 0) return 1;
+  protect_guard();
+  if (::send(STDIN_FILENO, "", 1, MSG_NOSIGNAL) != 1) return 1;
+  GuardedLeases leases;
+  for (bool is_connected = true;;) {
+    is_connected = is_connected && receive_leases(leases);
+    enforce_leases(state_folder, leases, !is_connected);
+    if (!is_connected && leases.empty()) return 0;
+    std::optional<GuardClock::time_point> next;
+    for (const auto& [resource, lease] : leases) {
+      const auto now = GuardClock::now();
+      const auto due = is_connected && lease.end > now ? lease.end : now + guard_retry_delay;
+      next = std::min(next.value_or(due), due);
+    }
+    wait_for_message(is_connected ? STDIN_FILENO : -1, timer, next);
+  }
+}
+
+}  // namespace relevo::agents::ipaddr2

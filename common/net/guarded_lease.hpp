@@ -1,0 +1,36 @@
+// The messages from the resource manager to the lease guard, a process that removes an address when its lease ends.
+//
+// Every change of a lifetime in the kernel wakes all programs that watch addresses. While the guard runs, a renewal
+// therefore goes only to the guard, and the kernel's lifetime is a few seconds longer than the lease.
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "common/base/address.hpp"
+
+namespace relevo::net {
+
+/// With this option and the directory of the lease records, IPaddr2 runs as the lease guard. Its standard input is a
+/// SOCK_SEQPACKET socket, on which it sends one byte when it is ready. A new message format needs a new option.
+constexpr const char* lease_guard_option = "--lease-guard";
+/// The size limit of one message, in bytes.
+constexpr std::size_t max_guard_message = 64U << 10;
+
+/// The end of the lease of one address.
+struct GuardedLease {
+  std::string resource;
+  Address ip;
+  int interface = 0;          ///< index
+  std::uint32_t created = 0;  ///< as in InterfaceAddress; the lease does not apply after the address is added again
+  std::chrono::steady_clock::time_point end;
+};
+
+[[nodiscard]] std::string encode_guarded_leases(const std::vector<GuardedLease>& leases);
+/// Skips invalid lines.
+[[nodiscard]] std::vector<GuardedLease> decode_guarded_leases(std::string_view message);
+
+}  // namespace relevo::net

@@ -1,0 +1,123 @@
+// Decides whether a missing address is put back, and adds it as it was last seen.
+#include "resmgr/daemon/address_restorer.hpp"
+
+#include <algorithm>
+
+#include "common/net/links.hpp"
+#include "common/net/source_routes.hpp"
+
+namespace relevo::resmgr {
+namespace {
+
+/// One reconfiguration removes an address a few times. More removals than this count as a failure of the resource.
+constexpr std::size_t max_restorations = 30;
+constexpr Duration restoration_period = 10s;
+/// How long a restored address stays on an interface that has lost the host's own address.
+constexpr Duration own_address_wait = 5s;
+/// How long after a removal the host's own address is still made the primary one. DHCP can take that long.
+constexpr Duration reordering_period = 60s;
+
+}  // namespace
+
+void AddressRestorer::note_renewal(const std::string& resource, const net::InterfaceAddress& address, Instant end) {
+  auto& entry = entries_[resource];
+  entry.address = address;
+  entry.lease_end = end;
+  entry.must_be_secondary = entry.must_be_secondary || address.is_secondary;
+}
+
+void AddressRestorer::note_removals(const std::vector<net::AddressRemoval>& removals, Instant now) {
+  if (entries_.empty()) return;
+  for (const auto& removal : removals) {
+    const bool is_by_manager = net::is_network_manager(removal.sender);
+    if (is_by_manager && removal.sender != 0) last_reconfiguration_ = now;
+    for (auto& [resource, entry] : entries_)
+      if (entry.address.ip == removal.ip) entry.is_removed_by_manager = is_by_manager;
+  }
+}
+
+void AddressRestorer::keep_only(const std::vector<std::string>& resources) {
+  std::erase_if(entries_, [&](const auto& entry) { return !std::ranges::binary_search(resources, entry.first); });
+}
+
+AddressRestorer::Outcome AddressRestorer::restore(const std::string& resource, const net::LeaseRecord& record,
+                                                  Instant now) {
+  const auto found = entries_.find(resource);
+  if (found == entries_.end()) return Outcome::lost;
+  auto& entry = found->second;
+  if (!entry.missing_since) entry.missing_since = now;
+  // The kernel drops its reports in a burst, and the sender is then unknown.
+  if (!entry.is_removed_by_manager) entry.is_removed_by_manager = net::is_network_manager(0);
+  std::erase_if(entry.restorations, [&](Instant time) { return now - time > restoration_period; });
+  if (!*entry.is_removed_by_manager || entry.address.ip != record.ip || entry.address.prefix != record.prefix ||
+      now >= entry.lease_end || now - *entry.missing_since >= net::restoration_time ||
+      entry.restorations.size() >= max_restorations) {
+    entries_.erase(found);
+    return Outcome::lost;
+  }
+  // A manager can also delete the interface or disable IPv6 on it for a moment.
+  if (!add(entry, record, now)) return Outcome::try_again;
+  entry.restorations.push_back(now);
+  entry.missing_since.reset();
+  entry.is_removed_by_manager.reset();
+  return Outcome::restored;
+}
+
+bool AddressRestorer::complete(const std::string& resource, const net::LeaseRecord& record,
+                               const net::InterfaceAddress& address, const std::vector<net::InterfaceAddress>& all,
+                               Instant now) {
+  const auto found = entries_.find(resource);
+  if (found == entries_.end()) return false;
+  auto& entry = found->second;
+  entry.missing_since.reset();
+  const bool was_restored = !entry.restorations.empty() && now - entry.restorations.back() < restoration_period;
+  if (was_restored) net::reattach_routes(record_dir_, address.ip);
+  const auto is_own_neighbor = [&](const net::InterfaceAddress& other) {
+    return other.interface == address.interface && other.ip.family == address.ip.family && is_own(other);
+  };
+  if (std::ranges::any_of(all, is_own_neighbor)) {
+    entry.own_address_seen = now;
+  } else if (was_restored && entry.own_address_seen && now - *entry.own_address_seen > own_address_wait &&
+             entry.restorations.back() - *entry.own_address_seen < restoration_period) {
+    entries_.erase(found);
+    return net::remove_address(address, record.interface_name).has_value();
+  }
+  // If the host's own address was added again after this one, the kernel uses this one as the source of connections.
+  const auto is_own_behind_it = [&](const net::InterfaceAddress& other) {
+    return other.is_secondary && other.prefix == address.prefix &&
+           net::in_network(other.ip, address.ip, address.prefix) && is_own_neighbor(other);
+  };
+  if (!entry.must_be_secondary || address.is_secondary || now >= entry.lease_end || !last_reconfiguration_ ||
+      now - *last_reconfiguration_ > reordering_period || std::ranges::none_of(all, is_own_behind_it))
+    return false;
+  const auto link = net::find_link(record.interface_name);
+  if (!link || !net::promote_secondaries(*link)) return false;
+  if (const auto routes = net::source_routes()) net::detach_routes(record_dir_, address, *routes);
+  if (net::remove_address(address, link->name) && add(entry, record, now))
+    net::reattach_routes(record_dir_, address.ip);
+  return true;
+}
+
+bool AddressRestorer::is_own(const net::InterfaceAddress& address) const {
+  // A virtual IP that has just started has no entry yet, but a lifetime of a few seconds.
+  constexpr std::uint32_t min_lifetime = 10;
+  return address.valid_lft >= min_lifetime && !net::is_link_local(address.ip) &&
+         std::ranges::none_of(entries_, [&](const auto& one) { return one.second.address.ip == address.ip; });
+}
+
+bool AddressRestorer::add(Entry& entry, const net::LeaseRecord& record, Instant now) {
+  const auto link = net::find_link(record.interface_name);
+  if (!link) return false;
+  auto address = entry.address;
+  address.interface = link->index;
+  // The address was in use here a moment ago, and duplicate address detection would take a second.
+  address.no_dad = true;
+  address.valid_lft =
+      static_cast<std::uint32_t>(std::chrono::ceil<std::chrono::seconds>(entry.lease_end - now).count());
+  if (address.preferred_lft != 0) address.preferred_lft = address.valid_lft;
+  if (address.ip.family == Address::Family::v4) net::promote_secondaries(*link);
+  const auto added = net::add_address(address, link->name);
+  return added || added.error().kind == ErrorKind::exists;
+}
+
+}  // namespace relevo::resmgr

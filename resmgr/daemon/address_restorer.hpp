@@ -1,0 +1,59 @@
+// Puts back the virtual IPs that NetworkManager or systemd-networkd removes when it reconfigures an interface.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "common/base/time.hpp"
+#include "common/net/address_removals.hpp"
+#include "common/net/lease.hpp"
+
+namespace relevo::resmgr {
+
+/// Adds an address only while its lease runs, and only for the rest of that lease. No other node can have taken over
+/// in that time, unless it could also have done so while the address was there.
+/// The caller must hold the lease record of the resource, so that a stop cannot run at the same time.
+class AddressRestorer {
+ public:
+  enum class Outcome : std::uint8_t { restored, try_again, lost };
+
+  explicit AddressRestorer(std::string record_dir) : record_dir_(std::move(record_dir)) {}
+
+  /// Records that the resource has this address, and that its lease runs until `end`.
+  void note_renewal(const std::string& resource, const net::InterfaceAddress& address, Instant end);
+  /// Records who has removed the addresses.
+  void note_removals(const std::vector<net::AddressRemoval>& removals, Instant now);
+  /// Forgets all other resources. `resources` is sorted.
+  void keep_only(const std::vector<std::string>& resources);
+
+  /// Adds the missing address of the resource, if a network manager has removed it.
+  Outcome restore(const std::string& resource, const net::LeaseRecord& record, Instant now);
+  /// Completes a reconfiguration: gives a restored address its routes back, and makes the host's own address the
+  /// primary one again. If the host's own address does not return, the interface was deactivated, and the restored
+  /// address is removed. Returns whether it has removed the address or added it again. `all` lists the host's
+  /// addresses.
+  bool complete(const std::string& resource, const net::LeaseRecord& record, const net::InterfaceAddress& address,
+                const std::vector<net::InterfaceAddress>& all, Instant now);
+
+ private:
+  struct Entry {
+    net::InterfaceAddress address;
+    Instant lease_end;
+    std::optional<bool> is_removed_by_manager;
+    std::optional<Instant> missing_since;
+    std::vector<Instant> restorations;  ///< the recent ones
+    bool must_be_secondary = false;
+    std::optional<Instant> own_address_seen;  ///< when the interface last had an address of the host
+  };
+  [[nodiscard]] bool is_own(const net::InterfaceAddress& address) const;
+  static bool add(Entry& entry, const net::LeaseRecord& record, Instant now);
+
+  std::string record_dir_;
+  std::optional<Instant> last_reconfiguration_;  ///< when a manager last removed an IPv4 address
+  std::map<std::string, Entry> entries_;         ///< by resource
+};
+
+}  // namespace relevo::resmgr

@@ -1,0 +1,44 @@
+// The resource manager's end of the lease guard (common/net/guarded_lease.hpp).
+#pragma once
+
+#include <map>
+#include <mutex>
+#include <string>
+#include <vector>
+
+#include "common/io/fd.hpp"
+#include "common/net/addresses.hpp"
+#include "common/net/guarded_lease.hpp"
+
+namespace relevo::resmgr {
+
+/// Runs the guard process while this node has leased addresses, and sends it the renewals. It is thread-safe.
+class LeaseGuard {
+ public:
+  /// `agent` is the path of the built-in IPaddr2, and `record_dir` has its lease records.
+  LeaseGuard(std::string agent, std::string record_dir)
+      : agent_(std::move(agent)), record_dir_(std::move(record_dir)) {}
+
+  /// Sends the new ends of these leases, and starts the guard if necessary.
+  /// Returns false if no guard enforces them. The caller must then set the kernel's lifetimes to the leases.
+  bool renew(const std::vector<net::GuardedLease>& leases);
+  /// Returns whether the guard must remove this address. It must not be renewed, because another node may have it.
+  [[nodiscard]] bool has_expired(const std::string& resource, const net::InterfaceAddress& address) const;
+  /// Forgets the lease of a resource that is no longer managed.
+  void forget(const std::string& resource);
+  /// Forgets the leases of all other resources. The guard exits if none is left. `resources` is sorted.
+  void keep_only(const std::vector<std::string>& resources);
+
+ private:
+  void start();
+  void disconnect();
+
+  const std::string agent_, record_dir_;
+  mutable std::mutex mutex_;  ///< guards the members below
+  io::Fd socket_;
+  bool is_ready_ = false;
+  std::chrono::steady_clock::time_point next_start_;
+  std::map<std::string, net::GuardedLease> leases_;  ///< by resource
+};
+
+}  // namespace relevo::resmgr
