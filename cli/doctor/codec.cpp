@@ -19,6 +19,12 @@ struct nlohmann::adl_serializer<relevo::UserMessage> {
   }
 };
 
+namespace relevo {
+
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Firewall, kind, has_profile)
+
+}  // namespace relevo
+
 namespace relevo::takeover {
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Coverage, made, omitted, is_inconclusive)
@@ -36,6 +42,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ResourceFacts, is_complete, is_active, lacks_
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ServiceFacts, coverage, configuration_error, is_exact_test)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(FenceFacts, device, target, error)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(StorageProblem, check, resource, is_failure, evidence, remedy)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Denials, is_unreadable, count, last)
 // These members are required. encode_facts() adds the optional ones.
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(HostFacts, version, is_configured, is_running, starts_at_boot,
                                    is_arbiter_unreachable, config_error, daemon_error, record_error, free_bytes,
@@ -50,6 +57,8 @@ using namespace relevo::doctor;
 std::string encode_facts(const HostFacts& facts) {
   nlohmann::json encoded = facts;
   if (facts.storage) encoded["storage"] = *facts.storage;
+  if (facts.denials) encoded["denials"] = *facts.denials;
+  encoded["firewall"] = facts.firewall;
   if (facts.listeners) encoded["listeners"] = takeover::encode_listeners(*facts.listeners);
   for (const auto& [id, resource] : facts.resources) encoded["resources"][id]["service"] = resource.service;
   return resmgr::write_json(encoded);
@@ -64,6 +73,8 @@ HostFacts decode_facts(std::string_view text) {
     if (!parsed) return unreadable;
     auto facts = parsed->get<HostFacts>();
     if (parsed->contains("storage")) facts.storage = parsed->at("storage").get<std::vector<StorageProblem>>();
+    if (parsed->contains("denials")) facts.denials = parsed->at("denials").get<Denials>();
+    facts.firewall = parsed->value("firewall", Firewall{});
     facts.listeners = takeover::decode_listeners(resmgr::text_of(*parsed, "listeners"));
     for (auto& [id, resource] : facts.resources)
       if (const auto& one = parsed->at("resources").at(id); one.contains("service"))

@@ -12,6 +12,7 @@
 #include "cli/supervisor/membership_query.hpp"
 #include "cli/supervisor/running.hpp"
 #include "cli/supervisor/service_manager.hpp"
+#include "cli/support/firewall.hpp"
 #include "cli/support/process.hpp"
 #include "cli/support/stalls.hpp"
 #include "common/io/file.hpp"
@@ -19,6 +20,7 @@
 #include "common/message/codes/doctor.hpp"
 #include "resmgr/cib/notices.hpp"
 #include "resmgr/client/protocol.hpp"
+#include "resmgr/doctor/selinux.hpp"
 
 namespace relevo::cli::doctor {
 namespace {
@@ -168,6 +170,9 @@ HostFacts gather_facts(const io::Root& root, const HostList& hosts, const Select
                             ? storage_resources(*cib.document, cib.node.empty() ? hosts.local : cib.node)
                             : std::vector<StorageResource>();
   auto storage = std::async(std::launch::async, [&] { return gather_storage(to_check, deadline); });
+  auto denials = std::async(std::launch::async, [&] {
+    return wants("hosts") ? read_denials(local_host_view(), io::local_now().at) : Denials{};
+  });
 
   HostFacts facts;
   facts.version = RELEVO_VERSION;
@@ -177,6 +182,7 @@ HostFacts gather_facts(const io::Root& root, const HostList& hosts, const Select
   if (facts.is_running) facts.daemon_error = cib.error;
   facts.starts_at_boot = supervisor::ServiceManager::select(root)->is_enabled();
   gather_free_space(root, facts);
+  facts.firewall = local_firewall();
   const auto membership = facts.is_running ? gather_membership(root, facts) : nlohmann::json();
   if (wants("network"))
     gather_network(root, hosts, membership, facts);
@@ -186,6 +192,7 @@ HostFacts gather_facts(const io::Root& root, const HostList& hosts, const Select
   facts.resources = resources.get();
   facts.fences = fences.get();
   facts.storage = storage.get();
+  facts.denials = denials.get();
   if (!selection.record) return facts;
   const auto record = results_of(work, facts.resources);
   // The writes of the other hosts keep the cluster busy for a moment. A longer transition must not hide the results.

@@ -8,6 +8,9 @@ namespace relevo::doctor {
 
 void judge_hosts(const Hosts& hosts, Findings& out);
 void judge_network(const Hosts& hosts, Findings& out);
+/// Returns the remedy for a relevo-hostd that cannot be reached. If `host` has not reported its firewall, the command
+/// is for the firewall of another host.
+[[nodiscard]] UserMessage remedy_for_unreachable(const Hosts& hosts, const std::string& host, const UserMessage& error);
 void judge_takeover(const Hosts& hosts, Findings& out);
 /// Returns the resources for which a host could not make the takeover check with this ID.
 [[nodiscard]] std::vector<std::string> resources_not_checked(const Hosts& hosts, std::string_view id);

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "common/base/firewall.hpp"
 #include "common/message/message.hpp"
 #include "resmgr/takeover/checks.hpp"
 #include "resmgr/takeover/listeners.hpp"
@@ -77,6 +78,13 @@ struct StorageProblem {
   UserMessage evidence, remedy;
 };
 
+/// The accesses that SELinux has denied to the cluster.
+struct Denials {
+  bool is_unreadable = false;  ///< SELinux is enabled, but the log could not be read
+  std::uint64_t count = 0;
+  std::string last{};  ///< the program, the permissions and the target of the latest one
+};
+
 /// Everything that one host reports.
 struct HostFacts {
   UserMessage error;  ///< why the host did not report; the other members are then empty
@@ -91,6 +99,8 @@ struct HostFacts {
   std::vector<FenceFacts> fences;
   std::optional<std::vector<StorageProblem>> storage;  ///< an earlier release does not report it
   std::optional<takeover::Listeners> listeners;        ///< the same
+  std::optional<Denials> denials;                      ///< the same
+  Firewall firewall;
 };
 
 /// The facts by host name.

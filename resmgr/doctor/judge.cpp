@@ -24,6 +24,7 @@ constexpr Check all_checks[] = {
     {"hosts.disk", msg::doctor::pass_disk},
     {"hosts.boot", msg::doctor::pass_boot},
     {"hosts.stalls", msg::doctor::pass_stalls},
+    {"hosts.selinux", msg::doctor::pass_selinux},
     {"network.ports", msg::doctor::pass_ports},
     {"network.icmp", msg::doctor::pass_icmp},
     {"network.mtu", msg::doctor::pass_mtu},
@@ -115,7 +116,8 @@ Findings judge(const Input& input, std::string_view only) {
     if (host.error.empty())
       reporting.emplace(name, host);
     else
-      problems.push_back({"hosts.reachable", Grade::fail, name, "", host.error, msg::doctor::fix_unreachable()});
+      problems.push_back({"hosts.reachable", Grade::fail, name, "", host.error,
+                          remedy_for_unreachable(input.hosts, name, host.error)});
   }
   judge_hosts(reporting, problems);
   judge_network(reporting, problems);

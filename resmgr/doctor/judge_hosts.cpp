@@ -40,6 +40,13 @@ void judge_hosts(const Hosts& hosts, Findings& out) {
       add("hosts.boot", Grade::warn, text::not_enabled(), text::fix_boot());
     if (host.longest_stall_ms > host.link_timeout_ms / 2)
       add("hosts.stalls", Grade::warn, text::stalled(host.longest_stall_ms, host.link_timeout_ms), text::fix_stalls());
+    if (!host.denials)
+      add("hosts.selinux", Grade::warn, text::not_checked_on(name), text::fix_version());
+    else if (host.denials->is_unreadable)
+      add("hosts.selinux", Grade::warn, text::denials_unreadable(), text::fix_denials());
+    else if (host.denials->count != 0)
+      add("hosts.selinux", Grade::warn, text::denials_found(host.denials->count, host.denials->last),
+          text::fix_denials());
   }
 }
 

@@ -1,11 +1,20 @@
 // The checks of the area `network`.
 #include <algorithm>
 
+#include "common/base/text.hpp"
 #include "common/message/codes/doctor.hpp"
+#include "common/message/codes/firewall.hpp"
+#include "common/message/codes/hostd.hpp"
 #include "resmgr/doctor/areas.hpp"
 
 namespace relevo::doctor {
 namespace {
+
+UserMessage with_firewall_command(const UserMessage& remedy, const std::string& host, const Firewall& firewall,
+                                  ListeningPort port) {
+  const auto command = firewall_command(firewall, port);
+  return command.empty() ? remedy : msg::firewall::run_on_host(remedy, host, command);
+}
 
 void judge_paths(const Hosts& hosts, const std::string& name, std::size_t number, Findings& out) {
   namespace text = msg::doctor;
@@ -17,8 +26,13 @@ void judge_paths(const Hosts& hosts, const std::string& name, std::size_t number
   for (const auto& [peer, path] : link.paths) {
     const auto other = hosts.find(peer);
     if (other == hosts.end()) continue;  // hosts.reachable has reported it
-    if (path.udp == Probe::failed)
-      add("network.ports", Grade::fail, text::udp_blocked(number, peer, link.port), text::fix_udp(link.port));
+    if (path.udp == Probe::failed) {
+      // A link is down if either end drops its packets.
+      auto remedy = text::fix_udp(link.port);
+      for (const auto& end : {name, peer})
+        remedy = with_firewall_command(remedy, end, hosts.at(end).firewall, {link.port, true});
+      add("network.ports", Grade::fail, text::udp_blocked(number, peer, link.port), remedy);
+    }
     if (path.udp == Probe::untested)
       add("network.ports", Grade::warn, text::path_untested(number, peer), text::fix_stopped());
     if (path.icmp != Probe::passed)
@@ -36,6 +50,16 @@ void judge_paths(const Hosts& hosts, const std::string& name, std::size_t number
 
 }  // namespace
 
+UserMessage remedy_for_unreachable(const Hosts& hosts, const std::string& host, const UserMessage& error) {
+  const auto port = parse_uint(error.find(msg::hostd::connect_failed).argument("port").text());
+  if (!port) return msg::doctor::fix_unreachable();
+  auto firewall = hosts.at(host).firewall;
+  if (!hosts.at(host).error.empty())
+    for (const auto& [name, other] : hosts)
+      if (other.firewall.kind != Firewall::Kind::none) firewall = other.firewall;
+  return with_firewall_command(msg::doctor::fix_unreachable(), host, firewall, {*port, false});
+}
+
 void judge_network(const Hosts& hosts, Findings& out) {
   namespace text = msg::doctor;
   for (const auto& [name, host] : hosts) {
@@ -44,7 +68,7 @@ void judge_network(const Hosts& hosts, Findings& out) {
     };
     for (const auto& [peer, facts] : host.peers)
       if (!facts.error.empty() && hosts.contains(peer))
-        add("network.ports", Grade::fail, facts.error, text::fix_unreachable());
+        add("network.ports", Grade::fail, facts.error, remedy_for_unreachable(hosts, peer, facts.error));
     if (host.is_arbiter_unreachable)
       add("network.ports", Grade::fail, text::arbiter_unreachable(), text::fix_arbiter());
     std::map<std::string, std::size_t> first_link;

@@ -7,6 +7,7 @@
 #include "cli/hostd/protocol/wire.hpp"
 #include "cli/hostd/settings/settings.hpp"
 #include "cli/support/exit_codes.hpp"
+#include "cli/support/firewall.hpp"
 #include "cli/support/interrupt.hpp"
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
@@ -89,6 +90,7 @@ int run_on_hosts(const io::Root& root, const std::string& verb, const std::vecto
 int print_errors(const Error& error) {
   for (const auto& line : split(error.message, '\n'))
     if (!line.empty()) (void)print_error({verbatim(line), error.kind});
+  if (const auto hint = firewall_hint(error.reason); !hint.empty()) fmt::print(stderr, "Hint: {}\n", hint);
   return exit_code_of(error.kind);
 }
 

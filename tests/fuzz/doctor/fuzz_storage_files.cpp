@@ -1,6 +1,7 @@
-// Uses any bytes as the content of every file and the output of every tool that the storage checks read.
+// Uses any bytes as the content of every file and the output of every tool that the storage and SELinux checks read.
 #include <cstdlib>
 
+#include "resmgr/doctor/selinux.hpp"
 #include "resmgr/doctor/storage.hpp"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size);
@@ -20,5 +21,6 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     for (const auto& problem : check_storage(host, resource))
       if (!checks_of(resource).contains(problem.check) || problem.remedy.empty()) std::abort();
   }
+  if (read_denials(host, {}).count > size) std::abort();
   return 0;
 }
