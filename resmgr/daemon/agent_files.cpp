@@ -31,7 +31,8 @@ bool is_plain_name(const std::string& name) {
 }  // namespace
 
 std::vector<std::string> default_ocf_folders() {
-  return {io::installation().agents + "/resource.d", "/usr/lib/ocf/resource.d"};
+  return {io::installation().agents + "/resource.d", "/usr/lib/ocf/resource.d",
+          io::installation().agents + "/fallback/resource.d"};
 }
 
 UserMessage why_not_executed(const std::string& path, const UserMessage& system_words) {

@@ -36,8 +36,11 @@ using Names = std::set<std::string>;
 
 constexpr const char* agent_search_path = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
-/// Returns the OCF root directories in search order: Relevo's first, then the system's.
-std::vector<std::string> ocf_roots() { return {io::installation().agents, "/usr/lib/ocf"}; }
+/// Returns the OCF root directories in search order: Relevo's, the system's, and Relevo's for agents that the system
+/// lacks.
+std::vector<std::string> ocf_roots() {
+  return {io::installation().agents, "/usr/lib/ocf", io::installation().agents + "/fallback"};
+}
 
 /// Returns the executable files in a directory, or its accessible subdirectories if `directories` is set. Names that
 /// begin with a dot are skipped, because they are helper files of the agents.
