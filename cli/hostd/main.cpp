@@ -3,6 +3,7 @@
 // the helper.
 #include <fcntl.h>
 #include <grp.h>
+#include <malloc.h>
 #include <pwd.h>
 #include <sodium.h>
 #include <sys/prctl.h>
@@ -66,6 +67,13 @@ Status drop_privileges(const passwd& user) {
   return {};
 }
 
+/// glibc keeps freed memory for the process. This daemon frees much after its start and after a large request, and is
+/// then idle for a long time.
+io::Steady trim_heap_periodically(io::Loop& loop) {
+  loop.post([] { ::malloc_trim(0); });
+  return {loop, std::chrono::seconds(30), [] { ::malloc_trim(0); }};
+}
+
 hostd::DaemonServices daemon_services_of(io::Loop& loop, const io::Root& root, hostd::Host& host) {
   return {loop,
           root,
@@ -88,6 +96,7 @@ hostd::DaemonServices daemon_services_of(io::Loop& loop, const io::Root& root, h
 int run_network_process(const hostd::HostSettings& settings) {
   ::umask(077);
   io::Loop loop;
+  const auto heap_trimmer = trim_heap_periodically(loop);
   io::ServiceNotifier notifier(loop);
   auto host = hostd::Host::make(loop, settings);
   if (!host) return log_failure(host.error());
@@ -138,6 +147,7 @@ int run_network_child(pid_t helper, const io::Fd& helper_ready, const hostd::Hos
 int run_helper_unit(const io::Root& root, const passwd& user) {
   ::umask(022);
   io::Loop loop;
+  const auto heap_trimmer = trim_heap_periodically(loop);
   io::ServiceNotifier notifier(loop);
   io::Timer retry_timer(loop);
   hostd::Helper helper(loop, root, user.pw_uid);
@@ -164,6 +174,7 @@ int run_helper_unit(const io::Root& root, const passwd& user) {
 int run_helper_parent(const io::Root& root, const passwd& user, pid_t network_pid, io::Fd ready_pipe) {
   ::umask(022);
   io::Loop loop;
+  const auto heap_trimmer = trim_heap_periodically(loop);
   hostd::Helper helper(loop, root, user.pw_uid);
   int code = 0;
   const auto end = [&](int exit) {
@@ -240,7 +251,7 @@ int main(int argc, char** argv) {
   options.text("--listen", "ADDRESS", "Listen on this IP address (default: from hostd.conf, or all addresses)", listen);
   options.port("--port", "Listen on this TCP port (default: from hostd.conf, or 2224)", port);
   options.version(relevo::version_line("relevo-hostd"));
-  options.flag("--key", "Print the key fingerprint that 'pcs host auth' shows for this host, and exit", print_key);
+  options.flag("--key", "Print the key fingerprint that 'relevo host auth' shows for this host, and exit", print_key);
   options.choice("--half", "", {"helper", "network"}, process);  // for the systemd units
   options.text("--account", "USER", "", account);                // for verify_account(), as are the next two
   options.flag("--password", "", with_password);

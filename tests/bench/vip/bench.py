@@ -19,8 +19,8 @@ TURNS = int(os.environ.get("RELEVO_BENCH_TURNS", "5"))
 IDLE_SECONDS = 60
 ADVERT = os.environ.get("RELEVO_BENCH_ADVERT", "0.1")
 GAPS = ("power_loss", "stop", "check")
-NAMES = [f"vip.gap.{gap}" for gap in GAPS] + ["vip.memory", "vip.cpu.idle", "vip.wakeups.idle"]
-UNITS = {"vip.memory": "MiB", "vip.cpu.idle": "%", "vip.wakeups.idle": "1/s"}
+NAMES = [f"vip.gap.{gap}" for gap in GAPS] + ["vip.memory", "vip.memory.failover", "vip.cpu.idle", "vip.wakeups.idle"]
+UNITS = {"vip.memory": "MiB", "vip.memory.failover": "MiB", "vip.cpu.idle": "%", "vip.wakeups.idle": "1/s"}
 CONF = """global_defs {{
   vrrp_version 3
   script_user root
@@ -47,7 +47,7 @@ vrrp_instance SHARED {{
 
 class Keepalived:
     """Started and ended as its service does it."""
-    programs = ("keepalived",)
+    programs = failover_programs = ("keepalived",)
 
     def start_all(self, lab):
         for node in lab.nodes():
@@ -61,7 +61,9 @@ class Keepalived:
 
 
 class Ours:
-    programs = ("relevo-membershipd", "relevo-resmgrd", "relevo-hostd", "relevo", "tracker")
+    # A failover needs neither relevo-hostd nor the supervisor, which systemd replaces.
+    failover_programs = ("relevo-membershipd", "relevo-resmgrd", "tracker", "IPaddr2")
+    programs = (*failover_programs, "relevo-hostd", "relevo")
 
     def start_all(self, lab):
         files = [f"{node}=/tmp/{node}.conf" for node in lab.nodes()]
@@ -117,6 +119,8 @@ def measure_side(side, product, series):
         home()
         if "vip.memory" in series:
             series["vip.memory"].add(side, proportional_memory(lab, "nodo2", product.programs))
+        if "vip.memory.failover" in series:
+            series["vip.memory.failover"].add(side, proportional_memory(lab, "nodo2", product.failover_programs))
         if "vip.cpu.idle" in series or "vip.wakeups.idle" in series:
             before = spent(lab, "nodo2", product.programs)
             time.sleep(IDLE_SECONDS)
