@@ -9,7 +9,7 @@ relevo_program(relevo SOURCES main.cpp DEPS relevo_cli_commands_api relevo_cli_c
 
 # The one list of these names: the program reads it, too.
 set(RELEVO_FIELD_NAMES
-  pcs crm sbd
+  pcs pcsd crm sbd
   crm_mon crm_verify crm_simulate cibadmin crm_diff crm_resource crm_node crm_attribute crm_master crm_standby crm_failcount crm_ticket
   crm_report crm_rule crm_shadow crm_error crmadmin stonith_admin attrd_updater iso8601 cibsecret
   pacemakerd pacemaker-based pacemaker-controld pacemaker-fenced pacemaker-schedulerd

@@ -75,19 +75,19 @@ Args with_word(const std::string& word, const Args& args) {
 /// Runs `relevo cluster` or `pcs cluster`, whose subcommands are in three tables.
 int run_cluster(const Args& all_args, bool is_pcs) {
   const auto args = without_ignored_options(all_args);
-  if (pcs::implements(with_word("cluster", args))) return pcs::run(with_word("cluster", args));
+  if (pcs::implements(with_word("cluster", args))) return pcs::run(with_word("cluster", args), is_pcs);
   auto table = cluster::commands(is_pcs);
   for (auto& command : hosts::cluster_commands()) table.push_back(std::move(command));
   return run_command("relevo cluster", table, args);
 }
 
-int run_pcs(const Args& args) {
+int run_pcs(const Args& args, bool is_pcs = false) {
   // `status pcsd` queries each host. Without relevo-hostd, it reports the membership instead.
   const bool asks_hosts = args.size() > 1 && args[0] == "status" && args[1] == "pcsd" &&
                           io::file_exists(io::find_root("").hostd_socket()) &&
                           !select_options(args, {}, {"--root"}).has("--root");
   return asks_hosts ? hosts::pcsd_main(with_word("status", without_ignored_options({args.begin() + 2, args.end()})))
-                    : pcs::run(args);
+                    : pcs::run(args, is_pcs);
 }
 
 /// `quorum status` is an alias of corosync-quorumtool, and accepts all of its options.
@@ -105,7 +105,7 @@ int dispatch_pcs(const Args& args) {
   if (args[0] == "cluster") return run_cluster(rest, true);
   if (args[0] == "host") return hosts::host_main(without_ignored_options(rest));
   if (args[0] == "pcsd") return hosts::pcsd_main(without_ignored_options(rest));
-  if (args[0] != "quorum") return run_pcs(args);
+  if (args[0] != "quorum") return run_pcs(args, true);
   const bool has_subcommand = !rest.empty() && (!rest[0].starts_with("--") || rest[0] == "--help");
   return run_quorum(without_ignored_options(has_subcommand ? rest : with_word("config", rest)));
 }
@@ -114,13 +114,17 @@ int run_as_pcs(const Args& args) {
   // A final `help` asks for help, so it must stay the last word.
   const auto ordered = !args.empty() && args.back() == "help" ? args : pcs::with_command_first(args);
   const int code = dispatch_pcs(ordered);
-  // On a file, every failure of these commands has the exit code of pcs.
+  if (ordered.empty() || (ordered[0] != "cluster" && ordered[0] != "quorum")) return code;
+  // These are relevo commands, which have more exit codes than pcs. On a file, every failure has the code of pcs.
   const bool uses_file = !select_options(args, {}, {"-f", "--corosync_conf"}).options.empty();
-  return uses_file && (ordered[0] == "cluster" || ordered[0] == "quorum") ? std::min(code, exit_failed) : code;
+  const bool has_own_codes = std::ranges::count(args, "pcsd-status") + std::ranges::count(args, "--json") != 0;
+  const bool is_refusal = (code == exit_usage || code == exit_not_running) && !has_own_codes;
+  return uses_file || is_refusal ? std::min(code, exit_failed) : code;
 }
 
 int run_as(const std::string& name, const Args& args) {
   if (name == "pcs") return run_as_pcs(args);
+  if (name == "pcsd") return pcs::run_pcsd(args);
   if (name == "crm") return crmsh::run(args);
   if (name == "sbd") return sbd_tool::run(args);
   if (name == "cibsecret") return secret::run_cibsecret(args);

@@ -15,6 +15,7 @@
 #include "cli/hostd/client/client.hpp"
 #include "cli/hostd/protocol/stored_message.hpp"
 #include "cli/supervisor/destroy.hpp"
+#include "cli/supervisor/ring.hpp"
 #include "cli/supervisor/service_manager.hpp"
 #include "cli/supervisor/stop.hpp"
 #include "cli/support/exit_codes.hpp"
@@ -24,6 +25,7 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/hosts.hpp"
+#include "common/message/codes/pcs.hpp"
 #include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::cluster_admin {
@@ -128,6 +130,10 @@ int control_this_node(const NodeRequest& request) {
   const auto root = io::find_root(request.root);
   switch (request.action) {
     case NodeAction::start:
+      if (request.is_pcs && supervisor::resmgr_answers(root) && supervisor::ask_ring_summary(root, 5s)) {
+        say("The cluster is already running on this node");
+        return exit_ok;
+      }
       return start_local_node(
           {request.root, request.wait_s == 0 ? StartRequest().wait_s : request.wait_s, request.no_wait});
     case NodeAction::stop:
@@ -139,6 +145,9 @@ int control_this_node(const NodeRequest& request) {
       if (!request.force && ::isatty(STDIN_FILENO) == 1 && stop_costs_quorum(request.root)) return refuse_quorum_loss();
       return supervisor::destroy_local_node(root);
     case NodeAction::status:
+      // Ansible takes any text on standard output for the status of a running cluster.
+      if (request.is_pcs && !request.json && !supervisor::resmgr_answers(root))
+        return print_error(Error(msg::pcs::stopped_cluster_status()));
       return print_local_status(root, request.json);
     case NodeAction::enable:
     case NodeAction::disable:

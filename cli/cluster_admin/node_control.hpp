@@ -22,6 +22,7 @@ struct NodeRequest {
   bool if_running = false;   ///< on this node, a stop succeeds if the cluster is already stopped
   bool no_wait = false;      ///< on this node, a start does not wait for the daemons
   bool json = false;         ///< on this node, the status is printed as JSON
+  bool is_pcs = false;  ///< on this node, a start succeeds if the cluster runs, and the status fails if it does not
 };
 
 /// Performs the action and prints the result. relevo-hostd acts on other nodes. Returns the exit code.

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "cli/session/session.hpp"
+#include "cli/supervisor/preflight.hpp"
 #include "cli/supervisor/ring.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
@@ -36,7 +37,14 @@ std::string nodes_text(const status::ClusterView& cluster, const cib::Document& 
 /// Prints the nodes as the membership daemon sees them.
 Status print_corosync_nodes(const session::CibSource& source) {
   if (auto ok = session::need_live(source); !ok) return ok;
-  const auto ring = supervisor::ask_ring_summary(io::find_root(source.root), std::chrono::seconds(5));
+  const auto root = io::find_root(source.root);
+  auto ring = supervisor::ask_ring_summary(root, std::chrono::seconds(5));
+  // As in pcs, a stopped node lists every configured node as offline.
+  if (!ring && ring.error().kind == ErrorKind::not_connected)
+    if (const auto config = supervisor::check_config(root)) {
+      ring = supervisor::RingSummary{};
+      for (const auto& node : config->nodes) ring->missing.push_back(node.name);
+    }
   if (!ring) return pass(ring.error());
   const auto line = [](const char* title, const std::vector<std::string>& names) {
     fmt::print(" {}:{}{}\n", title, names.empty() ? "" : " ", join(names, " "));

@@ -82,8 +82,9 @@ EditResult update_defaults(const EditContext& context, DefaultsKind kind, const 
   Draft draft(context.document);
   const auto sets = sets_of(draft, kind);
   if (sets.size() > 1) {
-    change.add_error(msg::edit::several_defaults_sets(
-        kind == DefaultsKind::operations ? "pcs resource op defaults set update" : "pcs resource defaults set update"));
+    change.add_error(msg::edit::several_defaults_sets(kind == DefaultsKind::operations
+                                                          ? "relevo resource op defaults set update"
+                                                          : "relevo resource defaults set update"));
     return change;
   }
   check_defaults(kind, values, change);

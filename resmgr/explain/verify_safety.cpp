@@ -79,7 +79,7 @@ std::vector<UserMessage> safety_warnings(const cib::Document& document,
   const auto votes = membership ? membership->votes : member_node_count(document);
   if (votes >= 3 && cib::text_option(document, "no-quorum-policy") == "ignore")
     warnings.push_back(
-        msg::verify::quorum_ignored(votes, legacy ? "relevo vip repair" : "pcs property set no-quorum-policy=stop"));
+        msg::verify::quorum_ignored(votes, legacy ? "relevo vip repair" : "relevo property set no-quorum-policy=stop"));
   if (membership && membership->failure_grace < default_failure_grace && cib::bool_option(document, "stonith-enabled"))
     warnings.push_back(
         msg::verify::fencing_with_fast_timers(to_ms(membership->failure_grace), to_ms(default_failure_grace)));

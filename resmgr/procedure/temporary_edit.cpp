@@ -156,11 +156,11 @@ Error TemporaryEdit::with_remaining_settings(const Error& cause, bool is_certain
   std::vector<std::string> commands;
   for (const auto& [resource, previous] : roles_) {
     settings.push_back(msg::procedure::temporary_role(resource));
-    commands.push_back(fmt::format("pcs resource meta {} target-role={}", resource, previous.value_or("")));
+    commands.push_back(fmt::format("relevo resource meta {} target-role={}", resource, previous.value_or("")));
   }
   for (const auto& constraint : added_) {
     settings.push_back(msg::procedure::temporary_constraint(constraint.id));
-    commands.push_back("pcs constraint delete " + constraint.id);
+    commands.push_back("relevo constraint delete " + constraint.id);
   }
   if (settings.empty()) return cause;
   const auto message = is_certain ? msg::procedure::remains : msg::procedure::may_remain;

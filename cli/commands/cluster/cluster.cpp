@@ -8,11 +8,11 @@
 
 namespace relevo::cli::cluster {
 
-CommandTable commands(bool accepts_stopped_node) {
+CommandTable commands(bool is_pcs) {
   using enum cluster_admin::NodeAction;
-  const auto control = [accepts_stopped_node](cluster_admin::NodeAction action) -> CommandFunction {
+  const auto control = [is_pcs](cluster_admin::NodeAction action) -> CommandFunction {
     return [=](const auto& args) {
-      return cluster_admin::control_nodes({.action = action, .if_running = accepts_stopped_node}, args);
+      return cluster_admin::control_nodes({.action = action, .if_running = is_pcs, .is_pcs = is_pcs}, args);
     };
   };
   return {

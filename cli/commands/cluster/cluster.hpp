@@ -9,8 +9,8 @@
 namespace relevo::cli::cluster {
 
 /// Returns the subcommands of `relevo cluster` that this module implements, such as start, stop and key.
-/// With `accepts_stopped_node`, `stop` succeeds on a node that has stopped already, as scripts for pcs expect.
-[[nodiscard]] CommandTable commands(bool accepts_stopped_node = false);
+/// With `is_pcs`, `start`, `stop` and `status` treat a node that runs or is stopped as scripts for pcs expect.
+[[nodiscard]] CommandTable commands(bool is_pcs = false);
 /// Everything after `relevo keygen`.
 int keygen(const std::vector<std::string>& args);
 /// Everything after `corosync-keygen`: the options and lines of that program.

@@ -85,7 +85,7 @@ const std::map<std::string, std::string>& unsupported_commands() {
                                                         {"cluster run", "ssh"},
                                                         {"configure assist", "crm configure edit"},
                                                         {"configure graph", "crm_simulate --save-dotfile"},
-                                                        {"configure rsctest", "pcs resource debug-start"},
+                                                        {"configure rsctest", "relevo resource debug-start"},
                                                         {"configure user", "crm configure acl_target"},
                                                         {"corosync add-node", "relevo cluster node add"},
                                                         {"corosync del-node", "relevo cluster node remove"},
@@ -93,7 +93,7 @@ const std::map<std::string, std::string>& unsupported_commands() {
                                                         {"corosync log", "journalctl -u relevo-membershipd"},
                                                         {"corosync pull", "crm corosync reload"},
                                                         {"corosync push", "crm corosync reload"},
-                                                        {"maintenance action", "pcs resource debug-start"},
+                                                        {"maintenance action", "relevo resource debug-start"},
                                                         {"resource secret", "relevo secret"}};
   return table;
 }

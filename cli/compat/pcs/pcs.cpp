@@ -13,14 +13,18 @@
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/option_check.hpp"
 #include "cli/session/user_file.hpp"
+#include "cli/support/output.hpp"
 #include "cli/support/selected_options.hpp"
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/client.hpp"
 #include "common/message/codes/pcs.hpp"
 #include "common/xml/tree.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
+
+using Words = std::vector<std::string>;
 
 /// The words before the wish for help; nothing when there is no such wish.
 std::optional<std::vector<std::string>> asks_for_help(const std::vector<std::string>& args) {
@@ -41,10 +45,19 @@ Status create_missing_cib_file(const Route& route, const Arguments& arguments) {
   return session::write_user_file(arguments.file, empty.text(), 0600);
 }
 
-int run_route(const Route& route, Arguments arguments) {
+/// Returns the error with which pcs fails on a stopped node, followed by the cause.
+Error in_words_of_pcs(const Words& command, const Error& error) {
+  if (error.reason.find(msg::client::cluster_not_running).empty()) return error;
+  if (command == Words{"status", "cluster"}) return Error(msg::pcs::stopped_cluster_status());
+  const bool shows_status = !command.empty() && (command[0] == "status" || command[0] == "config");
+  return Error(shows_status ? msg::pcs::stopped_status(error.reason) : msg::pcs::stopped_cib(error.reason));
+}
+
+int run_route(const Route& route, Arguments arguments, bool is_called_as_pcs) {
   const auto operands = arguments.words.begin() + static_cast<std::ptrdiff_t>(route.length);
   arguments.command.assign(arguments.words.begin(), operands);
   arguments.words.erase(arguments.words.begin(), operands);
+  const auto command = arguments.command;
   auto done = check_options(route, arguments);
   if (done) done = create_missing_cib_file(route, arguments);
   if (!done) return report_failure(done.error());
@@ -56,7 +69,7 @@ int run_route(const Route& route, Arguments arguments) {
     done = unknown_subcommand(join(arguments.command, " "), arguments.take());
   else
     done = unknown_subcommand("", route.command->name);
-  return done ? 0 : report_failure(done.error());
+  return done ? 0 : report_failure(is_called_as_pcs ? in_words_of_pcs(command, done.error()) : done.error());
 }
 
 }  // namespace
@@ -96,7 +109,18 @@ std::vector<std::string> with_command_first(const std::vector<std::string>& args
   return ordered;
 }
 
-int run(const std::vector<std::string>& args) {
+int run_pcsd(const std::vector<std::string>& args) {
+  if (args == Words{"--help"} || args == Words{"-h"}) {
+    fmt::print("pcsd: print the version of pcs that Relevo is compatible with\n\nUsage: pcsd --version [--full]\n\n"
+               "With --full, also print the capabilities. relevo-hostd replaces the pcsd daemon.\n");
+    return 0;
+  }
+  if (args != Words{"--version"} && args != Words{"--version", "--full"} && args != Words{"--full", "--version"})
+    return report_failure(Error(msg::pcs::pcsd_usage()));
+  return run(args);
+}
+
+int run(const std::vector<std::string>& args, bool is_called_as_pcs) {
   if (const auto words = asks_for_help(args)) {
     fmt::print("{}", help_text(*words));
     return 0;
@@ -121,7 +145,9 @@ int run(const std::vector<std::string>& args) {
   // Every program of the cluster works on the file that CIB_file names.
   arguments->file = session::selected_file(arguments->file);
   const auto route = find_route(arguments->words);
-  return run_route(route, std::move(*arguments));
+  // Playbooks edit this file while the cluster is stopped.
+  if (arguments->file == "/var/lib/pacemaker/cib/cib.xml") print_warning(msg::pcs::pacemaker_cib_file(arguments->file));
+  return run_route(route, std::move(*arguments), is_called_as_pcs);
 }
 
 }  // namespace relevo::cli::pcs

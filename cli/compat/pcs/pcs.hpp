@@ -8,7 +8,11 @@ namespace relevo::cli::pcs {
 
 /// Runs one command. `args` exclude the program's name: {"resource", "create", ...}.
 /// Returns the exit code: 0 done, 1 refused or failed (the reason is on standard error).
-int run(const std::vector<std::string>& args);
+/// With `is_called_as_pcs`, the error on a stopped node begins with the words of pcs, which scripts match.
+int run(const std::vector<std::string>& args, bool is_called_as_pcs = false);
+
+/// Runs the program `pcsd`, which playbooks call for its version and capabilities.
+int run_pcsd(const std::vector<std::string>& args);
 
 /// Returns the first words of the commands in the table, including the hidden ones.
 [[nodiscard]] std::vector<std::string> verbs();

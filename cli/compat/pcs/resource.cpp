@@ -168,7 +168,7 @@ CommandTable resource_table() {
        "--monitor also enables or disables their monitor operations."},
       {"resource restart", "RESOURCE [NODE] [--wait=SECONDS]", "--wait", resource_restart,
        "Stop a resource and start it again. For a clone, name a node to restart only the instance on that node.",
-       without_preview(msg::pcs::effect_restart, "pcs resource disable RESOURCE --plan")},
+       without_preview(msg::pcs::effect_restart, "relevo resource disable RESOURCE --plan")},
       {"resource move", "RESOURCE [NODE]", "--promoted --wait --strict --node", move_resource,
        "Move a resource to another node, without leaving a constraint behind.\n"
        "The resource may move back if its stickiness is too low. --strict refuses a move that affects other "

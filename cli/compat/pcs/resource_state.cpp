@@ -189,6 +189,8 @@ int resource_debug(Arguments arguments) {
   auto ok = need_live(arguments);
   if (ok && action == actions.end()) ok = unknown_subcommand("resource", verb);
   if (ok && arguments.words.size() != 1) ok = usage_error("resource " + verb);
+  // The exit code of crm_resource for a stopped cluster would look like a result of the agent.
+  if (const auto cluster = session::connect_to_cluster(arguments.root); ok && !cluster) ok = pass(cluster.error());
   if (ok)
     return resource_admin::run_agent({.target = {.resource = arguments.words.front(), .root = arguments.root},
                                       .action = action->second,

@@ -60,7 +60,7 @@ Status show_sbd(const Arguments& arguments) {
   const auto& verb = arguments.verb();
   if (!arguments.empty()) return usage_error("stonith sbd " + verb);
   if (!sbd_admin::is_enabled(root)) {
-    say("SBD is not in use. To enable it, run 'pcs stonith sbd enable'.");
+    say("SBD is not in use. To enable it, run 'relevo stonith sbd enable'.");
     return {};
   }
   const auto cluster = sbd_admin::read_cluster(root);

@@ -97,8 +97,10 @@ Status select_devices(std::vector<std::string>& devices) {
 Status execute(Request& request) {
   const auto& verb = request.words.front();
   if (verb == "watch") return fail(msg::sbd_command::watch_unsupported());
-  if (verb == "query-watchdog") return fail(msg::sbd_command::use_other_command(verb, "pcs stonith sbd watchdog list"));
-  if (verb == "test-watchdog") return fail(msg::sbd_command::use_other_command(verb, "pcs stonith sbd watchdog test"));
+  if (verb == "query-watchdog")
+    return fail(msg::sbd_command::use_other_command(verb, "relevo stonith sbd watchdog list"));
+  if (verb == "test-watchdog")
+    return fail(msg::sbd_command::use_other_command(verb, "relevo stonith sbd watchdog test"));
   if (auto selected = select_devices(request.devices); !selected) return selected;
   const auto operands = request.words.size() - 1;
   if (verb == "create" && operands == 0) return create(request);

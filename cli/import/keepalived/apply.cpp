@@ -319,7 +319,7 @@ int apply_import(session::Session& session, ImportPlan plan, const ImportOptions
         join(stopped, ", "));
   if (is_first && !settings.as_json)
     say("Warning: if the nodes lose contact, both sides hold the virtual IP (split-brain), as with keepalived. To run "
-        "it only in a partition that has quorum, run 'pcs resource meta RESOURCE requires=quorum'.");
+        "it only in a partition that has quorum, run 'relevo resource meta RESOURCE requires=quorum'.");
   const int code = finish_import(plan, settings, true, "The import is complete. Status of the virtual IPs:");
   if (settings.as_json) return code;
   auto current = cluster_admin::open_cluster();

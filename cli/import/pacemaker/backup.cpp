@@ -21,6 +21,8 @@ const std::vector<std::string> backup_paths = {
     "etc/default/corosync",
     "etc/default/pacemaker",
     "etc/default/sbd",
+    "etc/sysconfig/corosync",
+    "etc/sysconfig/pacemaker",
     "etc/sysconfig/sbd",
     "etc/systemd/system/multi-user.target.wants/corosync.service",
     "etc/systemd/system/multi-user.target.wants/pacemaker.service",

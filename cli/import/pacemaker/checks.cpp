@@ -53,7 +53,7 @@ void check_dummy_resources(const cib::Document& cib, Findings& out) {
     if (has_pair(primitive, "instance_attributes", "state")) continue;
     const auto id = id_of(primitive);
     out.push_back({Severity::fail, msg::migrate::dummy_state_file_differs(id),
-                   verbatim(fmt::format("pcs resource update {0} state=/run/resource-agents/Dummy-{0}.state", id))});
+                   verbatim(fmt::format("relevo resource update {0} state=/run/resource-agents/Dummy-{0}.state", id))});
   }
 }
 
@@ -223,7 +223,7 @@ Findings check_rollback(const cib::Document& cib, const config::ClusterConfig& c
   for (const auto& primitive : all_primitives(cib))
     if (const auto agent = edit::agent_of(primitive); agent.provider == "relevo")
       out.push_back({Severity::fail, msg::migrate::agent_missing_in_pacemaker(id_of(primitive), edit::to_string(agent)),
-                     verbatim("pcs resource delete " + id_of(primitive))});
+                     verbatim("relevo resource delete " + id_of(primitive))});
   check_dummy_resources(cib, out);
   if (config.quorum.device.configured)
     out.push_back(

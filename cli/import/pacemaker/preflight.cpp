@@ -140,9 +140,9 @@ Findings preflight_migration() {
         const auto installed = metadata::types(standard, provider);
         return std::find(installed.begin(), installed.end(), type) != installed.end();
       }));
-  for (const auto* name : {"corosync", "pacemaker"})
-    if (const auto text = io::read_file(std::string("/etc/default/") + name))
-      add(out, check_defaults_file(std::string("/etc/default/") + name, *text));
+  for (const auto* file :
+       {"/etc/default/corosync", "/etc/default/pacemaker", "/etc/sysconfig/corosync", "/etc/sysconfig/pacemaker"})
+    if (const auto text = io::read_file(file)) add(out, check_defaults_file(file, *text));
   add(out, check_placement(input->cib, io::local_now()));
   return out;
 }

@@ -28,7 +28,7 @@ def code_of(lab, path, *options):
 
 
 def members(lab, node="nodo1"):
-    return lab.sh(node, "pcs", "cluster", "status", check=False)
+    return lab.sh(node, "relevo", "cluster", "status", check=False)
 
 
 def copy_here(lab, path=CONF):

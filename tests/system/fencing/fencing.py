@@ -90,7 +90,7 @@ def by_word(lab):
     asked = others(lab, owner)[0]
     lab.lab("power-off", owner)
     wait_until("the status says that it cannot be fenced",
-               lambda: "pcs stonith confirm" in lab.sh(asked, "crm_mon", "-1", check=False), 30)
+               lambda: "relevo stonith confirm" in lab.sh(asked, "crm_mon", "-1", check=False), 30)
     expect(lab.owners() == [], "without a device the address starts nowhere else")
     at_terminal = f"script -qec 'pcs stonith confirm {owner}' /dev/null"
     expect("Fencing was not confirmed" in lab.sh(asked, "sh", "-c", f"echo {asked} | {at_terminal}", check=False), "another node's name confirms nothing")

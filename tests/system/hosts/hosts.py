@@ -62,7 +62,7 @@ def greet(lab):
     wrong = typed(lab, "nodo1", "hacluster\nwrong\n", "pcs", "host", "auth", *HOSTS, check=False)
     expect(wrong.returncode == 1 and f"{TWO}: Username and/or password is incorrect" in wrong.stderr, "a wrong password is refused")
     early = typed(lab, "nodo1", "", "pcs", "cluster", "setup", "cluster1", *HOSTS, check=False)
-    expect(early.returncode != 0 and f"pcs host auth {TWO}" in early.stderr, "a host that is not known is named, with the way to change that")
+    expect(early.returncode != 0 and f"relevo host auth {TWO}" in early.stderr, "a host that is not known is named, with the way to change that")
     key = lab.sh("nodo2", "relevo-hostd", "--key").strip()
     login = ["-u", "hacluster", "-p", "secret", "--fingerprint"]
     other = typed(lab, "nodo1", "", "pcs", "host", "auth", *HOSTS[2:], *login, key[::-1], check=False)
@@ -228,7 +228,7 @@ def know_each_other():
         lab.sh("nodo2", "pcs", "cluster", "stop", "nodo1", "nodo2")
         log = lab.sh("nodo2", "sh", "-c", "cat /var/log/relevo/resmgrd.log")
         expect(log.count("quick started on") == 1 and "quorum lost" not in log, "all are stopped together: nothing starts elsewhere first, and nobody is left without quorum")
-        expect("not running" in lab.sh("nodo1", "pcs", "cluster", "status", check=False), "'pcs cluster stop' stops another node with the cluster key, without 'host auth'")
+        expect("not running" in lab.sh("nodo1", "relevo", "cluster", "status", check=False), "'pcs cluster stop' stops another node with the cluster key, without 'host auth'")
         remember_together(lab)
         take_another_port(lab)
 

@@ -12,7 +12,7 @@ from labkit import RELEVO, Lab, expect, main, run, wait_until
 
 
 def is_running(lab, node):
-    return "not running" not in lab.sh(node, "pcs", "cluster", "status", check=False)
+    return "not running" not in lab.sh(node, "relevo", "cluster", "status", check=False)
 
 
 def begin(lab):

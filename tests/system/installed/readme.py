@@ -70,7 +70,7 @@ def take_package(servers, lines):
     expect("Downtime after power-off" in servers.type("nodo1", f"{SOURCE}/packaging/debian/tests/demo"), "the package's own test passes")
     servers.fails("nodo1", f"relevo vip add {ADDRESS}", "systemctl start relevo-hostd")
     servers.fails("nodo1", "pcs resource create VIP ocf:heartbeat:IPaddr2 ip=" + ADDRESS, "not running")
-    servers.fails("nodo1", "relevo cluster start", "pcs cluster setup")
+    servers.fails("nodo1", "relevo cluster start", "relevo cluster setup")
     servers.type("nodo1", "systemctl enable --now relevo-membershipd relevo-resmgrd")
     expect(servers.what_is_there("nodo1")[2] == ["inactive"] * 3, "started before there is a cluster, nothing runs that could be in the way later")
     servers.type("nodo1", rest)

@@ -5,7 +5,7 @@ A node in maintenance mode loses power. It may still run its resource, so the DC
 from labkit import Lab, expect, main, wait_until
 
 LOST = "nodo3.example.com"
-REMEDY = f"pcs resource refresh M node={LOST}"
+REMEDY = f"relevo resource refresh M node={LOST}"
 
 
 def test() -> None:

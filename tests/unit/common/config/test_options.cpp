@@ -54,7 +54,7 @@ TEST_CASE("options: what is refused or has no effect says why", "[config]") {
   CHECK_THAT(error_of("key: secret\n", 2), Catch::Contains("keyfile"));
   CHECK_THAT(parse("interface {\nknet_transport: sctp\n}\n", 2)->notes.front().message.text(),
              Catch::Contains("links always use UDP"));
-  CHECK_THAT(error_of("", 2, 1, "resources {\nwatchdog_device: /dev/watchdog\n}\n"), Catch::Contains("pcs stonith sbd enable"));
+  CHECK_THAT(error_of("", 2, 1, "resources {\nwatchdog_device: /dev/watchdog\n}\n"), Catch::Contains("relevo stonith sbd enable"));
   CHECK_THAT(error_of("", 2, 1, "resources {\nsystem {\nmemory_used {\nmax: 80\n}\n}\n}\n"), Catch::Contains("does not monitor system resources"));
 }
 

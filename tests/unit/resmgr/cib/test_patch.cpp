@@ -151,6 +151,7 @@ TEST_CASE("patch: a missing delete target is accepted, but a missing parent, roo
   CHECK(error_of_patch("<change operation=\"delete\" path=\"/cib\"/>") ==
         "a patch cannot delete or move the root element /cib");
   CHECK(error_of_patch("<version><source admin_epoch=\"0\" epoch=\"6\" num_updates=\"0\"/></version>") ==
-        "the patch is for configuration version 0.6, but the current version is 0.7. Use 'crm_diff --no-version' to "
+        "the patch is for configuration version 0.6, but the current version is 0.7. Use 'relevo crm_diff "
+        "--no-version' to "
         "create a patch for any version");
 }

@@ -173,7 +173,7 @@ TEST_CASE("fences: manual confirmation is accepted only for a node that is not a
   vouch.order.confirm = true;
   const auto refused = replica.begin_fence(vouch);
   REQUIRE_FALSE(refused);
-  CHECK(refused.error().message.find("pcs stonith fence n2") != std::string::npos);
+  CHECK(refused.error().message.find("relevo stonith fence n2") != std::string::npos);
   lose(replica, two);
   replica.set_ring({Configuration::Kind::regular, {one, 12}, {one, three}});
   const auto pending = replica.begin_fence(request("n2"));

@@ -360,7 +360,7 @@ TEST_CASE("a change that waits in vain for the fence of the other node names the
   CHECK(cluster.nodes[1].replies.empty());
   for (const auto end = cluster.now + 30s; cluster.now < end && cluster.nodes[1].replies.empty(); cluster.pass(1s))
     if (!cluster.fence_calls.empty()) cluster.answer_fence(false);
-  CHECK(std::get<Error>(cluster.nodes[1].replies.at(0).answer).message.find("pcs stonith confirm n2") !=
+  CHECK(std::get<Error>(cluster.nodes[1].replies.at(0).answer).message.find("relevo stonith confirm n2") !=
         std::string::npos);
   FenceRequest confirm{{"n2", "off"}};
   confirm.order.confirm = true;

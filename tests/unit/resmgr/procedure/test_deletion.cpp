@@ -68,7 +68,7 @@ TEST_CASE("deletion: a timeout keeps the resource disabled and says so", "[proce
   ProcedureRun run(procedure::deletion({"web"}));
   run.begin();
   run.fail_step(ErrorKind::timeout);
-  CHECK(run.cleanup_commands() == "pcs resource meta web target-role=");
+  CHECK(run.cleanup_commands() == "relevo resource meta web target-role=");
 }
 
 TEST_CASE("deletion: an interruption or a refused deletion enables the resource again", "[procedure]") {

@@ -86,7 +86,7 @@ TEST_CASE("move: a timeout keeps the constraint and names it", "[procedure]") {
   run.begin();
   run.fail_step(ErrorKind::timeout);
   CHECK(run.step.error.kind == ErrorKind::timeout);
-  CHECK(run.cleanup_commands() == "pcs constraint delete cli-prefer-web");
+  CHECK(run.cleanup_commands() == "relevo constraint delete cli-prefer-web");
 }
 
 TEST_CASE("move: an interruption removes the constraint", "[procedure]") {
@@ -121,7 +121,7 @@ TEST_CASE("move: a revert that is refused is reported with the failure and the c
   run.fail_step(ErrorKind::no_quorum);
   CHECK(run.failed_with(msg::procedure::not_moved));
   CHECK(run.failed_with(msg::procedure::revert_failed));
-  CHECK(run.cleanup_commands() == "pcs constraint delete cli-prefer-web");
+  CHECK(run.cleanup_commands() == "relevo constraint delete cli-prefer-web");
 }
 
 TEST_CASE("move: a relocation succeeds only if every resource arrives", "[procedure]") {

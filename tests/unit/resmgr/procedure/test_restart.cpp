@@ -191,7 +191,7 @@ TEST_CASE("restart: after a loss of quorum, the error names the command that res
   run.fail_step(ErrorKind::no_quorum);
   run.fail_step(ErrorKind::no_quorum);
   CHECK(run.step.error.kind == ErrorKind::no_quorum);
-  CHECK(run.cleanup_commands() == "pcs resource meta web target-role=Started");
+  CHECK(run.cleanup_commands() == "relevo resource meta web target-role=Started");
 }
 
 TEST_CASE("restart: a loss of quorum is named as the reason for a missing start", "[procedure]") {

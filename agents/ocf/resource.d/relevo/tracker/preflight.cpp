@@ -34,7 +34,8 @@ constexpr int not_found = 127, not_executable = 126;  // exit codes of the shell
 /// Returns whether keepalived starts at boot with VRRP. With `--check` it would only balance load.
 bool starts_at_boot() {
   std::error_code error;
-  const auto options = io::read_file("/etc/default/keepalived", 1U << 16).value_or("");
+  const auto options = io::read_file("/etc/default/keepalived", 1U << 16).value_or("") +
+                       io::read_file("/etc/sysconfig/keepalived", 1U << 16).value_or("");
   return options.find("--check") == std::string::npos &&
          fs::is_symlink("/etc/systemd/system/multi-user.target.wants/keepalived.service", error) &&
          fs::file_size("/etc/keepalived/keepalived.conf", error) > 0 && !error;

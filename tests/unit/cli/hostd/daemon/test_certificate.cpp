@@ -121,7 +121,7 @@ TEST_CASE("certificate: removing a host keeps a custom certificate and advises t
                      {[&](const std::string& line) { said += line; }, [&](const hostd::Reply&) { is_over = true; }});
   run_until(loop, [&] { return is_over; });
   CHECK(shown(host) == site_certificate);
-  CHECK(said.find("pcs pcsd certkey") != std::string::npos);
+  CHECK(said.find("relevo pcsd certkey") != std::string::npos);
 }
 
 TEST_CASE("certificate: a requested name is kept on regeneration until a different name is requested", "[hostd]") {

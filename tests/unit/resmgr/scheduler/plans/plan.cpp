@@ -166,7 +166,7 @@ TEST_CASE("plan: what may run on a lost node waits for its fence", "[scheduler]"
   SECTION("which no device can carry out") {
     const auto plan = plan_of(cib("n2"));
     CHECK(is_held(plan));
-    CHECK(is_told(plan, "pcs stonith create"));
+    CHECK(is_told(plan, "relevo stonith create"));
   }
   SECTION("which the caller knows a reason against") {
     scheduler::PlanOptions options;
