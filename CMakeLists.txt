@@ -21,6 +21,7 @@ if(EXISTS ${CMAKE_SOURCE_DIR}/tests/CMakeLists.txt)
   set(tests_exist ON)
 endif()
 cmake_dependent_option(RELEVO_TESTS "build the tests, which need Catch2" ON tests_exist OFF)
+option(RELEVO_PORTABLE "link all libraries statically, except glibc, PAM, systemd and OpenSSL" OFF)
 option(RELEVO_FUZZ "build the fuzz targets with libFuzzer (clang)" OFF)
 set(RELEVO_SANITIZE "" CACHE STRING "sanitizers to build with, as -fsanitize takes them")
 

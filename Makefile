@@ -15,6 +15,10 @@ export CCACHE_PCH_EXTSUM ?= 1
 export CCACHE_SLOPPINESS ?= locale,pch_defines,time_macros
 export CCACHE_IGNOREOPTIONS ?= --param=ggc-*
 
+# For `make dist` and `make repo`.
+ARCHITECTURES ?= amd64 arm64
+REPOSITORY ?= build/repo
+
 PREFIX ?= /usr/local
 override PREFIX := $(abspath $(PREFIX))
 
@@ -23,14 +27,15 @@ GROUPS_deps := build lab
 GROUPS_deps-build := $(GROUPS_deps)
 GROUPS_deps-tests := $(GROUPS_deps) tests
 GROUPS_deps-deb := build deb
+GROUPS_deps-dist := build deb dist arm64 repo
 GROUPS_deps-optional := deb optional
 GROUPS_deps-services := $(GROUPS_deps-tests) services
 GROUPS_deps-lint := lint
 GROUPS_deps-fuzz := fuzz
 GROUPS_deps-peers := peers
 GROUPS_deps-platforms := platforms
-GROUPS_deps-soak := $(GROUPS_deps-services) deb optional peers fuzz guests platforms
-DEPS_TARGETS := deps deps-build deps-tests deps-deb deps-optional deps-lint deps-fuzz deps-peers deps-platforms \
+GROUPS_deps-soak := $(GROUPS_deps-services) deb dist arm64 repo optional peers fuzz guests platforms
+DEPS_TARGETS := deps deps-build deps-tests deps-deb deps-dist deps-optional deps-lint deps-fuzz deps-peers deps-platforms \
   deps-services deps-soak
 DEPENDENCIES := packaging/dependencies.sh
 
@@ -44,7 +49,7 @@ RUN_TESTS = python3 -B tests/support/run_tests.py --jobs $(JOBS) $(if $(LABS),--
   $(if $(ALLOWED_SKIPS),--allowed-skips $(ALLOWED_SKIPS))
 
 .PHONY: all build programs demo test quick soak test-list test-services test-sanitizers build-sanitizers check-platforms install \
-  uninstall deb chaos web-packages web-check bench lint format verify clean help check-deps $(DEPS_TARGETS)
+  uninstall deb dist repo chaos web-packages web-check bench lint format verify clean help check-deps $(DEPS_TARGETS)
 
 all: build
 
@@ -118,15 +123,9 @@ install: programs
 	@cmake --install $(BUILD) --prefix $(PREFIX) --strip >/dev/null
 	@cp $(BUILD)/install_manifest.txt $(DESTDIR)$(PREFIX)/lib/relevo/
 	@if [ -z "$(DESTDIR)" ] && [ "$$(id -u)" = 0 ]; then \
-	  install -D -m 644 packaging/haclient.uidgid /etc/relevo/uidgid.d/haclient; \
-	  if [ -e /etc/pam.d/relevo ]; then :; \
-	  elif [ -e /etc/pam.d/common-auth ]; then install -m 644 packaging/pam/debian /etc/pam.d/relevo; \
-	  elif [ -e /etc/pam.d/password-auth ]; then install -m 644 packaging/pam/fedora /etc/pam.d/relevo; \
-	  else echo "Warning: there is no PAM configuration for this distribution. Create /etc/pam.d/relevo from an example in packaging/pam." >&2; fi; \
-	  if command -v systemd-sysusers >/dev/null; then systemd-sysusers $(PREFIX)/lib/sysusers.d/relevo*.conf; fi; \
 	  if [ /etc/systemd/system/relevo-hostd.service -ef $(PREFIX)/lib/systemd/system/relevo-hostd.service ]; then \
 	    systemctl link $(PREFIX)/lib/systemd/system/relevo-hostd-helper.service; fi; \
-	  if [ -d /run/systemd/system ]; then systemctl daemon-reload; fi; \
+	  $(PREFIX)/lib/relevo/setup-host; \
 	fi
 	@if [ -z "$(DESTDIR)" ] && dpkg-query -W -f='$${Status}' relevo 2>/dev/null | grep -q 'ok installed'; then \
 	  echo "Warning: the package relevo is also installed, and removing it later stops the cluster. Run 'apt remove relevo' first."; fi
@@ -139,6 +138,25 @@ deb:
 	@cd $(BUILD)/deb/relevo && RELEVO_BUILD=$(abspath $(BUILD)) RELEVO_SOURCE=$(CURDIR) dpkg-buildpackage -b -us -uc > ../build.log 2>&1 || { tail -n 20 ../build.log; exit 1; }
 	@ls $(BUILD)/deb/*.deb
 
+# The portable programs contain static libraries of Debian 12. Those of a later release need a newer glibc.
+dist:
+	@[ "$$(. /etc/os-release; echo $$ID $$VERSION_ID $$(uname -m))" = "debian 12 x86_64" ] || \
+	  { echo "'make dist' needs Debian 12 on x86-64. Run it in a container or a virtual machine with that system." >&2; exit 1; }
+	@[ -n "$(ARCHITECTURES)" ] && [ -z "$(filter-out amd64 arm64,$(ARCHITECTURES))" ] || { echo "ARCHITECTURES accepts amd64 and arm64." >&2; exit 2; }
+	@$(DEPENDENCIES) check deps-dist build deb dist $(filter arm64,$(ARCHITECTURES))
+	@$(if $(filter arm64,$(ARCHITECTURES)),packaging/dist/arm64_sysroot.sh build/sysroot-arm64)
+	@rm -rf build/dist
+	@set -e; for architecture in $(ARCHITECTURES); do \
+	  $(call configure,portable-$$architecture,build/portable-$$architecture); \
+	  $(NINJA) -C build/portable-$$architecture -j$(JOBS) relevo_programs; \
+	  packaging/dist/make_packages.sh $$architecture build/dist; \
+	done
+	@ls -d build/dist/*
+
+repo:
+	@$(DEPENDENCIES) check deps-dist repo
+	@packaging/dist/make_repository.sh build/dist '$(REPOSITORY)' '$(URL)' '$(KEY)'
+
 # Works from any checkout. A node that runs from PREFIX first moves its resources away. Other installations keep running.
 uninstall:
 	@[ -f $(DESTDIR)$(PREFIX)/lib/relevo/install_manifest.txt ] || { echo "Relevo is not installed in $(DESTDIR)$(PREFIX). Set PREFIX to the directory of the installation." >&2; exit 1; }
@@ -148,6 +166,7 @@ uninstall:
 	    known=$$(systemctl show --property=FragmentPath --value $$unit 2>/dev/null); \
 	    if [ -n "$$known" ] && [ "$$known" -ef $(PREFIX)/lib/systemd/system/$$unit.service ]; then systemctl disable --now $$unit 2>/dev/null || true; fi; \
 	  done; \
+	  [ -e /usr/lib/relevo/setup-host ] || $(PREFIX)/lib/relevo/setup-host remove-selinux 2>/dev/null || true; \
 	fi
 	@while read -r file; do rm -f "$(DESTDIR)$$file"; done < $(DESTDIR)$(PREFIX)/lib/relevo/install_manifest.txt
 	@rm -rf $(DESTDIR)$(PREFIX)/lib/relevo $(DESTDIR)$(PREFIX)/share/doc/relevo $(DESTDIR)$(PREFIX)/include/relevo
@@ -188,7 +207,7 @@ verify: test
 	@tests/model/run
 
 clean:
-	rm -rf $(BUILD) build/quick build/asan
+	rm -rf $(BUILD) build/quick build/asan build/portable-* build/sysroot-arm64 build/dist
 
 help:
 	@echo "Build and install"
@@ -198,6 +217,8 @@ help:
 	@echo "  make install          Install the programs (root). Accepts PREFIX=/usr/local and DESTDIR=."
 	@echo "  make uninstall        Remove the files that 'make install' installed (root)."
 	@echo "  make deb              Build the Debian packages in $(BUILD)/deb."
+	@echo "  make dist             Build portable deb, RPM and tar packages in build/dist. ARCHITECTURES=amd64 omits arm64."
+	@echo "  make repo             Add those packages to signed repositories in build/repo. Needs KEY=ID and URL=ADDRESS."
 	@echo "  make clean            Remove the build directories."
 	@echo "Test"
 	@echo "  make test             Install missing packages, build, and run the main tests. ONLY=REGEX selects any tests."
@@ -217,6 +238,7 @@ help:
 	@echo "  make deps             Install the dependencies of the build and of 'make demo'."
 	@echo "  make deps-tests       Install the dependencies of 'make test'."
 	@echo "  make deps-deb         Install the dependencies of 'make deb'."
+	@echo "  make deps-dist        Install the dependencies of 'make dist' and 'make repo'."
 	@echo "  make deps-optional    Install the large packages that some tests need, such as a browser and PostgreSQL."
 	@echo "  make deps-services    Install the databases and agents that 'make test-services' needs."
 	@echo "  make deps-peers       Install Pacemaker, Corosync, pcs and keepalived for comparison tests and benchmarks."

@@ -10,8 +10,10 @@ function(relevo_agent provider type)
   set_target_properties(${target} PROPERTIES OUTPUT_NAME ${type}
     RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/ocf/resource.d/${provider})
   if(NOT RELEVO_SANITIZE AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-    # With the C++ libraries inside, the loader finds two small C ones only: half the time from exec to answer.
-    target_sources(${target} PRIVATE static_format.cpp)
+    # With the C++ libraries inside, the loader finds only the C library: half the time from exec to answer.
+    if(NOT RELEVO_PORTABLE)
+      target_sources(${target} PRIVATE static_format.cpp)
+    endif()
     # mold would make the agent load libm for JSON code that --gc-sections has removed. GNU ld does not.
     target_link_options(${target} PRIVATE -static-libstdc++ -static-libgcc -Wl,--as-needed -fuse-ld=bfd)
   endif()
@@ -25,3 +27,8 @@ relevo_agent(pacemaker Dummy)
 file(GLOB tracker_sources CONFIGURE_DEPENDS ocf/resource.d/relevo/tracker/*.cpp)
 relevo_program(agent_relevo_tracker SOURCES ${tracker_sources} DEPS relevo_agents_lib relevo_agents_tracker relevo_common_io relevo_common_net)
 set_target_properties(agent_relevo_tracker PROPERTIES OUTPUT_NAME tracker RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/ocf/resource.d/relevo)
+
+# These scripts run only if /usr/lib/ocf has no agent of the same name.
+foreach(type attribute ping)
+  configure_file(fallback/${type} ${CMAKE_BINARY_DIR}/ocf/fallback/resource.d/pacemaker/${type} COPYONLY)
+endforeach()

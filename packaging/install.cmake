@@ -9,6 +9,15 @@ install(TARGETS agent_heartbeat_IPaddr2 agent_heartbeat_Dummy RUNTIME DESTINATIO
 install(TARGETS agent_pacemaker_Dummy RUNTIME DESTINATION lib/relevo/ocf/resource.d/pacemaker)
 install(TARGETS agent_relevo_tracker RUNTIME DESTINATION lib/relevo/ocf/resource.d/relevo)
 install(PROGRAMS ${CMAKE_SOURCE_DIR}/agents/alerts/mail DESTINATION lib/relevo/alerts)
+install(PROGRAMS ${CMAKE_SOURCE_DIR}/agents/fallback/attribute ${CMAKE_SOURCE_DIR}/agents/fallback/ping
+  DESTINATION lib/relevo/ocf/fallback/resource.d/pacemaker)
+install(PROGRAMS ${CMAKE_SOURCE_DIR}/packaging/setup-host DESTINATION lib/relevo)
+install(DIRECTORY ${CMAKE_SOURCE_DIR}/packaging/firewall ${CMAKE_SOURCE_DIR}/packaging/pam ${CMAKE_SOURCE_DIR}/packaging/selinux
+  DESTINATION lib/relevo/host)
+install(FILES ${CMAKE_SOURCE_DIR}/packaging/haclient.uidgid DESTINATION lib/relevo/host)
+foreach(preset relevo relevo-arbiter)
+  install(FILES ${CMAKE_SOURCE_DIR}/packaging/systemd/${preset}.preset DESTINATION lib/systemd/system-preset RENAME 85-${preset}.preset)
+endforeach()
 set(journal_catalog ${CMAKE_BINARY_DIR}/relevo.catalog)
 install(CODE "execute_process(COMMAND python3 -B ${CMAKE_SOURCE_DIR}/packaging/systemd/journal_catalog.py ${journal_catalog}
   COMMAND_ERROR_IS_FATAL ANY)")
@@ -20,9 +29,14 @@ install(DIRECTORY ${CMAKE_SOURCE_DIR}/packaging/monitoring DESTINATION ${CMAKE_I
 install(DIRECTORY ${CMAKE_SOURCE_DIR}/docs/guide DESTINATION ${CMAKE_INSTALL_DOCDIR})
 install(DIRECTORY ${CMAKE_SOURCE_DIR}/packaging/ansible ${CMAKE_SOURCE_DIR}/packaging/cloud-init DESTINATION ${CMAKE_INSTALL_DOCDIR}/examples)
 
+# The manual pages and the completion scripts are the output of the programs, which may be for another processor.
+list(JOIN CMAKE_CROSSCOMPILING_EMULATOR " " emulator)
+file(WRITE ${CMAKE_BINARY_DIR}/emulator.txt "${emulator}")
 get_property(field_names GLOBAL PROPERTY RELEVO_FIELD_NAMES)
 install(CODE "
   set(names ${field_names})
+  set(emulator ${CMAKE_CROSSCOMPILING_EMULATOR})
+  set(ENV{RELEVO_EMULATOR} \"${emulator}\")
   set(units ${CMAKE_SOURCE_DIR}/packaging/systemd)
   set(bindir ${CMAKE_INSTALL_BINDIR})
   set(sbindir ${CMAKE_INSTALL_SBINDIR})
@@ -34,6 +48,13 @@ install(SCRIPT ${CMAKE_SOURCE_DIR}/packaging/install_links.cmake)
 add_library(relevo-client STATIC $<TARGET_OBJECTS:relevo_membership_client> $<TARGET_OBJECTS:relevo_common_io>
   $<TARGET_OBJECTS:relevo_common_ipc> $<TARGET_OBJECTS:relevo_common_base> $<TARGET_OBJECTS:relevo_common_message>)
 set_target_properties(relevo-client PROPERTIES LINKER_LANGUAGE CXX)
+if(RELEVO_PORTABLE)
+  # The client library needs the fmt of the distribution, so it is not portable.
+  install(CODE "execute_process(COMMAND ${CMAKE_SOURCE_DIR}/packaging/dist/third_party.sh
+    OUTPUT_FILE ${CMAKE_BINARY_DIR}/third-party.txt COMMAND_ERROR_IS_FATAL ANY)")
+  install(FILES ${CMAKE_BINARY_DIR}/third-party.txt DESTINATION ${CMAKE_INSTALL_DOCDIR})
+  return()
+endif()
 set(libdir ${CMAKE_INSTALL_LIBDIR})
 if(CMAKE_LIBRARY_ARCHITECTURE)  # Debian's multiarch directory, under any prefix
   set(libdir lib/${CMAKE_LIBRARY_ARCHITECTURE})

@@ -23,7 +23,7 @@ foreach(shell IN ITEMS bash:bash-completion/completions/relevo fish:fish/vendor_
   list(GET parts 0 name)
   list(GET parts 1 file)
   set(completion "${CMAKE_INSTALL_PREFIX}/share/${file}")
-  execute_process(COMMAND "${root}/${bindir}/relevo" completion ${name} OUTPUT_VARIABLE text COMMAND_ERROR_IS_FATAL ANY)
+  execute_process(COMMAND ${emulator} "${root}/${bindir}/relevo" completion ${name} OUTPUT_VARIABLE text COMMAND_ERROR_IS_FATAL ANY)
   file(WRITE "$ENV{DESTDIR}${completion}" "${text}")
   list(APPEND CMAKE_INSTALL_MANIFEST_FILES "${completion}")
 endforeach()

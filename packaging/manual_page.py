@@ -2,6 +2,8 @@
 
 usage: manual_page.py DIRECTORY SECTION PROGRAM...
        manual_page.py DIRECTORY SECTION GUIDE.md NAME ABOUT
+
+RELEVO_EMULATOR is the command that runs programs for another processor.
 """
 import os
 import re
@@ -80,7 +82,7 @@ def page_of_guide(section, guide, name, about):
 
 def page_of_program(section, program):
     name = os.path.basename(program)
-    done = subprocess.run([program, "--help"], text=True, capture_output=True, check=False)
+    done = subprocess.run([*os.environ.get("RELEVO_EMULATOR", "").split(), program, "--help"], text=True, capture_output=True, check=False)
     lines = (done.stdout or done.stderr).splitlines()
     usage = next((i for i, line in enumerate(lines) if line.startswith("Usage:")), None)
     if usage is None:  # some compatible tools print no usage line

@@ -41,16 +41,32 @@ find_package(Threads REQUIRED)
 find_package(OpenSSL 3 REQUIRED)
 find_package(pugixml REQUIRED)
 find_package(nlohmann_json 3.11 REQUIRED)
-find_package(BZip2 REQUIRED)  # pe-input files are compressed with it
-pkg_check_modules(SODIUM REQUIRED IMPORTED_TARGET libsodium)
-pkg_check_modules(MNL REQUIRED IMPORTED_TARGET libmnl)
-pkg_check_modules(NCURSESW REQUIRED IMPORTED_TARGET ncursesw)
+pkg_check_modules(PAM REQUIRED IMPORTED_TARGET pam)
+block(SCOPE_FOR VARIABLES)
+  if(RELEVO_PORTABLE)
+    set(CMAKE_FIND_LIBRARY_SUFFIXES .a)
+    set_target_properties(pugixml::pugixml PROPERTIES INTERFACE_LINK_LIBRARIES pugixml::static)
+  endif()
+  find_package(BZip2 REQUIRED)  # pe-input files are compressed with it
+  pkg_check_modules(SODIUM REQUIRED IMPORTED_TARGET libsodium)
+  pkg_check_modules(NCURSESW REQUIRED IMPORTED_TARGET ncursesw)
+  pkg_check_modules(yaml REQUIRED IMPORTED_TARGET yaml-0.1)
+endblock()
 # The compiler already defines these feature macros. Defining them again would invalidate the precompiled headers.
 set_property(TARGET PkgConfig::NCURSESW PROPERTY INTERFACE_COMPILE_OPTIONS)
-pkg_check_modules(PAM REQUIRED IMPORTED_TARGET pam)
-pkg_check_modules(yaml REQUIRED IMPORTED_TARGET yaml-0.1)
 
 add_library(relevo_asio INTERFACE)
 target_include_directories(relevo_asio SYSTEM INTERFACE ${RELEVO_BOOST_INCLUDE_DIR})
 target_compile_definitions(relevo_asio INTERFACE BOOST_ASIO_NO_DEPRECATED)
 target_link_libraries(relevo_asio INTERFACE Threads::Threads)
+
+# The portable programs differ only in how they are linked, so a compiler cache shares their objects with a release build.
+# Debian has no archive of fmt, and glibc 2.34 lacks a few functions that the programs call.
+if(RELEVO_PORTABLE)
+  add_library(relevo_portable_objects OBJECT ${CMAKE_SOURCE_DIR}/agents/static_format.cpp ${CMAKE_SOURCE_DIR}/packaging/dist/old_glibc.cpp)
+  target_link_libraries(relevo_portable_objects PRIVATE fmt::fmt)
+  add_library(relevo_portable INTERFACE)
+  target_link_libraries(relevo_portable INTERFACE relevo_portable_objects $<TARGET_OBJECTS:relevo_portable_objects>)
+  link_libraries(relevo_portable)
+  add_link_options(-static-libstdc++ -static-libgcc LINKER:--as-needed LINKER:--exclude-libs,ALL)
+endif()

@@ -31,6 +31,10 @@ else()
   # A view of a temporary string is an error in every preset with Clang: GCC does not see it.
   add_compile_options(-Werror=dangling-gsl)
 endif()
+if(CMAKE_SYSTEM_PROCESSOR STREQUAL "aarch64")
+  # Nodes with different processors must compute the same results, so char and floating point behave as on x86-64.
+  add_compile_options(-fsigned-char -ffp-contract=off -mbranch-protection=standard -Wno-psabi)
+endif()
 if(RELEVO_SANITIZE)
   # Line numbers are enough for a report, and full debug information slows the build down.
   add_compile_options(-g1 -fsanitize=${RELEVO_SANITIZE} -fno-omit-frame-pointer -fno-sanitize-recover=all)
@@ -52,7 +56,7 @@ if(CCACHE_PROGRAM AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
   set(CMAKE_CXX_COMPILER_LAUNCHER ${CCACHE_PROGRAM})
 endif()
 find_program(MOLD_PROGRAM mold)
-if(MOLD_PROGRAM AND NOT RELEVO_FUZZ)
+if(MOLD_PROGRAM AND NOT RELEVO_FUZZ AND NOT CMAKE_CROSSCOMPILING)  # a cross compiler does not find it
   add_link_options(-fuse-ld=mold)
 endif()
 add_link_options(LINKER:--gc-sections)  # a program uses few of the JSON members that common/message compiles

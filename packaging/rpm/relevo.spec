@@ -1,18 +1,31 @@
 # To build the packages, run this command in a checkout: rpmbuild -bb --build-in-place packaging/rpm/relevo.spec
+# `make dist` defines portable_build as the directory with the portable programs. Those packages serve RHEL and SUSE,
+# so the scripts use no macro of either family.
 %global daemons relevo-resmgrd.service relevo-membershipd.service
-%{!?_unitdir: %global _unitdir %{_exec_prefix}/lib/systemd/system}
-%{!?_sysusersdir: %global _sysusersdir %{_exec_prefix}/lib/sysusers.d}
+%global build_directory %{?portable_build}%{!?portable_build:build/release}
+%global systemd_directory %{_exec_prefix}/lib/systemd
+%global unit_directory %{systemd_directory}/system
+%global users_directory %{_exec_prefix}/lib/sysusers.d
+%global setup_host %{_exec_prefix}/lib/relevo/setup-host
+%global compat_units %{_exec_prefix}/lib/relevo-compat
+%global kept_files %{_localstatedir}/lib/relevo-compat.saved
+%global preset_units() [ "$1" != 1 ] || systemctl --no-reload preset %* >/dev/null 2>&1 || :
+%global stop_units() [ "$1" != 0 ] || systemctl --no-reload disable --now %* >/dev/null 2>&1 || :
+%global reload_units [ ! -d /run/systemd/system ] || systemctl daemon-reload || :
 
 Name:           relevo
 Version:        %(sed -nE 's/^project.relevo VERSION ([0-9.]+).*/\1/p' CMakeLists.txt)
 Release:        1%{?dist}
+Group:          Productivity/Clustering/HA
+Packager:       Relevo developers <relevo@example.org>
 Summary:        High-availability cluster manager
 License:        Apache-2.0
 BuildRequires:  boost-devel >= 1.81, bzip2-devel, cmake >= 3.25, golang-github-evanw-esbuild, expected-devel, fmt-devel >= 9, gcc-c++ >= 12
-BuildRequires:  json-devel >= 3.11, libmnl-devel, libsodium-devel, ncurses-devel, ninja-build, openssl-devel >= 3, pam-devel
-BuildRequires:  audit-libs-devel, libyaml-devel, pugixml-devel, python3, spdlog-devel, systemd-devel, systemd-rpm-macros
-Requires:       logrotate, systemd
-Recommends:     relevo-hostd
+BuildRequires:  json-devel >= 3.11, libsodium-devel, ncurses-devel, ninja-build, openssl-devel >= 3, pam-devel
+BuildRequires:  audit-libs-devel, libyaml-devel, pugixml-devel, python3, systemd-devel
+Requires:       systemd
+Requires(post): systemd, coreutils, sed
+Recommends:     relevo-hostd, logrotate, nftables, (iproute or iproute2)
 Suggests:       resource-agents, fence-agents
 
 %description
@@ -27,6 +40,7 @@ start any service. The compatible commands, such as pcs and crm_mon, are in
 %package hostd
 Summary:        Administration daemon and web UI for Relevo clusters
 Requires:       %{name} = %{version}-%{release}
+Requires(post): %{name} = %{version}-%{release}
 
 %description hostd
 relevo-hostd lets you create, start and stop a cluster from a single host. It
@@ -45,6 +59,24 @@ gives its vote to one of them. This prevents split-brain in two-node clusters.
 The arbiter runs on a host outside the cluster, and needs neither the cluster
 software nor the cluster key. It listens on TCP port 5403.
 
+%package compat
+Summary:        Corosync, Pacemaker and pcs compatibility for Relevo
+BuildArch:      noarch
+Requires:       %{name} = %{version}-%{release}, %{name}-hostd = %{version}-%{release}
+Requires(pre):  coreutils
+# Pacemaker's agents need this package. Without the entry, dnf would remove it together with Pacemaker.
+Recommends:     resource-agents
+Recommends:     logrotate
+Provides:       corosync = 3.1.7, pacemaker = 2.1.5, pacemaker-cli = 2.1.5, pcs = 0.11.5, sbd
+# With Obsoletes, an ordinary update would replace a running Pacemaker.
+Conflicts:      corosync, pacemaker, pacemaker-cli, pcs, sbd, corosync-qdevice, dlm, pcs-snmp
+
+%description compat
+This package installs the Corosync, Pacemaker and pcs commands in /usr/sbin as
+links to Relevo. It also provides the services corosync, pacemaker and pcsd.
+Existing scripts, playbooks and exporters can therefore run unchanged.
+
+%if %{undefined portable_build}
 %package devel
 Summary:        Client library for Relevo clusters (development files)
 Requires:       expected-devel, fmt-devel
@@ -53,53 +85,85 @@ Requires:       expected-devel, fmt-devel
 The library lets a program track cluster membership and quorum, and exchange
 messages in process groups. All members of a group receive the same messages
 in the same order. The pkg-config name is relevo-client.
+%endif
 
 %prep
 
 %build
+%if %{undefined portable_build}
 %{?set_build_flags}
 [ -f build/release/build.ninja ] || cmake --preset release -D RELEVO_TESTS=OFF -D RELEVO_WERROR=OFF
 ninja -C build/release %{?_smp_mflags} relevo_programs
+%endif
 
 %install
-DESTDIR=%{buildroot} cmake --install build/release --prefix %{_prefix}
-install -D -m 644 packaging/haclient.uidgid %{buildroot}%{_sysconfdir}/relevo/uidgid.d/haclient
-install -D -m 644 packaging/debian/relevo.logrotate %{buildroot}%{_sysconfdir}/logrotate.d/relevo
-install -D -m 644 packaging/pam/fedora %{buildroot}%{_sysconfdir}/pam.d/relevo
-install -d %{buildroot}%{_localstatedir}/log/relevo
-sed -i 's:/etc/default/:/etc/sysconfig/:' %{buildroot}%{_unitdir}/relevo-arbiter.service
-find %{buildroot} -name 'librelevo-client.a' -o -name 'relevo-client.pc' | sed 's:^%{buildroot}::' > build/release/library.files
+packaging/stage_packages.sh %{build_directory} %{buildroot} %{buildroot} %{buildroot}%{compat_units}
+mv %{buildroot}%{compat_units}/*.d %{buildroot}%{unit_directory}
+gzip -9n %{buildroot}%{_mandir}/man?/*
+install -d %{buildroot}%{_localstatedir}/log/relevo %{buildroot}%{_localstatedir}/log/cluster
+sed 's:/var/log/relevo/:/var/log/cluster/:' packaging/relevo.logrotate > %{buildroot}%{_sysconfdir}/logrotate.d/relevo-compat
+find %{buildroot}%{_sbindir} -type l -printf '%{_sbindir}/%%f\n%{_mandir}/man8/%%f.8*\n' > %{build_directory}/compat.files
+find %{buildroot} -name 'librelevo-client.a' -o -name 'relevo-client.pc' | sed 's:^%{buildroot}::' > %{build_directory}/library.files
 
-# Installation starts no service, and an upgrade stops none. Run `pcs cluster renew` to restart the daemons after an upgrade.
+# Installation starts no service, and an upgrade stops none. Run `relevo cluster renew` to restart the daemons after an upgrade.
 %post
-systemd-sysusers relevo.conf || :
-%{?systemd_post:%systemd_post %{daemons}}
+%{setup_host} users selinux || :
+%preset_units %{daemons}
+%reload_units
 
 %preun
-%{?systemd_preun:%systemd_preun %{daemons}}
+%stop_units %{daemons}
+[ "$1" != 0 ] || %{setup_host} remove-selinux || :
 
 %postun
-%{?systemd_postun:%systemd_postun %{daemons}}
+%reload_units
 
 %post hostd
-systemd-sysusers relevo-hostd.conf || :
-%{?systemd_post:%systemd_post relevo-hostd.service}
+%{setup_host} users pam || :
+! selinuxenabled 2>/dev/null || restorecon %{_sbindir}/relevo-hostd || :
+%preset_units relevo-hostd.service
+%reload_units
 
 %preun hostd
-%{?systemd_preun:%systemd_preun relevo-hostd.service}
+%stop_units relevo-hostd.service
 
 %postun hostd
-%{?systemd_postun:%systemd_postun relevo-hostd.service}
+%reload_units
 
 %post arbiter
-systemd-sysusers relevo-arbiter.conf || :
-%{?systemd_post:%systemd_post relevo-arbiter.service}
+systemd-sysusers %{users_directory}/relevo-arbiter.conf || :
+%preset_units relevo-arbiter.service
+%reload_units
 
 %preun arbiter
-%{?systemd_preun:%systemd_preun relevo-arbiter.service}
+%stop_units relevo-arbiter.service
 
 %postun arbiter
-%{?systemd_postun:%systemd_postun relevo-arbiter.service}
+%reload_units
+
+# RPM removes the replaced packages after it has installed this one. That would delete Pacemaker's agents, and rename
+# the settings of SBD.
+%pre compat
+if [ "$1" = 1 ]; then
+  mkdir -p -m 700 %{kept_files}
+  for file in /usr/lib/ocf/resource.d/pacemaker /etc/corosync /etc/sysconfig/pacemaker /etc/sysconfig/sbd; do
+    [ ! -e $file ] || cp -a --parents $file %{kept_files}
+  done
+fi
+
+# The scripts of the replaced packages stop pacemaker.service and corosync.service. If the units of this package were
+# already in place, that would stop Relevo.
+%posttrans compat
+for directory in etc usr; do
+  [ ! -d %{kept_files}/$directory ] || cp -an %{kept_files}/$directory / || :
+done
+rm -rf %{kept_files}
+cp %{compat_units}/*.service %{unit_directory} || :
+%{setup_host} directories || :
+%reload_units
+
+%postun compat
+%reload_units
 
 %files
 %license LICENSE
@@ -113,10 +177,12 @@ systemd-sysusers relevo-arbiter.conf || :
 %{_sbindir}/relevo-membershipd
 %{_sbindir}/relevo-resmgrd
 %{_exec_prefix}/lib/relevo
-%{_unitdir}/relevo-membershipd.service
-%{_unitdir}/relevo-resmgrd.service
-%{_sysusersdir}/relevo.conf
-%{_exec_prefix}/lib/systemd/catalog/relevo.catalog
+%{_exec_prefix}/lib/firewalld/services/relevo.xml
+%{systemd_directory}/system-preset/85-relevo.preset
+%{unit_directory}/relevo-membershipd.service
+%{unit_directory}/relevo-resmgrd.service
+%{users_directory}/relevo.conf
+%{systemd_directory}/catalog/relevo.catalog
 %{_datadir}/bash-completion/completions/relevo
 %{_datadir}/fish/vendor_completions.d/relevo.fish
 %{_mandir}/man1/relevo.1*
@@ -126,20 +192,40 @@ systemd-sysusers relevo-arbiter.conf || :
 
 %files hostd
 %license LICENSE
-%config(noreplace) %{_sysconfdir}/pam.d/relevo
+# setup-host creates this file for the PAM stack of the distribution.
+%ghost %config(noreplace) %attr(644,root,root) %{_sysconfdir}/pam.d/relevo
 %{_sbindir}/relevo-hostd
-%{_unitdir}/relevo-hostd.service
-%{_unitdir}/relevo-hostd-helper.service
-%{_sysusersdir}/relevo-hostd.conf
+%{unit_directory}/relevo-hostd.service
+%{unit_directory}/relevo-hostd-helper.service
+%{users_directory}/relevo-hostd.conf
 %{_mandir}/man8/relevo-hostd.8*
 
 %files arbiter
 %license LICENSE
+%{?portable_build:%license %{portable_build}/third-party.txt}
 %{_sbindir}/relevo-arbiter
-%{_unitdir}/relevo-arbiter.service
-%{_sysusersdir}/relevo-arbiter.conf
+%{_exec_prefix}/lib/firewalld/services/relevo-arbiter.xml
+%{systemd_directory}/system-preset/85-relevo-arbiter.preset
+%{unit_directory}/relevo-arbiter.service
+%{users_directory}/relevo-arbiter.conf
 %{_mandir}/man8/relevo-arbiter.8*
 
-%files devel -f build/release/library.files
+%files compat -f %{build_directory}/compat.files
+%license LICENSE
+%config(noreplace) %{_sysconfdir}/logrotate.d/relevo-compat
+%dir %{_localstatedir}/log/cluster
+%{compat_units}
+%{unit_directory}/relevo-*.service.d
+%ghost %attr(644,root,root) %{unit_directory}/corosync.service
+%ghost %attr(644,root,root) %{unit_directory}/pacemaker.service
+%ghost %attr(644,root,root) %{unit_directory}/pcsd.service
+
+%if %{undefined portable_build}
+%files devel -f %{build_directory}/library.files
 %license LICENSE
 %{_includedir}/relevo
+%endif
+
+%changelog
+* Mon Dec 28 2026 Relevo developers <relevo@example.org> - %{version}-1
+- See docs/guide/upgrade.md for the steps of an upgrade.

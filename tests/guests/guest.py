@@ -17,7 +17,7 @@ from image import Image
 from labkit import Lab, run, undisturbed, wait_until
 
 # With norandmaps, QEMU reuses its translation of a program for each new process.
-KERNEL_OPTIONS = "console=ttyS0 loglevel=7 net.ifnames=0 norandmaps mitigations=off no_timer_check tsc=reliable cryptomgr.notests audit=0"
+KERNEL_OPTIONS = "loglevel=7 net.ifnames=0 norandmaps mitigations=off no_timer_check tsc=reliable cryptomgr.notests"
 BOOT_LIMIT = 300
 
 
@@ -47,13 +47,13 @@ class Guest:
         self.ready = threading.Event()
         self.answers: queue.Queue[list[str]] = queue.Queue()
         self.numbers = itertools.count(1)
-        options = f"{KERNEL_OPTIONS} systemd.hostname={self.name}"
+        options = f"console={image.console} {KERNEL_OPTIONS} {image.contents.kernel_options} systemd.hostname={self.name}"
         network = ""
         for link, (port, address) in enumerate(zip(self.ports, identity.addresses)):
             options += f" guest_eth{link}={address}"
             network += f""" -netdev tap,id=link{link},ifname={port},script=no,downscript=no
                 -device virtio-net-pci,netdev=link{link},romfile=,mac=52:54:00:00:0{link}:0{identity.number}"""
-        self.command = ["ip", "netns", "exec", f"{lab.name}-net", "qemu-system-x86_64", "-append", options, *f"""
+        self.command = ["ip", "netns", "exec", f"{lab.name}-net", *image.emulator, "-append", options, *f"""
             -nodefaults -display none -accel tcg,tb-size=512 -m 768 -kernel {image.kernel} -initrd {image.initramfs}
             -drive if=none,id=root,file={image.disk},format=raw,snapshot=on -device virtio-blk-pci,drive=root
             -device virtio-rng-pci {network} -serial file:{self.console}

@@ -29,6 +29,7 @@ class Contents(NamedTuple):
     modules: str
     packages: str = ""
     last_commands: str = ""
+    kernel_options: str = "audit=0"
 
 
 WATCHDOG_DRIVERS = Contents("guests", "i6300esb lpc_ich iTCO_wdt softdog")
@@ -58,8 +59,13 @@ def run_in(tree: Path, command: str, *bindings: str) -> None:
 class Image:
     """The attributes `kernel`, `initramfs` and `disk` are the files for QEMU. A guest must not write to `disk`."""
 
-    def __init__(self, build: Path, contents: Contents) -> None:
-        self.cache, self.packages, self.contents = build / contents.directory, build / "deb", contents
+    architecture = "amd64"
+    emulator = ["qemu-system-x86_64"]
+    console = "ttyS0"
+
+    def __init__(self, build: Path, contents: Contents, packages: Path | None = None) -> None:
+        """`packages` is the directory with Relevo's packages. The default is that of `make deb`."""
+        self.cache, self.packages, self.contents = build / contents.directory, packages or build / "deb", contents
         self.kernel, self.initramfs, self.disk = (self.cache / name for name in ("vmlinux", "initramfs", "root.img"))
         self.cache.mkdir(parents=True, exist_ok=True)
         with (self.cache / "lock").open("w", encoding="utf-8") as lock:
@@ -71,8 +77,8 @@ class Image:
                 self.build_disk()
 
     def package_files(self) -> list[Path]:
-        files = [path for name in RELEVO_PACKAGES for path in self.packages.glob(f"{name}_*.deb")]
-        assert len(files) == len(RELEVO_PACKAGES), f"{self.packages} lacks the packages of Relevo. Run 'make deb'"
+        files = [path for name in RELEVO_PACKAGES for suffix in (self.architecture, "all") for path in self.packages.glob(f"{name}_*_{suffix}.deb")]
+        assert len(files) == len(RELEVO_PACKAGES), f"{self.packages} lacks the packages of Relevo. Run 'make deb' or 'make dist'"
         return files
 
     def build_base(self) -> None:
@@ -100,6 +106,13 @@ class Image:
         names = re.findall(r"^\S+", output_of("apt-cache", "search", "--names-only", "^linux-image-[0-9.-]*-amd64-unsigned$"), re.MULTILINE)
         output_of("apt-get", "download", max(names, key=lambda name: [int(part) for part in re.findall(r"\d+", name)]), cwd=work)
         output_of("dpkg-deb", "--extract", next(work.glob("*.deb")), work)
+        # The emulated processor would need several seconds to decompress the kernel at each boot.
+        packed = next(work.glob("boot/vmlinuz-*")).read_bytes()
+        self.kernel.write_bytes(lzma.LZMADecompressor().decompress(packed[packed.index(b"\xfd7zXZ\0"):]))
+        self.add_modules(base, work, Path("/bin/busybox"))
+
+    def add_modules(self, base: Path, work: Path, busybox: Path) -> None:
+        """Copies the modules from `work` into the base system, builds the initramfs, and deletes `work`."""
         version = next((work / "lib/modules").iterdir()).name
         output_of("depmod", "-b", work, version)
 
@@ -112,14 +125,11 @@ class Image:
             copy.parent.mkdir(parents=True, exist_ok=True)
             shutil.copy(file, copy)
         output_of("depmod", "-b", base, version)
-        # The emulated processor would need several seconds to decompress the kernel at each boot.
-        packed = (work / f"boot/vmlinuz-{version}").read_bytes()
-        self.kernel.write_bytes(lzma.LZMADecompressor().decompress(packed[packed.index(b"\xfd7zXZ\0"):]))
         ram = work / "ram"
         ram.mkdir()
         for number, file in enumerate(module_files(BOOT_MODULES)):
             shutil.copy(file, ram / f"{number:02}.ko")
-        shutil.copy("/bin/busybox", ram)
+        shutil.copy(busybox, ram)
         shutil.copy(HERE / "files/init", ram)
         output_of("cpio", "--create", "--format=newc", "--file", work / "initramfs", cwd=ram, text="\n".join(os.listdir(ram)))
         (work / "initramfs").rename(self.initramfs)
@@ -129,14 +139,17 @@ class Image:
         tree = self.cache / "tree"
         shutil.rmtree(tree, ignore_errors=True)
         output_of("cp", "-a", self.cache / "base", tree)
-        (tree / "srv/packages").mkdir()
+        (tree / "srv/packages").mkdir(parents=True)
         for file in self.package_files():
             shutil.copy(file, tree / "srv/packages")
+        self.install(tree)
+        output_of("mke2fs", "-qF", "-t", "ext4", "-E", "lazy_itable_init=0", "-d", tree, self.cache / "new.img", "2G")
+        (self.cache / "new.img").rename(self.disk)
+        shutil.rmtree(tree)
+
+    def install(self, tree: Path) -> None:
         run_in(tree, f"""apt-get update; apt-get install -y --no-install-recommends /srv/packages/*.deb strace; apt-get clean
             cp /srv/files/*.service /etc/systemd/system; cp /srv/files/guest-commands /usr/local/sbin
             systemctl enable guest-network guest-commands; systemctl mask {' '.join(MASKED_UNITS)}
             rm -f /etc/hostname /etc/resolv.conf; systemd-machine-id-setup
             {self.contents.last_commands}""", f"{HERE}/files:/srv/files:ro")
-        output_of("mke2fs", "-qF", "-t", "ext4", "-E", "lazy_itable_init=0", "-d", tree, self.cache / "new.img", "2G")
-        (self.cache / "new.img").rename(self.disk)
-        shutil.rmtree(tree)

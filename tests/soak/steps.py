@@ -91,6 +91,12 @@ STEPS = [
     Step("guest.watchdog", "tests/system/keepalived/debian_watchdog.sh {build}", needs=GUEST_TOOLS),
     Step("guest.load_balancing", "tests/system/keepalived/debian_kernel.sh {build} tests/system/keepalived/balancing.py", needs=GUEST_TOOLS),
 
+    Step("dist.packages", "make dist"),
+    *(Step(f"dist.{manager}", f"python3 tests/platforms/repositories.py {manager}") for manager in ("apt", "dnf", "zypper", "lint")),
+    *(Step(f"dist.{system}", f"python3 tests/platforms/minimal_systems.py {system}") for system in ("debian12", "debian13", "el9", "el10")),
+    Step("dist.arm64_units", "tests/platforms/arm64_unit_tests"),
+    *(Step(f"dist.guest_{kind}", f"python3 tests/guests/portable.py {kind}") for kind in ("arm64", "selinux")),
+
     # Each step builds its own fuzzer, so no step can run an outdated one. The first steps also compile the libraries.
     *(Step(f"fuzz.{target}", f"sh -ec 'cmake --preset fuzz; ninja -C build/fuzz fuzz_{target}; tests/fuzz/run_all.sh build/fuzz 60 {target}'",
            needs=("clang++-19",)) for target in FUZZ_TARGETS),

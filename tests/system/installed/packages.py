@@ -1,6 +1,6 @@
 """`make deb` builds all packages; beside Corosync and Pacemaker `relevo` takes nothing away. What lintian says is in clone.py.
 
-The RPM packages have the same in them. Where systemd's macros for them are missing, as on Debian, others stand for those.
+The RPM packages have the same in them.
 """
 import glob
 import os
@@ -23,15 +23,15 @@ def makes_rpm():
         return
     with tempfile.TemporaryDirectory() as folder:
         # With -n, ninja leaves the build directory to the build of the other tests.
-        settings = {"_smp_mflags": "-n", "_topdir": folder, "debug_package": "%{nil}", "_binary_payload": "w1.gzdio",
-                    **{f"systemd_{moment}()": f"{moment} %*" for moment in ("post", "preun", "postun")}}
+        settings = {"_smp_mflags": "-n", "_topdir": folder, "debug_package": "%{nil}", "_binary_payload": "w1.gzdio"}
         defines = [word for name, value in settings.items() for word in ("--define", f"{name} {value}")]
         run("flock", INSTALL_LOCK, "rpmbuild", "-bb", "--build-in-place", "--nodeps", *defines, "packaging/rpm/relevo.spec", cwd=SOURCE, timeout=900)
-        made = sorted(glob.glob(f"{folder}/RPMS/*/*.rpm"))
+        made = sorted(glob.glob(f"{folder}/RPMS/*/*.rpm"), key=os.path.basename)
         names = [os.path.basename(file).rsplit("-", 2)[0] for file in made]
-        expect(names == ["relevo", "relevo-arbiter", "relevo-devel", "relevo-hostd"], f"rpmbuild makes {', '.join(names)}")
+        expect(names == ["relevo", "relevo-arbiter", "relevo-compat", "relevo-devel", "relevo-hostd"], f"rpmbuild makes {', '.join(names)}")
         scripts = run("rpm", "-qp", "--scripts", made[0]).stdout
-        expect("preun relevo-resmgrd.service relevo-membershipd.service" in scripts and "restart" not in scripts, "a removal stops the cluster, an update restarts nothing")
+        stop = '[ "$1" != 0 ] || systemctl --no-reload disable --now relevo-resmgrd.service relevo-membershipd.service'
+        expect(stop in scripts and "restart" not in scripts, "a removal stops the cluster, an update restarts nothing")
         for file in made:
             run("sh", "-c", f"rpm2cpio {file} | cpio -idm --quiet", cwd=folder)
         expect(run(f"{folder}/usr/bin/relevo", "--version").stdout == run(f"{BIN}/relevo", "--version").stdout, "what is in them runs")
