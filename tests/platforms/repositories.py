@@ -92,11 +92,13 @@ def check_life_cycle(name: str, publisher: Publisher, bed: Bed) -> None:
     def running() -> str:
         return shell(f"pidof {DAEMONS}; ip -o address show to {ADDRESS} | cut -d' ' -f2; relevo resource failcount show")
 
-    shell("rm -f /etc/apt/sources.list /etc/apt/sources.list.d/*")
+    # The console of a test host is its /dev/null. A getty makes that file private, and apt then cannot verify a signature.
+    shell("systemctl mask --now console-getty; chmod 666 /dev/null; rm -f /etc/apt/sources.list /etc/apt/sources.list.d/*")
     if manager.os_release:
         build_stand_ins(publisher.directory)
         shell(f"""dpkg --force-all --purge corosync pacemaker pacemaker-cli-utils pcs sbd; userdel hacluster || true; groupdel haclient || true
             echo '{manager.os_release}' > /etc/os-release; rm /etc/debian_version; mkdir -p /etc/dnf/vars; echo 9 > /etc/dnf/vars/releasever
+            mkdir -p /var/lib/rpm; echo '%_dbpath /var/lib/rpm' > /root/.rpmmacros
             rpm --install {publisher.directory}/RPMS/*/*.rpm; echo SBD_WATCHDOG_TIMEOUT=7 > /etc/sysconfig/sbd""")
     install = f"sh < {publisher.repository}/install.sh"
     index = publisher.repository / ("deb/dists/stable/InRelease" if name == "apt" else "rpm/repodata/repomd.xml")
