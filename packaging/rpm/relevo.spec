@@ -63,7 +63,6 @@ software nor the cluster key. It listens on TCP port 5403.
 Summary:        Corosync, Pacemaker and pcs compatibility for Relevo
 BuildArch:      noarch
 Requires:       %{name} = %{version}-%{release}, %{name}-hostd = %{version}-%{release}
-Requires(pre):  coreutils
 # Pacemaker's agents need this package. Without the entry, dnf would remove it together with Pacemaker.
 Recommends:     resource-agents
 Recommends:     logrotate
@@ -141,13 +140,13 @@ systemd-sysusers %{users_directory}/relevo-arbiter.conf || :
 %postun arbiter
 %reload_units
 
-# RPM removes the replaced packages after it has installed this one. That would delete Pacemaker's agents, and rename
-# the settings of SBD.
-%pre compat
-if [ "$1" = 1 ]; then
+# Removing these packages deletes Pacemaker's agents, and renames the settings of SBD. relevo-compat restores this copy.
+# Its own scripts would be too late for zypper, which removes the packages first.
+%triggerun -- pacemaker, pacemaker-cli, sbd
+if [ "$2" = 0 ]; then
   mkdir -p -m 700 %{kept_files}
-  for file in /usr/lib/ocf/resource.d/pacemaker /etc/corosync /etc/sysconfig/pacemaker /etc/sysconfig/sbd; do
-    [ ! -e $file ] || cp -a --parents $file %{kept_files}
+  for file in /usr/lib/ocf/resource.d/pacemaker /etc/sysconfig/pacemaker /etc/sysconfig/sbd; do
+    [ ! -e $file ] || cp -a --parents $file %{kept_files} || :
   done
 fi
 
