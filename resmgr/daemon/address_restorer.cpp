@@ -1,6 +1,8 @@
 // Decides whether a missing address is put back, and adds it as it was last seen.
 #include "resmgr/daemon/address_restorer.hpp"
 
+#include <net/if.h>
+
 #include <algorithm>
 
 #include "common/net/links.hpp"
@@ -12,8 +14,6 @@ namespace {
 /// One reconfiguration removes an address a few times. More removals than this count as a failure of the resource.
 constexpr std::size_t max_restorations = 30;
 constexpr Duration restoration_period = 10s;
-/// How long a restored address stays on an interface that has lost the host's own address.
-constexpr Duration own_address_wait = 5s;
 /// How long after a removal the host's own address is still made the primary one. DHCP can take that long.
 constexpr Duration reordering_period = 60s;
 
@@ -41,11 +41,12 @@ void AddressRestorer::keep_only(const std::vector<std::string>& resources) {
 }
 
 AddressRestorer::Outcome AddressRestorer::restore(const std::string& resource, const net::LeaseRecord& record,
-                                                  Instant now) {
+                                                  const std::vector<net::InterfaceAddress>& all, Instant now) {
   const auto found = entries_.find(resource);
   if (found == entries_.end()) return Outcome::lost;
   auto& entry = found->second;
   if (!entry.missing_since) entry.missing_since = now;
+  if (entry.awaits_own_address) entry.is_removed_by_manager = true;
   // The kernel drops its reports in a burst, and the sender is then unknown.
   if (!entry.is_removed_by_manager) entry.is_removed_by_manager = net::is_network_manager(0);
   std::erase_if(entry.restorations, [&](Instant time) { return now - time > restoration_period; });
@@ -56,7 +57,9 @@ AddressRestorer::Outcome AddressRestorer::restore(const std::string& resource, c
     return Outcome::lost;
   }
   // A manager can also delete the interface or disable IPv6 on it for a moment.
-  if (!add(entry, record, now)) return Outcome::try_again;
+  const auto interface = static_cast<int>(::if_nametoindex(record.interface_name.c_str()));
+  if (has_lost_own_address(entry, interface, all, now) || !add(entry, record, now)) return Outcome::try_again;
+  entry.awaits_own_address = false;
   entry.restorations.push_back(now);
   entry.missing_since.reset();
   entry.is_removed_by_manager.reset();
@@ -70,22 +73,17 @@ bool AddressRestorer::complete(const std::string& resource, const net::LeaseReco
   if (found == entries_.end()) return false;
   auto& entry = found->second;
   entry.missing_since.reset();
+  entry.awaits_own_address = false;
   const bool was_restored = !entry.restorations.empty() && now - entry.restorations.back() < restoration_period;
   if (was_restored) net::reattach_routes(record_dir_, address.ip);
-  const auto is_own_neighbor = [&](const net::InterfaceAddress& other) {
-    return other.interface == address.interface && other.ip.family == address.ip.family && is_own(other);
-  };
-  if (std::ranges::any_of(all, is_own_neighbor)) {
-    entry.own_address_seen = now;
-  } else if (was_restored && entry.own_address_seen && now - *entry.own_address_seen > own_address_wait &&
-             entry.restorations.back() - *entry.own_address_seen < restoration_period) {
-    entries_.erase(found);
-    return net::remove_address(address, record.interface_name).has_value();
+  if (has_lost_own_address(entry, address.interface, all, now) && was_restored) {
+    entry.awaits_own_address = net::remove_address(address, record.interface_name).has_value();
+    return entry.awaits_own_address;
   }
   // If the host's own address was added again after this one, the kernel uses this one as the source of connections.
   const auto is_own_behind_it = [&](const net::InterfaceAddress& other) {
-    return other.is_secondary && other.prefix == address.prefix &&
-           net::in_network(other.ip, address.ip, address.prefix) && is_own_neighbor(other);
+    return other.is_secondary && other.interface == address.interface && other.prefix == address.prefix &&
+           net::in_network(other.ip, address.ip, address.prefix) && is_own(other);
   };
   if (!entry.must_be_secondary || address.is_secondary || now >= entry.lease_end || !last_reconfiguration_ ||
       now - *last_reconfiguration_ > reordering_period || std::ranges::none_of(all, is_own_behind_it))
@@ -103,6 +101,17 @@ bool AddressRestorer::is_own(const net::InterfaceAddress& address) const {
   constexpr std::uint32_t min_lifetime = 10;
   return address.valid_lft >= min_lifetime && !net::is_link_local(address.ip) &&
          std::ranges::none_of(entries_, [&](const auto& one) { return one.second.address.ip == address.ip; });
+}
+
+/// Without its own address, the host may be unreachable for the other nodes, which then take over. A virtual IP that
+/// was put back on that interface would be active twice.
+bool AddressRestorer::has_lost_own_address(Entry& entry, int interface, const std::vector<net::InterfaceAddress>& all,
+                                           Instant now) const {
+  const bool has_one = std::ranges::any_of(all, [&](const net::InterfaceAddress& other) {
+    return other.interface == interface && other.ip.family == entry.address.ip.family && is_own(other);
+  });
+  if (has_one) entry.own_address_seen = now;
+  return !has_one && entry.own_address_seen && now - *entry.own_address_seen < restoration_period;
 }
 
 bool AddressRestorer::add(Entry& entry, const net::LeaseRecord& record, Instant now) {

@@ -29,12 +29,12 @@ class AddressRestorer {
   /// Forgets all other resources. `resources` is sorted.
   void keep_only(const std::vector<std::string>& resources);
 
-  /// Adds the missing address of the resource, if a network manager has removed it.
-  Outcome restore(const std::string& resource, const net::LeaseRecord& record, Instant now);
+  /// Adds the missing address of the resource, if a network manager has removed it. `all` lists the host's addresses.
+  Outcome restore(const std::string& resource, const net::LeaseRecord& record,
+                  const std::vector<net::InterfaceAddress>& all, Instant now);
   /// Completes a reconfiguration: gives a restored address its routes back, and makes the host's own address the
-  /// primary one again. If the host's own address does not return, the interface was deactivated, and the restored
-  /// address is removed. Returns whether it has removed the address or added it again. `all` lists the host's
-  /// addresses.
+  /// primary one again. It removes a restored address while the host's own address is missing.
+  /// Returns whether it has removed the address or added it again.
   bool complete(const std::string& resource, const net::LeaseRecord& record, const net::InterfaceAddress& address,
                 const std::vector<net::InterfaceAddress>& all, Instant now);
 
@@ -46,9 +46,12 @@ class AddressRestorer {
     std::optional<Instant> missing_since;
     std::vector<Instant> restorations;  ///< the recent ones
     bool must_be_secondary = false;
+    bool awaits_own_address = false;          ///< complete() has removed the address
     std::optional<Instant> own_address_seen;  ///< when the interface last had an address of the host
   };
   [[nodiscard]] bool is_own(const net::InterfaceAddress& address) const;
+  [[nodiscard]] bool has_lost_own_address(Entry& entry, int interface, const std::vector<net::InterfaceAddress>& all,
+                                          Instant now) const;
   static bool add(Entry& entry, const net::LeaseRecord& record, Instant now);
 
   std::string record_dir_;

@@ -152,7 +152,7 @@ struct LeaseKeeper::Impl : std::enable_shared_from_this<LeaseKeeper::Impl> {
                                                  const std::vector<net::InterfaceAddress>& list) {
     const auto* address = net::find_leased(list, record);
     if (address == nullptr) {
-      handle_missing(resource, record);
+      handle_missing(resource, record, list);
       return nullptr;
     }
     lost.erase(resource);
@@ -165,15 +165,16 @@ struct LeaseKeeper::Impl : std::enable_shared_from_this<LeaseKeeper::Impl> {
       return nullptr;
     }
     if (is_unmanaged(resource) || !restorer.complete(resource, record, *address, list, loop.now())) return address;
-    // The next round finds the address with a new creation time, or reports that it is lost.
+    // The next round finds the address with a new creation time, or finds it missing.
     advance_next_round(restoration_retry);
     return nullptr;
   }
 
-  void handle_missing(const std::string& resource, const net::LeaseRecord& record) {
+  void handle_missing(const std::string& resource, const net::LeaseRecord& record,
+                      const std::vector<net::InterfaceAddress>& list) {
     using Outcome = AddressRestorer::Outcome;
     read_removals();
-    const auto outcome = is_unmanaged(resource) ? Outcome::lost : restorer.restore(resource, record, loop.now());
+    const auto outcome = is_unmanaged(resource) ? Outcome::lost : restorer.restore(resource, record, list, loop.now());
     if (outcome == Outcome::lost) return report_lost(resource, record);
     advance_next_round(restoration_retry);
     if (outcome != Outcome::restored) return;
@@ -265,7 +266,7 @@ struct LeaseKeeper::Impl : std::enable_shared_from_this<LeaseKeeper::Impl> {
       read_removals();
       (void)net::remove_address(*is, record.interface_name);
       if (removed) (void)net::read_address_removals(removed->fd());
-      handle_missing(resource, record);
+      handle_missing(resource, record, *after);
     }
   }
 

@@ -78,6 +78,7 @@ struct GuardedNode {
   }
 
   Hosts hosts;
+  net::InterfaceAddress own_address = *find_address("10.9.0.1");
   Folder state;
   io::Loop loop;
   resmgr::LeaseGuard guard{RELEVO_BUILD_DIR "/ocf/resource.d/heartbeat/IPaddr2", state.path()};
@@ -196,7 +197,6 @@ TEST_CASE("restoration: the host's own address becomes the primary one again", "
   if (!can_make_hosts()) return;
   GuardedNode node;
   const Manager manager;
-  manager.remove(vip);
   manager.remove("10.9.0.1");
   node.run_for(300ms);
   node.hosts.here("ip address add 10.9.0.1/24 dev va");
@@ -207,17 +207,20 @@ TEST_CASE("restoration: the host's own address becomes the primary one again", "
   CHECK(node.losses == 0);
 }
 
-TEST_CASE("restoration: the address is lost if the host's own address does not return", "[agents]") {
+TEST_CASE("restoration: the address is away while the host's own address is missing", "[agents]") {
   if (!can_make_hosts()) return;
   GuardedNode node;
   const Manager manager;
   manager.remove(vip);
+  if (GENERATE(false, true)) node.run_for(100ms);
   manager.remove("10.9.0.1");
-  node.run_for(1s);
-  CHECK(node.losses == 0);
-  node.run_for(5s);
+  node.run_for(100ms);
   CHECK(node.lifetime() == 0);
-  CHECK(node.losses == 1);
+  const bool does_return = GENERATE(false, true);
+  if (does_return) REQUIRE(net::add_address(node.own_address, "va"));
+  node.run_for(1500ms);
+  CHECK((node.lifetime() > 0) == does_return);
+  CHECK(node.losses == (does_return ? 0 : 1));
 }
 
 TEST_CASE("restoration: the order of the addresses changes only after a network manager has acted", "[agents]") {
