@@ -69,9 +69,9 @@ AddressRestorer::Outcome AddressRestorer::restore(const std::string& resource, c
 bool AddressRestorer::complete(const std::string& resource, const net::LeaseRecord& record,
                                const net::InterfaceAddress& address, const std::vector<net::InterfaceAddress>& all,
                                Instant now) {
-  const auto found = entries_.find(resource);
-  if (found == entries_.end()) return false;
-  auto& entry = found->second;
+  // The first round must already see the host's own address, because it can be gone by the second one.
+  auto& entry = entries_[resource];
+  entry.address = address;
   entry.missing_since.reset();
   entry.awaits_own_address = false;
   const bool was_restored = !entry.restorations.empty() && now - entry.restorations.back() < restoration_period;

@@ -223,6 +223,20 @@ TEST_CASE("restoration: the address is away while the host's own address is miss
   CHECK(node.losses == (does_return ? 0 : 1));
 }
 
+TEST_CASE("restoration: the first round already notes the host's own address", "[agents]") {
+  if (!can_make_hosts()) return;
+  GuardedNode node;
+  node.keeper.allow(false);
+  node.keeper.set_resources({});
+  node.keeper.set_resources({"vip"});
+  node.keeper.allow(true);
+  const Manager manager;
+  manager.remove(vip);
+  manager.remove("10.9.0.1");
+  node.run_for(1500ms);
+  CHECK(node.lifetime() == 0);
+}
+
 TEST_CASE("restoration: the order of the addresses changes only after a network manager has acted", "[agents]") {
   if (!can_make_hosts()) return;
   GuardedNode node;
