@@ -184,7 +184,7 @@ std::vector<CommandGroup> command_groups() {
        {pcs_command("config", "Show, back up or restore the configuration"),
         pcs_command("constraint", "Manage resource location, colocation and ordering constraints"),
         pcs_command("stonith", "Configure fence devices, or fence a node"),
-        {"fencing", "Show how each node is fenced, or pause watchdog fencing", fencing::run},
+        {"fencing", "Set up and test fencing, or show how each node is fenced", fencing::run},
         pcs_command("property", "Show or set cluster properties"),
         {"secret", "Store passwords and other secret parameters in encrypted form", secret::run},
         pcs_command("alert", "Manage alert agents and their recipients"),

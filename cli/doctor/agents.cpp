@@ -169,7 +169,7 @@ ResourceFacts check_resource(const io::Root& root, const ResourceCheck& check, c
 
 /// Builds the call as the executor does, but never with an action that could change the state of the target.
 Result<io::ChildSpec> fence_call(executor::Operation& op, const executor::FenceAgent& agent) {
-  op.task = agent.actions.contains("status") ? "status" : "monitor";
+  if (op.task == "status" && !agent.actions.contains("status")) op.task = "monitor";
   if (const auto action = executor::action_of(op); action != "status" && action != "monitor" && action != "list")
     return fail(msg::doctor::unsafe_action(action));
   // `option` is the former name of `action`.
@@ -186,6 +186,44 @@ Result<io::ChildSpec> fence_call(executor::Operation& op, const executor::FenceA
   spec.environment["LC_ALL"] = "C";
   spec.input = spawn.input;
   return spec;
+}
+
+/// Returns the output of the agent.
+Result<std::string> call_fence_device(const io::Root& root, const FenceQuery& query, const char* action,
+                                      Clock::time_point deadline) {
+  const auto text = metadata::parse_agent("stonith:" + query.type).and_then(metadata::metadata);
+  if (!text) return pass(text.error());
+  const auto agent =
+      model::is_glue_plugin(query.type) ? executor::glue_plugin_agent() : executor::read_fence_agent(*text);
+  if (!agent) return pass(agent.error());
+  executor::Operation op;
+  op.klass = "stonith";
+  op.type = query.type;
+  op.task = action;
+  op.parameters = query.parameters;
+  op.meta = {{"target", query.target}, {"port", query.port}};
+  const auto decrypted = secrets::substitute_from_files(root, query.device, op.parameters);
+  if (!decrypted.status) return pass(decrypted.status.error());
+  auto spec = fence_call(op, *agent);
+  if (!spec) return pass(spec.error());
+  metadata::add_agent_variables(spec->environment, root.prefix);
+  spec->output_limit = executor::fence_output_limit;
+  spec->timeout = program_timeout(deadline);
+
+  const auto result = io::run_and_wait(*spec, spec->input);
+  if (!result.started) return fail(result.error);
+  if (result.timed_out) return fail(msg::doctor::no_answer());
+  if (result.exit_code == 0) return result.out;
+  if (op.task == "status" && result.exit_code == executor::fence_status_off) {
+    const bool is_wrong = query.is_target_online && !model::has_unreliable_status(query.type);
+    if (is_wrong) return fail(msg::doctor::device_reports_off());
+    return result.out;
+  }
+  executor::ChildDone done{};
+  done.exit_code = result.exit_code;
+  done.err = secrets::redact(result.err, decrypted.values);
+  return fail(agent_failure(op.task, result.exit_code, executor::fence_to_ocf_result(std::move(done), op).err,
+                            op.parameters, edit::parse_metadata(*text)));
 }
 
 }  // namespace
@@ -214,36 +252,12 @@ std::map<std::string, ResourceFacts> check_resources(const io::Root& root, const
 }
 
 Status query_fence_device(const io::Root& root, const FenceQuery& query, Clock::time_point deadline) {
-  const auto text = metadata::parse_agent("stonith:" + query.type).and_then(metadata::metadata);
-  if (!text) return pass(text.error());
-  const auto agent =
-      model::is_glue_plugin(query.type) ? executor::glue_plugin_agent() : executor::read_fence_agent(*text);
-  if (!agent) return pass(agent.error());
-  executor::Operation op;
-  op.klass = "stonith";
-  op.type = query.type;
-  op.parameters = query.parameters;
-  op.meta = {{"target", query.target}, {"port", query.port}};
-  const auto decrypted = secrets::substitute_from_files(root, query.device, op.parameters);
-  if (!decrypted.status) return decrypted.status;
-  auto spec = fence_call(op, *agent);
-  if (!spec) return pass(spec.error());
-  metadata::add_agent_variables(spec->environment, root.prefix);
-  spec->timeout = program_timeout(deadline);
+  const auto output = call_fence_device(root, query, "status", deadline);
+  return output ? Status() : pass(output.error());
+}
 
-  const auto result = io::run_and_wait(*spec, spec->input);
-  if (!result.started) return fail(result.error);
-  if (result.timed_out) return fail(msg::doctor::no_answer());
-  if (result.exit_code == 0) return {};
-  if (op.task == "status" && result.exit_code == executor::fence_status_off) {
-    const bool is_wrong = query.is_target_online && !model::has_unreliable_status(query.type);
-    return is_wrong ? fail(msg::doctor::device_reports_off()) : Status();
-  }
-  executor::ChildDone done{};
-  done.exit_code = result.exit_code;
-  done.err = secrets::redact(result.err, decrypted.values);
-  return fail(agent_failure(op.task, result.exit_code, executor::fence_to_ocf_result(std::move(done), op).err,
-                            op.parameters, edit::parse_metadata(*text)));
+Result<std::string> list_fence_targets(const io::Root& root, const FenceQuery& query, Clock::time_point deadline) {
+  return call_fence_device(root, query, "list", deadline);
 }
 
 }  // namespace relevo::cli::doctor

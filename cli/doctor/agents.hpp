@@ -16,4 +16,8 @@ namespace relevo::cli::doctor {
 /// Runs `status` on a fence device, or `monitor` if its agent has no `status`.
 Status query_fence_device(const io::Root& root, const relevo::doctor::FenceQuery& query, Clock::time_point deadline);
 
+/// Runs `list` on a fence device, and returns its output.
+Result<std::string> list_fence_targets(const io::Root& root, const relevo::doctor::FenceQuery& query,
+                                       Clock::time_point deadline);
+
 }  // namespace relevo::cli::doctor

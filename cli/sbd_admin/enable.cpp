@@ -85,17 +85,6 @@ Status delete_sbd_devices(const Cluster& cluster, const FenceDevices& devices, c
   return cib_admin::run_edit(target, [&ids](const edit::EditContext& context) { return edit::remove(context, ids); });
 }
 
-Status disable_everywhere(const Cluster& cluster) {
-  if (cluster.live)
-    return reload_settings(cluster, false).and_then([&] {
-      return wait_for_watchdogs(cluster.root,
-                                [](const auto&, const auto& state) { return state.mode == watchdog::Mode::disabled; });
-    });
-  FileChanges files;
-  for (const auto& node : cluster.config.nodes) files[node.name] = {};
-  return change_stopped_cluster(cluster, files, false);
-}
-
 }  // namespace
 
 Result<NodeReports> check_changes(const Cluster& cluster, const NodeChanges& changes, Inspection level) {
@@ -110,14 +99,20 @@ Result<NodeReports> check_changes(const Cluster& cluster, const NodeChanges& cha
   return reports;
 }
 
-Status apply_changes(const Cluster& cluster, const NodeChanges& changes, Inspection level) {
-  const auto reports = check_changes(cluster, changes, level);
-  if (!reports) return pass(reports.error());
+Result<NodeReports> activate_changes(const Cluster& cluster, const NodeChanges& changes, Inspection level) {
+  auto reports = check_changes(cluster, changes, level);
+  if (!reports) return reports;
   print_on_interrupt(msg::sbd_command::interrupted());
   const auto files = file_changes(changes, *reports);
   auto done =
       cluster.live ? change_running_cluster(cluster, files, *reports) : change_stopped_cluster(cluster, files, true);
-  const auto cib = done ? read_cib(cluster) : pass(done.error());
+  if (!done) return pass(done.error());
+  return reports;
+}
+
+Status apply_changes(const Cluster& cluster, const NodeChanges& changes, Inspection level) {
+  const auto reports = activate_changes(cluster, changes, level);
+  const auto cib = reports ? read_cib(cluster) : pass(reports.error());
   if (!cib) return pass(cib.error());
   if (const auto now = read_active_cluster(cluster.root)) {
     say("Watchdog fencing is enabled. No restart is required.");
@@ -136,6 +131,17 @@ Status enable(const io::Root& root, const std::vector<std::string>& words, bool 
   if (!changes) return pass(changes.error());
   warn_about_arguments(*cluster, words, changes->begin()->second);
   return apply_changes(*cluster, *changes, probes ? Inspection::probe : Inspection::unused);
+}
+
+Status disable_everywhere(const Cluster& cluster) {
+  if (cluster.live)
+    return reload_settings(cluster, false).and_then([&] {
+      return wait_for_watchdogs(cluster.root,
+                                [](const auto&, const auto& state) { return state.mode == watchdog::Mode::disabled; });
+    });
+  FileChanges files;
+  for (const auto& node : cluster.config.nodes) files[node.name] = {};
+  return change_stopped_cluster(cluster, files, false);
 }
 
 Status disable(const io::Root& root, const DisableOptions& options) {

@@ -82,34 +82,35 @@ Result<json> answer_of(const json& replies, const std::string& node) {
   return fail(is_unknown_request ? msg::sbd_command::host_too_old(node) : error);
 }
 
-Result<json> send_requests(const io::Root& root, const json& requests) {
-  return hostd::client::request_hostd(root, "sbd", {{"requests", requests}});
-}
-
 /// Sends requests that have no answer, and fails if any node fails.
 Status run_requests(const io::Root& root, const json& requests) {
-  const auto replies = send_requests(root, requests);
-  if (!replies) return pass(replies.error());
+  const auto answers = ask_nodes(root, requests);
+  if (!answers) return pass(answers.error());
   std::vector<UserMessage> errors;
-  for (const auto& [node, request] : requests.items())
-    if (const auto answer = answer_of(*replies, node); !answer)
-      errors.push_back(about_node(node, answer.error().reason));
+  for (const auto& [node, answer] : *answers)
+    if (!answer) errors.push_back(about_node(node, answer.error().reason));
   return errors.empty() ? Status() : fail(join_messages(errors, "\n"));
 }
 
 }  // namespace
 
+Result<std::map<std::string, Result<json>>> ask_nodes(const io::Root& root, const json& requests) {
+  const auto replies = hostd::client::request_hostd(root, "sbd", {{"requests", requests}});
+  if (!replies) return pass(replies.error());
+  std::map<std::string, Result<json>> answers;
+  for (const auto& [node, request] : requests.items()) answers.emplace(node, answer_of(*replies, node));
+  return answers;
+}
+
 Result<NodeReports> inspect_nodes(const io::Root& root, const NodeChanges& changes, Inspection level) {
   auto requests = json::object();
   for (const auto& [node, variables] : changes)
     requests[node] = {{"action", "inspect"}, {"variables", variables}, {"level", static_cast<unsigned>(level)}};
-  const auto replies = send_requests(root, requests);
-  if (!replies) return pass(replies.error());
+  const auto answers = ask_nodes(root, requests);
+  if (!answers) return pass(answers.error());
   NodeReports reports;
-  for (const auto& [node, variables] : changes) {
-    const auto answer = answer_of(*replies, node);
+  for (const auto& [node, answer] : *answers)
     reports[node] = answer ? report_from(*answer) : NodeReport{.problem = answer.error().reason};
-  }
   return reports;
 }
 

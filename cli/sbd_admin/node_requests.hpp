@@ -6,6 +6,7 @@
 
 #include <functional>
 #include <map>
+#include <nlohmann/json_fwd.hpp>
 #include <string>
 #include <string_view>
 
@@ -13,6 +14,9 @@
 #include "cli/sbd_admin/node_report.hpp"
 
 namespace relevo::cli::sbd_admin {
+
+/// Sends each node its member of `requests`, and returns the answers by node name.
+Result<std::map<std::string, Result<nlohmann::json>>> ask_nodes(const io::Root& root, const nlohmann::json& requests);
 
 /// Runs inspect_local_node() on each node. The report of an unreachable node has only a problem.
 Result<NodeReports> inspect_nodes(const io::Root& root, const NodeChanges& changes, Inspection level);

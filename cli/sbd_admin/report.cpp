@@ -164,7 +164,7 @@ Status print_fencing(const io::Root& root, bool as_json) {
     return {};
   }
   print_node_table(*cluster, *cib);
-  if (!state.enabled) say("Watchdog fencing is disabled. To enable it, run 'relevo stonith sbd enable'.");
+  if (!state.enabled) say("Watchdog fencing is disabled.");
   if (!fences) print_warning(msg::sbd_command::fencing_disabled());
   return {};
 }

@@ -9,15 +9,6 @@
 namespace relevo::cli::sbd_admin {
 namespace {
 
-/// Accepts a full node name, or a short name that only one node has.
-Result<std::string> find_node_name(const std::string& name, std::vector<std::string> nodes) {
-  if (std::ranges::count(nodes, name) != 0) return name;
-  const auto choices = join(nodes, ", ");
-  std::erase_if(nodes, [&name](const auto& node) { return !node.starts_with(name + "."); });
-  if (nodes.size() != 1) return fail(ErrorKind::invalid, msg::sbd_command::node_unknown(name, choices));
-  return nodes.front();
-}
-
 std::vector<std::string> option_names() {
   auto names = sbd::variable_names();
   std::ranges::replace(names, std::string("SBD_DEVICE"), std::string("device"));
@@ -52,6 +43,14 @@ Status add_setting(const std::string& word, const std::vector<std::string>& node
 }
 
 }  // namespace
+
+Result<std::string> find_node_name(const std::string& name, std::vector<std::string> nodes) {
+  if (std::ranges::count(nodes, name) != 0) return name;
+  const auto choices = join(nodes, ", ");
+  std::erase_if(nodes, [&name](const auto& node) { return !node.starts_with(name + "."); });
+  if (nodes.size() != 1) return fail(ErrorKind::invalid, msg::sbd_command::node_unknown(name, choices));
+  return nodes.front();
+}
 
 sbd::Variables default_variables(const config::ClusterConfig& config) {
   const auto timeout = watchdog::recommended_timeout(watchdog::timers_of(config.totem));

@@ -9,6 +9,9 @@
 
 namespace relevo::cli::sbd_admin {
 
+/// Accepts a full node name, or a short name that only one node has.
+Result<std::string> find_node_name(const std::string& name, std::vector<std::string> nodes);
+
 /// Returns the variables for watchdog-only fencing with the timeout that suits the cluster's timers.
 [[nodiscard]] sbd::Variables default_variables(const config::ClusterConfig& config);
 

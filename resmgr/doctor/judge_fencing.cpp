@@ -5,6 +5,7 @@
 #include "common/message/codes/doctor.hpp"
 #include "common/message/codes/takeover.hpp"
 #include "resmgr/doctor/areas.hpp"
+#include "resmgr/doctor/fence_race.hpp"
 #include "resmgr/doctor/work.hpp"
 #include "resmgr/forecast/fencing.hpp"
 
@@ -49,29 +50,6 @@ void judge_devices(const Input& input, const std::string& target, const fencer::
       {"fencing.device", may_work ? Grade::warn : Grade::fail, target, "", evidence, msg::doctor::fix_device()});
 }
 
-/// The delay before the first level fences a node.
-struct FenceDelay {
-  Duration fixed{};
-  bool decides_race = false;  ///< the delay is random, or the membership daemon orders the fences itself
-};
-
-FenceDelay delay_before(const fencer::FencingLevels& levels, const std::string& target) {
-  FenceDelay delay;
-  if (levels.levels.empty()) return delay;
-  for (const auto& device : levels.levels.front()) {
-    delay.decides_race |= device.self_fencing;
-    if (device.runners.empty()) continue;
-    const auto duration_of = [&](const std::string& name) {
-      const auto& parameters = device.runners.front().parameters;
-      const auto value = parameters.contains(name) ? parameters.at(name) : "";
-      return parse_duration(fencer::entry_for(value, target).value_or(value)).value_or(0ms);
-    };
-    delay.fixed += duration_of("pcmk_delay_base") + duration_of("delay");
-    delay.decides_race |= duration_of("pcmk_delay_max") > duration_of("pcmk_delay_base");
-  }
-  return delay;
-}
-
 }  // namespace
 
 void judge_fencing(const Input& input, const scheduler::ClusterState& cluster, Findings& out) {
@@ -85,19 +63,13 @@ void judge_fencing(const Input& input, const scheduler::ClusterState& cluster, F
                        text::storage_unfenced(), text::fix_fencing()});
   if (!cluster.options.fencing)
     out.push_back({"fencing.device", Grade::warn, "", "", text::fencing_disabled(), text::fix_fencing()});
-  std::vector<FenceDelay> delays;
-  for (const auto& [target, of_target] : levels) {
-    if (cluster.options.fencing) judge_devices(input, target, of_target, out);
-    delays.push_back(delay_before(of_target, target));
-  }
-  if (delays.size() != 2) return;
+  if (cluster.options.fencing)
+    for (const auto& [target, of_target] : levels) judge_devices(input, target, of_target, out);
+  if (levels.size() != 2) return;
   if (input.config && (input.config->quorum.device.configured || input.config->quorum.auto_tie_breaker)) return;
-  const bool has_priority =
-      cluster.options.duration("priority-fencing-delay") > 0ms &&
-      std::ranges::any_of(cluster.resources, [](const auto& r) { return r.options.priority > 0; });
   if (!cluster.options.fencing)
     out.push_back({"fencing.two-node", Grade::warn, "", "", text::two_nodes_unprotected(), text::fix_add_arbiter()});
-  else if (!has_priority && !delays[0].decides_race && !delays[1].decides_race && delays[0].fixed == delays[1].fixed)
+  else if (can_fence_each_other(*input.cib, cluster))
     out.push_back({"fencing.two-node", Grade::warn, "", "", text::fence_race(), text::fix_fence_race()});
 }
 

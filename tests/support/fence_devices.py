@@ -20,6 +20,17 @@ def missing_programs(*programs: str) -> list[str]:
     return [name for name in programs if not any(os.path.exists(f"{d}/{name}") for d in ("/usr/sbin", "/usr/bin"))]
 
 
+def listen_on_client(lab: Lab, address: str, port: int) -> socket.socket:
+    """Returns a listening socket in the network namespace of the lab's client host."""
+    def listen() -> socket.socket:
+        with open(f"/run/netns/{lab.name}-client") as namespace:
+            if ctypes.CDLL(None, use_errno=True).setns(namespace.fileno(), CLONE_NEWNET) != 0:
+                raise OSError(ctypes.get_errno(), "cannot enter the client's network namespace")
+        return socket.create_server((address, port))
+    with ThreadPoolExecutor(1) as thread:  # only that thread enters the namespace
+        return thread.submit(listen).result()
+
+
 class ManagementBoards:
     """One IPMI management board per node, simulated by OpenIPMI's ipmi_sim. The boards switch the lab's hosts.
 
@@ -131,20 +142,13 @@ class ReservedDisk:
     def __init__(self, lab: Lab) -> None:
         self.keys: dict[str, str] = {}  # the registered key of each node
         self._holder = ""
-        with ThreadPoolExecutor(1) as thread:  # only that thread enters the client's network namespace
-            server = thread.submit(self._listen, lab).result()
+        server = listen_on_client(lab, CLIENT_ADDRESS, self.PORT)
         threading.Thread(target=self._serve, args=(server,), daemon=True).start()
         script = f'#!/bin/bash\nexec 3<>/dev/tcp/{CLIENT_ADDRESS}/{self.PORT}; echo " $*" >&3; cat <&3\n'
         for node in lab.nodes():
             # The agent requires a block device but never opens it. Major number 240 is reserved for local use.
             lab.sh(node, "sh", "-ec", 'mknod /etc/disk b 240 0; printf %s "$1" > /etc/sg_persist; chmod +x /etc/sg_persist',
                    "-", script)
-
-    def _listen(self, lab: Lab) -> socket.socket:
-        with open(f"/run/netns/{lab.name}-client") as namespace:
-            if ctypes.CDLL(None, use_errno=True).setns(namespace.fileno(), CLONE_NEWNET) != 0:
-                raise OSError(ctypes.get_errno(), "cannot enter the client's network namespace")
-        return socket.create_server((CLIENT_ADDRESS, self.PORT))
 
     def _serve(self, server: socket.socket) -> None:
         while True:

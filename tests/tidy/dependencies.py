@@ -41,7 +41,7 @@ SERVICES = [*COMMON, *SCHEDULER, "resmgr/secrets/store", "membership/client", GR
 SHARED = [*SERVICES, "cli/cluster_report",
           "cli/doctor", "cli/support", "cli/terminal", "cli/supervisor", "cli/session", "cli/hostd/protocol",
           "cli/hostd/schema", "cli/hostd/settings", "cli/hostd/client", "cli/cluster_admin", "cli/reports", "cli/cib_admin",
-          "cli/node_admin", "cli/resource_admin", "cli/simulation", "cli/sbd_admin"]
+          "cli/node_admin", "cli/resource_admin", "cli/simulation", "cli/sbd_admin", "cli/fencing_plan"]
 LEVEL = "membership/stack/level.hpp"  # a cluster setup checks that the releases of its hosts are compatible
 AGENT = [*COMMON, "resmgr/model", "agents/lib"]
 
@@ -146,6 +146,7 @@ MAY_INCLUDE: dict[str, list[str]] = {
     # A status query proves something only if it is built like the executor's fence calls.
     "cli/doctor": [*SERVICES, "cli/support", "cli/supervisor", "cli/session", "cli/hostd/protocol", "cli/hostd/client",
                    "resmgr/executor/fence_agent.hpp", "resmgr/executor/outcome.hpp"],
+    "cli/fencing_plan": [*SCHEDULER, "resmgr/edit", "resmgr/doctor"],
     "cli/cluster_report/content": MODEL,
     "cli/cluster_report": [*SERVICES, "cli/support", "cli/session", "cli/doctor", "cli/hostd/protocol", "cli/hostd/client",
                            "cli/cluster_report/content"],
@@ -157,7 +158,7 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "cli/commands/doctor": SHARED,
     "cli/commands/drill": SHARED,
     "cli/commands/explain": SHARED,
-    "cli/commands/fencing": SHARED,
+    "cli/commands/fencing": [*SHARED, "membership/arbiter/proof.hpp"],
     "cli/commands/history": SHARED,
     "cli/commands/hosts": SHARED,
     "cli/commands/membership": SHARED,

@@ -1,14 +1,20 @@
 // Argument parsing and output for `relevo fencing`.
 #include "cli/commands/fencing/fencing.hpp"
 
+#include "cli/commands/fencing/reboot_test.hpp"
+#include "cli/commands/fencing/setup.hpp"
+#include "cli/commands/fencing/setup_requests.hpp"
+#include "cli/sbd_admin/confirm.hpp"
 #include "cli/sbd_admin/node_requests.hpp"
 #include "cli/sbd_admin/pause.hpp"
 #include "cli/sbd_admin/report.hpp"
+#include "cli/sbd_admin/settings.hpp"
 #include "cli/support/commands.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/fencing_setup.hpp"
 #include "common/message/codes/sbd_command.hpp"
 
 namespace relevo::cli::fencing {
@@ -28,6 +34,43 @@ int show_status(const Args& args) {
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   const auto shown = sbd_admin::print_fencing(io::find_root(root), as_json);
   return shown ? exit_ok : print_error(shown.error());
+}
+
+int run_setup(const Args& args) {
+  SetupOptions setup;
+  Options options("relevo fencing setup [OPTION...]",
+                  "Examine the nodes, recommend a way to fence them, and configure and test it.\n"
+                  "On a terminal, the command asks for what it needs. All nodes must be online.\n\n"
+                  "Examples:\n"
+                  "  relevo fencing setup\n"
+                  "  relevo fencing setup --device ipmi --user admin --password-file /root/bmc --yes\n"
+                  "  relevo fencing setup --disk /dev/disk/by-id/wwn-0x5000 --test --yes");
+  setup.declare(options);
+  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
+  const auto done = set_up_fencing(setup);
+  return done ? exit_ok : print_error(done.error());
+}
+
+int run_test(const Args& args) {
+  std::string root;
+  bool yes = false;
+  Args nodes;
+  Options options("relevo fencing test NODE [--yes]",
+                  "Move the resources off another node, fence it, and check that it really reboots and rejoins.\n\n"
+                  "Example:\n"
+                  "  relevo fencing test node2");
+  options.flag("--yes", "Do not ask for confirmation", yes);
+  options.value("--root", "DIR", "Use DIR instead of / as the root directory", root);
+  if (const auto ended = options.words(1, 1).parse_or_end(args, nodes)) return *ended;
+  const auto cluster = read_complete_cluster(io::find_root(root));
+  const auto node = cluster ? sbd_admin::find_node_name(nodes.front(), cluster->node_names()) : pass(cluster.error());
+  if (!node) return print_error(node.error());
+  if (*node == cluster->live->local_node)
+    return print_error({msg::fencing_setup::local_node(*node), ErrorKind::failed});
+  const auto done = sbd_admin::confirm(msg::fencing_setup::confirm_test(*node), yes, "--yes").and_then([&] {
+    return test_by_reboot(cluster->root, *node);
+  });
+  return done ? exit_ok : print_error(done.error());
 }
 
 int start_pause(const Args& args) {
@@ -68,9 +111,11 @@ int end_pause(const Args& args) {
 /// The internal command through which relevo-hostd inspects and changes this node.
 int serve_request(const Args& args) {
   if (args.size() != 1) return print_usage_error(msg::sbd_command::request_invalid());
-  const auto answer = sbd_admin::serve_node_request(io::find_root(""), args.front());
-  if (!answer) return print_error(answer.error());
-  print_line(*answer);
+  const auto root = io::find_root("");
+  auto answer = serve_setup_request(root, args.front());
+  if (!answer) answer = sbd_admin::serve_node_request(root, args.front());
+  if (!*answer) return print_error(answer->error());
+  print_line(**answer);
   return exit_ok;
 }
 
@@ -80,6 +125,8 @@ int run(const Args& args) {
   if (args.empty() || (args[0].starts_with("--") && args[0] != "--help")) return show_status(args);
   return run_command("relevo fencing",
                      {{"status", "Show how each node is fenced (default)", show_status},
+                      {"setup,enable", "Find, configure and test a way to fence the nodes", run_setup},
+                      {"test", "Reboot another node by fencing it, and check that it returns", run_test},
                       {"pause", "Pause watchdog fencing on all nodes for a limited time", start_pause},
                       {"resume", "Resume watchdog fencing on all nodes", end_pause},
                       {"node-request", "", serve_request}},

@@ -1,4 +1,4 @@
-// `relevo fencing`: shows how each node is fenced, and pauses or resumes watchdog fencing.
+// `relevo fencing`: sets up, tests and shows fencing, and pauses or resumes watchdog fencing.
 #pragma once
 
 #include <string>

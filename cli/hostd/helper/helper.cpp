@@ -54,6 +54,15 @@ io::ChildSpec relevo_command(std::vector<std::string> args, Duration limit) {
   return spec;
 }
 
+/// Every user can read the arguments of a process, so the member `secret` goes to standard input.
+io::ChildSpec fencing_request_command(nlohmann::json request) {
+  auto secret = resmgr::text_of(request, "secret");
+  if (request.is_object()) request.erase("secret");
+  auto spec = relevo_command({"fencing", "node-request", resmgr::write_json(request)}, sbd_timeout);
+  spec.input = std::move(secret);
+  return spec;
+}
+
 io::ChildSpec cluster_command(const io::Root& root, const std::string& verb) {
   auto spec = relevo_command({"cluster", verb}, cluster_command_timeout);
   if (!root.prefix.empty()) spec.arguments.insert(spec.arguments.end(), {"--root", root.prefix});
@@ -363,9 +372,7 @@ void Helper::serve(const std::string& operation, const nlohmann::json& args, Res
   if (operation == "membership") return report_membership(loop_, root_, responder);
   if (operation == "links")
     return run(relevo_command({"membership", "links", "--json"}, status_query_timeout), std::move(responder));
-  if (operation == "sbd")
-    return run(relevo_command({"fencing", "node-request", resmgr::write_json(args)}, sbd_timeout),
-               std::move(responder));
+  if (operation == "sbd") return run(fencing_request_command(args), std::move(responder));
   if (operation == "key") {
     const auto key = io::read_file(supervisor::usual_key_path(root_), 1U << 20);
     return responder.end(key ? Reply{200, {{"key", to_base64(*key)}}} : error_reply(404, key.error().reason));

@@ -53,18 +53,6 @@ bool is_alarm_only(const std::string& directory, const std::string& driver) {
   return (options & WDIOF_ALARMONLY) != 0 || driver == "iamt_wdt";
 }
 
-bool is_virtual_machine(const io::Root& root) {
-  if (read_trimmed(root.prefix + "/proc/cpuinfo").find(" hypervisor") != std::string::npos) return true;
-  for (const auto* path : {"/sys/hypervisor/type", "/proc/device-tree/hypervisor/compatible", "/proc/sysinfo",
-                           "/proc/device-tree/ibm,partition-name", "/sys/firmware/qemu_fw_cfg/rev"})
-    if (io::file_exists(root.prefix + path)) return true;
-  // Only x86 processors have the flag above.
-  const auto model = read_trimmed(root.prefix + "/sys/class/dmi/id/sys_vendor") +
-                     read_trimmed(root.prefix + "/sys/class/dmi/id/product_name");
-  return std::ranges::any_of(std::array{"QEMU", "KVM", "VMware", "Virtual", "Amazon EC2", "Google", "OpenStack"},
-                             [&](const char* name) { return model.find(name) != std::string::npos; });
-}
-
 /// Returns an invalid descriptor and sets errno after a failure.
 io::Fd connect_to_lab(const std::string& path) {
   const auto address = io::unix_path(path);
@@ -76,6 +64,18 @@ io::Fd connect_to_lab(const std::string& path) {
 }
 
 }  // namespace
+
+bool is_virtual_machine(const io::Root& root) {
+  if (read_trimmed(root.prefix + "/proc/cpuinfo").find(" hypervisor") != std::string::npos) return true;
+  for (const auto* path : {"/sys/hypervisor/type", "/proc/device-tree/hypervisor/compatible", "/proc/sysinfo",
+                           "/proc/device-tree/ibm,partition-name", "/sys/firmware/qemu_fw_cfg/rev"})
+    if (io::file_exists(root.prefix + path)) return true;
+  // Only x86 processors have the flag above.
+  const auto model = read_trimmed(root.prefix + "/sys/class/dmi/id/sys_vendor") +
+                     read_trimmed(root.prefix + "/sys/class/dmi/id/product_name");
+  return std::ranges::any_of(std::array{"QEMU", "KVM", "VMware", "Virtual", "Amazon EC2", "Google", "OpenStack"},
+                             [&](const char* name) { return model.find(name) != std::string::npos; });
+}
 
 Result<DeviceInfo> inspect_device(const io::Root& root, const std::string& path) {
   struct stat file{};

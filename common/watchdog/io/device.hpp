@@ -20,6 +20,9 @@ struct DeviceInfo {
   bool nowayout = false;  ///< the watchdog cannot be stopped after it has been opened
 };
 
+/// Returns whether this host is a virtual machine, whose watchdog stops while it is paused.
+[[nodiscard]] bool is_virtual_machine(const io::Root& root);
+
 /// Describes the watchdog at `path` below `root` without opening it.
 /// Errors: not_found, invalid (no watchdog, or one that only raises an alarm).
 Result<DeviceInfo> inspect_device(const io::Root& root, const std::string& path);

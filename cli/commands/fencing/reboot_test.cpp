@@ -1,0 +1,117 @@
+// The device's answer is not trusted: the node must come back with another boot ID.
+#include "cli/commands/fencing/reboot_test.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include "cli/commands/fencing/setup_requests.hpp"
+#include "cli/fencing_plan/edits.hpp"
+#include "cli/sbd_admin/pause.hpp"
+#include "cli/session/session.hpp"
+#include "cli/support/interrupt.hpp"
+#include "cli/support/output.hpp"
+#include "cli/support/process.hpp"
+#include "common/base/text.hpp"
+#include "common/io/local_time.hpp"
+#include "common/message/codes/fencing_setup.hpp"
+#include "common/message/codes/sbd_command.hpp"
+#include "resmgr/cib/properties.hpp"
+#include "resmgr/doctor/work.hpp"
+
+namespace relevo::cli::fencing {
+namespace {
+
+constexpr std::chrono::minutes move_timeout{10}, reset_timeout{2}, boot_timeout{15}, join_timeout{3};
+
+/// Returns whether the cluster has the node online, with its resource manager.
+bool is_online(session::Session& session, const std::string& name) {
+  if (!session.refresh()) return false;
+  const auto cluster = scheduler::read_cluster_state(session.document(), io::local_now().at);
+  return std::ranges::any_of(cluster.nodes, [&](const auto& node) { return node.name == name && node.online; });
+}
+
+/// The attribute is transient, so the fence ends the standby.
+Status move_resources_off(session::Session& session, const std::string& node) {
+  const auto active = [&] { return fencing_plan::resources_on(session.document(), node, io::local_now().at); };
+  if (!active().empty()) say("Moving the resources off {}.", node);
+  auto done = session.set_transient(node, "standby", "on");
+  if (done) done = session.client().wait_idle(move_timeout);
+  if (done) done = session.refresh();
+  if (done && !active().empty()) return fail(msg::fencing_setup::resources_remain(node, join(active(), ", ")));
+  return done;
+}
+
+Status fence_and_wait(const io::Root& root, session::Session& session, const std::string& node,
+                      const std::string& boot_id, bool tests_device) {
+  namespace text = msg::fencing_setup;
+  say("Fencing {}.", node);
+  const auto start = std::chrono::steady_clock::now();
+  // A negative delay skips the delay that decides a fence race.
+  if (const auto fenced = session.client().fence({.node = node, .delay = -1ms, .client = "relevo"}); !fenced)
+    return fail(text::fence_failed(node, fenced.error().reason));
+  const std::chrono::duration<double> took = std::chrono::steady_clock::now() - start;
+  say("Fencing reported success after {:.1f} s. Waiting until {} has booted.", took.count(), node);
+  // A node that holds nothing counts as fenced even before it has reset itself.
+  if (!tests_device && !wait_until([&] { return boot_id_of(root, node).value_or("") != boot_id; }, reset_timeout, 1s))
+    return fail(text::no_reset(node));
+  Result<std::string> current;
+  if (!wait_until([&] { return (current = boot_id_of(root, node)).has_value(); }, boot_timeout, 1s))
+    return fail(text::no_boot(node, boot_timeout.count()));
+  // After a device's success, the cluster starts the node's resources elsewhere. A late power-off is thus a failure.
+  if (*current == boot_id) return fail(tests_device ? text::still_running(node) : text::no_reset(node));
+  if (!wait_until([&] { return is_online(session, node); }, join_timeout, 500ms)) return fail(text::no_rejoin(node));
+  if (!sbd_admin::is_enabled(root)) return {};
+  return sbd_admin::wait_for_watchdogs(root,
+                                       [](const auto&, const auto& state) { return sbd_admin::is_ready(state.mode); });
+}
+
+}  // namespace
+
+Result<sbd_admin::Cluster> read_complete_cluster(const io::Root& root) {
+  auto cluster = sbd_admin::read_cluster(root);
+  if (!cluster) return cluster;
+  if (!cluster->live) return fail(ErrorKind::not_connected, msg::sbd_command::cluster_not_running());
+  if (cluster->config.nodes.size() < 2) return fail(msg::fencing_setup::single_node());
+  auto session = session::Session::open_for_tool(root.prefix, "");
+  if (!session) return pass(session.error());
+  for (const auto& node : cluster->node_names())
+    if (!cluster->is_member(node) || !is_online(*session, node)) return fail(msg::fencing_setup::node_offline(node));
+  return cluster;
+}
+
+Status test_by_reboot(const io::Root& root, const std::string& node) {
+  const auto cluster = read_complete_cluster(root);
+  auto session = cluster ? session::Session::open_for_tool(root.prefix, "") : pass(cluster.error());
+  if (!session) return pass(session.error());
+  if (!cib::bool_option(session->document(), "stonith-enabled")) return fail(msg::fencing_setup::fencing_disabled());
+  const auto levels =
+      fencer::fencing_levels_for(session->document(), {node, false, cluster->live->members}, io::local_now().at).levels;
+  if (levels.empty()) return fail(msg::fencing_setup::node_without_device(node));
+  if (std::ranges::all_of(levels.front(), &fencer::Device::unfences))
+    return fail(msg::fencing_setup::storage_only(node));
+  const auto boot_id = check_release(root, {node}).and_then([&] { return boot_id_of(root, node); });
+  if (!boot_id) return pass(boot_id.error());
+
+  print_on_interrupt(msg::fencing_setup::test_interrupted(node));
+  // The watchdog would hide the failure of a device, because the fence succeeds with either.
+  const bool tests_device = !levels.front().front().self_fencing;
+  const auto reboot = [&] { return fence_and_wait(root, *session, node, *boot_id, tests_device); };
+  auto done = move_resources_off(*session, node);
+  if (done) done = tests_device ? sbd_admin::with_fencing_paused(root, reboot) : reboot();
+  if (!done) {
+    (void)session->set_transient(node, "standby", std::nullopt);
+    return done;
+  }
+  (void)session->client().wait_idle(move_timeout);
+  say("{} was fenced, has rebooted and has rejoined the cluster.", node);
+  return {};
+}
+
+bool shows_broken_fencing(const Error& error) {
+  namespace text = msg::fencing_setup;
+  return std::ranges::any_of(std::array{error.reason.find(text::fence_failed), error.reason.find(text::still_running),
+                                        error.reason.find(text::no_reset)},
+                             [](const UserMessage& found) { return !found.empty(); });
+}
+
+}  // namespace relevo::cli::fencing

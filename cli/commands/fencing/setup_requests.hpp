@@ -1,0 +1,39 @@
+// What `relevo fencing setup` and `relevo fencing test` ask of the nodes, through relevo-hostd.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "cli/fencing_plan/hosts.hpp"
+#include "common/base/result.hpp"
+#include "common/io/root.hpp"
+
+namespace relevo::cli::fencing {
+
+/// Fails if a node is unreachable, or does not know these requests.
+Status check_release(const io::Root& root, const std::vector<std::string>& nodes);
+
+/// Runs check_release(), and then examine_local_host() on each node.
+Result<fencing_plan::Hosts> examine_hosts(const io::Root& root, const std::vector<std::string>& nodes);
+
+/// Checks that no node uses the disk for anything else. Returns whether it is already an SBD disk of this cluster.
+Result<bool> check_disk(const io::Root& root, const std::vector<std::string>& nodes, const std::string& path);
+
+/// Asks the configured devices of each node for its power state, from the next node in the list.
+Status query_devices(const io::Root& root, const std::vector<std::string>& nodes);
+
+/// Stores the token of the arbiter on each node.
+Status store_arbiter_token(const io::Root& root, const std::vector<std::string>& nodes, const std::string& token);
+
+/// Succeeds if each node has the vote of the arbiter.
+Status check_arbiter_vote(const io::Root& root, const std::vector<std::string>& nodes);
+
+/// Returns the ID of the node's current boot. The cluster need not run there.
+Result<std::string> boot_id_of(const io::Root& root, const std::string& node);
+
+/// Performs one of these requests on this node, and returns the answer. Returns nothing for any other request.
+std::optional<Result<std::string>> serve_setup_request(const io::Root& root, std::string_view text);
+
+}  // namespace relevo::cli::fencing

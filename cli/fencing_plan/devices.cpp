@@ -1,0 +1,127 @@
+// The table of device types, and the checks that keep a device from powering off the wrong machine.
+#include "cli/fencing_plan/devices.hpp"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <set>
+
+#include "common/base/address.hpp"
+#include "common/base/text.hpp"
+#include "common/message/codes/fencing_setup.hpp"
+#include "resmgr/edit/resource_settings.hpp"
+#include "resmgr/model/secret.hpp"
+
+namespace relevo::cli::fencing_plan {
+namespace {
+
+std::string short_name(const std::string& node) { return parse_ip(node) ? node : node.substr(0, node.find('.')); }
+
+}  // namespace
+
+std::span<const DeviceType> device_types() {
+  static const std::array<DeviceType, 5> types{{
+      {"ipmi", "fence_ipmilan", "its BMC, with IPMI", "BMC", "", false, false, false, {{"lanplus", "1"}}},
+      {"redfish", "fence_redfish", "its BMC, with Redfish", "BMC", "", false, true},
+      {"libvirt", "fence_virsh", "libvirt on its hypervisor, over SSH", "hypervisor", "root", true, false, true},
+      {"proxmox",
+       "fence_pve",
+       "Proxmox VE",
+       "Proxmox server",
+       "root@pam",
+       true,
+       true,
+       false,
+       {{"pve_node_auto", "1"}, {"vmtype", "qemu"}}},
+      {"vmware", "fence_vmware_rest", "VMware vCenter", "vCenter server", "", true, true},
+  }};
+  return types;
+}
+
+Result<const DeviceType*> find_device_type(std::string_view name) {
+  std::vector<std::string> names;
+  for (const auto& type : device_types()) {
+    if (type.name == name) return &type;
+    names.emplace_back(type.name);
+  }
+  return fail(ErrorKind::invalid, msg::fencing_setup::device_unknown(name, join(names, ", ")));
+}
+
+std::string device_id(const Devices& devices, const std::string& node) {
+  const auto has_same_name = [&](const Access& other) { return short_name(other.node) == short_name(node); };
+  auto id = "fence-" + (std::ranges::count_if(devices.nodes, has_same_name) > 1 ? node : short_name(node));
+  std::ranges::replace(id, ':', '-');
+  return id;
+}
+
+edit::Pairs device_parameters(const Devices& devices, const Access& access) {
+  const auto& type = *devices.type;
+  // With a static host list, the cluster can ask whether a lost node is already off, and then recovers at once.
+  edit::Pairs own{{"ip", access.address},        {"username", access.user},
+                  {"password", access.password}, {"identity_file", access.ssh_key},
+                  {"plug", access.machine},      {"pcmk_host_list", access.node}};
+  if (type.uses_tls) own.emplace_back(devices.is_insecure ? "ssl_insecure" : "ssl_secure", "1");
+  return edit::merged_pairs(edit::merged_pairs(type.parameters, own), devices.options);
+}
+
+Status check_options(const edit::Pairs& options) {
+  static const std::map<std::string, std::string> replacements{{"ip", "--address"},
+                                                               {"ipaddr", "--address"},
+                                                               {"username", "--user"},
+                                                               {"login", "--user"},
+                                                               {"password", "--password-file"},
+                                                               {"passwd", "--password-file"},
+                                                               {"identity_file", "--ssh-key"},
+                                                               {"plug", "--vm"},
+                                                               {"port", "--vm"},
+                                                               {"uuid", "--vm"},
+                                                               {"pcmk_host_list", "--vm"},
+                                                               {"pcmk_host_map", "--vm"},
+                                                               {"ssl_insecure", "--insecure"},
+                                                               {"ssl_secure", "--insecure"},
+                                                               {"pcmk_delay_base", "--prefer"}};
+  for (const auto& [name, value] : options) {
+    if (const auto found = replacements.find(name); found != replacements.end())
+      return fail(ErrorKind::invalid, msg::fencing_setup::option_reserved(name, found->second));
+    // With these, an agent reports success although the machine may still be running.
+    if (name == "missing_as_off" || name == "action" || name == "pcmk_reboot_action" || name == "pcmk_off_action" ||
+        (name == "method" && value != "onoff"))
+      return fail(ErrorKind::invalid, msg::fencing_setup::option_unsafe(name));
+    if (model::is_secret(name)) return fail(ErrorKind::invalid, msg::fencing_setup::option_secret(name));
+  }
+  return {};
+}
+
+Status check_devices(const Devices& devices) {
+  std::map<std::pair<std::string, std::string>, std::string> owners;
+  for (const auto& access : devices.nodes) {
+    // The agents take a comma as a separator of several machines, and fence_virsh passes the name to a shell.
+    const bool is_misread =
+        devices.type->uses_ssh ? !std::ranges::all_of(access.machine,
+                                                      [](unsigned char c) {
+                                                        return std::isalnum(c) != 0 || c == '-' || c == '_' || c == '.';
+                                                      })
+                               : access.machine.find(',') != std::string::npos;
+    if (is_misread) return fail(ErrorKind::invalid, msg::fencing_setup::machine_invalid(access.machine));
+    // All servers of a Proxmox cluster answer for the same numbers, but two clusters can each have a machine 100.
+    const auto [owner, is_new] = owners.try_emplace({to_lower(access.address), access.machine}, access.node);
+    if (!is_new) return fail(ErrorKind::invalid, msg::fencing_setup::same_switch(owner->second, access.node));
+  }
+  return {};
+}
+
+std::string machine_named(const std::string& node, std::string_view list) {
+  for (const auto& name : {node, short_name(node)}) {
+    std::set<std::string> matches;
+    for (const auto& line : split(list, '\n')) {
+      // Each line has the value for `plug`, a comma and an optional alias.
+      const auto columns = split(trim(line), ',');
+      if (std::ranges::any_of(columns, [&](const std::string& text) { return equals_ignoring_case(text, name); }))
+        matches.insert(columns.front());
+    }
+    if (!matches.empty()) return matches.size() == 1 ? *matches.begin() : "";
+  }
+  return {};
+}
+
+}  // namespace relevo::cli::fencing_plan

@@ -1,0 +1,65 @@
+// The kinds of power device that `relevo fencing setup` configures, and the parameters of their fence agents.
+// Source: the metadata of the agents in fence-agents 4.12.
+#pragma once
+
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "common/base/result.hpp"
+#include "resmgr/edit/pairs.hpp"
+
+namespace relevo::cli::fencing_plan {
+
+/// One value of `--device`.
+struct DeviceType {
+  std::string_view name;
+  std::string_view agent;
+  std::string_view title;         ///< completes "Power off a failed node through ..."
+  std::string_view server;        ///< what the address belongs to
+  std::string_view default_user;  ///< empty if the user must name one
+  bool is_hypervisor = false;     ///< the device controls several virtual machines
+  bool uses_tls = false;
+  bool uses_ssh = false;
+  edit::Pairs parameters{};  ///< defaults, which `--option` can replace
+};
+
+[[nodiscard]] std::span<const DeviceType> device_types();
+
+/// Errors: invalid, with the known names.
+Result<const DeviceType*> find_device_type(std::string_view name);
+
+/// How the cluster reaches the power switch of one node.
+struct Access {
+  std::string node;
+  std::string address{}, user{}, password{}, ssh_key{};
+  std::string machine{};  ///< the hypervisor's name, number or UUID for the node
+};
+
+/// The power devices of a cluster. Each node has its own, because each can run on another hypervisor.
+struct Devices {
+  const DeviceType* type = nullptr;
+  std::vector<Access> nodes{};
+  bool is_insecure = false;  ///< the server's certificate is not verified
+  edit::Pairs options{};     ///< further parameters of the agent
+};
+
+/// Returns the resource ID of a node's device. It uses the short name, unless two nodes have the same one.
+[[nodiscard]] std::string device_id(const Devices& devices, const std::string& node);
+
+/// Returns the parameters of a node's device, with the password in plain text.
+[[nodiscard]] edit::Pairs device_parameters(const Devices& devices, const Access& access);
+
+/// Fails if an option would replace a parameter that identifies the machine or the account, or would store a password
+/// in plain text.
+Status check_options(const edit::Pairs& options);
+
+/// Fails if two nodes have the same power switch, or if an agent would misread a value.
+Status check_devices(const Devices& devices);
+
+/// Returns the virtual machine that has the node's full or short name. `list` is the output of the agent's `list`.
+/// Returns an empty string if no machine or more than one has that name.
+[[nodiscard]] std::string machine_named(const std::string& node, std::string_view list);
+
+}  // namespace relevo::cli::fencing_plan

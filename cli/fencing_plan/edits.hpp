@@ -1,0 +1,47 @@
+// The changes that `relevo fencing setup` makes to the CIB.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "cli/fencing_plan/devices.hpp"
+#include "common/base/time.hpp"
+#include "resmgr/edit/agent.hpp"
+#include "resmgr/edit/change.hpp"
+
+namespace relevo::cli::fencing_plan {
+
+/// Returns the encrypted form of a device's password.
+using Encrypt = std::function<Result<std::string>(pugi::xml_node device, const std::string& password)>;
+
+/// The first change, which comes before fencing is enabled.
+struct DeviceChange {
+  Devices devices{};  ///< without a type, the cluster keeps its devices
+  edit::AgentMetadata metadata{};
+  Encrypt encrypt{};
+  std::string preferred_node{};  ///< wins a fence race; empty if there is none to decide
+};
+
+/// Creates the devices, and delays the fencing of the preferred node.
+[[nodiscard]] edit::EditResult add_devices(const edit::EditContext& context, const DeviceChange& change, WallTime now);
+
+/// Enables fencing. With `has_watchdog`, it adds levels that use a node's watchdog after its devices have failed.
+/// Fails if a node could not be fenced.
+[[nodiscard]] edit::EditResult enable_fencing(const edit::EditContext& context, bool has_watchdog, WallTime now);
+
+/// Reverts add_devices(). `before` is the CIB from before that change.
+[[nodiscard]] edit::EditResult revert_devices(const edit::EditContext& context, const cib::Document& before,
+                                              const Devices& devices);
+
+/// Reverts enable_fencing().
+[[nodiscard]] edit::EditResult revert_fencing(const edit::EditContext& context, const cib::Document& before);
+
+/// Returns the node that runs the most resources, or the first of several.
+[[nodiscard]] std::string busiest_node(const cib::Document& document, WallTime now);
+
+/// Returns the resources that are active on the node, except fence devices.
+[[nodiscard]] std::vector<std::string> resources_on(const cib::Document& document, const std::string& node,
+                                                    WallTime now);
+
+}  // namespace relevo::cli::fencing_plan

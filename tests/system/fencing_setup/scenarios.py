@@ -1,0 +1,283 @@
+"""`relevo fencing setup` on bare hosts, with Debian's fence agents and simulated devices.
+
+usage: scenarios.py ipmi|redfish|libvirt|proxmox|vmware|disk|arbiter|watchdog
+"""
+import contextlib
+import json
+import os
+import pty
+import select
+import subprocess
+import sys
+import time
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+
+from doctor_findings import problems_in
+from fence_devices import CLIENT_ADDRESS, ManagementBoards, missing_programs
+from hypervisors import PASSWORD, READ_ONLY_USER, Hypervisor
+from labkit import RELEVO, VIP, Lab, Ownership, expect, main, need_disks, run, wait_until
+from skips import skip
+
+PASSWORD_FILE = "/etc/device-password"
+SHARED_DISK = "/dev/disk/by-id/wwn-0x5000"
+# The lab's hosts see the firmware of this machine. This replaces /sys/class with a copy that has other DMI names.
+SET_FIRMWARE = """mkdir -p /run/class; mount --bind /sys/class /run/class; mount -t tmpfs none /sys/class
+mkdir -p /sys/class/dmi/id /sys/class/net; mount --bind /run/class/net /sys/class/net
+cd /sys/class/dmi/id; echo "$1" > sys_vendor; echo "$2" > bios_vendor; echo "$3" > product_uuid"""
+
+
+def need(*programs: str) -> None:
+    if missing := missing_programs(*programs):
+        skip(f"these programs are missing: {', '.join(missing)}")
+
+
+@contextlib.contextmanager
+def quick_start(nodes: int = 2, watchdog: int = 0, disks: int = 0, password: str = PASSWORD) -> Iterator[Lab]:
+    """Returns hosts that share an address, as after the README's quick start."""
+    with Lab(nodes=nodes, bare=True, watchdog=watchdog, disks=disks) as lab:
+        lab.sh("nodo1", "relevo", "vip", "add", VIP)
+        for node in lab.nodes()[1:]:
+            lab.sh(node, *lab.sh("nodo1", "relevo", "vip", "invite").splitlines()[-1].split())
+        lab.sh("nodo1", "sh", "-c", f'printf "%s\\r\\n" "$1" > {PASSWORD_FILE}', "-", password)
+        yield lab
+
+
+def fencing(lab: Lab, line: str, node: str = "nodo1") -> subprocess.CompletedProcess[str]:
+    done: subprocess.CompletedProcess[str] = run(RELEVO, "lab", "exec", "--name", lab.name, node, "--", "relevo", "fencing",
+                                                 *line.split(), check=False, timeout=400, input="")
+    print(f"$ relevo fencing {line}\n{done.stdout}{done.stderr}")
+    return done
+
+
+def succeeds(lab: Lab, line: str, *texts: str, node: str = "nodo1") -> None:
+    done = fencing(lab, line, node)
+    expect(done.returncode == 0 and all(text in done.stdout + done.stderr for text in texts), f"it succeeds and says {texts}")
+
+
+def configuration(lab: Lab) -> tuple[str, list[str]]:
+    lines = lab.sh("nodo1", "cat", "/etc/corosync/corosync.conf").splitlines()
+    return (lab.sh("nodo1", "relevo", "export"),
+            sorted(line.strip() for line in lines if line.strip() and "config_version" not in line))
+
+
+def changes_nothing(lab: Lab, line: str, *texts: str, code: int = 1) -> None:
+    before = configuration(lab)
+    done = fencing(lab, line)
+    expect(done.returncode == code and all(text in done.stdout + done.stderr for text in texts), f"it exits with {code} and says {texts}")
+    expect(configuration(lab) == before, "the configuration is as before")
+
+
+def converse(lab: Lab, dialog: list[tuple[str, str]]) -> str:
+    """Runs the setup on a terminal, answers each question, and returns the output."""
+    child, terminal = pty.fork()
+    if child == 0:
+        os.execv(RELEVO, [RELEVO, "lab", "exec", "--name", lab.name, "nodo1", "--", "relevo", "fencing", "setup"])
+    seen, position, end = "", 0, time.monotonic() + 300
+    with contextlib.suppress(OSError):  # The terminal closes when the command exits.
+        while time.monotonic() < end:
+            if select.select([terminal], [], [], 0.2)[0]:
+                seen += os.read(terminal, 65536).decode()
+            if dialog and dialog[0][0] in seen[position:]:
+                position = len(seen)
+                os.write(terminal, f"{dialog.pop(0)[1]}\n".encode())
+    os.close(terminal)
+    print(seen)
+    expect(os.waitpid(child, 0)[1] == 0 and not dialog, "the setup asks the expected questions and succeeds")
+    return seen
+
+
+def set_firmware(lab: Lab, hypervisor: Hypervisor, vendor: str, bios: str = "") -> None:
+    for node in lab.nodes():
+        lab.sh(node, "sh", "-ec", SET_FIRMWARE, "-", vendor, bios, hypervisor.machine(node).uuid)
+
+
+def methods(lab: Lab) -> set[str]:
+    return {node["method"] for node in json.loads(lab.sh("nodo1", "relevo", "fencing", "--json"))["nodes"]}
+
+
+def check_result(lab: Lab, method: str, password: str = PASSWORD) -> None:
+    expect(methods(lab) == {method}, f"every node is fenced by {method}")
+    findings = problems_in(lab.sh("nodo1", "relevo", "doctor", "--json", check=False))
+    # The lab's watchdog is a virtual one, and doctor takes an SBD disk as a sign of shared data.
+    expect(findings == ({("WARN", "configuration.verify")} if method == "disk" else set()), "doctor finds nothing else")
+    for node in lab.nodes():
+        files = lab.sh(node, "grep", "-rlsF", password, "/var/lib/relevo", "/var/lib/relevo-hostd", "/var/log/relevo", check=False)
+        expect(files == "", f"no file on {node} has the password in plain text {files}")
+
+
+def survives(lab: Lab, fault: str, survivor: str) -> None:
+    """Applies a fault to the node that holds the address."""
+    holder = lab.wait_one_owner()
+    lab.lab(fault, holder)
+    wait_until(f"the address moves to {survivor} after {fault} of {holder}", lambda: lab.owners() == [survivor], 120)
+    expect(True, f"the address survives {fault} of {holder}")
+
+
+def ipmi() -> None:
+    need(*ManagementBoards.PROGRAMS)
+    with quick_start(password=ManagementBoards.PASSWORD, watchdog=1, disks=1) as lab, ManagementBoards(lab) as boards:
+        for node in lab.nodes():
+            lab.sh(node, "touch", "/dev/ipmi0")
+        changes_nothing(lab, "setup", "Every node has a BMC", "1. Power off a failed node through its BMC, with IPMI", "--user NAME")
+        account = f"--user admin --password-file {PASSWORD_FILE} --option cipher=3"
+        changes_nothing(lab, f"setup --address {boards.address('nodo1')} {account} --yes", "the same machine")
+        line = f"setup --device ipmi --address nodo1={boards.address('nodo1')} --address nodo2={boards.address('nodo2')} {account}"
+        changes_nothing(lab, line, "add --yes")
+        changes_nothing(lab, f"{line} --plan", "together with its BMC", code=0)
+        changes_nothing(lab, f"{line} --option lanplsu=1 --yes", "lanplsu")
+        succeeds(lab, f"{line} --prefer nodo2 --yes", "nodo2.example.com continues")
+        check_result(lab, "device", ManagementBoards.PASSWORD)
+        changes_nothing(lab, f"{line} --prefer nodo2 --yes", "Fencing is enabled", code=0)
+        changes_nothing(lab, f"{line} --user nodo2=other --yes", "already has other fence devices")
+
+        lab.lab("partition", "1:2")
+        wait_until("only nodo2 has the address", lambda: lab.owners() == ["nodo2"], 90)
+        time.sleep(12)
+        expect({node for _, node, _ in boards.switched} == {"nodo1"}, "in a split, only the other node is powered off")
+        lab.lab("heal")
+        boards.boot("nodo1")
+        wait_until("nodo1 has rejoined", lambda: fencing(lab, "setup --plan").returncode == 0, 90, 2)
+
+        succeeds(lab, "setup --disk /dev/lab-disk1 --yes", "with its watchdog as the fallback")
+        check_result(lab, "device+disk", ManagementBoards.PASSWORD)
+        with ThreadPoolExecutor(1) as thread:
+            test = thread.submit(succeeds, lab, "test nodo2 --yes", "has rebooted and has rejoined")
+            wait_until("the BMC powers nodo2 off", lambda: any(node == "nodo2" for _, node, _ in boards.switched), 90)
+            boards.boot("nodo2")
+            test.result()
+        run("ip", "-n", f"{lab.name}-client", "address", "del", f"{boards.address('nodo1')}/16", "dev", "eth0")
+        done = fencing(lab, "test nodo1 --yes", "nodo2")
+        expect(done.returncode == 1 and "could not fence" in done.stderr and not any(lab.resets().values()),
+               "the watchdog does not hide a dead BMC from the test")
+        lab.sh("nodo1", "relevo", "vip", "take")
+        lab.wait_owner("nodo1")
+        survives(lab, "power-off", "nodo2")
+
+
+def redfish() -> None:
+    need("fence_redfish")
+    with quick_start() as lab, Hypervisor(lab) as hypervisor:
+        for address in ("172.31.0.51", "172.31.0.52"):
+            run("ip", "-n", f"{lab.name}-client", "address", "add", f"{address}/16", "dev", "eth0")
+        succeeds(lab, "setup --device redfish --address nodo1=172.31.0.51 --address nodo2=172.31.0.52 --user admin "
+                      f"--password-file {PASSWORD_FILE} --insecure --test --yes", "nodo2.example.com was fenced, has rebooted")
+        expect([one.power_offs for one in hypervisor.machines] == [0, 1, 0], "the test has powered off only nodo2")
+        check_result(lab, "device")
+
+
+def libvirt() -> None:
+    need("fence_virsh", "sshd", "ssh", "curl")
+    with quick_start() as lab, Hypervisor(lab) as hypervisor, hypervisor.ssh_server() as key:
+        # Only the UUID finds the right machine, because another one has the name of the node.
+        set_firmware(lab, hypervisor, "QEMU")
+        hypervisor.machine("nodo2").name, hypervisor.machine("mail").name = "web-b", "nodo2"
+        lab.sh("nodo2", "mv", key, f"{key}.away")
+        line = f"setup --address {CLIENT_ADDRESS} --ssh-key {key} --test --yes"
+        changes_nothing(lab, line, "Every node is a KVM guest", "nodo2.example.com: the device fence-nodo1", "previous fencing configuration")
+        lab.sh("nodo2", "mv", f"{key}.away", key)
+        succeeds(lab, line, "nodo2.example.com was fenced, has rebooted")
+        expect([one.power_offs for one in hypervisor.machines] == [0, 1, 0], "the test has powered off only nodo2")
+        check_result(lab, "device")
+        survives(lab, "pause", "nodo2")
+
+
+def proxmox() -> None:
+    need("fence_pve")
+    with quick_start() as lab, Hypervisor(lab) as hypervisor:
+        set_firmware(lab, hypervisor, "QEMU", "Proxmox distribution of EDK II")
+        line = f"setup --address {CLIENT_ADDRESS} --password-file {PASSWORD_FILE} --yes"
+        changes_nothing(lab, f"{line} --vm nodo1=101 --vm nodo2=102", "--insecure")
+        hypervisor.machine("nodo1").name, hypervisor.machine("nodo2").name = "web-a", "web-b"
+        changes_nothing(lab, f"{line} --insecure", "--vm nodo2.example.com=ID")
+        seen = converse(lab, [("Arrangement [1]", ""), ("Address of the Proxmox server of nodo1", CLIENT_ADDRESS),
+                              ("[root@pam]", ""), ("Password of root@pam", PASSWORD), (f"[{CLIENT_ADDRESS}]", ""),
+                              ("[root@pam]", ""), ("[the same]", ""), ("self-signed", "y"),
+                              ("ID of the virtual machine nodo1", "101"), ("ID of the virtual machine nodo2", "102"),
+                              ("Continue?", "y"), ("Test fencing now?", "y")])
+        expect(PASSWORD not in seen, "the terminal does not show the password")
+        expect([one.power_offs for one in hypervisor.machines] == [0, 1, 0], "the test has powered off only nodo2")
+        check_result(lab, "device")
+        survives(lab, "pause", "nodo2")
+
+
+def vmware() -> None:
+    need("fence_vmware_rest")
+    with quick_start() as lab, Hypervisor(lab) as hypervisor:
+        set_firmware(lab, hypervisor, "VMware, Inc.")
+        hypervisor.machine("nodo2").name = "Web server B"
+        line = f"setup --address {CLIENT_ADDRESS} --password-file {PASSWORD_FILE} --insecure --test --yes"
+        changes_nothing(lab, f"{line} --user admin --vm nodo2=missing", "Every node is a VMware guest", "Nothing was changed")
+        hypervisor.machine("Web server B").name = "nodo2.example.com"
+        changes_nothing(lab, f"{line} --user {READ_ONLY_USER}", "could not fence", "previous fencing configuration")
+        changes_nothing(lab, f"{line} --user admin --vm nodo2=mail", "is still running", "previous fencing configuration")
+        lab.sh("nodo2", "relevo", "cluster", "start")
+        wait_until("nodo2 has rejoined", lambda: fencing(lab, f"{line} --user admin --plan").returncode == 0, 90, 2)
+        succeeds(lab, f"{line} --user admin", "nodo2.example.com was fenced, has rebooted")
+        check_result(lab, "device")
+        survives(lab, "pause", "nodo2")
+
+
+def disk() -> None:
+    need_disks()
+    with quick_start(watchdog=1, disks=3) as lab:
+        changes_nothing(lab, "setup --watchdog --yes", "Add --disk PATH or --arbiter HOST")
+        lab.sh("nodo2", "mkswap", "/dev/lab-disk3")
+        changes_nothing(lab, "setup --disk /dev/lab-disk3 --yes", "swap")
+        for number, node in enumerate(lab.nodes(), 1):
+            lab.sh(node, "sh", "-ec", f"mkdir -p /dev/disk/by-id; ln -s /dev/lab-disk1 {SHARED_DISK}; ln -s /dev/lab-disk{number} /dev/local")
+        changes_nothing(lab, "setup --yes", "all nodes see an unused disk", SHARED_DISK, "add --disk PATH")
+        changes_nothing(lab, "setup --disk /dev/local --yes", "is not the same disk")
+        succeeds(lab, "setup --disk /dev/lab-disk1 --test --yes", "nodo2.example.com was fenced, has rebooted")
+        expect(lab.resets() == {"nodo1": 0, "nodo2": 1}, "the test has reset only nodo2")
+        check_result(lab, "disk")
+        changes_nothing(lab, "setup --disk /dev/lab-disk1 --yes", "Fencing is enabled", code=0)
+        with Ownership(lab) as ownership:
+            survives(lab, "pause", "nodo2")
+        expect(ownership.longest_overlap() == 0, "the address was never on both nodes")
+
+
+def arbiter() -> None:
+    with quick_start(watchdog=1) as lab:
+        changes_nothing(lab, "setup --yes", "relevo-arbiter add-cluster servers", "--arbiter HOST")
+        token = lab.sh("client", "cat", lab.sh("client", "relevo-arbiter", "add-cluster", "servers").split()[0])
+        server = subprocess.Popen([RELEVO, "lab", "exec", "--name", lab.name, "client", "--", "relevo-arbiter", "run"],
+                                  stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        try:
+            lab.sh("nodo1", "sh", "-c", f"echo {'0' * 64} > /etc/wrong-token")
+            changes_nothing(lab, "setup --arbiter nodo2 --arbiter-token-file /etc/wrong-token --yes", "is a cluster node")
+            changes_nothing(lab, f"setup --arbiter {CLIENT_ADDRESS} --arbiter-token-file /etc/wrong-token --yes",
+                            "cannot use the arbiter", "previous fencing configuration")
+            converse(lab, [("Arrangement [1]", ""), ("Address of the third machine", CLIENT_ADDRESS),
+                           ("Content of the token file", token.strip()), ("Continue?", "y"), ("Test fencing now?", "y")])
+            expect(lab.resets() == {"nodo1": 0, "nodo2": 1}, "the test has reset only nodo2")
+            check_result(lab, "watchdog")
+            survives(lab, "power-off", "nodo2")
+        finally:
+            server.terminate()
+            server.wait()
+
+
+def watchdog() -> None:
+    with quick_start(nodes=3, watchdog=1) as lab:
+        changes_nothing(lab, "test nodo2 --yes", "Run 'relevo fencing setup' first")
+        changes_nothing(lab, "setup --prefer nodo1 --yes", "--prefer has no effect")
+        lab.sh("nodo1", "relevo", "property", "set", "no-quorum-policy=ignore")
+        changes_nothing(lab, "setup --yes", "relevo property unset no-quorum-policy")
+        lab.sh("nodo1", "relevo", "property", "unset", "no-quorum-policy")
+        lab.sh("nodo3", "relevo", "cluster", "stop")
+        changes_nothing(lab, "setup --yes", "nodo3.example.com is offline")
+        lab.sh("nodo3", "relevo", "cluster", "start", "--wait")
+        succeeds(lab, "setup --yes", "Reset a failed node with its watchdog", "run 'relevo fencing test nodo1.example.com'")
+        check_result(lab, "watchdog")
+        changes_nothing(lab, "test nodo1 --yes", "Run the command on another node")
+        lab.sh("nodo1", "relevo", "property", "set", "maintenance-mode=true")
+        done = fencing(lab, "test nodo1 --yes", "nodo2")
+        expect(done.returncode == 1 and "still runs" in done.stderr, "the test does not reboot a node with unmanaged resources")
+        lab.sh("nodo1", "relevo", "property", "unset", "maintenance-mode")
+        succeeds(lab, "test nodo1 --yes", "Moving the resources off", "has rebooted and has rejoined", node="nodo2")
+        expect(lab.resets() == {"nodo1": 1, "nodo2": 0, "nodo3": 0}, "the test has reset only nodo1")
+        expect("standby" not in lab.sh("nodo2", "relevo", "status"), "no node remains in standby")
+
+
+main({one.__name__: one for one in (ipmi, redfish, libvirt, proxmox, vmware, disk, arbiter, watchdog)}[sys.argv[1]])

@@ -1,0 +1,176 @@
+// Tests for the decisions of `relevo fencing setup`.
+#include <catch2/catch.hpp>
+
+#include <fmt/format.h>
+
+#include "cli/fencing_plan/arrangement.hpp"
+#include "cli/fencing_plan/edits.hpp"
+#include "common/message/codes/fencing_setup.hpp"
+#include "resmgr/cib/apply.hpp"
+#include "resmgr/cib/properties.hpp"
+#include "resmgr/edit/lookup.hpp"
+#include "resmgr/edit/resource_settings.hpp"
+#include "resmgr/scheduler/fence_devices/devices.hpp"
+
+using namespace relevo;
+using namespace relevo::cli::fencing_plan;
+
+namespace {
+
+Situation situation_of(std::size_t count, Host host) {
+  for (const auto& type : device_types()) host.agents.emplace_back(type.agent);
+  Situation situation;
+  for (std::size_t i = 1; i <= count; ++i) {
+    situation.config.nodes.push_back({NodeId{static_cast<std::uint32_t>(i)}, fmt::format("n{}", i), {}});
+    situation.hosts[fmt::format("n{}", i)] = host;
+  }
+  situation.config.quorum.two_node = situation.config.quorum.wait_for_all = count == 2;
+  return situation;
+}
+
+const DeviceType* type_named(std::string_view name) { return find_device_type(name).value(); }
+
+Arrangement recommended(const Situation& situation) {
+  const auto offer = offers_for(situation).front();
+  REQUIRE_FALSE(offer.reason.empty());
+  return offer.arrangement;
+}
+
+cib::Document pair_with(std::string_view resources, std::string_view properties = "") {
+  return cib::Document::parse(
+             fmt::format(R"(<cib validate-with="pacemaker-3.9" epoch="1" num_updates="0" admin_epoch="0"><configuration>
+    <crm_config><cluster_property_set id="cib-bootstrap-options"><nvpair id="s" name="stonith-enabled" value="false"/>{}
+    </cluster_property_set></crm_config><nodes><node id="1" uname="n1"/><node id="2" uname="n2"/></nodes>
+    <resources>{}</resources><constraints/></configuration><status/></cib>)",
+                         properties, resources))
+      .value();
+}
+
+std::string device_xml(std::string_view id, std::string_view hosts, std::string_view delay = "0") {
+  return fmt::format(R"(<primitive id="{0}" class="stonith" type="fence_apc"><instance_attributes id="{0}-a">
+    <nvpair id="{0}-h" name="pcmk_host_list" value="{1}"/><nvpair id="{0}-d" name="pcmk_delay_base" value="{2}"/>
+    </instance_attributes></primitive>)",
+                     id, hosts, delay);
+}
+
+cib::Document after_edit(const cib::Document& document, const edit::EditResult& result) {
+  REQUIRE(result.errors.empty());
+  return cib::apply(document, {result.operations, "n1", "test", "root", {}}).value().document;
+}
+
+std::string delay_of(const cib::Document& document, const std::string& id) {
+  return edit::value_or(edit::configured_pairs(edit::find_resource(document, id).value(), "instance_attributes"),
+                        "pcmk_delay_base");
+}
+
+}  // namespace
+
+TEST_CASE("the setup recommends a power device before a watchdog") {
+  const Host server{.has_bmc = true, .watchdog = Watchdog::hardware};
+  CHECK(recommended(situation_of(2, server)) == Arrangement{.device = type_named("ipmi")});
+  CHECK(recommended(situation_of(3, server)) == Arrangement{.device = type_named("ipmi"), .watchdog = true});
+  const Host guest{.firmware = "VMware, Inc.", .is_virtual = true, .watchdog = Watchdog::best_effort};
+  CHECK(recommended(situation_of(3, guest)) == Arrangement{.device = type_named("vmware")});
+}
+
+TEST_CASE("without a power device, two nodes get a disk or an arbiter") {
+  Host host{.firmware = "OpenStack QEMU", .is_virtual = true, .watchdog = Watchdog::softdog_available};
+  CHECK(recommended(situation_of(3, host)) == Arrangement{.watchdog = true, .softdog = true});
+  CHECK(recommended(situation_of(2, host)) == Arrangement{.watchdog = true, .softdog = true, .arbiter = true});
+  host.free_disks = {{"/dev/disk/by-id/wwn-1", 1 << 30}, {"/dev/disk/by-id/wwn-2", 1 << 24}};
+  auto situation = situation_of(2, host);
+  CHECK(recommended(situation) == Arrangement{.watchdog = true, .softdog = true, .disk = true});
+  CHECK(common_disks(situation.hosts).front() == "/dev/disk/by-id/wwn-2");
+  situation.hosts["n2"].free_disks = {{"/dev/disk/by-id/wwn-1", 1 << 29}};
+  CHECK(common_disks(situation.hosts).empty());
+  situation.hosts["n2"].watchdog = Watchdog::none;
+  CHECK(offers_for(situation).front().reason.empty());
+}
+
+TEST_CASE("every offer of the setup is safe, and never relies on watchdogs alone in a two-node cluster") {
+  const auto count = GENERATE(2U, 3U, 4U);
+  const auto watchdog =
+      GENERATE(Watchdog::none, Watchdog::softdog_available, Watchdog::best_effort, Watchdog::hardware);
+  const auto situation = situation_of(count, {.has_bmc = GENERATE(false, true), .watchdog = watchdog});
+  for (const auto& [arrangement, reason] : offers_for(situation)) {
+    INFO(describe(situation, arrangement));
+    CHECK(check_arrangement(situation, arrangement));
+    CHECK((arrangement.device != nullptr || arrangement.watchdog));
+    if (count == 2 && arrangement.watchdog) CHECK((arrangement.disk || arrangement.arbiter));
+  }
+}
+
+TEST_CASE("the setup refuses quorum settings with which a healthy node would be fenced") {
+  auto situation = situation_of(2, {});
+  const Arrangement device{.device = type_named("ipmi")};
+  situation.config.quorum.wait_for_all = false;
+  CHECK(check_arrangement(situation, device).error().reason.is(msg::fencing_setup::wait_for_all_missing));
+  situation.config.quorum.two_node = false;
+  CHECK(check_arrangement(situation, device).error().reason.is(msg::fencing_setup::two_node_missing));
+  const Arrangement with_arbiter{.device = device.device, .arbiter = true};
+  CHECK(check_arrangement(situation, with_arbiter));
+  CHECK_FALSE(has_fence_race(situation, with_arbiter));
+  situation.ignores_quorum = true;
+  CHECK_FALSE(check_arrangement(situation, with_arbiter));
+}
+
+TEST_CASE("a virtual machine is found only by an unambiguous name") {
+  CHECK(machine_named("web1.example.com", "101,WEB1\n102,web10\n") == "101");
+  CHECK(machine_named("web1.example.com", "web1,\r\nweb1.example.com,\r\n") == "web1.example.com");
+  CHECK(machine_named("web1", "101,web1\n205,web1\n").empty());
+  CHECK(machine_named("web1", "101,web1-test\n").empty());
+  CHECK(machine_named("10.0.0.1", "10,mail\n").empty());
+}
+
+TEST_CASE("the address of a BMC is read from the output of ipmitool") {
+  const auto* settings =
+      "IP Address Source       : DHCP Address\nIP Address              : {}\nMAC Address : 00:01:02\n";
+  CHECK(bmc_address_in(fmt::format(fmt::runtime(settings), "10.0.0.51")) == "10.0.0.51");
+  CHECK(bmc_address_in(fmt::format(fmt::runtime(settings), "0.0.0.0")).empty());
+}
+
+TEST_CASE("the setup refuses devices that could power off the wrong machine") {
+  Devices devices{type_named("libvirt"),
+                  {{.node = "a.x", .address = "h", .machine = "a"}, {.node = "a.y", .address = "H", .machine = "b"}}};
+  CHECK(check_devices(devices));
+  CHECK(device_id(devices, "a.y") == "fence-a.y");
+  for (const auto* machine : {"a", "a,b", "b; reboot"}) {
+    devices.nodes[1].machine = machine;
+    CHECK_FALSE(check_devices(devices));
+  }
+  for (const auto* name : {"plug", "missing_as_off", "method", "passwd", "pcmk_host_map"})
+    CHECK_FALSE(check_options({{name, "1"}}));
+  CHECK(check_options({{"cipher", "17"}, {"method", "onoff"}}));
+}
+
+TEST_CASE("the setup delays only the fencing of the preferred node, and can revert that") {
+  const auto shared = pair_with(device_xml("pdu", "n1 n2"));
+  const auto delayed = after_edit(shared, add_devices({shared}, {.preferred_node = "n2"}, {}));
+  CHECK(delay_of(delayed, "pdu") == "n2:10s");
+  CHECK(delay_of(after_edit(delayed, revert_devices({delayed}, shared, {})), "pdu") == "0");
+
+  const auto by_priority = pair_with(device_xml("a", "n1") + device_xml("b", "n2"),
+                                     R"(<nvpair id="p" name="priority-fencing-delay" value="10s"/>)");
+  CHECK(delay_of(after_edit(by_priority, add_devices({by_priority}, {.preferred_node = "n1"}, {})), "a") == "5s");
+
+  const auto equal = pair_with(device_xml("a", "n1") + device_xml("b", "n2", "10s"));
+  CHECK(add_devices({equal}, {.preferred_node = "n1"}, {}).errors.at(0).is(msg::fencing_setup::delays_equal));
+}
+
+TEST_CASE("the setup enables fencing only if every node can be fenced") {
+  const auto partial = pair_with(device_xml("a", "n1"));
+  CHECK(enable_fencing({partial}, false, {}).errors.at(0) == msg::fencing_setup::node_without_device("n2"));
+}
+
+TEST_CASE("the watchdog becomes the last fencing level, and a revert removes the levels") {
+  const auto before = pair_with(device_xml("a", "n1") + device_xml("b", "n1 n2"),
+                                R"(<nvpair id="w" name="have-watchdog" value="true"/>)");
+  const auto enabled = after_edit(before, enable_fencing({before}, true, {}));
+  const auto levels = fencer::fencing_levels_for(enabled, {"n1", false, {"n1", "n2"}}, {}).levels;
+  REQUIRE(levels.size() == 3);
+  CHECK(levels.back().front().self_fencing);
+  CHECK(enable_fencing({enabled}, true, {}).errors.empty());
+  const auto reverted = after_edit(enabled, revert_fencing({enabled}, before));
+  CHECK_FALSE(cib::bool_option(reverted, "stonith-enabled"));
+  CHECK(reverted.section("fencing-topology").first_child().empty());
+}
