@@ -21,7 +21,7 @@ function(add_tutorial_test name)
     ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")
 endfunction()
 add_tutorial_test(lab lab.md)
-add_tutorial_test(vip tutorial.md ping:iputils-ping)
+add_tutorial_test(vip tutorial-vip.md ping:iputils-ping)
 add_tutorial_test(nginx tutorial-nginx.md nginx:nginx-light curl:curl /lib/systemd/systemd:systemd)
 add_tutorial_test(postgresql tutorial-postgresql.md /usr/lib/ocf/resource.d/heartbeat/pgsql:resource-agents
   pg_createcluster:postgresql)

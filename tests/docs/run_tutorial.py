@@ -33,7 +33,7 @@ ANSWERS = {"passwd ": f"{PASSWORD}\n{PASSWORD}\n", "pcs host auth ": f"hacluster
 JOIN_PLACEHOLDER = "relevo vip join TOKEN"
 DESERVED_WARNINGS = {
     "lab.md": ("hosts.boot",),  # the lab starts the cluster itself, and does not enable it
-    "tutorial.md": ("configuration.verify", "fencing.device", "fencing.two-node"),  # the cluster has no fencing
+    "tutorial-vip.md": ("configuration.verify", "fencing.device", "fencing.two-node"),  # the cluster has no fencing
     "tutorial-postgresql.md": ("hosts.boot",),  # a former primary must be rebuilt before it rejoins
 }
 

@@ -1,4 +1,5 @@
-// Builds the cluster state that the web UI displays, as one JSON object. docs/guide/page.md describes the format. Pure.
+// Builds the cluster state that the web UI displays, as one JSON object. Pure.
+// docs/guide/http-api.md describes the format.
 #pragma once
 
 #include <map>

@@ -14,7 +14,7 @@ namespace relevo::cli::hostd::api {
 
 inline constexpr std::string_view api_prefix = "/relevo/v1/";
 
-/// The API endpoints. See docs/guide/page.md.
+/// The API endpoints. See docs/guide/http-api.md.
 enum class Endpoint : std::uint8_t {
   about,
   openapi,

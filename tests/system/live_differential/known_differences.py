@@ -5,7 +5,7 @@ Do not list a fault of Relevo here. Fix it.
 import dataclasses
 import re
 
-PAGE = "docs/guide/pcs.md"
+PAGE = "docs/guide/pacemaker-differences.md"
 
 
 @dataclasses.dataclass(frozen=True)

@@ -1,6 +1,6 @@
 """What keeps others out of the page's server, asked with curl: numbers 2, 7, 9, 11 and 12 of its specification.
 
-The addresses, and who may ask them, are taken from docs/guide/page.md.
+The addresses, and who may ask them, are taken from docs/guide/http-api.md.
 """
 import json
 import os

@@ -15,7 +15,7 @@ from labkit import VIP, Lab, wait_until
 ADDRESS = f"https://{VIP}:2224"
 OWN = "https://172.31.0.11:2224"  # the address of nodo1, which does not move
 PASSWORD = "secreto"
-GUIDE = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../../docs/guide/page.md")
+GUIDE = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../../docs/guide/http-api.md")
 
 Login = collections.namedtuple("Login", "cookie key")
 Answer = collections.namedtuple("Answer", "status headers body")
