@@ -14,7 +14,9 @@ import re
 import subprocess
 import sys
 import tempfile
+from collections import Counter
 from collections.abc import Iterator
+from dataclasses import dataclass, field
 from itertools import groupby
 from pathlib import Path
 from textwrap import dedent
@@ -25,6 +27,7 @@ from markdown import GUIDE
 
 GENERATED = re.compile(r"(<!-- begin generated: (\S+) -->\n).*?(<!-- end generated -->)", re.S)
 OMITTED_OPTIONS = ("--help", "--root")  # the command reference describes them once
+FENCE_ACTION = re.compile(r"(?<=^pcmk_)(reboot|off|on|list|monitor|status)(?=_)")
 ALIASES_OF_TOOLS = (["mon"], ["quorum", "status"])  # their --help describes crm_mon and corosync-quorumtool
 # Text in single quotes, and long options.
 LITERAL = re.compile(r"(?<!\w)'([^']+)'(?!\w)|(?<![\w-])(--[a-z][\w=-]*)")
@@ -42,47 +45,120 @@ def table(headings: list[str], rows: list[list[str]]) -> Iterator[str]:
         yield "| " + " | ".join(cell.replace("|", r"\|") for cell in cells) + " |"
 
 
-def option_table(options: list[dict[str, str]]) -> Iterator[str]:
-    rows = [
-        [
-            f"`{row['name']}`",
-            ", ".join(f"`{choice}`" for choice in row["choices"].split("|")) if row["choices"] else row["type"],
-            f"`{row['default']}`" if row["default"] else "None",
-            f"Alias of `{row['alias_of']}`." if row["alias_of"] else markdown_sentence(row["description"]),
-        ]
-        for row in options
-    ]
-    return table(["Name", "Type", "Default", "Description"], rows)
+def for_any_action(option: dict[str, str]) -> dict[str, str]:
+    """Replaces the fence action in a parameter such as pcmk_off_timeout, so that the rows of all actions are equal."""
+    if not (found := FENCE_ACTION.search(option["name"])):
+        return option
+    return {key: re.sub(rf"(?<![a-z]){found[0]}(?![a-z])", "ACTION", text, count=1) for key, text in option.items()}
 
 
-def option_row(line: str) -> list[str] | None:
+def option_table(all_options: list[dict[str, str]]) -> Iterator[str]:
+    """An alias shares the row of its option. Options that have the same description follow the table as one item."""
+    options = {row["name"]: row for row in map(for_any_action, all_options) if not row["alias_of"]}
+    if any(for_any_action(row) != options[for_any_action(row)["name"]] for row in all_options if not row["alias_of"]):
+        sys.exit("The parameters of the fence actions differ in more than the action. Change for_any_action().")
+    uses = Counter(row["description"] for row in options.values())
+    rows: list[list[str]] = []
+    shared: dict[str, list[str]] = {}
+    for name, row in options.items():
+        names = ", ".join(f"`{other}`" for other in [name, *(one["name"] for one in all_options if one["alias_of"] == name)])
+        if uses[row["description"]] > 1:
+            shared.setdefault(row["description"], []).append(names)
+            continue
+        kind = ", ".join(f"`{choice}`" for choice in row["choices"].split("|")) if row["choices"] else row["type"]
+        rows.append([names, kind, f"`{row['default']}`" if row["default"] else "None", markdown_sentence(row["description"])])
+    yield from table(["Name", "Type", "Default", "Description"], rows)
+    if shared:
+        yield ""
+        yield from (f"- {', '.join(names)}: {markdown_sentence(description)}" for description, names in shared.items())
+
+
+def option_row(line: str) -> tuple[str, str] | None:
     """Splits the help line of an option. Only one space follows an option that is wider than its column."""
     found = re.match(r" +(-\S.*?)  +(\S.*)", line) or re.match(r" +(-\S+(?: -\S+)*(?: [^\sa-z]+)?) (.*)", line)
-    return [found[1], found[2]] if found else None
+    return (found[1], found[2]) if found else None
 
 
-def help_as_markdown(text: str) -> Iterator[str]:
-    """Converts a description. Option lines become a table, and other indented lines become a code block."""
-    # The pcs manual has one "Example: COMMAND" line for each example.
-    text = re.sub(r"(^Example: .*\n)+", lambda run: "Example:\n" + run[0].replace("Example:", " "), text, flags=re.M)
+@dataclass
+class Entry:
+    """The help of one command."""
+
+    usages: list[str]
+    blocks: list[str] = field(default_factory=list)  # paragraphs and code blocks, as Markdown
+    options: list[tuple[str, str]] = field(default_factory=list)
+    examples: list[str] = field(default_factory=list)
+
+    def keep_only_in_usage(self, option: tuple[str, str]) -> None:
+        """Removes the description of an option that the reference describes in another place."""
+        self.options.remove(option)
+        name = option[0].split(", ")[-1]
+        if not any(name.split()[0] in usage for usage in self.usages):
+            self.usages[0] += f" [{name}]"
+
+    def is_instructive(self, example: str) -> bool:
+        """An example with at most one argument shows no more than the usage line."""
+        literal_words = {"relevo", "pcs", *re.findall(r"(?<![\w=-])[a-z][a-z-]*", " ".join(self.usages))}
+        return sum(word not in literal_words for word in example.split()) > 1
+
+
+def parse_help(usages: str, text: str) -> Entry:
+    """Separates the options and the examples of a description from its prose. Other indented lines become a code block."""
+    entry = Entry(usages.replace(" [--wait[=SECONDS]]", "").splitlines())
+    for found in re.finditer(r"^Examples?:(?: (.*)|((?:\n .*)+))", text, re.M):
+        entry.examples += [line.strip() for line in (found[1] or found[2]).strip().splitlines()]
+        text = text.replace(found[0], "", 1)
     for is_indented, group in groupby(text.splitlines(), lambda line: line.startswith(" ") if line else None):
         lines = [line for line in group if line not in ("", "Options:")]
         options = [row for line in lines if (row := option_row(line))]
         if not is_indented:
-            for paragraph in re.split(r"\n(?=Examples?:|Warning:)", "\n".join(lines)) if lines else []:
-                yield from (markdown_sentence(paragraph.replace("\n", " ")), "")
+            paragraphs = re.split(r"\n(?=Warning:)", "\n".join(lines)) if lines else []
+            entry.blocks += [markdown_sentence(paragraph.replace("\n", " ")) for paragraph in paragraphs]
         elif len(options) < len(lines):
-            yield from ("```", dedent("\n".join(lines)), "```", "")
-        elif shown := [row for row in options if not row[0].startswith(OMITTED_OPTIONS)]:
-            rows = [[f"`{names}`", markdown_sentence(about)] for names, about in shown]
-            yield from table(["Option", "Description"], rows)
-            yield ""
+            entry.blocks.append("```\n" + dedent("\n".join(lines)) + "\n```")
+        else:
+            entry.options += [row for row in options if not row[0].startswith(OMITTED_OPTIONS) and not row[1].startswith("Ignored;")]
+    for option in [row for row in entry.options if re.fullmatch(r"Print the \w+ as JSON", row[1])]:
+        entry.keep_only_in_usage(option)
+    entry.examples = [example for example in entry.examples if entry.is_instructive(example)]
+    return entry
 
 
-def heading_of(command: str, usages: str) -> str:
-    """Returns the command followed by the subcommands in its usage lines, such as "resource enable, disable"."""
-    subcommands = "|".join(re.findall(r"^\S+ ([a-z][a-z|-]*)\s", usages, re.M)).split("|")
-    return f"{command} {', '.join(dict.fromkeys(subcommands))}".strip()
+def option_list(options: list[tuple[str, str]]) -> Iterator[str]:
+    if options:
+        yield from (f"- `{names}`: {markdown_sentence(about)}" for names, about in options)
+        yield ""
+
+
+def describe_shared_options(entries: list[Entry]) -> Iterator[str]:
+    """Describes once each option that has the same meaning in several subcommands, and removes it from their entries."""
+    uses = Counter(option for entry in entries for option in entry.options)
+    meanings = Counter(names for names, _ in uses)
+    shared = [option for option, count in uses.items() if count > 2 and meanings[option[0]] == 1]
+    for entry in entries:
+        for option in shared:
+            if uses[option] == len(entries):
+                entry.options.remove(option)
+            elif option in entry.options:
+                entry.keep_only_in_usage(option)
+    for scope, of_all in (("all", True), ("several", False)):
+        if options := [option for option in shared if (uses[option] == len(entries)) == of_all]:
+            yield from (f"Options of {scope} subcommands:", "")
+            yield from option_list(options)
+
+
+def describe_entries(entries: list[Entry]) -> Iterator[str]:
+    """Commands that have the same description share one entry."""
+    merged: dict[str, Entry] = {}
+    for entry in entries:
+        if (first := merged.setdefault(repr((entry.blocks, entry.options, entry.examples)), entry)) is not entry:
+            first.usages += entry.usages
+    for entry in merged.values():
+        yield from ("<br>\n".join(f"**`relevo {usage}`**" for usage in entry.usages), "")
+        for block in entry.blocks:
+            yield from (block, "")
+        yield from option_list(entry.options)
+        if entry.examples:
+            yield from ("Example: " + "<br>\n".join(f"`{example}`" for example in entry.examples), "")
 
 
 class Programs:
@@ -169,13 +245,9 @@ class Programs:
             seen.update(entries)
             if len(entries) > 1:
                 yield from (markdown_sentence(summary), "")
-            heading = name
-            for usages, description in entries:
-                previous, heading = heading, heading_of(name, usages)
-                if heading != previous and len(entries) > 1:
-                    yield from (f"### relevo {heading}", "")
-                yield from ("```", *(f"relevo {usage}" for usage in usages.splitlines()), "```", "")
-                yield from help_as_markdown(description)
+            parsed = [parse_help(usages, description) for usages, description in entries]
+            yield from describe_shared_options(parsed)
+            yield from describe_entries(parsed)
 
     def section(self, name: str) -> str:
         if name == "commands":
