@@ -1,5 +1,5 @@
 // The simulated watchdog of a lab node (`relevo lab up --watchdog`). It is a socket at /dev/watchdog that the node's
-// keeper serves from outside, so it keeps running while the node is paused. docs/guide/lab.md lists its requests.
+// keeper serves from outside, so it keeps running while the node is paused. docs/TESTING.md lists its requests.
 #pragma once
 
 #include <sys/types.h>

@@ -11,7 +11,7 @@ import tempfile
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
-GUIDE = (HERE.parents[1] / "docs/guide/crm-shell.md").read_text(encoding="utf-8")
+GUIDE = (HERE.parents[1] / "docs/guide/pacemaker-differences.md").read_text(encoding="utf-8")
 # A row of the form "`COMMAND` with ..." refuses only some arguments.
 ROWS = [row for row in GUIDE.split("| Use instead |")[1].splitlines() if "` with `" not in row]
 REFUSED = {name for row in ROWS for name in re.findall("`(.*?)`", row.split(" | ")[0])}

@@ -14,7 +14,7 @@ foreach(check links wording spelling manual_page checker)
     ENVIRONMENT "PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")
 endforeach()
 
-# add_tutorial_test(name page program:package...): runs the commands of a tutorial in a lab.
+# add_tutorial_test(name page program:package...): runs the commands of a tutorial or a how-to page in a lab.
 function(add_tutorial_test name)
   add_test(NAME docs.tutorial.${name} COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/run_tutorial.py ${ARGN})
   set_tests_properties(docs.tutorial.${name} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 480 LABELS system
@@ -25,3 +25,7 @@ add_tutorial_test(vip tutorial-vip.md ping:iputils-ping)
 add_tutorial_test(nginx tutorial-nginx.md nginx:nginx-light curl:curl /lib/systemd/systemd:systemd)
 add_tutorial_test(postgresql tutorial-postgresql.md /usr/lib/ocf/resource.d/heartbeat/pgsql:resource-agents
   pg_createcluster:postgresql)
+add_tutorial_test(resources resources.md nginx:nginx-light ping:iputils-ping /lib/systemd/systemd:systemd)
+add_tutorial_test(shared_storage shared-storage.md /usr/lib/ocf/resource.d/heartbeat/Filesystem:resource-agents
+  mkfs.ext4:e2fsprogs fuser:psmisc)
+add_tutorial_test(firewalls firewalls.md firewall-cmd:firewalld ufw:ufw nft:nftables /lib/systemd/systemd:systemd)

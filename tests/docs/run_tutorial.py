@@ -1,4 +1,4 @@
-"""Runs the commands of a tutorial in a lab, and compares their output with the output that the tutorial shows.
+"""Runs the commands of a tutorial or a how-to page in a lab, and compares their output with the output that it shows.
 
 usage: run_tutorial.py PAGE [PROGRAM:PACKAGE...]    the test is skipped if one of the programs is missing
 
@@ -11,10 +11,13 @@ The opening fence of each code block says what to do with it:
   ```text                 lines that the preceding block must print, in this order
 
 In expected output, "..." matches any text, and the amount of white space does not matter.
+The directory of the compatible tools is not on the PATH of the commands, as after an installation.
+If the directory `preparations` has a file with the name of the page, its blocks run first. $SOURCE names the source tree.
 Before a tutorial removes its lab, `relevo doctor` must find no problem other than those in DESERVED_WARNINGS.
 """
 
 import re
+import shlex
 import subprocess
 import sys
 import time
@@ -22,17 +25,23 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from doctor_findings import problems_in
-from labkit import RELEVO, Lab, exit_on_signals, expect, main, run, wait_until
-from markdown import GUIDE, code_blocks
+from labkit import RELEVO, Lab, exit_on_signals, expect, main, need_disks, run, wait_until
+from markdown import GUIDE, SOURCE, code_blocks
 from skips import need_program
 
 RETRY_SECONDS = 120
 PASSWORD = "lab-only-1"
 # What a reader types at the prompts of interactive commands.
-ANSWERS = {"passwd ": f"{PASSWORD}\n{PASSWORD}\n", "pcs host auth ": f"hacluster\n{PASSWORD}\n"}
+ANSWERS = {"passwd ": f"{PASSWORD}\n{PASSWORD}\n", "relevo host auth ": f"hacluster\n{PASSWORD}\n"}
 JOIN_PLACEHOLDER = "relevo vip join TOKEN"
+PREPARATIONS = Path(__file__).resolve().parent / "preparations"
+PROLOGUE = f"""exec 2>&1; cd /tmp; SOURCE={shlex.quote(str(SOURCE))}
+PATH=$(tr : '\\n' <<<"$PATH" | grep -v '/compat$' | paste -sd :)
+"""
 DESERVED_WARNINGS = {
     "lab.md": ("hosts.boot",),  # the lab starts the cluster itself, and does not enable it
+    "resources.md": ("hosts.boot", "configuration.verify", "fencing.device"),  # a lab cluster without fencing
+    "shared-storage.md": ("hosts.boot",),
     "tutorial-vip.md": ("configuration.verify", "fencing.device", "fencing.two-node"),  # the cluster has no fencing
     "tutorial-postgresql.md": ("hosts.boot",),  # a former primary must be rebuilt before it rejoins
 }
@@ -79,7 +88,7 @@ class Reader:
         self.join_command = JOIN_PLACEHOLDER
 
     def type(self, host: str, script: str) -> "subprocess.CompletedProcess[str]":
-        script = "exec 2>&1; cd /tmp\n" + script.replace(JOIN_PLACEHOLDER, self.join_command)
+        script = PROLOGUE + script.replace(JOIN_PLACEHOLDER, self.join_command)
         if host == "machine":
             # The test has a lab of its own, so that it does not disturb one that the developer is using.
             script = re.sub(r"\brelevo lab (\S+)", rf"{RELEVO} lab \1 --name {self.lab.name}", script)
@@ -118,6 +127,10 @@ def test() -> None:
         need_program(*requirement.split(":"))
     steps = read_steps(GUIDE / page)
     expect(len(steps) > 3, f"{page} has commands to run")
+    if (PREPARATIONS / page).exists():
+        steps = read_steps(PREPARATIONS / page) + steps
+    if any(re.search(r"relevo lab up .*--disk", step.script) for step in steps):
+        need_disks()
     exit_on_signals()
     lab = Lab(nodes=len({host for step in steps for host in step.hosts if host.startswith("nodo")}))
     reader = Reader(lab)

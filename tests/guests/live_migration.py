@@ -65,11 +65,11 @@ class Cluster:
     def follow_tutorial(self) -> None:
         admin = Administrator(self.run_on_host)
         admin.open("tutorial-vm.md")
-        admin.run_through("pcs cluster setup")
+        admin.run_through("relevo cluster setup")
         self.sh("nodo1", """pcs stonith create fence-nodo1 fence_relevo_lab pcmk_host_list=nodo1 pcmk_delay_base=5s
             pcs stonith create fence-nodo2 fence_relevo_lab pcmk_host_list=nodo2
             pcs property set stonith-action=off""")
-        admin.run_through("pcs status resources")
+        admin.run_through("relevo status resources")
         wait_until("the machine boots", lambda: self.counts.received, LIMIT)
         admin.finish()
         self.expect_history(["migration to nodo2"])

@@ -27,7 +27,7 @@ def create_cluster(cluster: Cluster, admin: Administrator, token: int | None) ->
     """Runs the first steps of the open tutorial, and replaces the steps that the tutorial marks as untested."""
     with ThreadPoolExecutor() as pool:
         list(pool.map(lambda guest: guest.sh("systemctl enable --now relevo-hostd"), cluster.guests))
-    admin.run_through("pcs cluster setup")
+    admin.run_through("relevo cluster setup")
     first = cluster.guests[0]
     if token:
         first.sh(f"pcs cluster config update totem token={token}")
@@ -55,7 +55,7 @@ def create_drbd(cluster: Cluster, admin: Administrator) -> Writer:
     for guest in cluster.guests:
         guest.write_file("/etc/drbd.d/global_common.conf", DRBD_DEFAULTS)
         guest.write_file("/etc/nginx/conf.d/lines.conf", UPLOAD_SITE)
-    admin.run_through("pcs cluster cib web.xml")
+    admin.run_through("relevo cluster cib web.xml")
     cluster.guests[0].sh("pcs -f /tmp/web.xml resource update web-fs options=sync")
     adapt_file(cluster, "web")
     admin.run_through("cib-push")
@@ -65,7 +65,7 @@ def create_drbd(cluster: Cluster, admin: Administrator) -> Writer:
 
 
 def create_nfs(cluster: Cluster, admin: Administrator) -> Writer:
-    admin.run_through("pcs cluster cib nfs.xml")
+    admin.run_through("relevo cluster cib nfs.xml")
     adapt_file(cluster, "nfs")
     admin.run_through("cib-push")
     wait_for_group(cluster, "nfs")

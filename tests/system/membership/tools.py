@@ -249,7 +249,7 @@ def membership(tool):
 
 def example(tool):
     text = open(os.path.join(GUIDE, "client-library.md")).read()
-    expect(open(os.path.join(GUIDE, "client_example.cpp")).read() in text, "the program in the guide is the one that is built")
+    expect("](client_example.cpp)" in text, "the guide links to the program that is built")
     out, _ = tool("nodo2", EXAMPLE, "/run/relevo/membership.sock", "greeting", "200")
     expect(len(re.findall(r"^2:\d+ says line \d+ of 200$", out, re.M)) == 200, "the example hears its 200 lines")
     _, err = tool("nodo2", EXAMPLE, "/run/nothing.sock", "g", "1", code=1)
