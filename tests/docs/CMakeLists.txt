@@ -8,7 +8,7 @@ add_dependencies(docs_reference test_docs_tables relevo_programs)
 add_test(NAME docs.reference COMMAND ${generate})
 set_tests_properties(docs.reference PROPERTIES REQUIRED_FILES $<TARGET_FILE:test_docs_tables>)
 
-foreach(check links wording spelling manual_page checker)
+foreach(check links wording spelling topics manual_page checker)
   add_test(NAME docs.${check} COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/check_docs.py ${check})
   set_tests_properties(docs.${check} PROPERTIES SKIP_RETURN_CODE 77
     ENVIRONMENT "PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")

@@ -1,13 +1,14 @@
 """Checks README.md, the pages under docs/, and the English of the message catalogue and the web UI.
 
-usage: check_docs.py links|wording|spelling|manual_page|checker
+usage: check_docs.py links|wording|spelling|topics|manual_page|checker
 
   links        every relative link and anchor resolves, the manual's index lists every page, and files that
                the source tree mentions under docs/ exist
   wording      no prose, message or web UI text matches a pattern of wording-patterns.txt
   spelling     codespell finds nothing in the same texts
+  topics       the manual runs only `relevo`, and leaves other releases and the differences from Pacemaker to their pages
   manual_page  a table that is converted to a manual page keeps its column headings
-  checker      the link, wording and spelling checks detect planted faults
+  checker      the link, wording, spelling and topic checks detect planted faults
 """
 
 import json
@@ -26,6 +27,15 @@ HERE = Path(__file__).resolve().parent
 SOURCE_DIRECTORIES = ("agents", "cli", "common", "membership", "packaging", "resmgr", "tests")
 CATALOGUE = SOURCE / "common/message/catalogue"
 WEB_WORDS = SOURCE / "cli/hostd/web/words/en.json"
+# Each topic has its pattern, the pages that may contain the pattern, and the remedy for other pages.
+TOPICS = (
+    (r"(^ *(# )?|`|-- )(pcs (-f|acl|alert|cluster|config|constraint|host|node|pcsd|property|quorum|resource|status|stonith)"
+     r"|crm [a-z]+|(crm_[a-z]+|cibadmin|stonith_admin|corosync-[a-z]+) -)",
+     {"compatible-tools.md", "crm-shell.md", "pacemaker-differences.md", "from-pacemaker.md", "upgrade.md"}, "use the command 'relevo'"),
+    (r"\b([Ee]arlier|[Oo]lder|[Pp]revious|[Tt]his) (Relevo )?releases?\b|\brelease without\b|\b(version|release) 0\.\d",
+     {"upgrade.md"}, "move this passage to upgrade.md"),
+    (r"^#+ Differences from (Pacemaker|pcs|crmsh|Corosync)", {"pacemaker-differences.md"}, "move this section to pacemaker-differences.md"),
+)
 
 
 def broken_links(page: Path) -> Iterator[str]:
@@ -111,6 +121,17 @@ def misspellings(*files: Path) -> Iterator[str]:
         yield f"codespell failed with exit code {done.returncode}: {done.stdout}{done.stderr}"
 
 
+def misplaced_topics(page: Path) -> Iterator[str]:
+    """Generated sections are exempt, because their text belongs to the programs."""
+    is_generated = False
+    for location, line in page_lines(page):
+        if line.startswith("<!--"):
+            is_generated = line.startswith("<!-- begin generated")
+        for pattern, allowed_pages, remedy in TOPICS:
+            if not is_generated and page.name not in allowed_pages and (found := re.search(pattern, line)):
+                yield f'{location}: "{found[0].strip("` ")}": {remedy}'
+
+
 def check_links() -> Iterator[str]:
     for page in all_pages():
         yield from broken_links(page)
@@ -125,6 +146,11 @@ def check_wording() -> Iterator[str]:
 
 def check_spelling() -> Iterator[str]:
     yield from misspellings(*english_files())
+
+
+def check_topics() -> Iterator[str]:
+    for page in sorted(GUIDE.glob("*.md")):
+        yield from misplaced_topics(page)
 
 
 def check_manual_page() -> Iterator[str]:
@@ -154,6 +180,9 @@ def check_checker() -> Iterator[str]:
          ["b.en: recieve", "b.web_en: seperate"]),
         (misspellings, "area.toml", '[a]\nen = "{recieve} failed"\nes = "recieve"\nweb_es = "recieve"\n', []),
         (misspellings, "en.json", '{"recieve": "OK", "bar.help": "Seperate"}', ["bar.help: Seperate"]),
+        (misplaced_topics, "page.md", "Run `pcs status`.\n```\ncrm_mon -1\nrelevo crm_mon -1\n```\n", ["pcs status", "crm_mon -"]),
+        (misplaced_topics, "page.md", "An earlier release fails.\n## Differences from pcs\n", ["upgrade.md", "pacemaker-differences.md"]),
+        (misplaced_topics, "upgrade.md", "An earlier release fails.\n", []),
     ]
     for file in (CATALOGUE / "general.toml", WEB_WORDS):
         if file not in english_files() or not list(messages(file)):
@@ -168,8 +197,8 @@ def check_checker() -> Iterator[str]:
 
 
 def main() -> int:
-    checks = {"links": check_links, "wording": check_wording, "spelling": check_spelling, "manual_page": check_manual_page,
-              "checker": check_checker}
+    checks = {"links": check_links, "wording": check_wording, "spelling": check_spelling, "topics": check_topics,
+              "manual_page": check_manual_page, "checker": check_checker}
     if len(sys.argv) != 2 or sys.argv[1] not in checks:
         print(__doc__)
         return 2
