@@ -226,11 +226,11 @@ class Programs:
                 yield found[1] + "\n", found[2]
             for name in subcommands:
                 yield from self.help_entries([*command, name])
-        elif found := re.match(r"Usage: ((?:relevo|pcs) .*\n(?: +(?:relevo|pcs) .*\n)*)", text):
+        elif command not in ALIASES_OF_TOOLS and (found := re.match(r"Usage: ((?:relevo|pcs) .*\n(?: +(?:relevo|pcs) .*\n)*)", text)):
             yield re.sub(r"^ *(relevo|pcs) | \[--root DIR\]", "", found[1], flags=re.M), text[found.end() :]
-        elif text.startswith(command[0] + " "):  # the format of the pcs manual
+        elif text.removeprefix("relevo ").startswith(command[0] + " "):  # the format of the pcs manual
             for usages, description in re.findall(r"((?:^\S.*\n)+)((?:^ .*\n)*)", text, re.M):
-                yield usages, dedent(description)
+                yield re.sub(r"^relevo ", "", usages, flags=re.M), dedent(description)
         elif command in ALIASES_OF_TOOLS:
             yield " ".join(command) + " [OPTION...]\n", self.summaries(command[:-1])[command[-1]]
         else:
