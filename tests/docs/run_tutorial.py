@@ -39,9 +39,7 @@ PROLOGUE = f"""exec 2>&1; cd /tmp; SOURCE={shlex.quote(str(SOURCE))}
 PATH=$(tr : '\\n' <<<"$PATH" | grep -v '/compat$' | paste -sd :)
 """
 DESERVED_WARNINGS = {
-    "lab.md": ("hosts.boot",),  # the lab starts the cluster itself, and does not enable it
-    "resources.md": ("hosts.boot", "configuration.verify", "fencing.device"),  # a lab cluster without fencing
-    "shared-storage.md": ("hosts.boot",),
+    "resources.md": ("hosts.boot", "configuration.verify", "fencing.device"),  # the lab enables neither the units nor fencing
     "tutorial-vip.md": ("configuration.verify", "fencing.device", "fencing.two-node"),  # the cluster has no fencing
     "tutorial-postgresql.md": ("hosts.boot",),  # a former primary must be rebuilt before it rejoins
 }
