@@ -103,12 +103,13 @@ UserMessage boot_warning(const ResourceCheck& check) {
 
 void validate(const io::Root& root, const ResourceCheck& check, const edit::AgentMetadata& agent,
               Clock::time_point deadline, ResourceFacts& facts) {
-  const auto result = metadata::run({{check.standard, check.provider, check.type},
-                                     check.id,
-                                     "validate-all",
-                                     validation_parameters(check),
-                                     program_timeout(deadline),
-                                     root.prefix});
+  const auto result = metadata::run({.agent = {check.standard, check.provider, check.type},
+                                     .resource = check.id,
+                                     .action = "validate-all",
+                                     .parameters = validation_parameters(check),
+                                     .timeout = program_timeout(deadline),
+                                     .root = root.prefix,
+                                     .reads_environment = false});
   auto& coverage = facts.service.coverage;
   if (!result && result.error().kind == ErrorKind::timeout) {
     facts.is_complete = false;

@@ -11,17 +11,19 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/constraint_checks.hpp"
 #include "resmgr/edit/draft.hpp"
+#include "resmgr/edit/value_removal.hpp"
 
 namespace relevo::edit {
 namespace {
 
 /// Applies the settings to an alert or recipient. `target` names the attribute for spec.target: path or value.
-void apply_alert_spec(const Draft& draft, pugi::xml_node node, const char* target, const AlertSpec& spec) {
+void apply_alert_spec(const Draft& draft, pugi::xml_node node, const char* target, const AlertSpec& spec,
+                      EditResult& change) {
   if (spec.target && !spec.target->empty()) xml::set_attribute(node, target, *spec.target);
   if (spec.description && spec.description->empty()) node.remove_attribute("description");
   if (spec.description && !spec.description->empty()) xml::set_attribute(node, "description", *spec.description);
-  update_block(draft, node, "instance_attributes", spec.options);
-  update_block(draft, node, "meta_attributes", spec.meta);
+  update_values(draft, node, "instance_attributes", spec.options, change);
+  update_values(draft, node, "meta_attributes", spec.meta, change);
 }
 
 /// Warns about unknown meta attributes and about a timeout that cannot be parsed.
@@ -68,7 +70,7 @@ EditResult create_alert(const EditContext& context, const AlertSpec& spec) {
   if (!spec.id.empty()) check_new_id(draft, change, spec.id);
   auto alert = draft.section("alerts").append_child("alert");
   xml::set_attribute(alert, "id", spec.id.empty() ? new_id(draft, "alert") : spec.id);
-  apply_alert_spec(draft, alert, "path", spec);
+  apply_alert_spec(draft, alert, "path", spec, change);
   change.operations = draft.operations();
   return change;
 }
@@ -83,7 +85,7 @@ EditResult update_alert(const EditContext& context, const AlertSpec& spec) {
     return change;
   }
   if (spec.target && spec.target->empty()) change.warnings.push_back(msg::pcs_config::alert_path_kept(spec.id));
-  apply_alert_spec(draft, alert, "path", spec);
+  apply_alert_spec(draft, alert, "path", spec, change);
   change.operations = draft.operations();
   return change;
 }
@@ -104,7 +106,7 @@ EditResult add_recipient(const EditContext& context, const std::string& id, cons
   if (!spec.id.empty()) check_new_id(draft, change, spec.id);
   auto recipient = alert.append_child("recipient");
   xml::set_attribute(recipient, "id", spec.id.empty() ? new_id(draft, fmt::format("{}-recipient", id)) : spec.id);
-  apply_alert_spec(draft, recipient, "value", spec);
+  apply_alert_spec(draft, recipient, "value", spec, change);
   change.operations = draft.operations();
   return change;
 }
@@ -118,7 +120,7 @@ EditResult update_recipient(const EditContext& context, const AlertSpec& spec) {
   if (spec.target && spec.target->empty()) change.add_error(msg::edit::recipient_value_empty());
   if (!change.errors.empty()) return change;
   check_duplicate_recipient(context, change, recipient.parent(), spec);
-  apply_alert_spec(draft, recipient, "value", spec);
+  apply_alert_spec(draft, recipient, "value", spec, change);
   change.operations = draft.operations();
   return change;
 }

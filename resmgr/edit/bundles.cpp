@@ -13,6 +13,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/constraint_checks.hpp"
 #include "resmgr/edit/lookup.hpp"
+#include "resmgr/edit/value_removal.hpp"
 
 namespace relevo::edit {
 namespace {
@@ -127,24 +128,24 @@ pugi::xml_node find_or_create_child(pugi::xml_node bundle, const char* name) {
   return after ? bundle.insert_child_after(name, after) : bundle.append_child(name);
 }
 
-/// Appends a port or storage mapping. Its ID is based on `wanted_id`, unless `options` contains an ID.
-void add_mapping(const Draft& draft, pugi::xml_node bundle, const char* part, const char* tag,
-                 const std::string& wanted_id, const Pairs& options) {
-  auto mapping = find_or_create_child(bundle, part).append_child(tag);
-  const auto id = value_or(options, "id");
-  xml::set_attribute(mapping, "id", id.empty() ? new_id(draft, wanted_id) : id);
-  set_attributes(mapping, options);
-}
-
 /// Writes the network options and appends the new mappings.
 void write_bundle(const Draft& draft, pugi::xml_node bundle, const BundleSpec& wanted) {
   const auto id = xml::attribute_or(bundle, "id");
   if (!wanted.network.empty()) set_attributes(find_or_create_child(bundle, "network"), wanted.network);
+  std::vector<std::pair<pugi::xml_node, std::string>> without_id;
+  const auto add_mapping = [&](const char* part, const char* tag, const std::string& default_id, const Pairs& options) {
+    auto mapping = find_or_create_child(bundle, part).append_child(tag);
+    xml::set_attribute(mapping, "id", value_or(options, "id"));
+    set_attributes(mapping, options);
+    if (value_or(options, "id").empty()) without_id.emplace_back(mapping, default_id);
+  };
   for (const auto& port : wanted.ports)
-    add_mapping(draft, bundle, "network", "port-mapping",
+    add_mapping("network", "port-mapping",
                 fmt::format("{}-port-map-{}", id, value_or(port, "port", value_or(port, "range"))), port);
   for (const auto& storage : wanted.storage)
-    add_mapping(draft, bundle, "storage", "storage-mapping", fmt::format("{}-storage-map", id), storage);
+    add_mapping("storage", "storage-mapping", fmt::format("{}-storage-map", id), storage);
+  // The IDs are generated last, so that none equals an ID that the user gave to a later mapping.
+  for (const auto& [mapping, default_id] : without_id) xml::set_attribute(mapping, "id", new_id(draft, default_id));
 }
 
 void remove_mappings(pugi::xml_node part, const char* tag, const std::vector<std::string>& ids, EditResult& change) {
@@ -217,7 +218,7 @@ EditResult update_bundle(const EditContext& context, const std::string& id, cons
   write_bundle(draft, bundle, wanted);
   if (const auto inner = bundle.child("primitive"); inner && was_reachable && !has_control_connection(bundle))
     change.add_forceable_error(context, msg::resource_edit::bundle_unreachable(xml::attribute_or(inner, "id"), id));
-  update_block(draft, bundle, "meta_attributes", wanted.meta);
+  update_values(draft, bundle, "meta_attributes", wanted.meta, change);
   change.operations = draft.operations();
   return change;
 }
@@ -233,13 +234,14 @@ EditResult reset_bundle(const EditContext& context, const std::string& id, const
   auto container = container_in(bundle);
   container.remove_attributes();
   set_container_options(container, wanted.options, change);
-  for (const auto* part : {"network", "storage", "meta_attributes"}) {
+  for (const auto* part : {"network", "storage"}) {
     auto node = bundle.child(part);
     node.remove_children();
-    if (std::string_view(part) != "meta_attributes") node.remove_attributes();
+    node.remove_attributes();
   }
+  for (auto set : bundle.children("meta_attributes")) set.remove_children();
   write_bundle(draft, bundle, wanted);
-  update_block(draft, bundle, "meta_attributes", wanted.meta);
+  update_values(draft, bundle, "meta_attributes", wanted.meta, change);
   change.operations = draft.operations();
   return change;
 }

@@ -116,7 +116,11 @@ EditResult create(const EditContext& context, const NewResource& wanted, const M
         !given.empty() && given != value_or(completed.meta, "provides"))
       change.warnings.push_back(msg::resource_edit::unfencing_required(given));
   }
+  // The clone is created later. A placeholder keeps its ID from being generated for a part of the primitive.
+  auto placeholder = draft.section("resources").append_child("clone");
+  if (wanted.clone) xml::set_attribute(placeholder, "id", wanted.clone->id);
   auto primitive = write_primitive(draft, completed, operations);
+  placeholder.parent().remove_child(placeholder);
   if (group) insert_members(group, {primitive}, wanted.position);
   if (!wanted.bundle.empty()) find_resource(draft.document(), wanted.bundle)->append_move(primitive);
   if (wanted.clone) {

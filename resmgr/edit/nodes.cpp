@@ -8,6 +8,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
 #include "resmgr/edit/lookup.hpp"
+#include "resmgr/edit/value_removal.hpp"
 
 namespace relevo::edit {
 namespace {
@@ -32,7 +33,7 @@ EditResult set_node_pairs(const EditContext& context, const std::string& node, N
     else if (!value.empty())
       change.add(cib::edit::set_pair(context.document, owner, name, value));
     else if (cib::edit::pair_value(owner, name))
-      change.add(cib::edit::unset_pair(owner, name));
+      change.add(removal_operations(owner.section, pairs_to_remove(*found, tag_of(block), {name}, change)));
     else if (block == NodeBlock::attributes && !context.force) {
       change.add_error(msg::edit::node_attribute_missing(name, xml::attribute_or(*found, "uname")));
       change.not_found = true;

@@ -15,6 +15,7 @@
 #include "resmgr/cib/edit.hpp"
 #include "resmgr/cib/watchdog.hpp"
 #include "resmgr/edit/lookup.hpp"
+#include "resmgr/edit/value_removal.hpp"
 #include "resmgr/edit/watchdog_properties.hpp"
 #include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/cluster_options.hpp"
@@ -52,13 +53,14 @@ std::vector<std::string> aliases_in(const std::map<std::string, std::string>& va
   return aliases;
 }
 
-/// Removes an option under all of its names, so that its default applies again.
+/// Removes an option under all of its names from one property set.
 void unset_property(const EditContext& context, const std::map<std::string, std::string>& values,
                     const std::string& name, EditResult& change) {
-  const auto aliases = aliases_in(values, name);
-  for (const auto& alias : aliases) change.add(cib::edit::unset_cluster_property(context.document, alias));
-  change.add(cib::edit::unset_cluster_property(context.document, name));
-  if (!values.contains(name) && aliases.empty()) change.add_forceable_error(context, msg::edit::property_not_set(name));
+  auto names = aliases_in(values, name);
+  if (!values.contains(name) && names.empty()) change.add_forceable_error(context, msg::edit::property_not_set(name));
+  names.push_back(name);
+  change.add(removal_operations(
+      "crm_config", pairs_to_remove(context.document.section("crm_config"), "cluster_property_set", names, change)));
   // pcs creates the main set even if it stays empty. A running cluster is spared that change.
   if (!context.live && !main_property_set(context.document))
     change.operations.push_back({cib::Verb::modify, "crm_config",

@@ -10,6 +10,7 @@
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/parameters.hpp"
 #include "resmgr/edit/unsupported.hpp"
+#include "resmgr/edit/value_removal.hpp"
 #include "resmgr/rules/attribute_reader.hpp"
 
 namespace relevo::edit {
@@ -38,7 +39,7 @@ EditResult update_clone(const EditContext& context, const std::string& id, const
     clone.set_name("clone");
     update_block(draft, clone, "meta_attributes", {{"promotable", "true"}});
   }
-  update_block(draft, clone, "meta_attributes", meta);
+  update_values(draft, clone, "meta_attributes", meta, change);
   change.add(draft.operations());
   return change;
 }
@@ -73,9 +74,9 @@ EditResult update(const EditContext& context, const std::string& id, const Updat
   if (!metadata && !wanted.parameters.empty()) change.add_forceable_error(context, metadata.error().reason);
   Draft draft(context.document);
   auto primitive = *find_resource(draft.document(), id);
-  update_block(draft, primitive, "instance_attributes", wanted.parameters);
+  update_values(draft, primitive, "instance_attributes", wanted.parameters, change);
   check_meta_update(context, wanted.meta, change);
-  update_block(draft, primitive, "meta_attributes", wanted.meta);
+  update_values(draft, primitive, "meta_attributes", wanted.meta, change);
   replace_operations(draft, primitive, operations, change);
   change.add(draft.operations());
   return change;
@@ -89,7 +90,7 @@ EditResult update_meta(const EditContext& context, const std::string& id, const 
   }
   Draft draft(context.document);
   check_meta_update(context, meta, change);
-  update_block(draft, *find_resource(draft.document(), id), "meta_attributes", meta);
+  update_values(draft, *find_resource(draft.document(), id), "meta_attributes", meta, change);
   change.add(draft.operations());
   return change;
 }
@@ -103,7 +104,7 @@ EditResult update_utilization(const EditContext& context, const std::string& id,
     if (!value.empty() && !parse_int(trim(value))) change.add_error(msg::edit::utilization_not_integer(name, value));
   if (!change.errors.empty()) return change;
   Draft draft(context.document);
-  update_block(draft, *find_resource(draft.document(), id), "utilization", values);
+  update_values(draft, *find_resource(draft.document(), id), "utilization", values, change);
   change.add(draft.operations());
   return change;
 }

@@ -39,6 +39,9 @@ struct Finding {
 [[nodiscard]] std::vector<Finding> verify(std::string_view cib, LocalTime now,
                                           const std::optional<MembershipSettings>& membership = std::nullopt);
 
+/// Works like verify(), but does not judge the state of the cluster, such as unclean nodes or failed resources.
+[[nodiscard]] std::vector<Finding> verify_configuration(std::string_view cib, LocalTime now);
+
 /// Returns the exit code of crm_verify: 78 if there is an error or a `planning` finding, and 0 otherwise.
 [[nodiscard]] int exit_code(const std::vector<Finding>& findings);
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/resource_edit.hpp"
 #include "common/message/codes/secret.hpp"
 #include "common/message/codes/verify.hpp"
 #include "common/xml/tree.hpp"
@@ -43,6 +44,11 @@ class OptionCheck {
       for (const auto& name : secrets::secret_parameters(resource.element))
         if (secrets::encrypted_value(resource.element, name) == model::secret_placeholder)
           add(Level::warning, resource.id, msg::secret::value_missing(resource.id, name));
+    if (resource.kind == ResourceKind::primitive && resource.has_roles() &&
+        !model::agent_class(resource.agent_class).is_promotable)
+      add(Level::error, resource.id,
+          msg::resource_edit::clone_option_needs_ocf("promotable", resource.id,
+                                                     fmt::format("{}:{}", resource.agent_class, resource.type)));
     // `ordered` is the effective value, which the group may have inherited.
     if (resource.kind == ResourceKind::group && !resource.ordered)
       add(Level::warning, resource.id, msg::verify::group_ordered_deprecated(resource.id));
@@ -66,12 +72,6 @@ class OptionCheck {
     const bool wants_fencing = name == "requires" && (value == "fencing" || value == "unfencing");
     if (wants_fencing && !cluster_.options.fencing)
       add(Level::warning, resource.id, msg::verify::requires_disabled_fencing(resource.id, value));
-    if (name != "globally-unique" || !parse_bool(value).value_or(false)) return;
-    for (const auto part : resource.children)
-      for (const auto inner : primitives_of(cluster_, part))
-        if (model::agent_class(cluster_.resources[inner].agent_class).id == model::AgentClass::lsb)
-          add(Level::warning, resource.id,
-              msg::verify::globally_unique_ignored(resource.id, cluster_.resources[inner].id));
   }
 
   void check_operation(const Resource& resource, const Operation& operation) {

@@ -238,6 +238,23 @@ void add_agent_variables(std::map<std::string, std::string>& environment, const 
   model::add_agent_variables(environment, variables.values, io::installation().links);
 }
 
+std::map<std::string, std::string> parameters_from_environment() {
+  constexpr std::string_view prefix = "OCF_RESKEY_";
+  std::map<std::string, std::string> parameters;
+  for (char** entry = ::environ; *entry != nullptr; ++entry) {
+    std::string_view variable = *entry;
+    if (variable.starts_with(prefix))
+      variable.remove_prefix(prefix.size());
+    else if (!variable.starts_with("OCF_CHECK_LEVEL="))
+      continue;
+    if (const auto equals = variable.find('='); equals != std::string_view::npos)
+      parameters.emplace(variable.substr(0, equals), variable.substr(equals + 1));
+  }
+  // The agent must see the timeout of this call, and not that of an agent which has run the command.
+  parameters.erase("CRM_meta_timeout");
+  return parameters;
+}
+
 Result<RunResult> run(const Run& run) {
   if (!model::agent_class(run.agent.standard).follows_ocf_api)
     return fail(ErrorKind::unsupported, msg::metadata::manual_run_needs_ocf(to_string(run.agent)));
@@ -256,6 +273,7 @@ Result<RunResult> run(const Run& run) {
   auto parameters = run.parameters;
   const auto decrypted = secrets::substitute_from_files(io::find_root(run.root), run.resource, parameters);
   if (!decrypted.status && run.action != "stop") return pass(decrypted.status.error());
+  if (run.reads_environment) parameters.merge(parameters_from_environment());
   for (const auto& [name, value] : parameters)
     spec->environment[name == "OCF_CHECK_LEVEL" ? name : "OCF_RESKEY_" + name] = value;
   if (run.trace) spec->environment.insert({{"OCF_TRACE_RA", "1"}, {"OCF_TRACE_FILE", "/dev/stderr"}});

@@ -37,6 +37,9 @@ Result<std::string> metadata(const Agent& agent);
 /// Adds the variables that the resource manager gives to every agent, from the environment files below `root`.
 void add_agent_variables(std::map<std::string, std::string>& environment, const std::string& root);
 
+/// Returns the parameters that this process has in its OCF_RESKEY_NAME and OCF_CHECK_LEVEL variables, by name.
+[[nodiscard]] std::map<std::string, std::string> parameters_from_environment();
+
 /// A manual call of an agent, outside the cluster's control.
 struct Run {
   Agent agent;
@@ -44,8 +47,9 @@ struct Run {
   std::string action;                             ///< start, monitor, validate-all and so on
   std::map<std::string, std::string> parameters;  ///< may include OCF_CHECK_LEVEL
   Duration timeout = std::chrono::seconds(60);
-  std::string root{};  ///< the value of --root
-  bool trace = false;  ///< make a shell agent print its commands on standard error
+  std::string root{};             ///< the value of --root
+  bool trace = false;             ///< make a shell agent print its commands on standard error
+  bool reads_environment = true;  ///< add parameters_from_environment() to `parameters`, which take precedence
 };
 /// The exit code and the output of the agent.
 struct RunResult {

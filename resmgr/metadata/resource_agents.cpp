@@ -60,6 +60,7 @@ Status validate_by_agent(const edit::Agent& agent, const std::string& resource, 
   Run run{{agent.standard, agent.provider, agent.type}, resource, "validate-all", {}};
   run.parameters.insert(parameters.begin(), parameters.end());
   run.root = root;
+  run.reads_environment = false;
   const auto result = model::is_fence_class(agent.standard) ? validate_fence_device(run) : metadata::run(run);
   if (!result) return pass(result.error());
   if (result->exit_code == 0) return {};

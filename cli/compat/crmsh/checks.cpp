@@ -9,6 +9,7 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/crm.hpp"
 #include "common/message/codes/general.hpp"
+#include "common/message/codes/resource_edit.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/edit/fence_devices.hpp"
@@ -104,6 +105,15 @@ void check_constraint(const cib::Document& document, Element object, edit::EditR
     add_finding(result, Severity::broken, msg::crm::loss_policy_needs_fencing(name_of(object)));
 }
 
+void check_promotable_members(const cib::Document& document, Element clone, edit::EditResult& result) {
+  if (!is_promotable(clone)) return;
+  for (const auto primitive : edit::primitives_in(clone))
+    if (const auto agent = resolved_agent(document, primitive);
+        !agent.standard.empty() && !model::agent_class(agent.standard).is_promotable)
+      add_finding(result, Severity::broken,
+                  msg::resource_edit::clone_option_needs_ocf("promotable", name_of(primitive), edit::to_string(agent)));
+}
+
 void prepare_fence_device(edit::Draft& draft, Element device, bool is_live, edit::EditResult& result) {
   const auto described = metadata_of(edit::agent_of(device));
   if (!described && is_live && model::is_glue_plugin(attr(device, "type")))
@@ -150,6 +160,7 @@ void add_finding(edit::EditResult& result, Severity severity, const UserMessage&
 void check_changes(const cib::Document& before, const cib::Document& after, bool is_live, edit::EditResult& result) {
   for (const auto object : select_objects(after, before, {"changed"}).value_or(Elements())) {
     if (has_tag(object, {"primitive"})) check_parameters(after, object, result);
+    if (has_tag(object, {"clone", "master"})) check_promotable_members(after, object, result);
     if (has_tag(object, {"cluster_property_set"})) check_properties(before, after, object, is_live, result);
     check_named_objects(after, object, result);
     check_constraint(after, object, result);

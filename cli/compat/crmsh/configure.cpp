@@ -24,6 +24,7 @@
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/explain/verify.hpp"
+#include "resmgr/metadata/catalogue.hpp"
 #include "resmgr/metadata/resource_agents.hpp"
 #include "resmgr/model/cluster_options.hpp"
 #include "resmgr/secrets/parameters.hpp"
@@ -55,7 +56,13 @@ Status delete_objects(PendingCib& pending, const Words& words) {
       const auto object = find_object(draft.document(), key_of(*original));
       if (!object || type_of(*object) != type_of(*original)) continue;
       if (has_tag(*object, {"primitive"})) result.info.push_back(msg::edit::deleting_resource(name));
+      const auto parent = object->parent();
+      const bool is_bundled = has_tag(*object, {"primitive"}) && has_tag(parent, {"bundle"});
       delete_object(draft, *object, result);
+      // As in crmsh, a bundle is deleted with its primitive. `load` and `edit` can keep a bundle without one.
+      if (!is_bundled) continue;
+      result.info.push_back(msg::crm::dependent_deleted("bundle", name_of(parent)));
+      delete_object(draft, parent, result);
     }
     for (const auto object : is_forced ? Elements() : objects_of(pending.document()))
       if (has_tag(object, {"primitive"}) && !find_primitive(draft.document(), name_of(object)))
@@ -105,7 +112,8 @@ Status default_timeouts(PendingCib& pending, const Words& words) {
 Status validate_resource(PendingCib& pending, const Words& words) {
   const auto primitive = find_primitive(pending.document(), words[0]);
   if (!primitive) return pass(primitive.error());
-  const auto parameters = secrets::with_encrypted_values(*primitive, parameters_of(pending.document(), *primitive));
+  auto parameters = secrets::with_encrypted_values(*primitive, parameters_of(pending.document(), *primitive));
+  parameters.merge(metadata::parameters_from_environment());
   return metadata::validate_by_agent(resolved_agent(pending.document(), *primitive), words[0],
                                      {parameters.begin(), parameters.end()});
 }
@@ -167,7 +175,7 @@ Status verify_pending(PendingCib& pending, const Words& /*words*/) {
   edit::EditResult result;
   if (preference("check_frequency") != "never")
     check_changes(pending.committed(), pending.document(), pending.session().live(), result);
-  const auto findings = relevo::explain::verify(pending.document().text(), io::local_now());
+  const auto findings = relevo::explain::verify_configuration(pending.document().text(), io::local_now());
   for (const auto& finding : findings)
     fmt::print(stderr, "{}: {}\n", finding.level >= Level::error ? "ERROR" : "WARNING", finding.message);
   if (relevo::explain::exit_code(findings) != 0) result.add_error(msg::crm::verify_failed());

@@ -78,6 +78,8 @@ int validate_parameters(const Words& words) {
     if (!pair_of(word)) return report_error(msg::crm::wrong_word("NAME=VALUE", word));
     parameters.push_back(*pair_of(word));
   }
+  // The first value of a name counts, so an operand takes precedence over a variable.
+  for (const auto& variable : metadata::parameters_from_environment()) parameters.emplace_back(variable);
   return report_status(metadata::validate_by_agent(*agent, agent->type, parameters));
 }
 

@@ -147,9 +147,14 @@ Command cleanup_command(const char* names, bool refresh) {
       const bool names_node = word.starts_with("node=");
       auto& field = names_node || !request.resource.empty() ? request.node : request.resource;
       if (word == "force") continue;  // selects only the named resource, which cleanup() always does
-      if (!field.empty() || (!names_node && pair_of(word)))
+      // An empty `node=` must not select all nodes.
+      if (!field.empty() || word == "node=" || (!names_node && pair_of(word)))
         return fail(ErrorKind::invalid, msg::crm::unexpected_word(word));
       field = word.substr(names_node ? 5 : 0);
+    }
+    if (refresh && request.resource.empty() && !arguments.file.empty()) {
+      report_warning(msg::crm::refresh_skipped());
+      return {};
     }
     return resource_admin::cleanup(arguments, request);
   };

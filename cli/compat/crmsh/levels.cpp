@@ -111,7 +111,7 @@ Status check_operands(const std::string& name, const std::string& usage, const W
     const bool is_optional = choices != parts[i];
     if (is_optional && i + 1 < parts.size()) break;
     if (choices == to_lower(choices) && !choices.ends_with("..."))
-      fits = fits && has_word(split(choices, '|'), operands[i]);
+      fits = fits && (has_word(split(choices, '|'), operands[i]) || (choices == "yes|no" && parse_bool(operands[i])));
   }
   if (fits) return {};
   return fail(ErrorKind::invalid, usage_message(name, usage));

@@ -16,12 +16,13 @@ namespace {
 /// Returns whether the subcommand is `delete` or its synonym `remove`.
 bool is_delete(const std::string& verb) { return verb == "delete" || verb == "remove"; }
 
-/// Parses permissions of three arguments each, such as `read xpath /cib write id VIP`.
+/// Parses permissions of three arguments each, such as `read xpath /cib write id VIP`. Keywords match in any case.
 Result<std::vector<edit::Permission>> read_permissions(const std::vector<std::string>& words,
                                                        std::string_view command) {
   if (words.size() % 3 != 0) return usage_error(command);
   std::vector<edit::Permission> out;
-  for (std::size_t i = 0; i < words.size(); i += 3) out.push_back({words[i], words[i + 1], words[i + 2]});
+  for (std::size_t i = 0; i < words.size(); i += 3)
+    out.push_back({to_lower(words[i]), to_lower(words[i + 1]), words[i + 2]});
   return out;
 }
 
@@ -50,6 +51,8 @@ Status change_role(Arguments arguments) {
         arguments, [&](const auto& context) { return edit::remove_role(context, id, arguments.has("--autodelete")); });
   std::string description;
   constexpr std::string_view description_prefix = "description=";
+  if (!arguments.empty() && arguments.words.front() == description_prefix)
+    return fail(ErrorKind::invalid, msg::pcs::option_value_missing("description"));
   if (!arguments.empty() && arguments.words.front().starts_with(description_prefix))
     description = arguments.take().substr(description_prefix.size());
   auto permissions = read_permissions(arguments.words, "acl role create");

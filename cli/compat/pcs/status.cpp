@@ -17,6 +17,7 @@
 #include "cli/session/session.hpp"
 #include "cli/supervisor/membership_query.hpp"
 #include "cli/supervisor/ring.hpp"
+#include "cli/support/output.hpp"
 #include "common/base/text.hpp"
 #include "common/config/edit/link_list.hpp"
 #include "common/config/edit/section_options.hpp"
@@ -223,7 +224,11 @@ Result<cib::Document> chosen_part(const Session& session, const Arguments& argum
   for (const auto& word : arguments.words) {
     const bool is_node = word.starts_with("node=");
     if (!is_node && !name.empty()) return usage_error("resource status");
-    (is_node ? node : name) = is_node ? word.substr(5) : word;
+    const auto value = is_node ? word.substr(5) : word;
+    if (is_node && value.empty()) return fail(ErrorKind::invalid, msg::pcs::option_value_missing("node"));
+    if (is_node && !node.empty() && node != value)
+      return fail(ErrorKind::invalid, msg::pcs::duplicate_option("node", node, value));
+    (is_node ? node : name) = value;
   }
   std::set<std::string> names;
   if (!name.empty()) {
@@ -240,6 +245,11 @@ Result<cib::Document> chosen_part(const Session& session, const Arguments& argum
   auto part = only_primitives(whole, is_wanted, names.empty() && !fence_devices);
   if (node.empty()) return part;
   const auto known = edit::find_node(whole, node);
+  // Without resources, the answer is the same for every node. A new CIB does not list its nodes yet.
+  if (!known && !xml::first_element(part.section("resources"))) {
+    print_warning(known.error().reason);
+    return part;
+  }
   if (!known) return pass(known.error());
   const auto cluster = status::build(whole, session.snapshot(), io::local_now());
   if (!cluster) return pass(cluster.error());

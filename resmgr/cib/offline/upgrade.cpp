@@ -3,8 +3,10 @@
 #include "resmgr/cib/offline/upgrade.hpp"
 
 #include <string>
+#include <vector>
 
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/edit.hpp"
 #include "resmgr/cib/offline/schema_version.hpp"
 #include "resmgr/cib/sections.hpp"
 
@@ -21,9 +23,53 @@ constexpr MovedProperty moved_properties[] = {
     {"default-resource-stickiness", "rsc_defaults", "_2TO3_-rsc-defaults", "resource-stickiness"},
     {"is-managed-default", "rsc_defaults", "_2TO3_-rsc-defaults", "is-managed"}};
 
+/// The instance attributes of operations, and those of their names that have become meta attributes.
+constexpr const char* operation_sets = "resources//op/instance_attributes";
+constexpr const char* moved_operation_settings[] = {"enabled", "interval-origin", "on-fail", "record-pending",
+                                                    "role",    "start-delay",     "timeout"};
+
 /// Returns the nvpairs of that name in some sets. Sets with a rule are skipped, because a move would lose the rule.
 pugi::xpath_node_set unconditional_nvpairs(const Document& document, const char* sets, const char* name) {
   return document.configuration().select_nodes(fmt::format("{}[not(rule)]/nvpair[@name='{}']", sets, name).c_str());
+}
+
+/// Returns the nvpairs that the upgrade moves, renames or deletes.
+std::vector<pugi::xml_node> converted_nvpairs(const Document& document) {
+  std::vector<pugi::xml_node> nvpairs;
+  const auto add = [&](const char* sets, const char* name) {
+    for (const auto& match : unconditional_nvpairs(document, sets, name)) nvpairs.push_back(match.node());
+  };
+  for (const auto& property : moved_properties) add("crm_config/*", property.old_name);
+  for (const auto* name : moved_operation_settings) add(operation_sets, name);
+  add(operation_sets, "requires");
+  return nvpairs;
+}
+
+/// Replaces each reference to an nvpair or a set by a copy with new IDs. A reference to an nvpair may have its own
+/// name.
+void expand_references_to(const Document& document, const pugi::xml_node& target) {
+  const auto id = xml::attribute(target, "id");
+  const auto is_reference = [&](const pugi::xml_node& element) {
+    return id && xml::attribute(element, "id-ref") == id;
+  };
+  while (const auto reference = document.configuration().find_node(is_reference)) {
+    auto copy = reference.parent().insert_copy_before(target, reference);
+    copy.set_name(reference.name());
+    if (const auto name = xml::attribute(reference, "name")) xml::set_attribute(copy, "name", *name);
+    reference.parent().remove_child(reference);
+    const auto copy_id = edit::free_id(document, fmt::format("_cibtr-2_{}", *id));
+    xml::set_attribute(copy, "id", copy_id);
+    for (const auto nvpair : copy.children("nvpair"))
+      if (const auto old_id = xml::attribute(nvpair, "id"))
+        xml::set_attribute(nvpair, "id", edit::free_id(document, fmt::format("_{}__{}", copy_id, *old_id)));
+  }
+}
+
+/// An element that refers to a converted nvpair or its set must keep the value, so it gets its own copy first.
+void expand_references(const Document& document) {
+  for (const auto& nvpair : converted_nvpairs(document)) expand_references_to(document, nvpair);
+  // The list is read again, because a copy inside an operation is converted too.
+  for (const auto& nvpair : converted_nvpairs(document)) expand_references_to(document, nvpair.parent());
 }
 
 /// Deletes an nvpair, and also its set if that becomes empty.
@@ -63,13 +109,13 @@ void rename_converted_requires(const Document& document) {
 }
 
 void move_operation_settings(const Document& document) {
-  constexpr const char* sets = "resources//op/instance_attributes";
   const auto move = [](const pugi::xml_node& nvpair, const pugi::xml_node& owner) {
     move_to_meta_attributes(nvpair, owner, fmt::format("_2TO3_{}-meta", xml::attribute_or(owner, "id")));
   };
-  for (const auto* name : {"enabled", "interval-origin", "on-fail", "record-pending", "role", "start-delay", "timeout"})
-    for (const auto& match : unconditional_nvpairs(document, sets, name)) move(match.node(), match.parent().parent());
-  for (const auto& match : unconditional_nvpairs(document, sets, "requires")) {
+  for (const auto* name : moved_operation_settings)
+    for (const auto& match : unconditional_nvpairs(document, operation_sets, name))
+      move(match.node(), match.parent().parent());
+  for (const auto& match : unconditional_nvpairs(document, operation_sets, "requires")) {
     const auto op = match.parent().parent();
     if (const auto action = xml::attribute_or(op, "name"); action == "start" || action == "promote")
       move(match.node(), op.parent().parent());
@@ -87,6 +133,7 @@ Result<std::vector<Operation>> upgrade_operations(const Document& document) {
   if (*version >= *schema_version(current)) return std::vector<Operation>();
   const auto upgraded = document.clone();
   if (has_legacy_schema(document)) {
+    expand_references(upgraded);
     move_properties(upgraded);
     rename_converted_requires(upgraded);
     move_operation_settings(upgraded);

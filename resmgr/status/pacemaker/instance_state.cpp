@@ -60,6 +60,15 @@ bool is_guest_container(const ClusterState& cluster, InstanceIndex at) {
                      [&](const Node& node) { return node.container == at; });
 }
 
+/// Returns whether the line of a stopped instance says why it cannot run. As in Pacemaker, the lines in a bundle, in a
+/// unique clone and in a cloned group do not.
+bool shows_problem(const ClusterState& cluster, const Resource& resource) {
+  if (!resource.parent) return true;
+  const auto& parent = cluster.resources[*resource.parent];
+  if (parent.parent || resource.part != BundlePart::none) return false;
+  return parent.kind == ResourceKind::group || !resource.clone.unique;
+}
+
 }  // namespace
 
 bool is_unclean(const Node& node) { return node.unclean || node.fence_cause == FenceCause::may_be_active; }
@@ -106,13 +115,13 @@ InstanceState state_of(const ClusterState& cluster, InstanceIndex at) {
   }
   if (!state.nodes.empty()) state.role = word(best, promotable);
   if (state.nodes.size() > 1 && resource.options.multiple_active == MultipleActive::block) state.blocked = true;
-  // For a stopped top-level primitive, the history may show why it cannot run, or that a failure was ignored.
-  if (!state.nodes.empty() || resource.parent) return state;
+  // For a stopped primitive, the history may show why it cannot run, or that a failure was ignored.
+  if (!state.nodes.empty() || !shows_problem(cluster, resource)) return state;
   for (const auto index : resource.histories) {
     const auto& record = cluster.histories[index];
     const auto problem = problem_of(cluster, record);
     if (!problem.empty()) state.problem = problem;
-    if (!record.failure || !problem.empty()) continue;
+    if (!record.failure || !problem.empty() || resource.parent) continue;
     state.failed = state.failed || record.response == OnFail::restart_container;
     state.failure_ignored =
         state.failure_ignored || record.response == OnFail::restart_container || record.response == OnFail::ignore;

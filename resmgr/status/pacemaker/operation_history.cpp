@@ -73,6 +73,8 @@ class OperationLister {
     HistoryLine history;
     for (const auto stored : recorded.entries()) {
       const auto entry = scheduler::read_history_entry(stored.element());
+      // A notification does not change the state of a resource, even if it fails.
+      if (entry.operation == "notify") continue;
       if (!failures_.empty() && failures_.contains({node, entry.text("id")})) add_failure(node, resource, entry);
       // A probe that found the resource stopped is not listed.
       if (!is_named_probe(entry) || entry.result != model::ocf_not_running)
@@ -137,7 +139,7 @@ void add_refused_probes(ClusterStatus& status, const scheduler::ClusterState& cl
     for (const auto at : history.entries) {
       const auto& entry = cluster.entries[at];
       auto reason = entry.text("exit-reason");
-      // Only the status line of a top-level resource shows the result of its probe.
+      // The status line of a member of a clone may not show the result of its probe, and none names the node.
       if (reason.empty() && resource.parent) reason = pacemaker::problem_of(cluster, history);
       if (!is_refusal(entry) || entry.expired || is_failed_action(entry) || reason.empty()) continue;
       status.refused_probes.push_back({std::string(resource.id), std::string(node.name), std::string(reason)});

@@ -98,7 +98,7 @@ void parse_role(TokenCursor& words, Element object, const ParseContext& /*contex
 void parse_acl_target(TokenCursor& words, Element object, const ParseContext& /*context*/) {
   parse_id(words, object);
   if (words.done()) words.expected("ROLE");
-  while (!words.done()) parse_id(words, object.append_child("role"));
+  while (!words.done()) parse_reference(words, object.append_child("role"));
 }
 
 }  // namespace relevo::cli::crmsh

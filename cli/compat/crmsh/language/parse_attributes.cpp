@@ -72,6 +72,8 @@ bool accept_attribute_set(TokenCursor& words, Element owner, std::string_view ke
 
 void parse_options(TokenCursor& words, Element object, const ParseContext& /*context*/) {
   if (words.done()) return words.expected("NAME=VALUE");
+  // Other statements take their ID as `id=ID`. Here that word would define a setting with the name `id`.
+  if (words.peek().starts_with("id=")) return words.expected("$id=ID");
   if (const auto id = words.take_label()) xml::set_attribute(object, "id", *id);
   parse_attribute_set(words, object);
   for (const auto pair : children_of(object, "nvpair"))

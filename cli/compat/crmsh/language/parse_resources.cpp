@@ -102,9 +102,14 @@ bool is_operation_option(std::string_view name) {
                           "enabled", "record-pending", "role", "on-fail"});
 }
 
-void parse_id(TokenCursor& words, Element object) {
+void parse_reference(TokenCursor& words, Element reference) {
   if (words.peek().empty() || pair_of(words.peek())) return words.expected("ID");
-  xml::set_attribute(object, "id", words.take());
+  xml::set_attribute(reference, "id", words.take());
+}
+
+void parse_id(TokenCursor& words, Element object) {
+  if (words.peek().starts_with("id=") && words.peek() != "id=") return words.take_option(object);
+  parse_reference(words, object);
 }
 
 void parse_primitive(TokenCursor& words, Element object, const ParseContext& context) {
@@ -149,7 +154,7 @@ void parse_bundle(TokenCursor& words, Element object, const ParseContext& /*cont
     else if (words.accept("storage-mapping"))
       words.take_any_options(child_or_new(object, "storage").append_child("storage-mapping"));
     else if (words.accept("primitive"))
-      parse_id(words, object.append_child("resource_ref"));
+      parse_reference(words, object.append_child("resource_ref"));
     else if (!accept_resource_set(words, object))
       return;
   }
@@ -161,7 +166,7 @@ void parse_tag(TokenCursor& words, Element object, const ParseContext& /*context
   else
     parse_id(words, object);
   if (words.done()) words.expected("RESOURCE");
-  while (!words.done()) parse_id(words, object.append_child("obj_ref"));
+  while (!words.done()) parse_reference(words, object.append_child("obj_ref"));
 }
 
 void parse_fencing_topology(TokenCursor& words, Element object, const ParseContext& context) {

@@ -18,7 +18,9 @@ void parse_attribute_set(TokenCursor& words, Element set);
 bool accept_attribute_set(TokenCursor& words, Element owner, std::string_view keyword, const char* tag);
 /// Returns whether the next word ends a list of attributes or members.
 [[nodiscard]] bool at_block_keyword(const TokenCursor& words);
-/// Parses the ID of an object.
+/// Parses the ID of another object, such as a member.
+void parse_reference(TokenCursor& words, Element reference);
+/// Parses the ID of the object that a statement defines, as `ID` or `id=ID`.
 void parse_id(TokenCursor& words, Element object);
 /// Returns the standard spelling of a role.
 [[nodiscard]] std::string role_value(const std::string& word);

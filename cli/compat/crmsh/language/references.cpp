@@ -117,6 +117,9 @@ void delete_object(edit::Draft& draft, Element object, edit::EditResult& result)
   const auto members = members_of(object);
   for (const auto member : members) draft.section("resources").append_move(member);
   if (!members.empty()) edit::rename_in_constraints(draft, id, name_of(members.front()));
+  // The clone of a deleted group is deleted below, when it has no member left that could inherit its constraints.
+  if (!members.empty() && has_tag(parent, {"clone", "master"}))
+    edit::rename_in_constraints(draft, name_of(parent), name_of(members.front()));
   erase_element(object);
   remove_references_to(draft, id, result);
   if (has_tag(parent, {"group", "clone", "master"}) && members_of(parent).empty()) {
