@@ -185,8 +185,8 @@ const std::vector<ClusterOption>& cluster_options() {
        "Whether the cluster stops resources that you delete from the configuration."},
       {"stop-removed-resources", boolean, "true", "", "", "stop-orphan-resources"},
       {"symmetric-cluster", boolean, "true", "",
-       "If true, resources may run on any node by default. If false, a resource runs only on nodes that a location "
-       "constraint allows."},
+       "If true, every node is eligible for a resource unless a constraint bans it. If false, a resource runs only on "
+       "nodes that a location constraint allows."},
       without_effect(
           {"transition-delay", duration, "0s", "", "Accepted for compatibility with Pacemaker. It has no effect."}),
   };

@@ -39,7 +39,7 @@ const std::vector<ClusterOption>& meta_attributes() {
       {"migration-threshold", score, "INFINITY", "",
        "The number of failures after which the resource is banned from a node."},
       {"multiple-active", choice, "stop_start", "block|stop_only|stop_start|stop_unexpected",
-       "What the cluster does if it finds the resource active on more than one node. After 'stop_only', the resource "
+       "How to recover a resource that is running on several nodes at once. After 'stop_only', the resource "
        "stays stopped until a cleanup."},
       {"notify", boolean, "false", "",
        "Whether the instances of a clone are notified before and after an instance starts, stops, or changes its "

@@ -1,5 +1,5 @@
 // crm_error: describes the exit statuses and error codes that appear in the output and the logs of Pacemaker.
-// Source of the tables: the output of `crm_error --list --name` in versions 2.1.5 and 3.0.0.
+// The numbers and names are those that `crm_error --list --name` prints in versions 2.1.5 and 3.0.0.
 #include <cstdint>
 #include <cstdlib>
 #include <cstring>
@@ -16,63 +16,66 @@ namespace relevo::cli::pacemaker {
 namespace {
 
 constexpr ExitText return_codes[] = {
-    {-1039, "pcmk_rc_compression", "Compression/decompression error"},
-    {-1038, "pcmk_rc_ns_resolution", "Nameserver resolution error"},
-    {-1037, "pcmk_rc_no_transaction", "No active transaction found"},
-    {-1036, "pcmk_rc_bad_xml_patch", "Bad XML patch format"},
-    {-1035, "pcmk_rc_bad_input", "Bad input value provided"},
-    {-1034, "pcmk_rc_disabled", "Disabled"},
-    {-1033, "pcmk_rc_duplicate_id", "Two or more XML elements have the same ID"},
-    {-1032, "pcmk_rc_unpack_error", "Unable to parse CIB XML"},
-    {-1031, "pcmk_rc_invalid_transition", "Cluster simulation produced invalid transition"},
-    {-1030, "pcmk_rc_graph_error", "Error writing graph file"},
-    {-1029, "pcmk_rc_dot_error", "Error writing dot(1) file"},
-    {-1028, "pcmk_rc_underflow", "Value too small to be stored in data type"},
-    {-1027, "pcmk_rc_no_input", "Input file not available"},
-    {-1026, "pcmk_rc_no_output", "Output message produced no output"},
-    {-1025, "pcmk_rc_after_range", "Result occurs after given range"},
-    {-1024, "pcmk_rc_within_range", "Result occurs within given range"},
-    {-1023, "pcmk_rc_before_range", "Result occurs before given range"},
-    {-1022, "pcmk_rc_undetermined", "Result undetermined"},
-    {-1021, "pcmk_rc_op_unsatisfied", "Not applicable under current conditions"},
-    {-1020, "pcmk_rc_ipc_pid_only", "IPC server process is active but not accepting connections"},
-    {-1019, "pcmk_rc_ipc_unresponsive", "IPC server is unresponsive"},
-    {-1018, "pcmk_rc_ipc_unauthorized", "IPC server is blocked by unauthorized process"},
-    {-1017, "pcmk_rc_no_quorum", "Operation requires quorum"},
-    {-1016, "pcmk_rc_schema_validation", "Update does not conform to the configured schema"},
-    {-1015, "pcmk_rc_schema_unchanged", "Schema is already the latest available"},
-    {-1014, "pcmk_rc_transform_failed", "Schema transform failed"},
-    {-1013, "pcmk_rc_old_data", "Update was older than existing configuration"},
-    {-1012, "pcmk_rc_diff_failed", "Application of update diff failed"},
-    {-1011, "pcmk_rc_diff_resync", "Application of update diff failed, requesting full refresh"},
-    {-1010, "pcmk_rc_cib_modified", "On-disk configuration was manually modified"},
-    {-1009, "pcmk_rc_cib_backup", "Could not archive previous configuration"},
-    {-1008, "pcmk_rc_cib_save", "Could not save new configuration to disk"},
-    {-1007, "pcmk_rc_cib_corrupt", "Could not parse on-disk configuration"},
-    {-1006, "pcmk_rc_multiple", "Resource active on multiple nodes"},
-    {-1005, "pcmk_rc_node_unknown", "Node not found"},
-    {-1004, "pcmk_rc_already", "Already in requested state"},
-    {-1003, "pcmk_rc_bad_nvpair", "Bad name/value pair given"},
-    {-1002, "pcmk_rc_unknown_format", "Unknown output format"},
-    {-1001, "pcmk_rc_error", "Error"}};
+    {-1039, "pcmk_rc_compression", "The data could not be compressed or decompressed"},
+    {-1038, "pcmk_rc_ns_resolution", "A host name could not be resolved"},
+    {-1037, "pcmk_rc_no_transaction", "The request needs an open CIB transaction"},
+    {-1036, "pcmk_rc_bad_xml_patch", "The CIB patch is malformed"},
+    {-1035, "pcmk_rc_bad_input", "The input contains an invalid value"},
+    {-1034, "pcmk_rc_disabled", "The feature or object is turned off"},
+    {-1033, "pcmk_rc_duplicate_id", "An ID is used more than once in the XML"},
+    {-1032, "pcmk_rc_unpack_error", "The contents of the CIB could not be interpreted"},
+    {-1031, "pcmk_rc_invalid_transition", "The simulated actions could not all be completed"},
+    {-1030, "pcmk_rc_graph_error", "The transition graph could not be saved"},
+    {-1029, "pcmk_rc_dot_error", "The Graphviz file could not be saved"},
+    {-1028, "pcmk_rc_underflow", "A number is below the supported minimum"},
+    {-1027, "pcmk_rc_no_input", "The input could not be opened"},
+    {-1026, "pcmk_rc_no_output", "There was nothing to print"},
+    {-1025, "pcmk_rc_after_range", "The time is later than the range"},
+    {-1024, "pcmk_rc_within_range", "The time is inside the range"},
+    {-1023, "pcmk_rc_before_range", "The time is earlier than the range"},
+    {-1022, "pcmk_rc_undetermined", "The outcome is not known"},
+    {-1021, "pcmk_rc_op_unsatisfied", "The condition is not met"},
+    {-1020, "pcmk_rc_ipc_pid_only", "The daemon is running, but its socket is not open"},
+    {-1019, "pcmk_rc_ipc_unresponsive", "The daemon does not answer on its socket"},
+    {-1018, "pcmk_rc_ipc_unauthorized", "An untrusted process holds the socket of the daemon"},
+    {-1017, "pcmk_rc_no_quorum", "The request was refused, because the partition has no quorum"},
+    {-1016, "pcmk_rc_schema_validation", "The change would make the CIB invalid for its schema"},
+    {-1015, "pcmk_rc_schema_unchanged", "The CIB needs no schema upgrade"},
+    {-1014, "pcmk_rc_transform_failed", "The CIB could not be converted to a newer schema"},
+    {-1013, "pcmk_rc_old_data", "The submitted CIB has a lower version than the current one"},
+    {-1012, "pcmk_rc_diff_failed", "The patch does not apply to the current CIB"},
+    {-1011, "pcmk_rc_diff_resync", "The patch does not apply, so the whole CIB must be fetched"},
+    {-1010, "pcmk_rc_cib_modified", "The stored CIB was changed outside the cluster"},
+    {-1009, "pcmk_rc_cib_backup", "The backup of the stored CIB could not be written"},
+    {-1008, "pcmk_rc_cib_save", "The CIB could not be stored"},
+    {-1007, "pcmk_rc_cib_corrupt", "The stored CIB is damaged"},
+    {-1006, "pcmk_rc_multiple", "A resource is running on several nodes at once"},
+    {-1005, "pcmk_rc_node_unknown", "The cluster has no such node"},
+    {-1004, "pcmk_rc_already", "Nothing needed to change"},
+    {-1003, "pcmk_rc_bad_nvpair", "An argument does not have the form NAME=VALUE"},
+    {-1002, "pcmk_rc_unknown_format", "The requested output format is not supported"},
+    {-1001, "pcmk_rc_error", "The request failed for an unspecified reason"}};
 
-constexpr ExitText legacy_codes[] = {
-    {201, "pcmk_err_generic", "Error"},
-    {202, "pcmk_err_no_quorum", "Operation requires quorum"},
-    {203, "pcmk_err_schema_validation", "Update does not conform to the configured schema"},
-    {204, "pcmk_err_transform_failed", "Schema transform failed"},
-    {205, "pcmk_err_old_data", "Update was older than existing configuration"},
-    {206, "pcmk_err_diff_failed", "Application of update diff failed"},
-    {207, "pcmk_err_diff_resync", "Application of update diff failed, requesting full refresh"},
-    {208, "pcmk_err_cib_modified", "On-disk configuration was manually modified"},
-    {209, "pcmk_err_cib_backup", "Could not archive previous configuration"},
-    {210, "pcmk_err_cib_save", "Could not save new configuration to disk"},
-    {212, "pcmk_err_cib_corrupt", "Could not parse on-disk configuration"},
-    {213, "pcmk_err_multiple", "Resource active on multiple nodes"},
-    {214, "pcmk_err_node_unknown", "Node not found"},
-    {215, "pcmk_err_already", "Already in requested state"},
-    {216, "pcmk_err_bad_nvpair", "Bad name/value pair given"},
-    {217, "pcmk_err_unknown_format", "Unknown output format"}};
+/// Returns the description of a return code. The table has no gaps.
+constexpr const char* return_code_text(int code) { return return_codes[code - return_codes[0].code].text; }
+
+/// Each of these older codes has the same meaning as a return code.
+constexpr ExitText legacy_codes[] = {{201, "pcmk_err_generic", return_code_text(-1001)},
+                                     {202, "pcmk_err_no_quorum", return_code_text(-1017)},
+                                     {203, "pcmk_err_schema_validation", return_code_text(-1016)},
+                                     {204, "pcmk_err_transform_failed", return_code_text(-1014)},
+                                     {205, "pcmk_err_old_data", return_code_text(-1013)},
+                                     {206, "pcmk_err_diff_failed", return_code_text(-1012)},
+                                     {207, "pcmk_err_diff_resync", return_code_text(-1011)},
+                                     {208, "pcmk_err_cib_modified", return_code_text(-1010)},
+                                     {209, "pcmk_err_cib_backup", return_code_text(-1009)},
+                                     {210, "pcmk_err_cib_save", return_code_text(-1008)},
+                                     {212, "pcmk_err_cib_corrupt", return_code_text(-1007)},
+                                     {213, "pcmk_err_multiple", return_code_text(-1006)},
+                                     {214, "pcmk_err_node_unknown", return_code_text(-1005)},
+                                     {215, "pcmk_err_already", return_code_text(-1004)},
+                                     {216, "pcmk_err_bad_nvpair", return_code_text(-1003)},
+                                     {217, "pcmk_err_unknown_format", return_code_text(-1002)}};
 
 /// Returns all codes of the kind that the options select, in ascending order.
 std::vector<ExitText> known_codes(bool are_exit_statuses, bool are_return_codes) {
@@ -108,7 +111,7 @@ ExitText look_up_code(int number, std::string_view kind) {
     if (code.code == wanted) return {number, code.name, code.text};
   if (kind == "exit" && number > 128 && number < 255) return {number, "CRM_EX_UNKNOWN", "Interrupted by signal"};
   if (kind == "exit") return {number, "CRM_EX_UNKNOWN", exit_text(number)};
-  return {number, "Unknown", wanted < 0 ? "Error" : std::strerror(wanted)};
+  return {number, "Unknown", wanted < 0 ? "Unknown return code" : std::strerror(wanted)};
 }
 
 int describe_codes(const tool::Arguments& arguments) {

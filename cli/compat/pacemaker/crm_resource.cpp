@@ -76,8 +76,7 @@ int set_parameter(const tool::Arguments& arguments) {
                                          arguments.value("parameter-value"));
   if (const auto session = resource_admin::open_cib(target_from(arguments), Needs::resource); !session)
     return session.error();
-  write_error("crm_resource: You need to supply a value with the -v option");
-  return exit_usage;
+  return report_usage_error("crm_resource", msg::tool_option::requires_option("--set-parameter", "-v VALUE"));
 }
 
 int list_resource_options(const tool::Arguments& arguments) {

@@ -9,6 +9,7 @@
 #include "cli/support/tool_output.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
+#include "common/message/codes/tool_input.hpp"
 #include "common/message/codes/tool_option.hpp"
 #include "common/xml/chars.hpp"
 #include "common/xml/tree.hpp"
@@ -224,7 +225,7 @@ template <int (*command)(session::Session&, const tool::Arguments&, const std::s
 int with_ticket(const tool::Arguments& arguments) {
   const auto id = arguments.value("ticket");
   if (needs_id && id.empty()) {
-    write_error("crm_ticket: Must supply ticket ID with -t");
+    write_error(fmt::format("crm_ticket: {}", msg::tool_input::ticket_missing()));
     return arguments.has("get-attr") ? exit_no_such_object : exit_usage;
   }
   auto session = session::Session::open_for_tool(arguments.value("root"));

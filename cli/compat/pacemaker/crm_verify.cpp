@@ -9,6 +9,7 @@
 #include "cli/support/findings_json.hpp"
 #include "cli/support/pacemaker_exit.hpp"
 #include "cli/support/tool_output.hpp"
+#include "common/message/codes/tool_input.hpp"
 #include "common/xml/parse.hpp"
 
 namespace relevo::cli::pacemaker {
@@ -16,12 +17,12 @@ namespace {
 
 using cib_admin::Verdict;
 
-/// What could not be read or is no document: the field's sentence, and why as what was found.
+/// What could not be read or is no document: a summary that names the source, and the cause as a finding.
 Verdict unreadable(const tool::Arguments& arguments, UserMessage why) {
-  auto sentence = std::string("Couldn't parse input from STDIN.");
+  auto sentence = msg::tool_input::standard_input_unreadable().text();
   if (arguments.has("live-check")) sentence = "CIB query failed";
-  else if (arguments.has("xml-file") && arguments.value("xml-file") != "-") sentence = "Couldn't parse input file: " + arguments.value("xml-file");
-  else if (arguments.has("xml-text")) sentence = "Couldn't parse input string: " + arguments.value("xml-text");
+  else if (arguments.has("xml-file") && arguments.value("xml-file") != "-") sentence = msg::tool_input::file_unreadable(arguments.value("xml-file")).text();
+  else if (arguments.has("xml-text")) sentence = msg::tool_input::text_unreadable().text();
   return {exit_error, std::move(sentence), {{Level::error, std::move(why)}}};
 }
 
@@ -32,7 +33,7 @@ tl::expected<std::string, Verdict> text_of(const tool::Arguments& arguments) {
   const bool is_file = arguments.has("xml-file") && file != "-";
   if (!is_file && arguments.has("xml-text")) return arguments.value("xml-text");
   if (!arguments.has("xml-file") && !arguments.has("xml-pipe"))
-    return tl::unexpected(Verdict{exit_error, "No configuration source specified.  Use --help for usage information."});
+    return tl::unexpected(Verdict{exit_error, msg::tool_input::source_missing().text()});
   auto text = session::read_input(is_file ? file : "-");
   if (!text) return tl::unexpected(unreadable(arguments, text.error().reason));
   return std::move(*text);
@@ -42,7 +43,7 @@ Verdict check(const std::string& text, const tool::Arguments& arguments) {
   const auto tree = xml::parse(text);
   if (!tree) return unreadable(arguments, tree.error().reason);
   if (!(*tree)->child("cib"))
-    return {exit_protocol, "This tool can only check complete configurations (i.e. those starting with <cib>)."};
+    return {exit_protocol, msg::tool_input::cib_incomplete().text()};
   if (arguments.has("save-xml"))
     if (const auto saved = session::write_output(arguments.value("save-xml"), text); !saved)
       fmt::print(stderr, "crm_verify: {}\n", saved.error().message);

@@ -28,8 +28,7 @@ std::vector<std::string> refusals_for(const Pairs& parameters) { return relevo::
 TEST_CASE("parameters: a required parameter can be given by its current or its deprecated name", "[verbs]") {
   CHECK(refusals_for({{"ip", "10.0.0.1"}}).empty());
   CHECK(refusals_for({{"ipaddr", "10.0.0.1"}}).empty());
-  CHECK(refusals_for({}) ==
-        std::vector<std::string>{"required resource option 'ip' is missing, use --force to override"});
+  CHECK(refusals_for({}) == std::vector<std::string>{"the agent requires the parameter 'ip', use --force to override"});
 }
 
 TEST_CASE("parameters: an unknown pcmk_* parameter is refused, and an unusable value gets a warning", "[verbs]") {

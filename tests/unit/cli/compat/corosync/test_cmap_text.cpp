@@ -69,7 +69,7 @@ TEST_CASE("cmapctl -p: keys to set and to delete, comments, and a line that lack
   CHECK(good[1].value == "two words");
   CHECK((good[2].kind == CmapSetting::Kind::erase && good[2].key == "x"));
   CHECK((good[3].kind == CmapSetting::Kind::erase_prefix && good[3].key == "y."));
-  CHECK(read_cmap_settings("ok u8 1\nbad u8\n").error().message == "line 2: Both type and value for key bad are required");
+  CHECK(read_cmap_settings("ok u8 1\nbad u8\n").error().message == "line 2: key bad needs a type and a value");
   CHECK_FALSE(read_cmap_settings("^\n"));
 }
 
