@@ -26,7 +26,7 @@ TEST_CASE("verify: fencing without a device is an error, without fencing a warni
   REQUIRE(verify(start).size() == 1);
   CHECK(verify(start)[0].level == Level::error);
   CHECK(verify(start)[0].message.text().starts_with(
-      "Resource start-up disabled since no STONITH resources have been defined"));
+      "no resource will start, because fencing is enabled and no fence device is configured"));
   const auto off = sample::after(start, edit::set_cluster_property(start, "stonith-enabled", "false"));
   REQUIRE(verify(off).size() == 1);
   CHECK(verify(off)[0].level == Level::warning);

@@ -62,7 +62,7 @@ TEST_CASE("setup: a usage error identifies the invalid argument", "[hosts]") {
     return read ? std::string() : read.error().message;
   };
   CHECK(message({"c"}).find("Usage") != std::string::npos);
-  CHECK(message({"c", "a", "a"}).find("duplicate node names: 'a'") != std::string::npos);
+  CHECK(message({"c", "a", "a"}).find("node 'a' is listed more than once") != std::string::npos);
   CHECK(message({"c", "a", "transport", "tcp"}).find("'tcp'") != std::string::npos);
   CHECK(message({"c", "a", "adr=1"}).find("'adr=1'") != std::string::npos);
   CHECK(message({"c", "a", "totem", "token"}).find("'token'") != std::string::npos);

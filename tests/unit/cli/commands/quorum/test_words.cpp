@@ -44,9 +44,9 @@ TEST_CASE("quorum device words: each mistake is named", "[quorumdevice]") {
   CHECK(refusal({"model", "net", "hots=q"}).find("did you mean 'host'?") != std::string::npos);
   CHECK(refusal({"model", "net", "host=q", "host=r"}) == "host is specified more than once");
   CHECK(refusal({"model", "net", "host="}) == "host cannot be empty");
-  CHECK(refusal({"model", "net", "host"}).find("missing value of 'host' option") == 0);
-  CHECK(refusal({"model", "net", "port=1"}).find("'host' is missing") != std::string::npos);
-  CHECK(refusal({"host=q", "model", "net"}).find("invalid quorum device option 'host'") == 0);
+  CHECK(refusal({"model", "net", "host"}).find("option 'host' needs a value") == 0);
+  CHECK(refusal({"model", "net", "port=1"}).find("needs the option 'host'") != std::string::npos);
+  CHECK(refusal({"host=q", "model", "net"}).find("unknown quorum device option 'host'") == 0);
   CHECK(refusal({"model"}).find("the model is missing") == 0);
   CHECK(refusal({}).find("the model is missing") == 0);
 }

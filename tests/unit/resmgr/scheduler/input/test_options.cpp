@@ -66,7 +66,7 @@ TEST_CASE("options: an invalid value is reported and replaced by the default", "
   const auto document = promotable(pair_of("stonith-enabled", "perhaps"), "");
   const auto facts = read_cluster_state(document, {});
   REQUIRE(facts.notes.size() == 1);
-  CHECK(facts.notes[0].message.text().starts_with("'perhaps' is not a valid stonith-enabled value, use "));
+  CHECK(facts.notes[0].message.text().starts_with("'perhaps' is not a valid value for stonith-enabled. Use "));
   CHECK(facts.notes[0].message.text().ends_with("; the default 'true' is used instead"));
   CHECK(facts.options.fencing);
 }
