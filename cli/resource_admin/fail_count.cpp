@@ -8,6 +8,7 @@
 #include "common/io/local_time.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/model/instance_name.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
 
 namespace relevo::cli::resource_admin {
@@ -17,6 +18,32 @@ namespace {
 int report_resource_missing() {
   return pacemaker::report_usage_error("crm_failcount",
                                        msg::pacemaker_tool::option_and_choice_required("-r", "-G, -D"));
+}
+
+/// The sums of the matching fail counts. A sum is absent if no attribute of its kind matches.
+struct FailCountSums {
+  std::optional<model::Score> by_operation;       ///< of the attributes `fail-count-RESOURCE#ACTION_INTERVAL`
+  std::optional<model::Score> without_operation;  ///< of the old form, `fail-count-RESOURCE`
+};
+
+/// Reads the node's attributes directly, because the scheduler skips the counts of resources that it does not know.
+/// `suffix` selects one operation, such as `#start_0`. If it is empty, all operations match.
+FailCountSums fail_counts_of(const scheduler::ClusterState& cluster, const std::string& node,
+                             const std::string& resource, const std::string& suffix) {
+  constexpr std::string_view prefix = "fail-count-";
+  FailCountSums sums;
+  const auto at = scheduler::find_node(cluster, node);
+  if (!at) return sums;
+  for (const auto& [name, value] : cluster.nodes[*at].attributes) {
+    if (!name.starts_with(prefix)) continue;
+    const auto instance = name.substr(prefix.size(), name.find('#') - prefix.size());
+    const auto operation = name.substr(prefix.size() + instance.size());
+    if (instance != resource && model::primitive_id(instance) != resource) continue;
+    if (!operation.empty() && !suffix.empty() && operation != suffix) continue;
+    auto& sum = operation.empty() ? sums.without_operation : sums.by_operation;
+    sum = sum.value_or(model::Score()) + model::parse_score(value).value_or(model::Score());
+  }
+  return sums;
 }
 
 }  // namespace
@@ -35,12 +62,11 @@ int show_fail_count(const FailCountRequest& request, const FailCountQuery& query
                              {msg::pacemaker_tool::invalid_interval(query.interval), ErrorKind::invalid});
   const auto now = io::local_now();
   const auto cluster = scheduler::read_cluster_state(session->document(), now.at, now.utc_offset);
-  model::Score sum;
-  for (const auto& count : cluster.fail_counts)
-    if (cluster.resources[count.resource].id == request.resource && cluster.nodes[count.node].name == node &&
-        (operation.empty() || (count.operation == operation && count.interval == *interval)))
-      sum = sum + count.count;
-  const auto suffix = operation.empty() ? "" : fmt::format("#{}_{}", operation, interval->count());
+  auto suffix = operation.empty() ? "" : fmt::format("#{}_{}", operation, interval->count());
+  const auto counts = fail_counts_of(cluster, node, request.resource, suffix);
+  // As in Pacemaker, a count that names no operation is used only if no other count matches.
+  if (!counts.by_operation && counts.without_operation) suffix.clear();
+  const auto sum = counts.by_operation.value_or(counts.without_operation.value_or(model::Score()));
   pacemaker::add_element(
       pacemaker::xml_result(), "attribute",
       {{"name", "fail-count-" + request.resource + suffix}, {"value", model::to_string(sum)}, {"scope", "status"}});

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "cli/compat/pcs/arguments.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/resource_admin/recovery.hpp"
 #include "cli/resource_admin/run_agent.hpp"
@@ -55,6 +56,11 @@ struct FailureFilter {
 };
 
 Result<FailureFilter> parse_failure_filter(const Arguments& arguments) {
+  std::vector<std::string> options;
+  std::ranges::copy_if(arguments.words, std::back_inserter(options),
+                       [](const std::string& word) { return word.find('=') != std::string::npos; });
+  // An option with two different values is an error.
+  if (const auto pairs = parse_pairs(options); !pairs) return pass(pairs.error());
   FailureFilter filter{"", arguments.node, "", ""};
   for (const auto& word : arguments.words) {
     if (word.starts_with("node="))
