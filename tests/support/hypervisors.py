@@ -22,6 +22,10 @@ from labkit import RELEVO, Lab, run, wait_until
 PASSWORD = "lab only: 100% secret"
 READ_ONLY_USER = "viewer"
 ANSWER_SECONDS, POWER_OFF_SECONDS = 0.1, 1.0
+# The hosts see the firmware of this machine. This replaces /sys/class with a directory that has other DMI names.
+SET_FIRMWARE = """mkdir -p /run/class; mount --bind /sys/class /run/class; mount -t tmpfs none /sys/class
+mkdir -p /sys/class/dmi/id /sys/class/net; mount --bind /run/class/net /sys/class/net
+cd /sys/class/dmi/id; echo "$1" > sys_vendor; echo "$2" > bios_vendor; echo "$3" > product_uuid"""
 
 
 @dataclass
@@ -43,6 +47,7 @@ class Hypervisor:
     def __init__(self, lab: Lab) -> None:
         self.lab = lab
         self.machines = [Machine(101 + i, node, node) for i, node in enumerate(lab.nodes())] + [Machine(200, "mail")]
+        self.can_power_on = True
         self._lock = threading.Lock()
         self._cleanup = contextlib.ExitStack()
 
@@ -64,10 +69,15 @@ class Hypervisor:
     def machine(self, key: str) -> Machine:
         return next(one for one in self.machines if key in (str(one.number), one.name, one.uuid))
 
+    def set_firmware(self, vendor: str, bios: str = "") -> None:
+        """Makes the nodes look like guests of a hypervisor, until they reboot."""
+        for node in self.lab.nodes():
+            self.lab.sh(node, "sh", "-ec", SET_FIRMWARE, "-", vendor, bios, self.machine(node).uuid)
+
     def switch(self, machine: Machine, on: bool) -> None:
         """The machine is reported off only after its host has stopped."""
         with self._lock:
-            if on == machine.is_on:
+            if on == machine.is_on or (on and not self.can_power_on):
                 return
             if not on:
                 time.sleep(POWER_OFF_SECONDS)

@@ -4,9 +4,6 @@ usage: scenarios.py ipmi|redfish|libvirt|proxmox|vmware|disk|arbiter|watchdog
 """
 import contextlib
 import json
-import os
-import pty
-import select
 import subprocess
 import sys
 import time
@@ -14,6 +11,7 @@ from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 
 from doctor_findings import problems_in
+from dialogs import on_terminal
 from fence_devices import CLIENT_ADDRESS, ManagementBoards, missing_programs
 from hypervisors import PASSWORD, READ_ONLY_USER, Hypervisor
 from labkit import RELEVO, VIP, Lab, Ownership, expect, main, need_disks, run, wait_until
@@ -21,10 +19,6 @@ from skips import skip
 
 PASSWORD_FILE = "/etc/device-password"
 SHARED_DISK = "/dev/disk/by-id/wwn-0x5000"
-# The lab's hosts see the firmware of this machine. This replaces /sys/class with a copy that has other DMI names.
-SET_FIRMWARE = """mkdir -p /run/class; mount --bind /sys/class /run/class; mount -t tmpfs none /sys/class
-mkdir -p /sys/class/dmi/id /sys/class/net; mount --bind /run/class/net /sys/class/net
-cd /sys/class/dmi/id; echo "$1" > sys_vendor; echo "$2" > bios_vendor; echo "$3" > product_uuid"""
 
 
 def need(*programs: str) -> None:
@@ -70,26 +64,7 @@ def changes_nothing(lab: Lab, line: str, *texts: str, code: int = 1) -> None:
 
 def converse(lab: Lab, dialog: list[tuple[str, str]]) -> str:
     """Runs the setup on a terminal, answers each question, and returns the output."""
-    child, terminal = pty.fork()
-    if child == 0:
-        os.execv(RELEVO, [RELEVO, "lab", "exec", "--name", lab.name, "nodo1", "--", "relevo", "fencing", "setup"])
-    seen, position, end = "", 0, time.monotonic() + 300
-    with contextlib.suppress(OSError):  # The terminal closes when the command exits.
-        while time.monotonic() < end:
-            if select.select([terminal], [], [], 0.2)[0]:
-                seen += os.read(terminal, 65536).decode()
-            if dialog and dialog[0][0] in seen[position:]:
-                position = len(seen)
-                os.write(terminal, f"{dialog.pop(0)[1]}\n".encode())
-    os.close(terminal)
-    print(seen)
-    expect(os.waitpid(child, 0)[1] == 0 and not dialog, "the setup asks the expected questions and succeeds")
-    return seen
-
-
-def set_firmware(lab: Lab, hypervisor: Hypervisor, vendor: str, bios: str = "") -> None:
-    for node in lab.nodes():
-        lab.sh(node, "sh", "-ec", SET_FIRMWARE, "-", vendor, bios, hypervisor.machine(node).uuid)
+    return on_terminal([RELEVO, "lab", "exec", "--name", lab.name, "nodo1", "--", "relevo", "fencing", "setup"], dialog)
 
 
 def methods(lab: Lab) -> set[str]:
@@ -170,7 +145,7 @@ def libvirt() -> None:
     need("fence_virsh", "sshd", "ssh", "curl")
     with quick_start() as lab, Hypervisor(lab) as hypervisor, hypervisor.ssh_server() as key:
         # Only the UUID finds the right machine, because another one has the name of the node.
-        set_firmware(lab, hypervisor, "QEMU")
+        hypervisor.set_firmware("QEMU")
         hypervisor.machine("nodo2").name, hypervisor.machine("mail").name = "web-b", "nodo2"
         lab.sh("nodo2", "mv", key, f"{key}.away")
         line = f"setup --address {CLIENT_ADDRESS} --ssh-key {key} --test --yes"
@@ -185,7 +160,7 @@ def libvirt() -> None:
 def proxmox() -> None:
     need("fence_pve")
     with quick_start() as lab, Hypervisor(lab) as hypervisor:
-        set_firmware(lab, hypervisor, "QEMU", "Proxmox distribution of EDK II")
+        hypervisor.set_firmware("QEMU", "Proxmox distribution of EDK II")
         line = f"setup --address {CLIENT_ADDRESS} --password-file {PASSWORD_FILE} --yes"
         changes_nothing(lab, f"{line} --vm nodo1=101 --vm nodo2=102", "--insecure")
         hypervisor.machine("nodo1").name, hypervisor.machine("nodo2").name = "web-a", "web-b"
@@ -204,7 +179,7 @@ def proxmox() -> None:
 def vmware() -> None:
     need("fence_vmware_rest")
     with quick_start() as lab, Hypervisor(lab) as hypervisor:
-        set_firmware(lab, hypervisor, "VMware, Inc.")
+        hypervisor.set_firmware("VMware, Inc.")
         hypervisor.machine("nodo2").name = "Web server B"
         line = f"setup --address {CLIENT_ADDRESS} --password-file {PASSWORD_FILE} --insecure --test --yes"
         changes_nothing(lab, f"{line} --user admin --vm nodo2=missing", "Every node is a VMware guest", "Nothing was changed")

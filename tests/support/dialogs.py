@@ -1,0 +1,32 @@
+"""Runs a command on a terminal, and answers its questions."""
+import contextlib
+import os
+import pty
+import select
+import signal
+import time
+
+from labkit import expect
+
+
+def on_terminal(command: list[str], dialog: list[tuple[str, str]], limit: float = 400) -> str:
+    """Types each answer when its question appears, and returns the output. The command must ask all and succeed."""
+    child, terminal = pty.fork()
+    if child == 0:
+        os.execv(command[0], command)
+    seen, position, end = b"", 0, time.monotonic() + limit
+    remaining = list(dialog)
+    with contextlib.suppress(OSError):  # The terminal closes when the command exits.
+        while time.monotonic() < end:
+            if select.select([terminal], [], [], 0.2)[0]:
+                seen += os.read(terminal, 65536)
+            if remaining and remaining[0][0].encode() in seen[position:]:
+                position = len(seen)
+                os.write(terminal, f"{remaining.pop(0)[1]}\n".encode())
+        os.kill(child, signal.SIGKILL)
+    status = os.waitpid(child, 0)[1]
+    os.close(terminal)
+    output = seen.decode().replace("\r\n", "\n")
+    print(output)
+    expect(status == 0 and not remaining, "the command asks the expected questions and succeeds")
+    return output
