@@ -22,6 +22,7 @@ endfunction()
 relevo_agent(heartbeat IPaddr2 relevo_common_net)
 relevo_agent(heartbeat Dummy)
 relevo_agent(pacemaker Dummy)
+relevo_agent(relevo healthcheck relevo_common_net)
 
 # It has a process that stays, so it may be larger.
 file(GLOB tracker_sources CONFIGURE_DEPENDS ocf/resource.d/relevo/tracker/*.cpp)

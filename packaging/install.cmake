@@ -7,7 +7,7 @@ set(daemons relevo-membershipd relevo-resmgrd relevo-arbiter relevo-hostd)
 install(TARGETS ${daemons} RUNTIME DESTINATION ${CMAKE_INSTALL_SBINDIR})
 install(TARGETS agent_heartbeat_IPaddr2 agent_heartbeat_Dummy RUNTIME DESTINATION lib/relevo/ocf/resource.d/heartbeat)
 install(TARGETS agent_pacemaker_Dummy RUNTIME DESTINATION lib/relevo/ocf/resource.d/pacemaker)
-install(TARGETS agent_relevo_tracker RUNTIME DESTINATION lib/relevo/ocf/resource.d/relevo)
+install(TARGETS agent_relevo_healthcheck agent_relevo_tracker RUNTIME DESTINATION lib/relevo/ocf/resource.d/relevo)
 install(PROGRAMS ${CMAKE_SOURCE_DIR}/agents/alerts/mail DESTINATION lib/relevo/alerts)
 install(PROGRAMS ${CMAKE_SOURCE_DIR}/agents/fallback/attribute ${CMAKE_SOURCE_DIR}/agents/fallback/ping
   DESTINATION lib/relevo/ocf/fallback/resource.d/pacemaker)

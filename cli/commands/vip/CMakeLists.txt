@@ -1,5 +1,5 @@
 relevo_library(cli_commands_vip SHELL DEPS relevo_cli_cluster_admin relevo_cli_hostd_client relevo_cli_hostd_protocol
-  relevo_resmgr_procedure relevo_cli_resource_admin
+  relevo_resmgr_procedure relevo_cli_resource_admin relevo_cli_service
   relevo_cli_reports relevo_cli_session relevo_cli_supervisor relevo_cli_support relevo_common_base relevo_common_config
   relevo_common_io relevo_common_xml relevo_resmgr_cib relevo_resmgr_client relevo_resmgr_edit relevo_resmgr_edit_vip
   relevo_resmgr_metadata relevo_resmgr_status nlohmann_json::nlohmann_json)

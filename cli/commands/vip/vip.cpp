@@ -1,4 +1,4 @@
-// The subcommands of `relevo vip`. They change the CIB through resmgr/edit, which pcs and the web UI also use.
+// The subcommands of `relevo vip`. They change the CIB through resmgr/edit, as other commands and the web UI do.
 #include "cli/commands/vip/vip.hpp"
 
 #include <unistd.h>
@@ -12,6 +12,7 @@
 #include "cli/hostd/protocol/loopback.hpp"
 #include "cli/reports/vip_status.hpp"
 #include "cli/resource_admin/run_procedure.hpp"
+#include "cli/service/configuration.hpp"
 #include "cli/session/address_conflicts.hpp"
 #include "cli/session/session.hpp"
 #include "cli/support/commands.hpp"
@@ -23,8 +24,10 @@
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/procedure.hpp"
+#include "common/message/codes/service.hpp"
 #include "common/message/codes/vip_command.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/properties.hpp"
 #include "resmgr/edit/create.hpp"
 #include "resmgr/edit/enable_manage.hpp"
 #include "resmgr/edit/location.hpp"
@@ -34,8 +37,11 @@
 #include "resmgr/edit/update.hpp"
 #include "resmgr/edit/vip/checks.hpp"
 #include "resmgr/edit/vip/elements.hpp"
+#include "resmgr/edit/vip/new_address.hpp"
 #include "resmgr/edit/vip/quorum_settings.hpp"
+#include "resmgr/edit/virtual_addresses.hpp"
 #include "resmgr/metadata/resource_agents.hpp"
+#include "resmgr/metadata/services.hpp"
 #include "resmgr/procedure/deletion.hpp"
 #include "resmgr/status/cluster_view.hpp"
 
@@ -237,36 +243,25 @@ int add(const Words& args) {
   if (const auto early_exit = options.words(1, 1).parse_or_end(args, words)) return *early_exit;
   const auto scripts = scripts_for(checks);
   if (!scripts) return print_error(scripts.error());
-  const auto text = words[0].substr(0, words[0].find('/'));
-  const auto address = parse_ip(text);
-  const std::uint64_t max_prefix = address && address->family == Address::Family::v6 ? 128 : 32;
-  const auto prefix = text == words[0] ? max_prefix : parse_uint(words[0].substr(text.size() + 1)).value_or(0);
-  if (!address || prefix == 0 || prefix > max_prefix)
-    return print_error({msg::vip_command::address_invalid(words[0]), ErrorKind::invalid});
-  if (hostd::protocol::is_loopback_address(ip_text(*address)))
+  const auto address = edit::vip::parse_address_argument(words[0]);
+  if (!address) return print_error(address.error());
+  const auto& text = address->text;
+  if (hostd::protocol::is_loopback_address(ip_text(address->ip)))
     return print_error({msg::vip_command::address_is_loopback(text), ErrorKind::invalid});
   const bool is_first = cluster_admin::needs_setup();
-  if (is_first && plan) return plan_first_address(*address);
+  if (is_first && plan) return plan_first_address(address->ip);
   if (is_first && ::geteuid() != 0) return print_error({msg::vip_command::root_required(), ErrorKind::permission});
   if (is_first)
-    if (const auto created = cluster_admin::create_cluster(*address); !created)
+    if (const auto created = cluster_admin::create_cluster(address->ip); !created)
       return hostd::client::print_errors(created.error());
   auto session = cluster_admin::open_cluster();
   if (!session) return print_error(session.error());
-  edit::NewResource wanted;
-  wanted.id = "address-" + text;
-  std::replace(wanted.id.begin(), wanted.id.end(), ':', '-');
+  auto wanted = edit::vip::new_address(
+      *address, without_quorum ? edit::vip::QuorumNeed::never : edit::vip::QuorumNeed::from_three_nodes);
+  wanted.meta.emplace_back(incomplete_marker, "true");
   const bool is_resumed = is_incomplete(session->document(), wanted.id);
   if (!is_resumed && reports::find_address(reports::vip_statuses(*session), text) != nullptr)
     return print_error({msg::vip_command::address_exists(text), ErrorKind::exists});
-  wanted.agent = {"ocf", "heartbeat", "IPaddr2"};
-  wanted.parameters = {{"ip", text}};
-  wanted.meta = {
-      {"multiple-active", vip_score::multiple_active_policy},
-      {"failure-timeout", edit::vip::start_retry_timeout},
-      edit::vip::quorum_meta(without_quorum ? edit::vip::QuorumNeed::never : edit::vip::QuorumNeed::from_three_nodes),
-      {incomplete_marker, "true"}};
-  if (text != words[0]) wanted.parameters.emplace_back("cidr_netmask", words[0].substr(text.size() + 1));
   const edit::EditContext asked{session->document(), force, true};
   auto creation = is_resumed ? edit::update(asked, wanted.id, {wanted.parameters, wanted.meta}, metadata::ask_agent)
                              : edit::create(asked, wanted, metadata::ask_agent, session::address_checker(""));
@@ -328,6 +323,18 @@ int repair(const Words& args) {
   return exit_ok;
 }
 
+/// Prints what remains to be done on a node that has just joined.
+void print_next_steps(const cib::Document& document) {
+  const auto services = service::find_services(document);
+  for (const auto& one : services)
+    if (!metadata::enabled_service_warning("systemd", service::short_unit_name(one.definition.unit)).empty())
+      print_warning(msg::service::enabled_on_new_node(one.definition.unit));
+  if (!cib::bool_option(document, "stonith-enabled")) say("To set up fencing, run 'relevo fencing setup'.");
+  if (const auto addresses = edit::virtual_addresses(document); services.empty())
+    say("To run a service behind the virtual IP, run 'relevo service add UNIT --vip {}'.",
+        addresses.size() == 1 ? addresses.front() : "ADDRESS");
+}
+
 int join_cluster(const Words& args) {
   Options options("relevo vip join TOKEN",
                   "Join this host to an existing cluster.\n"
@@ -355,7 +362,9 @@ int join_cluster(const Words& args) {
   if (!wait_until(has_configuration, std::chrono::seconds(30), std::chrono::milliseconds(100)))
     return print_error(Error(msg::vip_command::configuration_not_received()));
   say("This node has joined the cluster of {}. Virtual IPs:", *name);
-  return show({});
+  const int code = show({});
+  if (const auto session = session::Session::open({})) print_next_steps(session->document());
+  return code;
 }
 
 /// Commits the change that `make_change` returns for each selected address, and prints the status. Returns the exit
@@ -552,6 +561,9 @@ int remove(const Words& args) {
   const auto all = reports::vip_statuses(*session);
   const auto* found = reports::find_address(all, words[0]);
   if (found == nullptr) return print_error({msg::vip_command::address_unknown(words[0]), ErrorKind::not_found});
+  for (const auto& one : service::find_services(session->document()))
+    if (one.address_id == found->id)
+      return print_error({msg::service::address_has_service(one.definition.name, found->address), ErrorKind::invalid});
   const auto is_same_unit = [&](const reports::VipStatus& one) { return one.unit_id == found->unit_id; };
   const int code = remove_address(*session, *found, std::count_if(all.begin(), all.end(), is_same_unit) == 1);
   if (code == exit_ok) say("{}: removed from all nodes", found->address);

@@ -12,6 +12,7 @@
 #include "cli/hostd/protocol/doctor_requests.hpp"
 #include "cli/hostd/protocol/probe_target.hpp"
 #include "cli/hostd/protocol/report_requests.hpp"
+#include "cli/hostd/protocol/service_requests.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/hostd.hpp"
 #include "resmgr/client/protocol.hpp"
@@ -129,6 +130,7 @@ void Host::serve_host(const Peers::Peer& from, const std::string& operation, con
   for (const auto* verb :
        {"node", "start", "stop", "enable", "disable", "destroy", "renew", "leave", "empty", "abort", "seen", "sbd"})
     if (operation == verb) return helper_.request(operation, args, responder);
+  if (operation == protocol::service_request) return helper_.request(operation, args, responder);
   // Another host can never request the cluster key. A new node receives it together with its configuration.
   if (operation == "key" && key == identity_.key()) return helper_.request(operation, args, responder);
   // The name comes from the verified key, so with these two requests a host can add or remove only itself.
@@ -173,6 +175,7 @@ void Host::execute(const std::string& operation, const nlohmann::json& args, con
   if (operation == "part") return deauthenticate_hosts(shared_data_, certificate_, args, responder);
   if (operation == "all") return multi_host_.run_on_hosts(args, responder);
   if (operation == "sbd") return multi_host_.forward_sbd_requests(args, responder);
+  if (operation == protocol::service_request) return multi_host_.forward_service_requests(args, responder);
   if (operation == "known") {
     auto out = nlohmann::json::object();
     for (const auto& name : shared_data_.store().names("host/"))

@@ -9,6 +9,7 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/hostd/helper/coordinated_stop.hpp"
+#include "cli/hostd/protocol/service_requests.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/hostd.hpp"
 #include "resmgr/client/protocol.hpp"
@@ -121,13 +122,22 @@ void MultiHostCommands::drain_nodes(const std::vector<std::string>& names, const
 }
 
 void MultiHostCommands::forward_sbd_requests(const nlohmann::json& args, const Responder& responder) {
+  forward_requests("sbd", sbd_request_timeout, args, responder);
+}
+
+void MultiHostCommands::forward_service_requests(const nlohmann::json& args, const Responder& responder) {
+  forward_requests(protocol::service_request, protocol::service_request_timeout + 5s, args, responder);
+}
+
+void MultiHostCommands::forward_requests(const char* operation, Duration limit, const nlohmann::json& args,
+                                         const Responder& responder) {
   const auto requests = object_of(args, "requests");
   std::vector<std::string> names;
   for (const auto& [name, request] : requests.items()) names.push_back(name);
   request_all(
       names,
       [&](const std::string& name, std::function<void(Reply)> end) {
-        hosts_.request(name, "sbd", requests.at(name), sbd_request_timeout, {{}, std::move(end)});
+        hosts_.request(name, operation, requests.at(name), limit, {{}, std::move(end)});
       },
       [responder](const std::map<std::string, Reply>& replies) {
         auto out = nlohmann::json::object();

@@ -28,8 +28,11 @@ class MultiHostCommands {
   void query_host_states(const nlohmann::json& args, const Responder& responder);
   /// Sends each host its own SBD request, and replies with all results. See cli/sbd_admin/node_requests.hpp.
   void forward_sbd_requests(const nlohmann::json& args, const Responder& responder);
+  /// Sends each host its own request of `relevo service`. See cli/hostd/protocol/service_requests.hpp.
+  void forward_service_requests(const nlohmann::json& args, const Responder& responder);
 
  private:
+  void forward_requests(const char* operation, Duration limit, const nlohmann::json& args, const Responder& responder);
   void drain_nodes(const std::vector<std::string>& names, const std::vector<std::string>& offline,
                    const std::function<void(const std::map<std::string, Reply>& unreachable)>& then);
 

@@ -17,6 +17,7 @@
 #include "cli/hostd/helper/pam_check.hpp"
 #include "cli/hostd/protocol/doctor_requests.hpp"
 #include "cli/hostd/protocol/report_requests.hpp"
+#include "cli/hostd/protocol/service_requests.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/supervisor/running.hpp"
 #include "cli/supervisor/service_manager.hpp"
@@ -366,6 +367,11 @@ void Helper::serve(const std::string& operation, const nlohmann::json& args, Res
   if (operation == "sbd")
     return run(relevo_command({"fencing", "node-request", resmgr::write_json(args)}, sbd_timeout),
                std::move(responder));
+  if (operation == protocol::service_request) {
+    auto command = relevo_command({"service-node", "--", resmgr::write_json(args)}, protocol::service_request_timeout);
+    command.output_limit = protocol::max_doctor_output;
+    return run(std::move(command), std::move(responder));
+  }
   if (operation == "key") {
     const auto key = io::read_file(supervisor::usual_key_path(root_), 1U << 20);
     return responder.end(key ? Reply{200, {{"key", to_base64(*key)}}} : error_reply(404, key.error().reason));

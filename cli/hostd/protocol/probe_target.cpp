@@ -22,9 +22,9 @@ Result<ProbeTarget> parse_probe_target(std::string_view text) {
     host = rest.substr(0, rest.find_first_of("/?"));
     const auto path = rest.substr(host.size());
     port = target.uses_tls ? 443 : 80;
-    target.http_request =
-        fmt::format("GET {}{} HTTP/1.1\r\nHost: {}\r\nUser-Agent: relevo-drill\r\nConnection: close\r\n\r\n",
-                    path.starts_with('/') ? "" : "/", path, host);
+    target.path = fmt::format("{}{}", path.starts_with('/') ? "" : "/", path);
+    target.http_request = fmt::format(
+        "GET {} HTTP/1.1\r\nHost: {}\r\nUser-Agent: relevo-drill\r\nConnection: close\r\n\r\n", target.path, host);
   } else if (text.starts_with("tcp:")) {
     host = text.substr(text.find(':') + 1);
   }

@@ -21,6 +21,7 @@ struct ProbeTarget {
   std::uint16_t port = 0;
   bool uses_tls = false;
   std::string http_request;  ///< empty if an accepted connection is a success
+  std::string path;          ///< the path and the query of that request
 };
 
 /// Parses `tcp:HOST:PORT`, or an http or https URL. An IPv6 address is in brackets. Errors: invalid.

@@ -5,6 +5,8 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/vip/checks.hpp"
+#include "resmgr/edit/vip/elements.hpp"
+#include "resmgr/model/service_attribute.hpp"
 
 namespace relevo::edit::vip {
 namespace {
@@ -32,6 +34,8 @@ std::map<std::string, std::string> transient_attribute_values(const cib::Documen
 std::string failover_unit_id(const cib::Document& document, const std::string& resource) {
   const auto found = find_resource(document, resource);
   const auto group = found ? parent_resource(*found) : pugi::xml_node();
+  // An address keeps its own health checks when `relevo service add` puts it into a group.
+  if (group && !meta_of(group, model::service_attribute).empty()) return resource;
   return group ? std::string(xml::attribute_or(group, "id")) : resource;
 }
 

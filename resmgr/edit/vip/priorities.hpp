@@ -28,6 +28,7 @@ struct NodePriority {
 [[nodiscard]] std::vector<NodePriority> node_priorities(const cib::Document& document, const std::string& resource);
 
 /// Returns the ID of the unit that fails over: the parent of the resource, normally a group, or else the resource.
+/// The group of a service from `relevo service add` does not count as a parent.
 [[nodiscard]] std::string failover_unit_id(const cib::Document& document, const std::string& resource);
 
 }  // namespace relevo::edit::vip

@@ -1,0 +1,12 @@
+// Examines a shared disk on this node, without mounting it.
+#pragma once
+
+#include "cli/service/node_protocol.hpp"
+
+namespace relevo::cli::service_command {
+
+/// Adds to the report whatever would prevent a mount, or would mount the file system outside the cluster's control.
+/// Also sets the UUID of the file system.
+void check_disk(const service::FileSystem& wanted, bool is_mounted_by_cluster, service::NodeReport& report);
+
+}  // namespace relevo::cli::service_command

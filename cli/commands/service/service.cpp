@@ -1,0 +1,222 @@
+// The subcommands of `relevo service`, and the blocking driver of the procedures in cli/service.
+#include "cli/commands/service/service.hpp"
+
+#include <unistd.h>
+
+#include <nlohmann/json.hpp>
+
+#include "cli/cluster_admin/vip_cluster.hpp"
+#include "cli/commands/service/node_checks.hpp"
+#include "cli/commands/service/unit_control.hpp"
+#include "cli/hostd/client/client.hpp"
+#include "cli/hostd/protocol/service_requests.hpp"
+#include "cli/service/procedure.hpp"
+#include "cli/service/removal.hpp"
+#include "cli/service/status.hpp"
+#include "cli/session/address_conflicts.hpp"
+#include "cli/support/commands.hpp"
+#include "cli/support/deferred_signals.hpp"
+#include "cli/support/exit_codes.hpp"
+#include "cli/support/options.hpp"
+#include "cli/support/output.hpp"
+#include "common/io/local_time.hpp"
+#include "common/message/codes/service.hpp"
+#include "common/message/codes/vip_command.hpp"
+#include "resmgr/client/protocol.hpp"
+#include "resmgr/metadata/resource_agents.hpp"
+
+namespace relevo::cli::service_command {
+namespace {
+
+using Words = std::vector<std::string>;
+using service::Outcome;
+using service::Step;
+
+/// The tool that the history names as the author of the changes.
+constexpr const char* client_name = "service";
+
+/// Unlike print_line(), this does not abort a procedure if the terminal has gone.
+void print_messages(const Step& step) {
+  for (const auto& line : step.info) (void)std::fputs((line.text() + "\n").c_str(), stdout);
+  (void)std::fflush(stdout);
+  for (const auto& warning : step.warnings) (void)std::fputs(fmt::format("Warning: {}\n", warning).c_str(), stderr);
+}
+
+Outcome ask_nodes(const std::string& request, std::string& answer) {
+  const auto reply = resmgr::read_json(request).and_then([](const nlohmann::json& args) {
+    return hostd::client::request_hostd(io::find_root(""), hostd::protocol::service_request, args, false);
+  });
+  if (!reply) return {Outcome::Kind::failed, reply.error()};
+  answer = resmgr::write_json(*reply);
+  return {};
+}
+
+Outcome commit(session::Session& session, const cib::Edit& edit) {
+  // After a conflict, update() reads the CIB and asks for the edit again. The procedure must derive that edit.
+  bool is_conflict = false;
+  const auto done = session.update(client_name, [&, is_first = true]() mutable -> Result<cib::Edit> {
+    is_conflict = !std::exchange(is_first, false);
+    return is_conflict ? cib::Edit{} : edit;
+  });
+  return is_conflict ? Outcome{Outcome::Kind::conflict} : Outcome::of(done);
+}
+
+/// Performs the steps, and returns the last one. A signal interrupts the next wait.
+Step run_steps(session::Session& session, service::Procedure& procedure, const std::string& name) {
+  Outcome outcome;
+  std::string answer;
+  for (bool was_interrupted = false;;) {
+    auto step = procedure.next(session.document(), io::local_now(), outcome, answer);
+    print_messages(step);
+    if (step.kind == Step::Kind::done || step.kind == Step::Kind::failed) return step;
+    if (step.kind == Step::Kind::ask_nodes)
+      outcome = ask_nodes(step.request, answer);
+    else if (step.kind == Step::Kind::commit)
+      outcome = commit(session, step.edit);
+    else if (DeferredSignals::received() != 0 && !std::exchange(was_interrupted, true))
+      outcome = {Outcome::Kind::interrupted};
+    else
+      outcome = Outcome::of(session.client().wait_idle(service::wait_limit));
+    if (const auto read = session.refresh(); !read)
+      return {.kind = Step::Kind::failed,
+              .error = {msg::service::outcome_unknown(read.error().reason, name), read.error().kind}};
+  }
+}
+
+/// Runs a procedure that changes the cluster. Returns the exit code.
+int run_procedure(session::Session& session, service::Procedure& procedure, const std::string& name) {
+  const auto last = [&] {
+    const DeferredSignals signals;
+    return run_steps(session, procedure, name);
+  }();
+  const int code = last.kind == Step::Kind::done ? exit_ok : print_error(last.error);
+  DeferredSignals::raise_received();
+  return code;
+}
+
+int show_plan(session::Session& session, std::vector<cib::Operation> operations) {
+  const auto shown = session.commit(std::move(operations), {.plan = true, .wait = {}, .client = client_name});
+  return shown ? exit_ok : print_error(shown.error());
+}
+
+int add(const Words& args) {
+  service::Request request;
+  bool plan = false;
+  Options options(
+      "relevo service add UNIT --vip ADDRESS",
+      "Make a systemd service highly available behind a virtual IP.\n"
+      "The command checks every node, disables the unit at boot, creates the resources, and waits until\n"
+      "the service runs. If the service does not start, the command reverts its changes.\n\n"
+      "Examples:\n"
+      "  relevo service add nginx --vip 192.168.1.20 --http /\n"
+      "  relevo service add haproxy --vip 192.168.1.20 --everywhere\n"
+      "  relevo service add smbd --vip 192.168.1.21 --device /dev/sdb1 --directory /srv/share --fstype xfs");
+  options.value("--vip", "ADDRESS", "Use this virtual IP, and create it if it does not exist", request.vip);
+  options.flag("--everywhere", "Run the unit on all nodes, and move only the virtual IP", request.everywhere);
+  options.value("--http", "PATH|URL", "Fail over if this HTTP request does not return a 2xx or 3xx status",
+                request.http);
+  options.value("--tcp", "PORT", "Fail over if this TCP port does not accept connections", request.tcp);
+  options.value("--gateway", "ADDRESS", "Fail over if the node cannot ping this address", request.gateway);
+  options.value("--device", "DEVICE", "Mount this shared disk before the unit starts (requires fencing)",
+                request.device);
+  options.value("--directory", "DIR", "Mount the shared disk on this directory", request.directory);
+  options.value("--fstype", "TYPE", "Set the type of the file system on the shared disk, such as ext4", request.fstype);
+  options.value("--start-timeout", "TIME", "Allow the unit this long to start (default: 100s) and to answer (30s)",
+                request.start_timeout);
+  options.value("--name", "NAME", "Name the service and its resources (default: the name of the unit)", request.name);
+  options.flag("--force", "Create the virtual IP even if another host is already using it", request.force);
+  options.flag("--plan", "Check the nodes, and preview the change without applying it", plan);
+  Words words;
+  if (const auto early_exit = options.words(1, 1).parse_or_end(args, words)) return *early_exit;
+  request.unit = words[0];
+  edit::EditResult mistakes;
+  const auto name = service::parse_request(request, mistakes).name;
+  for (const auto& mistake : mistakes.errors) (void)print_usage_error(mistake);
+  if (!mistakes.errors.empty()) return exit_usage;
+
+  auto session = cluster_admin::open_cluster();
+  if (!session) return print_error(session.error());
+  const auto procedure =
+      service::addition(request, {metadata::ask_agent, session::address_checker(""), session->conditions()},
+                        plan ? service::Mode::preview : service::Mode::apply);
+  if (!plan) return run_procedure(*session, *procedure, name);
+  auto last = run_steps(*session, *procedure, name);
+  return last.kind == Step::Kind::done ? show_plan(*session, std::move(last.edit.operations)) : print_error(last.error);
+}
+
+int remove(const Words& args) {
+  bool plan = false;
+  Options options("relevo service remove NAME",
+                  "Stop a service, and delete the resources that 'relevo service add' created.\n"
+                  "A virtual IP that existed before the service keeps running. The unit remains disabled at boot.\n\n"
+                  "Examples:\n"
+                  "  relevo service remove nginx");
+  options.flag("--plan", "Preview the change without applying it", plan);
+  Words words;
+  if (const auto early_exit = options.words(1, 1).parse_or_end(args, words)) return *early_exit;
+  auto session = cluster_admin::open_cluster();
+  if (!session) return print_error(session.error());
+  if (!plan) return run_procedure(*session, *service::removal(words[0]), words[0]);
+  const auto found = service::find_service(session->document(), words[0]);
+  return found ? show_plan(*session, service::delete_service(session->document(), *found)) : print_error(found.error());
+}
+
+int list(const Words& args) {
+  bool as_json = false;
+  Options options("relevo service list [--json]",
+                  "Show the state of each service, and the node that serves it.\n\n"
+                  "Examples:\n"
+                  "  relevo service list --json");
+  options.flag("--json", "Print the services as JSON", as_json);
+  if (const auto early_exit = options.words(0, 0).parse_or_end(args)) return *early_exit;
+  auto session = cluster_admin::open_cluster();
+  if (!session) return print_error(session.error());
+  const auto services = service::list_services(session->document(), io::local_now());
+  if (as_json) {
+    auto all = nlohmann::json::array();
+    for (const auto& one : services) all.push_back(service::to_json(one));
+    print_json(all);
+    return exit_ok;
+  }
+  if (services.empty()) say("This cluster has no services. Run 'relevo service add UNIT --vip ADDRESS' to add one.");
+  for (const auto& one : services)
+    for (const auto& line : service::status_lines(one)) print_line(line);
+  return exit_ok;
+}
+
+Result<service::NodeReport> perform(const service::NodeRequest& order) {
+  edit::EditResult mistakes;
+  const auto wanted = service::parse_request(order.request, mistakes);
+  if (!mistakes.errors.empty()) return fail(ErrorKind::invalid, mistakes.errors.front());
+  const auto root = io::find_root("");
+  if (order.action == service::NodeAction::check) return check_node(root, order.request, wanted);
+  if (order.action == service::NodeAction::inspect)
+    return inspect_node(root, order.request, wanted, order.holds_address);
+  const auto done = order.action == service::NodeAction::prepare ? prepare_unit(wanted.unit, order.copy)
+                                                                 : restore_unit(wanted.unit, order.previous);
+  return done.map([] { return service::NodeReport(); });
+}
+
+}  // namespace
+
+int run(const Words& args) {
+  if (args.empty() || args[0] == "--json") return list(args);
+  return run_command("relevo service",
+                     {{"add", "Make a systemd service highly available behind a virtual IP", add},
+                      {"list", "Show the services and where they run (the default)", list},
+                      {"remove", "Stop a service and delete its resources", remove}},
+                     args);
+}
+
+int run_on_node(const Words& args) {
+  Options options("relevo service-node REQUEST", "Check or change a unit on this host for relevo-hostd.");
+  Words words;
+  if (const auto early_exit = options.words(1, 1).parse_or_end(args, words)) return *early_exit;
+  if (::geteuid() != 0) return print_error({msg::vip_command::root_required(), ErrorKind::permission});
+  const auto report = service::decode_request(words[0]).and_then(perform);
+  // An error is part of the report, so that it keeps its code.
+  print_line(service::encode_report(report ? *report : service::NodeReport{{report.error().reason}}));
+  return exit_ok;
+}
+
+}  // namespace relevo::cli::service_command

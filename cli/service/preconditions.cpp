@@ -1,0 +1,110 @@
+// The checks of `relevo service add` that need no access to a host.
+#include "cli/service/preconditions.hpp"
+
+#include <algorithm>
+
+#include "cli/service/status.hpp"
+#include "common/base/address.hpp"
+#include "common/base/text.hpp"
+#include "common/message/codes/doctor.hpp"
+#include "common/message/codes/service.hpp"
+#include "resmgr/forecast/fencing.hpp"
+#include "resmgr/forecast/forecast.hpp"
+
+namespace relevo::cli::service {
+namespace {
+
+Status check_fencing(const cib::Document& document, const scheduler::ClusterState& cluster, const Definition& wanted,
+                     const std::vector<std::string>& nodes) {
+  if (!cluster.can_fence && wanted.file_system) return fail(ErrorKind::invalid, msg::service::fencing_required());
+  if (!cluster.can_fence && cluster.options.fencing)
+    return fail(ErrorKind::invalid, msg::service::fence_device_missing());
+  if (!wanted.file_system) return {};
+  const auto failed_devices = forecast::failed_devices(cluster);
+  for (const auto& node : nodes)
+    if (const auto problem = forecast::fencing_problem(document, cluster, node, failed_devices); !problem.empty())
+      return fail(ErrorKind::invalid, msg::service::node_not_fenceable(node, problem));
+  return {};
+}
+
+/// Returns what `target` lacks in comparison with the node `peer`.
+std::vector<UserMessage> differences(const Definition& wanted, const NodeReport& target, const std::string& peer,
+                                     const NodeReport& reference) {
+  std::vector<UserMessage> found;
+  for (const auto& [path, exists] : target.files)
+    if (!exists && reference.files.contains(path) && reference.files.at(path))
+      found.push_back(msg::service::file_missing(path, peer));
+  if (const auto conflict = takeover::check_ports(wanted.name, reference.listeners, target.listeners).conflict)
+    found.push_back(msg::service::with_remedy(msg::doctor::port_in_use(conflict->protocol, conflict->port, peer),
+                                              msg::doctor::fix_port(conflict->port)));
+  return found;
+}
+
+}  // namespace
+
+Result<Prediction> check_cluster(const cib::Document& document, const Definition& wanted,
+                                 const std::vector<cib::Operation>& operations,
+                                 const forecast::Conditions& conditions) {
+  const auto now = conditions.now;
+  const auto cluster = scheduler::read_cluster_state(document, now.at, now.utc_offset);
+  Prediction prediction;
+  for (const auto& node : cluster.nodes) {
+    if (node.kind != scheduler::NodeKind::cluster) continue;
+    if (!node.online || node.unclean || node.shutdown) return fail(msg::service::node_offline(node.name));
+    if (node.maintenance || cluster.options.maintenance) return fail(msg::service::node_in_maintenance(node.name));
+    prediction.nodes.emplace_back(node.name);
+  }
+  prediction.lacks_fencing = !cluster.options.fencing && prediction.nodes.size() > 1;
+  if (const auto fenced = check_fencing(document, cluster, wanted, prediction.nodes); !fenced)
+    return pass(fenced.error());
+  if (operations.empty()) return prediction;
+
+  const auto changed = cib::apply(document, {operations, "", "", "", now.at});
+  if (!changed) return pass(changed.error());
+  const auto outcome = forecast::predict(changed->document, conditions, {}, forecast::Timing::ignore);
+  if (!outcome) return pass(outcome.error());
+  const auto service = find_service(outcome->document, wanted.name);
+  if (!service) return pass(service.error());
+  auto status = status_of({outcome->document, now}, *service);
+  if (!status.stopped_resource.empty()) return fail(msg::service::would_not_start(status.stopped_resource));
+  prediction.unit_nodes = std::move(status.unit_nodes);
+  return prediction;
+}
+
+std::vector<UserMessage> reported_problems(const NodeReports& reports) {
+  std::vector<UserMessage> problems;
+  for (const auto& [node, report] : reports)
+    for (const auto& problem : report.problems) problems.push_back(msg::service::on_node(node, problem));
+  return problems;
+}
+
+std::vector<UserMessage> compare_nodes(const Definition& wanted, const NodeReports& reports) {
+  std::vector<UserMessage> problems;
+  const auto first_with_disk =
+      std::ranges::find_if(reports, [](const auto& one) { return !one.second.file_system_uuid.empty(); });
+  for (const auto& [node, report] : reports) {
+    if (wanted.file_system && !report.file_system_uuid.empty() &&
+        report.file_system_uuid != first_with_disk->second.file_system_uuid)
+      problems.push_back(msg::service::on_node(
+          node, msg::service::file_system_differs(wanted.file_system->device, first_with_disk->first)));
+    // One comparison that fails is enough, because the other nodes would repeat its findings.
+    for (const auto& [peer, reference] : reports) {
+      const auto found = peer == node ? std::vector<UserMessage>() : differences(wanted, report, peer, reference);
+      for (const auto& problem : found) problems.push_back(msg::service::on_node(node, problem));
+      if (!found.empty()) break;
+    }
+  }
+  return problems;
+}
+
+UserMessage nonlocal_bind_advice(const Definition& wanted, const NodeReports& reports) {
+  std::vector<std::string> nodes;
+  for (const auto& [node, report] : reports)
+    if (!report.allows_nonlocal_bind) nodes.push_back(node);
+  if (!wanted.everywhere || nodes.empty()) return {};
+  const bool is_ipv6 = wanted.address.find(':') != std::string::npos;
+  return msg::service::nonlocal_bind(is_ipv6 ? "net.ipv6.ip_nonlocal_bind" : "net.ipv4.ip_nonlocal_bind",
+                                     join(nodes, ", "));
+}
+
+}  // namespace relevo::cli::service
