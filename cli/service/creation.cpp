@@ -2,9 +2,11 @@
 #include "cli/service/creation.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "cli/service/configuration.hpp"
 #include "common/message/codes/service.hpp"
+#include "common/message/codes/vip_command.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/constraint_checks.hpp"
 #include "resmgr/edit/lookup.hpp"
@@ -238,7 +240,14 @@ class ServiceWriter {
 pugi::xml_node create_address(edit::Draft& draft, const edit::NewResource& wanted, bool force,
                               const edit::MetadataLoader& load_metadata, const edit::AddressProbe& probe,
                               edit::EditResult& result) {
-  auto creation = edit::create({draft.document(), force, true}, wanted, load_metadata, probe);
+  // The usual error would recommend the parameter `nic` and --force, neither of which helps here.
+  const auto probe_network = [&](const edit::AddressRequest& address) {
+    auto found = probe ? probe(address) : edit::AddressProbeResult();
+    if (!std::exchange(found.interface_error, {}).empty())
+      result.add_error(msg::vip_command::address_outside_subnets(ip_text(address.ip)), "vip");
+    return found;
+  };
+  auto creation = edit::create({draft.document(), force, true}, wanted, load_metadata, probe_network);
   result.warnings = std::move(creation.warnings);
   for (auto& error : creation.errors) result.add_error(std::move(error), "vip");
   if (!result.errors.empty()) return {};

@@ -3,13 +3,13 @@
 // A state file records whether the resource is started. A probe reads only that file, because every node can reach a
 // service behind a virtual IP, so an answer does not show where the resource runs.
 #include <fcntl.h>
+#include <poll.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <cerrno>
 #include <cstring>
-#include <thread>
 
 #include "agents/lib/ocf.hpp"
 #include "common/base/text.hpp"
@@ -59,6 +59,9 @@ Status attempt(const Call& call, const Address& target) {
               : net::probe_tcp(target, attempt_timeout);
 }
 
+/// The agent has no event loop, and nothing else to do meanwhile.
+void pause_between_attempts(std::chrono::milliseconds time) { ::poll(nullptr, 0, static_cast<int>(time.count())); }
+
 std::string state_file(const Call& call) {
   const auto instance = call.instance();
   return fmt::format("{}/healthcheck-{}.state", call.state_folder(), instance.substr(0, instance.find(':')));
@@ -81,7 +84,7 @@ Answer start(const Call& call) {
   const auto last_attempt = std::chrono::steady_clock::now() + timeout - attempt_timeout - 1s;
   for (auto result = attempt(call, *target); !result; result = attempt(call, *target)) {
     if (std::chrono::steady_clock::now() >= last_attempt) return {model::ocf_error, result.error().reason};
-    std::this_thread::sleep_for(250ms);
+    pause_between_attempts(250ms);
   }
   ::mkdir(call.state_folder().c_str(), 0755);
   const auto path = state_file(call);
@@ -102,7 +105,7 @@ Answer monitor(const Call& call) {
   constexpr int attempts = 3;
   auto result = attempt(call, *target);
   for (int made = 1; !result && made < attempts; ++made) {
-    std::this_thread::sleep_for(1s);
+    pause_between_attempts(1s);
     result = attempt(call, *target);
   }
   return result ? Answer{} : Answer{model::ocf_error, result.error().reason};

@@ -1,0 +1,257 @@
+"""`relevo service` with Debian's nginx and HAProxy, on two hosts that follow the quick start.
+
+usage: scenarios.py nginx|refusals|failover|haproxy|disk
+"""
+import json
+import sys
+from typing import Any
+from xml.etree import ElementTree
+
+from doctor_findings import problems_in
+from labkit import RELEVO, VIP, Lab, expect, main, need_disks, run, wait_until
+from skips import need_program
+from systemd_lab import is_active, shell, unit_property, wait_idle, write_file
+
+ADD_NGINX = f"relevo service add nginx --vip {VIP}"
+HAPROXY_CONF = f"""defaults
+  mode http
+  timeout client 5s
+frontend site
+  bind {VIP}:80
+  http-request return status 200 content-type text/plain string NODE
+"""
+WORKER_UNIT = "[Service]\nExecStart=/bin/sleep infinity\n[Install]\nWantedBy=multi-user.target\n"
+
+
+def quick_start(lab: Lab, unit: str = "nginx") -> None:
+    """Enables and starts the unit on both hosts, as its package does, and forms a cluster with the address on nodo1."""
+    for node in lab.nodes():
+        shell(lab, node, f"echo {node} > /var/www/html/index.html; systemctl enable --now {unit}")
+    shell(lab, "nodo2", shell(lab, "nodo1", f"relevo vip add {VIP} | grep '^relevo vip join'"))
+    wait_idle(lab, "nodo1")
+
+
+def enable_fencing(lab: Lab) -> None:
+    shell(lab, "nodo1", "relevo stonith create power fence_relevo_lab pcmk_delay_max=1;"
+                        "relevo property set stonith-enabled=true stonith-action=off")
+    wait_idle(lab, "nodo1")
+
+
+def wait_page(lab: Lab, text: str) -> None:
+    wait_until(f"the client receives {text}",
+               lambda: shell(lab, "client", f"curl -sf -m 1 http://{VIP}/", check=False) == text, 90, 0.3)
+
+
+def services(lab: Lab, node: str = "nodo1") -> Any:
+    return json.loads(lab.sh(node, "relevo", "service", "--json"))
+
+
+def configuration(lab: Lab) -> str:
+    return shell(lab, "nodo1", "cibadmin -Q -o resources; cibadmin -Q -o constraints")
+
+
+def unit_states(lab: Lab, unit: str = "nginx") -> list[tuple[str, bool]]:
+    return [(unit_property(lab, node, unit, "UnitFileState"), is_active(lab, node, unit)) for node in lab.nodes()]
+
+
+def address_start(lab: Lab) -> list[str]:
+    """Returns the call ID of the address's last start. It changes with every restart."""
+    status = ElementTree.fromstring(shell(lab, "nodo1", "cibadmin -Q -o status"))
+    starts = status.findall(f".//lrm_resource[@id='address-{VIP}']/lrm_rsc_op[@operation='start']")
+    assert starts, "the address has started"
+    return [start.attrib["call-id"] for start in starts]
+
+
+def fail_counts(lab: Lab) -> int:
+    return shell(lab, "nodo1", "cibadmin -Q -o status").count('name="fail-count-')
+
+
+def expect_failure(lab: Lab, command: str, *causes: str, unit: str = "nginx") -> None:
+    """The command must fail, name the causes, and leave the configuration and the units as they were."""
+    before = configuration(lab), unit_states(lab, unit)
+    done = run(RELEVO, "lab", "exec", "--name", lab.name, "nodo1", "--", "sh", "-c", command, check=False, timeout=300)
+    print(done.stdout + done.stderr, end="")
+    expect(done.returncode != 0 and all(cause in done.stderr for cause in causes), f"it fails and names {causes}")
+    expect((configuration(lab), unit_states(lab, unit)) == before, "the configuration and the units are unchanged")
+
+
+def expect_silent_doctor(lab: Lab) -> None:
+    wait_until("doctor finds no problem", lambda: not problems_in(lab.sh("nodo1", "relevo", "doctor", "--json", check=False)), 60, 2)
+
+
+def nginx(lab: Lab) -> None:
+    quick_start(lab)
+    enable_fencing(lab)
+    first_start = address_start(lab)
+    shell(lab, "nodo1", f"relevo vip check {VIP} 'file /etc/hostname'")
+    original, process = configuration(lab), unit_property(lab, "nodo1", "nginx", "MainPID")
+    shell(lab, "nodo2", f"{ADD_NGINX} --plan")
+    expect(configuration(lab) == original and unit_states(lab) == [("enabled", True)] * 2, "--plan changes nothing")
+
+    expect("TCP port 80" in shell(lab, "nodo2", ADD_NGINX), "add reports the port on which nginx answers")
+    expect(unit_states(lab) == [("disabled", True), ("disabled", False)], "one copy runs, and none starts at boot")
+    expect(unit_property(lab, "nodo1", "nginx", "MainPID") == process, "the copy on the address's node keeps running")
+    expect(fail_counts(lab) == 0, "no failure is counted")
+    expect("file /etc/hostname" in shell(lab, "nodo1", "relevo vip"), "the address keeps its health check")
+    added = configuration(lab)
+    shell(lab, "nodo1", f"{ADD_NGINX}; relevo export > /tmp/service.yml")
+    expect(configuration(lab) == added, "a repeated add changes nothing")
+    expect_failure(lab, f"{ADD_NGINX} --tcp 80", "relevo service remove nginx")
+    expect_failure(lab, f"relevo vip remove {VIP}", "relevo service remove nginx")
+    expect_silent_doctor(lab)
+
+    shell(lab, "nodo1", "relevo undo --yes")
+    wait_idle(lab, "nodo1")
+    expect(configuration(lab) == original and not is_active(lab, "nodo1", "nginx"), "undo reverts the addition")
+    shell(lab, "nodo1", "relevo apply /tmp/service.yml")
+    wait_page(lab, "nodo1")
+    wait_idle(lab, "nodo1")
+    expect([one["state"] for one in services(lab)] == ["running"], "the export recreates the service")
+    expect("matches" in shell(lab, "nodo1", "relevo export > /tmp/again.yml; relevo apply /tmp/again.yml"), "it round-trips")
+    shell(lab, "nodo1", "relevo service remove nginx")
+    expect(not services(lab) and not is_active(lab, "nodo1", "nginx"), "remove stops and deletes the service")
+    shell(lab, "nodo1", "relevo undo --yes")
+    wait_page(lab, "nodo1")
+    wait_idle(lab, "nodo1")
+    expect(address_start(lab) == first_start, "the address has never been restarted")
+
+    shell(lab, "nodo1", "relevo drill nginx-service --yes")
+    shell(lab, "nodo1", f"relevo vip prefer {VIP} nodo2,nodo1")
+    wait_page(lab, "nodo2")
+    wait_idle(lab, "nodo1")
+    lab.lab("power-off", "nodo2")
+    wait_page(lab, "nodo1")
+    refusal = shell(lab, "nodo1", f"relevo service add haproxy --vip {VIP}", check=False)
+    expect("nodo2.example.com is offline" in refusal, "an addition needs all nodes")
+
+
+def refusals(lab: Lab) -> None:
+    quick_start(lab)
+    shell(lab, "nodo2", "echo broken > /etc/nginx/conf.d/broken.conf")
+    expect_failure(lab, ADD_NGINX, "nodo2.example.com: ", "nginx -t")
+    shell(lab, "nodo2", "rm /etc/nginx/conf.d/broken.conf; systemctl mask nginx")
+    expect_failure(lab, ADD_NGINX, "nodo2.example.com: ", "masked")
+    shell(lab, "nodo2", "systemctl unmask nginx")
+    expect_failure(lab, f"relevo service add missing --vip {VIP}", "nodo1.example.com: ", "nodo2.example.com: ")
+    expect_failure(lab, "relevo service add nginx --vip 192.0.2.20", "192.0.2.20 is not in any subnet")
+    expect_failure(lab, f"{ADD_NGINX} --gateway 172.31.0.250", "ping")
+
+    # Only the start shows these two faults, so the command must revert its changes.
+    expect_failure(lab, f"{ADD_NGINX} --http /missing --start-timeout 8s", "404")
+    write_file(lab, "nodo1", "/etc/systemd/system/broken.service", "[Service]\nExecStart=/bin/false\n")
+    write_file(lab, "nodo2", "/etc/systemd/system/broken.service", WORKER_UNIT)
+    shell(lab, "nodo1", f"relevo vip prefer {VIP} nodo1")
+    expect_failure(lab, f"relevo service add broken --vip {VIP}", "journalctl -u broken.service", unit="broken")
+    expect_failure(lab, f"{ADD_NGINX} --tcp 81 --start-timeout 15s > /tmp/add.log & "
+                        "until grep -q Waiting /tmp/add.log || ! kill -0 $!; do sleep 0.1; done; kill $!; wait $!",
+                   "interrupted", "as they were before")
+    expect(fail_counts(lab) == 0, "the failed additions leave no fail count")
+
+    shell(lab, "nodo1", "useradd -G haclient operator1; relevo acl role create all write xpath /cib;"
+                        "relevo acl user create operator1 all; relevo acl enable")
+    shell(lab, "nodo1", """token=$(relevo token create roles --role admin 2>/dev/null)
+        curl -skf -H "Authorization: Bearer $token" -H "Content-Type: application/json" \\
+          -d '{"user": "operator1", "role": "admin"}' https://127.0.0.1:2224/relevo/v1/roles""")
+    expect_failure(lab, f"setpriv --reuid operator1 --regid haclient --init-groups {ADD_NGINX}", "ACL")
+    shell(lab, "nodo1", ADD_NGINX)
+    wait_page(lab, "nodo1")
+
+
+def failover(lab: Lab) -> None:
+    quick_start(lab)
+    original = configuration(lab)
+    for node in lab.nodes():
+        shell(lab, node, "touch /var/www/html/health; ip address add fd00:31::1" + node[-1] + "/64 dev eth0 nodad")
+        write_file(lab, node, "/etc/systemd/system/worker@.service", WORKER_UNIT)
+    shell(lab, "nodo1", f"{ADD_NGINX} --http /health --gateway 172.31.0.1")
+    shell(lab, "nodo1", f"relevo service add worker@a --vip {VIP} --tcp 80; rm /var/www/html/health")
+    wait_page(lab, "nodo2")
+    wait_idle(lab, "nodo1")
+    expect([(one["state"], one["node"]) for one in services(lab)] == [("running", "nodo2.example.com")] * 2,
+           "a failing health check moves both services of the address")
+    expect("404" in shell(lab, "nodo1", "relevo status"), "the status shows why the check failed")
+    shell(lab, "nodo1", "touch /var/www/html/health; relevo resource cleanup")
+    wait_idle(lab, "nodo1")
+    expect(lab.owners() == ["nodo2"], "the service does not fail back")
+    shell(lab, "nodo2", "ip route add unreachable 172.31.0.1")
+    wait_page(lab, "nodo1")
+    wait_idle(lab, "nodo1")
+
+    shell(lab, "nodo1", "relevo service remove nginx")
+    expect(is_active(lab, "nodo1", "worker@a"), "the other service keeps running")
+    shell(lab, "nodo1", "relevo service remove worker@a")
+    expect(configuration(lab) == original, "removing both services restores the configuration")
+    expect("fd00:31::100" in shell(lab, "nodo1", "relevo service add nginx --vip fd00:31::100/64 --http /"), "IPv6 works")
+    shell(lab, "nodo1", "relevo service remove nginx")
+    expect(configuration(lab) == original, "remove deletes an address that add has created")
+
+
+def haproxy(lab: Lab) -> None:
+    need_program("haproxy", "haproxy")
+    quick_start(lab, "haproxy")
+    enable_fencing(lab)
+    original, first_start = configuration(lab), address_start(lab)
+    add = f"relevo service add haproxy --vip {VIP} --everywhere --http /"
+    for node in lab.nodes():
+        write_file(lab, node, "/etc/haproxy/haproxy.cfg", HAPROXY_CONF.replace("NODE", node))
+    expect_failure(lab, add, "net.ipv4.ip_nonlocal_bind", unit="haproxy")
+    for node in lab.nodes():
+        # The setting belongs to the network namespace of the lab host, where /proc/sys is read-only by default.
+        shell(lab, node, "mount --bind /proc/sys/net /proc/sys/net; mount -o remount,bind,rw /proc/sys/net;"
+                         "echo 1 > /proc/sys/net/ipv4/ip_nonlocal_bind")
+    shell(lab, "nodo1", add)
+    wait_page(lab, "nodo1")
+    expect(unit_states(lab, "haproxy") == [("disabled", True)] * 2 and fail_counts(lab) == 0, "HAProxy runs on both nodes")
+    expect_silent_doctor(lab)
+    shell(lab, "nodo1", "relevo service remove haproxy")
+    expect(configuration(lab) == original and unit_states(lab, "haproxy") == [("disabled", False)] * 2, "remove stops all copies")
+    shell(lab, "nodo1", add)
+    expect(address_start(lab) == first_start, "the address has never been restarted")
+
+    standby = unit_property(lab, "nodo2", "haproxy", "MainPID")
+    shell(lab, "nodo1", "systemctl kill -s KILL haproxy")
+    wait_page(lab, "nodo2")
+    expect(unit_property(lab, "nodo2", "haproxy", "MainPID") == standby, "a crash moves only the address")
+    wait_until("the failed copy restarts", lambda: services(lab)[0]["state"] == "running", 90, 1)
+    wait_idle(lab, "nodo1")
+    expect(lab.owners() == ["nodo2"], "the address does not fail back")
+    lab.lab("power-off", "nodo2")
+    wait_page(lab, "nodo1")
+
+
+def disk(lab: Lab) -> None:
+    quick_start(lab)
+    add = f"{ADD_NGINX} --device /dev/lab-disk1 --directory /var/www/html --fstype ext4 --tcp 80"
+    expect_failure(lab, add, "relevo fencing setup")
+    enable_fencing(lab)
+    expect_failure(lab, add, "blkid")
+    shell(lab, "nodo1", "mkdir /tmp/site; echo shared > /tmp/site/index.html; mkfs.ext4 -q -L site -d /tmp/site /dev/lab-disk1")
+    shell(lab, "nodo2", "mkdir /tmp/other; mount /dev/lab-disk1 /tmp/other")
+    expect_failure(lab, add, "nodo2.example.com: /dev/lab-disk1 is mounted")
+    shell(lab, "nodo2", "umount /tmp/other; echo 'LABEL=site /mnt ext4 defaults' >> /etc/fstab")
+    expect_failure(lab, add, "nodo2.example.com: ", "/etc/fstab")
+    shell(lab, "nodo2", "sed -i /LABEL=site/d /etc/fstab")
+    shell(lab, "nodo1", add)
+    wait_page(lab, "shared")
+    shell(lab, "nodo2", add)
+    expect_silent_doctor(lab)
+    shell(lab, "nodo1", "echo written > /var/www/html/index.html; sync /var/www/html/index.html")
+    lab.lab("power-off", "nodo1")
+    wait_page(lab, "written")
+    shell(lab, "nodo2", "relevo service remove nginx")
+    expect(not shell(lab, "nodo2", "findmnt /var/www/html", check=False), "remove unmounts the file system")
+
+
+def test() -> None:
+    scenario = {one.__name__: one for one in (nginx, refusals, failover, haproxy, disk)}[sys.argv[1]]
+    for program, package in (("nginx", "nginx-light"), ("curl", "curl"), ("/lib/systemd/systemd", "systemd")):
+        need_program(program, package)
+    if scenario is disk:
+        need_program("/usr/lib/ocf/resource.d/heartbeat/Filesystem", "resource-agents")
+        need_disks()
+    with Lab(nodes=2, bare=True, systemd=True, disks=int(scenario is disk)) as lab:
+        scenario(lab)
+
+
+if __name__ == "__main__":
+    main(test)
