@@ -317,7 +317,7 @@ class Addition final : public Procedure {
   /// A failure on one node counts even if the service then runs on another one, because it could not fail back.
   /// An existing service may have had failures long ago, so only its present state counts.
   [[nodiscard]] UserMessage failure_of(const cib::Document& document, LocalTime now, const Service& service) const {
-    const auto failure = exists_ ? UserMessage() : first_failure(document, now, service);
+    auto failure = exists_ ? UserMessage() : first_failure(document, now, service);
     if (failure.empty() || !procedure::failed_action(document, service.check_id, "start").empty()) return failure;
     return join_messages({failure, nonlocal_bind_advice(wanted_, checked_)}, "\n");
   }
@@ -361,6 +361,7 @@ class Addition final : public Procedure {
              });
     };
     std::vector<std::string> ports;
+    ports.reserve(active.open_ports.size());
     for (const auto port : active.open_ports) ports.push_back(std::to_string(port));
     if (ports.empty() && wanted_.check && wanted_.check->address == wanted_.address)
       ports = {std::to_string(wanted_.check->port)};

@@ -177,8 +177,18 @@ def failover(lab: Lab) -> None:
     wait_page(lab, "nodo1")
     wait_idle(lab, "nodo1")
 
+    # A failure of the checks on all nodes must not stop the unit.
+    shell(lab, "nodo1", "ip route add unreachable 172.31.0.1")
+    for node in lab.nodes():
+        shell(lab, node, "rm /var/www/html/health")
+    wait_until("the check has failed on both nodes",
+               lambda: shell(lab, "nodo1", "cibadmin -Q -o status").count('name="fail-count-nginx-check') == 2, 120, 1)
+    wait_idle(lab, "nodo1")
+    holder = lab.wait_one_owner()
+    expect(services(lab)[0]["state"] == "degraded" and is_active(lab, holder, "nginx"), "nginx keeps running")
+
     shell(lab, "nodo1", "relevo service remove nginx")
-    expect(is_active(lab, "nodo1", "worker@a"), "the other service keeps running")
+    expect(services(lab)[0]["state"] == "running", "the other service keeps running")
     shell(lab, "nodo1", "relevo service remove worker@a")
     expect(configuration(lab) == original, "removing both services restores the configuration")
     expect("fd00:31::100" in shell(lab, "nodo1", "relevo service add nginx --vip fd00:31::100/64 --http /"), "IPv6 works")
