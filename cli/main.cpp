@@ -22,6 +22,7 @@
 #include "cli/commands/quorum/quorum.hpp"
 #include "cli/commands/report/report.hpp"
 #include "cli/commands/secret/secret.hpp"
+#include "cli/commands/service/service.hpp"
 #include "cli/commands/vip/vip.hpp"
 #include "cli/compat/corosync/programs.hpp"
 #include "cli/compat/corosync/quorumtool.hpp"
@@ -175,6 +176,7 @@ std::vector<CommandGroup> command_groups() {
       {"Common tasks",
        {pcs_command("status", "Show the status of the cluster, its nodes and its resources"),
         {"vip", "Create and manage virtual IPs", run_vip},
+        {"service", "Make systemd services highly available behind virtual IPs", service_command::run},
         pcs_command("resource", "Create, move, clean up and delete resources"),
         pcs_command("node", "Put nodes in standby or maintenance mode, and set node attributes"),
         {"cluster", "Create, start, stop and administer the cluster",
@@ -230,6 +232,7 @@ CommandTable verbs() {
   for (const auto& name : pcs::verbs()) table.push_back(pcs_command(name, ""));
   table.push_back({"complete", "", complete});
   table.push_back({"doctor-node", "", doctor::run_on_node});
+  table.push_back({"service-node", "", service_command::run_on_node});
   table.push_back({"report-node", "", report_command::run_on_node});
   for (const auto& name : field_names())
     table.push_back({name, "", [name](const Args& args) { return run_as(name, args); }});

@@ -41,7 +41,8 @@ SERVICES = [*COMMON, *SCHEDULER, "resmgr/secrets/store", "membership/client", GR
 SHARED = [*SERVICES, "cli/cluster_report",
           "cli/doctor", "cli/support", "cli/terminal", "cli/supervisor", "cli/session", "cli/hostd/protocol",
           "cli/hostd/schema", "cli/hostd/settings", "cli/hostd/client", "cli/cluster_admin", "cli/reports", "cli/cib_admin",
-          "cli/node_admin", "cli/resource_admin", "cli/simulation", "cli/sbd_admin", "cli/fencing_plan"]
+          "cli/node_admin", "cli/resource_admin", "cli/simulation", "cli/sbd_admin", "cli/fencing_plan",
+          "cli/service"]
 LEVEL = "membership/stack/level.hpp"  # a cluster setup checks that the releases of its hosts are compatible
 AGENT = [*COMMON, "resmgr/model", "agents/lib"]
 
@@ -167,6 +168,7 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "cli/commands/quorum": SHARED,
     "cli/commands/report": SHARED,
     "cli/commands/secret": SHARED,
+    "cli/commands/service": SHARED,
     "cli/commands/vip": SHARED,
     "cli/compat/corosync": [*SHARED, "cli/compat/tool"],
     "cli/compat/crmsh/language": [*MODEL, "resmgr/edit"],
@@ -195,6 +197,7 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "agents/ocf/resource.d/heartbeat/Dummy": AGENT,
     "agents/ocf/resource.d/heartbeat/IPaddr2": AGENT,
     "agents/ocf/resource.d/pacemaker/Dummy": AGENT,
+    "agents/ocf/resource.d/relevo/healthcheck": AGENT,
     "agents/ocf/resource.d/relevo/tracker": [*AGENT, "agents/tracker"],
 }
 # cli/main.cpp selects the front end.
