@@ -17,10 +17,12 @@ struct Move {
   bool away = false;                                ///< true: away from `node`; false: to `node`
   std::vector<cib::Operation> add_constraint{};     ///< creates the location constraint
   std::vector<cib::Operation> remove_constraint{};  ///< removes the constraint; empty if it is kept
+  bool promoted = false;                            ///< move only the promoted role
+  std::string lifetime{};                           ///< the lifetime of the constraint, as the user typed it
 };
 
 /// Simulates the move. Fails if the resource would not move, or would not stay after the constraint is removed.
-/// The error gives the reason and states that nothing was changed.
+/// The error names the obstacles and the commands that remove them, and states that nothing was changed.
 Status check_move(const cib::Document& document, const Move& move);
 
 /// Returns the resources outside `named` whose planned node or action the operations would change.

@@ -92,8 +92,8 @@ Status settle_node(const Session& session, edit::MoveRequest& placing) {
 }
 
 /// Refuses a move that the forecast shows to be impossible, or with --strict one that affects other resources.
-Status check_forecast(const Session& session, const Arguments& arguments, const session::Move& move, bool promoted) {
-  if (!promoted && session.live())
+Status check_forecast(const Session& session, const Arguments& arguments, const session::Move& move) {
+  if (session.live())
     if (auto ok = session::check_move(session.document(), move); !ok) return ok;
   if (!arguments.has("--strict")) return {};
   const auto others = session::others_affected(session.document(), move.add_constraint, {move.resource}, false);
@@ -109,8 +109,8 @@ Status move_with_temporary_constraint(Session& session, const Arguments& argumen
   auto steps = procedure::move(target);
   const auto edits = steps.planned_edits(session.document(), io::local_now());
   if (!edits) return pass(edits.error());
-  const session::Move move{id, target.node, target.away, edits->temporary, edits->final};
-  if (auto ok = check_forecast(session, arguments, move, target.promoted); !ok) return ok;
+  const session::Move move{id, target.node, target.away, edits->temporary, edits->final, target.promoted};
+  if (auto ok = check_forecast(session, arguments, move); !ok) return ok;
   if (arguments.plan) return session.commit(edits->temporary, arguments);
   const auto print_line = [](const UserMessage& line) { resource_admin::print_progress(line.text() + "\n"); };
   const auto before_step = [&](const Step& step) {
@@ -157,8 +157,11 @@ Status resource_move(Arguments arguments, bool keep_constraint) {
   const auto verb = [&](const edit::EditContext& context) {
     return away ? edit::ban(context, *placing) : edit::prefer(context, *placing);
   };
-  const session::Move move{placing->resource, placing->node, away, verb({session->document()}).operations};
-  if (auto ok = check_forecast(*session, arguments, move, placing->promoted); !ok) return ok;
+  session::Move move{placing->resource, placing->node, away, verb({session->document()}).operations};
+  move.promoted = placing->promoted;
+  for (const auto& word : arguments.words)
+    if (word.starts_with("lifetime=")) move.lifetime = word.substr(word.find('=') + 1);
+  if (auto ok = check_forecast(*session, arguments, move); !ok) return ok;
   if (!placing->until.empty()) fmt::print(stderr, "{}\n", msg::pcs::move_expires(placing->until));
   return cib_admin::run_edit(*session, arguments, verb);
 }

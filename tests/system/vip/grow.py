@@ -115,8 +115,8 @@ def check_move_of_colocated_resource(lab: Lab) -> None:
     expect(lab.owners(NEEDS_QUORUM) == [target], "a move takes the address along")
     shell(lab, "nodo1", f"pcs constraint location add stay {address} {target}.example.com 10000")
     refused = shell(lab, "nodo1", f"pcs resource move web {source}", check=False)
-    expect(refused.returncode == 1 and f"Move '{address}' instead" in refused.stderr,
-           f"a refused move names the resource to move instead: {refused.stderr}")
+    expect(refused.returncode == 1 and f"'stay' makes '{address}' prefer" in refused.stderr,
+           f"a refused move names the constraint of the colocated address: {refused.stderr}")
     shell(lab, "nodo1", "pcs resource delete web; pcs constraint remove stay")
 
 
