@@ -103,9 +103,9 @@ std::optional<int> parse_for_this_node(const Args& args, NodeRequest& request) {
 /// Parses the form of a command that has node names or --all. Returns an exit code if the command must not run.
 std::optional<int> parse_for_named_nodes(const Args& args, NodeRequest& request) {
   const auto* name = action_text(request.action).name;
-  Options options(fmt::format("pcs cluster {} [--all | <node>...]", name),
-                  fmt::format("Run 'cluster {0}' on the named nodes, or on all nodes.\n\n"
-                              "Examples:\n  pcs cluster {0} --all",
+  Options options(fmt::format("relevo cluster {} [--all | <node>...]", name),
+                  fmt::format("Run 'relevo cluster {0}' on the named nodes, or on all nodes.\n\n"
+                              "Examples:\n  relevo cluster {0} --all",
                               name));
   bool wait = false;
   options.flag("--all", "Run the command on all nodes of the cluster", request.all);

@@ -160,7 +160,7 @@ int exec_main(const std::vector<std::string>& args) {
   auto options = lab_options({"relevo lab exec NODE -- CMD [ARG...]",
                               "Run a command on a lab host, and exit with the status of that command.\n\n"
                               "Example:\n"
-                              "  relevo lab exec nodo1 -- crm_mon -1"},
+                              "  relevo lab exec nodo1 -- relevo status"},
                              name);
   // Both `exec NODE -- CMD` and `exec NODE CMD`: what follows the host's name is never taken for our own options,
   // except --name before the two dashes.

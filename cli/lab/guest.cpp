@@ -106,6 +106,9 @@ void start_services(const Lab& lab, const Host& host) {
     ::prctl(PR_SET_NAME, "relevo-dns");
     ::_exit(serve_dns(lab));
   }
+  // The lab starts the cluster after a power-on and waits for it, so relevo-hostd must not start it too.
+  if (const io::Root root; host.role == Host::Role::node && !lab.bare && io::make_directories(root.run_dir(), 0755))
+    static_cast<void>(io::write_file_durably(root.run_dir() + "/booted", "", 0644));
   const auto administration = io::installation().daemons + "/relevo-hostd";
   if (host.role == Host::Role::node && io::file_exists(administration) && ::fork() == 0) keep_running(administration);
 }

@@ -93,6 +93,10 @@ Status start_cluster(const Lab& lab, const std::function<void(const std::string&
       return fail(ErrorKind::timeout, msg::lab::cluster_not_formed(node.name, lab.nodes, lab.name));
   if (interrupted()) return fail(msg::lab::interrupted());
   tell(fmt::format("All {} nodes have joined, and the cluster has quorum", nodes.size()));
+  // The lab starts the cluster at each power-on. Without this setting, `relevo doctor` would report that it does not.
+  if (!lab.systemd)
+    for (const auto& node : nodes)
+      if (const auto enabled = relevo_on(lab, node, {"cluster", "enable"}); !enabled) return pass(enabled.error());
   auto set = relevo_on(lab, nodes[0], {"property", "set", "stonith-enabled=false"});
   if (!set) return pass(set.error());
   // As pcs sets it in a new cluster: a host that comes back does not take from the others what runs well there.

@@ -113,7 +113,7 @@ int up_main(const std::vector<std::string>& args) {
   if (interrupted() && !up) return print_error(Error(msg::lab::creation_interrupted()));
   if (!up) return print_error(up.error());
   say("Lab '{}' is up. Try: relevo lab exec{} nodo1 -- {}", lab.name, lab.name == "lab" ? "" : " --name " + lab.name,
-      lab.bare ? "ip address" : "crm_mon -1");
+      lab.bare ? "ip address" : "relevo status");
   return exit_ok;
 }
 

@@ -2,11 +2,13 @@
 #include "cli/resource_admin/target.hpp"
 
 #include "cli/resource_admin/lookup.hpp"
+#include "cli/session/resource_operand.hpp"
 #include "cli/support/pacemaker_exit.hpp"
 #include "cli/support/tool_output.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
 #include "resmgr/edit/lookup.hpp"
+#include "resmgr/edit/resource_address.hpp"
 
 namespace relevo::cli::resource_admin {
 namespace {
@@ -19,6 +21,11 @@ bool is_instance_name(const session::Session& session, const std::string& name) 
 
 }  // namespace
 
+Target target_named(std::string resource, const std::string& root) {
+  std::ignore = session::resolve_resource_operand({session::selected_file(), root}, resource);
+  return {std::move(resource), root};
+}
+
 tl::expected<session::Session, int> open_cib(const Target& target, Needs needs) {
   const auto& id = target.resource;
   if (needs == Needs::resource && id.empty()) {
@@ -28,6 +35,8 @@ tl::expected<session::Session, int> open_cib(const Target& target, Needs needs) 
   auto session = session::Session::open_for_tool(target.root);
   if (!session) return tl::unexpected(pacemaker::report("crm_resource", session.error()));
   const auto& document = session->document();
+  if (const auto resolved = edit::resolve_resource(document, id); !resolved)
+    return tl::unexpected(pacemaker::report("crm_resource", resolved.error()));
   const bool known = id.empty() || edit::find_resource(document, id) ||
                      (needs == Needs::optional_history && edit::has_history(document, id)) ||
                      (needs != Needs::optional_history && is_instance_name(*session, id));

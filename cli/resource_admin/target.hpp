@@ -17,6 +17,10 @@ struct Target {
   std::string root{};  ///< the value of --root
 };
 
+/// Returns the target for the value of --resource, which can be the address of a resource.
+/// open_cib() reports an ambiguous address.
+[[nodiscard]] Target target_named(std::string resource, const std::string& root);
+
 /// What a command requires of Target::resource.
 enum class Needs : std::uint8_t {
   nothing,

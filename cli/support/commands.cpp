@@ -6,6 +6,7 @@
 #include "cli/support/completion.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/output.hpp"
+#include "cli/support/typed_name.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/cli.hpp"
 
@@ -79,9 +80,10 @@ int run_command(const std::string& program, const CommandTable& table, const std
       return command.run({args.begin() + static_cast<std::ptrdiff_t>(matched), args.end()});
   const auto known = listed_commands(table);
   const auto near = did_you_mean(args[0], known);
+  const auto typed = with_typed_names(program);
   return print_usage_error(
-      msg::cli::unknown_command(args[0], program),
-      near ? msg::cli::command_suggestion(program, *near) : msg::cli::command_list_hint(program, join(known, ", ")));
+      msg::cli::unknown_command(args[0], typed),
+      near ? msg::cli::command_suggestion(typed, *near) : msg::cli::command_list_hint(typed, join(known, ", ")));
 }
 
 }  // namespace relevo::cli

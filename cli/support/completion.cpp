@@ -9,6 +9,7 @@
 
 #include "cli/support/output.hpp"
 #include "cli/support/self.hpp"
+#include "cli/support/typed_name.hpp"
 #include "common/base/text.hpp"
 #include "common/io/child.hpp"
 
@@ -35,7 +36,7 @@ std::vector<std::string> listed_names(const std::vector<std::string>& command) {
 
 void print_help(std::string_view text, const args::Table& table) {
   if (list_for_completion(args::completions(table, ""))) return;
-  fmt::print("{}", text);
+  fmt::print("{}", with_typed_names(text));
   std::fflush(stdout);
 }
 

@@ -4,6 +4,7 @@
 #include "cli/support/completion.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/output.hpp"
+#include "cli/support/typed_name.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/cli.hpp"
 #include "common/message/codes/general.hpp"
@@ -14,6 +15,7 @@ namespace relevo::cli {
 void warn_no_effect(const std::string& option) { print_warning(msg::pcs_options::no_effect(option)); }
 
 Options::Options(std::string usage, std::string about) : usage_(std::move(usage)), about_(std::move(about)) {
+  usage_ = with_typed_names(usage_);
   flag("--help,-h", "Show this help and exit", help_wanted_);
 }
 

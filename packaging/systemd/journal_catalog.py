@@ -14,7 +14,7 @@ EXPLANATIONS = {
         "The @RELEVO_ACTION@ operation of @RELEVO_RESOURCE@ succeeded on @RELEVO_NODE@.\nIt took @RELEVO_DURATION_MS@ ms.",
     "operation_failed":
         "The @RELEVO_ACTION@ operation of @RELEVO_RESOURCE@ failed on @RELEVO_NODE@.\n"
-        "Correct the cause, then run 'pcs resource cleanup @RELEVO_RESOURCE@'.",
+        "Correct the cause, then run 'relevo resource cleanup @RELEVO_RESOURCE@'.",
     "operation_refused|active_on_absent_node|stop_retried|resource_left_active":
         "The cluster cannot prove that @RELEVO_RESOURCE@ is stopped.\nRun 'relevo explain @RELEVO_RESOURCE@'.",
     "link_failures_cleared": "A network link has returned, so its virtual IPs can run on this node again.",
@@ -23,11 +23,11 @@ EXPLANATIONS = {
     "plan_": "The DC has planned an action for @RELEVO_RESOURCE@.\nRun 'relevo explain @RELEVO_RESOURCE@' to see why.",
     "node_(lost|left_ring|unresponsive)|resource_manager_":
         "Node @RELEVO_NODE@ or its resource manager has stopped responding.\nRun 'relevo status', and check that node and its links.",
-    "node_fenced|fence_confirmed": "A fencing action for @RELEVO_NODE@ has succeeded.\nRun 'pcs stonith history' for details.",
+    "node_fenced|fence_confirmed": "A fencing action for @RELEVO_NODE@ has succeeded.\nRun 'relevo stonith history' for details.",
     "node_": "The membership of @RELEVO_NODE@ has changed. This is not a fault.",
     "fence_(failed|refused)":
         "Node @RELEVO_NODE@ was not fenced, which can block the recovery of its resources.\nRun 'relevo doctor' to test the fence devices.",
-    "fence_": "A request to fence @RELEVO_NODE@ has begun or was cancelled.\nRun 'pcs stonith history' for details.",
+    "fence_": "A request to fence @RELEVO_NODE@ has begun or was cancelled.\nRun 'relevo stonith history' for details.",
     "quorum_": "The quorum of this partition has changed.\nRun 'relevo quorum status' to see the votes.",
     "membership_daemon_lost|process_paused|excluded|fenced_but_running":
         "This node has lost contact with the cluster.\nRun 'relevo status' on another node to see where the resources run.",

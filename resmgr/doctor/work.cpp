@@ -116,10 +116,6 @@ std::map<std::string, std::string> validation_parameters(const ResourceCheck& ch
   auto parameters = check.parameters;
   // With a lower level, an agent checks only its parameters and not the host. Source: OCF resource agent API 1.1.
   parameters["OCF_CHECK_LEVEL"] = "10";
-  // Unless nginx has a status page, its agent derives a URL without a path, and then rejects that URL.
-  // Only a monitor of depth 10 uses the URL.
-  if (check.provider == "heartbeat" && check.type == "nginx" && check.parameter("status10url").empty())
-    parameters["status10url"] = "http://localhost/";
   return parameters;
 }
 

@@ -89,8 +89,11 @@ class ExplanationBuilder {
     result.decision_details = result.decided_by;
     if (assignment.outcome != Outcome::best || result.nodes.empty() || !result.nodes.front().chosen) return;
     const auto& chosen = result.nodes.front();
+    const bool is_only_node = assignment.decided_by == Decision::only_node || assignment.decided_by == Decision::none;
+    if (const auto colocation = deciding_colocation(result.nodes); is_only_node && !colocation.empty())
+      result.decided_by = colocation;
     result.decision_details = msg::explain::chosen_node(chosen.node, result.decided_by);
-    if (assignment.decided_by == Decision::only_node || assignment.decided_by == Decision::none) return;
+    if (is_only_node) return;
     const auto next = std::find_if(result.nodes.begin() + 1, result.nodes.end(),
                                    [](const auto& one) { return one.unusable.empty() && one.score.value >= 0; });
     // An enclosing clone or group may have chosen the node by other scores. Show them only if they fit the reason.
@@ -100,6 +103,20 @@ class ExplanationBuilder {
     if (scores_agree)
       result.decision_details = msg::explain::chosen_node_with_scores(
           chosen.node, result.decided_by, to_string(chosen.score), next->node, to_string(next->score));
+  }
+
+  /// Returns a colocation that is all that excludes one of the other nodes, or an empty message. Such a node can run
+  /// the resource as soon as the primary of the colocation moves there.
+  [[nodiscard]] static UserMessage deciding_colocation(const std::vector<NodeExplanation>& nodes) {
+    const auto is_other_ban = [](const Reason& reason) {
+      return reason.score.is_minus_infinity() && reason.cause != cause_name(ScoreCause::primary);
+    };
+    // The reasons are sorted by score, so a ban comes first.
+    for (const auto& one : nodes)
+      if (!one.chosen && one.unusable.empty() && !one.reasons.empty() &&
+          one.reasons.front().score.is_minus_infinity() && std::ranges::none_of(one.reasons, is_other_ban))
+        return one.reasons.front().message;
+    return {};
   }
 
   [[nodiscard]] static UserMessage criterion(Decision decision) {

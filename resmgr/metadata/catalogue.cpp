@@ -254,6 +254,11 @@ Result<RunResult> run(const Run& run) {
                             {"HA_RSCTMP", state_directory},
                             {"OCF_RESKEY_CRM_meta_timeout", std::to_string(to_ms(run.timeout))}});
   auto parameters = run.parameters;
+  // Unless nginx has a status page, its agent derives a URL without a path. It rejects that URL before it tests the
+  // configuration. Only a monitor of depth 10 uses the URL.
+  if (run.action == "validate-all" && run.agent.provider == "heartbeat" && run.agent.type == "nginx" &&
+      parameters["status10url"].empty())
+    parameters["status10url"] = "http://localhost/";
   const auto decrypted = secrets::substitute_from_files(io::find_root(run.root), run.resource, parameters);
   if (!decrypted.status && run.action != "stop") return pass(decrypted.status.error());
   for (const auto& [name, value] : parameters)

@@ -19,7 +19,7 @@ constexpr const char* crashdump_parameter = R"(
 
 std::string built_in_fence_metadata(std::string_view type) {
   return fmt::format(R"(<resource-agent name="{0}" shortdesc="{1}">
-  <longdesc>{1}. Run 'pcs stonith sbd enable' before you use this agent.</longdesc>
+  <longdesc>{1}. Run 'relevo stonith sbd enable' before you use this agent.</longdesc>
   <parameters>{2}</parameters>
   <actions>
     <action name="off"/>

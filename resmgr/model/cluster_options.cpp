@@ -159,7 +159,7 @@ const std::vector<ClusterOption>& cluster_options() {
        "How long a node waits for its resources to stop before it leaves the cluster anyway."},
       {"shutdown-lock", boolean, "false", "",
        "If true, the resources of a cleanly stopped node stay stopped until that node returns. Clones and fence "
-       "devices are not locked. 'pcs resource refresh RESOURCE node=NODE' removes a lock."},
+       "devices are not locked. 'relevo resource refresh RESOURCE node=NODE' removes a lock."},
       {"shutdown-lock-limit", duration, "0", "", "The maximum duration of a shutdown lock. 0 means no limit."},
       {"start-failure-is-fatal", boolean, "true", "",
        "If true, one failed start bans the resource from that node until you clear the failure."},

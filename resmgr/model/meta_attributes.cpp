@@ -76,7 +76,7 @@ const std::vector<ClusterOption>& meta_attributes() {
        "What the resource requires before it can start. The default depends on the fencing configuration. If the "
        "value is 'nothing', the resource can start and keep running even if the cluster has no quorum."},
       {"resource-stickiness", score, "", "",
-       "How strongly the resource prefers to stay on its current node. 'pcs cluster setup' sets a default of 1."},
+       "How strongly the resource prefers to stay on its current node. 'relevo cluster setup' sets a default of 1."},
       {"target-role", choice, "Started", "Started|Stopped|Promoted|Unpromoted|Master|Slave",
        "The state in which the cluster tries to keep the resource."},
   };

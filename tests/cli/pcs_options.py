@@ -25,7 +25,8 @@ def pcs(*words: str) -> subprocess.CompletedProcess[str]:
 
 def usage_lines() -> list[str]:
     families = re.findall(r"^  ([a-z]+)  ", pcs("--help").stdout, re.MULTILINE)
-    return [line for family in families for line in pcs("help", family).stdout.splitlines() if line.startswith(family)]
+    return [line.removeprefix("pcs ") for family in families for line in pcs("help", family).stdout.splitlines()
+            if line.startswith(f"pcs {family}")]
 
 
 def options_in(usage: str) -> dict[str, str]:

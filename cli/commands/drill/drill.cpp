@@ -20,9 +20,8 @@
 #include "common/io/local_time.hpp"
 #include "common/log/structured/journal_sender.hpp"
 #include "common/message/codes/drill.hpp"
-#include "common/message/codes/edit.hpp"
-#include "common/message/codes/general.hpp"
 #include "resmgr/edit/lookup.hpp"
+#include "resmgr/edit/resource_address.hpp"
 #include "resmgr/events/log/file/file.hpp"
 #include "resmgr/events/log/journal_fields.hpp"
 #include "resmgr/model/digest.hpp"
@@ -50,15 +49,6 @@ Status check_with_doctor(const Request& request) {
   const auto failed = doctor::failed_checks(io::find_root(request.root));
   if (!failed) return pass(failed.error());
   return failed->empty() ? Status{} : fail(msg::drill::doctor_failed(join(*failed, ", ")));
-}
-
-/// Returns the ID of the resource whose parameter `ip` or `ipv6addr` is that address, or an empty string.
-std::string resource_with_address(const cib::Document& document, const std::string& address) {
-  const auto pair = document.section("resources").find_node([&](const pugi::xml_node& one) {
-    const std::string_view name = one.attribute("name").value();
-    return (name == "ip" || name == "ipv6addr") && address == one.attribute("value").value();
-  });
-  return pair.parent().parent().attribute("id").value();
 }
 
 void print_plan(const Request& request, const Plan& plan) {
@@ -161,9 +151,9 @@ int plan_and_perform(Request request, bool only_plan, bool skip_question) {
   if (!session) return print_error(session.error(), start_hint(session.error()));
   if (const auto node = edit::find_node(session->document(), request.to); node && !request.to.empty())
     request.to = node->attribute("uname").value();
-  if (const auto id = resource_with_address(session->document(), request.resource);
-      !id.empty() && !edit::find_resource(session->document(), request.resource))
-    return refuse(msg::edit::resource_missing(request.resource, msg::general::did_you_mean(id)));
+  const auto resource = edit::resolve_resource(session->document(), request.resource);
+  if (!resource) return refuse(resource.error().reason);
+  request.resource = *resource;
   const auto plan = make_plan(session->document(), session->snapshot(), request,
                               unique_id(session->snapshot().local_node), session->conditions());
   if (!plan) return refuse(plan.error().reason);

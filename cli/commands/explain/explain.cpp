@@ -8,6 +8,7 @@
 #include "cli/support/output.hpp"
 #include "common/message/codes/command.hpp"
 #include "common/message/codes/explain.hpp"
+#include "resmgr/edit/resource_address.hpp"
 #include "resmgr/explain/action.hpp"
 #include "resmgr/explain/explain.hpp"
 
@@ -147,7 +148,9 @@ int explain(const std::vector<std::string>& args) {
     if (!known) return print_error({msg::explain::node_not_found(node), ErrorKind::not_found});
     node = scheduler_run->cluster.nodes[*known].name;
   }
-  auto explanation = relevo::explain::explain(*scheduler_run, words.front());
+  const auto resource = edit::resolve_resource(read->document, words.front());
+  if (!resource) return print_error(resource.error());
+  auto explanation = relevo::explain::explain(*scheduler_run, *resource);
   if (!explanation) return print_error(explanation.error());
   add_remedies(*scheduler_run, *explanation, node);
   return print(*explanation, input.json, node);

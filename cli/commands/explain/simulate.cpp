@@ -1,5 +1,9 @@
 // `relevo simulate`: applies simulated events to a copy of the CIB, and prints the resulting placement and actions.
+#include <sys/ioctl.h>
+#include <unistd.h>
+
 #include <algorithm>
+#include <cstdlib>
 #include <iterator>
 #include <utility>
 
@@ -12,6 +16,7 @@
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
+#include "resmgr/edit/resource_address.hpp"
 #include "resmgr/forecast/forecast.hpp"
 #include "resmgr/forecast/simulated_event.hpp"
 #include "resmgr/model/cluster_options.hpp"
@@ -41,12 +46,32 @@ std::vector<Comparison> compare(const std::vector<Position>& before, const std::
   return all;
 }
 
+/// Returns the width from COLUMNS or of the terminal. The output for a script has no limit.
+std::size_t output_width() {
+  const char* const columns = std::getenv("COLUMNS");
+  if (const auto width = parse_uint(columns == nullptr ? "" : columns)) return *width;
+  winsize size{};
+  return ::ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0 ? size.ws_col : SIZE_MAX;
+}
+
+/// Returns the contents of table() as a list, for a terminal in which the rows of the table would wrap.
+std::string narrow_list(const std::vector<Comparison>& rows) {
+  std::string text;
+  for (const auto& row : rows)
+    text += row.changes() ? fmt::format("* {}\n    before: {}\n    after:  {}\n", row.resource, row.before, row.after)
+                          : fmt::format("  {}\n    stays:  {}\n", row.resource, row.before);
+  return text;
+}
+
 std::string table(const std::vector<Comparison>& rows) {
-  std::size_t name = 8, before = 6;
+  std::size_t name = 8, before = 6, after = 5;
   for (const auto& row : rows) {
     name = std::max(name, row.resource.size());
     before = std::max(before, row.before.size());
+    after = std::max(after, row.after.size());
   }
+  constexpr std::size_t gaps = 6;
+  if (name + before + after + gaps > output_width()) return narrow_list(rows);
   auto text = fmt::format("  {:<{}}  {:<{}}  after\n", "resource", name, "before", before);
   for (const auto& row : rows)
     fmt::format_to(std::back_inserter(text), "{} {:<{}}  {:<{}}  {}\n", row.changes() ? '*' : ' ', row.resource, name,
@@ -111,6 +136,17 @@ Status check_property(forecast::EventKind kind, const std::string& subject) {
   return model::check_option(subject.substr(0, equals), subject.substr(equals + 1));
 }
 
+/// Replaces an address at the start of an event's argument with the ID of its resource.
+Result<std::string> with_resource_id(const cib::Document& document, const forecast::EventOption& option,
+                                     const std::string& subject) {
+  if (!option.subject.starts_with("RESOURCE")) return subject;
+  auto end = std::min(subject.find_first_of("@="), subject.size());
+  // In RESOURCE:NAME=VALUE, an IPv6 address has colons too.
+  if (option.kind == forecast::EventKind::meta) end = std::min(subject.rfind(':', end), end);
+  const auto id = edit::resolve_resource(document, subject.substr(0, end));
+  return id ? Result<std::string>(*id + subject.substr(end)) : id;
+}
+
 void print(const std::vector<std::string>& descriptions, const std::vector<Comparison>& rows,
            const forecast::Forecast& simulation) {
   auto text =
@@ -156,7 +192,9 @@ int simulate(const std::vector<std::string>& args) {
   for (std::size_t i = 0; i < kinds.size(); ++i)
     for (const auto& subject : event_arguments[i]) {
       if (const auto valid = check_property(kinds[i].kind, subject); !valid) return print_error(valid.error());
-      events.push_back({kinds[i].kind, subject});
+      const auto resolved = with_resource_id(read->document, kinds[i], subject);
+      if (!resolved) return print_error(resolved.error());
+      events.push_back({kinds[i].kind, *resolved});
     }
   const auto simulation = forecast::predict(read->document, read->conditions, events);
   if (!simulation) return print_error(simulation.error());

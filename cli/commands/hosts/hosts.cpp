@@ -26,6 +26,7 @@
 #include "cli/sbd_admin/new_nodes.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/support/commands.hpp"
+#include "cli/support/completion.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
@@ -84,7 +85,7 @@ Result<nlohmann::json> read_hosts(const Args& words) {
   if (out.empty())
     return fail(ErrorKind::invalid,
                 msg::command::usage(
-                    "pcs host auth (<host name> [addr=<address>[:<port>]])... [-u <username>] [-p <password>]"));
+                    "relevo host auth (<host name> [addr=<address>[:<port>]])... [-u <username>] [-p <password>]"));
   return out;
 }
 
@@ -131,12 +132,12 @@ Status show_keys(const nlohmann::json& found, nlohmann::json& hosts, const std::
 
 int auth(const Args& args) {
   std::string user, password, prefix, expected;
-  Options options("pcs host auth (<host name> [addr=<address>[:<port>]])... [-u <username>] [-p <password>]",
+  Options options("relevo host auth (<host name> [addr=<address>[:<port>]])... [-u <username>] [-p <password>]",
                   "Authenticate the named hosts, so that they and this host can manage each other.\n"
                   "The command logs in to each named host with a user name and password.\n\n"
                   "Examples:\n"
-                  "  pcs host auth node1 node2 -u hacluster\n"
-                  "  pcs host auth node1 addr=192.168.1.11 node2 addr=192.168.1.12");
+                  "  relevo host auth node1 node2 -u hacluster\n"
+                  "  relevo host auth node1 addr=192.168.1.11 node2 addr=192.168.1.12");
   options.value("-u", "NAME", "Log in as this user (default: prompt for the name)", user);
   options.value("-p", "PASSWORD", "Log in with this password (default: prompt for it)", password);
   options.value("--fingerprint", "KEY", "Require the relevo-hostd host key to have this fingerprint", expected);
@@ -174,10 +175,12 @@ int auth(const Args& args) {
 int auth_nodes(const Args& args) {
   if (!args.empty() && !args[0].starts_with('-')) return auth(args);
   if (std::any_of(args.begin(), args.end(), [](const auto& word) { return word == "--help" || word == "-h"; })) {
-    say("Usage: pcs cluster auth [-u <username>] [-p <password>]\n\n"
+    print_help(
+        "Usage: relevo cluster auth [-u <username>] [-p <password>]\n\n"
         "Authenticate all nodes of the cluster to each other.\n\n"
         "Examples:\n"
-        "  pcs cluster auth -u hacluster");
+        "  relevo cluster auth -u hacluster\n",
+        {});
     return exit_ok;
   }
   if (const auto names = configured_nodes(io::find_root("")); !names) return hostd::client::print_errors(names.error());
@@ -190,11 +193,11 @@ int auth_nodes(const Args& args) {
 }
 
 int deauth(const Args& args) {
-  Options options("pcs host deauth [<host name>...]",
+  Options options("relevo host deauth [<host name>...]",
                   "Deauthenticate the named hosts, or all hosts if none are specified.\n"
                   "The change is propagated to all other authenticated hosts.\n\n"
                   "Examples:\n"
-                  "  pcs host deauth node3");
+                  "  relevo host deauth node3");
   Args names;
   if (const auto ended = options.parse_or_end(args, names)) return *ended;
   const auto root = io::find_root("");
@@ -216,13 +219,14 @@ struct SetupOptions {
 std::optional<SetupOptions> parse_setup_options(const Args& args, int& code) {
   SetupOptions out;
   Options options(
-      "pcs cluster setup <cluster name> (<node name> [addr=<address>]...)... [transport ...] [totem ...] [quorum ...]",
-      "Create a cluster on authenticated hosts. Run 'pcs host auth' first.\n"
+      "relevo cluster setup <cluster name> (<node name> [addr=<address>]...)... [transport ...] [totem ...] [quorum "
+      "...]",
+      "Create a cluster on authenticated hosts. Run 'relevo host auth' first.\n"
       "If setup fails on any host, no hosts are changed.\n"
       "By default, watchdog fencing is enabled if there are at least three nodes and each has a watchdog.\n"
       "Warning: --force destroys any existing cluster on these hosts.\n\n"
       "Examples:\n"
-      "  pcs cluster setup mycluster node1 node2 --start --enable");
+      "  relevo cluster setup mycluster node1 node2 --start --enable");
   options.flag("--force", "Destroy any existing cluster on these hosts first", out.force);
   options.flag("--start", "Start the cluster after creating it", out.start);
   options.flag("--enable", "Enable the cluster to start at boot", out.enable);
@@ -333,11 +337,11 @@ int setup(const Args& args) {
 
 /// `pcs pcsd status`. Returns 2 if any host is offline, which scripts rely on.
 int show_hosts(const Args& args) {
-  Options options("pcs pcsd status [<host name>...]",
+  Options options("relevo pcsd status [<host name>...]",
                   "Show whether relevo-hostd is reachable on the named hosts, or on all known hosts.\n"
                   "The exit status is 2 if any host is offline.\n\n"
                   "Examples:\n"
-                  "  pcs pcsd status node1 node2");
+                  "  relevo pcsd status node1 node2");
   Args names;
   if (const auto ended = options.parse_or_end(args, names)) return *ended;
   const auto root = io::find_root("");
@@ -358,11 +362,11 @@ int show_hosts(const Args& args) {
 }
 
 int pcsd_deauth(const Args& args) {
-  Options options("pcs pcsd deauth [<name>...]",
+  Options options("relevo pcsd deauth [<name>...]",
                   "Revoke the named login tokens of external pcs clients, or all tokens if you name none.\n"
                   "Run 'relevo host tokens' to list the tokens.\n\n"
                   "Examples:\n"
-                  "  pcs pcsd deauth");
+                  "  relevo pcsd deauth");
   Args names;
   if (const auto ended = options.parse_or_end(args, names)) return *ended;
   int code = exit_ok;
@@ -371,10 +375,10 @@ int pcsd_deauth(const Args& args) {
 }
 
 int sync_certificates(const Args& args) {
-  Options options("pcs pcsd sync-certificates",
+  Options options("relevo pcsd sync-certificates",
                   "Send the TLS certificate of the web UI to all hosts.\n\n"
                   "Examples:\n"
-                  "  pcs pcsd sync-certificates");
+                  "  relevo pcsd sync-certificates");
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   const auto done = hostd::client::request_hostd(io::find_root(""), "sync-certificate", nlohmann::json::object());
   if (!done) return hostd::client::print_errors(done.error());
@@ -384,14 +388,14 @@ int sync_certificates(const Args& args) {
 
 int install_certificate(const Args& args) {
   Options options(
-      "pcs pcsd certkey <certificate file> <key file>",
+      "relevo pcsd certkey <certificate file> <key file>",
       "Install a TLS certificate and its key for the web UI on all hosts. Both files must be in PEM format.\n\n"
       "Examples:\n"
-      "  pcs pcsd certkey cluster.crt cluster.key");
+      "  relevo pcsd certkey cluster.crt cluster.key");
   Args files;
   if (const auto ended = options.parse_or_end(args, files)) return *ended;
   if (files.size() != 2)
-    return print_usage_error(msg::command::usage("pcs pcsd certkey <certificate file> <key file>"));
+    return print_usage_error(msg::command::usage("relevo pcsd certkey <certificate file> <key file>"));
   const auto certificate = io::read_file(files[0], 1U << 20), key = io::read_file(files[1], 1U << 20);
   if (!certificate || !key) return hostd::client::print_errors(certificate ? key.error() : certificate.error());
   const auto done =
@@ -404,11 +408,11 @@ int install_certificate(const Args& args) {
 }  // namespace
 
 int host_main(const Args& args) {
-  return run_command("pcs host",
+  return run_command("relevo host",
                      {{"auth", "Authenticate hosts to each other with a password", auth},
                       {"deauth", "Deauthenticate the named hosts, or all hosts", deauth},
                       {"invite", "Print a command that authenticates another host without a password", invite_main},
-                      {"join", "Accept an invitation from 'host invite'", join_main},
+                      {"join", "Accept an invitation from 'relevo host invite'", join_main},
                       {"certificate", "Print or replace the TLS certificate of the web UI", certificate_main},
                       {"tokens", "List or revoke the login tokens of external pcs clients", tokens_main}},
                      args);
@@ -425,7 +429,7 @@ CommandTable cluster_commands() {
 }
 
 int pcsd_main(const Args& args) {
-  return run_command("pcs pcsd",
+  return run_command("relevo pcsd",
                      {{"status", "Show which hosts are reachable", show_hosts},
                       {"certkey", "Install your own TLS certificate for the web UI on all hosts", install_certificate},
                       {"deauth", "Revoke the login tokens of external pcs clients", pcsd_deauth},

@@ -21,20 +21,20 @@ struct LinkHelp {
 constexpr LinkHelp add_help{LinkAction::add, "add", "NODE=ADDRESS... [options NAME=VALUE...]",
                             "Add a network link between the nodes. Specify an address for every node.\n\n"
                             "Examples:\n"
-                            "  pcs cluster link add node1=10.0.1.11 node2=10.0.1.12"};
+                            "  relevo cluster link add node1=10.0.1.11 node2=10.0.1.12"};
 constexpr LinkHelp delete_help{LinkAction::remove, "delete", "NUMBER...",
                                "Remove network links by link number.\n\n"
                                "Examples:\n"
-                               "  pcs cluster link delete 1"};
+                               "  relevo cluster link delete 1"};
 constexpr LinkHelp update_help{LinkAction::update, "update", "NUMBER [NODE=ADDRESS]... [options NAME=VALUE...]",
                                "Change the addresses or options of a network link.\n\n"
                                "Examples:\n"
-                               "  pcs cluster link update 1 options link_priority=10"};
+                               "  relevo cluster link update 1 options link_priority=10"};
 
 int run_link_command(const LinkHelp& help, const Args& args) {
   cluster_admin::LinkRequest request{.action = help.action};
   const bool removes = help.action == LinkAction::remove;
-  Options options(fmt::format("pcs cluster link {} {}", help.verb, help.operands), help.about);
+  Options options(fmt::format("relevo cluster link {} {}", help.verb, help.operands), help.about);
   if (removes)
     options.flag("--force", "Remove the links even if a node is unreachable on the remaining links", request.force);
   options.ignored(removes ? "--skip-offline" : "--force,--skip-offline", "accepted for compatibility with pcs");
@@ -47,7 +47,7 @@ int run_link_command(const LinkHelp& help, const Args& args) {
 
 int link_main(const Args& args) {
   const auto verb = [](LinkHelp help) { return [help](const Args& words) { return run_link_command(help, words); }; };
-  return run_command("pcs cluster link",
+  return run_command("relevo cluster link",
                      {{"add", "Add a network link between the nodes", verb(add_help)},
                       {"delete,remove", "Remove network links", verb(delete_help)},
                       {"update", "Change the addresses or options of a network link", verb(update_help)}},

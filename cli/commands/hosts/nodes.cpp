@@ -91,13 +91,13 @@ int add(const Args& args) {
   bool start = false, enable = false, force = false, wait = false, skips_probe = false;
   std::uint32_t seconds = 0;
   Options options(
-      "pcs cluster node add <node name> [addr=<node address>]... [watchdog=<path>] [device=<path>]... [--start] "
+      "relevo cluster node add <node name> [addr=<node address>]... [watchdog=<path>] [device=<path>]... [--start] "
       "[--enable]",
-      "Add a node to the running cluster. Authenticate the host with 'pcs host auth' first.\n"
+      "Add a node to the running cluster. Authenticate the host with 'relevo host auth' first.\n"
       "If watchdog fencing is enabled, the new node defaults to /dev/watchdog and the existing SBD devices.\n"
       "Warning: --force destroys any existing cluster on that host.\n\n"
       "Examples:\n"
-      "  pcs cluster node add node3 --start --enable");
+      "  relevo cluster node add node3 --start --enable");
   options.flag("--start", "Start the cluster on the new node", start);
   options.flag("--enable", "Enable the cluster to start at boot on the new node", enable);
   options.flag("--force", "Destroy any existing cluster on the host first", force);
@@ -150,12 +150,12 @@ int add(const Args& args) {
 int remove(const Args& args) {
   std::string prefix;
   bool skip = false, force = false;
-  Options options("pcs cluster node remove <node name>... [--skip-offline]",
+  Options options("relevo cluster node remove <node name>... [--skip-offline]",
                   "Remove nodes from the running cluster, and delete the cluster configuration on them.\n"
                   "Their resources move to the remaining nodes first.\n"
                   "Warning: a node that you remove with --skip-offline may still be running resources.\n\n"
                   "Examples:\n"
-                  "  pcs cluster node remove node3");
+                  "  relevo cluster node remove node3");
   options.flag("--skip-offline", "Remove a node even if it is unreachable", skip);
   options.flag("--force", "Same as --skip-offline", force);
   options.value("--root", "DIR", "Use DIR instead of / as the root directory", prefix);
@@ -207,7 +207,7 @@ int remove(const Args& args) {
 }  // namespace
 
 int node_main(const Args& args) {
-  return run_command("pcs cluster node",
+  return run_command("relevo cluster node",
                      {{"add", "Add a node to the running cluster", add},
                       {"remove,delete", "Move the resources off nodes and remove the nodes from the cluster", remove}},
                      args);

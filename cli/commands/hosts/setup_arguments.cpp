@@ -12,7 +12,7 @@ namespace relevo::cli::hosts {
 namespace {
 
 constexpr const char* setup_syntax =
-    "pcs cluster setup <cluster name> (<node name> [addr=<node address>]...)... [transport knet|udp|udpu "
+    "relevo cluster setup <cluster name> (<node name> [addr=<node address>]...)... [transport knet|udp|udpu "
     "[<options>] "
     "[link <options>]... [compression <options>] [crypto <options>]] [totem <options>] [quorum <options>]";
 

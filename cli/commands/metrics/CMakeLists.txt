@@ -1,2 +1,2 @@
-relevo_library(cli_commands_metrics SHELL DEPS relevo_cli_hostd_client relevo_cli_support relevo_common_base
+relevo_library(cli_commands_metrics SHELL DEPS relevo_cli_hostd_client relevo_cli_session relevo_cli_support relevo_common_base
   relevo_common_io relevo_resmgr_client nlohmann_json::nlohmann_json)

@@ -5,6 +5,7 @@
 #include <array>
 
 #include "cli/commands/metrics/metrics.hpp"
+#include "cli/session/resource_operand.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
@@ -42,6 +43,9 @@ int run_health(const std::vector<std::string>& args) {
       (ids.empty() ? promoted || unpromoted : quorum || live))
     return print_usage_error(msg::metrics::health_arguments_invalid());
 
+  if (!ids.empty())
+    if (const auto resolved = session::resolve_resource_operand({"", root, 1s}, ids[0]); !resolved)
+      return print_usage_error(resolved.error().reason);
   std::string path = quorum ? "quorum" : live ? "live" : "node";
   if (!ids.empty()) path = "resource/" + ids[0] + (promoted ? "/promoted" : unpromoted ? "/unpromoted" : "");
   const auto health = request_health(io::find_root(root), path);

@@ -277,6 +277,7 @@ class Console {
     for (const auto* name : {"PATH", "LANG", "LC_ALL", "TZ", "RELEVO_ROOT", "HOME"})
       if (const char* value = std::getenv(name)) spec.environment[name] = value;
     spec.environment[session::omit_plan_footer_variable] = "1";
+    spec.environment["COLUMNS"] = std::to_string(COLS);
     spec.timeout = std::chrono::seconds(60);
     const auto done = io::run_and_wait(spec);
     if (!done.started) return done.error.text() + "\n";

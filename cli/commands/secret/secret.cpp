@@ -8,6 +8,7 @@
 #include <cstdio>
 
 #include "cli/commands/secret/actions.hpp"
+#include "cli/session/resource_operand.hpp"
 #include "cli/session/stored_secrets.hpp"
 #include "cli/support/commands.hpp"
 #include "cli/support/exit_codes.hpp"
@@ -85,6 +86,9 @@ int run_subcommand(const Subcommand& command, const Words& args) {
   request.resource = words[0];
   request.parameter = words[1];
   if (const auto ok = require_root(request); !ok) return print_error(ok.error());
+  if (const auto ok = session::resolve_resource_operand({session::selected_file(), request.root}, request.resource);
+      !ok)
+    return print_error(ok.error());
   if (takes_value) {
     auto value = read_value();
     if (!value) return print_error(value.error());

@@ -272,7 +272,7 @@ CommandTable cluster_service_table() {
        "NAME (NODE [addr=ADDRESS]...)... [transport udp|udpu|knet [OPTIONS]] [totem OPTIONS] [quorum OPTIONS] "
        "[--corosync_conf FILE [--overwrite]]",
        "--corosync_conf --overwrite --no-cluster-uuid --force --start --enable", relevo_command,
-       "Create a cluster on hosts that you have authenticated with 'host auth'.\n"
+       "Create a cluster on hosts that you have authenticated with 'relevo host auth'.\n"
        "Warning: --force destroys any existing cluster on those hosts.\n"
        "Example: relevo cluster setup web node1 node2 --start --enable"},
       {"cluster start|stop|enable|disable|destroy", "[--all|NODE...]", "--all", relevo_command,
@@ -302,7 +302,7 @@ CommandTable cluster_service_table() {
        "The command is single-use and expires in 10 minutes.",
        read_only},
       {"host join", "INVITATION", "", relevo_command,
-       "Accept an invitation from 'host invite'. Run this command on the invited host."},
+       "Accept an invitation from 'relevo host invite'. Run this command on the invited host."},
       {"host tokens", "[end NAME|all]", "", relevo_command,
        "List the login tokens of external pcs clients, or revoke them with 'end'.", read_only},
       {"cluster status", "", "", show_summary, "", {.needs_file = true}},

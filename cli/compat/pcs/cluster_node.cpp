@@ -107,7 +107,8 @@ CommandTable cluster_node_table() {
       {"cluster node delete-remote|remove-remote|delete-guest|remove-guest", "NAME", "--force", remove_remote_or_guest,
        "Remove a remote node or a guest node from the CIB. --force removes all nodes with that name or address."},
       {"cluster standby|unstandby", "[NODE...|--all]", "--all --wait", set_node_mode,
-       "Put nodes into standby mode, or take them out of it. These are aliases of 'node standby' and 'node "
+       "Put nodes into standby mode, or take them out of it. These are aliases of 'relevo node standby' and 'relevo "
+       "node "
        "unstandby'."},
   };
 }

@@ -103,7 +103,8 @@ CommandTable uidgid_table() {
        "List the users and groups that may connect to the membership daemon on this node (the entries in uidgid.d).",
        default_host_listing},
       {"cluster uidgid add|delete|remove", "[uid=USER] [gid=NAME]", "", change_access_entry,
-       "Grant or revoke access to the membership daemon on this node. Run 'cluster reload' to apply the change.\n"
+       "Grant or revoke access to the membership daemon on this node. Run 'relevo cluster reload' to apply the "
+       "change.\n"
        "Warning: users with this access can change the cluster key and force nodes to leave the cluster.",
        writes_host_file},
   };

@@ -13,6 +13,7 @@
 #include "cli/compat/pcs/emulated_version.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/support/output.hpp"
+#include "cli/support/typed_name.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/pcs.hpp"
 #include "common/message/codes/pcs_config.hpp"
@@ -52,7 +53,7 @@ Result<Read> read_options(const Words& all) {
 void warn_of_old_word(const Arguments& arguments) {
   if (!is_choice(arguments.verb(), "list|show")) return;
   const auto group = join({arguments.command.begin(), arguments.command.end() - 1}, " ");
-  fmt::print(stderr, "{}\n", msg::pcs::deprecated_listing_command(group));
+  fmt::print(stderr, "{}\n", with_typed_names(msg::pcs::deprecated_listing_command(group).text()));
 }
 
 nlohmann::json as_json(const pugi::xml_node& node) {
@@ -365,9 +366,9 @@ CommandTable constraint_table() {
        "--full --output-format", list_constraints, "List the constraints of one type. --full shows their IDs.",
        default_listing},
       {"constraint delete|remove", "ID...", "", remove_by_ids,
-       "Delete constraints by ID. Run 'constraint --full' to see the IDs."},
+       "Delete constraints by ID. Run 'relevo constraint --full' to see the IDs."},
       {"constraint rule delete|remove", "ID...", "", remove_rules,
-       "Delete rules by ID. Run 'constraint --full' to see the IDs."},
+       "Delete rules by ID. Run 'relevo constraint --full' to see the IDs."},
       {"constraint ref", "RESOURCE...", "", references, "List the constraints that refer to a resource.", read_only},
       usage_fallback("constraint colocation", "constraint colocation add"),
       usage_fallback("constraint ticket", "constraint ticket"),

@@ -115,14 +115,14 @@ CommandTable defaults_table() {
       {"resource defaults set create,stonith defaults set create",
        "[id=ID] [score=SCORE] [meta OPTION=VALUE...] [rule CONDITION [and|or CONDITION]...]", "", change_set,
        "Create a set of default meta attributes. If the set has a rule, it applies only when the rule matches.\n"
-       "CONDITION is 'resource CLASS:PROVIDER:TYPE' or a date expression, as in 'constraint location RESOURCE rule'."},
+       "CONDITION is 'resource CLASS:PROVIDER:TYPE' or a date expression, as in 'relevo constraint location RESOURCE rule'."},
       {"resource defaults set update,stonith defaults set update", "ID [meta] OPTION=VALUE...", "", change_set,
        "Change the values in a set of default meta attributes."},
       {"resource defaults set remove|delete,stonith defaults set remove|delete", "ID...", "", change_set,
        "Delete sets of default meta attributes."},
       {"resource op defaults set create|update|delete|remove,stonith op defaults set create|update|delete|remove",
        "...", "", change_set,
-       "Manage sets of default operation options. The syntax is the same as for 'resource defaults set'.\n"
+       "Manage sets of default operation options. The syntax is the same as for 'relevo resource defaults set'.\n"
        "A rule can also contain the expression 'op ACTION [interval=TIME]' and node attribute expressions."},
       usage_fallback("resource|stonith defaults set,resource|stonith op defaults set", "resource defaults set"),
   };

@@ -7,6 +7,8 @@
 #include <fmt/format.h>
 
 #include "cli/compat/pcs/command_table.hpp"
+#include "cli/compat/pcs/similar_commands.hpp"
+#include "cli/support/typed_name.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/pcs.hpp"
@@ -38,7 +40,7 @@ std::string help_for(const std::vector<std::string>& typed) {
   std::string out, usages;
   for (const auto& command : command_table()) {
     if (command.summary.empty()) continue;
-    if (const auto usage = usage_line(command); usage_matches(usage, typed)) usages += usage + "\n";
+    if (const auto usage = usage_line(command); usage_matches(usage, typed)) usages += "relevo " + usage + "\n";
     if (usages.empty() || command.summary == help_of_next_row) continue;
     out += std::exchange(usages, {}) + "  " + join(split(command.summary, '\n'), "\n  ") + "\n";
   }
@@ -46,7 +48,7 @@ std::string help_for(const std::vector<std::string>& typed) {
 }
 
 const char* const introduction =
-    "Usage: relevo COMMAND ... (or pcs COMMAND ...)\n\n"
+    "Usage: relevo COMMAND ...\n\n"
     "  status      Show the status of the cluster\n"
     "  resource    Manage resources\n"
     "  constraint  Manage location, colocation, ordering and ticket constraints\n"
@@ -61,18 +63,19 @@ const char* const introduction =
     "  cib         Show or set the description of a CIB element\n"
     "  acl         Manage access control lists\n\n"
     "Common options: -f FILE (use a CIB file), --force, --wait[=SECONDS], --json, --root DIR.\n"
+    "A command that takes a resource also accepts the address of a virtual IP.\n"
     "Add --plan to preview a change. A command that cannot be previewed refuses --plan.\n"
-    "Run COMMAND --help for details.\n";
+    "Run 'relevo COMMAND --help' for details.\n";
 
 }  // namespace
 
 std::string help_text(const std::vector<std::string>& typed) {
   auto known = typed;
   while (!known.empty()) {
-    if (auto text = help_for(known); !text.empty()) return text;
+    if (auto text = help_for(known); !text.empty()) return with_typed_names(text);
     known.pop_back();
   }
-  return introduction;
+  return with_typed_names(introduction);
 }
 
 std::string usage_line(const CommandDeclaration& command) {
@@ -95,13 +98,17 @@ std::vector<std::string> all_usages() {
   return usages;
 }
 
+std::string usage_list(const std::vector<std::string>& usages) {
+  return with_typed_names("relevo " + join(usages, "\n  relevo "));
+}
+
 tl::unexpected<Error> usage_error(std::string_view command) {
   auto usages = all_usages();
   std::erase_if(usages, [command](const auto& usage) { return !usage_matches(usage, words(command)); });
   // An optional keyword, such as `config`, selects no usage line.
   if (const auto last = command.rfind(' '); usages.empty() && last != std::string_view::npos)
     return usage_error(command.substr(0, last));
-  return fail(ErrorKind::invalid, msg::pcs::invalid_arguments(join(usages, "\n  ")));
+  return fail(ErrorKind::invalid, msg::pcs::invalid_arguments(usage_list(usages)));
 }
 
 tl::unexpected<Error> unknown_subcommand(const std::string& command_group, const std::string& word) {
@@ -111,6 +118,9 @@ tl::unexpected<Error> unknown_subcommand(const std::string& command_group, const
       return fail(ErrorKind::unsupported, msg::pcs::unimplemented_command(command, (*row.traits.alternative)()));
   const auto known = subcommands_of(words(command_group));
   if (word.empty()) return fail(ErrorKind::invalid, msg::pcs::subcommand_missing(command_group, join(known, ", ")));
+  if (const auto similar = similar_commands(words(command)); !similar.empty())
+    return fail(ErrorKind::invalid,
+                msg::pcs::unknown_command(command, msg::general::did_you_mean(quoted_command_list(similar))));
   if (const auto suggestion = did_you_mean(word, known))
     return fail(ErrorKind::invalid, msg::pcs::unknown_command(command, msg::general::did_you_mean(*suggestion)));
   return fail(ErrorKind::invalid, msg::pcs::unknown_command_with_choices(command, join(known, ", ")));

@@ -19,6 +19,8 @@ namespace relevo::cli::pcs {
 /// If none matches, returns the list of top-level commands.
 [[nodiscard]] std::string help_text(const std::vector<std::string>& words);
 
+/// Returns the usage lines with the program name, for an error message. The lines after the first are indented.
+[[nodiscard]] std::string usage_list(const std::vector<std::string>& usages);
 /// Returns a usage error with the usage lines that match `command`, such as "resource op add".
 [[nodiscard]] tl::unexpected<Error> usage_error(std::string_view command);
 /// Returns the error for an unknown subcommand of `command_group`.

@@ -73,7 +73,7 @@ Status check_options(const Route& route, const Arguments& arguments) {
   usages.reserve(route.forms.size());
   for (const auto* form : route.forms) usages.push_back(usage_line(*form));
   const auto message = unsupported.size() == 1 ? msg::pcs_options::unsupported : msg::pcs_options::several_unsupported;
-  return fail(ErrorKind::invalid, message(join(unsupported, "', '"), join(usages, "\n  ")));
+  return fail(ErrorKind::invalid, message(join(unsupported, "', '"), usage_list(usages)));
 }
 
 bool reads_cib(const Route& route) {

@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "cli/cib_admin/resource_arguments.hpp"
 #include "cli/compat/pcs/capabilities.hpp"
 #include "cli/compat/pcs/command_table.hpp"
 #include "cli/compat/pcs/emulated_version.hpp"
@@ -60,6 +61,9 @@ int run_route(const Route& route, Arguments arguments, bool is_called_as_pcs) {
   const auto command = arguments.command;
   auto done = check_options(route, arguments);
   if (done) done = create_missing_cib_file(route, arguments);
+  Words syntaxes;
+  for (const auto* form : route.forms) syntaxes.push_back(form->arguments);
+  if (done) done = cib_admin::resolve_resource_addresses(syntaxes, arguments);
   if (!done) return report_failure(done.error());
   const auto* handler = route.command == nullptr ? nullptr : &route.command->run;
   if (const auto* run = std::get_if<ExitCodeHandler>(handler)) return (*run)(std::move(arguments));

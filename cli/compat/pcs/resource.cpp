@@ -95,6 +95,7 @@ CommandTable resource_table() {
        "--group --before --after --with --disabled --no-default-ops --wait --future --agent-validation --force",
        resource_create,
        "Create a resource and start it.\n"
+       "To run a systemd unit behind a virtual IP in one step, run 'relevo service add UNIT --vip ADDRESS'.\n"
        "  --with RESOURCE     Colocate the new resource with RESOURCE, and start it after RESOURCE\n"
        "  --group ID          Add the resource to a group, and create the group if necessary\n"
        "  clone               Run an instance of the resource on every node\n"
@@ -177,10 +178,10 @@ CommandTable resource_table() {
       {"resource move-with-constraint", "RESOURCE [NODE] [lifetime=PT10M]", "--promoted --wait --strict --node",
        move_resource,
        "Move a resource by creating a location constraint.\n"
-       "The constraint remains until its lifetime expires or you run 'resource clear'."},
+       "The constraint remains until its lifetime expires or you run 'relevo resource clear'."},
       {"resource ban", "RESOURCE [NODE] [lifetime=PT10M]", "--promoted --wait --node", resource_ban,
        "Prevent a resource from running on a node. NODE defaults to the resource's current node.\n"
-       "The ban remains until its lifetime expires or you run 'resource clear'.\n"
+       "The ban remains until its lifetime expires or you run 'relevo resource clear'.\n"
        "Example: relevo resource ban web node1 lifetime=PT1H"},
       {"resource clear", "RESOURCE [NODE]", "--promoted --expired --wait --node", resource_clear,
        "Remove the constraints that 'ban' and 'move-with-constraint' created. --expired removes only expired "
@@ -199,7 +200,7 @@ CommandTable resource_table() {
        read_only},
       {"resource failcount reset|delete,stonith failcount reset|delete", "[RESOURCE] [node=NODE]", "--node --wait",
        with_command_words(2, resource_failcount),
-       "Reset resource fail counts. This is the same as 'resource cleanup --strict'.", clears_failures},
+       "Reset resource fail counts. This is the same as 'relevo resource cleanup --strict'.", clears_failures},
       {"resource utilization", "[RESOURCE]", "", resource_utilization,
        "Show the utilization attributes of one resource or of all resources.", read_only},
       {"resource utilization", "RESOURCE NAME=NUMBER...", "", resource_utilization,
@@ -208,7 +209,7 @@ CommandTable resource_table() {
       {"resource relocate show|dry-run|run", "[RESOURCE...]", "--wait", relocate,
        "Move resources to their preferred nodes, ignoring stickiness. 'show' and 'dry-run' only preview the moves."},
       {"resource relocate clear", "", "", relocate,
-       "Remove the constraints that an interrupted 'resource relocate run' left behind."},
+       "Remove the constraints that an interrupted 'relevo resource relocate run' left behind."},
       {"resource relations", "RESOURCE", "--full", resource_relations,
        "Show a tree of the resources that are related to RESOURCE through constraints or groups.", read_only},
       {"resource debug-start|debug-stop|debug-monitor|debug-promote|debug-demote", "RESOURCE", "--full --force",

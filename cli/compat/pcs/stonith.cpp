@@ -125,7 +125,7 @@ CommandTable fence_device_table() {
       {"stonith disable", "DEVICE... [--safe [--no-strict]]", "--safe --no-strict --simulate --brief --wait --force",
        for_devices(resource_disable, SIZE_MAX),
        "Disable the named fence devices, so that the cluster does not use them.\n"
-       "The options are the same as for 'resource disable'."},
+       "The options are the same as for 'relevo resource disable'."},
       {"stonith description", "DEVICE [TEXT]", "", for_devices(resource_description, 1),
        "Set the description of a fence device, or print it if TEXT is omitted. An empty TEXT removes the "
        "description."},

@@ -51,7 +51,7 @@ Status describe_fence_agent(const Arguments& arguments) {
                text.empty() ? "" : ": " + in_one_line(text));
   }
   if (!arguments.full)
-    fmt::print("\nRun 'stonith describe {} --full' to see the options that all fence devices accept.\n", type);
+    fmt::print("\nRun 'relevo stonith describe {} --full' to see the options that all fence devices accept.\n", type);
   return {};
 }
 

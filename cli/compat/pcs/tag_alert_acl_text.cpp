@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "cli/support/typed_name.hpp"
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/properties.hpp"
@@ -72,7 +73,8 @@ std::string acls_text(const cib::Document& document) {
   const auto options = edit::properties(document);
   const auto enabled = options.find("enable-acl");
   const bool is_on = enabled != options.end() && parse_bool(enabled->second).value_or(false);
-  std::string out = is_on ? "ACLs are enabled\n\n" : "ACLs are disabled, run 'pcs acl enable' to enable\n\n";
+  std::string out =
+      is_on ? "ACLs are enabled\n\n" : with_typed_names("ACLs are disabled, run 'relevo acl enable' to enable\n\n");
   const auto acls = document.section("acls");
   for (const auto& [element, title] : {std::pair("acl_target", "User"), std::pair("acl_group", "Group")})
     for (const auto& subject : acls.children(element)) {

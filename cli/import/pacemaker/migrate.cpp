@@ -107,7 +107,7 @@ int run_switch(const Words& args, bool is_rollback) {
     return print_error(switched.error().error, switched.error().advice);
   if (is_in_maintenance(direction.to))
     say("This node was migrated to {}. Maintenance mode is still on, so resources are not managed. To turn it off, "
-        "run 'pcs property set maintenance-mode=false'",
+        "run 'relevo property set maintenance-mode=false'",
         direction.to.name);
   else
     say("This node was migrated to {0}. Its resources are managed again", direction.to.name);

@@ -49,7 +49,7 @@ TEST_CASE("explain: each node is listed with its score and the constraints that 
   REQUIRE(told.size() == 1);
   const auto& web = told.front();
   CHECK(web.verdict.text() == "it stays on n1");
-  CHECK(web.decision_details.text() == "n1: the only node that can run the resource");
+  CHECK(web.decision_details.text() == "n1: colocation web-with-db with db, which is on n1");
   REQUIRE(web.nodes.size() == 2);
   CHECK(web.nodes[0].chosen);
   CHECK(web.nodes[1].score.is_minus_infinity());
@@ -58,7 +58,7 @@ TEST_CASE("explain: each node is listed with its score and the constraints that 
   CHECK(web.nodes[1].reasons[0].message.text() == "colocation web-with-db with db, which is on n1");
   CHECK(text_of(web) ==
         "web: it stays on n1\n"
-        "  decided by: n1: the only node that can run the resource\n"
+        "  decided by: n1: colocation web-with-db with db, which is on n1\n"
         "  n1: 0 <- current node\n"
         "            0  no scores apply\n"
         "  n2: -INFINITY\n"

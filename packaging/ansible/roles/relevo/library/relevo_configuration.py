@@ -144,7 +144,7 @@ def take_out(resources, wanted, keep_others):
         if keep_others and inside - named:
             if inside & named - alone:
                 raise Refused(f"'{top.get('id')}' contains resources that the variables do not define: "
-                              f"{', '.join(sorted(inside - named))}. Add them to the variables, or remove them with 'pcs resource'. "
+                              f"{', '.join(sorted(inside - named))}. Add them to the variables, or remove them with 'relevo resource'. "
                               "To delete all resources that the variables do not define, set relevo_keep_others to false")
             around.append(top)
     return around
