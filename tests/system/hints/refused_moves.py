@@ -57,7 +57,7 @@ CASES = [
          ("'off'",), "web"),
     Case("a fail count", f"""relevo resource meta web migration-threshold=2
          relevo crm_attribute -N {TWO} -l reboot -n 'fail-count-web#monitor_10000' -v 2""", (f"'web' has failed on {TWO} (fail count 2)",)),
-    Case("utilization", f"""relevo node utilization nodo1 cpu=4; relevo node utilization nodo2 cpu=1; relevo resource utilization web cpu=2
+    Case("utilization", """relevo node utilization nodo1 cpu=4; relevo node utilization nodo2 cpu=1; relevo resource utilization web cpu=2
          relevo property set placement-strategy=utilization""", ("capacity cpu=1", "need cpu=2")),
     Case("an opt-in cluster", f"relevo constraint location add home web {ONE} 100; relevo property set symmetric-cluster=false",
          ("symmetric-cluster=false",), suggestions=2),
