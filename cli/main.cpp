@@ -32,6 +32,7 @@
 #include "cli/compat/pacemaker/programs.hpp"
 #include "cli/compat/pcs/completion.hpp"
 #include "cli/compat/pcs/pcs.hpp"
+#include "cli/compat/pcs/similar_commands.hpp"
 #include "cli/compat/sbd/sbd.hpp"
 #include "cli/import/keepalived/import.hpp"
 #include "cli/import/pacemaker/migrate.hpp"
@@ -41,6 +42,7 @@
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/output.hpp"
 #include "cli/support/selected_options.hpp"
+#include "cli/support/typed_name.hpp"
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/io/root.hpp"
@@ -79,6 +81,7 @@ int run_cluster(const Args& all_args, bool is_pcs) {
   if (pcs::implements(with_word("cluster", args))) return pcs::run(with_word("cluster", args), is_pcs);
   auto table = cluster::commands(is_pcs);
   for (auto& command : hosts::cluster_commands()) table.push_back(std::move(command));
+  if (const auto ended = pcs::report_guessed_command("cluster", table, args)) return *ended;
   return run_command("relevo cluster", table, args);
 }
 
@@ -250,23 +253,43 @@ std::string main_help() {
     text += fmt::format("\n{}:\n{}", group.title, command_lines(group.commands));
   return text +
          "\nExamples:\n"
-         "  relevo status                              Show the nodes and resources\n"
-         "  relevo vip add 192.168.1.20                Create a virtual IP\n"
-         "  relevo resource create web systemd:nginx   Run nginx as a cluster resource\n"
-         "  relevo node standby node1 --plan           Preview moving all resources off node1\n"
-         "  relevo explain web                         Show why the resource web runs where it does\n\n"
+         "  relevo status                                 Show the nodes and resources\n"
+         "  relevo vip add 192.168.1.20                   Create a virtual IP\n"
+         "  relevo fencing setup                          Set up and test fencing\n"
+         "  relevo service add nginx --vip 192.168.1.20   Run nginx behind that address\n"
+         "  relevo node standby node1 --plan              Preview moving all resources off node1\n"
+         "  relevo explain nginx                          Show why nginx runs where it does\n\n"
          "Run 'relevo COMMAND --help' for the subcommands and options of a command.\n"
          "Run 'man relevo' for exit statuses, files and further documentation.\n";
 }
 
+/// Makes the help name each command in the way in which the user has reached it.
+void select_typed_names(const std::string& called_as, const Args& args) {
+  if (called_as == "pcs") {
+    auto names = pcs::verbs();
+    names.insert(names.end(), {"host", "pcsd", "quorum", "COMMAND"});
+    for (const auto& verb : names) set_typed_name("relevo " + verb, "pcs " + verb);
+    set_typed_name("corosync-quorumtool", "pcs quorum status");
+  }
+  if (is_field_name(called_as)) return;
+  const auto command = args.size() > 1 && args[0] == "help" ? args[1] : args.empty() ? "" : args[0];
+  if (command == "mon") set_typed_name("crm_mon", "relevo mon");
+  if (command == "quorum") set_typed_name("corosync-quorumtool", "relevo quorum status");
+  if (is_field_name(command))
+    for (const auto& name : field_names()) set_typed_name(name, "relevo " + name);
+}
+
 int dispatch(const std::string& called_as, const Args& args) {
   session::select_shadow_file();
+  select_typed_names(called_as, args);
   if (is_field_name(called_as)) return run_as(called_as, args);
   if (args.size() == 1 && (args[0] == "--version" || args[0] == "version")) {
     say("{}", version_line("relevo"));
     return exit_ok;
   }
-  return run_command("relevo", verbs(), args, main_help());
+  const auto table = verbs();
+  if (const auto ended = pcs::report_guessed_command("", table, args)) return *ended;
+  return run_command("relevo", table, args, main_help());
 }
 
 }  // namespace

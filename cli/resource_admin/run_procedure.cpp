@@ -2,11 +2,10 @@
 #include "cli/resource_admin/run_procedure.hpp"
 
 #include <algorithm>
-#include <array>
-#include <csignal>
 #include <cstdio>
 #include <utility>
 
+#include "cli/support/deferred_signals.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/client.hpp"
 
@@ -19,39 +18,9 @@ using procedure::Step;
 /// A signal does not end a request to the resource manager, so a wait consists of requests of at most this length.
 constexpr Duration signal_check_interval = std::chrono::seconds(1);
 
-volatile std::sig_atomic_t received_signal = 0;
-
-extern "C" void record_signal(int number) { received_signal = number; }
-
-/// Records SIGINT and SIGTERM in `received_signal`, and ignores SIGHUP and SIGPIPE, during its lifetime.
-class SignalHandlers {
- public:
-  SignalHandlers() {
-    received_signal = 0;
-    for (std::size_t i = 0; i < numbers.size(); ++i) {
-      ::sigaction(numbers[i], nullptr, &previous_[i]);
-      // A shell starts a background job with SIGINT ignored.
-      if (previous_[i].sa_handler == SIG_IGN) continue;
-      struct sigaction action{};
-      action.sa_handler = numbers[i] == SIGINT || numbers[i] == SIGTERM ? record_signal : SIG_IGN;
-      action.sa_flags = static_cast<int>(SA_RESETHAND | SA_RESTART);
-      ::sigaction(numbers[i], &action, nullptr);
-    }
-  }
-  ~SignalHandlers() {
-    for (std::size_t i = 0; i < numbers.size(); ++i) ::sigaction(numbers[i], &previous_[i], nullptr);
-  }
-  SignalHandlers(const SignalHandlers&) = delete;
-  SignalHandlers& operator=(const SignalHandlers&) = delete;
-
- private:
-  static constexpr std::array numbers{SIGINT, SIGTERM, SIGHUP, SIGPIPE};
-  std::array<struct sigaction, numbers.size()> previous_{};
-};
-
 Outcome wait_for_idle_cluster(resmgr::Client& client, Duration limit) {
   const auto deadline = std::chrono::steady_clock::now() + limit;
-  for (Duration left = limit; received_signal == 0;) {
+  for (Duration left = limit; DeferredSignals::received() == 0;) {
     const auto idle = client.wait_idle(std::min(left, signal_check_interval));
     if (idle || idle.error().kind != ErrorKind::timeout) return Outcome::of(idle);
     left = deadline - std::chrono::steady_clock::now();
@@ -92,13 +61,12 @@ Status run_steps(session::Session& session, procedure::Procedure& procedure, con
 
 Status run_procedure(session::Session& session, procedure::Procedure& procedure, const ProcedureOptions& options) {
   auto result = [&] {
-    const SignalHandlers handlers;
+    const DeferredSignals signals;
     return run_steps(session, procedure, options);
   }();
-  if (received_signal == 0) return result;
-  // A shell stops a loop or a script only if the command was terminated by the signal.
+  if (DeferredSignals::received() == 0) return result;
   if (!result) print_progress("\nError: " + result.error().message + "\n");
-  (void)std::raise(received_signal);
+  DeferredSignals::raise_received();
   return result;
 }
 

@@ -39,7 +39,7 @@ PROLOGUE = f"""exec 2>&1; cd /tmp; SOURCE={shlex.quote(str(SOURCE))}
 PATH=$(tr : '\\n' <<<"$PATH" | grep -v '/compat$' | paste -sd :)
 """
 DESERVED_WARNINGS = {
-    "resources.md": ("hosts.boot", "configuration.verify", "fencing.device"),  # the lab enables neither the units nor fencing
+    "resources.md": ("configuration.verify", "fencing.device"),  # the cluster has no fencing
     "tutorial-vip.md": ("configuration.verify", "fencing.device", "fencing.two-node"),  # the cluster has no fencing
     "tutorial-postgresql.md": ("hosts.boot",),  # a former primary must be rebuilt before it rejoins
 }

@@ -148,6 +148,8 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "cli/doctor": [*SERVICES, "cli/support", "cli/supervisor", "cli/session", "cli/hostd/protocol", "cli/hostd/client",
                    "resmgr/executor/fence_agent.hpp", "resmgr/executor/outcome.hpp"],
     "cli/fencing_plan": [*SCHEDULER, "resmgr/edit", "resmgr/doctor"],
+    "cli/service": [*SCHEDULER, "resmgr/edit", "resmgr/edit/vip", "resmgr/forecast", "resmgr/procedure", "resmgr/takeover",
+                    "cli/hostd/protocol"],
     "cli/cluster_report/content": MODEL,
     "cli/cluster_report": [*SERVICES, "cli/support", "cli/session", "cli/doctor", "cli/hostd/protocol", "cli/hostd/client",
                            "cli/cluster_report/content"],

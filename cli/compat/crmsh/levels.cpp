@@ -8,6 +8,7 @@
 #include <functional>
 #include <map>
 
+#include "cli/cib_admin/resource_arguments.hpp"
 #include "cli/compat/crmsh/preferences.hpp"
 #include "cli/compat/crmsh/report.hpp"
 #include "cli/compat/crmsh/sbd.hpp"
@@ -66,33 +67,33 @@ const std::map<std::string, CommandTable>& levels() {
 }
 
 const std::map<std::string, std::string>& unsupported_commands() {
-  static const std::map<std::string, std::string> table{{"assist", "crm configure edit"},
+  static const std::map<std::string, std::string> table{{"assist", "relevo crm configure edit"},
                                                         {"cibstatus", "relevo simulate"},
                                                         {"history", "relevo history"},
-                                                        {"script", "crm configure load"},
-                                                        {"site", "crm_ticket"},
-                                                        {"template", "crm configure load"},
+                                                        {"script", "relevo crm configure load"},
+                                                        {"site", "relevo crm_ticket"},
+                                                        {"template", "relevo crm configure load"},
                                                         {"cib cibstatus", "relevo simulate"},
                                                         {"cluster copy", "scp"},
                                                         {"cluster crash_test", "relevo lab"},
                                                         {"cluster diff", "ssh"},
-                                                        {"cluster geo_init", "crm_ticket"},
-                                                        {"cluster geo_init_arbitrator", "crm_ticket"},
-                                                        {"cluster geo_join", "crm_ticket"},
+                                                        {"cluster geo_init", "relevo crm_ticket"},
+                                                        {"cluster geo_init_arbitrator", "relevo crm_ticket"},
+                                                        {"cluster geo_join", "relevo crm_ticket"},
                                                         {"cluster init", "relevo cluster setup"},
                                                         {"cluster join", "relevo cluster node add"},
                                                         {"cluster remove", "relevo cluster node remove"},
                                                         {"cluster run", "ssh"},
-                                                        {"configure assist", "crm configure edit"},
-                                                        {"configure graph", "crm_simulate --save-dotfile"},
+                                                        {"configure assist", "relevo crm configure edit"},
+                                                        {"configure graph", "relevo crm_simulate --save-dotfile"},
                                                         {"configure rsctest", "relevo resource debug-start"},
-                                                        {"configure user", "crm configure acl_target"},
+                                                        {"configure user", "relevo crm configure acl_target"},
                                                         {"corosync add-node", "relevo cluster node add"},
                                                         {"corosync del-node", "relevo cluster node remove"},
                                                         {"corosync diff", "relevo membership"},
                                                         {"corosync log", "journalctl -u relevo-membershipd"},
-                                                        {"corosync pull", "crm corosync reload"},
-                                                        {"corosync push", "crm corosync reload"},
+                                                        {"corosync pull", "relevo crm corosync reload"},
+                                                        {"corosync push", "relevo crm corosync reload"},
                                                         {"maintenance action", "relevo resource debug-start"},
                                                         {"resource secret", "relevo secret"}};
   return table;
@@ -150,6 +151,8 @@ int run_command(const std::string& name, const Command& command, const Words& wo
                           words.begin() + static_cast<std::ptrdiff_t>(literal));
   arguments->force = arguments->force || (is_enabled("force") && !arguments->has("--safe"));
   if (const auto valid = check_operands(name, command.arguments, arguments->words); !valid) return report_status(valid);
+  if (const auto found = cib_admin::resolve_resource_addresses({command.arguments}, *arguments); !found)
+    return report_status(found);
   for (const auto& option : arguments->ignored) report_warning(msg::crm::option_without_effect(option));
   if (const auto* run = std::get_if<OperandHandler>(&command.run)) return (*run)(arguments->words);
   return report_as_pcs(std::get<OptionHandler>(command.run)(*arguments));

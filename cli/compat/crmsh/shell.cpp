@@ -15,6 +15,7 @@
 #include "cli/compat/crmsh/report.hpp"
 #include "cli/compat/crmsh/shadow.hpp"
 #include "cli/session/cib_source.hpp"
+#include "cli/support/typed_name.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/crm.hpp"
 #include "resmgr/edit/lookup.hpp"
@@ -68,10 +69,10 @@ int unknown_command(const std::string& level, const std::string& word) {
 }
 
 int print_overview() {
-  fmt::print(
-      "Usage: crm [-F|-n] [-w] [-c SHADOW] [-f FILE] [-o NAME=VALUE] [LEVEL] COMMAND ...\n"
-      "Run crm without arguments to open an interactive prompt.\n"
-      "Run 'crm help LEVEL' to list the arguments of each command.\n\n");
+  fmt::print("{}",
+             with_typed_names("Usage: crm [-F|-n] [-w] [-c SHADOW] [-f FILE] [-o NAME=VALUE] [LEVEL] COMMAND ...\n"
+                              "Run crm without arguments to open an interactive prompt.\n"
+                              "Run 'crm help LEVEL' to list the arguments of each command.\n\n"));
   for (const auto& name : supported_names(""))
     fmt::print("  {} {}\n", name, is_level(name) ? join(supported_names(name), "|") : usages_in("").at(name));
   return 0;

@@ -28,7 +28,7 @@ using resource_admin::AgentAction;
 using resource_admin::Needs;
 
 resource_admin::Target target_from(const tool::Arguments& arguments) {
-  return {arguments.value("resource"), arguments.value("root")};
+  return resource_admin::target_named(arguments.value("resource"), arguments.value("root"));
 }
 
 resource_admin::ParameterRequest parameter_request(const tool::Arguments& arguments, const char* command) {
@@ -130,7 +130,7 @@ int with_cib(const tool::Arguments& arguments) {
   if (!session) return session.error();
   const auto node = resource_admin::full_node_name(*session, arguments.value("node"));
   if (!node) return resource_admin::report_not_found("Node", arguments.value("node"));
-  resource::Call call{*session, arguments, arguments.value("resource"), *node};
+  resource::Call call{*session, arguments, target_from(arguments).resource, *node};
   return command(call);
 }
 

@@ -5,6 +5,7 @@
 #include "cli/compat/pacemaker/programs.hpp"
 #include "cli/compat/pacemaker/tools.hpp"
 #include "cli/resource_admin/fail_count.hpp"
+#include "cli/resource_admin/target.hpp"
 #include "cli/session/session.hpp"
 #include "cli/support/pacemaker_exit.hpp"
 #include "cli/support/tool_output.hpp"
@@ -67,7 +68,7 @@ int run_standby_command(const tool::Arguments& arguments) {
 }
 
 int run_failcount_command(const tool::Arguments& arguments) {
-  const auto resource = arguments.value("resource");
+  const auto resource = resource_admin::target_named(arguments.value("resource"), arguments.value("root")).resource;
   if (arguments.has("delete") && arguments.has("operation")) return refuse_one_operation("crm_failcount");
   const resource_admin::FailCountRequest request{resource, option_value(arguments, "node"), arguments.value("root")};
   if (arguments.has("delete")) return resource_admin::clear_fail_count(request);

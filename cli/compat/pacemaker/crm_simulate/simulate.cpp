@@ -12,6 +12,7 @@
 #include "cli/session/cib_input.hpp"
 #include "cli/simulation/simulation.hpp"
 #include "cli/support/output.hpp"
+#include "cli/support/typed_name.hpp"
 #include "common/base/text.hpp"
 #include "common/io/huge_pages.hpp"
 #include "common/io/local_time.hpp"
@@ -97,7 +98,7 @@ int crm_simulate(const std::vector<std::string>& args) {
   auto options = parse_simulate_options(args);
   if (!options) return report_error(exit_usage, options.error().reason);
   if (options->help) {
-    fmt::print("{}", simulate_usage());
+    fmt::print("{}", with_typed_names(simulate_usage()));
     return 0;
   }
   if (options->version) {
