@@ -9,7 +9,7 @@ import time
 from labkit import expect
 
 
-def on_terminal(command: list[str], dialog: list[tuple[str, str]], limit: float = 400) -> str:
+def on_terminal(command: list[str], dialog: list[tuple[str, str]], limit: float = 240) -> str:
     """Types each answer when its question appears, and returns the output. The command must ask all and succeed."""
     child, terminal = pty.fork()
     if child == 0:

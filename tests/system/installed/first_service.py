@@ -21,7 +21,7 @@ SETUP_DIALOG = [("Arrangement [1]", ""), ("Address of the vCenter", CLIENT_ADDRE
                 ("Test fencing now?", "n")]
 # The questions that a suggested command asks when everything is already set up.
 HINT_DIALOGS = {"relevo fencing setup": [("Arrangement [1]", "")], "relevo fencing test": [("Continue?", "y")],
-                "relevo stonith confirm": [("[y/N]", "y")]}
+                "relevo stonith confirm": [("name", "nodo1")], "relevo undo": [("Revert this change?", "y")]}
 PLACEHOLDERS = {"UNIT": "nginx", "ADDRESS": VIP, "NODE": "nodo1"}
 
 
@@ -103,12 +103,14 @@ def test() -> None:
         expect(guests.sh("nodo1", "systemctl", "is-active", "nginx", check=False).strip() == "inactive", "nginx does not start at boot")
         for line in ("relevo status", "relevo doctor", "relevo fencing"):
             guests.type("nodo1", line)
-        done = for_lost_node
+        # The undo comes last, because it removes the service.
+        done = for_lost_node | {"relevo undo"}
         while hints := guests.hints() - done:
             run_hints(guests, hints)
             done = done | hints
-        expect(len(done) >= 4, f"all {len(done)} suggested commands work")
         wait_until("nginx still answers", guests.serving_node, 60)
+        run_hints(guests, {"relevo undo"})
+        expect(len(done) >= 4, f"all {len(done)} suggested commands work")
 
 
 main(test)
