@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/hostd/api/responses.hpp"
+#include "cli/hostd/api/said.hpp"
 #include "common/message/codes/http_api.hpp"
 
 namespace relevo::cli::hostd::api {
@@ -28,7 +29,9 @@ void ApplyResponse::finish(ResmgrConnection& cluster) {
 }
 
 void ApplyResponse::report_incomplete(const UserMessage& reason) {
-  send(202, {{"settled", false}, {"reason", reason.text()}});
+  MessageIndex index;
+  const auto text = index.add(reason);
+  send(202, index.with_said({{"settled", false}, {"reason", text}}));
 }
 
 void ApplyResponse::send(unsigned status, nlohmann::json body) {

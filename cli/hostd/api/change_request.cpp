@@ -7,15 +7,18 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "cli/hostd/api/clone_requests.hpp"
 #include "cli/hostd/api/constraints.hpp"
 #include "cli/hostd/api/fields.hpp"
 #include "cli/hostd/api/remedy_change.hpp"
 #include "cli/hostd/api/settings_changes.hpp"
+#include "cli/hostd/api/switchover.hpp"
 #include "cli/hostd/schema/change_types.hpp"
 #include "cli/session/move_simulation.hpp"
 #include "cli/session/secrets.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/api.hpp"
+#include "common/message/codes/clone_request.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/http_api.hpp"
 #include "common/xml/tree.hpp"
@@ -25,7 +28,6 @@
 #include "resmgr/edit/constraints.hpp"
 #include "resmgr/edit/create.hpp"
 #include "resmgr/edit/enable_manage.hpp"
-#include "resmgr/edit/location.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/move_constraints.hpp"
 #include "resmgr/edit/nodes.hpp"
@@ -36,7 +38,6 @@
 #include "resmgr/metadata/catalogue.hpp"
 #include "resmgr/metadata/services.hpp"
 #include "resmgr/model/agent_class.hpp"
-#include "resmgr/model/instance_name.hpp"
 #include "resmgr/procedure/deletion.hpp"
 #include "resmgr/procedure/move.hpp"
 #include "resmgr/procedure/restart.hpp"
@@ -71,12 +72,12 @@ std::string without_omitted_parts(std::string pattern, const json& args) {
 }
 
 /// Returns the equivalent command for a request. The values of secret parameters are replaced by `...`.
-std::string command_of(const ChangeRequest& request, const ChangeType& word, const IsHidden& is_hidden) {
+std::string command_of(const ChangeRequest& request, std::string_view pattern, const IsHidden& is_hidden) {
   std::vector<std::string> parts;
-  // Fence devices use `pcs stonith` instead of `pcs resource`.
+  // Fence devices use `relevo stonith` instead of `relevo resource`.
   const auto& agent_class = model::class_of_agent(request.arg("agent"));
   const bool is_device = agent_class.is_fence_agent;
-  for (const auto& part : words(without_omitted_parts(std::string(word.command), request.args))) {
+  for (const auto& part : words(without_omitted_parts(std::string(pattern), request.args))) {
     std::string out;
     std::size_t at = 0;
     for (auto begin = part.find('{'); begin != std::string::npos; begin = part.find('{', at)) {
@@ -97,8 +98,6 @@ std::string command_of(const ChangeRequest& request, const ChangeType& word, con
     if (!out.empty()) parts.push_back(std::move(out));
   }
   if (const auto group = request.arg("group"); !group.empty()) parts.push_back("--group " + quoted(group));
-  if (const auto kind = request.arg("kind"); request.action == "after" && !kind.empty())
-    parts.push_back("kind=" + quoted(kind));
   return join(parts, " ");
 }
 
@@ -121,17 +120,6 @@ Status expand_node_name(const cib::Document& document, ChangeRequest& request) {
   return {};
 }
 
-/// Replaces the name of a clone instance in the request, such as `db:0`, with the ID of its resource.
-void resolve_instance_names(const cib::Document& document, ChangeRequest& request) {
-  for (const auto* member : {"resource", "other"}) {
-    const auto name = request.arg(member);
-    if (!model::has_instance_number(name)) continue;
-    const auto id = model::primitive_id_string(name);
-    if (const auto found = edit::find_resource(document, id); found && edit::enclosing_clone_or_bundle(*found))
-      request.args[member] = id;
-  }
-}
-
 edit::EditResult create_change(const ChangeRequest& request, const edit::EditContext& edit_context,
                                const PlanningContext& context) {
   const auto agent = metadata::parse_agent(request.arg("agent"));
@@ -148,15 +136,6 @@ edit::EditResult create_change(const ChangeRequest& request, const edit::EditCon
   change = edit::create(edit_context, wanted, context.load_metadata, context.probe_address);
   if (auto warning = metadata::enabled_service_warning(agent->standard, agent->type); !warning.empty())
     change.warnings.push_back(std::move(warning));
-  return change;
-}
-
-/// Creates the colocation constraint for `together` or `apart`.
-edit::EditResult colocation_change(const ChangeRequest& request, const edit::EditContext& edit_context) {
-  const auto score = request.arg("score");
-  auto change = edit::colocate(edit_context, {request.arg("resource"), ""}, {request.arg("other"), ""}, score, {});
-  if ((request.action == "apart") != score.starts_with('-'))
-    change.add_error(msg::api::colocation_score_sign(), "score");
   return change;
 }
 
@@ -182,14 +161,7 @@ Result<edit::EditResult> change_of(const ChangeRequest& request, const edit::Edi
     return edit::update(edit_context, resource, {{}, {}, {{request.arg("name"), request.parameters()}}},
                         context.load_metadata, context.probe_address);
   if (what == "meta") return edit::update_meta(edit_context, resource, request.parameters());
-  if (what == "prefer")
-    return edit::prefer(edit_context, edit::LocationTarget{resource}, {{node, request.arg("score")}}, false);
-  if (what == "together" || what == "apart") return colocation_change(request, edit_context);
-  if (what == "after") {
-    const auto kind = request.arg("kind");
-    return edit::add_ordering(edit_context, {request.arg("other"), ""}, {resource, ""},
-                              kind.empty() ? edit::Options{} : edit::Options{{"kind", kind}});
-  }
+  if (creates_constraint(request)) return create_constraint(edit_context, request);
   if (what == "bring") return change_from_remedy(edit_context.document, resource, node, context.now);
   if (what == "constraint") return edit_constraint(edit_context, request.arg("id"), request.args);
   if (what == "constraint_delete") return edit::remove_constraints(edit_context, {request.arg("id")});
@@ -266,11 +238,12 @@ Rejection rejection_of(const edit::EditResult& change) {
   return rejection;
 }
 
-/// Returns the procedure of a move, a restart or a deletion, and null for any other request.
+/// Returns the procedure of a move, a switchover, a restart or a deletion, and null for any other request.
 std::shared_ptr<procedure::Procedure> procedure_of(const ChangeRequest& request) {
   const auto resource = request.arg("resource");
-  if (request.action == "move")
-    return std::make_shared<procedure::Procedure>(procedure::move({resource, request.arg("node")}));
+  if (const bool is_switchover = request.action == "switchover"; is_switchover || request.action == "move")
+    return std::make_shared<procedure::Procedure>(
+        procedure::move({resource, request.arg("node"), /*away=*/false, /*promoted=*/is_switchover}));
   if (request.action == "restart") return std::make_shared<procedure::Procedure>(procedure::restart(resource));
   if (request.action == "delete") return std::make_shared<procedure::Procedure>(procedure::deletion({resource}));
   return nullptr;
@@ -281,12 +254,21 @@ Status plan_procedure(const ChangeRequest& request, const cib::Document& documen
                       PlannedChange& planned) {
   const auto& resource = planned.resource;
   if (const auto found = edit::find_resource(document, resource); !found) return pass(found.error());
+  if (request.action == "switchover" && !is_promotable_clone(document, resource))
+    return fail(ErrorKind::invalid, msg::clone_request::switchover_not_promotable(resource));
   auto edits = planned.procedure->planned_edits(document, now);
   // The state of the resource makes the request invalid. It is not a failure of the server.
   if (!edits) return fail(ErrorKind::invalid, edits.error().reason);
   if (request.action == "move")
     if (auto ok = session::check_move(document, {resource, planned.node, false, edits->temporary, edits->final}); !ok)
       return ok;
+  if (request.action == "move" && is_replica_on(document, resource, planned.node, now))
+    edits->warnings.push_back(msg::clone_request::move_has_instance(resource, planned.node));
+  if (request.action == "switchover") {
+    const auto warnings = check_switchover(document, resource, planned.node, *edits, now);
+    if (!warnings) return pass(warnings.error());
+    edits->warnings.insert(edits->warnings.end(), warnings->begin(), warnings->end());
+  }
   auto previewed = edits->temporary;
   if (request.action == "delete") previewed.insert(previewed.end(), edits->final.begin(), edits->final.end());
   auto applied = cib::apply_within_limits(document, {std::move(previewed), "", "", "", now.at});
@@ -355,6 +337,11 @@ Result<ChangeRequest> parse_change_request(const json& body) {
 
 bool is_fence(const ChangeRequest& request) { return request.action == "fence" || request.action == "fence_confirm"; }
 
+bool creates_constraint(const ChangeRequest& request) {
+  return request.action == "prefer" || request.action == "together" || request.action == "apart" ||
+         request.action == "after";
+}
+
 Role minimum_role(const ChangeRequest& request) {
   const auto* word = find_change_type(request.action);
   return word == nullptr ? Role::admin : word->role;
@@ -363,9 +350,10 @@ Role minimum_role(const ChangeRequest& request) {
 tl::expected<PlannedChange, Rejection> plan_change(const ChangeRequest& wanted, const cib::Document& document,
                                                    const PlanningContext& context) {
   auto request = wanted;
-  resolve_instance_names(document, request);
+  auto notes = resolve_clone_names(document, request);
+  if (!notes) return pass(notes.error());
   // The equivalent command keeps a short node name.
-  const auto displayed = with_level_members(request, document);
+  auto displayed = with_level_members(request, document);
   if (auto expanded = expand_node_name(document, request); !expanded) return pass(expanded.error());
   PlannedChange planned;
   const auto agent = agent_for(document, request);
@@ -374,9 +362,21 @@ tl::expected<PlannedChange, Rejection> plan_change(const ChangeRequest& wanted, 
   };
   for (const auto& [name, value] : request.parameters())
     planned.writes_secret = planned.writes_secret || is_hidden(name) || model::without_embedded_secrets(value) != value;
-  planned.equivalent_command = command_of(displayed, *find_change_type(request.action), is_hidden);
-  if (request.action == "constraint")
-    planned.equivalent_command += " " + quoted(edit_xml(document, request.arg("id"), request.args));
+  auto pattern = find_change_type(request.action)->command;
+  if (const auto id = location_id_by_role(document, request)) {
+    displayed.args["id"] = *id;
+    pattern = request.arg("role").empty()
+                  ? "relevo constraint location add {id} {resource} {node} score={score}"
+                  : "relevo constraint location add {id} {resource} {node} score={score} role={role} --force";
+    if (!request.arg("role").empty()) displayed.args["role"] = edit::role_for_schema(document, request.arg("role"));
+  }
+  if (request.action == "constraint") {
+    const auto [xml, replaces] = edit_xml(document, request.arg("id"), request.args);
+    displayed.args["xml"] = xml;
+    pattern = replaces ? "relevo cibadmin --replace --scope constraints --xml-text {xml}"
+                       : "relevo cibadmin --modify --xml-text {xml}";
+  }
+  planned.equivalent_command = command_of(displayed, pattern, is_hidden);
   planned.resource = request.arg("resource");
   planned.node = request.arg("node");
   planned.procedure = procedure_of(request);
@@ -410,7 +410,8 @@ tl::expected<PlannedChange, Rejection> plan_change(const ChangeRequest& wanted, 
   if (!applied) return pass(applied.error());
   planned.after = std::move(applied->document);
   planned.operations = std::move(change->operations);
-  planned.warnings = std::move(change->warnings);
+  planned.warnings = std::move(*notes);
+  planned.warnings.insert(planned.warnings.end(), change->warnings.begin(), change->warnings.end());
   return planned;
 }
 

@@ -40,6 +40,8 @@ Result<ChangeRequest> parse_change_request(const nlohmann::json& body);
 [[nodiscard]] Role minimum_role(const ChangeRequest& request);
 /// Returns whether the request fences a node or confirms that a node is powered off.
 [[nodiscard]] bool is_fence(const ChangeRequest& request);
+/// Returns whether the request creates a location, colocation or ordering constraint.
+[[nodiscard]] bool creates_constraint(const ChangeRequest& request);
 /// The inputs that planning needs in addition to the CIB.
 struct PlanningContext {
   LocalTime now;
@@ -62,8 +64,8 @@ struct PlannedChange {
   std::string reverts;                ///< the version of the change that is reverted
   std::vector<UserMessage> reverted;  ///< the history's description of that change
   std::vector<UserMessage> deletes;   ///< the objects that the undo deletes
-  /// The procedure of a move, a restart or a deletion. `operations` is then its temporary edit, which may be empty.
-  /// `after` shows the effect of that edit, or for a deletion that of both edits.
+  /// The procedure of a move, a switchover, a restart or a deletion. `operations` is then its temporary edit, which
+  /// may be empty. `after` shows the effect of that edit, or for a deletion that of both edits.
   std::shared_ptr<procedure::Procedure> procedure;
   std::vector<cib::Operation> final_operations;  ///< the procedure's final edit, which follows `operations`
   bool writes_secret = false;  ///< the change sets a secret value, which requires a recent password entry

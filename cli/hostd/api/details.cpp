@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "cli/hostd/api/clone_requests.hpp"
 #include "cli/hostd/api/constraints.hpp"
 #include "cli/hostd/api/fields.hpp"
 #include "cli/hostd/api/remedy_change.hpp"
@@ -34,16 +35,20 @@ std::vector<UserMessage> remedy_steps(const relevo::explain::NodeExplanation& no
   return steps;
 }
 
-json node_json(const cib::Document& document, const relevo::explain::NodeExplanation& node, MessageIndex& index) {
+json reasons_json(const cib::Document& document, const std::vector<relevo::explain::Reason>& all, MessageIndex& index) {
   auto reasons = json::array();
-  for (const auto& reason : node.reasons)
+  for (const auto& reason : all)
     reasons.push_back({{"text", index.add(reason.message)},
                        {"amount", score_json(reason.score)},
                        {"constraint", reason.constraint},
                        {"edit", editable_attributes(document, reason.constraint)}});
+  return reasons;
+}
+
+json node_json(const cib::Document& document, const relevo::explain::NodeExplanation& node, MessageIndex& index) {
   return {{"name", node.node},
           {"score", score_json(node.score)},
-          {"reasons", std::move(reasons)},
+          {"reasons", reasons_json(document, node.reasons, index)},
           {"unusable", index.add(node.unusable)},
           {"runs_here", node.runs_here},
           {"change", index.add_all(remedy_steps(node))},
@@ -98,6 +103,9 @@ Result<json> explanation_of(const cib::Document& document, const std::string& re
   const auto scheduler_run = relevo::explain::run_scheduler(document, now, false, holds);
   if (!scheduler_run) return pass(scheduler_run.error());
   auto explanations = relevo::explain::explain(*scheduler_run, resource);
+  // The instances of an anonymous clone get their numbers anew in each plan, so a number may be out of date.
+  if (!explanations && without_instance_number(document, resource) != resource)
+    explanations = relevo::explain::explain(*scheduler_run, without_instance_number(document, resource));
   if (!explanations) return pass(explanations.error());
   relevo::explain::add_remedies(*scheduler_run, *explanations);
   auto parts = json::array();
@@ -118,6 +126,11 @@ Result<json> explanation_of(const cib::Document& document, const std::string& re
                      {"failures", index.add_all(one.failures)},
                      {"nodes", std::move(nodes)},
                      {"change", std::move(change)}});
+    if (one.promotion)
+      parts.back()["promotion"] = {{"node", one.nodes.front().node},
+                                   {"role", one.role},
+                                   {"score", score_json(*one.promotion)},
+                                   {"reasons", reasons_json(document, one.promotion_reasons, index)}};
   }
   if (parts.empty()) return fail(ErrorKind::not_found, msg::api::no_explanation(resource));
   auto answer = parts.front();
@@ -125,8 +138,9 @@ Result<json> explanation_of(const cib::Document& document, const std::string& re
   return index.with_said(std::move(answer));
 }
 
-Result<json> settings_of(const cib::Document& document, const std::string& id,
+Result<json> settings_of(const cib::Document& document, const std::string& resource,
                          const edit::MetadataLoader& load_metadata) {
+  const auto id = without_instance_number(document, resource);
   const auto found = edit::find_resource(document, id);
   if (!found) return pass(found.error());
   auto constraints = json::array();
@@ -146,6 +160,7 @@ Result<json> settings_of(const cib::Document& document, const std::string& id,
       {{"id", id},
        {"class", is_primitive ? std::string(xml::attribute_or(*found, "class")) : std::string(found->name())},
        {"agent", is_primitive ? edit::to_string(edit::agent_of(*found)) : std::string()},
+       {"clone", enclosing_clone_id(document, id)},
        {"parameters", pairs_json(*found, "instance_attributes", load_metadata)},
        {"operations", operations_json(*found)},
        {"meta", pairs_json(*found, "meta_attributes", load_metadata)},

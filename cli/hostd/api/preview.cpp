@@ -9,6 +9,7 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/hostd/api/downtime.hpp"
+#include "cli/hostd/api/switchover.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codec.hpp"
 #include "common/message/codes/api.hpp"
@@ -100,8 +101,7 @@ std::set<UserMessage> contradictions(const cib::Document& document, LocalTime no
 }
 
 bool makes_constraint(const ChangeRequest& request) {
-  return request.action == "prefer" || request.action == "together" || request.action == "apart" ||
-         request.action == "after" || request.action == "constraint" || request.action == "bring";
+  return creates_constraint(request) || request.action == "constraint" || request.action == "bring";
 }
 
 /// Returns the node from which the request removes resources, or an empty string.
@@ -113,9 +113,10 @@ std::string drained_node(const ChangeRequest& request) {
 /// Returns whether the change is already in effect. A client that received no response to `apply` uses this to learn
 /// whether the change was applied.
 bool is_in_effect(const ChangeRequest& request, const cib::Document& before, const PlannedChange& planned,
-                  bool has_actions) {
+                  bool has_actions, LocalTime now) {
   const auto& after = planned.after;
   if (request.action == "move") return !has_actions;  // a completed move leaves no constraint behind
+  if (request.action == "switchover") return is_switched_over(before, planned.resource, planned.node, now);
   if (request.action == "cleanup") return before.text() == after.text();
   if (request.action == "undo" || request.action == "stop") return false;
   if (is_fence(request)) {
@@ -165,6 +166,8 @@ Result<Preview> preview_of(const ChangeRequest& request, const cib::Document& do
                        {"to", p.to},
                        {"completes", p.to.empty() ? !p.is_blocked : arrives},
                        {"about_ms", p.from.empty() || !arrives ? 0 : downtime.ms(id, false)}});
+    if (p.verdict == scheduler::Verdict::promote || p.verdict == scheduler::Verdict::demote)
+      actions.back()["role"] = p.verdict == scheduler::Verdict::promote ? "Promoted" : "Unpromoted";
     if (!p.from.empty() && !runs && std::ranges::count(stopping, id) == 0) stopping.push_back(id);
     if (id == web_ui_vip && p.from != p.to && !is_restart && (arrives || !runs) && !std::exchange(has_warned, true))
       warnings.push_back(
@@ -201,7 +204,7 @@ Result<Preview> preview_of(const ChangeRequest& request, const cib::Document& do
   const auto confirm_name =
       stops_service || is_fence(request) ? planned.node.substr(0, planned.node.find('.')) : std::string();
   preview.digest = model::md5_hex(digest_input);
-  const bool in_effect = is_in_effect(request, document, planned, !moves->changes.empty());
+  const bool in_effect = is_in_effect(request, document, planned, !moves->changes.empty(), now);
   preview.body = index.with_said({{"in_force", in_effect},
                                   {"digest", preview.digest},
                                   {"version", cib::to_string(document.version())},
@@ -218,7 +221,8 @@ Result<json> stop_preview(const cib::Document& document, const std::vector<std::
   PlannedChange planned;
   planned.after = document.clone();
   planned.node = nodes.front();
-  planned.equivalent_command = fmt::format("pcs cluster stop {}{}", join(nodes, " "), check_quorum ? "" : " --force");
+  planned.equivalent_command =
+      fmt::format("relevo cluster stop {}{}", join(nodes, " "), check_quorum ? "" : " --force");
   auto preview = preview_of({"stop", {{"nodes", nodes}}}, document, planned, conditions, address);
   if (!preview) return pass(preview.error());
   if (!check_quorum || !preview->costs_quorum) return std::move(preview->body);

@@ -228,9 +228,18 @@ class StateBuilder {
       out["takeover"] = {{"ready", failover->verdict != takeover::Verdict::blocked},
                          {"verdict", takeover::verdict_name(failover->verdict)},
                          {"why", index_.add(failover->reason)}};
+    if (state == "disabled") out["disabled_by"] = disabled_by(resource);
     if (is_instance) out["copy"] = next_instance_[id]++;
     if (!is_instance) add_last_move(id, out);
     return out;
+  }
+
+  /// Returns the outermost resource that is disabled. Enabling a resource in it would start nothing.
+  [[nodiscard]] std::string disabled_by(const status::ResourceLine& resource) const {
+    for (const auto index : resource.inside)
+      if (const auto& parent = inputs_.cluster.collections[index]; parent.disabled)
+        return model::primitive_id_string(parent.id);
+    return model::primitive_id_string(resource.id);
   }
 
   void add_last_move(const std::string& id, json& out) {

@@ -17,8 +17,11 @@ std::string_view name_of(model::FenceState state) {
 
 nlohmann::json collections_json(const status::ClusterStatus& cluster) {
   auto list = nlohmann::json::array();
-  for (const auto& one : cluster.collections)
-    if (one.inside.empty()) list.push_back({{"id", one.id}, {"kind", one.promotable ? "promotable" : one.kind}});
+  for (const auto& one : cluster.collections) {
+    if (!one.inside.empty()) continue;
+    list.push_back({{"id", one.id}, {"kind", one.promotable ? "promotable" : one.kind}});
+    if (one.kind == "clone" && one.unique) list.back()["unique"] = true;
+  }
   return list;
 }
 

@@ -1,5 +1,5 @@
 // Keys for who would rather not reach for the mouse. None of them changes anything without the preview.
-import { canMove, resourcesById } from "./parts/resources";
+import { moveRequest } from "./parts/resources";
 import { app, change, isStale, may, propose, redraw } from "./store";
 
 const STORED = "relevo.keys";
@@ -40,7 +40,10 @@ const commands: Record<string, () => void> = {
   ArrowDown: () => step(1),
   ArrowUp: () => step(-1),
   w: () => at("resource") && go("resource", at("resource")),
-  m: () => app.state && canMove(resourcesById(app.state).get(at("resource"))) && may("operating") && propose({ do: "move", resource: at("resource"), node: "" }),
+  m: () => {
+    const request = app.state && may("operating") && moveRequest(app.state, at("resource"));
+    if (request) propose(request);
+  },
   c: () => at("resource") && may("operating") && propose({ do: "cleanup", resource: at("resource") }),
   s: () => {
     const node = at("node");

@@ -89,6 +89,8 @@ export interface Resource {
   last_move: (Move & { at: number }) | null;
   if_fails: { node: string; to: string; about_ms: number }[];
   copy?: number;
+  /** The resource to enable: this one, or a disabled group or clone that contains it. */
+  disabled_by?: string;
   /** Where the cluster is about to take it. */
   moves_to?: string;
   /** The place in the configuration order. */
@@ -129,7 +131,7 @@ export interface State {
   fail_counts?: { resource: string; node: string; count: number; limit: number }[];
   nodes: ClusterNode[];
   resources: Resource[];
-  collections?: { id: string; kind: CollectionKind }[];
+  collections?: { id: string; kind: CollectionKind; unique?: boolean }[];
   fences?: Fence[];
   /** Changes with each event. */
   journal?: number;
@@ -152,6 +154,17 @@ export interface Editable {
   node?: string;
   score?: string;
   kind?: string;
+  role?: string;
+  other_role?: string;
+  action?: string;
+  other_action?: string;
+}
+
+export interface ScoreReason {
+  text: string;
+  amount: string | number;
+  constraint: string;
+  edit: Editable;
 }
 
 export interface Explanation {
@@ -161,12 +174,16 @@ export interface Explanation {
   nodes: {
     name: string;
     score: string | number;
-    reasons: { text: string; amount: string | number; constraint: string; edit: Editable }[];
+    reasons: ScoreReason[];
     unusable?: string;
     change?: string[];
     /** The server can do that: `bring`. */
     can_bring?: boolean;
   }[];
+  /** Only for an instance of a promotable clone that is assigned to a node. */
+  promotion?: { node: string; role: string; score: string; reasons: ScoreReason[] };
+  /** One explanation for each instance of each primitive. */
+  parts?: Explanation[];
 }
 
 export interface Pair {
@@ -178,6 +195,8 @@ export interface Pair {
 export interface Settings {
   id: string;
   class: string;
+  /** The clone that contains the resource. */
+  clone?: string;
   agent: string;
   parameters: Pair[];
   operations: Record<string, string>[];
@@ -206,7 +225,7 @@ export interface Agent {
 }
 
 export type Doing =
-  | "standby" | "unstandby" | "maintenance" | "unmaintenance" | "move" | "ban" | "clear" | "cleanup" | "enable" | "disable"
+  | "standby" | "unstandby" | "maintenance" | "unmaintenance" | "move" | "switchover" | "ban" | "clear" | "cleanup" | "enable" | "disable"
   | "create" | "update" | "meta" | "operation" | "delete" | "prefer" | "together" | "apart" | "after" | "bring" | "constraint" | "constraint_delete" | "property" | "undo" | "fence" | "fence_confirm"
   | "cluster_maintenance" | "cluster_unmaintenance" | "restart" | "clone" | "unclone" | "level_add" | "level_delete"
   | "alert_create" | "alert_update" | "alert_delete" | "recipient_add" | "recipient_delete";
@@ -231,7 +250,7 @@ export interface Plan {
   in_force: boolean;
   digest: string;
   version: string;
-  actions: { text: string; resource: string; from: string; to: string; completes?: boolean; about_ms?: number }[];
+  actions: { text: string; resource: string; from: string; to: string; completes?: boolean; role?: "Promoted" | "Unpromoted"; about_ms?: number }[];
   warnings: (Said | string)[];
   same_as: string;
   confirm_name: string;

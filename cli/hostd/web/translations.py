@@ -19,6 +19,7 @@ SELECTION = {
     "cib": """cannot_save_configuration cannot_send_alerts configuration_discarded repeating_plan safe_mode
               operation_failed nth_operation_failed invalid_pattern invalid_rule element_exists id_not_found""",
     "client": "invalid_byte",
+    "clone_request": "* !constraint_*",
     "controller": "* !connected !invalid_ancestry_* !leases_resumed !node_list_changed",
     "doctor": "*",
     "drill": "passed failed measurement gap_over_limit interrupted ended_by_fault not_restored *_timed_out",

@@ -29,11 +29,11 @@ def edits_properties(lab: Lab, browser: Chromium) -> None:
     browser.wait("the form with the refused value", "document.querySelector('dialog[open] #input-value')?.value === 'soon'")
     reading.look(browser, "property form")
     submit_form(browser, value="77s")
-    confirm(browser, "pcs property set stonith-timeout=77s")
+    confirm(browser, "relevo property set stonith-timeout=77s")
     browser.wait_text("77s", ".properties")
     browser.click_text("Edit...")
     submit_form(browser, value="")
-    confirm(browser, "pcs property set stonith-timeout=")
+    confirm(browser, "relevo property set stonith-timeout=")
     expect("stonith-timeout" not in configuration(lab), "a property is validated, set and reset")
 
 
@@ -50,15 +50,15 @@ def switches_maintenance_mode(lab: Lab, browser: Chromium) -> None:
 def restarts_and_clones(lab: Lab, browser: Chromium) -> None:
     go(browser, "resource/app")
     browser.click_text("Restart...")
-    confirm(browser, "pcs resource restart app")
+    confirm(browser, "relevo resource restart app")
     wait_until("the second start of app", lambda: lab.sh("nodo1", "relevo", "history").count("app started on") == 2)
     browser.click_text("Clone...")
     submit_form(browser, **{"clone-max": "2"})
-    confirm(browser, "pcs resource clone app")
+    confirm(browser, "relevo resource clone app")
     go(browser, "resource/app-clone")
     browser.wait_text("Clone, 2 of 2 active", ".resources")
     browser.click_text("Unclone...")
-    confirm(browser, "pcs resource unclone")
+    confirm(browser, "relevo resource unclone")
     expect("<clone" not in configuration(lab), "a resource is restarted, cloned and uncloned")
 
 
@@ -70,9 +70,9 @@ def edits_constraints(lab: Lab, browser: Chromium) -> None:
     browser.wait_text("-INFINITY", "table.location")
     browser.click_text("Add order...")
     submit_form(browser, resource="app", other="VIP")
-    confirm(browser, "pcs constraint order VIP then app")
+    confirm(browser, "relevo constraint order VIP then app")
     browser.click_text("Delete...", "table.order")
-    confirm(browser, "pcs constraint delete")
+    confirm(browser, "relevo constraint delete")
     expect("<rsc_order" not in configuration(lab), "constraints are added and deleted")
 
 
@@ -81,7 +81,7 @@ def edits_fencing_levels(lab: Lab, browser: Chromium) -> None:
     go(browser, "fencing")
     browser.click_text("Add level...")
     submit_form(browser, target="nodo2.example.com", level="2", devices="power")
-    confirm(browser, "pcs stonith level add 2 nodo2.example.com power")
+    confirm(browser, "relevo stonith level add 2 nodo2.example.com power")
     browser.click_text("Delete...", ".levels")
     confirm(browser, "")
     expect("<fencing-level" not in configuration(lab), "a fencing level is added and deleted")
@@ -91,17 +91,17 @@ def edits_alerts(lab: Lab, browser: Chromium) -> None:
     go(browser, "settings/alerts")
     browser.click_text("Add alert...")
     submit_form(browser, id="mail", path="/bin/true")
-    confirm(browser, "pcs alert create")
+    confirm(browser, "relevo alert create")
     browser.click_text("Add recipient...")
     submit_form(browser, value="ops@example.com")
-    confirm(browser, "pcs alert recipient add")
+    confirm(browser, "relevo alert recipient add")
     browser.click_text("Edit...")
     submit_form(browser, description="on call")
-    confirm(browser, "pcs alert update")
+    confirm(browser, "relevo alert update")
     expect(all(text in configuration(lab) for text in ("ops@example.com", "on call")), "an alert gets a recipient and a description")
     for label in ("Remove...", "Delete..."):
         browser.click_text(label)
-        confirm(browser, "pcs alert")
+        confirm(browser, "relevo alert")
     expect("<alert " not in configuration(lab), "the recipient and the alert are deleted")
 
 

@@ -53,7 +53,7 @@ def edits_custom_attributes(lab: Lab, browser: Chromium) -> None:
     lab.sh("nodo1", "pcs", "resource", "meta", "constructor", "constructor=z")
     wait_for_value(browser, "#meta-constructor", "z")
     browser.click_text("Preview change")
-    confirm(browser, "pcs resource meta constructor __proto__=typed")
+    confirm(browser, "relevo resource meta constructor __proto__=typed")
     expect("__proto__=typed" in lab.sh("nodo1", "pcs", "resource", "config", "constructor"),
            "a custom meta attribute of any name can be edited, and the input survives a live update")
 
@@ -66,7 +66,7 @@ def omits_parameters_of_previous_agent(_: Lab, browser: Chromium) -> None:
     browser.fill("#new-agent", "ocf:pacemaker:Dummy")
     wait_for_value(browser, "#field-fake", "")
     browser.click_text("Preview change")
-    browser.wait_text("pcs resource create second", "dialog .same")
+    browser.wait_text("relevo resource create second", "dialog .same")
     expect("ip=" not in browser.text("dialog .same"), "a new resource gets no parameter of an agent that was selected earlier")
 
 
@@ -88,13 +88,13 @@ def waits_for_restart(lab: Lab, browser: Chromium) -> None:
     go(browser, "resource/web")
     browser.fill("#field-state", "/run/web2")
     browser.click_text("Preview change")
-    expect_progress_while_stopping(lab, browser, "pcs resource update web")
+    expect_progress_while_stopping(lab, browser, "relevo resource update web")
 
 
 def waits_for_stop(lab: Lab, browser: Chromium) -> None:
     go(browser, "resource/slow")
     browser.click_text("Disable...")
-    expect_progress_while_stopping(lab, browser, "pcs resource disable slow")
+    expect_progress_while_stopping(lab, browser, "relevo resource disable slow")
     lab.sh("nodo1", "pcs", "resource", "enable", "slow", "--wait")
 
 
@@ -112,7 +112,7 @@ def lists_move_below_its_cause(lab: Lab, browser: Chromium) -> None:
 def offers_cleanup_only_while_needed(_: Lab, browser: Chromium) -> None:
     go(browser, "resources")
     browser.click_text("Clean up...", "[data-resource=web]")
-    confirm(browser, "pcs resource cleanup web")
+    confirm(browser, "relevo resource cleanup web")
     browser.wait("a green header", "document.querySelector('.verdict.good')")
     go(browser, "events")
     expect("Clean up" not in browser.text(".timeline"), "a cleanup is offered until the failure is cleared")

@@ -14,6 +14,8 @@ export interface InputSpec {
   isOptional?: boolean;
   /** The allowed values, each with its label. */
   choices?: [string, string][];
+  /** The default value. Without it, the first choice is the default. */
+  initial?: string;
   /** Values to complete the text with. Other values are allowed too. */
   suggestions?: string[];
 }
@@ -21,7 +23,8 @@ export interface InputSpec {
 export interface FormSpec {
   title: ComponentChildren;
   about?: ComponentChildren;
-  inputs: InputSpec[];
+  /** A function, if the inputs depend on what the user has entered. */
+  inputs: InputSpec[] | ((values: Values) => InputSpec[]);
   values: Values;
   toOrder: (values: Values) => Order;
 }
@@ -51,16 +54,17 @@ export function Input({ spec, value, set }: { spec: InputSpec; value: string; se
 
 export function FormDialog({ form }: { form: FormSpec }) {
   const close = () => change({ form: null });
-  const valueOf = ({ name, choices }: InputSpec) => form.values[name] ?? choices?.[0]?.[0] ?? "";
+  const inputs = Array.isArray(form.inputs) ? form.inputs : form.inputs(form.values);
+  const valueOf = ({ name, initial, choices }: InputSpec) => form.values[name] ?? initial ?? choices?.[0]?.[0] ?? "";
   const submit = (event: Event) => {
     event.preventDefault();
-    propose(form.toOrder(Object.fromEntries(form.inputs.map((one) => [one.name, valueOf(one).trim()]).filter(([, value]) => value))));
+    propose(form.toOrder(Object.fromEntries(inputs.map((one) => [one.name, valueOf(one).trim()]).filter(([, value]) => value))));
   };
   return (
     <Sheet title={form.title} onClose={close}>
       <form onSubmit={submit}>
         {form.about && <p>{form.about}</p>}
-        {form.inputs.map((one) => <Input spec={one} value={valueOf(one)} set={(value) => openForm({ ...form, values: { ...form.values, [one.name]: value } })} />)}
+        {inputs.map((one) => <Input key={one.name} spec={one} value={valueOf(one)} set={(value) => openForm({ ...form, values: { ...form.values, [one.name]: value } })} />)}
         <footer>
           <button type="button" onClick={close}>{say("do.cancel")}</button>
           <button class="main">{say("act.preview")}</button>

@@ -1,7 +1,7 @@
 // Text that others wrote, such as names of nodes and resources. Always text, never markup.
 import { h, Fragment } from "preact";
 import type { ComponentChildren } from "preact";
-import { resourcesById } from "./resources";
+import { primitiveId, resourcesById } from "./resources";
 import { app } from "../store";
 import { byName, say, seconds, visible } from "../words";
 
@@ -15,11 +15,11 @@ export const NodeName = ({ of }: { of: string }) => <bdi class="name" title={of}
 /** Lists nodes in alphabetical order, each of them once. */
 export const NodeList = ({ of }: { of: string[] }) => <Fragment>{joined([...new Set(of)].sort(byName).map((node) => <NodeName of={node} />))}</Fragment>;
 
-export const ResourceLink = ({ of }: { of: string }) => <a class="resource" href={`#/resource/${encodeURIComponent(of)}`}><Name of={of} /></a>;
+export const ResourceLink = ({ of }: { of: string }) => <a class="resource" href={`#/resource/${encodeURIComponent(primitiveId(of))}`}><Name of={of} /></a>;
 
 /** A resource by its name, and the way to it while it is there. */
 export const ResourceName = ({ of }: { of: string }) =>
-  app.state && resourcesById(app.state).has(of) ? <ResourceLink of={of} /> : <Name of={of} />;
+  app.state && resourcesById(app.state).has(primitiveId(of)) ? <ResourceLink of={of} /> : <Name of={of} />;
 
 export const joined = (parts: ComponentChildren[]): ComponentChildren =>
   parts.map((part, index) => (index ? [", ", part] : part));

@@ -4,7 +4,7 @@ import { useMemo } from "preact/hooks";
 import type { Resource } from "../model";
 import { Badge, RowButton } from "./layout";
 import { NodeList, ResourceLink } from "./names";
-import { canMove, hasProblem, isActive, isUnchecked, unclearedFailures, withoutPromoted, type ResourceTree } from "./resources";
+import { canRestart, enableRequest, hasProblem, isActive, isUnchecked, moveRequest, unclearedFailures, withoutPromoted, type ResourceTree } from "./resources";
 import { resourceTone } from "./signs";
 import { actionColumn, Table, useSorting, type SortKeys } from "./table";
 import { Reason } from "./told";
@@ -69,13 +69,14 @@ function nameCell({ resource: { id, about }, tree, isOpen }: Row) {
 
 function buttons({ resource, tree }: Row) {
   const { id, state } = resource;
-  if (state === "disabled") return <RowButton label="act.enable" subject={id} onClick={() => propose({ do: "enable", resource: id })} />;
+  if (state === "disabled") return <RowButton label="act.enable" subject={id} onClick={() => propose(enableRequest(resource))} />;
+  const move = tree && moveRequest(app.state!, id);
   return (
     <Fragment>
-      {tree && canMove(resource) && <RowButton label="act.move" subject={id} onClick={() => propose({ do: "move", resource: id, node: "" })} />}
+      {move && <RowButton label={`act.${move.do}`} subject={id} onClick={() => propose(move)} />}
       {state === "failed" || state === "blocked" || unclearedFailures(app.state!).has(id)
         ? <RowButton label="act.cleanup" subject={id} onClick={() => propose({ do: "cleanup", resource: id })} />
-        : isActive(resource) && (tree || resource.copy === undefined) && <RowButton label="act.restart" subject={id} onClick={() => propose({ do: "restart", resource: id })} />}
+        : canRestart(resource) && (tree || resource.copy === undefined) && <RowButton label="act.restart" subject={id} onClick={() => propose({ do: "restart", resource: id })} />}
     </Fragment>
   );
 }

@@ -1,5 +1,5 @@
 // Questions about the resources of a state.
-import type { CollectionKind, Resource, ResourceState, State } from "../model";
+import type { CollectionKind, Order, Resource, ResourceState, State } from "../model";
 import { resourceTone } from "./signs";
 
 const ADDRESS = /:(IPaddr2?|IPv6addr)$/;
@@ -33,9 +33,6 @@ export function merged(resources: Resource[]): Resource[] {
   return [...all.values()].sort((a, b) => rank(a) - rank(b));
 }
 
-/** Copies on several nodes have nowhere to go. */
-export const canMove = (resource: Resource | undefined) => resource !== undefined && resource.nodes.length < 2 && (resource.copy === undefined || resource.state === "started");
-
 /** Where it is shown: what starts stands where it will run. */
 export const placesOf = (one: Resource) => (one.nodes.length || one.state !== "starting" || !one.moves_to ? one.nodes : [one.moves_to]);
 
@@ -45,6 +42,8 @@ export const matches = (wanted: string, ...texts: string[]) =>
 /** Removes the instance number from an ID such as `web:1`. */
 export const primitiveId = (id: string) => id.replace(/:.*/, "");
 export const isActive = (one: Resource) => resourceTone[one.state] === "good" || one.state === "unmanaged";
+export const canRestart = (one: Resource) => isActive(one) && one.state !== "unmanaged";
+export const enableRequest = (one: Resource): Order => ({ do: "enable", resource: one.disabled_by ?? one.id });
 export const isFenceDevice = (one: Resource) => one.agent.startsWith("stonith:");
 /** Nothing shows yet that the target can start the resource. */
 export const isUnchecked = (takeover: Resource["takeover"]) => takeover?.verdict === "unchecked";
@@ -108,6 +107,7 @@ function summaryOf(id: string, instances: Resource[]): Resource {
   return {
     id, state, agent: "", inside: "", about: "", last_move: null,
     copy: instances[0]!.copy,
+    disabled_by: instances[0]!.disabled_by,
     nodes: [...new Set(placed.flatMap((one) => one.nodes))].sort(),
     since: Math.max(...placed.map((one) => one.since)),
     if_fails: instances.flatMap((one) => one.if_fails),
@@ -133,3 +133,30 @@ export const treesOf = perState((state) => {
 /** Returns each primitive, and the summary of each top-level group and clone, by ID. */
 export const resourcesById = perState((state) =>
   new Map([...merged(state.resources).reverse(), ...treesOf(state).map((tree) => tree.summary)].map((one) => [one.id, one])));
+
+const clonesById = perState((state) =>
+  new Map(treesOf(state).filter(({ kind }) => kind === "clone" || kind === "promotable").flatMap((tree) => [tree.summary, ...tree.members].map(({ id }) => [id, tree]))));
+
+/** Returns the clone that has this ID, or that contains this primitive or instance. */
+export const cloneOf = (state: State, id: string) => clonesById(state).get(primitiveId(id));
+
+export const nodesInState = (clone: ResourceTree | undefined, state: ResourceState) =>
+  clone?.instances.filter((one) => one.state === state).flatMap((one) => one.nodes) ?? [];
+
+/** Returns the nodes that can be the target of a switchover. */
+export function replicaNodes(clone: ResourceTree | undefined) {
+  const promoted = nodesInState(clone, "promoted");
+  return nodesInState(clone, "unpromoted").filter((node) => !promoted.includes(node));
+}
+
+/**
+ * Returns the request that moves a resource, without a target node, or null if the resource cannot move.
+ * For a promotable clone that is a switchover. Another clone can move only if it runs on one node, and another node could take over.
+ */
+export function moveRequest(state: State, id: string): (Order & { do: "move" | "switchover" }) | null {
+  const clone = cloneOf(state, id), resource = clone?.summary ?? resourcesById(state).get(id);
+  if (!resource) return null;
+  if (replicaNodes(clone).length) return { do: "switchover", resource: resource.id, node: "" };
+  const canMove = resource.nodes.length < 2 && (resource.copy === undefined || (canRestart(resource) && resource.if_fails.some((next) => next.to)));
+  return canMove ? { do: "move", resource: resource.id, node: "" } : null;
+}

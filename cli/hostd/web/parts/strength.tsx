@@ -1,6 +1,7 @@
-// How firmly a constraint holds: a score, or for an order its kind.
+// How firmly a constraint holds: a score, or for an order its kind. For a promotable clone, also its roles or actions.
 import { h, Fragment } from "preact";
 import type { Editable, Said } from "../model";
+import { qualifierChoices, qualifierLabel, qualifiers } from "./roles";
 import { Sentence } from "./told";
 import { say } from "../words";
 
@@ -13,7 +14,7 @@ interface Props extends Editable {
   choose: (part: Editable) => void;
 }
 
-export const Strength = ({ isBond, score, kind, faults, choose }: Props) => (
+export const Strength = ({ isBond, score, kind, faults, choose, ...values }: Props) => (
   <Fragment>
     {score !== undefined && (
       <label>{say(isBond ? "choice.bond" : "choice.score")}
@@ -22,6 +23,13 @@ export const Strength = ({ isBond, score, kind, faults, choose }: Props) => (
         <span id="score-fault">{faults.score && <b class="alarm" role="alert"><Sentence prefix="field" said={faults.score} /></b>}</span>
       </label>
     )}
+    {qualifiers.map((name) => values[name] !== undefined && (
+      <label>{say(qualifierLabel(name))}
+        <select name={name} value={values[name]} onChange={(event) => choose({ [name]: event.currentTarget.value })}>
+          {qualifierChoices(name, !isBond).map(([value, title]) => <option value={value}>{title}</option>)}
+        </select>
+      </label>
+    ))}
     {kind !== undefined && (
       <label>{say("choice.kind")}
         <select value={kind} onChange={(event) => choose({ kind: event.currentTarget.value })}>

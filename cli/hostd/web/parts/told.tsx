@@ -58,11 +58,11 @@ const asText = (name: string, value: unknown): ComponentChildren => {
   return <Value name={name} value={value} />;
 };
 
-/** What has an id of its own, and values for the words of that. */
-export function Sentence({ prefix, said }: { prefix: string; said: Said | string }) {
+/** What has an id of its own, and values for the words of that. `elements` replace the values of the same names. */
+export function Sentence({ prefix, said, elements }: { prefix: string; said: Said | string; elements?: Record<string, ComponentChildren> }) {
   if (typeof said === "string") return <Told text={said} isFirst />;
   const key = wordFor(prefix, said);
   if (!key) return <Told text={said.text} isFirst />;
   const values = Object.entries(said.values).map(([name, value]) => [name, asText(name, value)]);
-  return <span>{say(key, Object.fromEntries(values))}</span>;
+  return <span>{say(key, { ...Object.fromEntries(values), ...elements })}</span>;
 }

@@ -3,10 +3,10 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { call, Failure } from "../api";
 import type { Order, Plan, Said } from "../model";
-import { isStale } from "../store";
+import { app, isStale } from "../store";
 import type { Word } from "../words";
 
-export type Phase = "choosing" | "planning" | "ready" | "password" | "sending" | "unknown" | "sent" | "in_force" | "refused";
+export type Phase = "choosing" | "planning" | "ready" | "password" | "sending" | "unknown" | "sent" | "in_force" | "refused" | "failed";
 
 interface Problem {
   word?: Word;
@@ -31,6 +31,16 @@ const problemOf = ({ id, message }: Failure): Problem => ({ word: problems[id], 
 
 const pause = (ms: number) => new Promise((done) => setTimeout(done, ms));
 
+/** The longest wait that the server allows. */
+const WAIT_S = 600;
+const SETTLE_MS = 2000;
+
+/** Waits until the cluster has been idle for a moment. It is also idle briefly between the two steps of a switchover. */
+async function untilSettled(isWanted: () => boolean) {
+  const idleRevision = () => !isStale() && app.state?.cluster.idle && app.state.revision;
+  for (let before = null; isWanted() && (!before || before !== idleRevision()); await pause(SETTLE_MS)) before = idleRevision();
+}
+
 export function useChange(order: Order, isComplete: boolean) {
   const [phase, setPhase] = useState<Phase>("choosing");
   const [plan, setPlan] = useState<Plan | null>(null);
@@ -38,6 +48,8 @@ export function useChange(order: Order, isComplete: boolean) {
   const [faults, setFaults] = useState<Record<string, Said>>({});
   // An answer to what was asked before the last choice is of no use.
   const turn = useRef(0);
+  // The state does not show whether a switchover is over, so the server reports its verified result.
+  const waits = order.do === "switchover";
 
   const ask = async (afterwards: (made: Plan) => Phase) => {
     const own = ++turn.current;
@@ -78,8 +90,9 @@ export function useChange(order: Order, isComplete: boolean) {
     const own = ++turn.current;
     do await pause(500);
     while (isStale() && own === turn.current);
+    if (waits) await untilSettled(() => own === turn.current);
     if (own !== turn.current) return;
-    setProblem({ word: "problem.no_answer", text: "" });
+    setProblem({ word: waits ? "problem.not_switched" : "problem.no_answer", text: "" });
     await ask((made) => {
       if (made.in_force) setProblem(null);
       return made.in_force ? "in_force" : "ready";
@@ -98,11 +111,14 @@ export function useChange(order: Order, isComplete: boolean) {
       return setPhase("password");
     }
     try {
-      await call("apply", { ...order, digest: plan.digest }, order.do === "fence" ? 150_000 : 65_000);
-      setPhase("sent");
+      const limit = waits ? (WAIT_S + 10) * 1000 : order.do === "fence" ? 150_000 : 65_000;
+      const { settled, reason = "" } = await call<{ settled?: boolean; reason?: string }>(waits ? `apply?wait=${WAIT_S}` : "apply", { ...order, digest: plan.digest }, limit);
+      if (settled === false) setProblem({ text: reason });
+      setPhase(settled === false ? "failed" : "sent");
     } catch (error) {
       const failure = error as Failure;
-      if (failure.status === 0) return findOut();
+      // A browser repeats a request whose connection was reset, so a conflict can be with the first attempt.
+      if (failure.status === 0 || (waits && failure.status === 409)) return findOut();
       setProblem(problemOf(failure));
       if (failure.id === "confirm") return setPhase("password");
       if (failure.status !== 409) return setPhase("refused");
@@ -113,5 +129,5 @@ export function useChange(order: Order, isComplete: boolean) {
       setPhase(left.in_force ? "in_force" : "ready");
     }
   };
-  return { phase, plan, problem, faults, send };
+  return { phase, plan, problem, faults, send, waits };
 }

@@ -3,6 +3,7 @@ import { h, Fragment } from "preact";
 import { useState } from "preact/hooks";
 import type { Editable, Said } from "../model";
 import { AddConstraint, ConstraintActions } from "../parts/constraint_actions";
+import { RoleTag } from "../parts/constraint_sentence";
 import { Heading, Loaded, Panel, Search } from "../parts/layout";
 import { joined, Name, NodeName, ResourceName } from "../parts/names";
 import { configurationVersion, useQuery } from "../parts/query";
@@ -22,9 +23,9 @@ interface Constraint {
   edit: Editable;
 }
 
-/** Returns the cell for the resource in the attribute `name`, with the role or action in the attribute `qualifier`. */
-const resource = (name: string, qualifier: string) => ({ attributes }: Constraint) => attributes[name] && (
-  <Fragment><ResourceName of={attributes[name]} /> {attributes[qualifier] && <span class="tag">{visible(attributes[qualifier])}</span>}</Fragment>
+/** Returns the cell for the resource in the attribute `name`, with the role or action in the value `qualifier`. */
+const resource = (name: string, qualifier: string) => ({ attributes, said }: Constraint) => attributes[name] && (
+  <Fragment><ResourceName of={attributes[name]} /><RoleTag role={said.values[qualifier]} /></Fragment>
 );
 
 /** Like resource(), for the first column. That column also shows a pattern or the members of resource sets. */
@@ -39,10 +40,10 @@ const score: Column<Constraint> = ["column.score", (one) => visible(one.attribut
 
 const columns: Record<Constraint["type"], Column<Constraint>[]> = {
   location: [["column.resource", subject("rsc", "role")], ["column.node", nodeOrRule], score],
-  colocation: [["column.resource", subject("rsc", "rsc-role")], ["column.with", resource("with-rsc", "with-rsc-role")], score],
-  order: [["column.first", subject("first", "first-action")], ["column.then", resource("then", "then-action")], ["column.type", (one) => <Name of={one.edit.kind ?? ""} />]],
+  colocation: [["column.resource", subject("rsc", "role")], ["column.with", resource("with-rsc", "other_role")], score],
+  order: [["column.first", subject("first", "other_action")], ["column.then", resource("then", "action")], ["column.type", (one) => <Name of={one.edit.kind ?? ""} />]],
   ticket: [
-    ["column.resource", subject("rsc", "rsc-role")], ["constraints.ticket", (one) => <Name of={one.attributes.ticket ?? ""} />],
+    ["column.resource", subject("rsc", "role")], ["constraints.ticket", (one) => <Name of={one.attributes.ticket ?? ""} />],
     ["column.loss_policy", (one) => <Name of={one.attributes["loss-policy"] ?? "stop"} />],
   ],
 };

@@ -7,7 +7,7 @@ import type { Resource } from "../model";
 import { Heading, Panel } from "../parts/layout";
 import { Name, NodeName } from "../parts/names";
 import { NodeTable } from "../parts/node_table";
-import { placesOf } from "../parts/resources";
+import { cloneOf, moveRequest, placesOf, replicaNodes } from "../parts/resources";
 import { resourceTone, Sign } from "../parts/signs";
 import { usePage } from "../parts/table";
 import { app, may, propose } from "../store";
@@ -15,22 +15,28 @@ import { say } from "../words";
 
 const DRAGGED = "application/x-relevo-resource";
 
-const Card = ({ resource: { id, state } }: { resource: Resource }) => (
-  <a class="card" data-row data-resource={id} href={`#/resource/${encodeURIComponent(id)}`} draggable={may("operating")}
-    onDragStart={(event) => may("operating") && event.dataTransfer?.setData(DRAGGED, id)}>
-    <Sign tone={resourceTone[state]} /><Name of={id} /><small>{say(`state.${state}`)}</small>
-  </a>
-);
+function Card({ resource: { id, state } }: { resource: Resource }) {
+  const move = may("operating") && moveRequest(app.state!, id);
+  // A switchover moves the promoted role, so only the promoted instance can be dragged.
+  const canDrag = Boolean(move && (move.do === "move" || state === "promoted"));
+  return (
+    <a class="card" data-row data-resource={id} href={`#/resource/${encodeURIComponent(id)}`} draggable={canDrag}
+      onDragStart={(event) => canDrag && event.dataTransfer?.setData(DRAGGED, id)}>
+      <Sign tone={resourceTone[state]} /><Name of={id} /><small>{say(`state.${state}`)}</small>
+    </a>
+  );
+}
 
-/** Dropping a card opens the same preview as `Move...`. */
+/** Dropping a card opens the same preview as `Move...` or `Switch over...`. */
 const dropTarget = (node: string) => ({
   "data-drop": node,
   onDragOver: (event: DragEvent) => event.dataTransfer?.types.includes(DRAGGED) && event.preventDefault(),
   onDrop: (event: DragEvent) => {
-    const resource = event.dataTransfer?.getData(DRAGGED);
-    if (!resource) return;
+    const move = moveRequest(app.state!, event.dataTransfer?.getData(DRAGGED) ?? "");
+    if (!move) return;
     event.preventDefault();
-    propose({ do: "move", resource, node });
+    // If the target of a switchover has no replica, the dialog asks for another node.
+    propose({ ...move, node: move.do === "move" || replicaNodes(cloneOf(app.state!, move.resource!)).includes(node) ? node : "" });
   },
 });
 

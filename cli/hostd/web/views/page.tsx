@@ -22,6 +22,7 @@ import { Announce } from "../parts/announce";
 import { FormDialog } from "../parts/form";
 import { Lost } from "../parts/lost";
 import { Name, NodeName } from "../parts/names";
+import { primitiveId } from "../parts/resources";
 import { app, serverNow, type ViewName } from "../store";
 import { clock, say, text } from "../words";
 
@@ -34,7 +35,7 @@ const views: Record<ViewName, () => h.JSX.Element> = {
   failovers: Failovers,
   settings: Settings,
   events: () => <Timeline key={app.about} />,
-  resource: () => <ResourceView key={app.about} id={app.about} />,
+  resource: () => <ResourceView key={app.about} id={primitiveId(app.about)} />,
   new: () => <NewResource key={app.about} />,
 };
 

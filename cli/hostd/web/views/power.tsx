@@ -54,7 +54,7 @@ export function Power({ node, verb }: { node: string; verb: "start" | "stop" }) 
           <Fragment>
             {plan && <Warnings plan={plan} />}
             {(plan?.refusal || problem) && <p class="alarm"><Told text={plan?.refusal ?? problem} /></p>}
-            <SameAs command={`pcs cluster stop ${node}`} />
+            <SameAs command={`relevo cluster stop ${node}`} />
             {!plan?.refusal && <Guard word="plan.type_name" name={short} kind="text" value={typed} set={type} />}
           </Fragment>
         )}

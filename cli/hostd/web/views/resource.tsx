@@ -6,55 +6,18 @@ import { PlacementPanel, usePlacement } from "../charts/placement";
 import type { Agent, Explanation, Order, Pair, Parameter, Resource, Said, Settings } from "../model";
 import { useChecked } from "../parts/checked";
 import { AddConstraint, ConstraintActions } from "../parts/constraint_actions";
+import { ConstraintSentence } from "../parts/constraint_sentence";
 import { dictionary, fault, Fields, showFirstFault, withUndeclared, type Values } from "../parts/fields";
 import { openForm } from "../parts/form";
-import { Facts, Panel, QueryFailure, RowButton } from "../parts/layout";
-import { joined, Name, NodeList, NodeName, ResourceLink, shortName } from "../parts/names";
+import { Facts, Panel, QueryFailure } from "../parts/layout";
+import { Name, NodeList, ResourceLink } from "../parts/names";
 import { configurationVersion, useQuery } from "../parts/query";
 import { expectedDowntime, failoverTarget, ResourceState, ResourceTable, uptime } from "../parts/resource_table";
-import { canMove, hasProblem, isActive, isFenceDevice, resourcesById, treesOf } from "../parts/resources";
-import { actionColumn, Table } from "../parts/table";
-import { Reason, Sentence, Told } from "../parts/told";
+import { canRestart, enableRequest, hasProblem, isFenceDevice, moveRequest, resourcesById, treesOf } from "../parts/resources";
+import { Reason, Sentence } from "../parts/told";
 import { app, faultsOf, forgetFault, may, propose } from "../store";
 import { say, text, visible } from "../words";
-
-type NodeScore = Explanation["nodes"][number];
-
-function Why({ explanation, constraints }: { explanation: Explanation; constraints: Settings["constraints"] }) {
-  /** A constraint as the same sentence as further below. */
-  const sentenceOf = (id: string) => id && constraints.find((one) => one.id === id)?.said;
-  const reasons = (node: NodeScore) => (
-    <Fragment>
-      {node.unusable && <p><Told text={node.unusable} /></p>}
-      {node.reasons.map((one) => (
-        <p>{sentenceOf(one.constraint) ? <Sentence prefix="constraint" said={sentenceOf(one.constraint)!} /> : <Told text={one.text} isFirst />}
-          {" "}{String(one.amount) !== one.edit.score && <span class="tag" title={one.constraint}>{visible(String(one.amount))}</span>}
-          {one.constraint && !sentenceOf(one.constraint) && <ConstraintActions id={one.constraint} edit={one.edit} />}
-        </p>
-      ))}
-      {!node.reasons.length && !node.unusable && <p class="aside">{say("resource.no_reason")}</p>}
-      {Boolean(node.change?.length) && <small>{say("resource.to_run_there")} {joined(node.change!.map((one) => <Told text={one} />))}</small>}
-    </Fragment>
-  );
-  const buttons = ({ name: node, can_bring, unusable, score }: NodeScore) => (
-    <Fragment>
-      {can_bring && <RowButton label="act.bring" subject={shortName(node)} onClick={() => propose({ do: "bring", resource: explanation.id, node })} />}
-      {node !== explanation.node && !unusable && score !== "-INFINITY" && (
-        <RowButton label="act.prefer" subject={shortName(node)} onClick={() => propose({ do: "prefer", resource: explanation.id, node, score: "INFINITY" })} />
-      )}
-    </Fragment>
-  );
-  return (
-    <Panel id="why" title="resource.why" about={explanation.verdict && <Told text={explanation.verdict} isFirst />}>
-      <Table name="why" rows={explanation.nodes} keyOf={(node) => node.name} attributesOf={(node) => ({ class: node.name === explanation.node ? "here" : "" })} columns={[
-        ["column.node", (node) => <NodeName of={node.name} />],
-        ["column.score", (node) => visible(String(node.score)), "number"],
-        ["column.reason", reasons, "wide"],
-        may("admin") && actionColumn(buttons),
-      ]} />
-    </Panel>
-  );
-}
+import { PlacementScores, PromotionScores } from "./scores";
 
 /** What is configured, to be changed: parameters of the agent, or what the cluster is told of the resource. */
 function Form({ id, what, configured, declared }: { id: string; what: "update" | "meta"; configured: Pair[]; declared: Parameter[] }) {
@@ -117,16 +80,16 @@ function Operation({ resource, operation }: { resource: string; operation: Recor
   );
 }
 
-function Rest({ settings }: { settings: Settings }) {
+function Rest({ settings, constraints }: { settings: Settings; constraints: Settings["constraints"] }) {
   const pairs = (one: object) => Object.entries(one).filter(([name]) => name !== "id").map(([name, value]) => `${name}=${value}`).join("  ");
   // A command changes the first operation of its name.
   const canChange = (one: Record<string, string>) => may("admin") && settings.operations.find(({ name }) => name === one.name) === one;
   return (
     <Fragment>
-      <Panel id="constraints" title="view.constraints" actions={<AddConstraint resource={settings.id} />}>
-        {!settings.constraints.length && <p class="empty">{say("resource.no_constraints")}</p>}
+      <Panel id="constraints" title="view.constraints" actions={<AddConstraint resource={settings.clone || settings.id} />}>
+        {!constraints.length && <p class="empty">{say("resource.no_constraints")}</p>}
         <ul class="plain">
-          {settings.constraints.map((one) => <li key={one.id}><Sentence prefix="constraint" said={one.said} /><ConstraintActions id={one.id} edit={one.edit} /></li>)}
+          {constraints.map((one) => <li key={one.id}><ConstraintSentence said={one.said} /><ConstraintActions id={one.id} edit={one.edit} /></li>)}
         </ul>
       </Panel>
       <div class="panel content">
@@ -153,18 +116,23 @@ const openCloneForm = (resource: string) => openForm({
   toOrder: (parameters) => ({ do: "clone", resource, parameters }),
 });
 
-/** `resource` is absent for a group inside a clone, which the state does not list. */
-function Buttons({ id, resource }: { id: string; resource?: Resource }) {
-  const act = (what: "move" | "restart" | "enable" | "disable" | "cleanup" | "clear" | "unclone" | "delete") =>
-    <button onClick={() => propose({ do: what, resource: id, ...(what === "move" && { node: "" }) })}>{say(`act.${what}`)}</button>;
+/** `settings` is null until the server has answered. */
+function Buttons({ id, resource, settings }: { id: string; resource?: Resource; settings: Settings | null }) {
+  const button = (request: Order & { do: "move" | "switchover" | "restart" | "disable" | "cleanup" | "clear" | "unclone" | "delete" }) =>
+    <button onClick={() => propose(request)}>{say(`act.${request.do}`)}</button>;
   const canClone = may("admin") && resource && !resource.inside && !isFenceDevice(resource);
+  const move = resource && moveRequest(app.state!, resource.id);
+  // A move of a resource in a clone constrains the clone, unless a command has named the resource itself.
+  const isConstrained = settings?.constraints.some((one) => one.id.startsWith("cli-"));
   return (
     <span class="acts">
-      {canMove(resource) && act("move")}
-      {resource && isActive(resource) && act("restart")}
-      {act(resource?.state === "disabled" ? "enable" : "disable")}{act("cleanup")}{act("clear")}
-      {canClone && (resource.copy === undefined ? <button onClick={() => openCloneForm(id)}>{say("act.clone")}</button> : act("unclone"))}
-      {may("admin") && act("delete")}
+      {move && button(move)}
+      {resource && canRestart(resource) && button({ do: "restart", resource: id })}
+      {resource?.state === "disabled" ? <button onClick={() => propose(enableRequest(resource))}>{say("act.enable")}</button> : button({ do: "disable", resource: id })}
+      {button({ do: "cleanup", resource: id })}
+      {button({ do: "clear", resource: (!isConstrained && settings?.clone) || id })}
+      {canClone && (resource.copy === undefined ? <button onClick={() => openCloneForm(id)}>{say("act.clone")}</button> : button({ do: "unclone", resource: id }))}
+      {may("admin") && button({ do: "delete", resource: id })}
     </span>
   );
 }
@@ -184,33 +152,39 @@ const Status = ({ resource }: { resource: Resource }) => (
 );
 
 export function ResourceView({ id }: { id: string }) {
-  const state = app.state!, resource = resourcesById(state).get(id);
+  const state = app.state!;
   const { answer: settings, failure } = useQuery<Settings>(`resource/${encodeURIComponent(id)}`, configurationVersion());
+  // The state does not list a cloned group, whose instances are those of its clone.
+  const resource = resourcesById(state).get(id) ?? resourcesById(state).get(settings?.clone ?? "");
+  const { answer: cloneSettings } = useQuery<Settings>(settings?.clone ? `resource/${encodeURIComponent(settings.clone)}` : "", configurationVersion());
   const { answer: explanation } = useQuery<Explanation>(`explain/${encodeURIComponent(id)}`, `${state.revision} ${resource?.nodes}`);
   const { answer: agent, failure: agentFailure } = useQuery<Agent>(settings?.agent ? `agents/${encodeURIComponent(settings.agent)}` : "", "");
   const placement = usePlacement();
-  const instances = useMemo(() => state.resources.filter((one) => one.id === id || one.inside === id), [state.resources]);
+  const instances = useMemo(() => state.resources.filter((one) => one.id === resource?.id || one.inside === resource?.id), [state.resources, resource?.id]);
   if (failure?.status === 404)
     return <p class="alone">{say("resource.gone", { resource: <Name of={id} /> })} <a href="#/resources">{say("view.resources")}</a></p>;
-  const tree = treesOf(state).find((one) => one.summary.id === id);
+  const tree = treesOf(state).find((one) => one.summary.id === resource?.id);
+  // The constraints of a clone also apply to the resources in it.
+  const constraints = [...new Map([settings, settings?.clone ? cloneSettings : null].flatMap((one) => one?.constraints ?? []).map((one) => [one.id, one])).values()];
+  const scores = explanation && { resource: settings?.clone || id, explanation, constraints };
   return (
     <Fragment>
       <header class="subject" data-resource={id}>
         <h1><Name of={id} /></h1>
-        {settings && <span class="aside">{tree?.kind ? say(`collection.${tree.kind}`) : <Name of={settings.agent || settings.class} />}</span>}
+        {settings && <span class="aside">{tree?.kind ? say(`collection.${settings.class === "group" ? "group" : tree.kind}`) : <Name of={settings.agent || settings.class} />}</span>}
         <a href={`#/events/${encodeURIComponent(id)}`}>{say("resource.history")}</a>
-        {may("operating") && <Buttons id={id} resource={resource} />}
+        {may("operating") && <Buttons id={id} resource={resource} settings={settings} />}
       </header>
       <QueryFailure failure={failure ?? agentFailure} />
       {tree?.kind ? <div class="panel"><ResourceTable trees={[tree]} expandAll /></div> : resource && <Status resource={resource} />}
-      {explanation && <Why explanation={explanation} constraints={settings?.constraints ?? []} />}
+      {scores && <Fragment><PromotionScores {...scores} /><PlacementScores {...scores} /></Fragment>}
       {instances.length > 0 && <PlacementPanel query={placement} resources={instances} pageSize={8} />}
-      {instances.length > 0 && <FailoverPanel query={placement} includes={(moved) => moved === id || resourcesById(state).get(moved)?.inside === id} pageSize={3} />}
+      {instances.length > 0 && <FailoverPanel query={placement} includes={(moved) => moved === id || resourcesById(state).get(moved)?.inside === resource?.id} pageSize={3} />}
       {settings && (agent || agentFailure) && Boolean(agent?.parameters.length || settings.parameters.length) && (
         <Panel id="parameters" title="resource.settings"><Form id={id} what="update" configured={settings.parameters} declared={agent?.parameters ?? []} /></Panel>
       )}
       {settings && <Panel id="meta" title="resource.options"><Form id={id} what="meta" configured={settings.meta} declared={settings.options} /></Panel>}
-      {settings && <Rest settings={settings} />}
+      {settings && <Rest settings={settings} constraints={constraints} />}
     </Fragment>
   );
 }

@@ -180,7 +180,7 @@ TEST_CASE("router: fencing levels and properties can be changed and listed", "[h
   CHECK(fencing["devices"].at(0)["agent"] == "stonith:fence_dummy");
   CHECK(world.post("plan", {{"do", "level_delete"}, {"id", "missing"}}, login).status == 400);
   CHECK(apply_and_wait(world, {{"do", "level_delete"}, {"id", fencing["levels"].at(0)["id"]}}) ==
-        "pcs stonith level delete 2 target attrib%site=a stonith pdu");
+        "relevo stonith level delete 2 target attrib%site=a stonith pdu");
   CHECK(json::parse(world.get("fencing", login).body)["levels"].empty());
   apply_and_wait(world, {{"do", "properties"}, {"parameters", {{"batch-limit", "17"}}}});
   CHECK(world.get("properties", login).body.find(R"("value":"17")") != std::string::npos);
@@ -189,7 +189,7 @@ TEST_CASE("router: fencing levels and properties can be changed and listed", "[h
 TEST_CASE("router: the equivalent command omits the members that a request omits", "[hostd_page]") {
   World world;
   CHECK(apply_and_wait(world, {{"do", "alert_create"}, {"path", "/bin/true"}, {"id", "mail"}}) ==
-        "pcs alert create path=/bin/true id=mail");
+        "relevo alert create path=/bin/true id=mail");
 }
 
 }  // namespace relevo::cli::hostd

@@ -44,7 +44,8 @@ TEST_CASE("forms: editing a constraint preserves its ID and its other attributes
   };
   const auto place = text_after({{"do", "constraint"}, {"id", "l"}, {"node", "nodo2"}, {"score", "50"}});
   CHECK(place.first == "VIP prefers nodo2.example.com with score 50");
-  CHECK(place.second == R"(cibadmin --modify --xml-text '<rsc_location id="l" node="nodo2.example.com" score="50"/>')");
+  CHECK(place.second ==
+        R"(relevo cibadmin --modify --xml-text '<rsc_location id="l" node="nodo2.example.com" score="50"/>')");
   CHECK(text_after({{"do", "constraint"}, {"id", "c"}, {"score", "-7"}}).first ==
         "web does not run on the same node as VIP if possible (score -7)");
   CHECK(text_after({{"do", "constraint"}, {"id", "order"}, {"kind", "Serialize"}}).first ==

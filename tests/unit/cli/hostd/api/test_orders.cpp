@@ -71,7 +71,7 @@ TEST_CASE("change request: private and password parameters are marked as secret 
   };
   for (const auto* parameter : {"seed", "passwd"}) {
     CHECK(intention(parameter).writes_secret);
-    CHECK(intention(parameter).equivalent_command == fmt::format("pcs resource update VIP {}=...", parameter));
+    CHECK(intention(parameter).equivalent_command == fmt::format("relevo resource update VIP {}=...", parameter));
   }
   CHECK_FALSE(intention("ip").writes_secret);
 }
@@ -108,7 +108,7 @@ TEST_CASE("change request: meta attributes and operations can be changed", "[hos
       planned({{"do", "meta"}, {"resource", "web"}, {"parameters", {{"resource-stickiness", "7"}, {"priority", ""}}}},
               document);
   REQUIRE(done);
-  CHECK(done->preview.body["same_as"] == "pcs resource meta web priority= resource-stickiness=7");
+  CHECK(done->preview.body["same_as"] == "relevo resource meta web priority= resource-stickiness=7");
   CHECK(done->intention.after.text().find(R"(name="resource-stickiness" value="7")") != std::string::npos);
   const auto asked = planned({{"do", "operation"},
                               {"resource", "web"},
@@ -116,7 +116,7 @@ TEST_CASE("change request: meta attributes and operations can be changed", "[hos
                               {"parameters", {{"interval", "7s"}, {"timeout", "9s"}}}},
                              document);
   REQUIRE(asked);
-  CHECK(asked->preview.body["same_as"] == "pcs resource update web op monitor interval=7s timeout=9s");
+  CHECK(asked->preview.body["same_as"] == "relevo resource update web op monitor interval=7s timeout=9s");
   CHECK(asked->intention.after.text().find(R"(interval="7s")") != std::string::npos);
   CHECK_FALSE(planned({{"do", "meta"}, {"resource", "nothing"}, {"parameters", {{"priority", "1"}}}}, document));
 }
@@ -136,7 +136,7 @@ TEST_CASE("change request: a standby preview lists moves and downtime, and warns
   CHECK(answer["warnings"][0]["id"] == "page_moves");
   CHECK(answer["warnings"][1]["id"] == "no_spare");
   CHECK(answer["warnings"][1]["values"]["node"] == "nodo2.example.com");
-  CHECK(answer["same_as"] == "pcs node standby nodo1");
+  CHECK(answer["same_as"] == "relevo node standby nodo1");
   CHECK(answer["confirm_name"] == "");
   CHECK(answer["version"] == "0.7.3");
 }
@@ -249,31 +249,30 @@ TEST_CASE("change request: the preview warns if a new constraint contradicts an 
   CHECK_FALSE(said({{"do", "apart"}, {"resource", "web"}, {"other", "VIP"}}, first));
 }
 
-TEST_CASE("change request: colocation and order constraints are created with an equivalent pcs command",
-          "[hostd_page]") {
+TEST_CASE("change request: colocation and order constraints are created with an equivalent command", "[hostd_page]") {
   const auto made = [](const char* how) {
     const auto done = planned({{"do", how}, {"resource", "web"}, {"other", "VIP"}}, test::cluster());
     REQUIRE(done);
     REQUIRE(done->intention.operations.size() == 1);
     return std::pair(done->intention.operations[0].xml, done->intention.equivalent_command);
   };
-  CHECK(made("together").second == "pcs constraint colocation add web with VIP INFINITY");
-  CHECK(made("apart").second == "pcs constraint colocation add web with VIP -INFINITY");
+  CHECK(made("together").second == "relevo constraint colocation add web with VIP INFINITY");
+  CHECK(made("apart").second == "relevo constraint colocation add web with VIP -INFINITY");
   CHECK(made("apart").first.find("score=\"-INFINITY\"") != std::string::npos);
-  CHECK(made("after").second == "pcs constraint order VIP then web");
+  CHECK(made("after").second == "relevo constraint order VIP then web");
   CHECK(made("after").first.find("first=\"VIP\"") != std::string::npos);
   const auto loose =
       planned({{"do", "after"}, {"resource", "web"}, {"other", "VIP"}, {"kind", "Optional"}}, test::cluster());
   REQUIRE(loose);
-  CHECK(loose->intention.equivalent_command == "pcs constraint order VIP then web kind=Optional");
+  CHECK(loose->intention.equivalent_command == "relevo constraint order VIP then web kind=Optional");
   const auto near =
       planned({{"do", "together"}, {"resource", "web"}, {"other", "VIP"}, {"score", "5"}}, test::cluster());
   REQUIRE(near);
-  CHECK(near->intention.equivalent_command == "pcs constraint colocation add web with VIP 5");
+  CHECK(near->intention.equivalent_command == "relevo constraint colocation add web with VIP 5");
   CHECK_FALSE(planned({{"do", "after"}, {"resource", "web"}, {"other", "nothing"}}, test::cluster()));
 }
 
-TEST_CASE("change request: creating a fence device is equivalent to 'pcs stonith create'", "[hostd_page]") {
+TEST_CASE("change request: creating a fence device is equivalent to 'relevo stonith create'", "[hostd_page]") {
   const auto order = parse_change_request({{"do", "create"},
                                            {"id", "power"},
                                            {"agent", "stonith:fence_ipmilan"},
@@ -289,7 +288,7 @@ TEST_CASE("change request: creating a fence device is equivalent to 'pcs stonith
   const auto made = plan_change(*order, document, {today, any_agent, {}, {}});
   INFO((made ? std::string() : made.error().message));
   REQUIRE(made);
-  CHECK(made->equivalent_command == "pcs stonith create power fence_ipmilan ip=10.0.0.9 password=...");
+  CHECK(made->equivalent_command == "relevo stonith create power fence_ipmilan ip=10.0.0.9 password=...");
   CHECK(made->operations.at(0).xml.find("class=\"stonith\"") != std::string::npos);
 }
 
@@ -345,7 +344,7 @@ TEST_CASE("change request: the name of a clone instance stands for its resource"
     const auto done = planned({{"do", action}, {"resource", "web:0"}}, document);
     REQUIRE(done);
     CHECK(done->intention.resource == "web");
-    CHECK(done->preview.body["same_as"] == "pcs resource " + action + " web");
+    CHECK(done->preview.body["same_as"] == "relevo resource " + action + " web");
   }
   CHECK_FALSE(planned({{"do", "delete"}, {"resource", "VIP:0"}}, document));
 }
@@ -355,7 +354,7 @@ TEST_CASE("change request: a property value is stored verbatim and quoted in the
   const auto done = planned({{"do", "property"}, {"name", "cluster-name"}, {"value", odd}}, test::cluster());
   REQUIRE(done);
   CHECK(done->intention.after.text().find("-$(reboot) 'x' &quot;y&quot;") != std::string::npos);
-  CHECK(done->preview.body["same_as"] == "pcs property set cluster-name='-$(reboot) '\\''x'\\'' \"y\"\n'");
+  CHECK(done->preview.body["same_as"] == "relevo property set cluster-name='-$(reboot) '\\''x'\\'' \"y\"\n'");
 }
 
 TEST_CASE("change request: arbitrary strings produce either a valid CIB or an error message", "[hostd_page]") {
