@@ -23,8 +23,6 @@ namespace {
 using nlohmann::json;
 
 constexpr Duration request_timeout = 60s, announce_timeout = 1s;
-/// A move or a deletion may take as long as the slowest resource needs to stop and start.
-constexpr Duration idle_timeout = std::chrono::minutes(30);
 /// Fence devices are slow, and they are tried one after another.
 constexpr Duration fence_timeout = 140s;
 
@@ -64,8 +62,8 @@ struct ChangeHandler::Job {
   std::shared_ptr<const cib::Document> read;  ///< the CIB against which the change was planned
 };
 
-void ChangeHandler::wait_until_idle(ResmgrConnection::Done done) {
-  cluster_.request({{"op", "wait_idle"}}, idle_timeout, std::move(done));
+void ChangeHandler::wait_until_idle(ResmgrConnection::Done done, Duration limit) {
+  cluster_.request({{"op", "wait_idle"}}, limit, std::move(done));
 }
 
 void ChangeHandler::fetch_snapshot(std::function<void(Result<resmgr::Snapshot>)> done) {

@@ -47,18 +47,6 @@ namespace {
 
 using nlohmann::json;
 
-/// Quotes a text as one shell argument, if that is necessary.
-std::string quoted(const std::string& text) {
-  const auto is_plain = [](char c) {
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-           std::string_view("-_.:/=@%+,").find(c) != std::string_view::npos;
-  };
-  if (!text.empty() && std::all_of(text.begin(), text.end(), is_plain)) return text;
-  std::string out = "'";
-  for (const char c : text) out += c == '\'' ? std::string("'\\''") : std::string(1, c);
-  return out + "'";
-}
-
 using IsHidden = std::function<bool(const std::string& parameter)>;
 
 /// Removes the brackets from a command pattern, and drops each bracketed part whose member the request omits.
@@ -87,17 +75,17 @@ std::string command_of(const ChangeRequest& request, std::string_view pattern, c
       if (name == "parameters") {
         std::vector<std::string> pairs;
         for (const auto& [key, value] : request.parameters())
-          pairs.push_back(quoted(fmt::format("{}={}", key, is_hidden(key) ? "..." : value)));
+          pairs.push_back(shell_argument(fmt::format("{}={}", key, is_hidden(key) ? "..." : value)));
         out += join(pairs, " ");
       } else if (const auto value = request.arg(name.c_str()); !value.empty()) {
-        out += quoted(is_device && name == "agent" ? value.substr(agent_class.name.size() + 1) : value);
+        out += shell_argument(is_device && name == "agent" ? value.substr(agent_class.name.size() + 1) : value);
       }
       at = end + 1;
     }
     out += is_device && part == "resource" ? std::string("stonith") : part.substr(at);
     if (!out.empty()) parts.push_back(std::move(out));
   }
-  if (const auto group = request.arg("group"); !group.empty()) parts.push_back("--group " + quoted(group));
+  if (const auto group = request.arg("group"); !group.empty()) parts.push_back("--group " + shell_argument(group));
   return join(parts, " ");
 }
 
@@ -292,6 +280,17 @@ Result<cib::Document> after_cleanup(const ChangeRequest& request, const cib::Doc
 }
 
 }  // namespace
+
+std::string shell_argument(const std::string& text) {
+  const auto is_plain = [](char c) {
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
+           std::string_view("-_.:/=@%+,").find(c) != std::string_view::npos;
+  };
+  if (!text.empty() && std::all_of(text.begin(), text.end(), is_plain)) return text;
+  std::string out = "'";
+  for (const char c : text) out += c == '\'' ? std::string("'\\''") : std::string(1, c);
+  return out + "'";
+}
 
 std::string ChangeRequest::arg(const char* name) const {
   const auto found = args.find(name);

@@ -42,6 +42,8 @@ Result<ChangeRequest> parse_change_request(const nlohmann::json& body);
 [[nodiscard]] bool is_fence(const ChangeRequest& request);
 /// Returns whether the request creates a location, colocation or ordering constraint.
 [[nodiscard]] bool creates_constraint(const ChangeRequest& request);
+/// Quotes a text as one argument of an equivalent command, if that is necessary.
+[[nodiscard]] std::string shell_argument(const std::string& text);
 /// The inputs that planning needs in addition to the CIB.
 struct PlanningContext {
   LocalTime now;

@@ -14,6 +14,7 @@
 #include "cli/hostd/api/responses.hpp"
 #include "cli/hostd/api/routes.hpp"
 #include "cli/hostd/api/said.hpp"
+#include "cli/hostd/api/service_handler.hpp"
 #include "cli/hostd/api/settings_lists.hpp"
 #include "cli/hostd/api/state_publisher.hpp"
 #include "cli/hostd/core/identity.hpp"
@@ -209,6 +210,7 @@ void Router::dispatch(const AuthenticatedUser& caller, const Call& call) {
     view.changes.respond_with_query(channel, [list](const ParsedSnapshot& parsed) { return list(parsed.document); });
   };
   const auto ask_for_password = [&] { channel.answer(error_response(403, "confirm", msg::api::password_required())); };
+  const ServiceCall service_call{services_, view.changes, caller, channel, address_of(call.request.header("host"))};
   switch (call.match.route->endpoint) {
     case Endpoint::about:
     case Endpoint::openapi:
@@ -272,6 +274,16 @@ void Router::dispatch(const AuthenticatedUser& caller, const Call& call) {
       return authenticator_.may_change(caller) ? start_or_stop_cluster(caller, call) : ask_for_password();
     case Endpoint::plan_stop:
       return start_or_stop_cluster(caller, call);
+    case Endpoint::services:
+      return get_services(service_call);
+    case Endpoint::plan_service:
+      return plan_service_addition(service_call, call.body);
+    case Endpoint::add_service:
+      return authenticator_.may_change(caller) ? apply_service_addition(service_call, call.body) : ask_for_password();
+    case Endpoint::plan_service_removal:
+      return plan_service_removal(service_call, call.body);
+    case Endpoint::remove_service:
+      return authenticator_.may_change(caller) ? apply_service_removal(service_call, call.body) : ask_for_password();
     case Endpoint::roles:
       return authenticator_.list_roles(channel);
     case Endpoint::assign_role:

@@ -5,6 +5,9 @@ namespace relevo::cli::hostd::api {
 
 std::span<const Route> routes() {
   using resmgr::Right;
+  static const std::vector<std::string_view> service_members{"unit",   "vip",           "service_name", "http",
+                                                             "tcp",    "gateway",       "device",       "directory",
+                                                             "fstype", "start_timeout", "everywhere"};
   // `apply` and `PUT config` need only Right::read here, because the resource manager checks each changed element.
   // clang-format off
   static const std::vector<Route> all{
@@ -64,6 +67,17 @@ std::span<const Route> routes() {
        "Empty", "Stop the cluster on nodes", {"nodes", "check_quorum"}},
       {Endpoint::plan_stop, "POST", "cluster/stop/plan", Role::viewer, Right::read, Effect::reads,
        "Plan", "Preview a request to cluster/stop", {"nodes", "check_quorum"}},
+      {Endpoint::services, "GET", "services", Role::viewer, Right::read, Effect::reads,
+       "Services", "List the services"},
+      // The checks and the addition run as root on every node, which no ACL can permit.
+      {Endpoint::plan_service, "POST", "services/plan", Role::admin, Right::exempt, Effect::reads,
+       "Plan", "Check the nodes, and preview a new service", service_members},
+      {Endpoint::add_service, "POST", "services", Role::admin, Right::exempt, Effect::changes,
+       "ServiceResult", "Make a systemd unit highly available", service_members},
+      {Endpoint::plan_service_removal, "POST", "services/remove/plan", Role::viewer, Right::read, Effect::reads,
+       "Plan", "Preview the removal of a service", {"service"}},
+      {Endpoint::remove_service, "POST", "services/remove", Role::admin, Right::read, Effect::changes,
+       "ServiceResult", "Stop a service and delete its resources", {"service"}},
       {Endpoint::roles, "GET", "roles", Role::admin, Right::exempt, Effect::reads,
        "Roles", "List the assigned roles"},
       {Endpoint::assign_role, "POST", "roles", Role::admin, Right::exempt, Effect::changes,

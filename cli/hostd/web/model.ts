@@ -256,6 +256,16 @@ export interface Plan {
   confirm_name: string;
   /** Why the request would be refused. */
   refusal?: string;
+  /** Only for a new service: the result of each node's checks, and the changes to its units. */
+  checks?: { node: string; passed: boolean }[];
+  messages?: string[];
+}
+
+/** A request that adds or removes a service. */
+export interface ServiceChange {
+  path: "services" | "services/remove";
+  name: string;
+  body: object;
 }
 
 export interface Session {

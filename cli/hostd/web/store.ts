@@ -1,5 +1,5 @@
 // What the whole page knows. Whoever changes it has the page drawn again; the views keep only what is being typed.
-import type { Order, Said, Session, State } from "./model";
+import type { Order, Said, ServiceChange, Session, State } from "./model";
 import type { FormSpec } from "./parts/form";
 
 const views = ["overview", "resources", "nodes", "constraints", "fencing", "events", "failovers", "settings", "resource", "new"] as const;
@@ -28,6 +28,8 @@ export interface App {
   faults: { order: Order; fields: Record<string, Said> } | null;
   /** The node on which the cluster shall be started or stopped. */
   power: { node: string; verb: "start" | "stop" } | null;
+  /** The service that is being added or removed. */
+  service: ServiceChange | null;
   /** The dialog that collects the values of a change. It is hidden during the preview. */
   form: FormSpec | null;
   /** The groups and clones that the user has expanded or collapsed. */
@@ -51,6 +53,7 @@ export const app: App = {
   applied: null,
   faults: null,
   power: null,
+  service: null,
   form: null,
   expanded: new Map(),
   showKeys: false,
@@ -59,7 +62,7 @@ export const app: App = {
 };
 
 /** No sheet above the page: somebody went elsewhere, or is logged out. */
-export const noSheets = { order: null, applied: null, faults: null, power: null, form: null, showKeys: false };
+export const noSheets = { order: null, applied: null, faults: null, power: null, service: null, form: null, showKeys: false };
 
 let draw = () => {};
 let isDue = false;

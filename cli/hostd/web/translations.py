@@ -61,6 +61,7 @@ SELECTION = {
     "scheduler": "*",
     "secret": "value_missing value_damaged key_missing",
     "self_fencing": "*",
+    "service": "* !enabled_on_new_node",
     "session": "address_owner_* *_address move_*",
     "status": "* !waiting_for_cluster !node_joining !cluster_stopped !select_* !command_timed_out !no_terminal",
     "takeover": "*",

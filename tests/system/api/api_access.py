@@ -15,13 +15,14 @@ def routes(get: str = "", post: str = "", put: str = "") -> set[tuple[str, str]]
 
 PUBLIC = routes("about openapi.json", "login")
 OWN_SESSION = PUBLIC | routes("me", "me confirm logout")
-FILTERED = routes("state live events placement explain/{name} resource/{name} constraints properties fencing alerts agents agents/{name}", "plan cluster/stop/plan")
+FILTERED = routes("state live events placement explain/{name} resource/{name} constraints properties fencing alerts agents agents/{name} services",
+                  "plan cluster/stop/plan services/remove/plan")
 VIEWER = OWN_SESSION | FILTERED | routes("doctor latency")
 OPERATING = VIEWER | routes(post="apply")
-ADMIN = OPERATING | routes("config roles hosts tokens", "cluster/start cluster/stop roles hosts tokens tokens/revoke", "config")
-ACL_ADMIN = OWN_SESSION | FILTERED | routes("config hosts", "apply", "config")
+ADMIN = OPERATING | routes("config roles hosts tokens", "cluster/start cluster/stop roles hosts tokens tokens/revoke services services/plan services/remove", "config")
+ACL_ADMIN = OWN_SESSION | FILTERED | routes("config hosts", "apply services/remove", "config")
 SESSION_ONLY = routes(post="me confirm logout hosts tokens")
-OPERATOR_CHANGES = set("standby unstandby maintenance unmaintenance move ban clear cleanup enable disable restart cluster_maintenance cluster_unmaintenance".split())
+OPERATOR_CHANGES = set("standby unstandby maintenance unmaintenance move switchover ban clear cleanup enable disable restart cluster_maintenance cluster_unmaintenance".split())
 PCSD_READS = {"check_auth", "check_host", "status", "get_quorum_info", "get_corosync_conf"}
 
 # A body that changes nothing in the cluster, and the outcome for a caller who is allowed to send it.
@@ -34,6 +35,10 @@ REQUESTS: dict[str, tuple[Any, str]] = {
     "cluster/start": ({"nodes": ["nowhere"]}, "404 not_found"),
     "cluster/stop": ({"nodes": ["nowhere"]}, "404 not_found"),
     "cluster/stop/plan": ({"nodes": ["nodo1.example.com"]}, "200"),
+    "services": ({"unit": "nginx"}, "400 invalid"),
+    "services/plan": ({"unit": "nginx", "vip": "192.0.2.1", "everywhere": "yes"}, "400 invalid"),
+    "services/remove": ({"service": "missing"}, "404 not_found"),
+    "services/remove/plan": ({"service": "missing"}, "404 not_found"),
     "roles": ({"user": "unused", "role": ""}, "200"),
     "tokens": ({"name": "unused", "role": "viewer"}, "200"),
     "tokens/revoke": ({"name": "missing"}, "404 not_found"),

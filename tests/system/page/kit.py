@@ -29,13 +29,13 @@ def certificate_key(lab, address=VIP):
 
 
 @contextlib.contextmanager
-def cluster(*programs, nodes=2, links=1):
+def cluster(*programs, nodes=2, links=1, systemd=False):
     """Nodes with the tutorial's address, and the key of the certificate that all of them show."""
     for program in ("openssl", *programs):
         if not shutil.which(program):
             print(f"skipped: the program '{program}' is missing")
             sys.exit(77)
-    with Lab(nodes=nodes, vip=f"{VIP}/16", links=links) as lab:
+    with Lab(nodes=nodes, vip=f"{VIP}/16", links=links, systemd=systemd) as lab:
         for node in lab.nodes():
             lab.sh(node, "sh", "-c", f"echo hacluster:{PASSWORD} | chpasswd")
         lab.wait_one_owner()

@@ -26,7 +26,9 @@ export interface FormSpec {
   /** A function, if the inputs depend on what the user has entered. */
   inputs: InputSpec[] | ((values: Values) => InputSpec[]);
   values: Values;
-  toOrder: (values: Values) => Order;
+  /** Exactly one of these is set. `onSubmit` is for a request that has its own preview. */
+  toOrder?: (values: Values) => Order;
+  onSubmit?: (values: Values) => void;
 }
 
 export const openForm = (form: FormSpec) => change({ form });
@@ -58,7 +60,9 @@ export function FormDialog({ form }: { form: FormSpec }) {
   const valueOf = ({ name, initial, choices }: InputSpec) => form.values[name] ?? initial ?? choices?.[0]?.[0] ?? "";
   const submit = (event: Event) => {
     event.preventDefault();
-    propose(form.toOrder(Object.fromEntries(inputs.map((one) => [one.name, valueOf(one).trim()]).filter(([, value]) => value))));
+    const values = Object.fromEntries(inputs.map((one) => [one.name, valueOf(one).trim()]).filter(([, value]) => value));
+    if (form.toOrder) propose(form.toOrder(values));
+    else form.onSubmit?.(values);
   };
   return (
     <Sheet title={form.title} onClose={close}>

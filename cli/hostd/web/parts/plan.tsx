@@ -95,7 +95,7 @@ export function Command({ about, command }: { about: Word; command: string }) {
   const copy = () => navigator.clipboard.writeText(command).then(() => setCopied(true), () => {});
   return (
     <p class="same">
-      {say(about)} <code>{command}</code>
+      {say(about)} <code>{command.split(/(--[a-z-]+)/).map((part, index) => (index % 2 ? <span class="option">{part}</span> : part))}</code>
       <button type="button" class="quiet" onClick={copy}>{say(isCopied ? "plan.copied" : "plan.copy")}</button>
     </p>
   );

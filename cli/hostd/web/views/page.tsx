@@ -15,6 +15,7 @@ import { Power } from "./power";
 import { Preview } from "./preview";
 import { ResourceView } from "./resource";
 import { Resources } from "./resources";
+import { ServiceDialog } from "./services";
 import { MaintenanceButton } from "./settings/properties";
 import { Settings } from "./settings/settings";
 import { Timeline } from "./timeline";
@@ -96,7 +97,8 @@ export function Page() {
       </main>
       {app.order && <Preview key={JSON.stringify(app.order)} order={app.order} />}
       {app.power && <Power {...app.power} />}
-      {app.form && !app.order && <FormDialog form={app.form} />}
+      {app.service && <ServiceDialog {...app.service} />}
+      {app.form && !app.order && !app.service && <FormDialog form={app.form} />}
       {app.showKeys && <KeyList />}
     </Fragment>
   );

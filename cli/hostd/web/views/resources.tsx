@@ -7,6 +7,7 @@ import { ResourceTable } from "../parts/resource_table";
 import { canFailOver, hasProblem, matches, treesOf } from "../parts/resources";
 import { app, change, may } from "../store";
 import { say, type Word } from "../words";
+import { openServiceForm, ServicePanel } from "./services";
 
 const filters = {
   all: () => true,
@@ -29,7 +30,10 @@ export function Resources() {
   const showMatches = () => change({ expanded: new Map() });
   return (
     <Fragment>
-      <Heading title="view.resources">{may("admin") && <a class="button main" href="#/new">{say("act.new")}</a>}</Heading>
+      <Heading title="view.resources">
+        {may("admin") && <Fragment><button onClick={openServiceForm}>{say("service.add")}</button><a class="button main" href="#/new">{say("act.new")}</a></Fragment>}
+      </Heading>
+      <ServicePanel />
       <div class="filters">
         <Search value={search} set={(value) => (setSearch(value), showMatches())} />
         <Segments label="column.state" options={labels} value={filter} set={(value) => (setFilter(value), showMatches())} />
