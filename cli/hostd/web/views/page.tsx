@@ -15,6 +15,7 @@ import { Power } from "./power";
 import { Preview } from "./preview";
 import { ResourceView } from "./resource";
 import { Resources } from "./resources";
+import { ServiceDialog } from "./services";
 import { MaintenanceButton } from "./settings/properties";
 import { Settings } from "./settings/settings";
 import { Timeline } from "./timeline";
@@ -22,6 +23,7 @@ import { Announce } from "../parts/announce";
 import { FormDialog } from "../parts/form";
 import { Lost } from "../parts/lost";
 import { Name, NodeName } from "../parts/names";
+import { primitiveId } from "../parts/resources";
 import { app, serverNow, type ViewName } from "../store";
 import { clock, say, text } from "../words";
 
@@ -34,7 +36,7 @@ const views: Record<ViewName, () => h.JSX.Element> = {
   failovers: Failovers,
   settings: Settings,
   events: () => <Timeline key={app.about} />,
-  resource: () => <ResourceView key={app.about} id={app.about} />,
+  resource: () => <ResourceView key={app.about} id={primitiveId(app.about)} />,
   new: () => <NewResource key={app.about} />,
 };
 
@@ -95,7 +97,8 @@ export function Page() {
       </main>
       {app.order && <Preview key={JSON.stringify(app.order)} order={app.order} />}
       {app.power && <Power {...app.power} />}
-      {app.form && !app.order && <FormDialog form={app.form} />}
+      {app.service && <ServiceDialog {...app.service} />}
+      {app.form && !app.order && !app.service && <FormDialog form={app.form} />}
       {app.showKeys && <KeyList />}
     </Fragment>
   );
