@@ -4,10 +4,10 @@
 #include <algorithm>
 
 #include "cli/hostd/api/clone_requests.hpp"
+#include "cli/session/move_outcome.hpp"
 #include "common/message/codes/clone_request.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/move_constraints.hpp"
-#include "resmgr/forecast/forecast.hpp"
 #include "resmgr/model/instance_name.hpp"
 #include "resmgr/model/score.hpp"
 #include "resmgr/procedure/observation.hpp"
@@ -30,7 +30,7 @@ bool is_promoted_on(const cib::Document& document, const std::string& clone, con
 /// Returns the value of the node attribute in which the agent of the primitive stores its promotion score. The result
 /// is empty if the node has no such attribute.
 pugi::xml_attribute agent_score(const cib::Document& document, const std::string& primitive, const std::string& node) {
-  const auto is_score = [name = "master-" + primitive](const pugi::xml_node& pair) {
+  const auto is_score = [name = session::promotion_score_attribute(primitive)](const pugi::xml_node& pair) {
     return model::primitive_id(xml::attribute_or(pair, "name")) == name;
   };
   // A transient attribute overrides a permanent one.
@@ -40,28 +40,6 @@ pugi::xml_attribute agent_score(const cib::Document& document, const std::string
   return {};
 }
 
-/// Gives the new primary the agent's scores of the previous one, and vice versa.
-///
-/// The forecast runs no agents, so it keeps the old scores. With those, almost every switchover would seem to revert.
-void swap_agent_scores(cib::Document& document, const procedure::ActiveInstances& before, const std::string& node,
-                       LocalTime now) {
-  for (const auto& instance : before) {
-    if (!instance.is_promoted || is_promoted_on(document, instance.primitive, instance.node, now)) continue;
-    auto previous = agent_score(document, instance.primitive, instance.node);
-    auto next = agent_score(document, instance.primitive, node);
-    if (!previous || !next) continue;
-    const std::string value = previous.value();
-    previous.set_value(next.value());
-    next.set_value(value.c_str());
-  }
-}
-
-Result<forecast::Forecast> forecast_after(const cib::Document& document, const procedure::Operations& operations,
-                                          LocalTime now) {
-  const auto changed = cib::apply(document, {operations, "", "", "", now.at});
-  return changed ? forecast::predict(changed->document, {now}) : pass(changed.error());
-}
-
 }  // namespace
 
 Result<std::vector<UserMessage>> check_switchover(const cib::Document& document, const std::string& clone,
@@ -69,9 +47,10 @@ Result<std::vector<UserMessage>> check_switchover(const cib::Document& document,
                                                   LocalTime now) {
   const auto on_target = running_instances(document, clone, node, now);
   if (on_target.empty()) return fail(ErrorKind::invalid, msg::clone_request::switchover_no_instance(clone, node));
-  auto moved = forecast_after(document, edits.temporary, now);
-  if (!moved) return pass(moved.error());
-  if (!is_promoted_on(moved->document, clone, node, now))
+  const auto outcome = session::predict_move(
+      document, {clone, node, /*away=*/false, edits.temporary, edits.final, /*promoted=*/true}, now);
+  if (!outcome) return pass(outcome.error());
+  if (outcome->kind == session::MoveOutcome::Kind::blocked)
     return fail(ErrorKind::invalid, msg::clone_request::switchover_impossible(clone, node));
   // The temporary constraint outweighs a finite negative score, with which an agent marks an outdated replica.
   const bool is_promotable = std::ranges::any_of(on_target, [&](const procedure::ActiveInstance& instance) {
@@ -79,11 +58,8 @@ Result<std::vector<UserMessage>> check_switchover(const cib::Document& document,
     return score && score->value >= 0;
   });
   if (!is_promotable) return std::vector{msg::clone_request::switchover_no_score(node)};
-  swap_agent_scores(moved->document, running_instances(document, clone, "", now), node, now);
-  const auto released = forecast_after(moved->document, edits.final, now);
-  if (!released) return pass(released.error());
   // This is only a warning, because the real scores are known only after the promotion.
-  if (is_promoted_on(released->document, clone, node, now)) return std::vector<UserMessage>();
+  if (outcome->kind == session::MoveOutcome::Kind::arrives) return std::vector<UserMessage>();
   return std::vector{msg::clone_request::switchover_may_return(node)};
 }
 

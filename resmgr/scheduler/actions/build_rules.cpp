@@ -441,7 +441,9 @@ void RuleBuilder::add_order(const Order& constraint, ResourceIndex first, AgentT
     const auto depend_on_local = [&](StateIndex member_state) {
       rule(RuleKind::before, member_state, Edge::ends, *here, Edge::ends);
       if (!stays) return;
-      rule(RuleKind::forces_end, *here, Edge::ends, member_state, Edge::ends);
+      // Only an interleaved dependent needs that instance. Another one would restart in every plan beside an instance
+      // that never reaches the state, such as a replica that is not promoted.
+      if (has_peer || rules_.states[*here].now) rule(RuleKind::forces_end, *here, Edge::ends, member_state, Edge::ends);
       rule(RuleKind::forces_end, *here, Edge::begins, member_state, Edge::ends);
       rule(RuleKind::before, *here, Edge::ends, member_state, Edge::begins);
     };
