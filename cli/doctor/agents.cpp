@@ -216,7 +216,7 @@ Result<std::string> call_fence_device(const io::Root& root, const FenceQuery& qu
   if (result.timed_out) return fail(msg::doctor::no_answer());
   if (result.exit_code == 0) return result.out;
   if (op.task == "status" && result.exit_code == executor::fence_status_off) {
-    const bool is_wrong = query.is_target_online && !model::has_unreliable_status(query.type);
+    const bool is_wrong = query.must_report_on || (query.is_target_online && !model::has_unreliable_status(query.type));
     if (is_wrong) return fail(msg::doctor::device_reports_off());
     return result.out;
   }

@@ -114,7 +114,7 @@ std::string describe(const Situation& situation, const Arrangement& arrangement)
     text = fmt::format("Power off a failed node through {}", arrangement.device->title);
   else if (!situation.devices.empty())
     text = fmt::format("Fence a failed node with {}", join(situation.devices, ", "));
-  if (arrangement.watchdog || situation.uses_watchdog)
+  if (arrangement.watchdog || (situation.uses_watchdog && situation.devices.empty()))
     text += text.empty() ? "Reset a failed node with its watchdog" : ", with its watchdog as the fallback";
   if (arrangement.softdog) text += " (softdog where it has none)";
   if (arrangement.disk) text += ", and use a shared disk (SBD)";

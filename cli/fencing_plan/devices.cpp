@@ -17,6 +17,13 @@ namespace {
 
 std::string short_name(const std::string& node) { return parse_ip(node) ? node : node.substr(0, node.find('.')); }
 
+/// Returns whether the BMC or the virtual machine is known to be that of the node.
+bool is_switch_of(const Access& access, const std::string& node, const Host& host) {
+  if (access.machine.empty()) return access.address == host.bmc_address;
+  return std::ranges::any_of(std::array{node, short_name(node), host.uuid},
+                             [&](const std::string& name) { return equals_ignoring_case(name, access.machine); });
+}
+
 }  // namespace
 
 std::span<const DeviceType> device_types() {
@@ -83,16 +90,16 @@ Status check_options(const edit::Pairs& options) {
   for (const auto& [name, value] : options) {
     if (const auto found = replacements.find(name); found != replacements.end())
       return fail(ErrorKind::invalid, msg::fencing_setup::option_reserved(name, found->second));
-    // With these, an agent reports success although the machine may still be running.
-    if (name == "missing_as_off" || name == "action" || name == "pcmk_reboot_action" || name == "pcmk_off_action" ||
-        (name == "method" && value != "onoff"))
+    // With these, a fence can succeed without a power-off, hit another machine, or let the wrong node win a race.
+    if (name == "missing_as_off" || name == "delay" || name.ends_with("action") || name.starts_with("pcmk_host_") ||
+        name.starts_with("pcmk_delay_") || (name == "method" && value != "onoff"))
       return fail(ErrorKind::invalid, msg::fencing_setup::option_unsafe(name));
     if (model::is_secret(name)) return fail(ErrorKind::invalid, msg::fencing_setup::option_secret(name));
   }
   return {};
 }
 
-Status check_devices(const Devices& devices) {
+Status check_devices(const Devices& devices, const Hosts& hosts) {
   std::map<std::pair<std::string, std::string>, std::string> owners;
   for (const auto& access : devices.nodes) {
     // The agents take a comma as a separator of several machines, and fence_virsh passes the name to a shell.
@@ -103,6 +110,10 @@ Status check_devices(const Devices& devices) {
                                                       })
                                : access.machine.find(',') != std::string::npos;
     if (is_misread) return fail(ErrorKind::invalid, msg::fencing_setup::machine_invalid(access.machine));
+    for (const auto& [node, host] : hosts)
+      if (node != access.node && is_switch_of(access, node, host) &&
+          !is_switch_of(access, access.node, hosts.at(access.node)))
+        return fail(ErrorKind::invalid, msg::fencing_setup::switch_of_other_node(access.node, node));
     // All servers of a Proxmox cluster answer for the same numbers, but two clusters can each have a machine 100.
     const auto [owner, is_new] = owners.try_emplace({to_lower(access.address), access.machine}, access.node);
     if (!is_new) return fail(ErrorKind::invalid, msg::fencing_setup::same_switch(owner->second, access.node));

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "cli/fencing_plan/hosts.hpp"
 #include "common/base/result.hpp"
 #include "resmgr/edit/pairs.hpp"
 
@@ -55,8 +56,8 @@ struct Devices {
 /// in plain text.
 Status check_options(const edit::Pairs& options);
 
-/// Fails if two nodes have the same power switch, or if an agent would misread a value.
-Status check_devices(const Devices& devices);
+/// Fails if a node has the power switch of another one, or if an agent would misread a value.
+Status check_devices(const Devices& devices, const Hosts& hosts);
 
 /// Returns the virtual machine that has the node's full or short name. `list` is the output of the agent's `list`.
 /// Returns an empty string if no machine or more than one has that name.

@@ -4,11 +4,13 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 
 #include "common/base/text.hpp"
 #include "common/message/codes/edit.hpp"
 #include "common/message/codes/fencing_setup.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/apply.hpp"
 #include "resmgr/cib/edit.hpp"
 #include "resmgr/doctor/fence_race.hpp"
 #include "resmgr/doctor/work.hpp"
@@ -62,10 +64,33 @@ void write_device(const edit::EditContext& context, const DeviceChange& change, 
   edit::write_operation(draft, primitive, {"monitor", {{"interval", "60s"}}}, true);
 }
 
+/// A delay before the fence of the other node would use up the head start of the preferred one.
+void remove_delay(const fencer::Device& device, Draft& draft, EditResult& result) {
+  const auto primitive = edit::find_resource(draft.document(), device.id);
+  if (!primitive) return;
+  edit::update_block(draft, *primitive, "instance_attributes", {{"pcmk_delay_base", ""}});
+  for (const auto& [name, value] : edit::configured_pairs(*primitive, "instance_attributes"))
+    if ((name == "delay" || name == "pcmk_delay_max") && parse_duration(value) != 0ms)
+      result.add_error(msg::fencing_setup::delay_conflicts(device.id, name));
+}
+
+/// Existing fencing levels replace the devices that they do not name.
+void check_devices_are_used(const Devices& devices, const cib::Document& document, WallTime now, EditResult& result) {
+  auto all = levels_in(document, now);
+  for (const auto& access : devices.nodes)
+    if (const auto& levels = all[access.node].levels;
+        levels.empty() || levels.front().front().id != device_id(devices, access.node))
+      return result.add_error(msg::fencing_setup::levels_omit_device(access.node));
+}
+
 /// The delay is on the devices that fence the preferred node, so that node's own request arrives first.
 void delay_fencing_of(const std::string& node, Draft& draft, WallTime now, EditResult& result) {
-  const auto levels = levels_in(draft.document(), now)[node].levels;
+  auto all = levels_in(draft.document(), now);
+  const auto levels = all[node].levels;
   if (levels.empty()) return;
+  for (const auto& [target, fencing] : all)
+    if (target != node && !fencing.levels.empty())
+      for (const auto& other : fencing.levels.front()) remove_delay(other, draft, result);
   const auto& device = levels.front().front();
   // A delay by priority must still win. This one then decides only between nodes of equal priority.
   const auto by_priority =
@@ -119,6 +144,7 @@ EditResult add_devices(const edit::EditContext& context, const DeviceChange& cha
   edit::check_fence_parameters(context, change.devices.options, result);
   for (const auto& access : change.devices.nodes)
     if (result.errors.empty()) write_device(context, change, access, draft, result);
+  if (result.errors.empty()) check_devices_are_used(change.devices, draft.document(), now, result);
   if (result.errors.empty() && !change.preferred_node.empty())
     delay_fencing_of(change.preferred_node, draft, now, result);
   for (auto& error : result.errors) error = edit::without_force_hint(error);
@@ -162,6 +188,31 @@ EditResult revert_fencing(const edit::EditContext& context, const cib::Document&
     draft.document().section("fencing-topology").remove_children();
   result.add(draft.operations());
   return result;
+}
+
+Result<std::map<std::string, std::string>> select_runners(const cib::Document& document, WallTime now) {
+  std::map<std::string, std::string> runners;
+  std::set<std::string> selected;
+  for (const auto& [target, fencing] : levels_in(document, now)) {
+    const auto level = std::ranges::find_if(fencing.levels, is_power_or_storage);
+    if (level == fencing.levels.end()) continue;
+    std::vector<std::string> others;
+    for (const auto& runner : level->front().runners)
+      if (runner.node != target) others.push_back(runner.node);
+    if (others.empty()) return fail(msg::fencing_setup::device_only_on_target(level->front().id, target));
+    std::ranges::stable_partition(others, [&](const std::string& node) { return !selected.contains(node); });
+    runners[target] = *selected.insert(others.front()).first;
+  }
+  return runners;
+}
+
+Status check_nothing_to_fence(const cib::Document& document, WallTime now) {
+  const auto enabled = cib::apply(
+      document, {edit::set_properties({document, true}, {{"stonith-enabled", "true"}}).operations, "", "", "", now});
+  if (!enabled) return pass(enabled.error());
+  for (const auto& node : scheduler::read_cluster_state(enabled->document, now).nodes)
+    if (node.unclean) return fail(msg::fencing_setup::would_fence_at_once(node.name));
+  return {};
 }
 
 std::vector<std::string> resources_on(const cib::Document& document, const std::string& node, WallTime now) {

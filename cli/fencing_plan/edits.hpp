@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -36,6 +37,13 @@ struct DeviceChange {
 
 /// Reverts enable_fencing().
 [[nodiscard]] edit::EditResult revert_fencing(const edit::EditContext& context, const cib::Document& before);
+
+/// Selects for each node with a device another node that may run it. The nodes take turns where they can.
+/// Fails if a node could be fenced only by itself.
+Result<std::map<std::string, std::string>> select_runners(const cib::Document& document, WallTime now);
+
+/// Fails if the cluster would fence a node as soon as fencing is enabled, for example because a stop has failed there.
+Status check_nothing_to_fence(const cib::Document& document, WallTime now);
 
 /// Returns the node that runs the most resources, or the first of several.
 [[nodiscard]] std::string busiest_node(const cib::Document& document, WallTime now);

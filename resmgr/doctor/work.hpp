@@ -54,6 +54,7 @@ struct FenceQuery {
   std::string device, type, target, port;
   fencer::Parameters parameters;
   bool is_target_online = false;
+  bool must_report_on = false;  ///< "off" is an error also for an agent whose `status` is unreliable
 };
 /// Returns the queries of the node. Each device is queried once for each target, by the node that would fence it.
 /// There are none while a node is unclean, because a query could occupy a device that the cluster needs.

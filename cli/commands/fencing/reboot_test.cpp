@@ -17,6 +17,7 @@
 #include "common/message/codes/sbd_command.hpp"
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/doctor/work.hpp"
+#include "resmgr/forecast/forecast.hpp"
 
 namespace relevo::cli::fencing {
 namespace {
@@ -28,6 +29,17 @@ bool is_online(session::Session& session, const std::string& name) {
   if (!session.refresh()) return false;
   const auto cluster = scheduler::read_cluster_state(session.document(), io::local_now().at);
   return std::ranges::any_of(cluster.nodes, [&](const auto& node) { return node.name == name && node.online; });
+}
+
+/// A test must not take a service down, as it would if no other node can run that service.
+Status check_resources_can_move(const session::Session& session, const std::string& node) {
+  const auto after =
+      forecast::predict(session.document(), session.conditions(), {{forecast::EventKind::standby, node}});
+  if (!after) return pass(after.error());
+  for (const auto& resource : fencing_plan::resources_on(session.document(), node, io::local_now().at))
+    if (const auto found = after->running.find(resource); found == after->running.end() || found->second.active.empty())
+      return fail(msg::fencing_setup::resource_would_stop(node, resource));
+  return {};
 }
 
 /// The attribute is transient, so the fence ends the standby.
@@ -89,6 +101,7 @@ Status test_by_reboot(const io::Root& root, const std::string& node) {
   if (levels.empty()) return fail(msg::fencing_setup::node_without_device(node));
   if (std::ranges::all_of(levels.front(), &fencer::Device::unfences))
     return fail(msg::fencing_setup::storage_only(node));
+  if (auto movable = check_resources_can_move(*session, node); !movable) return movable;
   const auto boot_id = check_release(root, {node}).and_then([&] { return boot_id_of(root, node); });
   if (!boot_id) return pass(boot_id.error());
 

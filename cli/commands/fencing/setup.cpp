@@ -55,7 +55,9 @@ class Setup {
     if (options_.plan) return {};
     if (auto confirmed = confirm(); !confirmed) return confirmed;
     print_on_interrupt(msg::fencing_setup::interrupted());
-    if (auto done = run_steps({&Setup::add_arbiter, &Setup::add_devices, &Setup::add_watchdogs, &Setup::enable}); !done)
+    if (auto done = run_steps(
+            {&Setup::add_arbiter, &Setup::check_arbiter, &Setup::add_devices, &Setup::add_watchdogs, &Setup::enable});
+        !done)
       return revert(done.error());
     if (auto tested = reboot_other_nodes(); !tested)
       return shows_broken_fencing(tested.error()) ? revert(tested.error()) : tested;
@@ -77,6 +79,7 @@ class Setup {
   }
 
   Status examine() {
+    if (auto clean = fencing_plan::check_nothing_to_fence(before_, io::local_now().at); !clean) return clean;
     auto hosts = examine_hosts(root_, nodes_);
     const auto settings = cluster_.is_enabled() ? sbd::read_config(root_) : sbd::Config{};
     if (!hosts || !settings) return pass(hosts ? settings.error() : hosts.error());
@@ -113,7 +116,10 @@ class Setup {
       return fail(ErrorKind::exists, msg::fencing_setup::disk_exists(join(disks_, ", ")));
     arrangement.disk = arrangement.disk && !situation_.has_disk;
     arrangement.arbiter = arrangement.arbiter && !cluster_.config.quorum.device.configured;
-    if (situation_.uses_watchdog) arrangement.watchdog = arrangement.softdog = false;
+    // Without devices, watchdogs that are in use need no change. With devices, they can still become the fallback.
+    if (situation_.uses_watchdog)
+      arrangement.watchdog = arrangement.device != nullptr || (arrangement.watchdog && !situation_.devices.empty());
+    arrangement.softdog = arrangement.softdog && !situation_.uses_watchdog;
     const auto now = io::local_now().at;
     if (plan_.preferred_node.empty() && fencing_plan::has_fence_race(situation_, arrangement) &&
         (arrangement.device != nullptr ||
@@ -173,6 +179,19 @@ class Setup {
     return sbd_admin::confirm(warning, options_.yes, "--yes");
   }
 
+  /// An arbiter that is already configured may be left over from an interrupted setup, so its vote is checked too.
+  Status check_arbiter() {
+    const auto& configured = cluster_.config.quorum.device;
+    if (!plan_.arrangement.arbiter && !configured.configured) return {};
+    Status voted;
+    if (!wait_until([&] { return (voted = check_arbiter_vote(root_, nodes_)).has_value(); }, 20s, 500ms))
+      return fail(configured.configured
+                      ? msg::fencing_setup::existing_arbiter_failed(configured.host, voted.error().reason)
+                      : msg::fencing_setup::arbiter_failed(plan_.arbiter, voted.error().reason));
+    say("Every node has the vote of the arbiter.");
+    return {};
+  }
+
   Status add_arbiter() {
     if (!plan_.arrangement.arbiter) return {};
     const auto added = config::add_device(cluster_.file.text, cluster_.file.path,
@@ -188,10 +207,13 @@ class Setup {
           text = config::set_options(*text, "quorum", {{parts[0], std::string(trim(parts[1]))}});
       return text ? sbd_admin::reload_with(*now, text) : pass(text.error());
     });
-    if (!wait_until([&] { return (done = check_arbiter_vote(root_, nodes_)).has_value(); }, 20s, 500ms))
-      return fail(msg::fencing_setup::arbiter_failed(plan_.arbiter, done.error().reason));
-    say("Every node has the vote of the arbiter.");
     return {};
+  }
+
+  Status query_all_devices() {
+    const auto runners = session_.refresh().and_then(
+        [this] { return fencing_plan::select_runners(session_.document(), io::local_now().at); });
+    return runners ? query_devices(root_, *runners) : pass(runners.error());
   }
 
   Status add_devices() {
@@ -210,13 +232,13 @@ class Setup {
     if (plan_.arrangement.device == nullptr && situation_.devices.empty()) return {};
     // Some devices allow only one session, so the queries wait for the start of the devices.
     (void)session_.client().wait_idle(2min);
-    if (auto answered = query_devices(root_, nodes_); !answered) return answered;
+    if (auto answered = query_all_devices(); !answered) return answered;
     say("Each node's device answers another node, and reports that the machine is on.");
     return {};
   }
 
   Status add_watchdogs() {
-    if (!plan_.arrangement.watchdog && !plan_.arrangement.disk) return {};
+    if (situation_.uses_watchdog ? !plan_.arrangement.disk : !plan_.arrangement.watchdog) return {};
     const auto cluster = sbd_admin::read_cluster(root_);
     if (!cluster) return pass(cluster.error());
     if (overwrites_disk_) {
@@ -247,12 +269,9 @@ class Setup {
   }
 
   Status enable() {
-    // A cluster that already has devices and watchdogs keeps the order in which it uses them.
-    const bool adds_fallback = plan_.arrangement.watchdog || plan_.arrangement.disk ||
-                               (situation_.uses_watchdog &&
-                                (plan_.arrangement.device != nullptr || !cib::bool_option(before_, "stonith-enabled")));
-    auto done = edit_cib(
-        [&](const auto& context) { return fencing_plan::enable_fencing(context, adds_fallback, io::local_now().at); });
+    auto done = edit_cib([&](const auto& context) {
+      return fencing_plan::enable_fencing(context, plan_.arrangement.watchdog, io::local_now().at);
+    });
     if (done)
       reverts_.emplace_back([this] {
         return edit_cib([this](const auto& context) { return fencing_plan::revert_fencing(context, before_); });
@@ -262,7 +281,7 @@ class Setup {
 
   Status reboot_other_nodes() {
     for (const auto& node : nodes_) {
-      const bool may_ask = !options_.yes && ::isatty(STDIN_FILENO) == 1 && !reverts_.empty();
+      const bool may_ask = !options_.yes && ::isatty(STDIN_FILENO) == 1;
       const auto question =
           fmt::format("Test fencing now? This moves the resources off {0}, and reboots {0}. [y/N] ", node);
       if (node == cluster_.live->local_node || (!options_.reboots && !(may_ask && says_yes(question)))) {
@@ -285,6 +304,8 @@ class Setup {
         if (!warning.is(msg::sbd_command::best_effort) ||
             (situation_.devices.empty() && plan_.arrangement.device == nullptr))
           print_warning(warning);
+    if (!untested_.empty() && plan_.devices.type != nullptr && plan_.devices.type->name == "vmware")
+      print_warning(msg::fencing_setup::name_unverified());
     for (const auto& node : untested_)
       say("{0} was not rebooted as a test. To test it, run 'relevo fencing test {0}' on another node.", node);
     return {};

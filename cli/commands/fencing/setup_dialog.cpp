@@ -200,6 +200,10 @@ std::string find_machine(const io::Root& root, const fencing_plan::Devices& devi
 
 Result<fencing_plan::Devices> collect_devices(const io::Root& root, const fencing_plan::DeviceType& type,
                                               const Situation& situation, const SetupOptions& options) {
+  // With one name for all nodes, every device would power off the same machine.
+  if (std::ranges::any_of(options.machines,
+                          [](const std::string& word) { return word.find('=') == std::string::npos; }))
+    return fail(ErrorKind::invalid, text::machine_without_node());
   auto addresses = values_by_node(options.addresses, "--address", situation);
   auto users = addresses ? values_by_node(options.users, "--user", situation) : addresses;
   auto machines = users ? values_by_node(options.machines, "--vm", situation) : users;
@@ -224,7 +228,9 @@ Result<fencing_plan::Devices> collect_devices(const io::Root& root, const fencin
   for (auto& access : devices.nodes)
     if (type.is_hypervisor && access.machine.empty())
       access.machine = find_machine(root, devices, situation.hosts.at(access.node), access, questions);
-  if (auto valid = questions.check_complete().and_then([&] { return fencing_plan::check_devices(devices); }); !valid)
+  if (auto valid =
+          questions.check_complete().and_then([&] { return fencing_plan::check_devices(devices, situation.hosts); });
+      !valid)
     return pass(valid.error());
   return devices;
 }
@@ -245,8 +251,11 @@ Status collect_disk(const Situation& situation, SetupPlan& plan) {
 }
 
 Status collect_arbiter(const Situation& situation, const SetupOptions& options, SetupPlan& plan) {
-  if (const auto& device = situation.config.quorum.device; device.configured)
-    return device.host == plan.arbiter ? Status() : fail(ErrorKind::exists, text::arbiter_exists(device.host));
+  if (const auto& device = situation.config.quorum.device; device.configured) {
+    if (device.host != plan.arbiter) return fail(ErrorKind::exists, text::arbiter_exists(device.host));
+    say("The cluster already uses this arbiter, and keeps its token.");
+    return {};
+  }
   if (options.arbiter_token_file.empty())
     say("On the third machine, install the package relevo-arbiter, open TCP port 5403, and run:\n"
         "  relevo-arbiter add-cluster {}\n"
@@ -308,6 +317,7 @@ relevo::doctor::FenceQuery query_of(const fencing_plan::Devices& devices, const 
           access.node,
           "",
           {parameters.begin(), parameters.end()},
+          true,
           true};
 }
 

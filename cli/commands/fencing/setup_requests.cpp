@@ -6,6 +6,7 @@
 
 #include "cli/commands/fencing/local_host.hpp"
 #include "cli/doctor/agents.hpp"
+#include "cli/fencing_plan/devices.hpp"
 #include "cli/hostd/protocol/stored_message.hpp"
 #include "cli/sbd_admin/cluster.hpp"
 #include "cli/sbd_admin/devices.hpp"
@@ -113,8 +114,12 @@ Result<json> serve_query(const io::Root& root, const std::string& target) {
     bool works = true;
     for (const auto& device : level) {
       if (device.self_fencing || device.runners.empty()) continue;
+      // A power device that takes a running node for off would report every fence as a success, and do nothing.
+      const bool switches_power =
+          std::ranges::count(fencing_plan::device_types(), device.type, &fencing_plan::DeviceType::agent) != 0;
       const auto answered = doctor::query_fence_device(
-          root, {device.id, device.type, target, device.port, device.runners.front().parameters, true}, deadline);
+          root, {device.id, device.type, target, device.port, device.runners.front().parameters, true, switches_power},
+          deadline);
       if (answered) continue;
       works = false;
       problem = msg::fencing_setup::query_failed(device.id, target, answered.error().reason);
@@ -187,11 +192,11 @@ Result<bool> check_disk(const io::Root& root, const std::vector<std::string>& no
   return !nodes_by_uuid.contains("");
 }
 
-Status query_devices(const io::Root& root, const std::vector<std::string>& nodes) {
-  auto requests = json::object();
-  for (std::size_t i = 0; i < nodes.size(); ++i)
-    requests[nodes[(i + 1) % nodes.size()]] = {{"action", "query"}, {"target", nodes[i]}};
-  return without_answers(ask_each(root, requests));
+Status query_devices(const io::Root& root, const std::map<std::string, std::string>& runners) {
+  for (const auto& [target, runner] : runners)
+    if (auto answered = without_answers(ask_all(root, {runner}, {{"action", "query"}, {"target", target}})); !answered)
+      return answered;
+  return {};
 }
 
 Status store_arbiter_token(const io::Root& root, const std::vector<std::string>& nodes, const std::string& token) {

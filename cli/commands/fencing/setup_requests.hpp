@@ -1,6 +1,7 @@
 // What `relevo fencing setup` and `relevo fencing test` ask of the nodes, through relevo-hostd.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -21,8 +22,8 @@ Result<fencing_plan::Hosts> examine_hosts(const io::Root& root, const std::vecto
 /// Checks that no node uses the disk for anything else. Returns whether it is already an SBD disk of this cluster.
 Result<bool> check_disk(const io::Root& root, const std::vector<std::string>& nodes, const std::string& path);
 
-/// Asks the configured devices of each node for its power state, from the next node in the list.
-Status query_devices(const io::Root& root, const std::vector<std::string>& nodes);
+/// Asks the configured devices of each node for its power state. `runners` has the node that asks, by target.
+Status query_devices(const io::Root& root, const std::map<std::string, std::string>& runners);
 
 /// Stores the token of the arbiter on each node.
 Status store_arbiter_token(const io::Root& root, const std::vector<std::string>& nodes, const std::string& token);

@@ -147,8 +147,12 @@ def libvirt() -> None:
         # Only the UUID finds the right machine, because another one has the name of the node.
         hypervisor.set_firmware("QEMU")
         hypervisor.machine("nodo2").name, hypervisor.machine("mail").name = "web-b", "nodo2"
-        lab.sh("nodo2", "mv", key, f"{key}.away")
         line = f"setup --address {CLIENT_ADDRESS} --ssh-key {key} --test --yes"
+        for machine in hypervisor.machines[:2]:
+            machine.is_on = False  # The hypervisor has only an old definition of the machine.
+            changes_nothing(lab, line, "off")
+            machine.is_on = True
+        lab.sh("nodo2", "mv", key, f"{key}.away")
         changes_nothing(lab, line, "Every node is a KVM guest", "nodo2.example.com: the device fence-nodo1", "previous fencing configuration")
         lab.sh("nodo2", "mv", f"{key}.away", key)
         succeeds(lab, line, "nodo2.example.com was fenced, has rebooted")
@@ -186,9 +190,16 @@ def vmware() -> None:
         hypervisor.machine("Web server B").name = "nodo2.example.com"
         changes_nothing(lab, f"{line} --user {READ_ONLY_USER}", "could not fence", "previous fencing configuration")
         changes_nothing(lab, f"{line} --user admin --vm nodo2=mail", "is still running", "previous fencing configuration")
-        lab.sh("nodo2", "relevo", "cluster", "start")
+        lab.sh("nodo2", "relevo", "cluster", "start", check=False)  # It fails if the node has rejoined by itself.
         wait_until("nodo2 has rejoined", lambda: fencing(lab, f"{line} --user admin --plan").returncode == 0, 90, 2)
+        changes_nothing(lab, f"{line} --user admin --vm nodo1=nodo2 --vm nodo2=nodo1", "would power off")
+        lab.sh("nodo1", "relevo", "stonith", "level", "add", "1", "nodo1", "gone", "--force")
+        changes_nothing(lab, f"{line} --user admin", "relevo stonith level clear")
+        lab.sh("nodo1", "relevo", "stonith", "level", "clear")
         succeeds(lab, f"{line} --user admin", "nodo2.example.com was fenced, has rebooted")
+        lab.sh("nodo1", "relevo", "constraint", "location", "add", "ban", "fence-nodo1", "nodo2.example.com", "-INFINITY")
+        changes_nothing(lab, "setup --yes", "no other node could fence it")
+        lab.sh("nodo1", "relevo", "constraint", "delete", "ban")
         check_result(lab, "device")
         survives(lab, "pause", "nodo2")
 
@@ -223,6 +234,10 @@ def arbiter() -> None:
             changes_nothing(lab, "setup --arbiter nodo2 --arbiter-token-file /etc/wrong-token --yes", "is a cluster node")
             changes_nothing(lab, f"setup --arbiter {CLIENT_ADDRESS} --arbiter-token-file /etc/wrong-token --yes",
                             "cannot use the arbiter", "previous fencing configuration")
+            lab.sh("nodo1", "sh", "-c", "umask 077; cp /etc/wrong-token /etc/relevo/arbiter.token; "
+                                        f"relevo quorum device add model net host={CLIENT_ADDRESS}")
+            changes_nothing(lab, "setup --yes", "does not vote")
+            lab.sh("nodo1", "relevo", "quorum", "device", "remove")
             converse(lab, [("Arrangement [1]", ""), ("Address of the third machine", CLIENT_ADDRESS),
                            ("Content of the token file", token.strip()), ("Continue?", "y"), ("Test fencing now?", "y")])
             expect(lab.resets() == {"nodo1": 0, "nodo2": 1}, "the test has reset only nodo2")
@@ -240,6 +255,10 @@ def watchdog() -> None:
         lab.sh("nodo1", "relevo", "property", "set", "no-quorum-policy=ignore")
         changes_nothing(lab, "setup --yes", "relevo property unset no-quorum-policy")
         lab.sh("nodo1", "relevo", "property", "unset", "no-quorum-policy")
+        lab.sh("nodo1", "sh", "-c", "relevo resource create stuck ocf:pacemaker:Dummy op_sleep=2 op stop timeout=1s --wait;"
+                                    "relevo resource disable stuck --wait", check=False)
+        changes_nothing(lab, "setup --yes", "at once")
+        lab.sh("nodo1", "sh", "-ec", "relevo resource update stuck op stop timeout=20s; relevo resource cleanup; relevo resource delete stuck")
         lab.sh("nodo3", "relevo", "cluster", "stop")
         changes_nothing(lab, "setup --yes", "nodo3.example.com is offline")
         lab.sh("nodo3", "relevo", "cluster", "start", "--wait")
@@ -250,6 +269,10 @@ def watchdog() -> None:
         done = fencing(lab, "test nodo1 --yes", "nodo2")
         expect(done.returncode == 1 and "still runs" in done.stderr, "the test does not reboot a node with unmanaged resources")
         lab.sh("nodo1", "relevo", "property", "unset", "maintenance-mode")
+        lab.sh("nodo1", "relevo", "node", "standby", "nodo2", "nodo3", "--wait")
+        done = fencing(lab, "test nodo1 --yes", "nodo2")
+        expect(done.returncode == 1 and "no other node can run" in done.stderr, "the test does not stop a service")
+        lab.sh("nodo1", "relevo", "node", "unstandby", "--all", "--wait")
         succeeds(lab, "test nodo1 --yes", "Moving the resources off", "has rebooted and has rejoined", node="nodo2")
         expect(lab.resets() == {"nodo1": 1, "nodo2": 0, "nodo3": 0}, "the test has reset only nodo1")
         expect("standby" not in lab.sh("nodo2", "relevo", "status"), "no node remains in standby")

@@ -20,7 +20,7 @@ SETUP_DIALOG = [("Arrangement [1]", ""), ("Address of the vCenter", CLIENT_ADDRE
                 (f"[{CLIENT_ADDRESS}]", ""), ("[admin]", ""), ("[the same]", ""), ("self-signed", "y"), ("Continue?", "y"),
                 ("Test fencing now?", "n")]
 # The questions that a suggested command asks when everything is already set up.
-HINT_DIALOGS = {"relevo fencing setup": [("Arrangement [1]", "")], "relevo fencing test": [("Continue?", "y")],
+HINT_DIALOGS = {"relevo fencing setup": [("Arrangement [1]", ""), ("Test fencing now?", "n")], "relevo fencing test": [("Continue?", "y")],
                 "relevo stonith confirm": [("name", "nodo1")], "relevo undo": [("Revert this change?", "y")]}
 PLACEHOLDERS = {"UNIT": "nginx", "ADDRESS": VIP, "NODE": "nodo1"}
 
@@ -48,7 +48,7 @@ class Guests(Bed):
 
     def hints(self) -> set[str]:
         """Returns the commands in quotes and on lines of their own, with values for their placeholders."""
-        found = re.findall(r"['`]((?:relevo|pcs|crm\w*|stonith_admin|cibadmin) [^'`\n]*)['`]|^ *(relevo [^\n]*?)(?:  |$)", self.output, re.M)
+        found = re.findall(r"['`]((?:relevo|pcs|crm\w*|stonith_admin|cibadmin) [^'`\n]*)['`]|(?:^ *|: )(relevo [^\n]*?)(?:  |$)", self.output, re.M)
         return {" ".join(PLACEHOLDERS.get(word, word) for word in "".join(groups).split()) for groups in found}
 
 
@@ -103,7 +103,7 @@ def test() -> None:
         expect(guests.sh("nodo1", "systemctl", "is-active", "nginx", check=False).strip() == "inactive", "nginx does not start at boot")
         for line in ("relevo status", "relevo doctor", "relevo fencing"):
             guests.type("nodo1", line)
-        # The undo comes last, because it removes the service.
+        # The undo comes last, because it can remove the service.
         done = for_lost_node | {"relevo undo"}
         while hints := guests.hints() - done:
             run_hints(guests, hints)

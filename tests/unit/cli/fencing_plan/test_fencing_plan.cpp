@@ -132,13 +132,14 @@ TEST_CASE("the address of a BMC is read from the output of ipmitool") {
 TEST_CASE("the setup refuses devices that could power off the wrong machine") {
   Devices devices{type_named("libvirt"),
                   {{.node = "a.x", .address = "h", .machine = "a"}, {.node = "a.y", .address = "H", .machine = "b"}}};
-  CHECK(check_devices(devices));
+  const Hosts hosts{{"a.x", {.uuid = "uuid-x"}}, {"a.y", {.uuid = "uuid-y"}}};
+  CHECK(check_devices(devices, hosts));
   CHECK(device_id(devices, "a.y") == "fence-a.y");
-  for (const auto* machine : {"a", "a,b", "b; reboot"}) {
+  for (const auto* machine : {"a", "a,b", "b; reboot", "a.x", "UUID-X"}) {
     devices.nodes[1].machine = machine;
-    CHECK_FALSE(check_devices(devices));
+    CHECK_FALSE(check_devices(devices, hosts));
   }
-  for (const auto* name : {"plug", "missing_as_off", "method", "passwd", "pcmk_host_map"})
+  for (const auto* name : {"plug", "missing_as_off", "method", "passwd", "pcmk_host_map", "pcmk_host_check", "delay"})
     CHECK_FALSE(check_options({{name, "1"}}));
   CHECK(check_options({{"cipher", "17"}, {"method", "onoff"}}));
 }
@@ -153,8 +154,11 @@ TEST_CASE("the setup delays only the fencing of the preferred node, and can reve
                                      R"(<nvpair id="p" name="priority-fencing-delay" value="10s"/>)");
   CHECK(delay_of(after_edit(by_priority, add_devices({by_priority}, {.preferred_node = "n1"}, {})), "a") == "5s");
 
-  const auto equal = pair_with(device_xml("a", "n1") + device_xml("b", "n2", "10s"));
-  CHECK(add_devices({equal}, {.preferred_node = "n1"}, {}).errors.at(0).is(msg::fencing_setup::delays_equal));
+  const auto other_wins = pair_with(device_xml("a", "n1") + device_xml("b", "n2", "15s"));
+  const auto changed = after_edit(other_wins, add_devices({other_wins}, {.preferred_node = "n1"}, {}));
+  CHECK(delay_of(changed, "a") == "10s");
+  CHECK(delay_of(changed, "b").empty());
+  CHECK(delay_of(after_edit(changed, revert_devices({changed}, other_wins, {})), "b") == "15s");
 }
 
 TEST_CASE("the setup enables fencing only if every node can be fenced") {
