@@ -130,7 +130,7 @@ class Setup {
 
   Status check_new_devices() {
     if (plan_.arrangement.device == nullptr) return {};
-    auto metadata = metadata::ask_agent({"stonith", "", std::string(plan_.devices.type->agent)});
+    auto metadata = metadata::ask_agent(edit::Agent{"stonith", "", std::string(plan_.devices.type->agent)});
     if (!metadata) return pass(metadata.error());
     metadata_ = std::move(*metadata);
     const auto placeholder = [](pugi::xml_node, const std::string&) -> Result<std::string> { return "lrm://"; };

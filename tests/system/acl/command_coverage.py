@@ -47,7 +47,7 @@ def relevo_commands(words: list[str]) -> Iterator[str]:
     yield f"relevo {name}".strip()
     if name == "lab":  # It controls other, simulated clusters.
         return
-    for usage in re.findall(rf"^(?:(?:Usage:| {{6}}) (?:relevo|pcs) )?({name} .*)", output_of(RELEVO, *words, "--help"), re.M) if words else []:
+    for usage in re.findall(rf"^(?:Usage: | {{7}})?relevo ({name} .*)", output_of(RELEVO, *words, "--help"), re.M) if words else []:
         yield from commands_in_usage(f"relevo {usage}")
     subcommands = output_of(RELEVO, *words, "--help", RELEVO_LIST_FOR_COMPLETION="1").splitlines()
     if subcommands and all(re.fullmatch(WORD, word) for word in subcommands):
