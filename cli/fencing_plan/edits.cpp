@@ -165,6 +165,7 @@ EditResult enable_fencing(const edit::EditContext& context, bool has_watchdog, W
 
 EditResult revert_devices(const edit::EditContext& context, const cib::Document& before, const Devices& devices) {
   std::vector<std::string> created;
+  created.reserve(devices.nodes.size());
   for (const auto& access : devices.nodes) created.push_back(device_id(devices, access.node));
   if (!created.empty()) return only_operations(edit::remove(context, created).operations);
   Draft draft(context.document);

@@ -18,7 +18,7 @@ RELEVO = Path(sys.argv[1]).resolve() / "relevo"
 SOURCES = Path(__file__).resolve().parents[2] / "cli"
 # Users expect these options everywhere, so a command without them must refuse them.
 COMMON_OPTIONS = {"--plan", "--json", "--force", "--wait", "--file", "--no-such-option"}
-HELP_LINE = re.compile(r"^  (-[\w-]+(?:, -[\w-]+)*)(\[=\S*\]| [A-Z][^ a-z]*(?= ))? +(.*)", re.M)
+HELP_LINE = re.compile(r"^  (-[\w-]+(?:, -[\w-]+)*)(\[=\S*\]| \[?[A-Z][^ a-z]*(?= ))? +(.*)", re.M)
 # A call such as `options.flag("--json", "Print JSON", as_json)`. The groups are the names, the help and the variable.
 BINDING = re.compile(r'\.(?:flag|values?|number)\(\s*"(-[^"]*)",((?:\s*"(?:[^"\\]|\\.)*",?)+(?:\s*\w+_help,)?|\s*\w+,)\s*([\w.]+)')
 

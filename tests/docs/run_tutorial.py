@@ -39,7 +39,8 @@ PROLOGUE = f"""exec 2>&1; cd /tmp; SOURCE={shlex.quote(str(SOURCE))}
 PATH=$(tr : '\\n' <<<"$PATH" | grep -v '/compat$' | paste -sd :)
 """
 DESERVED_WARNINGS = {
-    "resources.md": ("configuration.verify", "fencing.device"),  # the cluster has no fencing
+    "fencing.md": ("configuration.verify",),  # the lab's watchdog is a virtual one
+    "resources.md": ("hosts.boot", "configuration.verify", "fencing.device"),  # a lab with systemd enables neither the units nor fencing
     "tutorial-vip.md": ("configuration.verify", "fencing.device", "fencing.two-node"),  # the cluster has no fencing
     "tutorial-postgresql.md": ("hosts.boot",),  # a former primary must be rebuilt before it rejoins
 }

@@ -45,7 +45,7 @@ int run_setup(const Args& args) {
                   "  relevo fencing setup\n"
                   "  relevo fencing setup --device ipmi --user admin --password-file /root/bmc --yes\n"
                   "  relevo fencing setup --disk /dev/disk/by-id/wwn-0x5000 --test --yes");
-  setup.declare(options);
+  declare_options(options, setup);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   const auto done = set_up_fencing(setup);
   return done ? exit_ok : print_error(done.error());

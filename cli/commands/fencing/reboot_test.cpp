@@ -95,6 +95,8 @@ Status test_by_reboot(const io::Root& root, const std::string& node) {
   const auto cluster = read_complete_cluster(root);
   auto session = cluster ? session::Session::open_for_tool(root.prefix, "") : pass(cluster.error());
   if (!session) return pass(session.error());
+  const auto boot_id = check_release(root, {node}).and_then([&] { return boot_id_of(root, node); });
+  if (!boot_id) return pass(boot_id.error());
   if (!cib::bool_option(session->document(), "stonith-enabled")) return fail(msg::fencing_setup::fencing_disabled());
   const auto levels =
       fencer::fencing_levels_for(session->document(), {node, false, cluster->live->members}, io::local_now().at).levels;
@@ -102,8 +104,6 @@ Status test_by_reboot(const io::Root& root, const std::string& node) {
   if (std::ranges::all_of(levels.front(), &fencer::Device::unfences))
     return fail(msg::fencing_setup::storage_only(node));
   if (auto movable = check_resources_can_move(*session, node); !movable) return movable;
-  const auto boot_id = check_release(root, {node}).and_then([&] { return boot_id_of(root, node); });
-  if (!boot_id) return pass(boot_id.error());
 
   print_on_interrupt(msg::fencing_setup::test_interrupted(node));
   // The watchdog would hide the failure of a device, because the fence succeeds with either.

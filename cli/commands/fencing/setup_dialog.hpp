@@ -16,10 +16,10 @@ struct SetupOptions {
   std::string root, device, ssh_key, disk, arbiter, arbiter_token_file, preferred_node;
   std::vector<std::string> addresses, users, password_files, machines, agent_options;
   bool watchdog = false, softdog = false, insecure = false, reboots = false, yes = false, plan = false;
-
-  /// Binds the members to their options.
-  void declare(Options& options);
 };
+
+/// Binds the members of `setup` to their options.
+void declare_options(Options& options, SetupOptions& setup);
 
 /// Everything that the setup needs.
 struct SetupPlan {

@@ -271,7 +271,7 @@ edit::EditResult edit_constraint(const edit::EditContext& context, const std::st
       change.add_error(msg::api::attribute_required(id, name), name);
     else if (qualifier == qualifiers.end())
       edit::check_options(change, {{name, value}}, {{"node", ""}, {"score", ""}, {"kind", kinds}});
-    else if (value != known[name])
+    else if (json(value) != known[name])
       edit::check_options(change, {{name, value}}, {{name, qualifier->choices}});
   }
   if (!change.errors.empty()) return change;

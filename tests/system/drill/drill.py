@@ -167,7 +167,7 @@ def test_every_agent_class_can_be_failed() -> None:
         check_agent_classes(lab, "systemd:unit", "service:unit", "lsb:script")
     with Lab(nodes=2, vip=f"{VIP}/16") as lab:
         check_agent_classes(lab, "service:script")
-        drill(lab, f"{VIP} --plan", 1, "'VIP'")
+        drill(lab, f"{VIP} --plan", 0, "Move VIP from")
 
 
 def test() -> None:

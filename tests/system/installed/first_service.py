@@ -34,7 +34,10 @@ class Guests(Bed):
 
     def lab(self, verb: str, node: str) -> None:
         """Switches the power, as a lab does."""
-        (self.power_off if verb == "power-off" else self.boot)(node)
+        if verb == "power-off":
+            self.power_off(node)
+        else:
+            self.boot(node)
 
     def type(self, node: str, line: str, dialog: list[tuple[str, str]] | None = None) -> str:
         print(f"{node}# {line}")
