@@ -442,8 +442,13 @@ void RuleBuilder::add_order(const Order& constraint, ResourceIndex first, AgentT
       rule(RuleKind::before, member_state, Edge::ends, *here, Edge::ends);
       if (!stays) return;
       // Only an interleaved dependent needs that instance. Another one would restart in every plan beside an instance
-      // that never reaches the state, such as a replica that is not promoted.
-      if (has_peer || rules_.states[*here].now) rule(RuleKind::forces_end, *here, Edge::ends, member_state, Edge::ends);
+      // that never reaches the state, such as a replica. After a failed demote, the instance may still be promoted.
+      const auto may_be_promoted_here = [&](const ResourceHistory& r) {
+        return r.demote_failed && r.node == *instance.current &&
+               top_of(cluster_, r.resource) == top_of(cluster_, first);
+      };
+      if (has_peer || rules_.states[*here].now || std::ranges::any_of(cluster_.histories, may_be_promoted_here))
+        rule(RuleKind::forces_end, *here, Edge::ends, member_state, Edge::ends);
       rule(RuleKind::forces_end, *here, Edge::begins, member_state, Edge::ends);
       rule(RuleKind::before, *here, Edge::ends, member_state, Edge::begins);
     };
