@@ -11,7 +11,7 @@
 
 namespace relevo::cli::fencing_plan {
 
-/// What a host runs on. A Proxmox guest with the default firmware looks like any other guest of KVM.
+/// The hardware or hypervisor of a host. A Proxmox guest with the default firmware is detected as `kvm`.
 enum class Platform : std::uint8_t { physical, kvm, proxmox, vmware, other_hypervisor };
 
 /// The watchdog that a host can use. A later value is better.

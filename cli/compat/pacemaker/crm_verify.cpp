@@ -17,7 +17,7 @@ namespace {
 
 using cib_admin::Verdict;
 
-/// What could not be read or is no document: a summary that names the source, and the cause as a finding.
+/// Returns the verdict for input that is unreadable or is not XML. The summary names the source of the input.
 Verdict unreadable(const tool::Arguments& arguments, UserMessage why) {
   auto sentence = msg::tool_input::standard_input_unreadable().text();
   if (arguments.has("live-check")) sentence = "CIB query failed";

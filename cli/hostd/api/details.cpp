@@ -103,7 +103,7 @@ Result<json> explanation_of(const cib::Document& document, const std::string& re
   const auto scheduler_run = relevo::explain::run_scheduler(document, now, false, holds);
   if (!scheduler_run) return pass(scheduler_run.error());
   auto explanations = relevo::explain::explain(*scheduler_run, resource);
-  // The instances of an anonymous clone get their numbers anew in each plan, so a number may be out of date.
+  // Each plan renumbers the instances of an anonymous clone, so an instance number may be out of date.
   if (!explanations && without_instance_number(document, resource) != resource)
     explanations = relevo::explain::explain(*scheduler_run, without_instance_number(document, resource));
   if (!explanations) return pass(explanations.error());

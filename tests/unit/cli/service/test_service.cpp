@@ -131,11 +131,11 @@ TEST_CASE("An addition of a service changes units only between its checks and it
     return run->next(document, test_time, outcome, answer);
   };
   REQUIRE(request_for(next(""), "n2").action == NodeAction::check);
-  SECTION("a node with an earlier release ends it") {
+  SECTION("the addition fails if a node runs an earlier release") {
     const auto step = next(answer_with({{"status", 404}, {"message", "unknown request"}}));
     CHECK(!step.error.reason.find(msg::service::node_too_old).empty());
   }
-  SECTION("an unreadable report ends it") {
+  SECTION("the addition fails if the report of a node is unreadable") {
     CHECK(next(answer_with({{"status", 200}, {"text", "[1"}})).kind == Step::Kind::failed);
   }
   SECTION("after the checks") {
