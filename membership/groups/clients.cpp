@@ -36,7 +36,8 @@ Status Groups::join(std::uint32_t client, const std::string& group) {
   if (waiting_.size() >= max_waiting_messages) return fail(ErrorKind::try_again, msg::membership::too_many_requests());
   it->second.asked.insert(group);
   ++memberships_;
-  wait(Join{group, client, it->second.pid}, Guarantee::agreed);
+  // The timers of all nodes depend on the libcpg group; see membership/stack/timers.cpp.
+  wait(Join{group, client, it->second.pid}, group == libcpg_group ? Guarantee::safe : Guarantee::agreed);
   return {};
 }
 

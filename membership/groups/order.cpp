@@ -134,6 +134,7 @@ void Groups::apply_message(NodeId sender, Guarantee guarantee, ClientMessage p) 
 
 void Groups::emit_view(const std::string& group, const Members& members, std::vector<Member> joined,
                        Reason join_reason, std::vector<Departure> left) {
+  if (group == libcpg_group) return;
   auto clients = local_clients(members);
   // Who leaves by its own wish sees the view without itself as the last one.
   for (const auto& d : left)

@@ -11,6 +11,10 @@
 
 namespace relevo::groups {
 
+/// Each process that is in a group through libcpg is also in this group. Its views are not delivered.
+/// docs/internals/corosync-libraries.md explains why failure detection waits longer while it has a member.
+inline constexpr const char* libcpg_group = "relevo-libcpg";
+
 /// How strong a delivery promise a message asks for. Source: Totem, "agreed" and "safe" delivery.
 enum class Guarantee : std::uint8_t {
   agreed,  ///< in the total order

@@ -56,6 +56,7 @@ Duration Detector::timeout() const {
 }
 
 void Detector::hint(Instant now) {
+  if (ease_ > pace_.ceiling) return;  // The peer may still use the earlier, longer timeout.
   if (now - last_ <= pace_.interval * 2 || hints_ >= max_hints || deadline_ <= now) return;
   ++hints_;
   deadline_ = now + (deadline_ - now) / 2;

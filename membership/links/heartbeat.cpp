@@ -105,6 +105,8 @@ void Links::Impl::ask_host(Path& path, Instant now) {
 }
 
 std::optional<Instant> Links::Impl::host_deadline(const Path& path) const {
+  // While a longer timeout is still shrinking, the peer may need that long to notice a failure.
+  if (!options.ask_hosts || path.hearing.timeout() > path.pace.ceiling) return std::nullopt;
   const auto patience = std::max<Duration>({path.meter.latency.smooth() * 4, asking_pace(path) * 2, path.pace.floor / 5, host_patience});
   const auto due = path.host.deadline(path.hearing.last(), patience);
   return due && path.meter.loss.permille() <= host_loss_permille ? due : std::nullopt;

@@ -122,7 +122,7 @@ Output Links::unreachable(LinkId link, const Address& peer, Instant now) {
   impl_->notice_stall(now);
   if (auto* path = impl_->path_to(link, peer).second; path != nullptr && path->up) {
     ++impl_->counters.unreachable_hints;
-    path->hearing.hint(now);
+    if (impl_->options.trusts_hints) path->hearing.hint(now);
   }
   return impl_->finish();
 }
@@ -133,7 +133,7 @@ Output Links::send_failed(LinkId link, const Address& peer, Instant now) {
     ++path->meter.errors;
     if (path->up) {
       ++impl_->counters.unreachable_hints;
-      path->hearing.hint(now);
+      if (impl_->options.trusts_hints) path->hearing.hint(now);
       impl_->set_shaky(*path, true);
     }
   }

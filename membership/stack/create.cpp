@@ -28,6 +28,8 @@ Result<std::unique_ptr<Stack>> Stack::create(Options options, Random& random) {
       .to_apply = {},
       .keys = keys::Rotation({.self = options.self, .configured = {}, .grace = 60s}, ring_of_keys, random),
       .cluster_name = options.config.totem.cluster_name,
+      .configured_totem = options.config.totem,
+      .configured_links = link_options(options),
   });
   impl->configure_arbiter(options.config);
   return std::make_unique<Stack>(std::move(impl));

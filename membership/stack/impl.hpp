@@ -50,6 +50,11 @@ struct Stack::Impl {
   std::uint64_t arbiter_id = 0;  ///< which one that client talks with: after a reload not yet the new one
   RingId vote_told_ring{};  ///< the ring to which the arbiter's word was told last, and that word
   bool vote_told = false;
+  config::TotemConfig configured_totem{};
+  links::Options configured_links{};
+  bool waits_for_grace = false;              ///< the long timers of timers.cpp are in use
+  bool has_lost_members = false;             ///< in the last transitional configuration
+  std::optional<Instant> sync_held_until{};  ///< until then, nothing is submitted to the ring
 
   // stack.cpp: one for each input
   void on(const Start& input, Instant now);
@@ -75,6 +80,10 @@ struct Stack::Impl {
   void on(const ClientMulticast& input, Instant now);
   void on(const SetExpectedVotes& input, Instant now);
   void on(const CancelWaitForAll& input, Instant now);
+  // timers.cpp
+  void apply_timers(bool must_gather, Instant now);
+  void drive_timers(Instant now);
+  void hold_sync_after_early_detection();
   // level.cpp
   void compute_level(const groups::Synced& synced);
   void leave_as_too_old(NodeId newer);

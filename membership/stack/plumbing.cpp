@@ -67,11 +67,13 @@ void Stack::Impl::on_ring_event(totem::Event event) {
     // Only after the groups have taken it: what they held of the old ring is of the time when it broke up, and part of what this
     // node says of itself in the next one.
     take(groups.end_of_ring());
+    hold_sync_after_early_detection();
     take(groups.on_configuration(configuration, sync_note()));
     breaking_up = false;
     return;
   }
   breaking_up = true;
+  has_lost_members = regular && regular->members != configuration.members;
   take(groups.on_configuration(configuration, {}));
   if (quorum.on_transitional(configuration)) tell_all(quorum.view());
 }
@@ -110,7 +112,7 @@ void Stack::Impl::on_controlled(const groups::Controlled& controlled) {
 
 /// Feeds the ring until it is full. What it refuses stays first in line.
 void Stack::Impl::submit_outgoing(Instant now) {
-  while (phase == Phase::running) {
+  while (phase == Phase::running && !sync_held_until) {
     auto* next = groups.outgoing();
     if (next == nullptr) return;
     auto output = ring.submit(std::move(next->payload), next->guarantee, now);  // a refused payload stays where it is

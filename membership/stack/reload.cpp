@@ -162,8 +162,9 @@ void Stack::Impl::drive_reload(Instant now) {
   configure_arbiter(settings->config);
   // Told from outside, the members of this ring may count by different rules, and none grants quorum before the next sync.
   const bool alone = told_outside == agreement.in_force();
-  take(ring.step(totem::Reconfigure{ring_options(settings->config.totem), alone}, now));
-  take(links.reconfigure(link_options(options), now), now);
+  configured_totem = settings->config.totem;
+  configured_links = link_options(options);
+  apply_timers(alone, now);
   learn_nodes();
 }
 

@@ -41,6 +41,7 @@ Output Stack::step(const Input& input, Instant now) {
 void Stack::Impl::drive(Instant now) {
   stirred = false;
   drive_reload(now);
+  drive_timers(now);
   drive_quorum(now);
   drive_standing(now);
   drive_arbiter(now);
@@ -49,7 +50,7 @@ void Stack::Impl::drive(Instant now) {
 }
 
 std::optional<Instant> Stack::Impl::ask_deadline_above() const {
-  return earliest({quorum.next_deadline(), agreement.next_deadline(), keys.next_deadline(),
+  return earliest({quorum.next_deadline(), agreement.next_deadline(), keys.next_deadline(), sync_held_until,
                    arbiter ? arbiter->next_deadline() : std::nullopt});
 }
 
