@@ -110,13 +110,14 @@ Status check_against(const NodeConfig& node, const std::vector<NodeConfig>& othe
   return {};
 }
 
-void record_raw(ClusterConfig& config, const NodeConfig& node, std::size_t place) {
+void record_raw(ClusterConfig& config, const NodeConfig& node, const Section& section, std::size_t place) {
   const auto prefix = fmt::format("nodelist.node.{}.", place);
   config.raw[prefix + "nodeid"] = fmt::format("{}", node.id);
   config.raw[prefix + "name"] = node.name;
   for (const auto link : link_numbers(node))
     config.raw[fmt::format("{}ring{}_addr", prefix, link)] = node.addresses[link];
-  if (node.votes != 1) config.raw[prefix + "quorum_votes"] = fmt::format("{}", node.votes);
+  if (std::ranges::any_of(section.entries, [](const Entry& entry) { return entry.key == "quorum_votes"; }))
+    config.raw[prefix + "quorum_votes"] = fmt::format("{}", node.votes);
 }
 
 /// Commands and constraints from Pacemaker's time know such nodes by their host names, which no file tells us.
@@ -159,7 +160,7 @@ Status fill_nodes(const Section& root, ClusterConfig& config, std::string_view f
       if (parse_ip(node->name)) nameless.push_back(msg::config::unnamed_node(node->id, node->name));
     }
     if (auto ok = check_against(*node, config.nodes, file, section.line); !ok) return ok;
-    record_raw(config, *node, config.nodes.size());
+    record_raw(config, *node, section, config.nodes.size());
     config.nodes.push_back(std::move(*node));
   }
   if (config.nodes.empty()) return no_nodes(root, file);

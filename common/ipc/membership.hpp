@@ -47,6 +47,7 @@ enum class MembershipFrame : std::uint16_t {
   goodbye = 73,
   quorum_reason = 74,
   watchdog = 75,  ///< an encoded watchdog::State
+  cmap = 76,      ///< the report `cmap` after a change, for clients that have asked for cmap_watch_report
 };
 
 // ---- requests -------------------------------------------------------------------------------------------------

@@ -2,6 +2,7 @@
 #include "membership/daemon/cmap.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <nlohmann/json.hpp>
 
 #include "common/base/text.hpp"
@@ -138,10 +139,14 @@ bool is_in(const std::string& key, const std::string& part) {
 
 }  // namespace
 
-void Joins::take(const Configuration& configuration) {
+void Joins::take(const Configuration& configuration, Instant now) {
+  constexpr std::size_t kept_arrivals = 64;
+  ipc::Arrival arrival{configuration.ring.seq, {}, {}};
   if (configuration.kind == Configuration::Kind::regular)
-    for (const auto node : configuration.members)
-      if (std::find(members_.begin(), members_.end(), node) == members_.end()) ++counts_[node];
+    std::ranges::set_difference(configuration.members, members_, std::back_inserter(arrival.nodes));
+  for (const auto node : arrival.nodes) ++counts_[node];
+  if (!arrival.nodes.empty()) arrivals_.emplace_back(now, std::move(arrival));
+  if (arrivals_.size() > kept_arrivals) arrivals_.erase(arrivals_.begin());
   // Who is not in the transitional one left, even when the next ring has it again: it started anew or was paused.
   members_ = configuration.members;
 }
@@ -149,6 +154,12 @@ void Joins::take(const Configuration& configuration) {
 std::uint32_t Joins::of(NodeId node) const {
   const auto found = counts_.find(node);
   return found == counts_.end() ? 0 : found->second;
+}
+
+std::vector<ipc::Arrival> Joins::arrivals(Instant now) const {
+  std::vector<ipc::Arrival> all;
+  for (const auto& [at, arrival] : arrivals_) all.push_back({arrival.ring, now - at, arrival.nodes});
+  return all;
 }
 
 Cmap configuration_map(const stack::Status& status, const config::ClusterConfig& config, const Memory& memory) {

@@ -9,6 +9,7 @@
 
 #include "common/base/result.hpp"
 #include "common/config/cluster_config.hpp"
+#include "common/ipc/library_report.hpp"
 #include "membership/daemon/report.hpp"
 #include "membership/stack/stack.hpp"
 
@@ -25,12 +26,15 @@ using Cmap = std::map<std::string, CmapValue>;
 /// How often each node came into this node's ring, this start of the daemon.
 class Joins {
  public:
-  void take(const Configuration& configuration);
+  void take(const Configuration& configuration, Instant now = {});
   [[nodiscard]] std::uint32_t of(NodeId node) const;
+  /// Returns the latest rings in which a node has joined, oldest first.
+  [[nodiscard]] std::vector<ipc::Arrival> arrivals(Instant now) const;
 
  private:
   std::vector<NodeId> members_;
   std::map<NodeId, std::uint32_t> counts_;
+  std::vector<std::pair<Instant, ipc::Arrival>> arrivals_;
 };
 
 /// What the daemon remembers for the map and the core does not.

@@ -42,6 +42,7 @@ Result<std::unique_ptr<Daemon>> Daemon::create(io::Loop& loop, Setup setup, stac
   if (auto made = io::make_directories(s.root.run_dir()); !made) return pass(made.error());
   SessionHooks hooks;
   hooks.step = [d = daemon.get()](const stack::Input& input) {
+    if (d->refuse_unprotected_lockspace(input)) return;
     d->step(input);
     d->arm_timer(d->next_tick());
     d->breathe();
@@ -139,10 +140,11 @@ void Daemon::act(stack::Output output) {
   if (!in_turn_) send_later();
   ask_hosts(output.hosts);
   for (const auto& event : output.events) {
-    if (const auto* configuration = std::get_if<Configuration>(&event.body)) joins_.take(*configuration);
+    if (const auto* configuration = std::get_if<Configuration>(&event.body)) joins_.take(*configuration, loop_.now());
     if (const auto* quorum = std::get_if<QuorumView>(&event.body); quorum != nullptr && event.all) record_quorum(*quorum);
     sessions_->deliver(event);
   }
+  if (!output.reload.empty() || std::ranges::any_of(output.events, &stack::ClientEvent::all)) sessions_->publish_cmap();
   log::write(output.notes);
   perform_keys(output);
   arbiter_.perform(output.arbiter);
@@ -238,6 +240,7 @@ void Daemon::stop(const UserMessage& why) {
 Result<std::string> Daemon::report(const std::string& what) const {
   if (what == "keys") return keys_report();
   if (what == "watchdog") return std::string(as_text(watchdog::encode(watchdog_->state())));
+  if (what == ipc::library_report) return library_report();
   if (what == "groups") return groups_report(*stack_);
   if (what == "cmap") return cmap_report(configuration_map(stack_->status(), setup_.config, {joins_, last_reload_, debug_, admitted_}));
   if (what == "cmap-stats") return cmap_report(since_cleared(statistics_map(stack_->status(), shell_facts()), cleared_));
@@ -275,10 +278,12 @@ Result<std::string> Daemon::control_now(const std::string& command) {
   if (parts.size() == 2 && parts[0] == "clear-statistics") return clear_statistics(parts[1]);
   if (parts.size() == 2 && parts[0] == "debug") return set_debug(parts[1]);
   if (parts.size() == 3 && (parts[0] == "admit" || parts[0] == "dismiss")) return set_access(parts[0] == "admit", parts[1], parts[2]);
-  if (parts.size() == 2 && parts[0] == "leave-node") {
+  if (parts.size() >= 2 && parts[0] == "leave-node") {
     const auto id = parse_uint(parts[1]);
     if (!id || *id == 0 || *id > UINT32_MAX)
       return fail(ErrorKind::invalid, msg::membership::invalid_leave_node(parts[1]));
+    if (const std::vector reason(parts.begin() + 2, parts.end()); !reason.empty())
+      log::write(Level::notice, msg::membership::leave_reason(*id, join(reason, " ")));
     return decide(stack::AskToLeave{NodeId(static_cast<std::uint32_t>(*id))});
   }
   if (parts == std::vector<std::string>{"cancel-wait-for-all"}) return decide(stack::CancelWaitForAll{});

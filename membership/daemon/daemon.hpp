@@ -116,6 +116,10 @@ class Daemon {
   // watchdog.cpp
   void start_watchdog();
   void drive_watchdog();
+  // libraries.cpp
+  [[nodiscard]] std::string library_report() const;
+  /// Rejects a join through libcpg and returns true, if the kernel has a lockspace that the watchdog does not protect yet.
+  [[nodiscard]] bool refuse_unprotected_lockspace(const stack::Input& input);
   // keys.cpp
   void perform_keys(const stack::Output& output);
   bool control_keys(const std::string& command, const Reply& reply);

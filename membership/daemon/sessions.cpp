@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "common/io/fd.hpp"
+#include "common/ipc/library_report.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codec.hpp"
 #include "common/message/codes/membership.hpp"
@@ -138,19 +139,39 @@ Status Sessions::take(Id id, const io::Frame& frame) {
       } else if (static_cast<Type>(frame.type) == Type::flush) {
         on_flush(id, v->number);
       } else if (static_cast<Type>(frame.type) == Type::report) {
-        send(id, Type::answer, ipc::encode(ipc::Answer{v->number, hooks_.report(v->text)}));
+        on_report(id, *v);
       } else if (const auto why = access_.command_refusal(uid); !why.empty()) {
         send(id, Type::answer, ipc::encode(ipc::Answer{v->number, fail(ErrorKind::permission, why)}));
       } else {
         const std::weak_ptr<bool> alive = alive_;
         hooks_.control(v->text, [this, alive, id, number = v->number](Result<std::string> answer) {
-          if (!alive.expired()) send(id, Type::answer, ipc::encode(ipc::Answer{number, std::move(answer)}));
+          if (alive.expired()) return;
+          publish_cmap();
+          send(id, Type::answer, ipc::encode(ipc::Answer{number, std::move(answer)}));
         });
       }
       return {};
     }
     default:
       return fail(ErrorKind::invalid, msg::membership::unknown_frame_type(frame.type));
+  }
+}
+
+void Sessions::on_report(Id id, const ipc::NumberedRequest& request) {
+  const bool watches = request.text == ipc::cmap_watch_report;
+  auto report = hooks_.report(watches ? "cmap" : request.text);
+  if (watches && report) sessions_.at(id)->watched_cmap = *report;
+  send(id, Type::answer, ipc::encode(ipc::Answer{request.number, std::move(report)}));
+}
+
+void Sessions::publish_cmap() {
+  if (std::ranges::none_of(sessions_, [](const auto& entry) { return entry.second->watched_cmap.has_value(); })) return;
+  const auto report = hooks_.report("cmap");
+  if (!report) return;
+  for (const auto& [id, session] : sessions_) {
+    if (!session->watched_cmap || session->watched_cmap == *report) continue;
+    session->watched_cmap = *report;
+    send(id, Type::cmap, to_bytes(*report));
   }
 }
 

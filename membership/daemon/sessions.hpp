@@ -69,6 +69,8 @@ class Sessions {
   void set_nodes(const Welcome& welcome);
   /// Sends the encoded state of watchdog fencing to all clients, and to those that connect later.
   void set_watchdog_state(Bytes state);
+  /// Sends the report `cmap` to the clients that watch it, if it has changed.
+  void publish_cmap();
   /// Something else has woken the daemon: a sign of life that is due soon leaves now, and costs no turn of its own.
   void send_heartbeats_early();
   /// Ends all connections with a reason. New ones are taken.
@@ -112,6 +114,7 @@ class Sessions {
   [[nodiscard]] bool may_linger(const Session& session);
   void end_slow();
   void on_ping(Id id, std::uint32_t number);
+  void on_report(Id id, const ipc::NumberedRequest& request);
   // sessions_heartbeat.cpp
   void on_heartbeat(Id id, Duration longest);
   void send_heartbeat(Id id, bool is_asked = false);

@@ -81,6 +81,8 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "membership/stack": [*PURE_COMMON, *MEMBERSHIP_CORES],
     "membership/client": [*COMMON, GROUP_TYPES],
     "membership/daemon": [*COMMON, *MEMBERSHIP_CORES, "membership/stack", "membership/client", "membership/watchdog/host"],
+    "membership/corosync": [*PURE_COMMON, GROUP_TYPES],
+    "membership/corosync/libraries": [*COMMON, GROUP_TYPES, "membership/corosync"],
     "membership/arbiterd": [*COMMON, "membership/arbiter"],
     # Model
     "resmgr/model": PURE_COMMON,
@@ -114,6 +116,8 @@ MAY_INCLUDE: dict[str, list[str]] = {
                       "resmgr/access", "resmgr/cib/acl", "resmgr/manifest/state",
                       "resmgr/events/alerts/run", "resmgr/events/log", "resmgr/events/log/file"],
     # Services
+    "resmgr/dlm_fencing": [*PURE_COMMON, "resmgr/model"],
+    "resmgr/dlm_fencing/library": [*COMMON, *MODEL, "resmgr/client", "resmgr/dlm_fencing", "membership/corosync/libraries/connection.hpp"],
     "resmgr/takeover": SCHEDULER,
     "resmgr/forecast": [*SCHEDULER, "resmgr/takeover", "common/sbd", "membership/quorum"],
     "resmgr/explain": [*SCHEDULER, "resmgr/forecast"],

@@ -10,6 +10,7 @@
 #include <vector>
 #include "common/config/fencing_section.hpp"
 #include "common/io/boot_id.hpp"
+#include "common/io/dlm.hpp"
 #include "common/io/file.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/watchdog.hpp"
@@ -58,9 +59,13 @@ Service::Service(io::Loop& loop, const io::Root& root, NodeId self, Incarnation 
             loop.now()),
       alarm_(loop, [this] { step(Tick{}); }),
       pause_timer_(loop),
-      disk_cleanup_(loop) {
+      disk_cleanup_(loop),
+      lockspace_timer_(loop),
+      holdings_(!io::dlm_lockspaces().empty()) {
+  if (device_.was_idle()) holdings_.set_resources(Holdings::nothing);
   // The core has no output before it knows the membership.
-  if (device_.was_idle()) perform(core_.step(Holdings::nothing, loop.now()));
+  if (const auto holdings = holdings_.combined()) perform(core_.step(*holdings, loop.now()));
+  update_lockspaces();
 }
 
 void Service::configure(const config::ClusterConfig& config) {
@@ -104,6 +109,21 @@ void Service::update_membership() {
   run(membership_);
 }
 
+bool Service::protect_lockspaces() {
+  update_membership();
+  update_lockspaces();
+  return !holdings_.lockspaces_wait();
+}
+
+/// Polls while there are lockspaces, because the kernel does not announce the end of one to this daemon.
+void Service::update_lockspaces() {
+  const auto before = holdings_.combined();
+  holdings_.set_lockspaces(!io::dlm_lockspaces().empty());
+  if (const auto after = holdings_.combined(); after && after != before) run(*after);
+  if (!core_.is_enabled()) holdings_.on_disabled();
+  if (holdings_.has_lockspaces()) lockspace_timer_.after(1s, [this] { update_lockspaces(); });
+}
+
 void Service::execute(const Command& command, const Reply& reply) {
   // Results that are due belong to the earlier requests.
   update_membership();
@@ -111,8 +131,9 @@ void Service::execute(const Command& command, const Reply& reply) {
   if (const auto* holdings = std::get_if<Holdings>(&command)) {
     answer(self_, canceled);
     replies_[self_] = reply;
-    run(*holdings);
-    if (!needs_confirmation(*holdings)) answer(self_, {});
+    holdings_.set_resources(*holdings);
+    run(holdings_.combined().value_or(*holdings));
+    if (!holdings_.resources_wait()) answer(self_, {});
   } else if (const auto* request = std::get_if<FenceRequest>(&command)) {
     if (request->target == self_) return reply(fail(ErrorKind::invalid, msg::watchdog::invalid_target(self_)));
     answer(request->target, canceled);
@@ -152,6 +173,8 @@ void Service::notice_suspend() {
 
 void Service::step_core(const Input& input) {
   const auto output = core_.step(input, loop_.now());
+  if (output.hold_confirmed) holdings_.on_confirmed();
+  if (!core_.is_enabled()) holdings_.on_disabled();
   operate_device(output);
   // The file must be gone before the resource manager gets its permission.
   device_.set_idle(core_.holds_nothing());
@@ -243,6 +266,8 @@ void Service::fence_host(const SelfFence& fence) {
 }
 
 void Service::stop() {
+  // dlm.service stops just before this daemon.
+  if (holdings_.has_lockspaces()) update_lockspaces();
   if (std::exchange(stopped_, true)) return;
   worker_.wait_until_idle();
   if (!device_.armed()) return;

@@ -15,6 +15,7 @@
 #include "membership/watchdog/host/local_watchdog.hpp"
 #include "membership/watchdog/host/pause.hpp"
 #include "membership/watchdog/host/reset_history.hpp"
+#include "membership/watchdog/node_holdings.hpp"
 
 namespace relevo::watchdog {
 
@@ -44,6 +45,8 @@ class Service {
   void receive(const Packet& packet) { step(packet); }
   /// Calls `reply` once, now or later.
   void execute(const Command& command, const Reply& reply);
+  /// Counts the DLM lockspaces of the kernel as held resources. Returns false while they wait for permission.
+  [[nodiscard]] bool protect_lockspaces();
   /// Disarms the watchdog if the node holds nothing. The service does nothing afterward.
   void stop();
   [[nodiscard]] State state() const;
@@ -53,6 +56,7 @@ class Service {
   void apply_settings();
   void watch_pause();
   void update_membership();
+  void update_lockspaces();
   void step(const Input& input);
   void run(const Input& input);
   void notice_suspend();
@@ -79,7 +83,8 @@ class Service {
   ResetHistory resets_;
   Core core_;
   io::Alarm alarm_;
-  io::Timer pause_timer_, disk_cleanup_;
+  io::Timer pause_timer_, disk_cleanup_, lockspace_timer_;
+  NodeHoldings holdings_;
   Settings settings_;
   std::optional<WallTime> paused_until_;  ///< set during a pause
   std::map<NodeId, std::string> names_;
