@@ -264,6 +264,7 @@ json to_json(const Fence& fence) {
 
 json to_typed_json(const Fence& fence) {
   auto out = to_json(fence);
+  if (fence.number != 0) out["number"] = fence.number;
   if (!fence.typed_reason.code().empty()) out["typed_reason"] = message_to_json(fence.typed_reason);
   return out;
 }
@@ -280,6 +281,7 @@ Fence fence_from(const json& value) {
   fence.delegate = text_of(value, "delegate");
   fence.at.seconds = signed_of(value, "at");
   fence.reason = text_of(value, "reason");
+  fence.number = number_of(value, "number");
   if (const auto* typed = member(value, "typed_reason")) fence.typed_reason = message_from_json(*typed, fence.reason);
   return fence;
 }
@@ -293,6 +295,7 @@ json to_json(const FenceOrder& order) {
   if (order.timeout.count() != 0) request["timeout_ms"] = order.timeout.count();
   if (order.delay.count() != 0) request["delay_ms"] = order.delay.count();
   if (order.tolerance.count() != 0) request["tolerance_ms"] = order.tolerance.count();
+  if (order.since_ring != 0) request["since_ring"] = order.since_ring;
   return request;
 }
 
@@ -310,6 +313,7 @@ Result<FenceOrder> fence_order_from(const json& value) {
   if (order.timeout.count() < 0 || order.tolerance.count() < 0)
     return fail(ErrorKind::invalid, msg::client::negative_fence_time());
   order.client = text_of(value, "client");
+  order.since_ring = number_of(value, "since_ring");
   return order;
 }
 

@@ -40,7 +40,7 @@ Result<cib::Change> change_from(const nlohmann::json& value);
 [[nodiscard]] Snapshot snapshot_from(const nlohmann::json& value);
 /// Returns the record as `status --json` prints it, with the reason only as text.
 [[nodiscard]] nlohmann::json to_json(const Fence& fence);
-/// Returns the record for the socket: to_json(), and `typed_reason` if the reason has a code.
+/// Returns the record for the socket: to_json(), `number`, and `typed_reason` if the reason has a code.
 [[nodiscard]] nlohmann::json to_typed_json(const Fence& fence);
 [[nodiscard]] Fence fence_from(const nlohmann::json& value);
 /// The request `fence` without its id.

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <chrono>
+#include <cstdint>
 #include <string>
 #include <tuple>
 
@@ -19,7 +20,13 @@ struct FenceOrder {
   std::chrono::milliseconds tolerance{0};  ///< skip the action if it has succeeded within this time
   bool confirm = false;                    ///< an administrator confirms that the node is off; no device is called
   std::string client{};                    ///< the name of the requesting tool
+  /// If set, the caller needs only to know that the node is down. Any fence that was requested in the Totem ring with this
+  /// sequence number, or in a later one, then takes the place of a new one. An earlier fence never does.
+  std::uint64_t since_ring = 0;
 };
+
+/// The range of fence numbers that is reserved for each Totem ring.
+inline constexpr std::uint64_t fence_numbers_per_ring = 1U << 16U;
 
 enum class FenceState { pending, success, failed };
 
@@ -34,10 +41,12 @@ struct Fence {
   std::string reason{};  ///< why the fence failed, or otherwise why it was requested
   /// `reason` as a code with arguments, or empty if this node knows only the text. It is not replicated.
   UserMessage typed_reason{};
+  /// A later request has a greater number. It is set only in the history that clients get, and not by earlier releases.
+  std::uint64_t number = 0;
 
   /// Returns the reason for display.
   [[nodiscard]] UserMessage reason_message() const { return typed_reason.empty() ? verbatim(reason) : typed_reason; }
-  /// Compares the replicated fields, which exclude `typed_reason`.
+  /// Compares the replicated fields, which exclude `typed_reason` and `number`.
   friend bool operator==(const Fence& a, const Fence& b) {
     return std::tie(a.target, a.action, a.state, a.client, a.origin, a.delegate, a.at, a.reason) ==
            std::tie(b.target, b.action, b.state, b.client, b.origin, b.delegate, b.at, b.reason);

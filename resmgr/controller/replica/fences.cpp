@@ -12,8 +12,6 @@ namespace relevo::controller {
 namespace {
 
 constexpr std::size_t max_fence_entries = 500;
-/// The range of entry numbers that is reserved for each Totem ring.
-constexpr std::uint64_t numbers_per_ring = 1U << 16;
 
 /// Returns whether the entry is pending.
 bool is_entry_pending(const FenceEntry& entry) { return entry.record.state == model::FenceState::pending; }
@@ -33,7 +31,7 @@ FenceEntry& Fences::add(FenceEntry entry, std::uint64_t ring) {
   // After a split, a sync can replace this list with one that lacks some entries. Each new ring starts a higher range,
   // so their numbers are not reused, and an old call or outcome cannot be taken for one of the new fence.
   const auto last = std::max(last_cancelled_, entries_.empty() ? 0 : entries_.back().number);
-  entry.number = std::max(last + 1, ring * numbers_per_ring);
+  entry.number = std::max(last + 1, ring * model::fence_numbers_per_ring);
   if (entries_.size() >= max_fence_entries) {
     const auto oldest = std::find_if_not(entries_.begin(), entries_.end(), is_entry_pending);
     if (oldest != entries_.end()) entries_.erase(oldest);
@@ -120,7 +118,8 @@ void Fences::keep_typed_reasons(const Fences& previous) {
 std::vector<model::Fence> Fences::records() const {
   std::vector<model::Fence> all;
   all.reserve(entries_.size());
-  for (auto entry = entries_.rbegin(); entry != entries_.rend(); ++entry) all.push_back(entry->record);
+  for (auto entry = entries_.rbegin(); entry != entries_.rend(); ++entry)
+    all.emplace_back(entry->record).number = entry->number;
   return all;
 }
 

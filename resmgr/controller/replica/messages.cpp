@@ -308,6 +308,7 @@ void put(Writer& out, const Command& m) {
     if (attribute->delay.count() > 0) out.u32(static_cast<std::uint32_t>(attribute->delay.count()));
   } else if (const auto* fence = std::get_if<FenceRequest>(&m.what)) {
     put(out, *fence);
+    if (fence->order.since_ring != 0) out.u64(fence->order.since_ring);
   } else {
     out.text(std::get<FenceCleanupRequest>(m.what).node);
   }
@@ -337,7 +338,9 @@ Result<Message> get_command(Reader& in) {
     if (in.left() >= 4) attribute.delay = std::chrono::milliseconds(in.u32());
     m.what = std::move(attribute);
   } else if (kind == 3) {
-    m.what = get_fence_request(in);
+    auto fence = get_fence_request(in);
+    if (in.left() >= sizeof fence.order.since_ring) fence.order.since_ring = in.u64();
+    m.what = std::move(fence);
   } else if (kind == 4) {
     m.what = FenceCleanupRequest{in.text(max_name)};
   } else {

@@ -39,6 +39,8 @@ inline constexpr std::uint8_t expiring_proofs_level = 4;
 inline constexpr std::uint8_t complete_history_level = 4;
 /// From this level on, members answer NodeQuery.
 inline constexpr std::uint8_t node_queries_level = 4;
+/// From this level on, a fence request can be answered by another fence; see FenceOrder::since_ring.
+inline constexpr std::uint8_t shared_fences_level = 4;
 
 /// A transient node attribute.
 struct AttributeValue {

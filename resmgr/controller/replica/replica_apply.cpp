@@ -83,7 +83,8 @@ CommandOutcome Replica::apply(const Command& command, NodeId from) {
   if (command.id <= last.id && std::erase(last.refused, command.id) == 0) {
     outcome.repeated = true;
     outcome.answer = cib_.version();
-    if (const auto* fence = std::get_if<FenceRequest>(&command.what))
+    // The newest entry may be too old for an order with `since_ring`. Its client repeats the request.
+    if (const auto* fence = std::get_if<FenceRequest>(&command.what); fence != nullptr && fence->order.since_ring == 0)
       if (const auto* known = fences_.newest(fence->order.node)) outcome.fence = known->number;
     return outcome;
   }

@@ -34,6 +34,12 @@ bool is_within_tolerance(const FenceEntry& entry, const FenceRequest& request) {
          request.order.tolerance.count() > 0 && age <= request.order.tolerance;
 }
 
+/// Returns whether the entry takes the node down, and was requested late enough to answer the order.
+bool can_answer(const FenceEntry& entry, const model::FenceOrder& order) {
+  return entry.record.target == order.node && entry.record.action != "on" &&
+         entry.number / model::fence_numbers_per_ring >= order.since_ring;
+}
+
 }  // namespace
 
 // With two_node, both halves of a split keep quorum, and each tries to fence the other. The loser's changes would be
@@ -145,9 +151,16 @@ Result<std::uint64_t> Replica::begin_fence(const FenceRequest& request, bool pla
   if (!may_fence()) return fail(ErrorKind::no_quorum, msg::controller::fence_needs_quorum(quorum_reason()));
   auto* pending = fences_.pending(order.node);
   if (order.confirm) return confirm_fence(request, *node, pending);
+  // DLM and the DC react to the same failure, so the DC's fence may have finished just before this request. After storage
+  // fencing, a node can be readmitted without leaving the ring. That fence then says nothing about a later failure.
+  const bool is_shared = order.since_ring != 0 && level() >= shared_fences_level;
+  if (is_shared && standing(cib_, uuid_of(*node)) == Standing::left)
+    if (const auto* last = fences_.newest(order.node);
+        last != nullptr && last->record.state == model::FenceState::success && can_answer(*last, order))
+      return last->number;
   // A node has at most one pending fence. A request for the same action joins it, so the node is not rebooted twice.
   // A different action is refused, because concurrent `on` and `off` calls would leave the node in an unknown state.
-  if (pending != nullptr && pending->record.action == order.action) {
+  if (pending != nullptr && (is_shared ? can_answer(*pending, order) : pending->record.action == order.action)) {
     // An administrator who asks for the same fence wants it even if the node returns.
     if (!planned) pending->planned = false;
     return pending->number;

@@ -1,0 +1,1 @@
+relevo_library(resmgr_dlm_fencing PURE DEPS relevo_common_base relevo_common_ipc relevo_resmgr_model)
