@@ -2,6 +2,7 @@
 #include "membership/corosync/group_translator.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <utility>
 
 #include "membership/corosync/fragments.hpp"
@@ -32,8 +33,9 @@ GroupChange GroupTranslator::change_to(const ipc::GroupView& view) const {
   for (const auto& [member, reason] : view.left)
     if (const auto known = pids_.find(member); known != pids_.end())
       change.left.push_back({{member.node, known->second}, static_cast<groups::Reason>(reason)});
+  // The lists have the same order as with Corosync.
   std::ranges::sort(change.members);
-  std::ranges::sort(change.joined, {}, &Change::process);
+  std::ranges::sort(change.joined, std::greater(), &Change::process);
   std::ranges::sort(change.left, {}, &Change::process);
   return change;
 }

@@ -7,3 +7,4 @@ relevo_fuzz(quorum_arguments SOURCES fuzz_quorum_arguments.cpp DEPS relevo_cli_c
 relevo_fuzz(message SOURCES fuzz_message.cpp DEPS relevo_common_base)
 relevo_fuzz(crm SOURCES fuzz_crm.cpp DEPS relevo_cli_compat_crmsh_language)
 relevo_fuzz(reload_support SOURCES fuzz_reload_support.cpp DEPS relevo_resmgr_executor)
+relevo_fuzz(corosync_libraries SOURCES fuzz_corosync_libraries.cpp DEPS relevo_membership_corosync)

@@ -152,7 +152,6 @@ class Cmap : public Connection {
     notifications_.pop_front();
     const auto tracker = trackers_.at(number);
     unlock_for_callback(state);
-    if (tracker.callback == nullptr) return;
     tracker.callback(handle, number, static_cast<std::int32_t>(event_of(change)), change.key.c_str(), notify_value(change.after),
                      notify_value(change.before), tracker.user_data);
   }
@@ -245,13 +244,13 @@ cs_error_t cmap_track_add(cmap_handle_t handle, const char* key_name, std::int32
                           void* user_data, cmap_track_handle_t* cmap_track_handle) {
   const auto track = [&](Cmap& cmap) {
     auto flags = static_cast<unsigned>(track_type);
-    if ((flags & ~(all_changes | CMAP_TRACK_PREFIX)) != 0 || (flags & all_changes) == 0) return CS_ERR_INVALID_PARAM;
+    if ((flags & ~(all_changes | CMAP_TRACK_PREFIX)) != 0) return CS_ERR_INVALID_PARAM;
     if (key_name == nullptr) flags |= CMAP_TRACK_PREFIX;  // A null key selects all keys.
     const auto* key = key_name != nullptr ? key_name : "";
     if (is_too_long(key)) return CS_ERR_NAME_TOO_LONG;
     return give(cmap.track({key, flags, notify_fn, user_data}), cmap_track_handle);
   };
-  return with<Cmap>(handle, track, cmap_track_handle);
+  return with<Cmap>(handle, track, notify_fn, cmap_track_handle);
 }
 
 cs_error_t cmap_track_delete(cmap_handle_t handle, cmap_track_handle_t track_handle) {

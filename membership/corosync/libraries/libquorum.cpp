@@ -30,11 +30,11 @@ class Quorum : public Connection {
 
   cs_error_t start_tracking(unsigned flags) {
     constexpr unsigned changes = CS_TRACK_CHANGES | CS_TRACK_CHANGES_ONLY, current = CS_TRACK_CURRENT | CS_TRACK_CHANGES;
-    if (flags == 0 || (flags & ~(changes | current)) != 0) return CS_ERR_BAD_FLAGS;
+    if ((flags & ~(changes | current)) != 0) return CS_ERR_BAD_FLAGS;
     const auto state = current_state();
     if (!state) return state.error();
-    if ((flags & changes) != 0 && events_.is_tracking()) return CS_ERR_EXIST;
-    if ((flags & changes) != 0) events_.set_tracking(true);
+    if (events_.is_tracking()) return CS_ERR_EXIST;
+    events_.set_tracking((flags & changes) != 0);
     if ((flags & current) != 0) events_.report_current();
     if (has_callback()) wake_dispatch();
     return CS_OK;
@@ -43,7 +43,6 @@ class Quorum : public Connection {
   cs_error_t stop_tracking() {
     const auto state = current_state();
     if (!state) return state.error();
-    if (!events_.is_tracking()) return CS_ERR_NOT_EXIST;
     events_.set_tracking(false);
     return CS_OK;
   }

@@ -172,6 +172,7 @@ void Checker::on_event(std::uint32_t node, std::uint32_t boot, const stack::Clie
   }
   views.on_event(node, boot, event, now);
   groups.on_event(node, boot, event, now);
+  libraries.on_event(node, boot, event, now);
 }
 
 void Checker::after_step(std::uint32_t) { views.after_step(now_); }

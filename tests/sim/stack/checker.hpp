@@ -10,6 +10,8 @@
 #include <unordered_map>
 #include <vector>
 
+#include "membership/corosync/group_translator.hpp"
+#include "membership/corosync/quorum_translator.hpp"
 #include "tests/sim/stack/coverage.hpp"
 #include "tests/sim/stack/world.hpp"
 
@@ -30,6 +32,7 @@ enum class Plant {
   deaf_to_rules,  ///< quorum without the votes for it
   forget_disk,    ///< ring numbers are not kept over a restart
   replay,         ///< the adversary holds packets back, so that its copies are the first to come
+  no_unchanged_view,  ///< libcpg does not get the view that completes a ring if the group is the same
 };
 
 /// One start of one node, and one client of it.
@@ -174,11 +177,49 @@ class ViewChecker {
   std::size_t configurations_ = 0;
 };
 
-/// Both, and what the coverage table wants to know.
+/// The callbacks of Corosync's libraries: exact changes, whole messages, and the same rings in libcpg and libquorum.
+class LibraryChecker {
+ public:
+  LibraryChecker(const World& world, Judge& judge, Plant plant) : world_(world), judge_(judge), plant_(plant) {}
+
+  void on_event(std::uint32_t node, std::uint32_t boot, const stack::ClientEvent& event, Instant now);
+  void gone(const Who& who) { programs_.erase(who); }
+  /// Checks that no program still waits for a callback.
+  void finish();
+
+ private:
+  struct Program {
+    explicit Program(ipc::GroupMember self);
+    corosync::GroupTranslator cpg;
+    corosync::QuorumTranslator quorum;
+    std::vector<corosync::Process> members;
+    std::set<NodeId> nodes, failed_nodes;
+    RingId cpg_ring, listed_ring, quorum_ring;
+    bool awaits_ring = false;
+  };
+
+  void translate(const Who& who, Program& program, const stack::EventBody& body);
+  void expect(bool holds, std::string_view problem);
+  void check(Program& program, const corosync::Message& message);
+  void check(Program& program, const corosync::GroupChange& change);
+  void check(Program& program, const corosync::RingChange& change);
+  void check(Program& program, const corosync::NodeList& list);
+  void check(Program& program, const corosync::QuorumState& state);
+
+  const World& world_;
+  Judge& judge_;
+  Plant plant_;
+  std::map<Who, Program> programs_;
+  std::string who_;  ///< the program that is being checked
+  Instant now_{};
+};
+
+/// All three, and what the coverage table wants to know.
 class Checker : public Observer {
  public:
   Checker(const World& world, Coverage& coverage, Plant plant)
-      : groups(world, judge_, plant), views(world, judge_, coverage, plant), coverage_(coverage) {}
+      : groups(world, judge_, plant), views(world, judge_, coverage, plant), libraries(world, judge_, plant),
+        coverage_(coverage) {}
 
   void on_event(std::uint32_t node, std::uint32_t boot, const stack::ClientEvent& event, Instant now) override;
   void after_step(std::uint32_t node) override;
@@ -198,6 +239,7 @@ class Checker : public Observer {
  public:
   GroupChecker groups;
   ViewChecker views;
+  LibraryChecker libraries;
 
  private:
   Coverage& coverage_;

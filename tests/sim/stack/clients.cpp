@@ -15,6 +15,8 @@ void Story::boot(std::uint32_t node) {
 void Story::talker(std::uint32_t node, const std::string& group) {
   const auto client = world_.connect(node);
   if (!world_.is_running(node)) return;
+  // In these runs, the timers change as the members of that group come and go.
+  if (group == "beta" && seed_ % 8 == 0) world_.input(node, stack::ClientJoin{client, groups::libcpg_group});
   world_.input(node, stack::ClientJoin{client, group});
   talkers_[node].push_back({client, group});
 }
@@ -50,9 +52,11 @@ void Story::churn(std::uint32_t node, std::size_t talker) {
   if (said_ % 2 == 0) {
     coverage_.hit("client: leaves a group");
     world_.input(node, stack::ClientLeave{client, "beta"});
+    if (seed_ % 8 == 0) world_.input(node, stack::ClientLeave{client, groups::libcpg_group});
   } else {
     coverage_.hit("client: its connection ends");
     checker_.groups.gone({node, world_.boot(node), client});
+    checker_.libraries.gone({node, world_.boot(node), client});
     world_.input(node, stack::ClientGone{client});
   }
   if (world_.is_running(node)) this->talker(node, "beta");

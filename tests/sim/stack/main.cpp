@@ -43,11 +43,11 @@ struct Arguments {
   bool coverage = false, verbose = false, twice = false, shrink = true, growth = false;
 };
 
-constexpr std::array<std::pair<std::string_view, Plant>, 13> plants{{
+constexpr std::array<std::pair<std::string_view, Plant>, 14> plants{{
     {"none", Plant::none}, {"lost", Plant::lost}, {"swapped", Plant::swapped}, {"greedy", Plant::greedy}, {"stale", Plant::stale},
     {"corrupt", Plant::corrupt}, {"repeated", Plant::repeated}, {"other-members", Plant::other_members}, {"old-ring", Plant::old_ring},
     {"no-transitional", Plant::no_transitional}, {"deaf-to-rules", Plant::deaf_to_rules}, {"forget-disk", Plant::forget_disk},
-    {"replay", Plant::replay},
+    {"replay", Plant::replay}, {"no-unchanged-view", Plant::no_unchanged_view},
 }};
 
 bool read_range(std::string_view text, Arguments& a) {

@@ -177,6 +177,7 @@ Outcome Story::run() {
     stuck = settle();
   }
   if (!stuck && !checker_.broken()) checker_.groups.finish();
+  if (!stuck && !checker_.broken()) checker_.libraries.finish();
   count_what_happened();
   Outcome outcome{.code = 0, .text = {}, .digest = world_.digest(), .faults = std::move(faults)};
   if (const auto broken = checker_.broken() ? checker_.broken() : world_.broken()) {

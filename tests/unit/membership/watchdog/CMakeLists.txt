@@ -1,1 +1,1 @@
-relevo_test(unit_watchdog SOURCES test_watchdog.cpp DEPS relevo_membership_watchdog relevo_common_watchdog_io relevo_membership_arbiter)
+relevo_test(unit_watchdog SOURCES test_watchdog.cpp test_node_holdings.cpp DEPS relevo_membership_watchdog relevo_common_watchdog_io relevo_membership_arbiter)

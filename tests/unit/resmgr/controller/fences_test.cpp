@@ -167,6 +167,40 @@ TEST_CASE("fences: a request reuses a successful fence that is within its tolera
   CHECK(begin(replica, again) > *first);
 }
 
+TEST_CASE("fences: DLM's request shares a pending or finished fence of any kind", "[controller]") {
+  auto replica = three_nodes();
+  lose(replica, two);
+  auto of_dlm = request("n2");
+  of_dlm.order.since_ring = 8;
+  const auto planned = begin(replica, request("n2", "off"));
+  CHECK(begin(replica, of_dlm) == planned);
+  replica.apply(success(planned));
+  CHECK(begin(replica, of_dlm) == planned);
+  CHECK(replica.fences().records().at(0).number == planned);
+}
+
+TEST_CASE("fences: DLM's request does not share a fence from before the node last joined", "[controller]") {
+  auto replica = three_nodes();
+  lose(replica, two);
+  auto of_dlm = request("n2");
+  of_dlm.order.since_ring = 12;
+  const auto earlier = begin(replica, request("n2"));
+  CHECK(replica.begin_fence(of_dlm).error().kind == ErrorKind::try_again);
+  replica.apply(success(earlier));
+  CHECK(begin(replica, of_dlm) > earlier);
+}
+
+TEST_CASE("fences: DLM's request does not share the fence of a node that has failed again in the same ring", "[controller]") {
+  auto replica = three_nodes();
+  const auto earlier = begin(replica, request("n2"));
+  replica.apply(success(earlier));
+  lose(replica, two);  // This departure is the effect of the fence.
+  lose(replica, two);
+  auto of_dlm = request("n2");
+  of_dlm.order.since_ring = 8;
+  CHECK(begin(replica, of_dlm) > earlier);
+}
+
 TEST_CASE("fences: manual confirmation is accepted only for a node that is not a member", "[controller]") {
   auto replica = three_nodes();
   auto vouch = request("n2");

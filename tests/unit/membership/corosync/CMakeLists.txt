@@ -1,0 +1,1 @@
+relevo_test(unit_corosync SOURCES test_translators.cpp test_key_map.cpp DEPS relevo_membership_corosync)

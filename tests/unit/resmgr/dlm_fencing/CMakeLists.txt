@@ -1,0 +1,1 @@
+relevo_test(dlm_fencing SOURCES fence_wait_test.cpp DEPS relevo_resmgr_dlm_fencing)
