@@ -29,6 +29,8 @@ file(GLOB tracker_sources CONFIGURE_DEPENDS ocf/resource.d/relevo/tracker/*.cpp)
 relevo_program(agent_relevo_tracker SOURCES ${tracker_sources} DEPS relevo_agents_lib relevo_agents_tracker relevo_common_io relevo_common_net)
 set_target_properties(agent_relevo_tracker PROPERTIES OUTPUT_NAME tracker RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/ocf/resource.d/relevo)
 
+configure_file(ocf/resource.d/pacemaker/controld ${CMAKE_BINARY_DIR}/ocf/resource.d/pacemaker/controld COPYONLY)
+
 # These scripts run only if /usr/lib/ocf has no agent of the same name.
 foreach(type attribute ping)
   configure_file(fallback/${type} ${CMAKE_BINARY_DIR}/ocf/fallback/resource.d/pacemaker/${type} COPYONLY)

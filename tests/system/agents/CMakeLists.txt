@@ -10,3 +10,7 @@ relevo_test(system_fence_agents PATHS SOURCES test_fence_agents.cpp
   DEPS relevo_test_hosts relevo_resmgr_daemon relevo_resmgr_executor relevo_common_systemd relevo_common_io relevo_common_net relevo_common_base)
 set_tests_properties(system_fence_agents PROPERTIES TIMEOUT 120 SKIP_RETURN_CODE 77)
 set_tests_properties(system_agents system_fence_agents PROPERTIES ENVIRONMENT RELEVO_BIN=${CMAKE_BINARY_DIR}/bin)  # they run the agents
+
+add_test(NAME system.controld COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/controld.py)
+set_tests_properties(system.controld PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 120 LABELS system
+  ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")
