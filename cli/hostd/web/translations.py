@@ -49,7 +49,7 @@ SELECTION = {
     "manifest": "*",
     "metadata": """invalid_agent_* agent_missing agent_unavailable program_missing unit_missing glue_* query_* exit_code
                    service_enabled""",
-    "model": "invalid_* allowed_* unknown_* text_invalid_byte needs_* dlm_unsupported sbd_service default_used placed_*",
+    "model": "invalid_* allowed_* unknown_* text_invalid_byte needs_* sbd_service default_used placed_*",
     "move_refusal": "*",
     "net": "no_network* interface_missing",
     "planner": "*",

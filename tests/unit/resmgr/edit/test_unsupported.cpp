@@ -7,6 +7,7 @@ namespace unsupported_test {
 namespace {
 
 namespace verbs = relevo::edit;
+using Cases = std::vector<std::pair<relevo::edit::Agent, relevo::edit::Pairs>>;
 
 relevo::edit::EditResult create_resource(const relevo::edit::Agent& agent, const relevo::edit::Pairs& parameters,
                                          bool is_live, bool force) {
@@ -20,12 +21,11 @@ relevo::edit::EditResult create_resource(const relevo::edit::Agent& agent, const
 }  // namespace
 
 TEST_CASE("create: a resource that cannot work needs --force in a cluster, and gets a warning in a file", "[verbs]") {
-  const relevo::edit::Agent file_system{"ocf", "heartbeat", "Filesystem"};
-  const std::vector<std::pair<relevo::edit::Agent, relevo::edit::Pairs>> cases{{{"ocf", "pacemaker", "controld"}, {}},
-                                                                               {{"ocf", "heartbeat", "lvmlockd"}, {}},
-                                                                               {{"systemd", "", "dlm.service"}, {}},
-                                                                               {{"systemd", "", "sbd"}, {}},
-                                                                               {file_system, {{"fstype", "gfs2"}}}};
+  const Cases cases{{{"ocf", "pacemaker", "o2cb"}, {}},
+                    {{"ocf", "heartbeat", "clvm"}, {}},
+                    {{"systemd", "", "clvmd.service"}, {}},
+                    {{"systemd", "", "sbd"}, {}},
+                    {{"ocf", "heartbeat", "LVM-activate"}, {{"vg_access_mode", "clvmd"}}}};
   for (const auto& [agent, parameters] : cases) {
     INFO(agent.type);
     CHECK(create_resource(agent, parameters, true, false).errors.size() == 1);
@@ -35,9 +35,21 @@ TEST_CASE("create: a resource that cannot work needs --force in a cluster, and g
       CHECK(accepted.warnings.size() == 1);
     }
   }
-  const auto local = create_resource(file_system, {{"fstype", "xfs"}}, true, false);
-  CHECK(local.errors.empty());
-  CHECK(local.warnings.empty());
+}
+
+TEST_CASE("create: DLM and the resources that use it need no --force", "[verbs]") {
+  const Cases cases{{{"ocf", "pacemaker", "controld"}, {}},
+                    {{"ocf", "heartbeat", "lvmlockd"}, {}},
+                    {{"systemd", "", "dlm.service"}, {}},
+                    {{"ocf", "heartbeat", "LVM-activate"}, {{"vg_access_mode", "lvmlockd"}}},
+                    {{"ocf", "heartbeat", "Filesystem"}, {{"fstype", "gfs2"}}},
+                    {{"ocf", "heartbeat", "Filesystem"}, {{"fstype", "ocfs2"}}}};
+  for (const auto& [agent, parameters] : cases) {
+    INFO(agent.type);
+    const auto result = create_resource(agent, parameters, true, false);
+    CHECK(result.errors.empty());
+    CHECK(result.warnings.empty());
+  }
 }
 
 }  // namespace unsupported_test
