@@ -20,3 +20,12 @@ for link in "$root"/usr/lib/relevo/compat/*; do
 done
 RELEVO_EMULATOR=$(cat "$build/emulator.txt") python3 "$packaging/manual_page.py" "$compat/usr/share/man" 8 "$@"
 cp -r "$packaging/systemd/compat/." "$units"
+
+# The loader takes a library from the first directory that has it. dpkg keeps the file in /etc after it has removed the
+# package, so the file names a link that is removed with the package.
+mkdir -p "$compat/usr/lib/relevo-compat" "$compat/etc/ld.so.conf.d"
+ln -s ../relevo/corosync "$compat/usr/lib/relevo-compat/corosync"
+cat > "$compat/etc/ld.so.conf.d/00-relevo-compat.conf" <<'END'
+# Relevo's versions of Corosync's libraries. This line has no effect unless the package relevo-compat is installed.
+/usr/lib/relevo-compat/corosync
+END

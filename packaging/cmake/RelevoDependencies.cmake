@@ -28,6 +28,15 @@ if(RELEVO_BOOST_INCLUDE_DIR)
 endif()
 relevo_require_version(Boost "${boost_version}" 1.81)
 
+# Relevo's versions of Corosync's libraries compile against the original headers. They link nothing of Corosync.
+foreach(header corotypes cpg quorum cmap cfg)
+  find_path(RELEVO_${header}_INCLUDE_DIR corosync/${header}.h)
+  if(NOT RELEVO_${header}_INCLUDE_DIR)
+    message(FATAL_ERROR "Relevo needs the header corosync/${header}.h, but it is not installed. "
+      "Run 'make deps' as root. It installs Corosync's headers and libraries, but not its daemon.")
+  endif()
+endforeach()
+
 if(RELEVO_TESTS)
   find_package(Catch2 QUIET)
   relevo_require_version(Catch2 "${Catch2_VERSION}" 2.13)

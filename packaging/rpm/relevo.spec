@@ -9,6 +9,8 @@
 %global setup_host %{_exec_prefix}/lib/relevo/setup-host
 %global compat_units %{_exec_prefix}/lib/relevo-compat
 %global kept_files %{_localstatedir}/lib/relevo-compat.saved
+# The libraries in this directory must not satisfy a dependency on corosynclib or pacemaker-libs.
+%global __provides_exclude_from ^%{_exec_prefix}/lib/relevo/corosync/
 %global preset_units() [ "$1" != 1 ] || systemctl --no-reload preset %* >/dev/null 2>&1 || :
 %global stop_units() [ "$1" != 0 ] || systemctl --no-reload disable --now %* >/dev/null 2>&1 || :
 %global reload_units [ ! -d /run/systemd/system ] || systemctl daemon-reload || :
@@ -22,7 +24,7 @@ Summary:        High-availability cluster manager
 License:        Apache-2.0
 BuildRequires:  boost-devel >= 1.81, bzip2-devel, cmake >= 3.25, golang-github-evanw-esbuild, expected-devel, fmt-devel >= 9, gcc-c++ >= 12
 BuildRequires:  json-devel >= 3.11, libsodium-devel, ncurses-devel, ninja-build, openssl-devel >= 3, pam-devel
-BuildRequires:  audit-libs-devel, libyaml-devel, pugixml-devel, python3, systemd-devel
+BuildRequires:  audit-libs-devel, corosynclib-devel, libyaml-devel, pugixml-devel, python3, systemd-devel
 Requires:       systemd
 Requires(post): systemd, coreutils, sed
 Recommends:     relevo-hostd, logrotate, nftables, (iproute or iproute2)
@@ -68,12 +70,15 @@ Recommends:     resource-agents
 Recommends:     logrotate
 Provides:       corosync = 3.1.7, pacemaker = 2.1.5, pacemaker-cli = 2.1.5, pcs = 0.11.5, sbd
 # With Obsoletes, an ordinary update would replace a running Pacemaker.
-Conflicts:      corosync, pacemaker, pacemaker-cli, pcs, sbd, corosync-qdevice, dlm, pcs-snmp
+Conflicts:      corosync, pacemaker, pacemaker-cli, pcs, sbd, corosync-qdevice, pcs-snmp
 
 %description compat
 This package installs the Corosync, Pacemaker and pcs commands in /usr/sbin as
 links to Relevo. It also provides the services corosync, pacemaker and pcsd.
 Existing scripts, playbooks and exporters can therefore run unchanged.
+
+While this package is installed, programs such as dlm_controld load Relevo's
+versions of Corosync's libraries.
 
 %if %{undefined portable_build}
 %package devel
@@ -159,9 +164,11 @@ done
 rm -rf %{kept_files}
 cp %{compat_units}/*.service %{unit_directory} || :
 %{setup_host} directories || :
+/sbin/ldconfig || :
 %reload_units
 
 %postun compat
+/sbin/ldconfig || :
 %reload_units
 
 %files
@@ -212,9 +219,10 @@ cp %{compat_units}/*.service %{unit_directory} || :
 %files compat -f %{build_directory}/compat.files
 %license LICENSE
 %config(noreplace) %{_sysconfdir}/logrotate.d/relevo-compat
+%config %{_sysconfdir}/ld.so.conf.d/00-relevo-compat.conf
 %dir %{_localstatedir}/log/cluster
 %{compat_units}
-%{unit_directory}/relevo-*.service.d
+%{unit_directory}/*.service.d
 %ghost %attr(644,root,root) %{unit_directory}/corosync.service
 %ghost %attr(644,root,root) %{unit_directory}/pacemaker.service
 %ghost %attr(644,root,root) %{unit_directory}/pcsd.service
