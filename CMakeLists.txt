@@ -51,6 +51,7 @@ endif()
 add_custom_target(relevo_demo DEPENDS relevo-demo relevo-membershipd relevo-resmgrd agent_heartbeat_IPaddr2)
 add_custom_target(relevo_commands DEPENDS relevo agent_heartbeat_IPaddr2 agent_heartbeat_Dummy agent_pacemaker_Dummy
   agent_relevo_healthcheck agent_relevo_tracker)
-add_custom_target(relevo_programs DEPENDS relevo_commands relevo-membershipd relevo-resmgrd relevo-arbiter relevo-hostd relevo-client)
+add_custom_target(relevo_programs DEPENDS relevo_commands relevo-membershipd relevo-resmgrd relevo-arbiter relevo-hostd relevo-client
+  relevo_corosync_libraries)
 
 include(packaging/install.cmake)

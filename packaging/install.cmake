@@ -12,8 +12,9 @@ install(TARGETS agent_relevo_healthcheck agent_relevo_tracker RUNTIME DESTINATIO
 # The controld agent and the package relevo-compat add this directory to the search path of the loader.
 get_property(corosync_libraries GLOBAL PROPERTY RELEVO_COROSYNC_LIBRARIES)
 foreach(library IN LISTS corosync_libraries)
-  install(TARGETS ${library} LIBRARY DESTINATION lib/relevo/corosync)
-  add_dependencies(relevo_programs ${library})
+  # The RPM build strips only executable files, and finds only their dependencies.
+  install(TARGETS ${library} LIBRARY DESTINATION lib/relevo/corosync
+    PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE GROUP_READ GROUP_EXECUTE WORLD_READ WORLD_EXECUTE)
 endforeach()
 install(PROGRAMS ${CMAKE_SOURCE_DIR}/agents/alerts/mail DESTINATION lib/relevo/alerts)
 install(PROGRAMS ${CMAKE_SOURCE_DIR}/agents/fallback/attribute ${CMAKE_SOURCE_DIR}/agents/fallback/ping

@@ -15,7 +15,7 @@ from skips import skip
 
 # Whether a small program calls a function that _FORTIFY_SOURCE checks depends on the compiler. These programs do.
 MUST_IMPORT_FORTIFIED_CALLS = {"relevo", "relevo-membershipd", "relevo-resmgrd", "relevo-hostd"}
-EXPECTED = MUST_IMPORT_FORTIFIED_CALLS | {"relevo-arbiter", "IPaddr2", "Dummy", "tracker"}
+EXPECTED = MUST_IMPORT_FORTIFIED_CALLS | {"relevo-arbiter", "IPaddr2", "Dummy", "tracker", "libcpg.so.4", "libstonithd.so.26"}
 PROPERTIES = {
     "PIE": r"\(FLAGS_1\).* PIE",
     "RELRO": r"GNU_RELRO",
@@ -32,6 +32,8 @@ def output(*command: str | Path) -> str:
 def missing_properties(binary: Path) -> list[str]:
     description = output("readelf", "--wide", "--program-headers", "--dynamic", "--dyn-syms", binary)
     wanted = dict(PROPERTIES)
+    if "(SONAME)" in description:
+        del wanted["PIE"]  # A shared library is position-independent without this flag.
     if binary.name in MUST_IMPORT_FORTIFIED_CALLS:
         wanted["_FORTIFY_SOURCE"] = r" __\w+_chk@"
     return [name for name, pattern in wanted.items() if not re.search(pattern, description)]
