@@ -25,7 +25,8 @@ struct Value {
 /// The order of the map keeps the keys of each node together.
 using KeyMap = std::map<std::string, Value, std::less<>>;
 
-/// Reads the report `cmap` or `cmap-stats` of the membership daemon. A number that does not fit its type stays a string.
+/// Reads the report `cmap` or `cmap-stats` of the membership daemon. A number that does not fit its type stays a
+/// string.
 [[nodiscard]] std::optional<KeyMap> parse_key_map(std::string_view report);
 
 /// A key that was added, changed or removed.

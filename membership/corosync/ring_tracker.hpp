@@ -15,7 +15,8 @@ struct NodeList {
   bool operator==(const NodeList&) const = default;
 };
 
-/// Reports only the rings whose sync completes. libcpg and libquorum both use this class, so they report the same rings.
+/// Reports only the rings whose sync completes. libcpg and libquorum both use this class, so they report the same
+/// rings.
 class RingTracker {
  public:
   void on_configuration(const Configuration& configuration);

@@ -49,9 +49,9 @@ void Stack::Impl::drive_timers(Instant now) {
   if (sync_held_until && *sync_held_until <= now) sync_held_until.reset();
   if (phase != Phase::running || waits_for_grace == groups.members().contains(groups::libcpg_group)) return;
   waits_for_grace = !waits_for_grace;
-  out.notes.push_back({Level::info, waits_for_grace
-                                        ? msg::membership::detection_extended(to_ms(configured_totem.failure_grace.total))
-                                        : msg::membership::detection_restored()});
+  out.notes.push_back(
+      {Level::info, waits_for_grace ? msg::membership::detection_extended(to_ms(configured_totem.failure_grace.total))
+                                    : msg::membership::detection_restored()});
   apply_timers(false, now);
 }
 

@@ -26,7 +26,8 @@ const model::Fence* newest(const Facts& facts, model::FenceState state) {
 std::optional<WallTime> last_fence_time(const Facts& facts, WallTime now) {
   const auto* fence = newest(facts, model::FenceState::success);
   if (fence == nullptr) return std::nullopt;
-  const auto next = std::ranges::find_if(facts.arrivals, [&](const auto& arrival) { return arrival.ring > ring_of(*fence); });
+  const auto next =
+      std::ranges::find_if(facts.arrivals, [&](const auto& arrival) { return arrival.ring > ring_of(*fence); });
   if (next == facts.arrivals.end()) return WallTime{std::min(fence->at.seconds, now.seconds)};
   // DLM counts a fence in the second of the failure, so the result must be an earlier second than that of the join.
   const auto before_join = now.seconds - std::chrono::ceil<std::chrono::seconds>(next->age).count() - 1;

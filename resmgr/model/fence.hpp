@@ -20,8 +20,8 @@ struct FenceOrder {
   std::chrono::milliseconds tolerance{0};  ///< skip the action if it has succeeded within this time
   bool confirm = false;                    ///< an administrator confirms that the node is off; no device is called
   std::string client{};                    ///< the name of the requesting tool
-  /// If set, the caller needs only to know that the node is down. Any fence that was requested in the Totem ring with this
-  /// sequence number, or in a later one, then takes the place of a new one. An earlier fence never does.
+  /// If set, the caller needs only to know that the node is down. Any fence that was requested in the Totem ring with
+  /// this sequence number, or in a later one, then takes the place of a new one. An earlier fence never does.
   std::uint64_t since_ring = 0;
 };
 

@@ -10,7 +10,8 @@
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace relevo;
   const BytesView bytes(data, size);
-  if (const auto report = ipc::decode_library_report(bytes)) RELEVO_ASSERT(ipc::decode_library_report(encode(*report)).value() == *report);
+  if (const auto report = ipc::decode_library_report(bytes))
+    RELEVO_ASSERT(ipc::decode_library_report(encode(*report)).value() == *report);
   std::ignore = corosync::parse_key_map(as_text(bytes));
 
   // Each event has two bytes. The first selects a sender or a new view, and the second has the flags or the members.

@@ -31,16 +31,25 @@ constexpr auto longest_close = 5s;
 
 cs_error_t error_code(const Error& error) {
   switch (error.kind) {
-    case ErrorKind::invalid: return CS_ERR_INVALID_PARAM;
-    case ErrorKind::not_found: return CS_ERR_NOT_EXIST;
-    case ErrorKind::exists: return CS_ERR_EXIST;
-    case ErrorKind::not_connected: return CS_ERR_LIBRARY;
-    case ErrorKind::permission: return CS_ERR_ACCESS;
-    case ErrorKind::timeout: return CS_ERR_TIMEOUT;
-    case ErrorKind::unsupported: return CS_ERR_NOT_SUPPORTED;
+    case ErrorKind::invalid:
+      return CS_ERR_INVALID_PARAM;
+    case ErrorKind::not_found:
+      return CS_ERR_NOT_EXIST;
+    case ErrorKind::exists:
+      return CS_ERR_EXIST;
+    case ErrorKind::not_connected:
+      return CS_ERR_LIBRARY;
+    case ErrorKind::permission:
+      return CS_ERR_ACCESS;
+    case ErrorKind::timeout:
+      return CS_ERR_TIMEOUT;
+    case ErrorKind::unsupported:
+      return CS_ERR_NOT_SUPPORTED;
     case ErrorKind::no_quorum:
-    case ErrorKind::try_again: return CS_ERR_TRY_AGAIN;
-    case ErrorKind::failed: break;
+    case ErrorKind::try_again:
+      return CS_ERR_TRY_AGAIN;
+    case ErrorKind::failed:
+      break;
   }
   return CS_ERR_FAILED_OPERATION;
 }
@@ -232,7 +241,8 @@ cs_error_t Connection::send(Type type, BytesView payload, bool may_refuse) {
   std::array<BytesView, 2> parts{header.view(), payload};
   while (!parts[0].empty() || !parts[1].empty()) {
     std::array<iovec, 2> vectors{};
-    for (std::size_t i = 0; i < parts.size(); ++i) vectors[i] = {const_cast<std::uint8_t*>(parts[i].data()), parts[i].size()};
+    for (std::size_t i = 0; i < parts.size(); ++i)
+      vectors[i] = {const_cast<std::uint8_t*>(parts[i].data()), parts[i].size()};
     msghdr message{};
     message.msg_iov = vectors.data();
     message.msg_iovlen = vectors.size();

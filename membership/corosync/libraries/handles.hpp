@@ -105,7 +105,8 @@ cs_error_t finalize(std::uint64_t handle) {
 
 template <class Object>
 cs_error_t get_descriptor(std::uint64_t handle, int* descriptor) {
-  return with<Object>(handle, [&](Object& object) { return give(CsResult<int>(object.descriptor()), descriptor); }, descriptor);
+  return with<Object>(
+      handle, [&](Object& object) { return give(CsResult<int>(object.descriptor()), descriptor); }, descriptor);
 }
 
 template <class Object>
@@ -115,7 +116,8 @@ cs_error_t dispatch(std::uint64_t handle, cs_dispatch_flags_t mode) {
 
 template <class Object>
 cs_error_t get_context(std::uint64_t handle, const void** context) {
-  return with<Object>(handle, [&](Object& object) { return give(CsResult<const void*>(object.context.load()), context); }, context);
+  return with<Object>(
+      handle, [&](Object& object) { return give(CsResult<const void*>(object.context.load()), context); }, context);
 }
 
 template <class Object>

@@ -59,34 +59,52 @@ cs_error_t corosync_cfg_initialize(corosync_cfg_handle_t* cfg_handle, const coro
 }
 
 cs_error_t corosync_cfg_finalize(corosync_cfg_handle_t cfg_handle) { return finalize<Cfg>(cfg_handle); }
-cs_error_t corosync_cfg_fd_get(corosync_cfg_handle_t cfg_handle, std::int32_t* selection_fd) { return get_descriptor<Cfg>(cfg_handle, selection_fd); }
-cs_error_t corosync_cfg_dispatch(corosync_cfg_handle_t cfg_handle, cs_dispatch_flags_t dispatch_flags) { return dispatch<Cfg>(cfg_handle, dispatch_flags); }
-cs_error_t corosync_cfg_local_get(corosync_cfg_handle_t handle, unsigned* local_nodeid) { return get_local_node<Cfg>(handle, local_nodeid); }
+cs_error_t corosync_cfg_fd_get(corosync_cfg_handle_t cfg_handle, std::int32_t* selection_fd) {
+  return get_descriptor<Cfg>(cfg_handle, selection_fd);
+}
+cs_error_t corosync_cfg_dispatch(corosync_cfg_handle_t cfg_handle, cs_dispatch_flags_t dispatch_flags) {
+  return dispatch<Cfg>(cfg_handle, dispatch_flags);
+}
+cs_error_t corosync_cfg_local_get(corosync_cfg_handle_t handle, unsigned* local_nodeid) {
+  return get_local_node<Cfg>(handle, local_nodeid);
+}
 cs_error_t corosync_cfg_reload_config(corosync_cfg_handle_t handle) { return run_command(handle, "reload"); }
 cs_error_t corosync_cfg_reopen_log_files(corosync_cfg_handle_t handle) { return run_command(handle, "reopen-logs"); }
 
-cs_error_t corosync_cfg_get_node_addrs(corosync_cfg_handle_t cfg_handle, unsigned nodeid, std::size_t max_addrs, int* num_addrs,
-                                       corosync_cfg_node_address_t* addrs) {
+cs_error_t corosync_cfg_get_node_addrs(corosync_cfg_handle_t cfg_handle, unsigned nodeid, std::size_t max_addrs,
+                                       int* num_addrs, corosync_cfg_node_address_t* addrs) {
   const auto list = [&](Cfg& cfg) { return list_addresses(cfg, relevo::NodeId(nodeid), max_addrs, *num_addrs, addrs); };
   return with<Cfg>(cfg_handle, list, num_addrs, addrs);
 }
 
 cs_error_t corosync_cfg_kill_node(corosync_cfg_handle_t cfg_handle, unsigned nodeid, const char* reason) {
-  const auto kill = [&](Cfg& cfg) { return cfg.control("leave-node " + std::to_string(nodeid) + " " + log_text(reason)); };
+  const auto kill = [&](Cfg& cfg) {
+    return cfg.control("leave-node " + std::to_string(nodeid) + " " + log_text(reason));
+  };
   return with<Cfg>(cfg_handle, kill, reason);
 }
 
 cs_error_t corosync_cfg_try_shutdown(corosync_cfg_handle_t cfg_handle, corosync_cfg_shutdown_flags_t flags) {
   return with<Cfg>(cfg_handle, [&](Cfg& cfg) {
-    if (flags == COROSYNC_CFG_SHUTDOWN_FLAG_REGARDLESS || flags == COROSYNC_CFG_SHUTDOWN_FLAG_IMMEDIATE) return cfg.control("shutdown");
+    if (flags == COROSYNC_CFG_SHUTDOWN_FLAG_REGARDLESS || flags == COROSYNC_CFG_SHUTDOWN_FLAG_IMMEDIATE)
+      return cfg.control("shutdown");
     if (flags != COROSYNC_CFG_SHUTDOWN_FLAG_REQUEST) return CS_ERR_INVALID_PARAM;
     // This is the objection that DLM would raise if it were asked.
     return relevo::io::dlm_lockspaces().empty() ? cfg.control("shutdown") : CS_ERR_BUSY;
   });
 }
 
-cs_error_t corosync_cfg_trackstart(corosync_cfg_handle_t cfg_handle, std::uint8_t) { return not_supported<Cfg>(cfg_handle); }
+cs_error_t corosync_cfg_trackstart(corosync_cfg_handle_t cfg_handle, std::uint8_t) {
+  return not_supported<Cfg>(cfg_handle);
+}
 cs_error_t corosync_cfg_trackstop(corosync_cfg_handle_t cfg_handle) { return not_supported<Cfg>(cfg_handle); }
-cs_error_t corosync_cfg_replyto_shutdown(corosync_cfg_handle_t cfg_handle, corosync_cfg_shutdown_reply_flags_t) { return not_supported<Cfg>(cfg_handle); }
-cs_error_t corosync_cfg_ring_status_get(corosync_cfg_handle_t cfg_handle, char***, char***, unsigned*) { return not_supported<Cfg>(cfg_handle); }
-cs_error_t corosync_cfg_node_status_get(corosync_cfg_handle_t cfg_handle, unsigned, corosync_cfg_node_status_version_t, void*) { return not_supported<Cfg>(cfg_handle); }
+cs_error_t corosync_cfg_replyto_shutdown(corosync_cfg_handle_t cfg_handle, corosync_cfg_shutdown_reply_flags_t) {
+  return not_supported<Cfg>(cfg_handle);
+}
+cs_error_t corosync_cfg_ring_status_get(corosync_cfg_handle_t cfg_handle, char***, char***, unsigned*) {
+  return not_supported<Cfg>(cfg_handle);
+}
+cs_error_t corosync_cfg_node_status_get(corosync_cfg_handle_t cfg_handle, unsigned, corosync_cfg_node_status_version_t,
+                                        void*) {
+  return not_supported<Cfg>(cfg_handle);
+}

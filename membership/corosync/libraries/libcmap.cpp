@@ -16,7 +16,8 @@ namespace {
 /// The daemon reports each change of the configuration, but the statistics change all the time.
 constexpr Duration statistics_interval = 500ms;
 constexpr unsigned all_changes = CMAP_TRACK_ADD | CMAP_TRACK_DELETE | CMAP_TRACK_MODIFY;
-static_assert(static_cast<int>(ValueType::i8) == CMAP_VALUETYPE_INT8 && static_cast<int>(ValueType::str) == CMAP_VALUETYPE_STRING);
+static_assert(static_cast<int>(ValueType::i8) == CMAP_VALUETYPE_INT8 &&
+              static_cast<int>(ValueType::str) == CMAP_VALUETYPE_STRING);
 
 struct Tracker {
   std::string key;
@@ -32,11 +33,12 @@ unsigned event_of(const KeyChange& change) {
 
 bool is_tracked(const KeyChange& change, const Tracker& tracker) {
   const bool is_prefix = (tracker.flags & CMAP_TRACK_PREFIX) != 0;
-  return (tracker.flags & event_of(change)) != 0 && (is_prefix ? change.key.starts_with(tracker.key) : change.key == tracker.key);
+  return (tracker.flags & event_of(change)) != 0 &&
+         (is_prefix ? change.key.starts_with(tracker.key) : change.key == tracker.key);
 }
 
 cmap_notify_value notify_value(const std::optional<Value>& value) {
-  if (!value) return {};
+  if (!value) return {};  // NOLINT(bugprone-invalid-enum-default-initialization): an absent value has the type 0
   return {static_cast<cmap_value_types_t>(value->type), value->bytes.size(), value->bytes.data()};
 }
 
@@ -70,7 +72,9 @@ class Cmap : public Connection {
   CsResult<std::uint64_t> begin_iteration(const char* prefix) {
     if (is_too_long(prefix)) return tl::unexpected(CS_ERR_NAME_TOO_LONG);
     return read().map([&](KeyMap&& keys) {
-      std::erase_if(keys, [&](const auto& entry) { return !entry.first.starts_with(prefix) || is_too_long(entry.first.c_str()); });
+      std::erase_if(keys, [&](const auto& entry) {
+        return !entry.first.starts_with(prefix) || is_too_long(entry.first.c_str());
+      });
       const auto state = lock_state();
       iterations_.emplace(++last_number_, std::move(keys));
       return last_number_;
@@ -152,8 +156,8 @@ class Cmap : public Connection {
     notifications_.pop_front();
     const auto tracker = trackers_.at(number);
     unlock_for_callback(state);
-    tracker.callback(handle, number, static_cast<std::int32_t>(event_of(change)), change.key.c_str(), notify_value(change.after),
-                     notify_value(change.before), tracker.user_data);
+    tracker.callback(handle, number, static_cast<std::int32_t>(event_of(change)), change.key.c_str(),
+                     notify_value(change.after), notify_value(change.before), tracker.user_data);
   }
 
   const bool is_statistics_;
@@ -189,11 +193,14 @@ cs_error_t cmap_initialize_map(cmap_handle_t* handle, cmap_map_t map) {
 
 cs_error_t cmap_finalize(cmap_handle_t handle) { return finalize<Cmap>(handle); }
 cs_error_t cmap_fd_get(cmap_handle_t handle, int* fd) { return get_descriptor<Cmap>(handle, fd); }
-cs_error_t cmap_dispatch(cmap_handle_t handle, cs_dispatch_flags_t dispatch_types) { return dispatch<Cmap>(handle, dispatch_types); }
+cs_error_t cmap_dispatch(cmap_handle_t handle, cs_dispatch_flags_t dispatch_types) {
+  return dispatch<Cmap>(handle, dispatch_types);
+}
 cs_error_t cmap_context_get(cmap_handle_t handle, const void** context) { return get_context<Cmap>(handle, context); }
 cs_error_t cmap_context_set(cmap_handle_t handle, const void* context) { return set_context<Cmap>(handle, context); }
 
-cs_error_t cmap_get(cmap_handle_t handle, const char* key_name, void* value, std::size_t* value_len, cmap_value_types_t* type) {
+cs_error_t cmap_get(cmap_handle_t handle, const char* key_name, void* value, std::size_t* value_len,
+                    cmap_value_types_t* type) {
   const auto get = [&](Cmap& cmap) {
     if (value != nullptr && value_len == nullptr) return CS_ERR_INVALID_PARAM;
     const auto found = cmap.get(key_name);
@@ -216,23 +223,46 @@ cs_error_t cmap_get_string(cmap_handle_t handle, const char* key_name, char** st
   return with<Cmap>(handle, get, key_name, str);
 }
 
-cs_error_t cmap_get_int8(cmap_handle_t handle, const char* key_name, std::int8_t* i8) { return get_number(handle, key_name, ValueType::i8, i8); }
-cs_error_t cmap_get_uint8(cmap_handle_t handle, const char* key_name, std::uint8_t* u8) { return get_number(handle, key_name, ValueType::u8, u8); }
-cs_error_t cmap_get_int16(cmap_handle_t handle, const char* key_name, std::int16_t* i16) { return get_number(handle, key_name, ValueType::i16, i16); }
-cs_error_t cmap_get_uint16(cmap_handle_t handle, const char* key_name, std::uint16_t* u16) { return get_number(handle, key_name, ValueType::u16, u16); }
-cs_error_t cmap_get_int32(cmap_handle_t handle, const char* key_name, std::int32_t* i32) { return get_number(handle, key_name, ValueType::i32, i32); }
-cs_error_t cmap_get_uint32(cmap_handle_t handle, const char* key_name, std::uint32_t* u32) { return get_number(handle, key_name, ValueType::u32, u32); }
-cs_error_t cmap_get_int64(cmap_handle_t handle, const char* key_name, std::int64_t* i64) { return get_number(handle, key_name, ValueType::i64, i64); }
-cs_error_t cmap_get_uint64(cmap_handle_t handle, const char* key_name, std::uint64_t* u64) { return get_number(handle, key_name, ValueType::u64, u64); }
-cs_error_t cmap_get_float(cmap_handle_t handle, const char* key_name, float* flt) { return get_number(handle, key_name, ValueType::flt, flt); }
-cs_error_t cmap_get_double(cmap_handle_t handle, const char* key_name, double* dbl) { return get_number(handle, key_name, ValueType::dbl, dbl); }
+cs_error_t cmap_get_int8(cmap_handle_t handle, const char* key_name, std::int8_t* i8) {
+  return get_number(handle, key_name, ValueType::i8, i8);
+}
+cs_error_t cmap_get_uint8(cmap_handle_t handle, const char* key_name, std::uint8_t* u8) {
+  return get_number(handle, key_name, ValueType::u8, u8);
+}
+cs_error_t cmap_get_int16(cmap_handle_t handle, const char* key_name, std::int16_t* i16) {
+  return get_number(handle, key_name, ValueType::i16, i16);
+}
+cs_error_t cmap_get_uint16(cmap_handle_t handle, const char* key_name, std::uint16_t* u16) {
+  return get_number(handle, key_name, ValueType::u16, u16);
+}
+cs_error_t cmap_get_int32(cmap_handle_t handle, const char* key_name, std::int32_t* i32) {
+  return get_number(handle, key_name, ValueType::i32, i32);
+}
+cs_error_t cmap_get_uint32(cmap_handle_t handle, const char* key_name, std::uint32_t* u32) {
+  return get_number(handle, key_name, ValueType::u32, u32);
+}
+cs_error_t cmap_get_int64(cmap_handle_t handle, const char* key_name, std::int64_t* i64) {
+  return get_number(handle, key_name, ValueType::i64, i64);
+}
+cs_error_t cmap_get_uint64(cmap_handle_t handle, const char* key_name, std::uint64_t* u64) {
+  return get_number(handle, key_name, ValueType::u64, u64);
+}
+cs_error_t cmap_get_float(cmap_handle_t handle, const char* key_name, float* flt) {
+  return get_number(handle, key_name, ValueType::flt, flt);
+}
+cs_error_t cmap_get_double(cmap_handle_t handle, const char* key_name, double* dbl) {
+  return get_number(handle, key_name, ValueType::dbl, dbl);
+}
 
 cs_error_t cmap_iter_init(cmap_handle_t handle, const char* prefix, cmap_iter_handle_t* cmap_iter_handle) {
-  const auto begin = [&](Cmap& cmap) { return give(cmap.begin_iteration(prefix != nullptr ? prefix : ""), cmap_iter_handle); };
+  const auto begin = [&](Cmap& cmap) {
+    return give(cmap.begin_iteration(prefix != nullptr ? prefix : ""), cmap_iter_handle);
+  };
   return with<Cmap>(handle, begin, cmap_iter_handle);
 }
 
-cs_error_t cmap_iter_next(cmap_handle_t handle, cmap_iter_handle_t iter_handle, char* key_name, std::size_t* value_len, cmap_value_types_t* type) {
+cs_error_t cmap_iter_next(cmap_handle_t handle, cmap_iter_handle_t iter_handle, char* key_name, std::size_t* value_len,
+                          cmap_value_types_t* type) {
   return with<Cmap>(handle, [&](Cmap& cmap) { return cmap.next(iter_handle, key_name, value_len, type); }, key_name);
 }
 
@@ -240,8 +270,8 @@ cs_error_t cmap_iter_finalize(cmap_handle_t handle, cmap_iter_handle_t iter_hand
   return with<Cmap>(handle, [&](Cmap& cmap) { return cmap.end_iteration(iter_handle); });
 }
 
-cs_error_t cmap_track_add(cmap_handle_t handle, const char* key_name, std::int32_t track_type, cmap_notify_fn_t notify_fn,
-                          void* user_data, cmap_track_handle_t* cmap_track_handle) {
+cs_error_t cmap_track_add(cmap_handle_t handle, const char* key_name, std::int32_t track_type,
+                          cmap_notify_fn_t notify_fn, void* user_data, cmap_track_handle_t* cmap_track_handle) {
   const auto track = [&](Cmap& cmap) {
     auto flags = static_cast<unsigned>(track_type);
     if ((flags & ~(all_changes | CMAP_TRACK_PREFIX)) != 0) return CS_ERR_INVALID_PARAM;
@@ -258,7 +288,9 @@ cs_error_t cmap_track_delete(cmap_handle_t handle, cmap_track_handle_t track_han
 }
 
 // The keys reflect cluster.conf and the state of the daemon, so they cannot be written.
-cs_error_t cmap_set(cmap_handle_t handle, const char*, const void*, std::size_t, cmap_value_types_t) { return not_supported<Cmap>(handle); }
+cs_error_t cmap_set(cmap_handle_t handle, const char*, const void*, std::size_t, cmap_value_types_t) {
+  return not_supported<Cmap>(handle);
+}
 cs_error_t cmap_set_int8(cmap_handle_t handle, const char*, std::int8_t) { return not_supported<Cmap>(handle); }
 cs_error_t cmap_set_uint8(cmap_handle_t handle, const char*, std::uint8_t) { return not_supported<Cmap>(handle); }
 cs_error_t cmap_set_int16(cmap_handle_t handle, const char*, std::int16_t) { return not_supported<Cmap>(handle); }

@@ -58,11 +58,16 @@ cpg_name name_of(const std::string& group) {
 
 cpg_reason_t reason_of(groups::Reason reason) {
   switch (reason) {
-    case groups::Reason::join: return CPG_REASON_JOIN;
-    case groups::Reason::leave: return CPG_REASON_LEAVE;
-    case groups::Reason::node_up: return CPG_REASON_NODEUP;
-    case groups::Reason::node_down: return CPG_REASON_NODEDOWN;
-    case groups::Reason::process_down: break;
+    case groups::Reason::join:
+      return CPG_REASON_JOIN;
+    case groups::Reason::leave:
+      return CPG_REASON_LEAVE;
+    case groups::Reason::node_up:
+      return CPG_REASON_NODEUP;
+    case groups::Reason::node_down:
+      return CPG_REASON_NODEDOWN;
+    case groups::Reason::process_down:
+      break;
   }
   return CPG_REASON_PROCDOWN;
 }
@@ -120,7 +125,9 @@ class Cpg : public Connection {
       size += part.iov_len;
     }
     Bytes joined;
-    const auto view = [](const iovec& part) { return BytesView(static_cast<const std::uint8_t*>(part.iov_base), part.iov_len); };
+    const auto view = [](const iovec& part) {
+      return BytesView(static_cast<const std::uint8_t*>(part.iov_base), part.iov_len);
+    };
     if (parts.size() > 1)
       for (const auto& part : parts) joined.insert(joined.end(), view(part).begin(), view(part).end());
     const auto message = parts.size() == 1 ? view(parts.front()) : BytesView(joined);
@@ -155,7 +162,9 @@ class Cpg : public Connection {
     if (type == Type::group_view)
       return ipc::decode_group_view(payload).map([&](const auto& view) { events_.on_view(view); }).has_value();
     if (type == Type::group_message)
-      return ipc::decode_group_message(payload).map([&](const auto& message) { events_.on_message(message); }).has_value();
+      return ipc::decode_group_message(payload)
+          .map([&](const auto& message) { events_.on_message(message); })
+          .has_value();
     return true;
   }
   [[nodiscard]] bool has_callback() const override { return events_.has_event(); }
@@ -171,20 +180,24 @@ class Cpg : public Connection {
     if (model_.cpg_deliver_fn == nullptr) return;
     const auto name = name_of(message.group);
     message.data.reserve(1);  // An empty message is no null pointer.
-    model_.cpg_deliver_fn(handle, &name, message.from.node.value, message.from.pid, message.data.data(), message.data.size());
+    model_.cpg_deliver_fn(handle, &name, message.from.node.value, message.from.pid, message.data.data(),
+                          message.data.size());
   }
 
   void call(const GroupChange& change) const {
     if (model_.cpg_confchg_fn == nullptr) return;
     const auto name = name_of(change.group);
-    const auto members = addresses_of(change.members), left = addresses_of(change.left), joined = addresses_of(change.joined);
-    model_.cpg_confchg_fn(handle, &name, members.data(), members.size(), left.data(), left.size(), joined.data(), joined.size());
+    const auto members = addresses_of(change.members), left = addresses_of(change.left),
+               joined = addresses_of(change.joined);
+    model_.cpg_confchg_fn(handle, &name, members.data(), members.size(), left.data(), left.size(), joined.data(),
+                          joined.size());
   }
 
   void call(const RingChange& change) const {
     if (model_.cpg_totem_confchg_fn == nullptr) return;
     const auto members = numbers_of(change.members);
-    model_.cpg_totem_confchg_fn(handle, {change.ring.rep.value, change.ring.seq}, static_cast<std::uint32_t>(members.size()), members.data());
+    model_.cpg_totem_confchg_fn(handle, {change.ring.rep.value, change.ring.seq},
+                                static_cast<std::uint32_t>(members.size()), members.data());
   }
 
   const cpg_model_v1_data_t model_;
@@ -217,7 +230,8 @@ cs_error_t list_members(Cpg& cpg, const cpg_name& group, cpg_address* members, i
   if (!processes) return processes.error();
   // Callers pass an array of CPG_MEMBERS_MAX entries, and not all of them initialize the count.
   if (processes->size() > CPG_MEMBERS_MAX) return CS_ERR_TOO_BIG;
-  std::ranges::transform(*processes, members, [](const auto& process) { return address_of(Process{process.node, process.pid}); });
+  std::ranges::transform(*processes, members,
+                         [](const auto& process) { return address_of(Process{process.node, process.pid}); });
   count = static_cast<int>(processes->size());
   return CS_OK;
 }
@@ -253,11 +267,14 @@ using namespace relevo::corosync;
 
 cs_error_t cpg_initialize(cpg_handle_t* handle, cpg_callbacks_t* callbacks) {
   const auto given = callbacks != nullptr ? *callbacks : cpg_callbacks_t{};
-  return initialize<Cpg>(handle, nullptr, cpg_model_v1_data_t{CPG_MODEL_V1, given.cpg_deliver_fn, given.cpg_confchg_fn, nullptr, 0});
+  return initialize<Cpg>(handle, nullptr,
+                         cpg_model_v1_data_t{CPG_MODEL_V1, given.cpg_deliver_fn, given.cpg_confchg_fn, nullptr, 0});
 }
 
 cs_error_t cpg_model_initialize(cpg_handle_t* handle, cpg_model_t model, cpg_model_data_t* model_data, void* context) {
-  const auto given = model == CPG_MODEL_V1 && model_data != nullptr ? *reinterpret_cast<cpg_model_v1_data_t*>(model_data) : cpg_model_v1_data_t{};
+  const auto given = model == CPG_MODEL_V1 && model_data != nullptr
+                         ? *reinterpret_cast<cpg_model_v1_data_t*>(model_data)
+                         : cpg_model_v1_data_t{CPG_MODEL_V1, nullptr, nullptr, nullptr, 0};
   if (model != CPG_MODEL_V1 || given.flags > CPG_MODEL_V1_DELIVER_INITIAL_TOTEM_CONF) return CS_ERR_INVALID_PARAM;
   return initialize<Cpg>(handle, context, given);
 }
@@ -271,10 +288,16 @@ cs_error_t cpg_finalize(cpg_handle_t handle) {
 }
 
 cs_error_t cpg_fd_get(cpg_handle_t handle, int* fd) { return get_descriptor<Cpg>(handle, fd); }
-cs_error_t cpg_dispatch(cpg_handle_t handle, cs_dispatch_flags_t dispatch_types) { return dispatch<Cpg>(handle, dispatch_types); }
-cs_error_t cpg_context_get(cpg_handle_t handle, void** context) { return get_context<Cpg>(handle, const_cast<const void**>(context)); }
+cs_error_t cpg_dispatch(cpg_handle_t handle, cs_dispatch_flags_t dispatch_types) {
+  return dispatch<Cpg>(handle, dispatch_types);
+}
+cs_error_t cpg_context_get(cpg_handle_t handle, void** context) {
+  return get_context<Cpg>(handle, const_cast<const void**>(context));
+}
 cs_error_t cpg_context_set(cpg_handle_t handle, void* context) { return set_context<Cpg>(handle, context); }
-cs_error_t cpg_local_get(cpg_handle_t handle, unsigned* local_nodeid) { return get_local_node<Cpg>(handle, local_nodeid); }
+cs_error_t cpg_local_get(cpg_handle_t handle, unsigned* local_nodeid) {
+  return get_local_node<Cpg>(handle, local_nodeid);
+}
 
 cs_error_t cpg_join(cpg_handle_t handle, const cpg_name* group) {
   const auto join = [&](Cpg& cpg) {
@@ -310,7 +333,8 @@ cs_error_t cpg_flow_control_state_get(cpg_handle_t handle, cpg_flow_control_stat
   return with<Cpg>(handle, [&](Cpg&) { return give(state, flow_control_enabled); }, flow_control_enabled);
 }
 
-cs_error_t cpg_membership_get(cpg_handle_t handle, cpg_name* groupName, cpg_address* member_list, int* member_list_entries) {
+cs_error_t cpg_membership_get(cpg_handle_t handle, cpg_name* groupName, cpg_address* member_list,
+                              int* member_list_entries) {
   const auto list = [&](Cpg& cpg) { return list_members(cpg, *groupName, member_list, *member_list_entries); };
   return with<Cpg>(handle, list, groupName, member_list, member_list_entries);
 }
@@ -331,4 +355,6 @@ cs_error_t cpg_iteration_finalize(cpg_iteration_handle_t handle) {
 
 cs_error_t cpg_zcb_alloc(cpg_handle_t handle, std::size_t, void**) { return not_supported<Cpg>(handle); }
 cs_error_t cpg_zcb_free(cpg_handle_t handle, void*) { return not_supported<Cpg>(handle); }
-cs_error_t cpg_zcb_mcast_joined(cpg_handle_t handle, cpg_guarantee_t, void*, std::size_t) { return not_supported<Cpg>(handle); }
+cs_error_t cpg_zcb_mcast_joined(cpg_handle_t handle, cpg_guarantee_t, void*, std::size_t) {
+  return not_supported<Cpg>(handle);
+}

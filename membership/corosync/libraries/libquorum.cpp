@@ -29,7 +29,8 @@ class Quorum : public Connection {
   }
 
   cs_error_t start_tracking(unsigned flags) {
-    constexpr unsigned changes = CS_TRACK_CHANGES | CS_TRACK_CHANGES_ONLY, current = CS_TRACK_CURRENT | CS_TRACK_CHANGES;
+    constexpr unsigned changes = CS_TRACK_CHANGES | CS_TRACK_CHANGES_ONLY,
+                       current = CS_TRACK_CURRENT | CS_TRACK_CHANGES;
     if ((flags & ~(changes | current)) != 0) return CS_ERR_BAD_FLAGS;
     const auto state = current_state();
     if (!state) return state.error();
@@ -62,14 +63,15 @@ class Quorum : public Connection {
 
   void call(const NodeList& list) const {
     const auto members = numbers_of(list.members), joined = numbers_of(list.joined), left = numbers_of(list.left);
-    callbacks_.node_list(handle, {list.ring.rep.value, list.ring.seq}, size_of(members), members.data(), size_of(joined),
-                         joined.data(), size_of(left), left.data());
+    callbacks_.node_list(handle, {list.ring.rep.value, list.ring.seq}, size_of(members), members.data(),
+                         size_of(joined), joined.data(), size_of(left), left.data());
   }
 
   void call(const QuorumState& state) const {
     auto members = numbers_of(state.members);
     const std::uint32_t quorate = state.is_quorate ? 1 : 0;
-    if (callbacks_.quorum_v0 != nullptr) callbacks_.quorum_v0(handle, quorate, state.ring.seq, size_of(members), members.data());
+    if (callbacks_.quorum_v0 != nullptr)
+      callbacks_.quorum_v0(handle, quorate, state.ring.seq, size_of(members), members.data());
     if (callbacks_.quorum_v1 != nullptr)
       callbacks_.quorum_v1(handle, quorate, {state.ring.rep.value, state.ring.seq}, size_of(members), members.data());
   }
@@ -78,7 +80,8 @@ class Quorum : public Connection {
   QuorumTranslator events_;
 };
 
-cs_error_t open_quorum(quorum_handle_t* handle, const QuorumCallbacks& callbacks, std::uint32_t* type, const void* context) {
+cs_error_t open_quorum(quorum_handle_t* handle, const QuorumCallbacks& callbacks, std::uint32_t* type,
+                       const void* context) {
   if (type == nullptr) return CS_ERR_INVALID_PARAM;
   *type = QUORUM_SET;
   return initialize<Quorum>(handle, context, callbacks);
@@ -108,9 +111,15 @@ cs_error_t quorum_model_initialize(quorum_handle_t* handle, quorum_model_t model
 
 cs_error_t quorum_finalize(quorum_handle_t handle) { return finalize<Quorum>(handle); }
 cs_error_t quorum_fd_get(quorum_handle_t handle, int* fd) { return get_descriptor<Quorum>(handle, fd); }
-cs_error_t quorum_dispatch(quorum_handle_t handle, cs_dispatch_flags_t dispatch_types) { return dispatch<Quorum>(handle, dispatch_types); }
-cs_error_t quorum_context_get(quorum_handle_t handle, const void** context) { return get_context<Quorum>(handle, context); }
-cs_error_t quorum_context_set(quorum_handle_t handle, const void* context) { return set_context<Quorum>(handle, context); }
+cs_error_t quorum_dispatch(quorum_handle_t handle, cs_dispatch_flags_t dispatch_types) {
+  return dispatch<Quorum>(handle, dispatch_types);
+}
+cs_error_t quorum_context_get(quorum_handle_t handle, const void** context) {
+  return get_context<Quorum>(handle, context);
+}
+cs_error_t quorum_context_set(quorum_handle_t handle, const void* context) {
+  return set_context<Quorum>(handle, context);
+}
 
 cs_error_t quorum_getquorate(quorum_handle_t handle, int* quorate) {
   return with<Quorum>(handle, [&](Quorum& quorum) { return give(quorum.is_quorate(), quorate); }, quorate);

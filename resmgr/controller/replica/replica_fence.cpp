@@ -151,8 +151,9 @@ Result<std::uint64_t> Replica::begin_fence(const FenceRequest& request, bool pla
   if (!may_fence()) return fail(ErrorKind::no_quorum, msg::controller::fence_needs_quorum(quorum_reason()));
   auto* pending = fences_.pending(order.node);
   if (order.confirm) return confirm_fence(request, *node, pending);
-  // DLM and the DC react to the same failure, so the DC's fence may have finished just before this request. After storage
-  // fencing, a node can be readmitted without leaving the ring. That fence then says nothing about a later failure.
+  // DLM and the DC react to the same failure, so the DC's fence may have finished just before this request. After
+  // storage fencing, a node can be readmitted without leaving the ring. That fence then says nothing about a later
+  // failure.
   const bool is_shared = order.since_ring != 0 && level() >= shared_fences_level;
   if (is_shared && standing(cib_, uuid_of(*node)) == Standing::left)
     if (const auto* last = fences_.newest(order.node);

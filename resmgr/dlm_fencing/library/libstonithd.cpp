@@ -7,9 +7,9 @@
 #include <chrono>
 #include <ctime>
 #include <new>
-#include <thread>
 #include <utility>
 
+#include "common/io/blocking_wait.hpp"
 #include "common/io/root.hpp"
 #include "common/message/codes/client.hpp"
 #include "membership/corosync/libraries/connection.hpp"
@@ -60,19 +60,21 @@ class Target {
   }
 
  private:
-  static Result<resmgr::Client> resource_manager() { return resmgr::Client::connect(io::find_root({}).resmgr_socket()); }
+  static Result<resmgr::Client> resource_manager() {
+    return resmgr::Client::connect(io::find_root({}).resmgr_socket());
+  }
 
   corosync::Connection membership_;
   ipc::NodeEntry node_;
 };
 
-// This function does not give up after a failure. DLM would then wait for `dlm_tool fence_ack`, and would notice neither
-// a later fence nor an administrator's confirmation.
+// This function does not give up after a failure. DLM would then wait for `dlm_tool fence_ack`, and would notice
+// neither a later fence nor an administrator's confirmation.
 int wait_for_fence(Target& target, model::FenceOrder order) {
   const auto parent = ::getppid();
   std::optional<FenceWait> wait;
   // If dlm_controld has exited, nobody would cancel the request when the node returns.
-  for (; ::getppid() == parent; std::this_thread::sleep_for(poll_interval)) {
+  for (; ::getppid() == parent; io::blocking_wait(poll_interval)) {
     const auto facts = target.facts();
     if (!facts && facts.error() != -EAGAIN) return facts.error();
     if (!facts) continue;

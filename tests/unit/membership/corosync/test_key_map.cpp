@@ -14,6 +14,7 @@ TEST_CASE("a cmap value has the size of its type, and a number that does not fit
 
 TEST_CASE("the changes of a cmap name each added, modified and removed key") {
   const Value low{ValueType::u8, {0}}, high{ValueType::u8, {1}};
-  CHECK(changes_between({{"gone", low}, {"raised", low}, {"same", low}}, {{"new", high}, {"raised", high}, {"same", low}}) ==
+  CHECK(changes_between({{"gone", low}, {"raised", low}, {"same", low}},
+                        {{"new", high}, {"raised", high}, {"same", low}}) ==
         std::vector<KeyChange>{{"new", std::nullopt, high}, {"raised", low, high}, {"gone", low, std::nullopt}});
 }

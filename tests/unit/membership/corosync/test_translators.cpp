@@ -56,7 +56,8 @@ class Member {
       if (const auto* message = std::get_if<Message>(&*event))
         lines.push_back(fmt::format("{}: {}", message->from.pid, as_text(message->data)));
       if (const auto* change = std::get_if<GroupChange>(&*event)) {
-        for (const auto& left : change->left) lines.push_back(fmt::format("{} {}", name(left.reason), left.process.pid));
+        for (const auto& left : change->left)
+          lines.push_back(fmt::format("{} {}", name(left.reason), left.process.pid));
         for (const auto& joined : change->joined) lines.push_back(fmt::format("join {}", joined.process.pid));
       }
     }
@@ -130,7 +131,8 @@ TEST_CASE("libquorum withdraws quorum with the old ring, and lists a restarted n
   translator.on_quorum(quorum_of(16, true));
   std::vector<QuorumEvent> events;
   while (auto event = translator.pop()) events.push_back(std::move(*event));
-  CHECK(events == std::vector<QuorumEvent>{NodeList{{one, 8}, {one, two}, {}, {}}, QuorumState{true, {one, 8}, {one, two}},
-                                           QuorumState{false, {one, 8}, {one, two}}, NodeList{{one, 16}, {one, two}, {two}, {two}},
-                                           QuorumState{true, {one, 16}, {one, two}}});
+  CHECK(events == std::vector<QuorumEvent>{
+                      NodeList{{one, 8}, {one, two}, {}, {}}, QuorumState{true, {one, 8}, {one, two}},
+                      QuorumState{false, {one, 8}, {one, two}}, NodeList{{one, 16}, {one, two}, {two}, {two}},
+                      QuorumState{true, {one, 16}, {one, two}}});
 }

@@ -10,7 +10,14 @@ namespace {
 /// A running cluster that records when each node reports a ring, and when the sync of that ring completes.
 struct Cluster : sim::Observer {
   explicit Cluster(std::uint32_t nodes, const std::string& totem = {}, std::uint64_t seed = 1)
-      : world({.nodes = nodes, .seed = seed, .network = {}, .totem = totem, .quorum = {}, .quorum_of = {}, .votes = {}, .key_of = {}}) {
+      : world({.nodes = nodes,
+               .seed = seed,
+               .network = {},
+               .totem = totem,
+               .quorum = {},
+               .quorum_of = {},
+               .votes = {},
+               .key_of = {}}) {
     std::set<std::uint32_t> all;
     for (std::uint32_t node = 1; node <= nodes; ++node) world.start(*all.insert(node).first);
     REQUIRE(world.run_until([&] { return world.is_one_ring(all); }, 10s));

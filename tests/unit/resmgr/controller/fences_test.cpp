@@ -190,7 +190,8 @@ TEST_CASE("fences: DLM's request does not share a fence from before the node las
   CHECK(begin(replica, of_dlm) > earlier);
 }
 
-TEST_CASE("fences: DLM's request does not share the fence of a node that has failed again in the same ring", "[controller]") {
+TEST_CASE("fences: DLM's request does not share the fence of a node that has failed again in the same ring",
+          "[controller]") {
   auto replica = three_nodes();
   const auto earlier = begin(replica, request("n2"));
   replica.apply(success(earlier));

@@ -17,7 +17,8 @@ constexpr Instant start(1h);
 /// The target has joined in ring 8, ten minutes ago.
 Facts member() { return {target, "n2", {{8, 600s, {target}}}, {}}; }
 
-void add_fence(Facts& facts, std::uint64_t ring, FenceState state, std::int64_t at = 0, const std::string& action = "reboot") {
+void add_fence(Facts& facts, std::uint64_t ring, FenceState state, std::int64_t at = 0,
+               const std::string& action = "reboot") {
   model::Fence fence{"n2", action, state, "", "", "", {at}};
   fence.number = ring * model::fence_numbers_per_ring + facts.fences.size();
   facts.fences.insert(facts.fences.begin(), fence);
