@@ -30,6 +30,7 @@ class Contents(NamedTuple):
     packages: str = ""
     last_commands: str = ""
     kernel_options: str = "audit=0"
+    dependent_packages: str = ""  # These depend on a package that relevo-compat provides, so they are installed with it.
 
 
 WATCHDOG_DRIVERS = Contents("guests", "i6300esb lpc_ich iTCO_wdt softdog")
@@ -38,6 +39,11 @@ STORAGE_SERVERS = Contents("guests/storage", "drbd dm_mod nfsd nfs autofs4",
                            # Init scripts and generators make each reload of systemd take many seconds.
                            """rm /etc/init.d/* /lib/systemd/system-generators/systemd-[!f]*
                            systemctl disable logd lvm2-monitor nfs-blkmap fstrim.timer tgt""")
+CLUSTER_FILE_SYSTEMS = Contents("guests/cluster-file-systems", "dlm gfs2 ocfs2 ocfs2_stack_user configfs dm_mod i6300esb autofs4",
+                                "udev psmisc resource-agents gfs2-utils lvm2 lvm2-lockd ocfs2-tools",
+                                """rm /etc/init.d/* /lib/systemd/system-generators/systemd-[!f]*
+                                systemctl disable logd lvm2-monitor fstrim.timer o2cb ocfs2""",
+                                dependent_packages="dlm-controld")
 
 
 def need_guest_tools() -> None:
@@ -148,7 +154,8 @@ class Image:
         shutil.rmtree(tree)
 
     def install(self, tree: Path) -> None:
-        run_in(tree, f"""apt-get update; apt-get install -y --no-install-recommends /srv/packages/*.deb strace; apt-get clean
+        run_in(tree, f"""apt-get update; apt-get install -y --no-install-recommends /srv/packages/*.deb strace {self.contents.dependent_packages}
+            apt-get clean
             cp /srv/files/*.service /etc/systemd/system; cp /srv/files/guest-commands /usr/local/sbin
             systemctl enable guest-network guest-commands; systemctl mask {' '.join(MASKED_UNITS)}
             rm -f /etc/hostname /etc/resolv.conf; systemd-machine-id-setup

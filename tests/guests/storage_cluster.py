@@ -2,7 +2,7 @@
 import contextlib
 import subprocess
 import tempfile
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from pathlib import Path
 from xml.etree import ElementTree
 
@@ -13,7 +13,6 @@ from power_switch import PowerSwitch
 
 LIMIT = 400
 CLUSTER_LINK, REPLICATION_LINK = 0, 1
-DISK_SIZE = 32 << 20
 
 
 class Cluster:
@@ -40,7 +39,7 @@ class Cluster:
     def show_state(self) -> None:
         for guest in self.guests:
             with contextlib.suppress(AssertionError):
-                state = guest.run("crm_mon -1rf; cat /proc/drbd; journalctl --no-pager --no-hostname --lines 250", 60).stdout
+                state = guest.run("set +e; crm_mon -1rf; cat /proc/drbd; dlm_tool status; dlm_tool ls; journalctl --no-pager --no-hostname --lines 250", 60).stdout
                 print(f"--- the state of {guest.name}\n{state}")
 
 
@@ -77,7 +76,8 @@ def wait_for_node(observer: Guest, guest: Guest, **attributes: str) -> None:
 
 
 @contextlib.contextmanager
-def two_guests(image: Image) -> Iterator[Cluster]:
+def two_guests(image: Image, disk_size: int = 32 << 20, more_hardware: Callable[[Path], list[str]] = lambda _: []) -> Iterator[Cluster]:
+    """`more_hardware` takes the directory of a guest, and returns options of QEMU."""
     with contextlib.ExitStack() as cleanup:
         work = Path(cleanup.enter_context(tempfile.TemporaryDirectory()))
         lab = Lab(nodes=1, bare=True, links=2)
@@ -89,10 +89,10 @@ def two_guests(image: Image) -> Iterator[Cluster]:
         for number in (1, 2):
             home = work / f"node{number}"
             home.mkdir()
-            hardware = PowerSwitch.hardware(home)
+            hardware = PowerSwitch.hardware(home) + more_hardware(home)
             for disk in (home / "vdb", work / "vdc", work / "vdd"):
                 with disk.open("ab") as file:
-                    file.truncate(DISK_SIZE)
+                    file.truncate(disk_size)
                 # Both guests use the page cache of this machine, so they see each other's writes without a flush.
                 hardware += ["-drive", f"if=none,id={disk.name},file={disk},format=raw,cache=unsafe,file.locking=off",
                              "-device", f"virtio-blk-pci,drive={disk.name}"]

@@ -35,13 +35,18 @@ def create_cluster(cluster: Cluster, admin: Administrator, token: int | None) ->
         pcs stonith create fence-node2 fence_guest pcmk_host_list=node2""")
 
 
-def adapt_file(cluster: Cluster, group: str) -> None:
-    """Makes the group in GROUP.xml start on node1, and adapts its operations to the emulated processor.
+def adapt_operations(cluster: Cluster, file: str) -> None:
+    """Adapts the operations in a CIB file on node1 to the emulated processor.
 
     An agent can take a minute there. At their usual intervals, the monitors alone would use the whole processor.
     """
-    cluster.guests[0].sh(f"""cd /tmp; pcs -f {group}.xml constraint location add first-start {group} node1 100
-        sed -i -E 's/ timeout="[0-9]+s?"/ timeout="300s"/; s/ interval="([1-9][0-9]*)s?"/ interval="\\10s"/' {group}.xml""")
+    cluster.guests[0].sh(f"""sed -i -E 's/ timeout="[0-9]+s?"/ timeout="300s"/; s/ interval="([1-9][0-9]*)s?"/ interval="\\10s"/' {file}""")
+
+
+def adapt_file(cluster: Cluster, group: str) -> None:
+    """Makes the group in GROUP.xml start on node1, and adapts its operations."""
+    cluster.guests[0].sh(f"pcs -f /tmp/{group}.xml constraint location add first-start {group} node1 100")
+    adapt_operations(cluster, f"/tmp/{group}.xml")
 
 
 def wait_for_group(cluster: Cluster, group: str) -> None:

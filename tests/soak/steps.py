@@ -87,6 +87,8 @@ STEPS = [
     *(Step(f"guest.{watchdog}", f"python3 tests/guests/self_fencing.py {watchdog}") for watchdog in ("i6300esb", "itco", "softdog")),
     Step("guest.storage", "python3 tests/guests/storage.py"),
     Step("guest.storage_long_token", "python3 tests/guests/storage.py --token 30000"),
+    *(Step(f"guest.gfs2_{group}", f"python3 tests/guests/cluster_file_systems.py --only {group}") for group in ("faults", "operations", "variants")),
+    Step("guest.gfs2_endurance", "python3 tests/guests/cluster_file_systems.py --only endurance", limit_minutes=90),
     Step("guest.live_migration", "python3 tests/guests/live_migration.py"),
     Step("guest.watchdog", "tests/system/keepalived/debian_watchdog.sh {build}", needs=GUEST_TOOLS),
     Step("guest.load_balancing", "tests/system/keepalived/debian_kernel.sh {build} tests/system/keepalived/balancing.py", needs=GUEST_TOOLS),
