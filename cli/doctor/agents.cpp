@@ -96,6 +96,8 @@ UserMessage boot_warning(const ResourceCheck& check) {
   if (check.type == "drbd")
     units = {"drbd", fmt::format("drbd@{}.target", model::value_in(check.parameters, "drbd_resource"))};
   if (check.type == "nfsserver") units = {"nfs-server", "nfs-kernel-server"};
+  if (check.type == "controld") units = {"dlm"};
+  if (check.type == "lvmlockd") units = {"lvmlockd", "lvmlocks"};
   for (const auto& unit : units)
     if (auto warning = metadata::enabled_service_warning("systemd", unit); !warning.empty()) return warning;
   return {};

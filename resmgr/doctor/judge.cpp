@@ -46,6 +46,7 @@ constexpr Check all_checks[] = {
     {"storage.drbd", msg::doctor::pass_drbd},
     {"storage.fstab", msg::doctor::pass_fstab},
     {"storage.lvm", msg::doctor::pass_lvm},
+    {"storage.dlm", msg::doctor::pass_dlm_hosts},
     {"fencing.device", msg::doctor::pass_device},
     {"fencing.two-node", msg::doctor::pass_two_node},
     {"fencing.storage", msg::doctor::pass_storage},
@@ -54,6 +55,7 @@ constexpr Check all_checks[] = {
     {"configuration.bans", msg::doctor::pass_bans},
     {"configuration.monitor", msg::doctor::pass_monitor},
     {"configuration.timeouts", msg::doctor::pass_timeouts},
+    {"configuration.dlm", msg::doctor::pass_dlm_configuration},
 };
 
 /// Returns the evidence of a PASS, which names the resources that the check could not examine.
@@ -127,6 +129,7 @@ Findings judge(const Input& input, std::string_view only) {
     judge_storage(reporting, cluster, problems);
     judge_fencing(input, cluster, problems);
     judge_configuration(input, cluster, problems);
+    judge_dlm(input, cluster, problems);
     if (input.is_live) judge_cluster(input, cluster, problems);
   }
   Findings findings;

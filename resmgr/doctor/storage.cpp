@@ -7,11 +7,13 @@
 #include "common/message/codes/doctor.hpp"
 #include "resmgr/doctor/areas.hpp"
 #include "resmgr/doctor/boot_activation.hpp"
+#include "resmgr/doctor/dlm.hpp"
 #include "resmgr/doctor/drbd_config.hpp"
 #include "resmgr/doctor/tool_search.hpp"
 #include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/unit_name.hpp"
 #include "resmgr/takeover/dependencies.hpp"
+#include "resmgr/takeover/dlm_resources.hpp"
 
 namespace relevo::doctor {
 namespace {
@@ -84,6 +86,8 @@ void check_file_system(const HostView& host, const StorageResource& resource, Pr
 }
 
 void check_volume_group(const HostView& host, const StorageResource& resource, Problems& out) {
+  // LVM cannot activate a shared group before the cluster has started its lockspace.
+  if (value_of(resource, "vg_access_mode") == "lvmlockd") return;
   const auto group = value_of(resource, resource.type == "LVM" ? "volgrpname" : "vgname");
   if (!group.empty() && is_activated_at_boot(host, group, value_of(resource, "lvname")))
     out.push_back({"storage.lvm", resource.id, false, msg::doctor::group_autoactivated(group),
@@ -125,15 +129,28 @@ void check_unit(const HostView& host, const StorageResource& resource, Problems&
 
 std::vector<StorageResource> plan_storage_checks(const scheduler::ClusterState& cluster, scheduler::NodeIndex node) {
   const takeover::Dependencies dependencies(cluster);
+  const auto dlm = takeover::dlm_resources(cluster);
+  // If dlm_controld is not a resource, its problems are reported for the first resource that needs it.
+  auto dlm_daemon =
+      std::ranges::find_if(dlm, [](const auto& one) { return one.second == takeover::DlmRole::control_daemon; });
+  if (dlm_daemon == dlm.end()) dlm_daemon = dlm.begin();
+  std::string cluster_name;
+  for (const auto& [name, value] : cluster.nodes[node].attributes)
+    if (name == "#cluster-name") cluster_name = value;
   std::vector<StorageResource> all;
   for (const auto index : cluster.resources.indexes()) {
     const auto& resource = cluster.resources[index];
     const auto kind = takeover::is_service(resource) ? storage_kind(resource) : std::nullopt;
-    if (!kind || resource.instances.empty() || !dependencies.may_run_on(index, node)) continue;
-    StorageResource one{*kind, std::string(resource.id), std::string(resource.type), {}};
+    if ((!kind && !dlm.contains(index)) || !dependencies.may_run_on(index, node)) continue;
+    StorageResource one{
+        {}, std::string(resource.id), std::string(resource.type), {}, std::string(resource.provider), cluster_name};
     for (const auto& [name, value] : parameters(cluster, resource.instances[0], node))
       one.parameters.emplace(name, value);
-    all.push_back(std::move(one));
+    const auto add = [&](StorageKind as) { all.emplace_back(one).kind = as; };
+    if (kind) add(*kind);
+    if (!dlm.contains(index)) continue;
+    if (index == dlm_daemon->first) add(StorageKind::dlm_daemon);
+    if (value_of(one, "fstype") == "gfs2") add(StorageKind::gfs2);
   }
   return all;
 }
@@ -152,6 +169,12 @@ std::vector<StorageProblem> check_storage(const HostView& host, const StorageRes
       break;
     case StorageKind::unit:
       check_unit(host, resource, problems);
+      break;
+    case StorageKind::dlm_daemon:
+      check_dlm_daemon(host, resource, problems);
+      break;
+    case StorageKind::gfs2:
+      check_lock_table(host, resource, problems);
       break;
   }
   return problems;
@@ -197,6 +220,9 @@ std::set<std::string> checks_of(const StorageResource& resource) {
       return {"storage.fstab"};
     case StorageKind::volume_group:
       return {"storage.lvm"};
+    case StorageKind::dlm_daemon:
+    case StorageKind::gfs2:
+      return {"storage.dlm"};
     case StorageKind::unit:
       break;
   }

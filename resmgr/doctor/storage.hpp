@@ -11,14 +11,15 @@ namespace relevo::doctor {
 
 /// A resource that the checks examine. It owns its strings, so that a worker thread can keep it.
 struct StorageResource {
-  enum class Kind : std::uint8_t { drbd, file_system, volume_group, unit };
+  enum class Kind : std::uint8_t { drbd, file_system, volume_group, unit, dlm_daemon, gfs2 };
   Kind kind = Kind::drbd;
   std::string id, type;
   std::map<std::string, std::string> parameters;
+  std::string provider{}, cluster_name{};
 };
 
 /// Returns the resources that may run on the node. It includes disabled resources, because the host acts on its own
-/// settings in any case.
+/// settings in any case. A resource that uses DLM can have several entries, each of another kind.
 [[nodiscard]] std::vector<StorageResource> plan_storage_checks(const scheduler::ClusterState& cluster,
                                                                scheduler::NodeIndex node);
 

@@ -11,6 +11,7 @@
 #include "resmgr/model/fence_parameters.hpp"
 #include "resmgr/model/unit_name.hpp"
 #include "resmgr/takeover/dependencies.hpp"
+#include "resmgr/takeover/dlm_resources.hpp"
 
 namespace relevo::doctor {
 namespace {
@@ -137,6 +138,7 @@ std::vector<ResourceCheck> plan_resource_checks(const ClusterState& cluster, Nod
   for (const auto other : cluster.nodes.indexes())
     for (const auto& [key, result] : takeover::record_of(cluster.nodes[other]))
       if (other != node && result.problem >= takeover::Problem::validation) invalid_elsewhere.insert(key);
+  const auto dlm = takeover::dlm_resources(cluster);
   std::vector<ResourceCheck> checks;
   for (const auto index : cluster.resources.indexes()) {
     const auto& resource = cluster.resources[index];
@@ -150,10 +152,12 @@ std::vector<ResourceCheck> plan_resource_checks(const ClusterState& cluster, Nod
     check.type = resource.type;
     check.key = takeover::record_key(cluster, index, node);
     check.is_active = takeover::is_in_use_on(cluster, index, node);
+    bool lacks_lvmlockd = false;
     for (const auto needed : dependencies.prerequisites(index)) {
       check.lacks_storage |= !check.is_active && is_inactive_storage(needed);
       if (takeover::is_in_use_on(cluster, needed, node)) continue;
       const auto& other = cluster.resources[needed];
+      lacks_lvmlockd |= dlm.contains(needed) && dlm.at(needed) == takeover::DlmRole::lvm_daemon;
       if (mount_points.contains(needed)) check.later_mount_points.push_back(mount_points.at(needed));
       if (auto address = address_of(cluster, other, node); !address.empty())
         check.later_addresses.push_back(std::move(address));
@@ -164,6 +168,8 @@ std::vector<ResourceCheck> plan_resource_checks(const ClusterState& cluster, Nod
     // The result of the active node shows whether a failure on a standby node prevents a start.
     check.may_validate =
         model::agent_class(check.standard).can_validate && (!check.is_active || !enclosing_clone(cluster, index));
+    // LVM-activate cannot read a shared volume group while lvmlockd is stopped, as it is on a node in standby.
+    if (lacks_lvmlockd && resource.type == "LVM-activate") check.may_validate = false;
     check.is_invalid_elsewhere = invalid_elsewhere.contains(check.key);
     check.parameters = meta_variables(cluster, index, node);
     for (const auto& [name, value] : parameters(cluster, resource.instances[0], node)) {

@@ -23,15 +23,19 @@ bool is_in_use_on(const ClusterState& cluster, ResourceIndex primitive, NodeInde
 Dependencies::Dependencies(const ClusterState& cluster) : cluster_(cluster) {
   for (const auto& group : cluster.resources)
     if (group.kind == ResourceKind::group && (group.ordered || group.collocated))
-      for (std::uint32_t i = 1; i < group.children.count; ++i)
-        add_edge(needs_, group.children[i], group.children[i - 1]);
+      for (std::uint32_t i = 1; i < group.children.count; ++i) {
+        if (group.ordered) add_edge(after_, group.children[i], group.children[i - 1]);
+        if (group.collocated) add_edge(with_, group.children[i], group.children[i - 1]);
+      }
   for (const auto& colocation : cluster.colocations) {
     if (!colocation.score.is_plus_infinity() || colocation.dependent_role == Role::promoted) continue;
-    add_edge(needs_, colocation.dependent, colocation.primary);
+    add_edge(with_, colocation.dependent, colocation.primary);
     if (colocation.node_attribute.empty()) add_edge(same_node_, colocation.dependent, colocation.primary);
   }
   for (const auto& order : cluster.orders)
     if (order.kind == OrderKind::mandatory) add_order(order);
+  needs_ = after_;
+  for (const auto& [dependent, primaries] : with_) needs_[dependent].insert(primaries.begin(), primaries.end());
   for (const auto& location : cluster.locations)
     if (location.role != Role::promoted)
       for (const auto& [node, score] : location.scores)
@@ -49,9 +53,9 @@ void Dependencies::add_order(const Order& order) {
   for (const auto& set : order.sets) {
     const bool activates = set.task == AgentTask::start || set.task == AgentTask::promote;
     for (std::size_t i = 0; activates && i < set.members.size(); ++i) {
-      if (set.sequential && i > 0) add_edge(needs_, set.members[i], set.members[i - 1]);
+      if (set.sequential && i > 0) add_edge(after_, set.members[i], set.members[i - 1]);
       if (previous != nullptr)
-        for (const auto first : previous->members) add_edge(needs_, set.members[i], first);
+        for (const auto first : previous->members) add_edge(after_, set.members[i], first);
     }
     previous = activates && set.require_all ? &set : nullptr;
   }
@@ -71,6 +75,10 @@ Dependencies::Resources Dependencies::reachable(const Edges& edges, ResourceInde
 
 Dependencies::Resources Dependencies::prerequisites(ResourceIndex primitive) const {
   return reachable(needs_, primitive);
+}
+
+bool Dependencies::is_ordered_and_colocated(ResourceIndex primitive, ResourceIndex other) const {
+  return reachable(after_, primitive).contains(other) && reachable(with_, primitive).contains(other);
 }
 
 bool Dependencies::may_run_on(ResourceIndex primitive, NodeIndex node) const {

@@ -22,6 +22,8 @@ class Dependencies {
 
   /// Returns the primitives that this one needs through groups, orders and colocations, directly or indirectly.
   [[nodiscard]] Resources prerequisites(scheduler::ResourceIndex primitive) const;
+  /// Returns whether the primitive must start after `other`, and on the same node.
+  [[nodiscard]] bool is_ordered_and_colocated(scheduler::ResourceIndex primitive, scheduler::ResourceIndex other) const;
   /// Returns false if the constraints exclude the node. Temporary states, such as standby and failures, do not count.
   [[nodiscard]] bool may_run_on(scheduler::ResourceIndex primitive, scheduler::NodeIndex node) const;
 
@@ -33,6 +35,7 @@ class Dependencies {
 
   const scheduler::ClusterState& cluster_;
   Edges needs_, same_node_;
+  Edges after_, with_;  ///< the mandatory orders and colocations, including those of groups
   std::set<std::pair<scheduler::ResourceIndex, scheduler::NodeIndex>> banned_, enabled_;  ///< by top-level resource
 };
 

@@ -7,11 +7,13 @@
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/watchdog.hpp"
 #include "resmgr/doctor/judge.hpp"
+#include "resmgr/doctor/storage.hpp"
 #include "resmgr/doctor/work.hpp"
 #include "resmgr/forecast/forecast.hpp"
 #include "resmgr/forecast/inject.hpp"
 #include "resmgr/forecast/readiness.hpp"
 #include "resmgr/forecast/simulated_event.hpp"
+#include "resmgr/takeover/dlm_resources.hpp"
 #include "resmgr/takeover/published_checks.hpp"
 
 namespace relevo::doctor {
@@ -393,6 +395,83 @@ TEST_CASE("a host without storage facts causes a warning only if it has storage 
   const Cluster cluster(2, primitive("fs", "Filesystem"));
   CHECK(cluster.grade("storage.fstab", hosts) == Grade::warn);
   CHECK(cluster.grade("storage.drbd", hosts) == Grade::pass);
+}
+
+/// Returns two nodes with GFS2 on shared LVM, after replacing the text `from` in the configuration with `to`.
+Cluster gfs2_cluster(const std::string& from = "", const std::string& to = "") {
+  const auto changed = [&](std::string text) {
+    if (const auto at = text.find(from); at != std::string::npos) text.replace(at, from.size(), to);
+    return text;
+  };
+  const auto clone = [](const std::string& id, const std::string& members) {
+    return fmt::format(R"(<clone id="{0}-clone"><meta_attributes id="{0}-m">)"
+                       R"(<nvpair id="{0}-n" name="interleave" value="true"/></meta_attributes>)"
+                       R"(<group id="{0}">{1}</group></clone>)",
+                       id, members);
+  };
+  Cluster cluster(
+      2,
+      changed(clone("locking", primitive("dlm", "controld") + primitive("lockd", "lvmlockd")) +
+              clone("shared", primitive("lv", "LVM-activate", {{"vgname", "vg"}, {"vg_access_mode", "lvmlockd"}}) +
+                                  primitive("fs", "Filesystem", {{"device", "/dev/vg/lv"}, {"fstype", "gfs2"}})) +
+              primitive("power", "fence_ipmilan", {{"pcmk_host_list", "n1 n2"}})),
+      changed(R"(<rsc_order id="after" first="locking-clone" then="shared-clone"/>)"
+              R"(<rsc_colocation id="with" rsc="shared-clone" with-rsc="locking-clone" score="INFINITY"/>)"));
+  auto policy = cluster.document.section("crm_config").first_child().append_child("nvpair");
+  policy.append_attribute("id") = "q";
+  policy.append_attribute("name") = "no-quorum-policy";
+  policy.append_attribute("value") = changed("freeze").c_str();
+  return cluster;
+}
+
+TEST_CASE("each mistake in the configuration of a GFS2 cluster has its own finding") {
+  const auto problems = [](const Cluster& cluster, const std::string& name = "web", const char* rrp_mode = "none") {
+    config::ClusterConfig config;
+    config.totem.cluster_name = name;
+    config.raw["totem.rrp_mode"] = rrp_mode;
+    std::string codes;
+    for (const auto& one : judge({{}, cluster.document.clone(), true, config, {}, now}, "configuration.dlm"))
+      if (one.grade != Grade::pass) codes += fmt::format("{}:{} ", one.resource, one.evidence.code());
+    return codes;
+  };
+  CHECK(problems(gfs2_cluster()).empty());
+  CHECK(problems(Cluster(2, primitive("a")), "my.cluster", "passive").empty());
+  CHECK(problems(gfs2_cluster(), "my.cluster") == ":doctor.gfs2_cluster_name ");
+  CHECK(problems(gfs2_cluster(), "web", "passive") == ":doctor.dlm_uses_sctp ");
+  CHECK(problems(gfs2_cluster("freeze", "stop")) == ":doctor.dlm_needs_freeze ");
+  CHECK(problems(gfs2_cluster("INFINITY", "100")) == "lv:doctor.dlm_not_constrained ");
+  CHECK(problems(gfs2_cluster(" first=", R"( kind="Optional" first=)")) == "lv:doctor.dlm_not_constrained ");
+  CHECK(problems(gfs2_cluster(R"(shared-n" name="interleave)", R"(shared-n" name="notify)")) ==
+        "lv:doctor.dlm_not_interleaved ");
+  CHECK(problems(Cluster(2, primitive("dlm", "controld"))) ==
+        ":doctor.dlm_unfenced :doctor.dlm_needs_freeze dlm:doctor.dlm_not_cloned ");
+}
+
+TEST_CASE("a correct GFS2 cluster passes the other checks, even with a node in standby") {
+  auto cluster = gfs2_cluster();
+  for (const auto* id : {"configuration.verify", "configuration.node-loss", "fencing.storage", "cluster"})
+    CHECK(cluster.grade(id) == Grade::pass);
+  cluster.apply(forecast::EventKind::standby, "n2");
+  for (const auto& check : cluster.checks(2)) CHECK(check.may_validate == (check.id != "lv"));
+  std::string checked;
+  for (const auto& resource : plan_storage_checks(cluster.state(), scheduler::NodeIndex(1)))
+    if (checks_of(resource).contains("storage.dlm")) checked += resource.id + " ";
+  CHECK(checked == "dlm fs ");
+}
+
+TEST_CASE("a stop releases only the lockspaces of managed resources that are active on the node") {
+  const scheduler::NodeIndex node(0);
+  auto cluster = gfs2_cluster();
+  CHECK(takeover::unmanaged_dlm_resources(cluster.state(), node).empty());
+  CHECK(takeover::resources_own_lockspaces(cluster.state(), node, {"data", "lvm_global", "lvm_vg"}));
+  CHECK_FALSE(takeover::resources_own_lockspaces(cluster.state(), node, {"data", "manual"}));
+  auto meta = cluster.document.root().select_node("//nvpair[@id='shared-n']").node();
+  meta.attribute("name") = "maintenance";
+  CHECK(takeover::unmanaged_dlm_resources(cluster.state(), node) == std::vector<std::string>{"lv", "fs"});
+  meta.attribute("name") = "interleave";
+  cluster.apply(forecast::EventKind::standby, "n1");
+  CHECK_FALSE(takeover::resources_own_lockspaces(cluster.state(), node, {"data"}));
+  CHECK_FALSE(takeover::resources_own_lockspaces(cluster.state(), node, {"lvm_global"}));
 }
 
 TEST_CASE("a path that carries less than the MTU of its interfaces is reported") {

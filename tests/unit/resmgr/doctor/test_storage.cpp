@@ -53,6 +53,40 @@ std::string fenced_resource(const std::string& prefix = "") {
   return "resource r0 { disk { fencing resource-only; } " + drbd_handlers(prefix) + " }";
 }
 
+TEST_CASE("dlm_controld must be installed, and must find Relevo's libraries") {
+  TableHost host;
+  const StorageResource unit{StorageResource::Kind::dlm_daemon, "dlm", "dlm", {}};
+  CHECK(host.check(unit) == "doctor.dlm_daemon_missing! ");
+  host.files["/usr/sbin/dlm_controld"] = "";
+  const std::string original = "\tlibcpg.so.4 (libc6,x86-64) => /lib/x86_64-linux-gnu/libcpg.so.4\n";
+  host.outputs["ldconfig"] = original;
+  CHECK(host.check(unit) == "doctor.dlm_wrong_library! ");
+  CHECK(host.check({StorageResource::Kind::dlm_daemon, "dlm", "controld", {}, "pacemaker"}).empty());
+  host.outputs["ldconfig"] = "\tlibcpg.so.4 (libc6,x86-64) => /usr/lib/relevo/corosync/libcpg.so.4\n" + original;
+  CHECK(host.check(unit).empty());
+}
+
+TEST_CASE("the lock table of a GFS2 file system must name the cluster") {
+  TableHost host;
+  StorageResource resource{StorageResource::Kind::gfs2, "fs", "Filesystem", {{"device", "/dev/sdb"}}, "", "web"};
+  CHECK(host.check(resource).empty());
+  host.outputs["blkid"] = "web:data\n";
+  CHECK(host.check(resource).empty());
+  host.outputs["blkid"] = "web2:data\n";
+  CHECK(host.check(resource) == "doctor.lock_table_differs! ");
+  resource.parameters["options"] = "locktable=web:data";
+  CHECK(host.check(resource).empty());
+}
+
+TEST_CASE("a shared volume group does not count as activated at boot") {
+  TableHost host;
+  host.outputs["vgs"] = "vg||1\n";
+  StorageResource group{StorageResource::Kind::volume_group, "lv", "LVM-activate", {{"vgname", "vg"}}};
+  CHECK(host.check(group) == "doctor.group_autoactivated ");
+  group.parameters["vg_access_mode"] = "lvmlockd";
+  CHECK(host.check(group).empty());
+}
+
 TEST_CASE("a DRBD handler must find Relevo's tools on the kernel's PATH") {
   const std::string both = "doctor.handler_lacks_tool! doctor.handler_lacks_tool! ";
   const std::string conditional = "systemctl -q is-active relevo-membershipd && PATH=/compat:$PATH; ";
