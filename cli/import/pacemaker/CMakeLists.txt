@@ -3,4 +3,4 @@ relevo_library(cli_import_pacemaker SHELL DEPS relevo_cli_supervisor relevo_cli_
   relevo_resmgr_explain relevo_resmgr_metadata relevo_resmgr_model relevo_resmgr_scheduler relevo_resmgr_status
   nlohmann_json::nlohmann_json
   relevo_cli_doctor relevo_cli_sbd_admin relevo_resmgr_doctor
-  relevo_resmgr_secrets_store)
+  relevo_resmgr_secrets_store relevo_resmgr_takeover)

@@ -17,6 +17,8 @@
 #include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/unsupported_agents.hpp"
 #include "resmgr/rules/attribute_reader.hpp"
+#include "resmgr/takeover/dependencies.hpp"
+#include "resmgr/takeover/dlm_resources.hpp"
 
 namespace relevo::cli::migrate {
 namespace {
@@ -184,23 +186,39 @@ Findings check_agents(const cib::Document& cib, const HasAgent& has_agent) {
   return out;
 }
 
-Findings check_host(const std::set<std::string>& processes, std::string_view mounts) {
+Findings check_host(const std::set<std::string>& processes) {
   Findings out;
-  for (const auto* daemon : {"dlm_controld", "lvmlockd", "clvmd", "cmirrord", "ocfs2_controld", "sbd", "pmxcfs"})
+  for (const auto* daemon : {"clvmd", "cmirrord", "ocfs2_controld", "sbd", "pmxcfs"})
     if (processes.contains(daemon))
       out.push_back(
           {Severity::fail, msg::migrate::daemon_needs_corosync(daemon), msg::migrate::remedy_disable_daemon()});
-  for (const auto& line : split(mounts, '\n')) {
-    const auto fields = words(line);
-    // OCFS2 can also use its own cluster stack, o2cb. It then has a disk heartbeat, and does not need Corosync.
-    if (fields.size() < 4 || fields[3].find("lock_nolock") != std::string::npos ||
-        (fields[2] == "ocfs2" && fields[3].find("cluster_stack=pcmk") == std::string::npos))
-      continue;
-    if (const auto why = model::why_parameter_is_unsupported("Filesystem", "fstype", fields[2]); !why.empty())
-      out.push_back(
-          {Severity::fail, msg::migrate::file_system_unsupported(fields[1], why), msg::migrate::remedy_unmount()});
-  }
   return out;
+}
+
+Findings check_dlm_resources(const cib::Document& cib, LocalTime now, std::string_view program) {
+  const auto cluster = scheduler::read_cluster_state(cib, now.at, now.utc_offset);
+  const takeover::Dependencies dependencies(cluster);
+  const auto is_disabled = [&](scheduler::ResourceIndex index) {
+    return cluster.resources[index].options.target_role == scheduler::Role::stopped;
+  };
+  std::set<std::string> ids;
+  for (const auto& [index, role] : takeover::dlm_resources(cluster)) {
+    // An enabled resource could start during the migration, even if it is stopped now.
+    bool may_run = !is_disabled(index) && std::ranges::none_of(dependencies.prerequisites(index), is_disabled);
+    for (const auto node : cluster.nodes.indexes()) may_run |= takeover::is_in_use_on(cluster, index, node);
+    if (may_run) ids.emplace(cluster.resources[top_of(cluster, index)].id);
+  }
+  if (ids.empty()) return {};
+  const std::vector<std::string> names(ids.begin(), ids.end());
+  return {{Severity::fail, msg::migrate::dlm_resources_enabled(join(names, ", ")),
+           msg::migrate::remedy_disable_dlm(program, join(names, " "))}};
+}
+
+Findings check_dlm_host(const std::set<std::string>& processes, const std::vector<std::string>& lockspaces) {
+  if (!lockspaces.empty())
+    return {{Severity::fail, msg::migrate::dlm_lockspaces(join(lockspaces, ", ")), msg::migrate::remedy_stop_dlm()}};
+  if (!processes.contains("dlm_controld")) return {};
+  return {{Severity::fail, msg::migrate::dlm_daemon_running(), msg::migrate::remedy_stop_dlm()}};
 }
 
 Findings check_defaults_file(const std::string& path, std::string_view text) {

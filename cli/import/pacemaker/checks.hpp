@@ -43,8 +43,14 @@ using Findings = std::vector<Finding>;
 using HasAgent = std::function<bool(const std::string&, const std::string&, const std::string&)>;
 /// Reports the agents that the resources need and that are not installed on this host.
 [[nodiscard]] Findings check_agents(const cib::Document& cib, const HasAgent& has_agent);
-/// Finds what needs Corosync outside the CIB. `processes`: the names of those that run. `mounts`: /proc/mounts.
-[[nodiscard]] Findings check_host(const std::set<std::string>& processes, std::string_view mounts);
+/// Finds what needs Corosync outside the CIB. `processes`: the names of those that run.
+[[nodiscard]] Findings check_host(const std::set<std::string>& processes);
+/// Reports the DLM resources that are active or could start on any node. Corosync and Relevo cannot share a DLM.
+/// `program` is the command that manages the running stack.
+[[nodiscard]] Findings check_dlm_resources(const cib::Document& cib, LocalTime now, std::string_view program);
+/// Reports DLM on this host, whether or not the cluster has started it.
+[[nodiscard]] Findings check_dlm_host(const std::set<std::string>& processes,
+                                      const std::vector<std::string>& lockspaces);
 /// Reports the variables in a file under /etc/default that have no effect on Relevo.
 [[nodiscard]] Findings check_defaults_file(const std::string& path, std::string_view text);
 /// Checks for features that prevent a rollback to Corosync and Pacemaker. `key` is the content of Corosync's authkey.

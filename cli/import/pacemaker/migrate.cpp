@@ -96,9 +96,11 @@ int run_switch(const Words& args, bool is_rollback) {
   if (const auto root = require_root(); !root) return print_error(root.error());
   for (const auto* stack : {&direction.from, &direction.to})
     if (const auto installed = check_installed(*stack); !installed) return print_error(installed.error());
-  // The checks need the old stack. It is already stopped if this run resumes an interrupted migration.
-  if (is_active(direction.from.manager_unit)) {
-    const auto findings = is_rollback ? preflight_rollback() : preflight_migration();
+  // Most checks need the old stack. It is already stopped if this run resumes an interrupted migration.
+  if (is_stack_running(direction.from)) {
+    const auto findings = !is_active(direction.from.manager_unit) ? preflight_resume()
+                          : is_rollback                           ? preflight_rollback()
+                                                                  : preflight_migration();
     for (const auto& finding : findings)
       if (finding.severity != Severity::pass) print(finding);
     if (exit_code(findings) == 2) return print_error({msg::migrate::checks_failed(), ErrorKind::invalid});

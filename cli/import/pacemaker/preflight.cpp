@@ -16,6 +16,7 @@
 #include "cli/support/process.hpp"
 #include "common/base/text.hpp"
 #include "common/config/link_numbers.hpp"
+#include "common/io/dlm.hpp"
 #include "common/io/echo.hpp"
 #include "common/io/file.hpp"
 #include "common/io/local_time.hpp"
@@ -114,10 +115,18 @@ Findings check_handlers(const Stack& from, const cib::Document& cib, bool is_rol
   return out;
 }
 
+/// The host is checked only after the resources have stopped, because its remedy does not apply to resources.
+Findings check_dlm(const cib::Document& cib, std::string_view program) {
+  auto resources = check_dlm_resources(cib, io::local_now(), program);
+  return resources.empty() ? preflight_resume() : resources;
+}
+
 /// Does not open the watchdog, which the running stack uses.
 sbd_admin::NodeReport inspect_sbd() { return sbd_admin::inspect_local_node({}, {}, sbd_admin::Inspection::devices); }
 
 }  // namespace
+
+Findings preflight_resume() { return check_dlm_host(process_names(), io::dlm_lockspaces()); }
 
 Findings preflight_migration() {
   Findings out;
@@ -135,7 +144,8 @@ Findings preflight_migration() {
     processes.erase("sbd");
     add(out, check_sbd(input->config, input->cib, sbd_admin::local_host_name(), inspect_sbd()));
   }
-  add(out, check_host(processes, io::read_file("/proc/mounts").value_or("")));
+  add(out, check_host(processes));
+  add(out, check_dlm(input->cib, "pcs"));
   add(out, check_agents(input->cib, [](const auto& standard, const auto& provider, const auto& type) {
         const auto installed = metadata::types(standard, provider);
         return std::find(installed.begin(), installed.end(), type) != installed.end();
@@ -156,6 +166,7 @@ Findings preflight_rollback() {
     out.push_back({Severity::fail, msg::migrate::corosync_conf_rejected(valid.error().reason)});
   const auto key = io::read_file(io::Root{}.corosync_authkey());
   add(out, check_rollback(input->cib, input->config, key.value_or("")));
+  add(out, check_dlm(input->cib, "relevo"));
   add(out, check_handlers(relevo_stack(), input->cib, true));
   add(out, check_secret_export({}, input->cib));
   if (uses_sbd(input->cib))

@@ -9,5 +9,7 @@ namespace relevo::cli::migrate {
 [[nodiscard]] Findings preflight_migration();
 /// Runs the checks for a rollback from Relevo to Pacemaker.
 [[nodiscard]] Findings preflight_rollback();
+/// Runs the checks that do not need the old resource manager, before its membership daemon is stopped.
+[[nodiscard]] Findings preflight_resume();
 
 }  // namespace relevo::cli::migrate

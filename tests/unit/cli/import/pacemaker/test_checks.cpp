@@ -176,15 +176,28 @@ TEST_CASE("migrate: the check fails for features that require Corosync or Pacema
   };
   const std::string file_system = R"(id="fs" class="ocf" provider="heartbeat" type="Filesystem")";
   CHECK(grade("<primitive " + file_system + ">" + with("fstype", "xfs") + "</primitive>") == 0);
-  CHECK(grade("<primitive " + file_system + ">" + with("fstype", "gfs2") + "</primitive>") == 2);
-  CHECK(grade("<template " + file_system + R"(/><primitive id="a" template="fs">)" + with("fstype", "ocfs2") +
-              "</primitive>") == 2);
+  CHECK(grade("<primitive " + file_system + ">" + with("fstype", "gfs2") + "</primitive>") == 0);
+  CHECK(grade(R"(<template id="t" class="ocf" provider="heartbeat" type="LVM-activate"/>)"
+              R"(<primitive id="a" template="t">)" +
+              with("vg_access_mode", "clvmd") + "</primitive>") == 2);
   CHECK(grade(R"(<group id="g">)" + with("password", "lrm://") + "<primitive " + file_system + "/></group>") == 0);
-  CHECK(grade(R"(<clone id="c"><primitive id="d" class="ocf" provider="pacemaker" type="controld"/></clone>)") == 2);
+  CHECK(grade(R"(<clone id="c"><primitive id="d" class="ocf" provider="pacemaker" type="controld"/></clone>)") == 0);
   CHECK(grade(R"(<primitive id="f" class="stonith" type="fence_sbd"/>)") == 0);
   CHECK(grade("", R"(<nvpair id="w" name="stonith-watchdog-timeout" value="10s"/>)") == 0);
   CHECK(grade("", R"(<nvpair id="w" name="stonith-watchdog-timeout" value="0"/>)") == 0);
-  CHECK(exit_code(check_host({"sshd", "dlm_controld"}, "")) == 2);
-  CHECK(exit_code(check_host({}, "/dev/sdb /data gfs2 rw 0 0\n")) == 2);
-  CHECK(check_host({"sshd"}, "/dev/sda / ext4 rw 0 0\n").empty());
+  CHECK(exit_code(check_host({"sshd", "clvmd"})) == 2);
+  CHECK(check_host({"sshd", "lvmlockd"}).empty());
+}
+
+TEST_CASE("a migration needs DLM to be disabled in the CIB and stopped on the host") {
+  const auto check = [](const std::string& role) {
+    const auto clone = R"(<clone id="locking"><meta_attributes id="m">)" + option("target-role", role) +
+                       R"(</meta_attributes><primitive id="d" class="ocf" provider="pacemaker" type="controld"/></clone>)";
+    return check_dlm_resources(cluster(no_fencing, clone), now, "pcs");
+  };
+  CHECK(check("Started").at(0).remedy.text().starts_with("run 'pcs resource disable locking --wait'"));
+  CHECK(check("Stopped").empty());
+  CHECK(has(check_dlm_host({}, {"data"}), Severity::fail, "data"));
+  CHECK(has(check_dlm_host({"dlm_controld"}, {}), Severity::fail, "dlm_controld"));
+  CHECK(check_dlm_host({"sshd"}, {}).empty());
 }
