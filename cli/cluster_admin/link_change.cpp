@@ -18,9 +18,12 @@
 #include "cli/support/process.hpp"
 #include "common/base/text.hpp"
 #include "common/config/edit/link_list.hpp"
+#include "common/config/link_numbers.hpp"
 #include "common/config/options.hpp"
+#include "common/io/dlm.hpp"
 #include "common/message/codes/cluster_config.hpp"
 #include "common/message/codes/hosts.hpp"
+#include "common/message/codes/supervisor.hpp"
 #include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::cluster_admin {
@@ -183,6 +186,27 @@ Status check_no_node_is_lost(const std::string& prefix, const std::string& befor
   return {};
 }
 
+/// Fails if the first address of a node changes while any node has DLM lockspaces. DLM reads that address only when the
+/// node joins, so nodes that join before and after the change could not connect to each other.
+Status check_dlm_keeps_addresses(const std::string& prefix, const std::string& before, const std::string& after) {
+  const auto was = config::parse_cluster_config(before, ""), is = config::parse_cluster_config(after, "");
+  if (!was || !is || std::ranges::equal(was->nodes, is->nodes, {}, config::first_address, config::first_address))
+    return {};
+  const auto refuse = [](const Args& lockspaces) {
+    return fail(msg::supervisor::dlm_uses_link(join(lockspaces, ", ")));
+  };
+  if (const auto lockspaces = io::dlm_lockspaces(); !lockspaces.empty()) return refuse(lockspaces);
+  Args nodes;
+  for (const auto& node : was->nodes) nodes.push_back(node.name);
+  const auto states = hostd::client::request_hostd(io::find_root(prefix), "states", {{"hosts", nodes}}, false);
+  if (!states) return {};  // links can be changed without relevo-hostd
+  for (const auto& state : *states)
+    if (const auto lockspaces = resmgr::text_of(state.value("answer", nlohmann::json::object()), "lockspaces");
+        !lockspaces.empty())
+      return refuse({lockspaces});
+  return {};
+}
+
 }  // namespace
 
 int change_links(const LinkRequest& request) {
@@ -190,6 +214,8 @@ int change_links(const LinkRequest& request) {
   if (!file) return hostd::client::print_errors(file.error());
   const auto text = edited_config(request.action, request.operands, file->text);
   if (!text) return hostd::client::print_errors(text.error());
+  if (const auto kept = request.force ? Status{} : check_dlm_keeps_addresses(request.root, file->text, *text); !kept)
+    return hostd::client::print_errors(kept.error());
   if (const auto safe = check_no_node_is_lost(request.root, file->text, *text, request.force); !safe)
     return hostd::client::print_errors(safe.error());
   if (const auto done = session::change_everywhere(request.root, *file, *text); !done)

@@ -23,7 +23,7 @@ struct LinkRequest {
   /// For `remove`: link numbers.
   std::vector<std::string> operands{};
   std::string root{};  ///< the value of --root
-  bool force = false;  ///< remove links even if a node is unreachable on the remaining links
+  bool force = false;  ///< change links even if DLM uses them, or a node is unreachable on the remaining links
 };
 
 /// Changes the links on all nodes, and prints any error. Returns the exit code.

@@ -3,6 +3,7 @@
 
 #include <signal.h>
 
+#include "cli/cluster_admin/dlm_stop.hpp"
 #include "cli/supervisor/other_stack.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/supervisor/ring.hpp"
@@ -81,7 +82,8 @@ Status wait_until_up(const io::Root& root, supervisor::ServiceManager& manager, 
   const bool in_time = wait_until(settled, limit, manager.poll_interval());
   if (interrupted != 0) return fail(msg::cluster::start_interrupted());
   if (!health) {
-    manager.cancel_start();
+    // relevo-membershipd may have been running before this start, with DLM lockspaces that depend on it.
+    if (check_no_lockspaces(root)) manager.cancel_start();
     return health;
   }
   if (in_time) {

@@ -8,6 +8,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "cli/cluster_admin/dlm_stop.hpp"
 #include "cli/cluster_admin/host_names.hpp"
 #include "cli/cluster_admin/local_start.hpp"
 #include "cli/cluster_admin/local_status.hpp"
@@ -79,7 +80,7 @@ std::optional<int> parse_for_this_node(const Args& args, NodeRequest& request) {
   Options options(fmt::format("relevo cluster {}{}", text.name, text.synopsis), text.about);
   bool wait = false;
   if (request.action == NodeAction::destroy) {
-    options.flag("--force", "Continue even if the remaining nodes lose quorum", request.force);
+    options.flag("--force", "Continue even if the remaining nodes lose quorum, or DLM is in use", request.force);
     options.ignored("--yes", "this command does not ask for confirmation");
   }
   options.value("--root", "DIR", "Use DIR instead of / as the root directory", request.root);
@@ -90,7 +91,7 @@ std::optional<int> parse_for_this_node(const Args& args, NodeRequest& request) {
     options.number("--wait-limit", "Wait at most N seconds (default: 60)", request.wait_s, 1, longest_start_wait_s);
   } else if (request.action == NodeAction::stop) {
     options.flag("--if-running", "Do not fail if the cluster is already stopped on this node", request.if_running);
-    options.flag("--force", "Stop this node even if the remaining nodes lose quorum, or its watchdog resets it",
+    options.flag("--force", "Stop this node even if the remaining nodes lose quorum, or it is reset or fenced",
                  request.force);
   } else if (request.action == NodeAction::status) {
     options.flag("--json", "Print the result as JSON", request.json);
@@ -110,7 +111,7 @@ std::optional<int> parse_for_named_nodes(const Args& args, NodeRequest& request)
   bool wait = false;
   options.flag("--all", "Run the command on all nodes of the cluster", request.all);
   if (stops_nodes(request.action))
-    options.flag("--force", "Stop the nodes even if the remaining nodes lose quorum", request.force);
+    options.flag("--force", "Stop the nodes even if the remaining nodes lose quorum, or DLM is in use", request.force);
   if (request.action != NodeAction::stop)
     options.ignored(stops_nodes(request.action) ? "--yes" : "--force", "this command does not ask for confirmation");
   options.flag("--wait", "Wait for completion (default); for 'start', --wait=N waits up to N seconds", wait,
@@ -139,10 +140,14 @@ int control_this_node(const NodeRequest& request) {
     case NodeAction::stop:
       if (!request.force && stop_costs_quorum(request.root)) return refuse_quorum_loss();
       if (!request.force && stop_causes_reset(request.root)) return print_error(Error(msg::hosts::stop_resets_node()));
+      if (const auto released = request.force ? Status{} : release_lockspaces(root); !released)
+        return print_error(released.error());
       return supervisor::stop_local_node(root, request.if_running);
     case NodeAction::destroy:
       // Playbooks remove a whole cluster by running this command on every node, so only a person is refused.
       if (!request.force && ::isatty(STDIN_FILENO) == 1 && stop_costs_quorum(request.root)) return refuse_quorum_loss();
+      if (const auto released = request.force ? Status{} : release_lockspaces(root); !released)
+        return print_error(released.error());
       return supervisor::destroy_local_node(root);
     case NodeAction::status:
       // Ansible takes any text on standard output for the status of a running cluster.
@@ -205,7 +210,7 @@ int control_nodes(const NodeRequest& request) {
       return refuse_quorum_loss();
   }
   if (request.action == NodeAction::status) return show_clusters(root, *names);
-  return hostd::client::run_on_hosts(root, action_text(request.action).name, *names, request.wait_s);
+  return hostd::client::run_on_hosts(root, action_text(request.action).name, *names, request.wait_s, request.force);
 }
 
 int control_nodes(NodeRequest request, const Args& args) {

@@ -18,7 +18,7 @@ struct NodeRequest {
   bool all = false;
   std::string root{};        ///< the value of --root
   std::uint32_t wait_s = 0;  ///< how many seconds a start may take; 0 selects the default
-  bool force = false;        ///< stop even if the remaining nodes lose quorum
+  bool force = false;        ///< stop even if the remaining nodes lose quorum, or a node has DLM lockspaces
   bool if_running = false;   ///< on this node, a stop succeeds if the cluster is already stopped
   bool no_wait = false;      ///< on this node, a start does not wait for the daemons
   bool json = false;         ///< on this node, the status is printed as JSON

@@ -85,6 +85,17 @@ Status BuiltinManager::stop(const StopWaiter& wait) {
   return fail(ErrorKind::timeout, msg::supervisor::daemons_stop_timed_out(root_.log_dir()));
 }
 
+Status BuiltinManager::stop_resmgr(const StopWaiter& wait) {
+  const auto running = what_runs(root_);
+  // A supervisor would restart a resource manager that it has not stopped itself.
+  const bool is_supervised = is_alive(running.supervisor);
+  const auto& target = is_supervised ? running.supervisor : running.daemons[resmgrd].process;
+  if (!send_signal(target, is_supervised ? SIGUSR1 : SIGTERM) && is_alive(target))
+    return fail(ErrorKind::permission, msg::supervisor::stop_not_permitted());
+  if (wait([this] { return !is_alive(what_runs(root_).daemons[resmgrd].process); })) return {};
+  return fail(ErrorKind::timeout, msg::supervisor::daemons_stop_timed_out(root_.log_dir()));
+}
+
 Status BuiltinManager::set_enabled(bool enabled) {
   const auto marker = enabled_marker(root_);
   if (!enabled) {

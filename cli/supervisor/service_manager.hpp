@@ -44,6 +44,8 @@ class ServiceManager {
   /// Stops both daemons, and calls `wait` to wait for their exit.
   /// Errors: not_connected if no daemon is running; permission; timeout.
   [[nodiscard]] virtual Status stop(const StopWaiter& wait) = 0;
+  /// Stops only the resource manager, and calls `wait` to wait for its exit. Errors: permission; timeout.
+  [[nodiscard]] virtual Status stop_resmgr(const StopWaiter& wait) = 0;
 
   /// Sets whether the daemons start at boot.
   [[nodiscard]] virtual Status set_enabled(bool enabled) = 0;

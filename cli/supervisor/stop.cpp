@@ -40,6 +40,12 @@ bool wait_for_end(const io::Root& root, const std::function<bool()>& is_over) {
 
 }  // namespace
 
+Status stop_local_resmgr(const io::Root& root) {
+  print_on_interrupt(msg::supervisor::resmgr_stop_continues());
+  return ServiceManager::select(root)->stop_resmgr(
+      [&](const auto& has_stopped) { return wait_for_end(root, has_stopped); });
+}
+
 int stop_local_node(const io::Root& root, bool if_running) {
   print_on_interrupt(msg::supervisor::stop_continues());
   const auto stopped =

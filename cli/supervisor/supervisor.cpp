@@ -91,7 +91,7 @@ class Supervisor {
   void block_signals() {
     sigset_t mask;
     sigemptyset(&mask);
-    for (const int signal : {SIGTERM, SIGINT, SIGHUP, SIGCHLD}) sigaddset(&mask, signal);
+    for (const int signal : {SIGTERM, SIGINT, SIGHUP, SIGUSR1, SIGCHLD}) sigaddset(&mask, signal);
     sigprocmask(SIG_BLOCK, &mask, nullptr);
     signals_.reset(::signalfd(-1, &mask, SFD_CLOEXEC | SFD_NONBLOCK));
   }
@@ -227,16 +227,24 @@ class Supervisor {
   void on_signal(int signal) {
     if (signal == SIGHUP) {
       for (const auto& daemon : running_.daemons) send_signal(daemon.process, SIGHUP);
-    } else if (signal != SIGCHLD && !stopping_) {
+    } else if (signal == SIGUSR1) {
+      if (!stopping_) stop_resmgr();
+    } else if (signal != SIGCHLD) {
       stop_all();
     }
   }
 
+  /// `running_.stopping` is set only if the membership daemon must stop too. advance_stop() stops it last.
   void stop_all() {
-    stopping_ = running_.stopping = true;
+    running_.stopping = true;
+    if (!stopping_) stop_resmgr();
+  }
+
+  void stop_resmgr() {
+    stopping_ = true;
     for (auto& slot : slots_) slot.wanted = false;
     if (!alive(resmgrd) && !running_.daemons[resmgrd].last_end.empty()) return stop_leftovers();
-    begin_stop(alive(resmgrd) ? resmgrd : membershipd);
+    begin_stop(alive(resmgrd) || !running_.stopping ? resmgrd : membershipd);
   }
 
   /// What a resource manager ran that did not end in order may still run, and nobody would know: another one looks and
@@ -321,7 +329,8 @@ class Supervisor {
   void advance_stop() {
     const bool late = Clock::now() > stop_limit_;
     if (late && !alive(resmgrd)) slots_[resmgrd].wanted = false;
-    if (stopping_now_ == resmgrd && !alive(resmgrd) && !slots_[resmgrd].wanted && alive(membershipd))
+    if (running_.stopping && stopping_now_ == resmgrd && !alive(resmgrd) && !slots_[resmgrd].wanted &&
+        alive(membershipd))
       return begin_stop(membershipd);
     if (!late || !alive(stopping_now_) || slots_[stopping_now_].killed) return;
     print_warning(msg::supervisor::daemon_stop_timed_out(daemon_names[stopping_now_]));

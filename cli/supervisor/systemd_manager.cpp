@@ -112,6 +112,14 @@ Status SystemdManager::stop(const StopWaiter& wait) {
   return fail(ErrorKind::timeout, msg::supervisor::units_stop_timed_out());
 }
 
+Status SystemdManager::stop_resmgr(const StopWaiter& wait) {
+  if (units_are_down()) return BuiltinManager(root_).stop_resmgr(wait);
+  if (const auto requested = run_tool("systemctl", {"--no-block", "stop", unit_name(resmgrd)}); !requested)
+    return pass(requested.error());
+  if (wait([] { return query_unit(resmgrd).map(&Unit::is_down).value_or(false); })) return {};
+  return fail(ErrorKind::timeout, msg::supervisor::units_stop_timed_out());
+}
+
 Status SystemdManager::set_enabled(bool enabled) { return systemctl_both_units({enabled ? "enable" : "disable"}); }
 
 bool SystemdManager::is_enabled() const {

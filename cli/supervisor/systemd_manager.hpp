@@ -21,6 +21,7 @@ class SystemdManager final : public ServiceManager {
   [[nodiscard]] std::chrono::milliseconds poll_interval() const override;
   void cancel_start() override;
   [[nodiscard]] Status stop(const StopWaiter& wait) override;
+  [[nodiscard]] Status stop_resmgr(const StopWaiter& wait) override;
   [[nodiscard]] Status set_enabled(bool enabled) override;
   [[nodiscard]] bool is_enabled() const override;
   [[nodiscard]] Running processes() const override;

@@ -1,6 +1,7 @@
 // The table of `relevo cluster`.
 #include "cli/commands/cluster/cluster.hpp"
 
+#include "cli/cluster_admin/dlm_stop.hpp"
 #include "cli/cluster_admin/node_control.hpp"
 #include "cli/commands/cluster/key.hpp"
 #include "cli/supervisor/other_stack.hpp"
@@ -24,6 +25,7 @@ CommandTable commands(bool is_pcs) {
       {"destroy", "Stop the cluster and remove its configuration, key and state", control(destroy)},
       {"key", "List, rotate or retire cluster keys", key_main},
       {"supervise", "", supervisor::supervise_main},
+      {"release-dlm", "", cluster_admin::release_dlm_main},
       {"alone", "", supervisor::check_other_stack_main},
   };
 }

@@ -35,9 +35,11 @@ int run_link_command(const LinkHelp& help, const Args& args) {
   cluster_admin::LinkRequest request{.action = help.action};
   const bool removes = help.action == LinkAction::remove;
   Options options(fmt::format("relevo cluster link {} {}", help.verb, help.operands), help.about);
-  if (removes)
-    options.flag("--force", "Remove the links even if a node is unreachable on the remaining links", request.force);
-  options.ignored(removes ? "--skip-offline" : "--force,--skip-offline", "accepted for compatibility with pcs");
+  options.flag("--force",
+               removes ? "Remove the links even if DLM uses one, or a node is unreachable on the remaining links"
+                       : "Change the first link even if DLM uses it",
+               request.force);
+  options.ignored("--skip-offline", "accepted for compatibility with pcs");
   options.value("--root", "DIR", "Use DIR instead of / as the root directory", request.root);
   const auto ended = options.words(required_operands(help.action), 99).parse_or_end(args, request.operands);
   return ended ? *ended : cluster_admin::change_links(request);

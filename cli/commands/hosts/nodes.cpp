@@ -26,6 +26,7 @@
 #include "common/config/cluster_config.hpp"
 #include "common/config/edit/node_list.hpp"
 #include "common/config/link_numbers.hpp"
+#include "common/message/codes/general.hpp"
 #include "common/message/codes/hosts.hpp"
 #include "common/message/codes/sbd_command.hpp"
 #include "resmgr/client/protocol.hpp"
@@ -58,6 +59,15 @@ Status remove_local_node(const io::Root& root, const std::string& own, Args othe
     return done ? Status{} : pass(done.error());
   }
   return fail(ErrorKind::not_connected, msg::hosts::other_node_required());
+}
+
+/// Fails if the host answers, and cannot release its DLM lockspaces. --skip-offline would ignore a later refusal.
+Status check_dlm_can_stop(const io::Root& root, const std::string& name) {
+  const auto states = hostd::client::request_hostd(root, "states", {{"hosts", {name}}, {"dlm", true}});
+  if (!states) return pass(states.error());
+  const auto state = states->value(name, nlohmann::json::object());
+  const auto error = resmgr::text_of(state.value("answer", nlohmann::json::object()), "dlm_error");
+  return error.empty() ? Status{} : fail(msg::general::context(name, error));
 }
 
 /// Returns whether the host replaces a configured node that is offline and has the same name and addresses, as after a
@@ -157,7 +167,7 @@ int remove(const Args& args) {
                   "Examples:\n"
                   "  relevo cluster node remove node3");
   options.flag("--skip-offline", "Remove a node even if it is unreachable", skip);
-  options.flag("--force", "Same as --skip-offline", force);
+  options.flag("--force", "Remove a node even if it is unreachable, or DLM is in use on it", force);
   options.value("--root", "DIR", "Use DIR instead of / as the root directory", prefix);
   Args names;
   if (const auto ended = options.words(1, 99).parse_or_end(args, names)) return *ended;
@@ -189,7 +199,9 @@ int remove(const Args& args) {
     if (!ring) return hostd::client::print_errors(ring.error());
     if (const auto quorate = check_quorum_for_removal(*ring, name); !quorate)
       return hostd::client::print_errors(quorate.error());
-    if (const int code = hostd::client::run_on_hosts(root, "destroy", {name}); code != exit_ok) {
+    if (const auto safe = skip && !force ? check_dlm_can_stop(root, name) : Status{}; !safe)
+      return hostd::client::print_errors(safe.error());
+    if (const int code = hostd::client::run_on_hosts(root, "destroy", {name}, 0, force); code != exit_ok) {
       if (!skip && !force) {
         print_warning(msg::hosts::removal_aborted());
         return code;

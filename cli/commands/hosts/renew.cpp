@@ -4,6 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "cli/cluster_admin/dlm_stop.hpp"
 #include "cli/cluster_admin/host_names.hpp"
 #include "cli/cluster_admin/membership_check.hpp"
 #include "cli/cluster_admin/stop_check.hpp"
@@ -93,6 +94,7 @@ Status renew_local_node(const io::Root& root) {
     return fail(ErrorKind::not_connected, msg::hosts::renew_not_running());
   if (cluster_admin::restart_costs_quorum(root.prefix))
     return fail(ErrorKind::no_quorum, msg::hosts::renew_loses_quorum());
+  if (auto unused = cluster_admin::check_no_lockspaces(root); !unused) return unused;
   return sbd_admin::with_fencing_paused(root, [&root] { return restart_in_maintenance_mode(root); });
 }
 

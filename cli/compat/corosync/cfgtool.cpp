@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/cluster_admin/corosync_commands.hpp"
+#include "cli/cluster_admin/dlm_stop.hpp"
 #include "cli/compat/corosync/programs.hpp"
 #include "cli/compat/tool/command_line.hpp"
 #include "cli/compat/tool/no_effect.hpp"
@@ -24,7 +25,7 @@ constexpr const char* cfg_usage =
     "  -L             Reopen the log files on this node\n"
     "  -k NODEID      Stop the membership daemon on the given node, so that the node leaves the cluster\n"
     "  -a NODEID      Print the addresses of a node\n"
-    "  -H             Stop the membership daemon on this node (--force is accepted and ignored)\n"
+    "  -H             Stop the membership daemon on this node (with --force, even if DLM is in use)\n"
     "  --root DIR     Use DIR instead of / as the root directory\n"
     "  -h             Show this help and exit\n"
     "  -V             Show the version and exit\n";
@@ -93,7 +94,7 @@ int act(RingDaemon& daemon, const std::string& action, const tool::Arguments& ar
 int cfgtool(const std::vector<std::string>& args) {
   tool::Arguments arguments;
   if (const auto ended = cfg_command.parse(args, arguments)) return *ended;
-  tool::warn_of_no_effect(arguments, {"force"});
+  if (!arguments.has("shutdown")) tool::warn_of_no_effect(arguments, {"force"});
   if (arguments.has("version")) return cfg_command.show_version();
   std::string action;
   for (const std::string name : {"status", "nodes", "reload", "reopen", "kill", "address", "shutdown"}) {
@@ -110,6 +111,9 @@ int cfgtool(const std::vector<std::string>& args) {
   if (action == "status")
     return cluster_admin::show_links(
         {.brief = arguments.has("brief"), .link = arguments.value("interface"), .root = root});
+  if (action == "shutdown" && !arguments.has("force"))
+    if (const auto unused = cluster_admin::check_no_lockspaces(io::find_root(root)); !unused)
+      return cfg_command.complain(unused.error().reason);
   const auto daemon = cluster_admin::connect_as_cfgtool(root);
   if (!daemon) return tool::corosync_failed;
   return act(*daemon, action, arguments);

@@ -82,8 +82,9 @@ Result<nlohmann::json> request_hostd(const io::Root& root, const std::string& op
   }
 }
 
-int run_on_hosts(const io::Root& root, const std::string& verb, const std::vector<std::string>& names, unsigned wait) {
-  const auto done = request_hostd(root, "all", {{"verb", verb}, {"hosts", names}, {"wait", wait}});
+int run_on_hosts(const io::Root& root, const std::string& verb, const std::vector<std::string>& names, unsigned wait,
+                 bool force) {
+  const auto done = request_hostd(root, "all", {{"verb", verb}, {"hosts", names}, {"wait", wait}, {"force", force}});
   return done ? exit_ok : print_errors(done.error());
 }
 

@@ -19,9 +19,9 @@ Result<nlohmann::json> request_hostd(const io::Root& root, const std::string& op
                                      bool print_progress = true);
 
 /// Runs a cluster command, such as `start` or `stop`, on the named hosts, and returns the exit code. `wait` is the
-/// timeout of a start in seconds; 0 selects the default.
+/// timeout of a start in seconds; 0 selects the default. With `force`, a host stops even if it has DLM lockspaces.
 int run_on_hosts(const io::Root& root, const std::string& verb, const std::vector<std::string>& names,
-                 unsigned wait = 0);
+                 unsigned wait = 0, bool force = false);
 /// Prints each line of the message as a separate error, because several hosts can fail at once. Returns the exit code.
 int print_errors(const Error& error);
 

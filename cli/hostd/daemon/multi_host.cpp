@@ -11,6 +11,7 @@
 #include "cli/hostd/helper/coordinated_stop.hpp"
 #include "cli/hostd/protocol/service_requests.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/general.hpp"
 #include "common/message/codes/hostd.hpp"
 #include "resmgr/client/protocol.hpp"
 
@@ -44,7 +45,9 @@ void MultiHostCommands::run_on_hosts(const nlohmann::json& args, const Responder
   const auto names = texts_of(args.value("hosts", nlohmann::json()));
   for (const auto& name : names)
     if (*found->start_message != '\0') responder.progress(fmt::format("{}: {}", name, found->start_message));
+  const bool force = resmgr::flag_of(args, "force");
   const nlohmann::json command_args{{"wait", resmgr::number_of(args, "wait")},
+                                    {"force", force},
                                     {"check_quorum", resmgr::flag_of(args, "check_quorum")}};
   // `unreachable` has the errors of the hosts that already failed to answer. They are reported and not contacted again.
   const auto run = [this, names, verb, command_args, responder,
@@ -79,8 +82,8 @@ void MultiHostCommands::run_on_hosts(const nlohmann::json& args, const Responder
   };
   if (names.size() < 2 || (verb != "stop" && verb != "destroy")) return run({});
   helper_.request("lost", nlohmann::json::object(),
-                  {{}, [this, names, run](const Reply& offline) {
-                     drain_nodes(names, texts_of(offline.body.value("nodes", nlohmann::json())), run);
+                  {{}, [this, names, force, responder, run](const Reply& offline) {
+                     drain_nodes(names, texts_of(offline.body.value("nodes", nlohmann::json())), force, responder, run);
                    }});
 }
 
@@ -90,16 +93,24 @@ void MultiHostCommands::run_on_hosts(const nlohmann::json& args, const Responder
 /// Each host first receives the list of stopping nodes, so it can continue if this host fails (see
 /// coordinated_stop.hpp). A host that does not answer could not be stopped afterward either, so it is not marked and
 /// keeps its resources. `then` receives the errors of those hosts.
+///
+/// Unless `force` is set, the request ends without a change if a host cannot release its DLM lockspaces.
 void MultiHostCommands::drain_nodes(const std::vector<std::string>& names, const std::vector<std::string>& offline,
+                                    bool force, const Responder& responder,
                                     const std::function<void(const std::map<std::string, Reply>& unreachable)>& then) {
   request_all(
       names,
-      [this, &offline](const std::string& name, std::function<void(Reply)> end) {
+      [this, &offline, force](const std::string& name, std::function<void(Reply)> end) {
         const bool is_offline = std::find(offline.begin(), offline.end(), name) != offline.end();
-        hosts_.request(name, "node", nlohmann::json::object(), is_offline ? offline_host_timeout : host_query_timeout,
+        hosts_.request(name, "node", {{"dlm", !force}}, is_offline ? offline_host_timeout : host_query_timeout,
                        {{}, std::move(end)});
       },
-      [this, then](std::map<std::string, Reply> states) {
+      [this, responder, then](std::map<std::string, Reply> states) {
+        std::vector<UserMessage> refusals;
+        for (const auto& [name, state] : states)
+          if (const auto error = text_of(state.body, "dlm_error"); !error.empty())
+            refusals.push_back(msg::general::context(name, error));
+        if (!refusals.empty()) return responder.end(error_reply(500, join_messages(refusals, "\n")));
         StopGroup group{{}, std::to_string(loop_.wall().seconds)};
         for (const auto& [name, state] : states)
           if (state.ok() && resmgr::flag_of(state.body, "running")) group.nodes.push_back(name);
@@ -156,6 +167,7 @@ void MultiHostCommands::query_host_states(const nlohmann::json& args, const Resp
       names,
       [&](const std::string& name, std::function<void(Reply)> end) {
         const nlohmann::json request = {{"ring", resmgr::flag_of(args, "ring")},
+                                        {"dlm", resmgr::flag_of(args, "dlm")},
                                         {"resolve", texts_of(args.value("resolve", nlohmann::json()))}};
         hosts_.request(name, "node", request, host_query_timeout, {{}, std::move(end)});
       },

@@ -33,7 +33,8 @@ class MultiHostCommands {
 
  private:
   void forward_requests(const char* operation, Duration limit, const nlohmann::json& args, const Responder& responder);
-  void drain_nodes(const std::vector<std::string>& names, const std::vector<std::string>& offline,
+  void drain_nodes(const std::vector<std::string>& names, const std::vector<std::string>& offline, bool force,
+                   const Responder& responder,
                    const std::function<void(const std::map<std::string, Reply>& unreachable)>& then);
 
   io::Loop& loop_;

@@ -23,6 +23,7 @@
 #include "cli/supervisor/service_manager.hpp"
 #include "common/base/text.hpp"
 #include "common/config/link_numbers.hpp"
+#include "common/io/dlm.hpp"
 #include "common/io/fd.hpp"
 #include "common/io/file.hpp"
 #include "common/io/installation.hpp"
@@ -174,7 +175,10 @@ std::string Helper::cluster_key_proof(const std::string& key) const {
 
 Status Helper::destroy_existing_cluster() const {
   if (!is_configured(root_) && !supervisor::any_daemon(supervisor::what_runs(root_))) return {};
-  const auto done = io::run_and_wait(cluster_command(root_, "destroy"));
+  auto command = cluster_command(root_, "destroy");
+  // Only a setup with --force replaces a cluster.
+  if (!io::dlm_lockspaces().empty()) command.arguments.emplace_back("--force");
+  const auto done = io::run_and_wait(command);
   return done.exit_code == 0 ? Status{} : fail(msg::hostd::destroy_existing_failed(child_error_message(done)));
 }
 
@@ -192,7 +196,7 @@ void Helper::on_frame(const std::shared_ptr<io::Connection>& from, const io::Fra
          }});
 }
 
-void Helper::run_cluster_command(const std::string& verb, Responder responder, std::uint64_t wait, bool checks_quorum) {
+void Helper::run_cluster_command(const std::string& verb, Responder responder, const nlohmann::json& args) {
   // In a command for several hosts, some are often in the requested state already. That counts as success.
   const auto running = supervisor::what_runs(root_);
   const auto runs = [](const supervisor::DaemonRecord& daemon) { return is_alive(daemon.process); };
@@ -207,9 +211,32 @@ void Helper::run_cluster_command(const std::string& verb, Responder responder, s
       end(supervisor::any_daemon(supervisor::what_runs(root_)) ? reply : Reply{});
     };
   auto command = cluster_command(root_, verb);
-  if (verb == "stop" && !checks_quorum) command.arguments.emplace_back("--force");
-  if (verb == "start" && wait != 0) command.arguments.push_back(fmt::format("--wait={}", wait));
-  run(std::move(command), std::move(responder));
+  const bool skips_quorum_check = verb == "stop" && !resmgr::flag_of(args, "check_quorum");
+  const bool uses_dlm = !io::dlm_lockspaces().empty(), force = resmgr::flag_of(args, "force");
+  if (skips_quorum_check || (verb == "destroy" && uses_dlm && force)) command.arguments.emplace_back("--force");
+  if (const auto wait = resmgr::number_of(args, "wait"); verb == "start" && wait != 0)
+    command.arguments.push_back(fmt::format("--wait={}", wait));
+  if (!skips_quorum_check || !uses_dlm || force) return run(std::move(command), std::move(responder));
+  // --force also skips the release of the lockspaces, so a separate command does that first.
+  run(cluster_command(root_, "release-dlm"),
+      {{}, [this, command, responder, keeps_membership = resmgr::flag_of(args, "keep_membership")](Reply released) {
+         if (!released.ok() || keeps_membership) return responder.end(std::move(released));
+         run(command, responder);
+       }});
+}
+
+void Helper::serve_node_request(const nlohmann::json& args, const Responder& responder) {
+  const auto answer = [this, args, responder](const Reply& checked) {
+    auto reply = describe(args.value("ports", nlohmann::json()));
+    if (!checked.ok()) reply.body["dlm_error"] = checked.message();
+    add_node_info(loop_, root_, args, std::move(reply), responder);
+  };
+  if (!resmgr::flag_of(args, "dlm") || io::dlm_lockspaces().empty()) return answer({});
+  auto check = cluster_command(root_, "release-dlm");
+  check.arguments.emplace_back("--check");
+  // The requesting host waits 5 seconds. It must get a refusal, or it would consider this host unreachable.
+  check.timeout = 4s;
+  run(std::move(check), {{}, answer});
 }
 
 void Helper::run(io::ChildSpec spec, Responder responder) {
@@ -280,6 +307,7 @@ Reply Helper::describe(const nlohmann::json& ports) const {
                         {"version", RELEVO_VERSION},
                         {"level", stack::own_level},
                         {"link_gaps", true}};
+  if (const auto lockspaces = io::dlm_lockspaces(); !lockspaces.empty()) out["lockspaces"] = join(lockspaces, ", ");
   if (ports.is_array())
     for (const auto& endpoint : ports)
       if (is_port_in_use(endpoint)) out["taken"].push_back(resmgr::number_of(endpoint, "port"));
@@ -315,6 +343,8 @@ void Helper::check_account(const nlohmann::json& args, const Responder& responde
 void Helper::stop_without_coordinator() {
   // A command, possibly the stop, is running. CoordinatedStop retries in a second.
   if (children_.size() > doctor_.running_commands() + reports_.running_commands()) return;
+  // The stop would be refused every second until an administrator has released the lockspaces.
+  if (!io::dlm_lockspaces().empty()) return;
   log::write(Level::notice, msg::hostd::stop_coordinator_lost());
   run_cluster_command("stop", {{}, [](const Reply& reply) {
                                  if (!reply.ok()) log::write(Level::error, reply.reason());
@@ -333,9 +363,7 @@ void Helper::send_due_rejections() {
 
 void Helper::serve(const std::string& operation, const nlohmann::json& args, Responder responder) {
   for (const auto* verb : {"start", "stop", "enable", "disable", "destroy", "renew"})
-    if (operation == verb)
-      return run_cluster_command(operation, std::move(responder), resmgr::number_of(args, "wait"),
-                                 resmgr::flag_of(args, "check_quorum"));
+    if (operation == verb) return run_cluster_command(operation, std::move(responder), args);
   // `adopt` adds the requesting host to this host's cluster, and `release` removes it.
   if (operation == "adopt") {
     const auto name = text_of(args, "name"), address = text_of(args, "address");
@@ -350,8 +378,7 @@ void Helper::serve(const std::string& operation, const nlohmann::json& args, Res
     if (!is_host_name(name)) return responder.end(error_reply(400, msg::hostd::node_name_invalid()));
     return run(relevo_command({"cluster", "node", "remove", name}, cluster_command_timeout), std::move(responder));
   }
-  if (operation == "node")
-    return add_node_info(loop_, root_, args, describe(args.value("ports", nlohmann::json())), responder);
+  if (operation == "node") return serve_node_request(args, responder);
   if (operation == "names") return responder.end({200, {{"names", cluster_names()}}});
   if (operation == "metrics") return metrics_.collect(std::move(responder));
   if (operation == "account") return check_account(args, responder);

@@ -35,10 +35,13 @@ class Helper {
   /// Decodes one request and passes it to serve().
   void on_frame(const std::shared_ptr<io::Connection>& from, const io::Frame& frame);
   void serve(const std::string& operation, const nlohmann::json& args, Responder responder);
-  /// Runs `relevo cluster VERB`. `wait` is the timeout of a start in seconds; 0 selects the default.
-  /// A stop is forced unless `checks_quorum` is set, because the coordinator has checked all stopping nodes together.
-  void run_cluster_command(const std::string& verb, Responder responder, std::uint64_t wait = 0,
-                           bool checks_quorum = false);
+  /// Runs `relevo cluster VERB`. In `args`, `wait` is the timeout of a start in seconds; 0 selects the default.
+  /// A stop checks quorum only with `check_quorum`, because the coordinator has checked all stopping nodes together.
+  /// With `force`, it ignores DLM lockspaces. With `keep_membership`, a node that has any stops only its resources.
+  void run_cluster_command(const std::string& verb, Responder responder,
+                           const nlohmann::json& args = nlohmann::json::object());
+  /// Replies to a `node` request. With `dlm` in `args`, `dlm_error` says why a stop would leave DLM lockspaces.
+  void serve_node_request(const nlohmann::json& args, const Responder& responder);
   /// Runs a child process. The reply has its standard output in `text`.
   void run(io::ChildSpec spec, Responder responder);
   /// Stops the local daemons when the coordinator of a coordinated stop has not sent `stop` (see coordinated_stop.hpp).

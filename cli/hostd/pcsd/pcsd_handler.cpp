@@ -168,11 +168,12 @@ void PcsdHandler::serve(const Route& route, const std::string& user, const Form&
       return run_cluster_command("start", "Starting Cluster...", respond);
     case Operation::stop:
       // pcs stops Pacemaker and Corosync with two requests. The first stops both daemons, in the correct order, and the
-      // second has no effect.
+      // second has no effect. DLM needs quorum until all nodes have unmounted, so a node with lockspaces keeps its
+      // membership daemon until the second request.
       return run_cluster_command(
           "stop",
           fmt::format("Stopping Cluster ({})...", form.value("component") == "corosync" ? "corosync" : "pacemaker"),
-          respond);
+          respond, form.value("component") == "pacemaker");
     case Operation::enable:
       return run_cluster_command("enable", "Cluster Enabled", respond);
     case Operation::disable:
@@ -230,8 +231,9 @@ void PcsdHandler::get_known_hosts(const std::string& cluster, const Respond& res
   });
 }
 
-void PcsdHandler::run_cluster_command(const std::string& verb, std::string done, const Respond& respond) {
-  call_helper_(verb, json::object(), [respond, done = std::move(done)](const Reply& reply) {
+void PcsdHandler::run_cluster_command(const std::string& verb, std::string done, const Respond& respond,
+                                      bool keeps_membership) {
+  call_helper_(verb, {{"keep_membership", keeps_membership}}, [respond, done = std::move(done)](const Reply& reply) {
     respond(reply.ok() ? text_response(done) : error_text_response(reply.reason(), 400));
   });
 }

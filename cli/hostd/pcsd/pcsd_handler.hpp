@@ -37,7 +37,8 @@ class PcsdHandler {
   void serve_if_allowed(const Route& route, const std::string& user, const Form& form, const Respond& respond);
   void serve(const Route& route, const std::string& user, const Form& form, const Respond& respond);
   /// Runs a cluster command on this host. `done` is the response text after success.
-  void run_cluster_command(const std::string& verb, std::string done, const Respond& respond);
+  void run_cluster_command(const std::string& verb, std::string done, const Respond& respond,
+                           bool keeps_membership = false);
   void check_peer_hosts(const std::string& user, const nlohmann::json& hosts, const Respond& respond);
   void put_files(const nlohmann::json& files, const Respond& respond);
   void store_known_hosts(const nlohmann::json& sent, const Respond& respond);

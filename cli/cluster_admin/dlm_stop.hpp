@@ -1,0 +1,23 @@
+// Keeps commands from stopping relevo-membershipd while this node has DLM lockspaces. dlm_controld would exit and
+// abandon them, and the node would have to be fenced. All functions succeed if relevo-membershipd is not running.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "common/base/result.hpp"
+#include "common/io/root.hpp"
+
+namespace relevo::cli::cluster_admin {
+
+/// Fails if this node has a lockspace. It is for commands that do not stop the resources.
+[[nodiscard]] Status check_no_lockspaces(const io::Root& root);
+
+/// Stops the resource manager if this node has lockspaces. After success, relevo-membershipd can stop.
+/// Fails without a change if that stop cannot release them. Also fails if a lockspace remains afterward.
+[[nodiscard]] Status release_lockspaces(const io::Root& root);
+
+/// Implements `relevo cluster release-dlm`, through which relevo-hostd calls release_lockspaces().
+int release_dlm_main(const std::vector<std::string>& args);
+
+}  // namespace relevo::cli::cluster_admin
