@@ -77,13 +77,21 @@ def check_remaining_lockspace(lab: Lab) -> None:
     expect_refusal(lab, "nodo1", "pcs cluster stop", "needs quorum")
 
 
+def prepare_hosts(lab: Lab) -> None:
+    for node in lab.nodes():
+        shell(lab, node, "mount -t tmpfs tmpfs /sys/kernel; mkdir /sys/kernel/dlm; mount -t tmpfs tmpfs /usr/lib/ocf/resource.d")
+        write_file(lab, node, "/usr/lib/ocf/resource.d/test/Filesystem", AGENT, "755")
+        # The sandbox of a unit does not see later mounts.
+        if lab.systemd:
+            shell(lab, node, "systemctl restart relevo-hostd-helper relevo-hostd")
+    wait_until("relevo-hostd on all nodes", lambda: shell(lab, "nodo1", "pcs pcsd status", check=False).count("Online") == lab.count)
+
+
 def test() -> None:
     need_program("systemctl", "systemd")
     for systemd in (False, True):
         with Lab(nodes=3, systemd=systemd) as lab:
-            for node in lab.nodes():
-                shell(lab, node, "mount -t tmpfs tmpfs /sys/kernel; mkdir /sys/kernel/dlm; mount -t tmpfs tmpfs /usr/lib/ocf/resource.d")
-                write_file(lab, node, "/usr/lib/ocf/resource.d/test/Filesystem", AGENT, "755")
+            prepare_hosts(lab)
             shell(lab, "nodo1", "pcs property set no-quorum-policy=freeze; pcs resource create fs ocf:test:Filesystem fstype=gfs2 clone")
             start_all(lab)
             check_refusals(lab)
