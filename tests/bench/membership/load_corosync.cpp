@@ -1,5 +1,6 @@
 // The load program of the peer's side: the same plan and the same checks over Corosync's libcpg. Built by the
-// benchmark itself where libcpg-dev is installed; no part of the project's own build.
+// benchmark itself where libcpg-dev is installed; no part of the project's own build. The figures libcpg.* also run
+// this binary with Relevo's libcpg.
 #include <corosync/corotypes.h>
 #include <corosync/cpg.h>
 #include <poll.h>

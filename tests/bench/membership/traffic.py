@@ -1,4 +1,5 @@
 """Throughput and latency of ordered multicast: 1 to 3 nodes, both products up in the same namespaces, in turns."""
+import itertools
 import os
 import sys
 import time
@@ -7,7 +8,7 @@ from support.figures import Series
 from support.hosts import Hosts
 from support.processes import cpu_seconds
 from support.processors import part_processors
-from support.products import Corosync, Relevo, result_of
+from support.products import Corosync, Relevo, RelevoLibcpg, result_of
 
 NODES = (1, 2, 3)
 SIZES = {"64B": 64, "1KiB": 1024, "8KiB": 8192, "64KiB": 65536}
@@ -28,6 +29,11 @@ def rate_name(size, nodes, senders):
 RATES = {rate_name(size, n, s): (size, n, s) for n in NODES for s in senders_of(n) for size in SIZES}
 LOOPS = {f"membership.latency.{what}.{n}n": (what, n) for n in NODES for what in ("p50", "p99")}
 IDLES = {f"membership.latency.idle.{n}n": n for n in NODES}
+# The figures named libcpg.* run one binary against both implementations of that library.
+CLIENTS = {"membership.": Relevo, "libcpg.": RelevoLibcpg}
+RATES |= {f"libcpg.throughput.{size}.3n.{s}s": (size, 3, s) for s in senders_of(3) for size in ("64B", "64KiB")}
+LOOPS |= {f"libcpg.latency.{what}.3n": (what, 3) for what in ("p50", "p99")}
+IDLES |= {"libcpg.latency.idle.3n": 3}
 COSTS = {name.replace("throughput", "cost"): name for name in RATES}  # CPU time of the daemons a message, all nodes
 NAMES = [*RATES, *COSTS, *LOOPS, *IDLES]
 
@@ -74,9 +80,10 @@ def rate(results, size):
     return slowest if size < 8192 else slowest * size / 1e6
 
 
-def measure(build, names, has_peer):
+def measure(build, all_names, has_peer):
     good = True
-    for nodes in NODES:
+    for (prefix, ours), nodes in itertools.product(CLIENTS.items(), NODES):
+        names = [n for n in all_names if n.startswith(prefix)]
         # A rate and its cost come from the same measurement.
         rates = [n for n in RATES if RATES[n][1] == nodes and (n in names or n.replace("throughput", "cost") in names)]
         loops = [n for n in names if n in LOOPS and LOOPS[n][1] == nodes]
@@ -85,7 +92,7 @@ def measure(build, names, has_peer):
             continue
         try:
             with Hosts(nodes) as lab:
-                sides = {"ours": Relevo(lab.hosts, build)}
+                sides = {"ours": ours(lab.hosts, build)}
                 if has_peer:
                     sides["peer"] = Corosync(lab.hosts, build)
                 for product in sides.values():

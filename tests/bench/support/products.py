@@ -83,10 +83,18 @@ class Relevo(Product):
                    out="relevo.log")
 
     def formed(self, host, count):
-        return host.ask(*self.load_command(host), "--mode", "members").strip().endswith(f" {count}")
+        return host.ask(*Relevo.load_command(self, host), "--mode", "members").strip().endswith(f" {count}")
 
     def load_command(self, host):
         return [f"{self.build}/bench/bench_load_relevo", "--socket", self.socket(host)]
+
+
+class RelevoLibcpg(Relevo):
+    """Runs Corosync's load program, the same binary, with Relevo's libcpg."""
+
+    def load_command(self, host):
+        return ["env", f"LD_LIBRARY_PATH={self.build}/corosync", f"RELEVO_ROOT={host.root}",
+                f"{self.build}/bench/bench_load_corosync"]
 
 
 class Corosync(Product):
@@ -100,16 +108,15 @@ class Corosync(Product):
     @staticmethod
     def missing(build):
         """Why the peer cannot be measured, or nothing. Builds its load program."""
-        if not shutil.which("corosync"):
-            return "corosync is not installed"
+        not_installed = "" if shutil.which("corosync") else "corosync is not installed"
         program, source = f"{build}/bench/bench_load_corosync", f"{SOURCE}/tests/bench/membership/load_corosync.cpp"
         os.makedirs(f"{build}/bench", exist_ok=True)
         sources = (source, f"{SOURCE}/tests/bench/membership/traffic.hpp")
         if os.path.exists(program) and all(os.path.getmtime(s) < os.path.getmtime(program) for s in sources):
-            return ""
+            return not_installed
         made = subprocess.run(["c++", "-std=c++20", "-O2", f"-I{SOURCE}", source, "-lcpg", "-o", program],
                               capture_output=True, text=True)
-        return "its load program cannot be built (libcpg-dev installed?)" if made.returncode else ""
+        return "its load program cannot be built (libcpg-dev installed?)" if made.returncode else not_installed
 
     def configure(self, host):
         totem = {"version": 2, "cluster_name": "bench", "transport": "knet", "crypto_cipher": "aes256",
