@@ -142,8 +142,8 @@ std::vector<StorageResource> plan_storage_checks(const scheduler::ClusterState& 
     const auto& resource = cluster.resources[index];
     const auto kind = takeover::is_service(resource) ? storage_kind(resource) : std::nullopt;
     if ((!kind && !dlm.contains(index)) || !dependencies.may_run_on(index, node)) continue;
-    StorageResource one{
-        {}, std::string(resource.id), std::string(resource.type), {}, std::string(resource.provider), cluster_name};
+    StorageResource one{{}, std::string(resource.id),       std::string(resource.type),
+                        {}, std::string(resource.provider), cluster_name};
     for (const auto& [name, value] : parameters(cluster, resource.instances[0], node))
       one.parameters.emplace(name, value);
     const auto add = [&](StorageKind as) { all.emplace_back(one).kind = as; };

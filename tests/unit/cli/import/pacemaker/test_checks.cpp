@@ -191,8 +191,9 @@ TEST_CASE("migrate: the check fails for features that require Corosync or Pacema
 
 TEST_CASE("a migration needs DLM to be disabled in the CIB and stopped on the host") {
   const auto check = [](const std::string& role) {
-    const auto clone = R"(<clone id="locking"><meta_attributes id="m">)" + option("target-role", role) +
-                       R"(</meta_attributes><primitive id="d" class="ocf" provider="pacemaker" type="controld"/></clone>)";
+    const auto clone =
+        R"(<clone id="locking"><meta_attributes id="m">)" + option("target-role", role) +
+        R"(</meta_attributes><primitive id="d" class="ocf" provider="pacemaker" type="controld"/></clone>)";
     return check_dlm_resources(cluster(no_fencing, clone), now, "pcs");
   };
   CHECK(check("Started").at(0).remedy.text().starts_with("run 'pcs resource disable locking --wait'"));
