@@ -55,6 +55,12 @@ Bytes encode(const LibraryReport& report) {
     out.u32(process.node.value);
     out.u32(process.pid);
   }
+  write_count(out, report.incarnations.size());
+  for (const auto& [node, incarnation] : report.incarnations) {
+    out.u32(node.value);
+    out.u64(incarnation);
+  }
+  out.i64(report.grace.count());
   return out.take();
 }
 
@@ -72,6 +78,8 @@ Result<LibraryReport> decode_library_report(BytesView bytes) {
     read_list(in, [&] { arrival.nodes.emplace_back(in.u32()); });
   });
   read_list(in, [&] { report.processes.push_back({in.text(max_group_name), NodeId(in.u32()), in.u32()}); });
+  read_list(in, [&] { report.incarnations.insert({NodeId(in.u32()), in.u64()}); });
+  report.grace = Duration(in.i64());
   if (!in.ok()) return fail(ErrorKind::invalid, msg::membership::frame_malformed(library_report));
   return report;
 }

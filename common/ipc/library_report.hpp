@@ -40,6 +40,8 @@ struct LibraryReport {
   std::map<NodeId, std::vector<Address>> addresses;  ///< resolved, in the order of the links
   std::vector<Arrival> arrivals;                     ///< the latest ones, oldest first
   std::vector<GroupProcess> processes;               ///< sorted by group
+  std::map<NodeId, std::uint64_t> incarnations;      ///< of the other daemons; each start has another one
+  Duration grace{};                                  ///< how long the DC waits after a node is lost
   bool operator==(const LibraryReport&) const = default;
 };
 

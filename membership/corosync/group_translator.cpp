@@ -10,7 +10,9 @@
 namespace relevo::corosync {
 
 void GroupTranslator::on_quorum(const QuorumView& view) {
-  if (!rings_.on_quorum(view)) return;
+  // The first ring is the state that the daemon sends to a new connection, and not a change.
+  const bool is_first = !rings_.ring();
+  if (!rings_.on_quorum(view) || (is_first && pids_.empty())) return;
   // After a node has failed, DLM waits for a later ring. It would wait forever if the ring came before the change.
   owes_ring_ = true;
   if (pids_.empty()) report_ring();

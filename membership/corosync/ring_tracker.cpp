@@ -10,7 +10,9 @@ namespace relevo::corosync {
 void RingTracker::on_configuration(const Configuration& configuration) {
   std::erase_if(stayed_, [&](NodeId node) { return !std::ranges::binary_search(configuration.members, node); });
   syncing_.reset();
-  if (configuration.kind == Configuration::Kind::regular) syncing_ = configuration;
+  // A client that connects while the daemon waits for its disk gets the current ring twice.
+  const bool is_known = ring_ && ring_->ring == configuration.ring;
+  if (configuration.kind == Configuration::Kind::regular && !is_known) syncing_ = configuration;
 }
 
 bool RingTracker::on_quorum(const QuorumView& view) {

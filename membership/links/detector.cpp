@@ -7,9 +7,10 @@ namespace relevo::links {
 
 namespace {
 constexpr int max_hints = 3;
+constexpr Duration longest_learned_delay = 600ms;
 }  // namespace
 
-void Detector::set_pace(const Pace& pace) {
+void Detector::set_pace(const Pace& pace, bool eases) {
   if (pace == pace_) return;
   const auto before = timeout();
   if (pace.interval != pace_.interval) {
@@ -17,7 +18,7 @@ void Detector::set_pace(const Pace& pace) {
     deviation_ = {};
   }
   pace_ = pace;
-  ease_ = before > timeout() ? before : Duration{};
+  ease_ = eases && before > timeout() ? before : Duration{};
   deadline_ = std::max(deadline_, last_ + timeout());
 }
 
@@ -39,7 +40,8 @@ void Detector::sign(Instant now, bool regular) {
 
 void Detector::learn(Duration gap) {
   // One monstrous gap (the one that almost cost the path) must not blind the detector for minutes.
-  gap = std::clamp(gap, Duration{0}, pace_.ceiling);
+  // Only one end of a path sees a pause of the other, and their timeouts must stay within the guard time of each other.
+  gap = std::clamp(gap, Duration{0}, std::min(pace_.ceiling, pace_.interval + longest_learned_delay));
   // Early is no jitter: peers beat up to half an interval early to fall into step.
   const auto expected = std::max(pace_.interval, mean_);
   const auto error = gap > expected ? gap - expected : Duration{0};

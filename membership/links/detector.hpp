@@ -21,7 +21,7 @@ class Detector {
 
   /// Another pace from now on. Silence so far counts. A shorter time-out comes in steps with the signs that follow,
   /// because the peer may still beat at the old pace for a moment.
-  void set_pace(const Pace& pace);
+  void set_pace(const Pace& pace, bool eases = true);
   /// The path came up: counting starts, what was learned before stays.
   void start(Instant now);
   /// A sign of life. `regular` ones come at the pace and teach; others (data, answers out of turn) only prove.

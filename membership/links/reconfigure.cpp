@@ -6,8 +6,8 @@
 namespace relevo::links {
 
 namespace {
-/// No network is so uneven; with a time-out of half a minute the ring would notice a dead node before the links do.
-constexpr Duration most_for_jitter = 3s;
+/// Each end of a path measures the jitter by itself. A long timeout must not let them notice a split far apart.
+constexpr Duration most_for_jitter = 400ms;
 }  // namespace
 
 Pace Links::Impl::pace_of(LinkId link) const {
@@ -84,8 +84,8 @@ void Links::Impl::fit_paths(Peer& peer, Instant now) {
     }
     auto& path = paths.back();
     path.pace = pace_of(link);
-    path.hearing.set_pace(path.pace);
-    path.confirmed.set_pace(echo_pace(path.pace));
+    path.hearing.set_pace(path.pace, options.eases_timeouts);
+    path.confirmed.set_pace(echo_pace(path.pace), options.eases_timeouts);
     path.next_heartbeat = std::min(path.next_heartbeat, now + path.pace.interval);
     path.priority = n < options.links.size() ? options.links[n].priority : LinkOptions{}.priority;
   }

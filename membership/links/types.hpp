@@ -30,9 +30,10 @@ struct Options {
   std::map<NodeId, std::vector<Address>> addresses;
   Duration heartbeat = 50ms;      ///< interval of heartbeats on a path
   Duration link_timeout = 200ms;  ///< floor of the silence after which a path is down; at least two heartbeats
-  Duration link_timeout_max{};    ///< its ceiling; 0 = twice the floor, at most 3 s above it
+  Duration link_timeout_max{};    ///< its ceiling; 0 = twice the floor, at most 0.4 s above it
   bool ask_hosts = false;         ///< where the peer's host is silent, too, less than link_timeout is a verdict
   bool trusts_hints = true;       ///< errors that the network or the kernel reports may shorten link_timeout
+  bool eases_timeouts = true;     ///< a shorter link_timeout takes effect gradually
   Duration hello = 100ms;         ///< pace of contact attempts to a peer that is not there; the first ones follow each other sooner
   Mode mode = Mode::passive;
   std::vector<LinkOptions> links;  ///< by link number; missing ones have the defaults

@@ -53,6 +53,8 @@ struct Stack::Impl {
   config::TotemConfig configured_totem{};
   links::Options configured_links{};
   bool waits_for_grace = false;              ///< the long timers of timers.cpp are in use
+  bool all_can_wait = true;                  ///< no member runs a release that lacks those timers
+  bool is_grace_refused = false;             ///< a program uses libcpg, but such a member prevents those timers
   bool has_lost_members = false;             ///< in the last transitional configuration
   std::optional<Instant> sync_held_until{};  ///< until then, nothing is submitted to the ring
 
@@ -82,6 +84,7 @@ struct Stack::Impl {
   void on(const CancelWaitForAll& input, Instant now);
   // timers.cpp
   void apply_timers(bool must_gather, Instant now);
+  void compare_timers(const groups::Synced& synced);
   void drive_timers(Instant now);
   void hold_sync_after_early_detection();
   // level.cpp

@@ -85,6 +85,7 @@ void Stack::Impl::take(std::vector<groups::Event> events) {
       tell_all(std::move(*configuration));
     } else if (const auto* synced = std::get_if<groups::Synced>(&event)) {
       compute_level(*synced);
+      compare_timers(*synced);
       on_synced(*synced);
       settle_configuration(*synced);
       compare_keys(*synced);

@@ -88,6 +88,7 @@ Bytes Stack::Impl::sync_note() const {
   note.quorum = quorum::encode(quorum.info());
   note.configuration = reload::Standpoint{agreement.in_force(), backing};
   note.level = own_level;
+  note.can_wait_for_grace = true;
   return encode(note);
 }
 

@@ -11,6 +11,7 @@ Bytes encode(const SyncNote& note) {
   out.u64(its.in_force.digest);
   out.u8(its.backing);
   if (note.level != 0) out.u8(note.level);
+  if (note.level != 0 && note.can_wait_for_grace) out.u8(1);
   return out.take();
 }
 
@@ -26,6 +27,7 @@ SyncNote decode_sync_note(BytesView bytes) {
   if (in.ok()) note.configuration = its;
   const auto level = in.u8();
   if (in.ok()) note.level = level;
+  note.can_wait_for_grace = (in.u8() & 1U) != 0;
   return note;
 }
 

@@ -10,6 +10,7 @@ struct SyncNote {
   Bytes quorum;                                   ///< quorum::Info, encoded
   std::optional<reload::Standpoint> configuration;  ///< unknown when it could not be read
   std::uint8_t level = 0;                           ///< of the member's release: level.hpp. 0 does not travel
+  bool can_wait_for_grace = false;                  ///< the member has the long timers of timers.cpp
 };
 [[nodiscard]] Bytes encode(const SyncNote& note);
 /// Any bytes are safe; parts behind those known here are left alone, so that later versions may add some.

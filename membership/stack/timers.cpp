@@ -3,9 +3,11 @@
 // The resource manager forgives a node that returns within the grace period, but DLM does not: it has every node fenced
 // that was missing from one view. The membership itself must then wait for the grace period.
 #include <algorithm>
+#include <utility>
 
 #include "common/message/codes/membership.hpp"
 #include "membership/stack/impl.hpp"
+#include "membership/stack/sync_note.hpp"
 #include "membership/stack/translate.hpp"
 
 namespace relevo::stack {
@@ -37,6 +39,8 @@ void extend(totem::Options& options, const config::TotemConfig& totem) {
 void Stack::Impl::apply_timers(bool must_gather, Instant now) {
   auto for_links = configured_links;
   auto for_ring = ring_options(configured_totem);
+  // A member of an earlier release has the short timers from the start, so this node must not lag behind it.
+  for_links.eases_timeouts = all_can_wait;
   if (waits_for_grace) {
     extend(for_links, configured_totem);
     extend(for_ring, configured_totem);
@@ -45,13 +49,24 @@ void Stack::Impl::apply_timers(bool must_gather, Instant now) {
   take(links.reconfigure(std::move(for_links), now), now);
 }
 
+void Stack::Impl::compare_timers(const groups::Synced& synced) {
+  all_can_wait = std::ranges::all_of(synced.notes,
+                                     [](const auto& note) { return decode_sync_note(note.second).can_wait_for_grace; });
+}
+
 void Stack::Impl::drive_timers(Instant now) {
   if (sync_held_until && *sync_held_until <= now) sync_held_until.reset();
-  if (phase != Phase::running || waits_for_grace == groups.members().contains(groups::libcpg_group)) return;
+  const bool is_wanted = groups.members().contains(groups::libcpg_group);
+  // Without fencing, an isolated node that waits longer than the others would keep its resources after the takeover.
+  const bool was_refused = std::exchange(is_grace_refused, is_wanted && !all_can_wait);
+  if (is_grace_refused && !was_refused)
+    out.notes.push_back({Level::warning, msg::membership::detection_not_extended()});
+  if (phase != Phase::running || waits_for_grace == (is_wanted && all_can_wait)) return;
   waits_for_grace = !waits_for_grace;
-  out.notes.push_back(
-      {Level::info, waits_for_grace ? msg::membership::detection_extended(to_ms(configured_totem.failure_grace.total))
-                                    : msg::membership::detection_restored()});
+  if (waits_for_grace)
+    out.notes.push_back(
+        {Level::info, msg::membership::detection_extended(to_ms(configured_totem.failure_grace.total))});
+  if (!is_wanted) out.notes.push_back({Level::info, msg::membership::detection_restored()});
   apply_timers(false, now);
 }
 

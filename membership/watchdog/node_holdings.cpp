@@ -33,6 +33,11 @@ void NodeHoldings::on_disabled() {
   resources_.reset();
 }
 
+// A probe can find an active resource before the watchdog is armed, while the promise of the previous boot still binds.
+bool NodeHoldings::admits_lockspaces(Mode mode) const {
+  return !has_lockspaces() || (!lockspaces_wait() && mode != Mode::starting && mode != Mode::failed);
+}
+
 std::optional<Holdings> NodeHoldings::combined() const {
   if (resources_ != Holdings::nothing || lockspaces_ == Lockspaces::none) return resources_;
   return lockspaces_wait() ? Holdings::wanted : Holdings::active;

@@ -30,6 +30,8 @@ class NodeHoldings {
   [[nodiscard]] std::optional<Holdings> combined() const;
   /// Returns whether the resource manager must wait for the confirmation of the core.
   [[nodiscard]] bool resources_wait() const { return resources_ && needs_confirmation(*resources_); }
+  /// Returns whether a lockspace may begin to take locks. `mode` is that of the local node.
+  [[nodiscard]] bool admits_lockspaces(Mode mode) const;
   [[nodiscard]] bool lockspaces_wait() const { return lockspaces_ == Lockspaces::wanted; }
   [[nodiscard]] bool has_lockspaces() const { return lockspaces_ != Lockspaces::none; }
 

@@ -18,9 +18,10 @@ namespace relevo::dlm_fencing {
 struct Facts {
   NodeId node;
   std::string name;
-  std::vector<ipc::Arrival> arrivals;  ///< oldest first
-  std::vector<model::Fence> fences;    ///< of all nodes, newest first
-  bool has_priority_delay = false;     ///< `priority-fencing-delay` is set
+  ipc::LibraryReport membership;
+  std::vector<model::Fence> fences;  ///< of all nodes, newest first
+  bool has_priority_delay = false;   ///< `priority-fencing-delay` is set
+  bool keeps_off = false;            ///< `stonith-action` is not `reboot`
 };
 
 /// Returns the time of the last successful fence, for comparison with the time of a failure.
@@ -40,12 +41,14 @@ class FenceWait {
   /// Returns the value for FenceOrder::since_ring.
   [[nodiscard]] std::uint64_t since_ring() const { return since_ring_; }
   [[nodiscard]] Step next(const Facts& facts, Instant now) const;
-  /// Records that the devices have failed.
+  /// Records that an attempt has failed, or was canceled because the node returned.
   void on_failure(Instant now);
 
  private:
   std::uint64_t since_ring_;
   std::uint64_t last_old_success_ = 0;  ///< the number of the last fence that had succeeded before this request
+  std::optional<std::uint64_t>
+      failed_incarnation_;  ///< of the node's membership daemon; unset if it has restarted since
   Duration timeout_;
   Instant plan_expected_until_;
   Instant next_attempt_;

@@ -96,8 +96,7 @@ cs_error_t Connection::open() {
   if (is_lost_ || !welcome_) return CS_ERR_LIBRARY;
   // The daemon of an earlier release lacks that report. It would not wait for the grace period either.
   if (!answer) return CS_ERR_VERSION;
-  reset_counter(pending_);
-  is_pending_ = false;
+  settle_descriptor();
   return CS_OK;
 }
 

@@ -112,7 +112,9 @@ void Service::update_membership() {
 bool Service::protect_lockspaces() {
   update_membership();
   update_lockspaces();
-  return !holdings_.lockspaces_wait();
+  const auto current = core_.state();
+  const auto* local = current.find(self_);
+  return holdings_.admits_lockspaces(local != nullptr ? local->mode : Mode::disabled);
 }
 
 /// Polls while there are lockspaces, because the kernel does not announce the end of one to this daemon.

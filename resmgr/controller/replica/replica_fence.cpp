@@ -155,6 +155,8 @@ Result<std::uint64_t> Replica::begin_fence(const FenceRequest& request, bool pla
   // storage fencing, a node can be readmitted without leaving the ring. That fence then says nothing about a later
   // failure.
   const bool is_shared = order.since_ring != 0 && level() >= shared_fences_level;
+  // Like the DC, DLM no longer needs the fence if the node returns after a reboot. Otherwise it asks again.
+  planned = planned || (is_shared && is_fencing_enabled());
   if (is_shared && standing(cib_, uuid_of(*node)) == Standing::left)
     if (const auto* last = fences_.newest(order.node);
         last != nullptr && last->record.state == model::FenceState::success && can_answer(*last, order))

@@ -50,8 +50,13 @@ class Target {
     if (!snapshot && snapshot.error().kind == ErrorKind::permission) return tl::unexpected(-EACCES);
     if (!snapshot || !snapshot->synced) return tl::unexpected(-EAGAIN);
     const auto cib = cib::Document::parse(snapshot->cib);
-    const bool has_priority_delay = cib && cib::duration_option(*cib, "priority-fencing-delay") > Duration::zero();
-    return Facts{node_.id, node_.name, std::move(report->arrivals), std::move(snapshot->fences), has_priority_delay};
+    if (!cib) return tl::unexpected(-EAGAIN);
+    return Facts{.node = node_.id,
+                 .name = node_.name,
+                 .membership = std::move(*report),
+                 .fences = std::move(snapshot->fences),
+                 .has_priority_delay = cib::duration_option(*cib, "priority-fencing-delay") > Duration::zero(),
+                 .keeps_off = cib::text_option(*cib, "stonith-action") != "reboot"};
   }
 
   Result<model::Fence> fence(model::FenceOrder order) const {
@@ -83,6 +88,7 @@ int wait_for_fence(Target& target, model::FenceOrder order) {
     if (step == FenceWait::Step::done) return 0;
     if (step == FenceWait::Step::wait) continue;
     order.since_ring = wait->since_ring();
+    if (facts->keeps_off) order.action = "off";
     const auto outcome = target.fence(order);
     if (outcome && outcome->state == model::FenceState::success) return 0;
     if (!outcome && outcome.error().kind == ErrorKind::permission) return -EACCES;

@@ -19,11 +19,17 @@ void LibraryChecker::on_event(std::uint32_t node, std::uint32_t boot, const stac
   now_ = now;
   for (const auto client : event.clients) {
     const Who who{node, boot, client};
+    if (gone_.contains(who)) continue;  // The event has waited for the disk.
     translate(who, programs_.try_emplace(who, ipc::GroupMember{NodeId(node), client}).first->second, event.body);
   }
   if (!event.all) return;
   for (auto next = programs_.lower_bound({node, boot, 0}); next != programs_.lower_bound({node, boot + 1, 0}); ++next)
     translate(next->first, next->second, event.body);
+}
+
+void LibraryChecker::gone(const Who& who) {
+  programs_.erase(who);
+  gone_.insert(who);
 }
 
 void LibraryChecker::translate(const Who& who, Program& program, const stack::EventBody& body) {
@@ -86,6 +92,7 @@ void LibraryChecker::check(Program& program, const corosync::RingChange& change)
 
 void LibraryChecker::check(Program& program, const corosync::NodeList& list) {
   expect(program.cpg_ring == program.quorum_ring, "libcpg has skipped a ring");
+  expect(list.ring != program.listed_ring, "a ring was reported twice");
   expect(program.quorum_ring == program.listed_ring, "a node list had no quorum callback");
   for (const auto node : list.left) expect(program.nodes.erase(node) == 1, "a node has left that was no member");
   for (const auto node : list.joined) expect(program.nodes.insert(node).second, "a node has joined twice");
@@ -93,6 +100,8 @@ void LibraryChecker::check(Program& program, const corosync::NodeList& list) {
   // DLM resets its connection to a node only if libquorum reports that the node has left.
   for (const auto node : std::exchange(program.failed_nodes, {}))
     expect(!program.nodes.contains(node) || std::ranges::count(list.joined, node) == 1, "a failed node has stayed");
+  // libcpg does not report the ring that it finds when it connects.
+  if (program.listed_ring == RingId{}) program.cpg_ring = list.ring;
   program.listed_ring = list.ring;
 }
 

@@ -183,7 +183,7 @@ class LibraryChecker {
   LibraryChecker(const World& world, Judge& judge, Plant plant) : world_(world), judge_(judge), plant_(plant) {}
 
   void on_event(std::uint32_t node, std::uint32_t boot, const stack::ClientEvent& event, Instant now);
-  void gone(const Who& who) { programs_.erase(who); }
+  void gone(const Who& who);
   /// Checks that no program still waits for a callback.
   void finish();
 
@@ -210,6 +210,7 @@ class LibraryChecker {
   Judge& judge_;
   Plant plant_;
   std::map<Who, Program> programs_;
+  std::set<Who> gone_;
   std::string who_;  ///< the program that is being checked
   Instant now_{};
 };

@@ -115,3 +115,18 @@ TEST_CASE("a split during the switch of the timers does not let the majority act
     REQUIRE(to_ms(cluster.changed.at(3) - cluster.synced.at(1)) < 400);
   }
 }
+
+TEST_CASE("after a pause that only one node has seen, both sides still notice a split at nearly the same time") {
+  const auto [totem, pause] = GENERATE(table<std::string, Duration>({{"", 2500ms}, {"token: 10000\n", 8s}}));
+  Cluster cluster(3, totem);
+  if (totem.empty()) cluster.use_libcpg(1);
+  auto& world = cluster.world;
+  world.run(1s);
+  for (const auto node : {1U, 2U}) world.pause(node, true);
+  world.run(pause);
+  for (const auto node : {1U, 2U}) world.pause(node, false);
+  world.run(400ms);
+  REQUIRE(cluster.changed.empty());
+  cluster.time_to_detect();
+  CHECK(to_ms(cluster.changed.at(3) - cluster.changed.at(1)) < 300);
+}

@@ -4,6 +4,7 @@
 #include "membership/watchdog/node_holdings.hpp"
 
 using relevo::watchdog::Holdings;
+using relevo::watchdog::Mode;
 using relevo::watchdog::NodeHoldings;
 
 TEST_CASE("a lockspace on a node without resources needs permission, and then keeps the node from holding nothing") {
@@ -40,4 +41,14 @@ TEST_CASE("a lockspace from before the watchdog or the daemon is held") {
   if (!is_restart) node.on_disabled();
   node.set_resources(Holdings::nothing);
   CHECK(node.combined() == Holdings::active);
+}
+
+TEST_CASE("a lockspace waits for the watchdog even if a probe has found an active resource") {
+  NodeHoldings node(false);
+  node.set_resources(Holdings::active);
+  CHECK(node.admits_lockspaces(Mode::starting));  // Other programs may use libcpg.
+  node.set_lockspaces(true);
+  CHECK_FALSE(node.admits_lockspaces(Mode::starting));
+  CHECK_FALSE(node.admits_lockspaces(Mode::failed));
+  CHECK(node.admits_lockspaces(Mode::armed));
 }

@@ -202,6 +202,18 @@ TEST_CASE("fences: DLM's request does not share the fence of a node that has fai
   CHECK(begin(replica, of_dlm) > earlier);
 }
 
+TEST_CASE("fences: DLM's request is canceled like the DC's, unless an administrator shares it", "[controller]") {
+  auto replica = three_nodes();
+  lose(replica, two);
+  auto of_dlm = request("n2");
+  of_dlm.order.since_ring = 8;
+  const auto number = begin(replica, of_dlm);
+  CHECK(replica.fences().find(number)->planned);
+  CHECK(begin(replica, request("n2")) == number);
+  CHECK(begin(replica, of_dlm) == number);
+  CHECK_FALSE(replica.fences().find(number)->planned);
+}
+
 TEST_CASE("fences: manual confirmation is accepted only for a node that is not a member", "[controller]") {
   auto replica = three_nodes();
   auto vouch = request("n2");

@@ -15,7 +15,13 @@ constexpr WallTime now{10'000};
 constexpr Instant start(1h);
 
 /// The target has joined in ring 8, ten minutes ago.
-Facts member() { return {target, "n2", {{8, 600s, {target}}}, {}}; }
+Facts member() {
+  Facts facts{target, "n2", {}, {}};
+  facts.membership.arrivals = {{8, 600s, {target}}};
+  facts.membership.incarnations = {{target, 1}};
+  facts.membership.grace = 3s;
+  return facts;
+}
 
 void add_fence(Facts& facts, std::uint64_t ring, FenceState state, std::int64_t at = 0,
                const std::string& action = "reboot") {
@@ -44,7 +50,7 @@ TEST_CASE("only a successful fence of the node has a time") {
 TEST_CASE("a fence that a fast clock has dated does not count for a failure after the node has rejoined") {
   auto facts = member();
   add_fence(facts, 4, FenceState::success, 20'000);
-  facts.arrivals.push_back({16, 1s, {target}});
+  facts.membership.arrivals.push_back({16, 1s, {target}});
   CHECK(seconds_of(facts) == now.seconds - 601);
 }
 
@@ -76,12 +82,14 @@ TEST_CASE("the success of a fence from before the last join does not end the wai
   CHECK(wait.next(facts, start) == Step::request);
 }
 
-TEST_CASE("a node that returns during the wait is not fenced before DLM can cancel the request") {
+TEST_CASE("a node that restarts during the wait is not fenced before DLM can cancel the request") {
   auto facts = member();
   const FenceWait wait(facts, 300s, start);
-  facts.arrivals.push_back({16, 299s, {target}});
+  facts.membership.arrivals.push_back({16, 299s, {target}});
+  CHECK(wait.next(facts, start) == Step::request);  // The same daemon is back, and the node still has its locks.
+  facts.membership.incarnations[target] = 2;
   CHECK(wait.next(facts, start) == Step::wait);
-  facts.arrivals.back().age = 300s;
+  facts.membership.arrivals.back().age = 300s;
   CHECK(wait.next(facts, start) == Step::request);
 }
 
@@ -93,4 +101,29 @@ TEST_CASE("with a priority delay, DLM lets the DC request the fence") {
   CHECK(wait.next(facts, start + 15s) == Step::request);
   add_fence(facts, 12, FenceState::pending);
   CHECK(wait.next(facts, start) == Step::request);
+}
+
+TEST_CASE("a fenced node that is back before its loss was noticed is not fenced again at once") {
+  auto facts = member();
+  facts.membership.arrivals.push_back({12, 1s, {target}});
+  CHECK(FenceWait(facts, 300s, start).next(facts, start) == Step::request);  // Only its daemon has restarted.
+  add_fence(facts, 8, FenceState::success);
+  CHECK(FenceWait(facts, 300s, start).next(facts, start) == Step::wait);
+  facts.membership.arrivals.back().age = 60s;  // This is a new failure.
+  CHECK(FenceWait(facts, 300s, start).next(facts, start) == Step::request);
+}
+
+TEST_CASE("the join of another node does not keep DLM from sharing a pending fence") {
+  auto facts = member();
+  facts.membership.arrivals.push_back({16, 1s, {NodeId(3)}});
+  CHECK(FenceWait(facts, 300s, start).since_ring() == 8);
+  facts.membership.arrivals.erase(facts.membership.arrivals.begin());
+  CHECK(FenceWait(facts, 300s, start).since_ring() == 16);
+}
+
+TEST_CASE("a fence has no time after the node was unfenced without a join") {
+  auto facts = member();
+  add_fence(facts, 8, FenceState::success, 20'000);
+  add_fence(facts, 8, FenceState::success, 20'001, "on");
+  CHECK(seconds_of(facts) == 0);
 }
