@@ -69,13 +69,16 @@ def device(caller: Caller) -> None:
     cluster, hosts = caller.cluster, caller.cluster.hosts
     expect(caller.call("kick(9, None, 300, False)") == -errno.ENODEV and caller.call("time(9, None, False)") == 0, "an unknown node cannot be fenced")
     expect(caller.fence_time() == 0 and caller.fence_time(in_progress=True) == 0, "a node that was never fenced has no fence time")
+    expect(caller.call(f"kick({TARGET}, None, 300, True)") == 0 and not hosts.has_power(host(TARGET)),
+           "a request with the flag 'off' leaves a healthy node powered off")
 
-    cluster.device.next_behavior = lambda: Behavior(until_action=2)
+    cluster.device.next_behavior = lambda: Behavior(until_action=5)
+    outages = len(hosts.silences[host(TARGET)])
     caller.fail_target(lambda node: cluster.lab.lab("link-down", node))
     requests = [caller.dlm_stonith(node) for node in (1, 2)]
     wait_until("a fence is in progress", lambda: caller.fence_time(in_progress=True), LIMIT_SECONDS)
     requests[0].finish()
-    expect(bool(hosts.silences[host(TARGET)]), "dlm_stonith returns only after the device has cut the power")
+    expect(len(hosts.silences[host(TARGET)]) > outages, "dlm_stonith returns only after the device has cut the power")
     cluster.lab.lab("heal")
     caller.expect_fenced(*requests)
     caller.expect_one_fence("an isolation with requests from two nodes", resets=1)
@@ -98,8 +101,6 @@ def device(caller: Caller) -> None:
 
 def failing_device(caller: Caller) -> None:
     cluster = caller.cluster
-    expect(caller.call(f"kick({TARGET}, None, 300, True)") == 0 and not cluster.hosts.has_power(host(TARGET)),
-           "a request with the flag 'off' leaves a healthy node powered off")
     cluster.device.next_behavior = lambda: Behavior(failure="before")
     caller.fail_target(cluster.hosts.power_off)
     request = caller.dlm_stonith()

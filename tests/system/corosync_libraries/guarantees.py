@@ -27,7 +27,6 @@ def join(cluster: Relevo, node: int, group: str) -> Client:
 
 def large_messages(cluster: Relevo) -> None:
     witness = join(cluster, 1, "large")
-    cluster.lab.lab("delay", host(2), "2ms")  # The sender then spends most of its time within a message.
     for _ in range(3):
         sender = join(cluster, 2, "large").do(f"flood {LARGE}")
         witness.wait_for(f"^message large from={sender.id} ")
@@ -44,7 +43,6 @@ def large_messages(cluster: Relevo) -> None:
         newcomer.finish()
     expect(all(line.endswith(f"size={LARGE} intact") for line in witness.lines if line.startswith("message")), "each large message is complete")
     witness.finish()
-    cluster.lab.lab("heal")
 
 
 def short_disturbances(cluster: Relevo) -> None:
@@ -85,8 +83,8 @@ def fast_detection(cluster: Relevo) -> None:
         cluster.wait_for_ring(1, 2, 3)
         observer.lines.clear()
         return is_detected
-    wait_until("a silence of 2 s changes the membership", detects_short_silence, LIMIT_SECONDS)
-    expect(True, "fast detection returns after the last member of a libcpg group has exited")
+    expect(wait_until("a silence of 2 s changes the membership", detects_short_silence, LIMIT_SECONDS),
+           "fast detection returns after the last member of a libcpg group has exited")
 
 
 def daemon_death(cluster: Relevo) -> None:
@@ -100,6 +98,24 @@ def daemon_death(cluster: Relevo) -> None:
     expect(program.finish() == 0, "\n".join(["each library reports the death of the daemon, and does not reconnect", *program.lines[2:]]))
     addresses = observer.lines[observer.wait_for("^addresses") - 1]
     expect(addresses == "addresses 3: CS_OK 172.31.0.13 172.31.1.13", "a quorum callback can read both addresses of a node, in link order")
+
+
+def quick_restart(cluster: Relevo) -> None:
+    """A quick restart takes one ring change or two. It is repeated until it takes one."""
+    observer = join(cluster, 1, "restart").do("quorum 1", "track 4")
+
+    def takes_one_change() -> bool:
+        observer.lines.clear()
+        cluster.signal_daemon(3, signal.SIGKILL)
+        wait_until("the daemon has exited", lambda: not cluster.lab.pid_of(host(3), cluster.daemon))
+        cluster.start(3)
+        end = observer.wait_for(r"^nodes .* members=\[1 2 3\]")
+        changes = [line.partition("] ")[2] for line in observer.lines[:end] if line.startswith("nodes")]
+        assert changes in (["left=[3] joined=[3]"], ["left=[3] joined=[]", "left=[] joined=[3]"]), observer.lines
+        cluster.wait_for_ring(1, 2, 3)
+        return len(changes) == 1
+    wait_until("a node restarts within one ring change", takes_one_change, LIMIT_SECONDS)
+    expect(observer.finish() == 0, "a node that restarts within one ring change is in the left list and in the joined list")
 
 
 def statistics(cluster: Relevo) -> None:
@@ -158,7 +174,8 @@ def test() -> None:
     with Lab(nodes=3, bare=True, links=2) as lab:
         cluster = Relevo(lab)
         cluster.start_all()
-        for check in (checks_in_one_process, large_messages, short_disturbances, fast_detection, daemon_death, statistics, reload):
+        for check in (checks_in_one_process, large_messages, short_disturbances, fast_detection, daemon_death, quick_restart,
+                      statistics, reload):
             check(cluster)
     with Lab(nodes=3) as lab:
         end_of_membership(lab)

@@ -21,6 +21,16 @@ GROUP = "shared%00"  # DLM's group names end with a NUL byte
 LARGE = 3 * 1024 * 1024
 KEYS = ["totem.cluster_name", "totem.config_version", "runtime.members.2.ip", "runtime.members.2.status",
         *(f"nodelist.node.{index}.{key}" for index in range(4) for key in ("nodeid", "name", "ring0_addr", "quorum_votes"))]
+# The intended differences: a pattern for Corosync's transcripts, and what Relevo prints instead.
+DIFFERENCES = {
+    # Corosync reports success and discards the message of a handle that has joined no group.
+    r"(cpg_mcast_joined\(first, .*): CS_OK": r"\1: CS_ERR_NOT_EXIST",
+    r"(.*cpg_join\(third, &empty.*): CS_OK": r"\1: CS_ERR_INVALID_PARAM",
+    # When its daemon shuts down, a member leaves with NODEDOWN and not with PROCDOWN. DLM fences after both.
+    r"left=\[d3:5\]": "left=[d3:3]",
+    # An isolated node loses quorum at once, with the ID of the old ring. Corosync waits for the new ring.
+    r"changes3: nodes ring=3\.partition": r"changes3: quorum ring=1.start#1 quorate=0 members=[1 2 3]\n\g<0>",
+}
 
 
 class Scenario:
@@ -133,6 +143,8 @@ class Scenario:
         self.join("c3", "a1 a2 c3")
         self.cluster.signal_daemon(3, signal.SIGKILL)
         self.wait("c3", "^dispatch")
+        self.wait_for_majority("1 2")  # The callbacks for a quicker restart vary on Corosync. guarantees.py checks Relevo's.
+        self.end_step("crash")
         self.cluster.start(3)
         self.wait_for_majority("1 2 3")
         self.cluster.wait_for_ring(1, 2, 3)
@@ -163,7 +175,8 @@ def transcripts(*products: type[Cluster]) -> list[list[str]]:
         for lab, product in zip(labs, products):
             lab.name += product.name[0].lower()
             stack.enter_context(lab)
-        return list(threads.map(lambda product, lab: Scenario(product(lab)).run(), products, labs))
+        results = list(threads.map(lambda product, lab: Scenario(product(lab)).run(), products, labs))
+    return results
 
 
 def test() -> None:
@@ -172,10 +185,12 @@ def test() -> None:
         print("\n".join(transcripts({"corosync": Corosync, "relevo": Relevo}[sys.argv[1]])[0]))
         return
     expected, actual = transcripts(Corosync, Relevo)
-    # Relevo withdraws quorum from an isolated node at once, with the ID of the old ring. Corosync waits for the new ring.
-    actual = [line for line in actual if not line.startswith("changes3: quorum ring=1.start#1 quorate=0")]
+    for pattern, replacement in DIFFERENCES.items():
+        text, count = re.subn(pattern, replacement, "\n".join(expected))
+        assert count, f"Corosync's transcripts do not contain '{pattern}'"
+        expected = text.splitlines()
     print("\n".join(difflib.unified_diff(expected, actual, "Corosync", "Relevo", lineterm="")))
-    expect(expected == actual, f"the {len(expected)} lines of Corosync's transcripts are the same on Relevo")
+    expect(expected == actual, f"the {len(expected)} lines of Corosync's transcripts are the same on Relevo, apart from DIFFERENCES")
 
 
 if __name__ == "__main__":
