@@ -116,6 +116,7 @@ def check_life_cycle(name: str, publisher: Publisher, bed: Bed) -> None:
     before = running()
     shell(f"{manager.replace} relevo-compat")
     expect(running() == before and "eth0" in before, "relevo-compat replaces Pacemaker while the cluster keeps running")
+    expect("relevo-compat" in shell("ldconfig -p | grep -m 1 libcpg.so.4"), "the loader prefers Relevo's libcpg")
     shell("""systemctl start pacemaker corosync pcsd; pcs status; pcsd --version --full; test "$(realpath /usr/sbin/crm_mon)" = /usr/bin/relevo
         test -d /etc/corosync -a -d /etc/pacemaker -a -d /var/lib/pacemaker/cib; test -x /usr/lib/ocf/resource.d/pacemaker/SysInfo
         pcs resource describe ocf:pacemaker:ping; pcs resource describe ocf:pacemaker:attribute""")
@@ -133,6 +134,7 @@ def check_life_cycle(name: str, publisher: Publisher, bed: Bed) -> None:
     wait_until("the removal stops the cluster", lambda: not shell(f"pidof {DAEMONS} || true; ip -o address show to {ADDRESS}"))
     left = shell("ls -d /usr/lib/relevo* /usr/sbin/pcs /usr/lib/systemd/system/pacemaker.service 2>/dev/null || true")
     expect(not left, f"no program is left {left}")
+    expect("relevo" not in shell("ldconfig -p"), "the loader no longer lists Relevo's libraries")
 
 
 def check_refusals(publisher: Publisher) -> None:

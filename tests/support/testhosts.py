@@ -33,7 +33,8 @@ def need_systemd():
 
 def todays_package():
     """What `make deb` makes, unless the last one is still good."""
-    parts = [*glob.glob(f"{BUILD}/bin/relevo*"), *glob.glob(f"{SOURCE}/packaging/**", recursive=True)]
+    parts = [*glob.glob(f"{BUILD}/bin/relevo*"), *glob.glob(f"{BUILD}/corosync/*"),
+             *glob.glob(f"{SOURCE}/packaging/**", recursive=True)]
     with open(INSTALL_LOCK, "w", encoding="ascii") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         made = glob.glob(f"{BUILD}/deb/relevo_*.deb")

@@ -1,5 +1,5 @@
 # `make soak` runs `readme.py checkout`, which builds everything once more.
-foreach(name clone exporter first_service installed packages playbook readme)
+foreach(name clone compat_package exporter first_service installed packages playbook readme)
   add_test(NAME system.${name} COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/${name}.py)
   set_tests_properties(system.${name} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 1500 LABELS system
     ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")

@@ -32,9 +32,11 @@ def makes_rpm():
         scripts = run("rpm", "-qp", "--scripts", made[0]).stdout
         stop = '[ "$1" != 0 ] || systemctl --no-reload disable --now relevo-resmgrd.service relevo-membershipd.service'
         expect(stop in scripts and "restart" not in scripts, "a removal stops the cluster, an update restarts nothing")
+        expect(".so" not in run("rpm", "-qp", "--provides", made[0]).stdout, "the RPM does not offer its private libraries to other packages")
         for file in made:
             run("sh", "-c", f"rpm2cpio {file} | cpio -idm --quiet", cwd=folder)
         expect(run(f"{folder}/usr/bin/relevo", "--version").stdout == run(f"{BIN}/relevo", "--version").stdout, "what is in them runs")
+        expect(os.path.exists(f"{folder}/usr/lib/relevo-compat/corosync/libcpg.so.4"), "the link of relevo-compat leads to the libraries")
         expect("/etc/pam.d/relevo" in run("rpm", "-qp", "--configfiles", made[-1]).stdout, "the RPM relevo-hostd has a PAM file")
 
 
@@ -51,6 +53,8 @@ def test():
     expect(run("dpkg-deb", "-f", made[-1], "Version").stdout.strip() in run(f"{BIN}/relevo", "--version").stdout, "the package has the version of its programs")
     expect("0 to remove" in run("apt-get", "--simulate", "install", made[-1], made[-2]).stdout, "installing relevo removes no package")
     expect("/etc/pam.d/relevo" in run("dpkg-deb", "--info", made[-2], "conffiles").stdout, "relevo-hostd installs its PAM file as a configuration file")
+    control_files = run("dpkg-deb", "--info", made[-1]).stdout.partition("Package:")[0]
+    expect("postinst" in control_files and "shlibs" not in control_files, "the package does not offer its private libraries to other packages")
     pictures = [line for line in run("dpkg-deb", "-c", made[-1]).stdout.splitlines() if ".webp" in line]
     expect(pictures and all(line.endswith(".webp") for line in pictures), "the manual's pictures are not compressed, so the links to them work")
     makes_rpm()
