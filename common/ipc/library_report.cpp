@@ -48,6 +48,7 @@ Bytes encode(const LibraryReport& report) {
     out.i64(arrival.age.count());
     write_count(out, arrival.nodes.size());
     for (const auto node : arrival.nodes) out.u32(node.value);
+    out.boolean(arrival.follows_departure);
   }
   write_count(out, report.processes.size());
   for (const auto& process : report.processes) {
@@ -60,6 +61,8 @@ Bytes encode(const LibraryReport& report) {
     out.u32(node.value);
     out.u64(incarnation);
   }
+  write_count(out, report.members.size());
+  for (const auto node : report.members) out.u32(node.value);
   out.i64(report.grace.count());
   return out.take();
 }
@@ -76,9 +79,11 @@ Result<LibraryReport> decode_library_report(BytesView bytes) {
     arrival.ring = in.u64();
     arrival.age = Duration(in.i64());
     read_list(in, [&] { arrival.nodes.emplace_back(in.u32()); });
+    arrival.follows_departure = in.boolean();
   });
   read_list(in, [&] { report.processes.push_back({in.text(max_group_name), NodeId(in.u32()), in.u32()}); });
   read_list(in, [&] { report.incarnations.insert({NodeId(in.u32()), in.u64()}); });
+  read_list(in, [&] { report.members.emplace_back(in.u32()); });
   report.grace = Duration(in.i64());
   if (!in.ok()) return fail(ErrorKind::invalid, msg::membership::frame_malformed(library_report));
   return report;

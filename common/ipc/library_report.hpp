@@ -24,6 +24,7 @@ struct Arrival {
   std::uint64_t ring = 0;  ///< the sequence number
   Duration age{};
   std::vector<NodeId> nodes;
+  bool follows_departure = false;  ///< one of the nodes has left in the same membership change, or just before it
   bool operator==(const Arrival&) const = default;
 };
 
@@ -41,7 +42,8 @@ struct LibraryReport {
   std::vector<Arrival> arrivals;                     ///< the latest ones, oldest first
   std::vector<GroupProcess> processes;               ///< sorted by group
   std::map<NodeId, std::uint64_t> incarnations;      ///< of the other daemons; each start has another one
-  Duration grace{};                                  ///< how long the DC waits after a node is lost
+  std::vector<NodeId> members;
+  Duration grace{};  ///< how long the DC waits after a node is lost
   bool operator==(const LibraryReport&) const = default;
 };
 

@@ -144,7 +144,14 @@ void Joins::take(const Configuration& configuration, Instant now) {
   ipc::Arrival arrival{configuration.ring.seq, {}, {}};
   if (configuration.kind == Configuration::Kind::regular)
     std::ranges::set_difference(configuration.members, members_, std::back_inserter(arrival.nodes));
-  for (const auto node : arrival.nodes) ++counts_[node];
+  for (const auto node : members_)
+    if (!std::ranges::binary_search(configuration.members, node)) departures_[node] = now;
+  for (const auto node : arrival.nodes) {
+    ++counts_[node];
+    // The restart of a daemon can take two rings in quick succession.
+    if (const auto left = departures_.find(node); left != departures_.end() && now - left->second < 500ms)
+      arrival.follows_departure = true;
+  }
   if (!arrival.nodes.empty()) arrivals_.emplace_back(now, std::move(arrival));
   if (arrivals_.size() > kept_arrivals) arrivals_.erase(arrivals_.begin());
   // Who is not in the transitional one left, even when the next ring has it again: it started anew or was paused.
@@ -158,7 +165,7 @@ std::uint32_t Joins::of(NodeId node) const {
 
 std::vector<ipc::Arrival> Joins::arrivals(Instant now) const {
   std::vector<ipc::Arrival> all;
-  for (const auto& [at, arrival] : arrivals_) all.push_back({arrival.ring, now - at, arrival.nodes});
+  for (const auto& [at, arrival] : arrivals_) all.emplace_back(arrival).age = now - at;
   return all;
 }
 

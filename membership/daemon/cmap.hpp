@@ -34,6 +34,7 @@ class Joins {
  private:
   std::vector<NodeId> members_;
   std::map<NodeId, std::uint32_t> counts_;
+  std::map<NodeId, Instant> departures_;
   std::vector<std::pair<Instant, ipc::Arrival>> arrivals_;
 };
 

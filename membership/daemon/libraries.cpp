@@ -17,7 +17,9 @@ std::string Daemon::library_report() const {
   report.arrivals = joins_.arrivals(loop_.now());
   for (const auto& [group, members] : stack_->groups())
     for (const auto& [member, pid] : members) report.processes.push_back({group, member.node, pid});
-  for (const auto& peer : stack_->status().peers) report.incarnations[peer.node] = peer.incarnation.value;
+  const auto status = stack_->status();
+  report.members = status.members;
+  for (const auto& peer : status.peers) report.incarnations[peer.node] = peer.incarnation.value;
   report.grace = setup_.config.totem.failure_grace.after_detection;
   return std::string(as_text(ipc::encode(report)));
 }

@@ -12,8 +12,8 @@ namespace {
 constexpr Duration retry_interval = 60s;
 /// The DC requests its fence after the grace period, and needs this long at most to plan it.
 constexpr Duration longest_plan = 12s;
-/// A node that has joined this recently before DLM's request has left and returned in one membership change.
-constexpr Duration same_change = 10s;
+/// DLM's request follows the membership change that has caused it within this time.
+constexpr Duration longest_reaction = 5s;
 
 std::uint64_t ring_of(const model::Fence& fence) { return fence.number / model::fence_numbers_per_ring; }
 
@@ -47,8 +47,8 @@ std::uint64_t incarnation_of(const Facts& facts) {
 bool has_just_returned_from_fence(const Facts& facts) {
   const auto* fence = newest(facts, model::FenceState::success);
   const auto* arrival = last_arrival(facts);
-  if (fence == nullptr || arrival == nullptr || arrival->age > same_change || ring_of(*fence) >= arrival->ring)
-    return false;
+  if (fence == nullptr || arrival == nullptr || ring_of(*fence) >= arrival->ring) return false;
+  if (!arrival->follows_departure || arrival->age > longest_reaction) return false;
   const auto* previous = last_arrival(facts, arrival->ring);
   return previous != nullptr && ring_of(*fence) >= previous->ring;
 }
@@ -99,7 +99,8 @@ FenceWait::Step FenceWait::next(const Facts& facts, Instant now) const {
   if (now < plan_expected_until_ && !is_late_enough && !is_being_fenced(facts)) return Step::wait;
   // A node that is back with a new daemon has probably rebooted. DLM cancels this request as soon as it sees that.
   const auto* arrival = last_arrival(facts);
-  if (failed_incarnation_ != incarnation_of(facts) && arrival != nullptr && arrival->age < timeout_) return Step::wait;
+  const bool is_back = arrival != nullptr && std::ranges::count(facts.membership.members, facts.node) != 0;
+  if (is_back && failed_incarnation_ != incarnation_of(facts) && arrival->age < timeout_) return Step::wait;
   // A canceled fence leaves no entry, and is requested again at once.
   const auto* last = last_entry(facts);
   const bool has_failed = last != nullptr && last->state == model::FenceState::failed;

@@ -19,6 +19,7 @@ Facts member() {
   Facts facts{target, "n2", {}, {}};
   facts.membership.arrivals = {{8, 600s, {target}}};
   facts.membership.incarnations = {{target, 1}};
+  facts.membership.members = {target};
   facts.membership.grace = 3s;
   return facts;
 }
@@ -105,11 +106,14 @@ TEST_CASE("with a priority delay, DLM lets the DC request the fence") {
 
 TEST_CASE("a fenced node that is back before its loss was noticed is not fenced again at once") {
   auto facts = member();
-  facts.membership.arrivals.push_back({12, 1s, {target}});
+  facts.membership.arrivals.push_back({12, 1s, {target}, true});
   CHECK(FenceWait(facts, 300s, start).next(facts, start) == Step::request);  // Only its daemon has restarted.
   add_fence(facts, 8, FenceState::success);
   CHECK(FenceWait(facts, 300s, start).next(facts, start) == Step::wait);
-  facts.membership.arrivals.back().age = 60s;  // This is a new failure.
+  const auto fault = GENERATE(0, 1, 2);
+  if (fault == 0) facts.membership.arrivals.back().age = 60s;                  // A process has failed since.
+  if (fault == 1) facts.membership.members.clear();                            // The node has failed again.
+  if (fault == 2) facts.membership.arrivals.back().follows_departure = false;  // DLM has seen the loss long ago.
   CHECK(FenceWait(facts, 300s, start).next(facts, start) == Step::request);
 }
 
