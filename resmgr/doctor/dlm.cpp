@@ -99,7 +99,8 @@ void check_dlm_daemon(const HostView& host, const StorageResource& resource, std
   for (const auto& line : split(host.run("ldconfig", {"-p"}).value_or(""), '\n')) {
     const auto fields = words(line);
     if (fields.empty() || fields.front() != "libcpg.so.4") continue;
-    if (fields.back().find("/relevo/corosync/") == std::string::npos)
+    if (!fields.back().ends_with("/relevo-compat/corosync/libcpg.so.4") &&
+        !fields.back().ends_with("/relevo/corosync/libcpg.so.4"))
       out.push_back(
           {"storage.dlm", resource.id, true, text::dlm_wrong_library(fields.back()), text::fix_dlm_library()});
     return;

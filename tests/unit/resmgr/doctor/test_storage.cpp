@@ -62,7 +62,7 @@ TEST_CASE("dlm_controld must be installed, and must find Relevo's libraries") {
   host.outputs["ldconfig"] = original;
   CHECK(host.check(unit) == "doctor.dlm_wrong_library! ");
   CHECK(host.check({StorageResource::Kind::dlm_daemon, "dlm", "controld", {}, "pacemaker"}).empty());
-  host.outputs["ldconfig"] = "\tlibcpg.so.4 (libc6,x86-64) => /usr/lib/relevo/corosync/libcpg.so.4\n" + original;
+  host.outputs["ldconfig"] = "\tlibcpg.so.4 (libc6,x86-64) => /usr/lib/relevo-compat/corosync/libcpg.so.4\n" + original;
   CHECK(host.check(unit).empty());
 }
 
