@@ -33,7 +33,7 @@ def follow_tutorial(cluster: Cluster, token: int | None) -> None:
 
 def fence_history(guest: Guest, status: str) -> list[tuple[str, str]]:
     """Returns the target and the completion time of each fence that has this status."""
-    history = ElementTree.fromstring(guest.sh("stonith_admin --history '*' --output-as=xml"))
+    history = ElementTree.fromstring(guest.sh("stonith_admin --history '*' --verbose --output-as=xml"))
     return [(event.attrib["target"], event.get("completed", "")) for event in history.iter("fence_event") if event.get("status") == status]
 
 

@@ -16,7 +16,7 @@ def doctor(gfs2: Gfs2Cluster) -> None:
     """The checks of the hosts and the network measure time, so their results on an emulated processor do not count."""
     output = gfs2.node1.run("relevo doctor --json 2>/dev/null").stdout
     problems = [check for _, check in problems_in(output) if not check.startswith(("hosts.", "network."))]
-    expect("dlm" in output and not problems, f"relevo doctor is silent {problems or ''}")
+    expect('"configuration.dlm"' in output and not problems, f"relevo doctor is silent {problems or ''}")
 
 
 def short_pause(gfs2: Gfs2Cluster) -> None:
