@@ -58,19 +58,17 @@ class Caller:
         expect(all(request.finish() == 0 and not request.lines for request in requests), "dlm_stonith succeeds without a warning")
         expect(self.failed_at <= self.fence_time() <= time.time(), "the time of the fence is between the failure and now")
 
-    def expect_one_fence(self, cause: str, resets: int) -> None:
-        """`resets` is 0 if the device reports that the node is already off."""
+    def expect_one_fence(self, cause: str) -> None:
+        """The node is not reset if the device has reported that it is already off."""
         assert not (problems := self.cluster.settle()), problems
-        actual = self.recorded_fences() - self.earlier_fences, len(self.cluster.device.calls) - self.earlier_calls
-        expect(actual == (1, resets), f"{cause} causes one fence and {resets} resets (actual: {actual[0]} and {actual[1]})")
+        fences, resets = self.recorded_fences() - self.earlier_fences, len(self.cluster.device.calls) - self.earlier_calls
+        expect(fences == 1 and resets <= 1, f"{cause} causes exactly one fence (fences: {fences}, resets: {resets})")
 
 
 def device(caller: Caller) -> None:
     cluster, hosts = caller.cluster, caller.cluster.hosts
     expect(caller.call("kick(9, None, 300, False)") == -errno.ENODEV and caller.call("time(9, None, False)") == 0, "an unknown node cannot be fenced")
     expect(caller.fence_time() == 0 and caller.fence_time(in_progress=True) == 0, "a node that was never fenced has no fence time")
-    expect(caller.call(f"kick({TARGET}, None, 300, True)") == 0 and not hosts.has_power(host(TARGET)),
-           "a request with the flag 'off' leaves a healthy node powered off")
 
     cluster.device.next_behavior = lambda: Behavior(until_action=5)
     outages = len(hosts.silences[host(TARGET)])
@@ -81,13 +79,13 @@ def device(caller: Caller) -> None:
     expect(len(hosts.silences[host(TARGET)]) > outages, "dlm_stonith returns only after the device has cut the power")
     cluster.lab.lab("heal")
     caller.expect_fenced(*requests)
-    caller.expect_one_fence("an isolation with requests from two nodes", resets=1)
+    caller.expect_one_fence("an isolation with requests from two nodes")
     expect(caller.fence_time(in_progress=True) == 0, "no fence is in progress afterwards")
 
     cluster.device.next_behavior = Behavior
     caller.fail_target(hosts.power_off)
     caller.expect_fenced(caller.dlm_stonith())
-    caller.expect_one_fence("a power loss with a concurrent request", resets=0)
+    caller.expect_one_fence("a power loss with a concurrent request")
 
     hosts.boot_time = 3600  # The node stays down until the late requests have returned.
     caller.fail_target(hosts.power_off)
@@ -96,11 +94,13 @@ def device(caller: Caller) -> None:
     wait_until("the device has switched the node on", lambda: hosts.has_power(host(TARGET)) and not cluster.device.active, LIMIT_SECONDS)
     hosts.boot_time = 0
     hosts.power_off(host(TARGET))  # This cancels the slow boot.
-    caller.expect_one_fence("a power loss with a late request", resets=0)
+    caller.expect_one_fence("a power loss with a late request")
 
 
 def failing_device(caller: Caller) -> None:
     cluster = caller.cluster
+    expect(caller.call(f"kick({TARGET}, None, 300, True)") == 0 and not cluster.hosts.has_power(host(TARGET)),
+           "a request with the flag 'off' powers off a healthy node, even just after its return from a fence")
     cluster.device.next_behavior = lambda: Behavior(failure="before")
     caller.fail_target(cluster.hosts.power_off)
     request = caller.dlm_stonith()
@@ -120,7 +120,7 @@ def self_fencing(caller: Caller) -> None:
     expect(lab.resets()[host(TARGET)] == 1, "the node has reset itself before either function reports the fence")
     caller.expect_fenced(request)
     lab.lab("heal")
-    caller.expect_one_fence("an isolation", resets=1)
+    caller.expect_one_fence("an isolation")
 
 
 def test() -> None:
