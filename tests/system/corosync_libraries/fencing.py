@@ -92,7 +92,7 @@ def device(caller: Caller) -> None:
     wait_until("the cluster has fenced a node that was already off", lambda: caller.fence_time() >= caller.failed_at, LIMIT_SECONDS)
     expect(caller.call(f"kick({TARGET}, None, 300, False)") == 0, "a late request finds the finished fence")
     wait_until("the device has switched the node on", lambda: hosts.has_power(host(TARGET)) and not cluster.device.active, LIMIT_SECONDS)
-    hosts.boot_time = 0
+    hosts.boot_time = 2  # A return within 0.5 s would count as part of the same membership change.
     hosts.power_off(host(TARGET))  # This cancels the slow boot.
     caller.expect_one_fence("a power loss with a late request")
 
