@@ -13,9 +13,11 @@
 namespace relevo::stack {
 namespace {
 
-/// A silence counts from the last heartbeat, which can precede the failure by one interval.
+/// A silence counts from the last heartbeat, which can precede the failure by one interval. After a loss of the
+/// carrier, it lasts until the kernel repeats its ARP request, which it does only once a second.
 Duration tolerated_silence(const config::TotemConfig& totem, Duration heartbeat) {
-  return totem.failure_grace.total + std::max(heartbeat, totem.heartbeat);
+  const auto grace = totem.failure_grace.total;
+  return grace + std::max(heartbeat, totem.heartbeat) + std::min<Duration>(grace / 6, 500ms);
 }
 
 void extend(links::Options& options, const config::TotemConfig& totem) {

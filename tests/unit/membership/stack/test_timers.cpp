@@ -85,7 +85,7 @@ TEST_CASE("with libcpg, a lost node is removed just after the grace period or th
   cluster.world.run(1s);
   const auto time = cluster.time_to_detect();
   CHECK(time >= grace);
-  CHECK(time < grace + 500ms);
+  CHECK(time < grace + 1s);
 }
 
 TEST_CASE("failure detection is fast again after the last user of libcpg has gone") {
