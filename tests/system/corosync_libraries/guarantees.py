@@ -48,21 +48,22 @@ def large_messages(cluster: Relevo) -> None:
 def short_disturbances(cluster: Relevo) -> None:
     """Only the injected silence is timed. A round is repeated if a busy machine has stretched it beyond the grace period.
 
-    The links keep their carrier. Without it, the kernel forgets its neighbors, and ARP prolongs the silence by up to 1 s.
+    After a loss of the carrier, the silence lasts until the kernel's next ARP request, at 3 s.
     """
-    for (begin, target), end in ((("pause", host(3)), ("resume", host(3))), (("partition", "1,2:3"), ("heal",))):
+    for (begin, target), end in ((("pause", host(3)), ("resume", host(3))), (("partition", "1,2:3"), ("heal",)),
+                                 (("link-down", host(3)), ("link-up", host(3)))):
         for attempt in range(5):
             cluster.wait_for_ring(1, 2, 3)
             members = [join(cluster, node, f"{begin}{attempt}").do("quorum 1", "track 4") for node in (1, 2, 3)]
             seen = [member.wait_for(rf"joined=\[{members[2].id}:1\]") for member in members]
             began = time.monotonic()
             cluster.lab.lab(begin, target)
-            time.sleep(2)
+            time.sleep(2.2)
             cluster.lab.lab(*end)
             silence = time.monotonic() - began
             time.sleep(GRACE_SECONDS)
             members[2].do("send 4")
-            ends = [member.wait_for("^message") - 1 for member in members] if silence < 2.5 else []
+            ends = [member.wait_for("^message") - 1 for member in members] if silence < 2.7 else []
             callbacks = [line for member, first, last in zip(members, seen, ends) for line in member.lines[first:last]]
             for member in members:
                 member.finish()
