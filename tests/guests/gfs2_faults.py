@@ -9,7 +9,7 @@ from guest import Guest
 from labkit import expect, wait_until
 from storage_cluster import LIMIT
 
-SBD_DISK = "/dev/vdd"
+SBD_DISK = "/dev/disk/by-id/virtio-vdd"
 
 
 def lose_node(gfs2: Gfs2Cluster, victim: Guest, fault: Callable[[], None]) -> None:

@@ -114,5 +114,6 @@ def dlm_service(gfs2: Gfs2Cluster) -> None:
         gfs2.node1.sh("pcs resource enable locking")
         gfs2.resume(*gfs2.guests)
     reboot(gfs2)
-    cluster_stop(gfs2)
+    # dlm.service stops with the cluster, but nothing starts it again. It requires the cluster, so its start is enough.
+    leave_and_return(gfs2, gfs2.node2, "pcs cluster stop", "systemctl start dlm")
     hang(gfs2)

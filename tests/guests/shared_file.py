@@ -41,9 +41,9 @@ class Writers:
 
     def start(self, guest: Guest) -> None:
         """Waits for the mount, and starts the writer. The Filesystem agent kills the writer before each unmount."""
-        guest.sh(f"""until [[ $(</proc/mounts) = *" {self.directory} "* ]]; do sleep 1; done
+        guest.sh(f"""until [[ $(</proc/mounts) = *" {self.directory} "* ]]; do ((SECONDS < {LIMIT})); sleep 1; done
             append_lines {self.directory}/lines {guest.name} &>/dev/console &
-            echo $! >/run/append_lines.pid""", LIMIT)
+            echo $! >/run/append_lines.pid""", LIMIT + 30)
 
     def stop(self, guest: Guest) -> None:
         guest.sh("pid=$(</run/append_lines.pid); kill $pid; while [ -e /proc/$pid ]; do sleep 0.2; done")

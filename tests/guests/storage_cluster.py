@@ -95,7 +95,7 @@ def two_guests(image: Image, disk_size: int = 32 << 20, more_hardware: Callable[
                     file.truncate(disk_size)
                 # Both guests use the page cache of this machine, so they see each other's writes without a flush.
                 hardware += ["-drive", f"if=none,id={disk.name},file={disk},format=raw,cache=unsafe,file.locking=off",
-                             "-device", f"virtio-blk-pci,drive={disk.name}"]
+                             "-device", f"virtio-blk-pci,drive={disk.name},serial={disk.name}"]
             identity = Identity(number, home.name, [f"192.0.2.1{number}/24", f"198.51.100.1{number}/24"])
             guests.append(cleanup.enter_context(Guest(image, lab, identity, home, hardware)))
         cluster = Cluster(lab, guests, PowerSwitch(), work)
