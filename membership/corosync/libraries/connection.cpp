@@ -335,7 +335,7 @@ cs_error_t Connection::dispatch_one(bool waits) {
   }
 }
 
-cs_error_t Connection::dispatch(cs_dispatch_flags_t mode) {
+cs_error_t Connection::dispatch(unsigned mode) {
   const bool is_single = mode == CS_DISPATCH_ONE || mode == CS_DISPATCH_ONE_NONBLOCKING;
   if (!is_single && mode != CS_DISPATCH_ALL && mode != CS_DISPATCH_BLOCKING) return CS_ERR_INVALID_PARAM;
   for (;;) {

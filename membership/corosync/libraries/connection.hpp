@@ -39,7 +39,8 @@ class Connection {
 
   /// Returns a descriptor that is readable while a callback is pending, and after the connection is lost.
   [[nodiscard]] int descriptor();
-  [[nodiscard]] cs_error_t dispatch(cs_dispatch_flags_t mode);
+  /// `mode` should be a value of cs_dispatch_flags_t.
+  [[nodiscard]] cs_error_t dispatch(unsigned mode);
 
   [[nodiscard]] CsResult<std::string> report(std::string_view name);
   [[nodiscard]] CsResult<ipc::LibraryReport> library_report();

@@ -4,6 +4,7 @@
 #include <corosync/corotypes.h>
 
 #include <cstdint>
+#include <cstring>
 #include <map>
 #include <memory>
 #include <mutex>
@@ -74,6 +75,15 @@ cs_error_t with(std::uint64_t handle, Body body, Pointers... required) {
   return guarded([&]() -> cs_error_t { return body(*object); });
 }
 
+/// Returns the value of an enumeration argument. A C caller can pass any number, which C++ must not read as that type.
+template <class Enumeration>
+unsigned value_of(const Enumeration& argument) {
+  unsigned value = 0;
+  static_assert(sizeof value == sizeof argument);
+  std::memcpy(&value, &argument, sizeof value);
+  return value;
+}
+
 /// Stores a result for the caller.
 template <class Value, class Target>
 cs_error_t give(const CsResult<Value>& result, Target* target) {
@@ -110,8 +120,8 @@ cs_error_t get_descriptor(std::uint64_t handle, int* descriptor) {
 }
 
 template <class Object>
-cs_error_t dispatch(std::uint64_t handle, cs_dispatch_flags_t mode) {
-  return with<Object>(handle, [&](Object& object) { return object.dispatch(mode); });
+cs_error_t dispatch(std::uint64_t handle, const cs_dispatch_flags_t& mode) {
+  return with<Object>(handle, [&](Object& object) { return object.dispatch(value_of(mode)); });
 }
 
 template <class Object>

@@ -86,9 +86,10 @@ cs_error_t corosync_cfg_kill_node(corosync_cfg_handle_t cfg_handle, unsigned nod
 
 cs_error_t corosync_cfg_try_shutdown(corosync_cfg_handle_t cfg_handle, corosync_cfg_shutdown_flags_t flags) {
   return with<Cfg>(cfg_handle, [&](Cfg& cfg) {
-    if (flags == COROSYNC_CFG_SHUTDOWN_FLAG_REGARDLESS || flags == COROSYNC_CFG_SHUTDOWN_FLAG_IMMEDIATE)
+    if (value_of(flags) == COROSYNC_CFG_SHUTDOWN_FLAG_REGARDLESS ||
+        value_of(flags) == COROSYNC_CFG_SHUTDOWN_FLAG_IMMEDIATE)
       return cfg.control("shutdown");
-    if (flags != COROSYNC_CFG_SHUTDOWN_FLAG_REQUEST) return CS_ERR_INVALID_PARAM;
+    if (value_of(flags) != COROSYNC_CFG_SHUTDOWN_FLAG_REQUEST) return CS_ERR_INVALID_PARAM;
     // This is the objection that DLM would raise if it were asked.
     return relevo::io::dlm_lockspaces().empty() ? cfg.control("shutdown") : CS_ERR_BUSY;
   });

@@ -187,8 +187,8 @@ using namespace relevo::corosync;
 cs_error_t cmap_initialize(cmap_handle_t* handle) { return initialize<Cmap>(handle, nullptr, false); }
 
 cs_error_t cmap_initialize_map(cmap_handle_t* handle, cmap_map_t map) {
-  if (map != CMAP_MAP_ICMAP && map != CMAP_MAP_STATS) return CS_ERR_NOT_EXIST;
-  return initialize<Cmap>(handle, nullptr, map == CMAP_MAP_STATS);
+  if (value_of(map) != CMAP_MAP_ICMAP && value_of(map) != CMAP_MAP_STATS) return CS_ERR_NOT_EXIST;
+  return initialize<Cmap>(handle, nullptr, value_of(map) == CMAP_MAP_STATS);
 }
 
 cs_error_t cmap_finalize(cmap_handle_t handle) { return finalize<Cmap>(handle); }

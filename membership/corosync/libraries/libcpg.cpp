@@ -236,7 +236,7 @@ cs_error_t list_members(Cpg& cpg, const cpg_name& group, cpg_address* members, i
   return CS_OK;
 }
 
-cs_error_t begin_iteration(Cpg& cpg, cpg_iteration_type_t type, const cpg_name* group, cpg_iteration_handle_t& handle) {
+cs_error_t begin_iteration(Cpg& cpg, unsigned type, const cpg_name* group, cpg_iteration_handle_t& handle) {
   const bool is_known = type == CPG_ITERATION_NAME_ONLY || type == CPG_ITERATION_ONE_GROUP || type == CPG_ITERATION_ALL;
   if (!is_known || (type == CPG_ITERATION_ONE_GROUP) != (group != nullptr)) return CS_ERR_INVALID_PARAM;
   auto processes = processes_in(cpg, group);
@@ -272,10 +272,11 @@ cs_error_t cpg_initialize(cpg_handle_t* handle, cpg_callbacks_t* callbacks) {
 }
 
 cs_error_t cpg_model_initialize(cpg_handle_t* handle, cpg_model_t model, cpg_model_data_t* model_data, void* context) {
-  const auto given = model == CPG_MODEL_V1 && model_data != nullptr
+  const auto given = value_of(model) == CPG_MODEL_V1 && model_data != nullptr
                          ? *reinterpret_cast<cpg_model_v1_data_t*>(model_data)
                          : cpg_model_v1_data_t{CPG_MODEL_V1, nullptr, nullptr, nullptr, 0};
-  if (model != CPG_MODEL_V1 || given.flags > CPG_MODEL_V1_DELIVER_INITIAL_TOTEM_CONF) return CS_ERR_INVALID_PARAM;
+  if (value_of(model) != CPG_MODEL_V1 || given.flags > CPG_MODEL_V1_DELIVER_INITIAL_TOTEM_CONF)
+    return CS_ERR_INVALID_PARAM;
   return initialize<Cpg>(handle, context, given);
 }
 
@@ -319,7 +320,7 @@ cs_error_t cpg_mcast_joined(cpg_handle_t handle, cpg_guarantee_t guarantee, cons
   return with<Cpg>(handle, [&](Cpg& cpg) {
     if (iovec == nullptr && iov_len != 0) return CS_ERR_INVALID_PARAM;
     // Agreed delivery also keeps the weaker guarantees.
-    return cpg.multicast(guarantee == CPG_TYPE_SAFE, {iovec, iov_len});
+    return cpg.multicast(value_of(guarantee) == CPG_TYPE_SAFE, {iovec, iov_len});
   });
 }
 
@@ -341,7 +342,9 @@ cs_error_t cpg_membership_get(cpg_handle_t handle, cpg_name* groupName, cpg_addr
 
 cs_error_t cpg_iteration_initialize(cpg_handle_t handle, cpg_iteration_type_t iteration_type, const cpg_name* group,
                                     cpg_iteration_handle_t* cpg_iteration_handle) {
-  const auto begin = [&](Cpg& cpg) { return begin_iteration(cpg, iteration_type, group, *cpg_iteration_handle); };
+  const auto begin = [&](Cpg& cpg) {
+    return begin_iteration(cpg, value_of(iteration_type), group, *cpg_iteration_handle);
+  };
   return with<Cpg>(handle, begin, cpg_iteration_handle);
 }
 

@@ -98,9 +98,9 @@ cs_error_t quorum_initialize(quorum_handle_t* handle, quorum_callbacks_t* callba
 
 cs_error_t quorum_model_initialize(quorum_handle_t* handle, quorum_model_t model, quorum_model_data_t* model_data,
                                    std::uint32_t* quorum_type, void* context) {
-  if (model != QUORUM_MODEL_V0 && model != QUORUM_MODEL_V1) return CS_ERR_INVALID_PARAM;
+  if (value_of(model) != QUORUM_MODEL_V0 && value_of(model) != QUORUM_MODEL_V1) return CS_ERR_INVALID_PARAM;
   QuorumCallbacks callbacks;
-  if (model_data != nullptr && model == QUORUM_MODEL_V0) {
+  if (model_data != nullptr && value_of(model) == QUORUM_MODEL_V0) {
     callbacks.quorum_v0 = reinterpret_cast<const quorum_model_v0_data_t*>(model_data)->quorum_notify_fn;
   } else if (model_data != nullptr) {
     const auto* data = reinterpret_cast<const quorum_model_v1_data_t*>(model_data);
