@@ -4,6 +4,7 @@ The commands of tutorial-gfs2.md create the cluster. Both nodes append numbered 
 No acknowledged line may be lost, and fsck.gfs2 must find no error at the end. Run `make deb` first.
 """
 import argparse
+import time
 from collections.abc import Callable
 from pathlib import Path
 
@@ -16,7 +17,10 @@ from shared_file import serial_port
 from storage_cluster import two_guests
 
 DISK_SIZE = 256 << 20
-# dlm_service and sbd change the configuration for good, so they come last.
+# For this many seconds after a node has joined, DLM requests no fence. The checks of the group `faults` wait for this time,
+# so that DLM's request is pending during the fence. The endurance run does not wait, so DLM may ask after the fence.
+POST_JOIN_DELAY = 30
+# dlm_service and sbd change the configuration permanently, so they come last.
 CHECKS: dict[str, list[Callable[[Gfs2Cluster], None]]] = {
     "faults": [faults.power_loss, faults.hang, faults.partition, faults.failed_fence_device, faults.killed_dlm_controld,
                faults.killed_membership_daemon],
@@ -51,6 +55,7 @@ def test() -> None:
             for check in checks:
                 if {group, check.__name__} & set(options.only):
                     progress(f"---- {check.__name__}")
+                    time.sleep(POST_JOIN_DELAY if group == "faults" else 0)
                     check(gfs2)
                     gfs2.expect_healthy()
         gfs2.expect_clean_file_system()
