@@ -64,7 +64,8 @@ class Client(Process):
         self.id = f"{node}/{self.pid}"
 
     def record(self, line: str) -> None:
-        (self._replies if line.startswith("= ") else self.lines).append(line)
+        if not line.startswith("sleep. counter="):  # Corosync's libcpg prints this when a large message has to wait.
+            (self._replies if line.startswith("= ") else self.lines).append(line)
 
     def _next_reply(self) -> str:
         wait_until(f"the client on {host(self.node)} replies", lambda: self._replies or self.popen.poll() is not None, LIMIT_SECONDS, 0.005)
