@@ -26,6 +26,8 @@ IN_CRM_SHELL = "the command is typed at the prompt of crm"
 QUOTES_INPUT = "the message quotes the command that has failed"
 CALLED_BY_PROGRAMS = "only agents and other programs call this tool, and they use its own name"
 EXCEPTIONS = {
+    "migrate.remedy_disable_fencing": BEFORE_MIGRATION,
+    "migrate.remedy_end_maintenance": BEFORE_MIGRATION,
     "migrate.remedy_generate_key": BEFORE_MIGRATION,
     "migrate.remedy_set_node_name": BEFORE_MIGRATION,
     "secret.remedy_set_or_unstash": BEFORE_MIGRATION,
