@@ -8,7 +8,7 @@
 namespace relevo::dlm_fencing {
 namespace {
 
-/// The DC retries by itself, and an administrator may confirm the fence meanwhile. Each attempt fills the history.
+/// The DC retries by itself, and an administrator may confirm the fence meanwhile. Each attempt adds a history entry.
 constexpr Duration retry_interval = 60s;
 /// The DC requests its fence after the grace period, and needs this long at most to plan it.
 constexpr Duration longest_plan = 12s;

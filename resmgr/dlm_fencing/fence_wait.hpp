@@ -1,7 +1,7 @@
-// Decides what DLM is told about the fence of a node. docs/internals/corosync-libraries.md gives the reasons.
+// Decides when to report to DLM that a node has been fenced. docs/internals/corosync-libraries.md gives the reasons.
 //
-// DLM releases the locks of a node and replays its journal when it is told that the node was fenced. A fence can vouch
-// only for the lock state from before the node next joined, so all decisions compare Totem rings and not clocks.
+// After that report, DLM releases the node's locks and the file system replays its journal. A fence does not cover the
+// locks that the node takes after it rejoins. The rules therefore order fences and joins by Totem ring, not by clock.
 #pragma once
 
 #include <cstdint>

@@ -195,7 +195,7 @@ bool Connection::take_frame(Type type, BytesView payload) {
   if (type == Type::rejected) {
     const auto rejected = ipc::decode_rejected(payload);
     if (rejected) rejection_ = error_code(rejected->error);
-    return rejected && rejected->tag == 0;  // The caller has been told that its message was accepted.
+    return rejected && rejected->tag == 0;  // The multicast call has already returned success.
   }
   ++events_;
   if (type == Type::goodbye) {
@@ -267,7 +267,7 @@ cs_error_t Connection::send(Type type, BytesView payload, bool may_refuse) {
   return CS_OK;
 }
 
-// There is no time limit. DLM takes an error for the end of the cluster, and the daemon may only be paused.
+// There is no time limit. The daemon may only be paused, and dlm_controld exits after an error.
 CsResult<std::string> Connection::ask(Type type, std::string_view text) {
   if (const auto error = send(type, ipc::encode(ipc::NumberedRequest{0, std::string(text)})); error != CS_OK)
     return tl::unexpected(error);

@@ -150,10 +150,10 @@ cs_error_t not_supported(std::uint64_t handle) {
   return with<Object>(handle, [](Object&) { return CS_ERR_NOT_SUPPORTED; });
 }
 
-/// Converts node IDs for a callback.
+/// Converts node IDs for a callback. `data()` of the result is never null, because C callers may pass it to memcpy().
 inline std::vector<std::uint32_t> numbers_of(const std::vector<NodeId>& nodes) {
   std::vector<std::uint32_t> numbers;
-  numbers.reserve(nodes.size() + 1);  // An empty list is no null pointer either.
+  numbers.reserve(nodes.size() + 1);
   for (const auto node : nodes) numbers.push_back(node.value);
   return numbers;
 }

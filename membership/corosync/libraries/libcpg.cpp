@@ -77,10 +77,11 @@ cpg_address address_of(const Change& change) {
   return {change.process.node.value, change.process.pid, reason_of(change.reason)};
 }
 
+/// Converts members for a callback. `data()` of the result is never null, because C callers may pass it to memcpy().
 template <class Member>
 std::vector<cpg_address> addresses_of(const std::vector<Member>& members) {
   std::vector<cpg_address> addresses;
-  addresses.reserve(members.size() + 1);  // An empty list is no null pointer either.
+  addresses.reserve(members.size() + 1);
   for (const auto& member : members) addresses.push_back(address_of(member));
   return addresses;
 }
@@ -179,7 +180,7 @@ class Cpg : public Connection {
   void call(Message& message) const {
     if (model_.cpg_deliver_fn == nullptr) return;
     const auto name = name_of(message.group);
-    message.data.reserve(1);  // An empty message is no null pointer.
+    message.data.reserve(1);  // The callback gets a valid pointer even for an empty message.
     model_.cpg_deliver_fn(handle, &name, message.from.node.value, message.from.pid, message.data.data(),
                           message.data.size());
   }

@@ -78,7 +78,7 @@ class Target {
 int wait_for_fence(Target& target, model::FenceOrder order) {
   const auto parent = ::getppid();
   std::optional<FenceWait> wait;
-  // If dlm_controld has exited, nobody would cancel the request when the node returns.
+  // Only dlm_controld cancels this request. Stop if it has exited, because a later retry could fence a healthy node.
   for (; ::getppid() == parent; io::blocking_wait(poll_interval)) {
     const auto facts = target.facts();
     if (!facts && facts.error() != -EAGAIN) return facts.error();

@@ -1,4 +1,4 @@
-// Tests what DLM is told about the fence of a node.
+// Tests the fence times and results that are reported to DLM.
 #include "resmgr/dlm_fencing/fence_wait.hpp"
 
 #include <catch2/catch.hpp>
