@@ -19,16 +19,11 @@ using scheduler::ClusterState;
 using scheduler::ResourceIndex;
 using takeover::DlmRole;
 
-std::string dlm_parameter(const ClusterState& cluster, ResourceIndex index, std::string_view name) {
-  for (const auto& one : parameters(cluster, cluster.resources[index].instances[0], scheduler::NodeIndex(0)))
-    if (one.name == name) return std::string(one.value);
-  return {};
-}
-
 /// Returns whether the volume group resource activates the device of the file system.
 bool activates_device(const ClusterState& cluster, ResourceIndex group, ResourceIndex file_system) {
-  const auto name = dlm_parameter(cluster, group, "vgname"), volume = dlm_parameter(cluster, group, "lvname");
-  const auto device = dlm_parameter(cluster, file_system, "device");
+  const auto name = takeover::parameter_value(cluster, cluster.resources[group], "vgname"),
+             volume = takeover::parameter_value(cluster, cluster.resources[group], "lvname");
+  const auto device = takeover::parameter_value(cluster, cluster.resources[file_system], "device");
   const auto matches = [&](const std::string& prefix, const std::string& rest) {
     return rest.empty() ? device.starts_with(prefix) && !device.starts_with(prefix + "-") : device == prefix + rest;
   };
@@ -135,7 +130,8 @@ void judge_dlm(const Input& input, const ClusterState& cluster, Findings& out) {
   bool has_gfs2 = false;
   for (const auto& [index, role] : all) {
     judge_dlm_resource(cluster, dependencies, all, index, out);
-    has_gfs2 |= role == DlmRole::file_system && dlm_parameter(cluster, index, "fstype") == "gfs2";
+    has_gfs2 |= role == DlmRole::file_system &&
+                takeover::parameter_value(cluster, cluster.resources[index], "fstype") == "gfs2";
   }
   if (!input.config) return;
   if (const auto& name = input.config->totem.cluster_name; has_gfs2 && !is_gfs2_cluster_name(name))

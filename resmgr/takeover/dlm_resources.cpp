@@ -11,12 +11,6 @@ namespace {
 
 using namespace scheduler;
 
-std::string parameter_value(const ClusterState& cluster, const Resource& resource, std::string_view name) {
-  for (const auto& parameter : parameters(cluster, resource.instances[0], NodeIndex(0)))
-    if (parameter.name == name) return std::string(parameter.value);
-  return {};
-}
-
 bool runs_daemon(const Resource& resource, std::string_view agent, std::string_view unit) {
   if (!is_service(resource)) return false;
   return model::agent_class(resource.agent_class).is_system_service
@@ -34,6 +28,12 @@ bool may_own_lockspace(const ClusterState& cluster, const Resource& resource) {
 }
 
 }  // namespace
+
+std::string parameter_value(const ClusterState& cluster, const Resource& resource, std::string_view name) {
+  for (const auto& parameter : parameters(cluster, resource.instances[0], NodeIndex(0)))
+    if (parameter.name == name) return std::string(parameter.value);
+  return {};
+}
 
 DlmResources dlm_resources(const ClusterState& cluster) {
   DlmResources found;

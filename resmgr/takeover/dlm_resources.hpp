@@ -3,6 +3,7 @@
 
 #include <map>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "resmgr/scheduler/input/cluster_state.hpp"
@@ -17,6 +18,10 @@ enum class DlmRole : std::uint8_t {
   file_system,     ///< mounts GFS2 or OCFS2
 };
 using DlmResources = std::map<scheduler::ResourceIndex, DlmRole>;
+
+/// Returns a parameter of a primitive as the first node has it, or an empty string.
+[[nodiscard]] std::string parameter_value(const scheduler::ClusterState& cluster, const scheduler::Resource& resource,
+                                          std::string_view name);
 
 /// Returns the primitives that run or use DLM. OCFS2 also has a cluster stack of its own, so it counts only if
 /// dlm_controld is a resource.
