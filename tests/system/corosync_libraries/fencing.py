@@ -112,6 +112,17 @@ def failing_device(caller: Caller) -> None:
     caller.expect_fenced(request)
 
 
+def configured_action(caller: Caller) -> None:
+    cluster = caller.cluster
+    cluster.device.next_behavior = Behavior
+    assert not (problems := cluster.settle()), problems
+    cluster.pcs("property", "set", "stonith-action=off")
+    expect(caller.call(f"kick({TARGET}, None, 300, False)") == 0, "a request for a reboot succeeds with stonith-action=off")
+    newest = json.loads(cluster.lab.sh(host(1), "relevo", "status", "--json"))["fences"][0]
+    expect((newest["action"], newest["client"]) == ("off", "dlm_stonith") and not cluster.hosts.has_power(host(TARGET)),
+           "with stonith-action=off, DLM's request leaves the node powered off")
+
+
 def self_fencing(caller: Caller) -> None:
     lab = caller.cluster.lab
     caller.fail_target(lambda node: lab.lab("partition", "1,2:3"))
@@ -128,7 +139,7 @@ def test() -> None:
     kind = sys.argv[1]
     with FencedCluster(3) if kind == "device" else WatchdogCluster(3, arbiter=False, disks=int(kind == "disk"), timeout=120) as cluster:
         try:
-            for check in (device, failing_device) if kind == "device" else (self_fencing,):
+            for check in (device, failing_device, configured_action) if kind == "device" else (self_fencing,):
                 check(Caller(cluster))
         except AssertionError:
             print("\n".join(cluster.timeline(0)))
