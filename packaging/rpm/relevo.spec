@@ -234,5 +234,5 @@ cp %{compat_units}/*.service %{unit_directory} || :
 %endif
 
 %changelog
-* Mon Dec 28 2026 Relevo developers <relevo@example.org> - %{version}-1
+* Thu Dec 31 2026 Relevo developers <relevo@example.org> - %{version}-1
 - See docs/guide/upgrade.md for the steps of an upgrade.
