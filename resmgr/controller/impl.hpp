@@ -87,6 +87,7 @@ struct Controller::Impl {
   void heard(const groups::Member& from, FencePlanned&& m, Turn&);
   void heard(const groups::Member& from, Fenced&& m, Turn&);
   void heard(const groups::Member& from, PoweredOff&& m, Turn&);
+  void heard(const groups::Member&, RefuseOlderMembers&&, Turn&) {}
   void heard(const groups::Member& from, NodeQuery&& m, Turn& turn) { node_queries.on_query(from, m, node_view(), turn); }
   void heard(const groups::Member&, NodeAnswer&& m, Turn& turn) { node_queries.on_answer(m, node_view(), turn); }
 

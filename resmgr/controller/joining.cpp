@@ -4,7 +4,6 @@
 
 #include "common/message/codes/controller.hpp"
 #include "common/message/codes/event.hpp"
-#include "common/message/codes/secret.hpp"
 #include "resmgr/controller/impl.hpp"
 #include "resmgr/controller/node/attribute_rules.hpp"
 
@@ -67,7 +66,7 @@ void Controller::Impl::send_hello(Turn& turn) {
 
 void Controller::Impl::heard(const groups::Member& from, Hello&& m, Turn& turn) {
   if (sync.on_hello(from, std::move(m), membership.members(), replica, turn)) send_hello(turn);
-  sync.send_image_if_chosen(membership.me(), replica, turn);
+  sync.continue_round(membership.me(), replica, turn);
 }
 
 void Controller::Impl::heard(const groups::Member&, GiveUp&& m, Turn& turn) {
@@ -135,8 +134,6 @@ void Controller::Impl::end_round(bool newcomer, Turn& turn) {
            msg::event::synchronized(
                replica.seniority().size(), membership.members().size(), cib::to_string(replica.cib().version()),
                replica.leader() ? verbatim(replica.name_of(replica.leader()->node)) : msg::event::no_dc()));
-  if (const auto older = replica.member_below_level(secrets_level); older && !secret_keys.empty())
-    turn.say(Level::warning, msg::secret::older_member(*older));
   if (const auto until = cut_off.waits_for_others(node_view(), turn.now); until && is_dc())
     turn.say(Level::notice, msg::event::waiting_for_nodes(to_ms(*until - turn.now)));
 }

@@ -32,7 +32,7 @@ void Controller::Impl::log_fence_request(std::uint64_t number, Turn& turn) {
 
 void Controller::Impl::heard(const groups::Member& from, FencePlanned&& m, Turn& turn) {
   // Only the current DC may request a planned fence. A former DC that was paused may be acting on an obsolete plan.
-  if (!sync.is_synced() || !replica.follows(from) || replica.level() < fencing_level) return;
+  if (!sync.is_synced() || !replica.follows(from)) return;
   const bool known = replica.fences().is_pending(m.request.order.node);
   const auto number = replica.begin_fence(m.request, true);
   if (!number) {

@@ -48,7 +48,7 @@ void Controller::Impl::on(executor::OperationResult&& result, Turn& turn) {
   // ended, the result of the second is outdated and is not reported.
   const bool is_outdated = local.is_outdated(result);
   if (!executor::is_fence_call(result.operation)) local.ended(result);
-  if (!is_outdated && replica.level() >= expiring_proofs_level && !arrivals.is_unrecorded(result.operation.resource))
+  if (!is_outdated)
     for (const auto& id : obsolete_migration_entries(result)) local.forget_success(result.operation.resource, id);
   local_fence_calls.ended(result.operation);
   stopper.on_result(result);

@@ -112,7 +112,7 @@ void Controller::Impl::on(groups::GroupView&& view, Turn& turn) {
   if (newcomers || (!sync.is_synced() && !sync.round().is_active() && !sync.is_excluded()))
     begin_round(turn);
   else
-    sync.send_image_if_chosen(membership.me(), replica, turn);
+    sync.continue_round(membership.me(), replica, turn);
   acknowledge_stored(turn);
 }
 

@@ -94,8 +94,7 @@ void Controller::Impl::heard(const groups::Member& from, OnDisk&& m, Turn& turn)
 void Controller::Impl::heard(const groups::Member& from, OpRequest&& m, Turn& turn) {
   if (executor::is_fence_call(m.operation)) return on_fence_call(std::move(m), turn);
   if (!sync.is_synced() || !replica.follows(from)) return;  // the DC plans again after the sync
-  if (const auto violation =
-          replica.level() >= safe_fencing_level ? find_limit_violation(replica.history(), m) : std::nullopt) {
+  if (const auto violation = find_limit_violation(replica.history(), m)) {
     const auto& op = m.operation;
     if (violation->found_by_probe)
       turn.say(Level::warning, msg::event::operation_refused_found(op.task, op.resource, m.node, violation->nodes));
@@ -105,7 +104,7 @@ void Controller::Impl::heard(const groups::Member& from, OpRequest&& m, Turn& tu
       turn.say(Level::error, msg::event::operation_refused_active(op.task, op.resource, m.node, violation->nodes));
     return leader.on_limit_violation(m, turn.now);
   }
-  if (const auto node = replica.node_of(m.node); node && replica.level() >= expiring_proofs_level) {
+  if (const auto node = replica.node_of(m.node)) {
     // The result of the running migration completes the DC's action.
     if (repeats_running_migration(replica.history(), replica.uuid_of(*node), m.operation))
       return leader.on_request(m, true, turn.now);

@@ -14,8 +14,6 @@ namespace relevo::controller {
 Answer Controller::Impl::share_secret_keys(SecretKeys&& request, Turn& turn) {
   if (!std::ranges::all_of(request.keys, secrets::is_key)) return Error{msg::secret::invalid_key(), ErrorKind::invalid};
   if (!sync.is_synced()) return Error{msg::controller::synchronizing(), ErrorKind::try_again};
-  if (const auto older = replica.member_below_level(secrets_level))
-    return Error{msg::secret::needs_upgrade(*older), ErrorKind::unsupported};
   // The keys are added at once. If the message is lost with the membership connection, the next sync sends them.
   heard(membership.me(), std::move(request), turn);
   send(SecretKeys{secret_keys}, turn);

@@ -37,12 +37,8 @@ Leader::Delays Leader::delayed_fences(const Replica& replica, bool is_dc, Instan
 
 std::map<std::string, model::FencingBlocker> Leader::fencing_blockers(const Replica& replica, const Delays& delays) {
   std::map<std::string, model::FencingBlocker> all;
-  // A member of an older release does not see the fence messages, so its replica would diverge from the others.
-  const auto older = replica.member_without_fencing();
   for (const auto& [node, name] : replica.names()) {
-    if (older)
-      all[name] = {msg::controller::release_without_fencing(*older), msg::controller::upgrade_advice()};
-    else if (!replica.may_fence())
+    if (!replica.may_fence())
       all[name] = {msg::controller::partition_without_quorum()};
     else if (const auto delay = delays.find(name); delay != delays.end())
       all[name] = delay->second.obstacle;

@@ -38,7 +38,7 @@ std::vector<Message> PowerChecks::perform(const Replica& replica, const std::map
            replica.fences().is_pending(replica.name_of(entry.first));
   });
   std::vector<Message> messages;
-  if (!replica.may_fence() || replica.level() < safe_fencing_level) return messages;
+  if (!replica.may_fence()) return messages;
   for (const auto& [node, wait_ends] : suspects) {
     // A pending fence has its own outcome, and needs the device.
     if (!replica.is_unclean_and_silent(node) || replica.fences().is_pending(replica.name_of(node))) continue;

@@ -29,8 +29,7 @@ void GracePeriod::observe(const Replica& replica, bool connected, bool synced, I
   if (connected && synced && replica.may_act()) {
     end_.reset();
     members_ = replica.quorum().members;
-    // A DC of an older release does not wait, so this node must stop its resources without a grace period.
-    const bool applies = replica.level() >= safe_fencing_level && grace_applies(timers_, replica);
+    const bool applies = grace_applies(timers_, replica);
     length_ = applies ? timers_.after_detection : Duration::zero();
     // Without fencing, only the expiry of the lease keeps an address from being on two nodes. The lease is then
     // extended by no more than the time that the DC waits.

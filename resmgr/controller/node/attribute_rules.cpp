@@ -28,9 +28,7 @@ void choose_visibility(AttributeRequest& write, const Replica& replica, const Ow
     return own_attributes.value(stored_name) || attributes::any_node_has(replica.cib(), stored_name);
   };
   // As in Pacemaker, the first write decides for all nodes and all later writes.
-  // The tools of an earlier release would not find a private attribute, so none is created while one is a member.
-  const bool creates =
-      write.is_private && write.value && !exists(write.name) && replica.level() >= private_attributes_level;
+  const bool creates = write.is_private && write.value && !exists(write.name);
   const auto stored_name = attributes::private_name(write.name);
   const bool is_private = creates || exists(stored_name);
   if (is_private) {
@@ -38,8 +36,7 @@ void choose_visibility(AttributeRequest& write, const Replica& replica, const Ow
     write.value = write.value.value_or("");  // the name stays private after a deletion
   }
   // Otherwise the write causes a plan. It has to wait, or a write in a notification would repeat that notification.
-  const bool causes_plan = !is_private || replica.level() < private_attributes_level;
-  if ((is_private || write.is_private) && causes_plan)
+  if (write.is_private && !is_private)
     write.delay = std::max<std::chrono::milliseconds>(write.delay, private_write_delay);
 }
 

@@ -177,16 +177,6 @@ void CommandQueue::send_unsent(const NodeView& node, Turn& turn) {
   // to the status, so they are sent at once in every partition.
   for (auto& command : pending_.take_unsent(replica.may_change() || replica.takes_only_attributes())) {
     const bool is_change = std::holds_alternative<cib::Change>(command.what);
-    const bool is_fence =
-        std::holds_alternative<FenceRequest>(command.what) || std::holds_alternative<FenceCleanupRequest>(command.what);
-    if (const auto older = replica.member_without_fencing(); is_fence && older) {
-      Error refused{msg::controller::fence_needs_upgrade(*older), ErrorKind::unsupported};
-      if (auto reply = pending_.finish(command.id, std::move(refused))) turn.out.replies.push_back(std::move(*reply));
-      continue;
-    }
-    // A member of level 0 rejects a message with extra bytes at the end, so the delay is left out.
-    if (auto* attribute = std::get_if<AttributeRequest>(&command.what); attribute != nullptr && replica.level() == 0)
-      attribute->delay = {};
     node.send(command, turn, is_change ? groups::Guarantee::safe : groups::Guarantee::agreed);
   }
 }

@@ -37,11 +37,6 @@ void NodeQueries::advance(const NodeView& node, Turn& turn) {
 
 void NodeQueries::on_query(const groups::Member& from, const NodeQuery& query, const NodeView& node, Turn& turn) {
   if (query.target == node.id()) node.send(NodeAnswer{from, query.number}, turn);
-  // An earlier release does not answer. A safe delivery in an intact ring shows that at least its host is responding.
-  const auto& replica = node.replica;
-  if (from == node.membership.me() && replica.level() < node_queries_level && node.sync.is_synced() &&
-      replica.is_quorum_current() && replica.is_member(query.target))
-    succeed(query.number, turn);
 }
 
 void NodeQueries::on_answer(const NodeAnswer& answer, const NodeView& node, Turn& turn) {

@@ -40,9 +40,9 @@ struct NodeView {
   [[nodiscard]] LocalView local_view(WallTime wall) const {
     return {replica.cib(), name(), local.actives(), wall, utc_offset, !in_safe_mode};
   }
-  /// Adds a multicast to the step's output, encoded so that all members can read it.
+  /// Adds a multicast to the step's output.
   void send(const Message& message, Turn& turn, groups::Guarantee guarantee = groups::Guarantee::agreed) const {
-    turn.send(message, sync.message_level(replica), guarantee);
+    turn.send(message, guarantee);
   }
 };
 

@@ -25,7 +25,7 @@ bool Synchronizer::on_hello(const groups::Member& from, Hello hello, const std::
   return true;
 }
 
-bool Synchronizer::on_give_up(const GiveUp& message, const groups::Member& me, const Replica& replica, Turn& turn) {
+bool Synchronizer::on_give_up(const GiveUp& message, const groups::Member& me, Replica& replica, Turn& turn) {
   round_.give_up(message);
   if (!round_.is_active()) return false;
   for (const auto& member : message.mute)
@@ -34,7 +34,7 @@ bool Synchronizer::on_give_up(const GiveUp& message, const groups::Member& me, c
                                             : msg::event::node_unresponsive(replica.name_of(member.node)));
   round_.wait_again(turn.now);
   if (!round_.is_mute(me)) {
-    send_image_if_chosen(me, replica, turn);
+    continue_round(me, replica, turn);
     return false;
   }
   // This member was only slow. Its next Hello makes all members restart the round.
@@ -51,9 +51,41 @@ void Synchronizer::on_departure(const groups::Departure& departure, Replica& rep
     replica.accept_departure_during_sync(member);
 }
 
-void Synchronizer::send_image_if_chosen(const groups::Member& me, const Replica& replica, Turn& turn) {
+void Synchronizer::check_releases(const groups::Member& me, Replica& replica, Turn& turn) {
+  const auto older = round_.older_members();
+  bool has_current_cluster = false, may_refuse = true;
+  for (const auto& [member, hello] : round_.hellos()) {
+    const auto& details = hello.details;
+    if (details.level < oldest_level) {
+      older_nodes_[member.node] = hello.name;
+      // A cluster that is running on the older release must keep its resources.
+      may_refuse = may_refuse && !details.established;
+      continue;
+    }
+    older_nodes_.erase(member.node);
+    has_current_cluster = has_current_cluster || details.established;
+    // The previous release accepts an older member, and would drop out at the refusal too.
+    may_refuse = may_refuse && details.level > oldest_level;
+  }
+  std::erase_if(older_nodes_, [&](const auto& entry) { return !replica.names().contains(entry.first); });
+  if (older_nodes_.empty()) return;
+  // This member stays out even after the older node has left. It has not seen how that node left, and would fence it in
+  // the middle of its upgrade.
+  if (!has_current_cluster || (!older.empty() && !may_refuse))
+    return exclude(msg::controller::member_too_old(older_nodes_.begin()->second), replica, turn);
+  // One outdated node must not stop the resources of a running cluster.
+  for (const auto& member : older) {
+    turn.say(Level::warning, msg::event::older_node_refused(older_nodes_.at(member.node)));
+    round_.leave_out(member);
+  }
+  older_nodes_.clear();
+  if (!older.empty() && round_.chosen() == me) turn.send(RefuseOlderMembers{});
+}
+
+void Synchronizer::continue_round(const groups::Member& me, Replica& replica, Turn& turn) {
+  if (round_.is_complete() && !round_.is_mute(me)) check_releases(me, replica, turn);
   if (!awaits_image_from(me, me) || std::exchange(has_sent_image_, true)) return;
-  turn.send(replica.image(round_.level()), message_level(replica));
+  turn.send(replica.image());
 }
 
 bool Synchronizer::awaits_image_from(const groups::Member& from, const groups::Member& me) const {
@@ -84,7 +116,7 @@ void Synchronizer::proceed_if_overdue(const groups::Member& me, const Replica& r
   }
   if (turn.now < *unheard_since_ + replica.option("relevo-process-grace")) return;
   unheard_since_ = turn.now;
-  turn.send(Proceed{replica.ring().ring}, message_level(replica));
+  turn.send(Proceed{replica.ring().ring});
 }
 
 void Synchronizer::exclude_if_overdue(Replica& replica, Turn& turn) {
@@ -98,7 +130,7 @@ void Synchronizer::give_up_if_overdue(const groups::Member& me, const Replica& r
   round_.wait_again(turn.now);
   auto slow = round_.laggards();
   std::erase(slow, me);
-  if (!slow.empty()) turn.send(GiveUp{round_.members(), std::move(slow)}, message_level(replica));
+  if (!slow.empty()) turn.send(GiveUp{round_.members(), std::move(slow)});
 }
 
 std::optional<Instant> Synchronizer::next_deadline(const groups::Member& me) const {
@@ -114,7 +146,7 @@ void Synchronizer::on_membership_lost(UserMessage why) {
 }
 
 void Synchronizer::exclude(UserMessage why, Replica& replica, Turn& turn) {
-  turn.say(Level::error, msg::event::excluded(why));
+  if (why != exclusion_reason_) turn.say(Level::error, msg::event::excluded(why));
   drop_out(std::move(why), replica);
 }
 

@@ -3,8 +3,10 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <set>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -35,11 +37,12 @@ class Synchronizer {
   [[nodiscard]] bool on_hello(const groups::Member& from, Hello hello, const std::vector<groups::Member>& members,
                               Replica& replica, Turn& turn);
   /// Removes unresponsive members from the round. Returns true if `me` is one of them and must send a new Hello.
-  [[nodiscard]] bool on_give_up(const GiveUp& message, const groups::Member& me, const Replica& replica, Turn& turn);
+  [[nodiscard]] bool on_give_up(const GiveUp& message, const groups::Member& me, Replica& replica, Turn& turn);
   /// Removes a member that has left the group from the round.
   void on_departure(const groups::Departure& departure, Replica& replica);
-  /// Sends the Image, once per round, if all Hellos have arrived and `me` has the best state.
-  void send_image_if_chosen(const groups::Member& me, const Replica& replica, Turn& turn);
+  /// Acts on a round in which all Hellos have arrived. It checks the members' releases, and sends the Image if `me` has
+  /// the best state.
+  void continue_round(const groups::Member& me, Replica& replica, Turn& turn);
   /// Returns whether an Image from this sender completes the current round. Any other Image must be ignored.
   [[nodiscard]] bool awaits_image_from(const groups::Member& from, const groups::Member& me) const;
   /// Keeps a message that must be applied after the Image. Outside a round, the message is dropped.
@@ -95,18 +98,18 @@ class Synchronizer {
   [[nodiscard]] bool was_fenced() const { return was_fenced_; }
   /// Returns the current or last round.
   [[nodiscard]] const SyncRound& round() const { return round_; }
-  /// Returns the release level for outgoing messages. It is 0 until a sync has shown the levels of the members.
-  [[nodiscard]] std::uint8_t message_level(const Replica& replica) const {
-    return is_synced_ ? replica.level() : std::uint8_t{0};
-  }
 
  private:
+  /// Leaves the members of an older release out of the round, or excludes this member.
+  void check_releases(const groups::Member& me, Replica& replica, Turn& turn);
   void drop_out(UserMessage why, Replica& replica);
 
   Duration hello_timeout_, exclusion_limit_;
   SyncRound round_;
   /// During a sync, the members that the old replica still describes: they have stayed, and have sent no result since.
   std::set<groups::Member> current_members_;
+  /// The nodes that have run an older release when this process last met them, with their names.
+  std::map<NodeId, std::string> older_nodes_;
   bool is_synced_ = false;
   bool was_synced_ = false;
   bool has_sent_image_ = false;

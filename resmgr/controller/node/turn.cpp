@@ -9,8 +9,8 @@ void Turn::reply(std::vector<Reply> replies) {
   for (auto& one : replies) out.replies.push_back(std::move(one));
 }
 
-void Turn::send(const Message& message, std::uint8_t level, groups::Guarantee guarantee) {
-  for (auto& piece : to_pieces(encode(message, level), is_optional(message)))
+void Turn::send(const Message& message, groups::Guarantee guarantee) {
+  for (auto& piece : to_pieces(encode(message), is_optional(message)))
     out.multicasts.push_back({guarantee, std::move(piece)});
 }
 

@@ -28,8 +28,8 @@ struct Turn {
   }
   /// Answers several requests, in the given order.
   void reply(std::vector<Reply> replies);
-  /// Multicasts a message to the process group. `level` is the release level for which the message is encoded.
-  void send(const Message& message, std::uint8_t level, groups::Guarantee guarantee = groups::Guarantee::agreed);
+  /// Multicasts a message to the process group.
+  void send(const Message& message, groups::Guarantee guarantee = groups::Guarantee::agreed);
 };
 
 }  // namespace relevo::controller

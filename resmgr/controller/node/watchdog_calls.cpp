@@ -26,8 +26,6 @@ const FenceEntry* fence_of_call(const executor::Operation& call, const Replica& 
 UserMessage watchdog_call_refusal(const executor::Operation& call, const WatchdogConnection& daemon,
                                   const NodeView& node) {
   if (!daemon.is_enabled()) return msg::self_fencing::device_needs_watchdog(call.resource);
-  // An earlier release records no dispatch, and would start resources on a target that rejoins during the wait.
-  if (node.replica.level() < safe_fencing_level) return msg::self_fencing::needs_upgrade();
   if (model::is_sbd_agent(call.type) && daemon.node(node.id()).disks == 0)
     return msg::self_fencing::device_needs_disk(call.resource);
   return {};

@@ -30,20 +30,18 @@ bool shows_active_resource(op_history::NodeHistory history) {
 
 bool Replica::has_incomplete_history(NodeId node) const {
   const auto uuid = uuid_of(node);
-  return level() >= expiring_proofs_level && (!recorded_arrivals(cib_, uuid).empty() ||
+  return (!recorded_arrivals(cib_, uuid).empty() ||
                                               attributes::transient(cib_, uuid, model::unknown_resources_attribute));
 }
 
 bool Replica::has_running_arrival(NodeId node) const {
-  return level() >= expiring_proofs_level &&
-         std::ranges::any_of(recorded_arrivals(cib_, uuid_of(node)),
+  return std::ranges::any_of(recorded_arrivals(cib_, uuid_of(node)),
                              [this](const auto& arrival) { return is_migration_running(history(), arrival.first); });
 }
 
 // Rule P5. The agent of a stalled or lost source can reach the target after its reboot. The device may have acted at
 // any time between the dispatch and the outcome, so it does not matter which of the two fences succeeds first.
 void Replica::flag_fences_during_migration() {
-  if (level() < expiring_proofs_level) return;
   for (const auto& [node, name] : names_) {
     auto* entry = fences_.pending(name);
     if (entry == nullptr || !entry->dispatched) continue;
@@ -75,10 +73,7 @@ Replica::Evidence Replica::evidence_of(FenceEntry& entry, NodeId node, bool self
 
 void Replica::reset_attributes(const std::string& uuid) {
   // Rule P5. A node that has rebooted knows of a migration to it only from this record.
-  if (level() >= expiring_proofs_level)
-    clear_transient_except_arrivals(cib_, uuid);
-  else
-    attributes::clear_transient(cib_, uuid);
+  clear_transient_except_arrivals(cib_, uuid);
 }
 
 void Replica::mark(NodeId node, Standing standing) {
@@ -119,7 +114,6 @@ const FenceEntry* Replica::failed_unfencing(const std::string& target) const {
 // Rule P9. These entries are the only record that an `on` may still be running. A member kills such an agent itself.
 std::vector<std::uint64_t> Replica::unfencings_that_delay_a_fence() const {
   std::vector<std::uint64_t> numbers;
-  if (level() < expiring_proofs_level) return numbers;
   for (const auto& entry : fences_.entries()) {
     const auto node = node_of(entry.record.target);
     if (node && !is_member(*node) && failed_unfencing(entry.record.target) == &entry) numbers.push_back(entry.number);
@@ -166,7 +160,7 @@ void Replica::accept_departure_during_sync(const groups::Member& member) {
   const auto node = member.node;
   // After it has announced its shutdown, a process starts nothing, so the history shows every resource that it may
   // have left running.
-  if (level() < expiring_proofs_level || !is_shutting_down(node)) return;
+  if (!is_shutting_down(node)) return;
   if (history().node(uuid_of(node)).has_pending() || has_incomplete_history(node)) return;
   std::erase(seniority_, member);
   mark_stopped(node, Evidence::left_cleanly);
@@ -177,7 +171,7 @@ void Replica::mark_fenced(NodeId node, Evidence evidence) {
   // the fence race may: a peer that was in sync has acknowledged no change since the split (see unfenced_peer()), so
   // nothing is lost if this configuration outranks the peer's. That does not hold for a peer that was never seen,
   // whose configuration may be newer, or for a peer that can still win the race.
-  const bool wins_race = quorum_.two_node && level() >= safe_fencing_level && has_standing(cib_, uuid_of(node));
+  const bool wins_race = quorum_.two_node && has_standing(cib_, uuid_of(node));
   if (wins_race && !still_fencing_peer_ && !unseen_peer_ && in_sync_ && !is_in_ring(node))
     lineage_ = std::max(lineage_, ring_.ring.seq);
   // The scheduler recovers the node's resources once the node is cleanly down and has no operation history.
@@ -188,7 +182,7 @@ void Replica::mark_fenced(NodeId node, Evidence evidence) {
 
 bool Replica::can_absence_expire(NodeId node) const {
   // Without fencing, a lost node counts as stopped too, and the history of its resources would no longer block them.
-  if (level() < expiring_proofs_level || !is_fencing_enabled()) return false;
+  if (!is_fencing_enabled()) return false;
   if (was_fenced_too_early(node)) return true;
   if (quorum_.quorate || !can_minority_act(quorum_)) return false;
   // A node in the Totem ring shares this partition's lack of quorum. Its proof expires when it leaves the ring.
@@ -243,7 +237,7 @@ void Replica::track_unseen_peer() {
     unranked_epochs_ = 0;
   }
   if (seniority_.size() > 1 || !quorum_.quorate || quorum_.ring != ring_.ring || unseen_peer_) return;
-  if (level() < safe_fencing_level || !is_fencing_enabled()) return;
+  if (!is_fencing_enabled()) return;
   const bool is_ring_split = quorum_.members.size() == 1;
   if (!is_ring_split && !(in_sync_ && established_)) return;
   for (const auto& [node, name] : names_)

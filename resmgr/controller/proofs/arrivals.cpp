@@ -36,10 +36,6 @@ bool is_busy(const LocalHistory& history, const std::string& resource) {
 }  // namespace
 
 void Arrivals::on_request(const OpRequest& request, const NodeView& node) {
-  if (request.node == node.name() && request.operation.task == "migrate_to") {
-    unrecorded_.erase(request.operation.resource);
-    if (node.replica.level() < expiring_proofs_level) unrecorded_.insert(request.operation.resource);
-  }
   if (migration_target(request.operation) != node.name()) return;
   auto migration = request.operation;
   migration.meta["on_node"] = node.name();
@@ -57,9 +53,7 @@ void Arrivals::on_hello(const Hello& hello, const NodeView& node) {
 }
 
 void Arrivals::on_synced(const NodeView& node) {
-  inherited_.clear();
-  if (node.replica.level() >= expiring_proofs_level)
-    inherited_ = recorded_arrivals(node.replica.cib(), node.replica.uuid_of(node.id()));
+  inherited_ = recorded_arrivals(node.replica.cib(), node.replica.uuid_of(node.id()));
   resolve_inherited(node);
 }
 
@@ -86,7 +80,6 @@ void Arrivals::on_result(const OpResult& message, const NodeView& node) {
   const auto& result = message.result;
   const auto found = arrivals_.find(result.operation.resource);
   if (found == arrivals_.end()) return;
-  // With members of an earlier release, the history keeps showing a canceled migration as pending.
   if (result.operation.task == "migrate_to" && result.status == model::OpStatus::cancelled)
     found->second.is_cancelled = true;
   else if (message.node == node.name() && settles_arrival(node.replica.history(), result))
@@ -144,8 +137,6 @@ bool Arrivals::may_reboot(Target& target, const Replica& replica, Instant now) {
   const auto id = replica.node_of(target.name);
   const auto state = id ? standing(replica.cib(), replica.uuid_of(*id)) : Standing::member;
   if (state == Standing::left) return true;
-  // An earlier release forgets the target of a failed migration, which is safe only if the fence succeeds.
-  if (replica.level() < expiring_proofs_level) return false;
   if (state != Standing::lost)
     target.lost_at.reset();
   else if (!target.lost_at)
@@ -164,17 +155,15 @@ bool Arrivals::needs_probe(const Arrival& arrival, const NodeView& node) {
 void Arrivals::publish(const NodeView& node, OwnAttributes& own_attributes) const {
   const auto& values = own_attributes.values();
   if (!values || !node.sync.is_synced()) return;
-  // Members of an earlier release neither read nor remove the attribute.
-  const bool is_shared = node.replica.level() >= expiring_proofs_level;
   const auto prefix = arrival_attribute("");
   std::vector<std::string> obsolete;
   for (auto at = values->lower_bound(prefix); at != values->end() && at->first.starts_with(prefix); ++at) {
     const auto resource = at->first.substr(prefix.size());
-    if (!is_shared || !(arrivals_.contains(resource) || inherited_.contains(resource))) obsolete.push_back(at->first);
+    if (!arrivals_.contains(resource) && !inherited_.contains(resource)) obsolete.push_back(at->first);
   }
   for (const auto& name : obsolete) own_attributes.write(name, std::nullopt);
   for (const auto& [resource, arrival] : arrivals_)
-    if (is_shared && !own_attributes.value(arrival_attribute(resource)))
+    if (!own_attributes.value(arrival_attribute(resource)))
       own_attributes.write(arrival_attribute(resource), arrival.source);
 }
 

@@ -3,7 +3,6 @@
 
 #include <map>
 #include <optional>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -42,9 +41,6 @@ class Arrivals {
   /// Returns whether the outcome of a migration is still unknown.
   [[nodiscard]] bool has_any() const { return !arrivals_.empty(); }
   [[nodiscard]] bool has(const std::string& resource) const { return arrivals_.contains(resource); }
-  /// Returns whether this node's last migration of the resource was ordered while a member ran an earlier release.
-  /// This node's history may then be the only record of it.
-  [[nodiscard]] bool is_unrecorded(const std::string& resource) const { return unrecorded_.contains(resource); }
 
  private:
   struct Arrival {
@@ -72,7 +68,6 @@ class Arrivals {
 
   std::map<std::string, Arrival> arrivals_;  ///< by resource
   std::map<std::string, Target> targets_;    ///< of the migrations that this node is executing, by resource
-  std::set<std::string> unrecorded_;
   /// The sources of the migrations from on_synced(), by resource, until this node has an operation to probe with.
   std::map<std::string, std::string> inherited_;
 };

@@ -46,11 +46,8 @@ std::string activated_node(const OpRequest& request) {
 bool is_migration_target_ready(const OpRequest& request, const Replica& replica) {
   const auto uuid = replica.uuid_of(replica.node_of(activated_node(request)).value_or(NodeId{}));
   const auto& operation = request.operation;
-  // A target of an earlier release answers only if it has a watchdog.
-  const bool answers = replica.level() >= expiring_proofs_level ||
-                       attributes::transient(replica.cib(), uuid, cib::watchdog_attribute::state);
-  return !answers || attributes::transient(replica.cib(), uuid, migration_attribute(operation.resource)) ==
-                         operation.transition_key;
+  return attributes::transient(replica.cib(), uuid, migration_attribute(operation.resource)) ==
+         operation.transition_key;
 }
 
 /// Returns the attributes of the migrations that this node has accepted.
@@ -88,7 +85,7 @@ bool WatchdogGuard::delays(const OpRequest& request, const WatchdogConnection& d
   const auto activated = activated_node(request);
   const bool activates_here = activated == node.name();
   if (activated.empty() || (!runs_here && !activates_here)) return false;
-  const bool needs_answer = operation.task == "migrate_to" && node.replica.level() >= expiring_proofs_level;
+  const bool needs_answer = operation.task == "migrate_to";
   if (!needs_answer && !(daemon.is_enabled() && holdings_.needs_fencing(operation))) return false;
   if (!runs_here) withheld_migrations_.insert(operation.resource);
   delayed_.push_back({request, activates_here, node.replica.may_act()});

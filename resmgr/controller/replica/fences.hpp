@@ -29,14 +29,12 @@ struct FenceEntry {
   bool returned = false;
   /// The fence has succeeded while the target was a member, and the target's departure has not been delivered yet.
   bool departure_pending = false;
-  // ---- Used from safe_fencing_level on
   /// The DC's plan requested the fence, not an administrator. It is canceled if the target rejoins before the dispatch.
   bool planned = false;
   /// An `off` or `reboot` call has been ordered. From then on the fence may take effect at any moment.
   bool dispatched = false;
   /// The target's incarnation at the time of the dispatch. After a success, that incarnation may not rejoin.
   Incarnation fenced_incarnation{};
-  // ---- Used from expiring_proofs_level on
   /// After the dispatch, a live migration to the target was running on a source that could not abort it.
   bool overlaps_migration = false;
 

@@ -59,11 +59,11 @@ void forget_cancelled(HistoryView view, std::string_view uuid, const executor::O
 
 }  // namespace
 
-bool hides(std::string_view task, bool is_pending, const OperationResult& result, KeepPending rule) {
+bool hides(std::string_view task, bool is_pending, const OperationResult& result) {
   const auto& op = result.operation;
   if (!is_pending || task == "monitor" || task == op.task || op.interval.count() != 0) return false;
   // A node runs the operations of a resource in order, so a finished operation is older than a pending one.
-  return op.task == "monitor" || (rule == KeepPending::after_any_operation && result.status != OpStatus::pending);
+  return op.task == "monitor" || result.status != OpStatus::pending;
 }
 
 bool is_record_only(std::string_view task) { return task == clear_failures_task || task == forget_task; }
@@ -89,11 +89,11 @@ bool keeps_parameters(std::string_view task, OpStatus status, int rc, std::strin
          status == OpStatus::done && (rc == model::ocf_ok || rc == model::ocf_promoted);
 }
 
-std::vector<std::string> entry_ids(const OperationResult& result, bool tracks_parameters) {
+std::vector<std::string> entry_ids(const OperationResult& result) {
   const auto& op = result.operation;
   // A reload must not replace the last operation, which may be the only entry that shows the promoted role. It can
   // be repeated at any time, so it needs no pending entry.
-  if (tracks_parameters && model::is_reload(op.task)) {
+  if (model::is_reload(op.task)) {
     if (result.status == OpStatus::pending) return {};
     return {is_failure(result) ? op_history::last_failure_id(op.resource) : op_history::last_parameters_id(op.resource)};
   }
@@ -129,8 +129,7 @@ OperationResult not_executed(const executor::Operation& operation, WallTime at) 
   return result;
 }
 
-void record(HistoryView view, std::string_view uuid, std::string_view node, const OperationResult& result,
-            const HistoryRules& rules) {
+void record(HistoryView view, std::string_view uuid, std::string_view node, const OperationResult& result) {
   const auto& op = result.operation;
   if (!is_recorded(op.task)) return;
   if (result.status == OpStatus::cancelled) return forget_cancelled(view, uuid, op);
@@ -141,22 +140,22 @@ void record(HistoryView view, std::string_view uuid, std::string_view node, cons
     remove_recurring(resource);
     resource.remove(resource.find(op_history::last_parameters_id(op.resource)));
   }
-  if (rules.tracks_parameters) keep_last_parameters(resource, op.task);
+  keep_last_parameters(resource, op.task);
   if (is_failure(result)) remove_pending(resource, op);
-  for (const auto& id : entry_ids(result, rules.tracks_parameters)) {
+  for (const auto& id : entry_ids(result)) {
     const auto entry = resource.find(id);
-    if (hides(entry.task(), entry.is_pending(), result, rules.keep_pending)) continue;
+    if (hides(entry.task(), entry.is_pending(), result)) continue;
     resource.remove(entry);
-    write_entry(resource.append(id), node, result, rules);
+    write_entry(resource.append(id), node, result);
   }
 }
 
 void replace_history(HistoryView view, std::string_view uuid, std::string_view node,
-                     const std::vector<OperationResult>& history, const HistoryRules& rules) {
+                     const std::vector<OperationResult>& history) {
   view.erase(uuid);
   if (!view.node(uuid).create()) return;
   HistoryIndex index;
-  for (const auto& result : history) record({view.cib(), &index}, uuid, node, result, rules);
+  for (const auto& result : history) record({view.cib(), &index}, uuid, node, result);
 }
 
 void forget_recurring(HistoryView view, std::string_view uuid, std::string_view resource, std::string_view task,

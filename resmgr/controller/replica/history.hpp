@@ -11,7 +11,6 @@
 #include "resmgr/cib/document.hpp"
 #include "resmgr/controller/replica/history_index.hpp"
 #include "resmgr/executor/operation.hpp"
-#include "resmgr/model/feature_set.hpp"
 
 namespace relevo::controller {
 
@@ -24,8 +23,7 @@ inline constexpr std::string_view clear_failures_task = "clear_failcount", forge
 /// The task that a `cancel` ends (meta `operation`; default monitor).
 [[nodiscard]] std::string cancelled_task(const executor::Operation& cancel);
 /// The ids of the entries that a result writes: `R_last_0`, `R_monitor_10000`, `R_last_failure_0`.
-/// See HistoryRules for `tracks_parameters`.
-[[nodiscard]] std::vector<std::string> entry_ids(const executor::OperationResult& result, bool tracks_parameters = true);
+[[nodiscard]] std::vector<std::string> entry_ids(const executor::OperationResult& result);
 /// Returns whether an entry must be kept as the last parameters when `next_task` replaces it.
 ///
 /// A promote or demote receives the configured parameters, but does not apply them. Its digest would hide a change.
@@ -37,31 +35,14 @@ inline constexpr std::string_view clear_failures_task = "clear_failcount", forge
 /// Returns the result that removes the pending entry of an operation which the node has decided not to execute.
 [[nodiscard]] executor::OperationResult not_executed(const executor::Operation& operation, WallTime at);
 
-/// The results that leave the entry of a pending operation in place. All members must use the same rule.
-enum class KeepPending {
-  after_probe,         ///< only a probe's result; the rule below safe_fencing_level
-  after_any_operation  ///< also the result of any other earlier operation
-};
-
-/// The parts of the history format that depend on the lowest release among the members.
-struct HistoryRules {
-  std::string_view feature_set = model::feature_set;  ///< is written into each entry
-  KeepPending keep_pending = KeepPending::after_any_operation;
-  /// The history has the entry of the last parameters, and entries show the settings with which their operations ran,
-  /// such as the restart digest. Otherwise a reload is recorded as a start.
-  bool tracks_parameters = true;
-};
-
 /// Returns whether the entry of a pending `task` must be kept, because `result` belongs to an earlier operation.
-[[nodiscard]] bool hides(std::string_view task, bool is_pending, const executor::OperationResult& result,
-                         KeepPending rule = KeepPending::after_any_operation);
+[[nodiscard]] bool hides(std::string_view task, bool is_pending, const executor::OperationResult& result);
 
 /// Writes a result (or a pending operation) into the node's history. A stop ends the recurring entries.
-void record(HistoryView view, std::string_view uuid, std::string_view node, const executor::OperationResult& result,
-            const HistoryRules& rules = {});
+void record(HistoryView view, std::string_view uuid, std::string_view node, const executor::OperationResult& result);
 /// Puts `history` in place of all that the node's history said.
 void replace_history(HistoryView view, std::string_view uuid, std::string_view node,
-                     const std::vector<executor::OperationResult>& history, const HistoryRules& rules = {});
+                     const std::vector<executor::OperationResult>& history);
 /// Removes the entry of a recurring operation.
 void forget_recurring(HistoryView view, std::string_view uuid, std::string_view resource, std::string_view task,
                       std::chrono::milliseconds interval);

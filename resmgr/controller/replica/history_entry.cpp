@@ -8,6 +8,7 @@
 #include "resmgr/history/entry_id.hpp"
 #include "resmgr/history/transition_key.hpp"
 #include "resmgr/model/digest.hpp"
+#include "resmgr/model/feature_set.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -33,8 +34,7 @@ std::optional<std::string_view> meta_value(const executor::Operation& op, const 
 
 }  // namespace
 
-void write_entry(op_history::Entry entry, std::string_view node, const executor::OperationResult& result,
-                 const HistoryRules& rules) {
+void write_entry(op_history::Entry entry, std::string_view node, const executor::OperationResult& result) {
   const auto& op = result.operation;
   // `values` holds only views of these strings.
   const auto key = key_of(op);
@@ -42,10 +42,10 @@ void write_entry(op_history::Entry entry, std::string_view node, const executor:
   const auto digest = model::operation_digest(op.parameters, op.interval, op.timeout);
   op_history::EntryValues values;
   values.resource = op.resource;
-  values.task = model::is_reload(op.task) && !rules.tracks_parameters ? std::string_view("start") : op.task;
+  values.task = op.task;
   values.interval = op.interval;
   values.origin = "controller";
-  values.feature_set = rules.feature_set;
+  values.feature_set = model::feature_set;
   values.transition_key = key;
   values.exit_reason = exit_reason;
   values.node = node;
@@ -61,15 +61,13 @@ void write_entry(op_history::Entry entry, std::string_view node, const executor:
   }
   values.digest = digest;
   std::string restart_digest;
-  if (const auto names = meta_value(op, executor::restart_parameters_attribute); names && rules.tracks_parameters) {
+  if (const auto names = meta_value(op, executor::restart_parameters_attribute)) {
     restart_digest = digest_of_listed(op, *names);
     values.restart_parameters = names;
     values.restart_digest = restart_digest;
   }
-  if (rules.tracks_parameters) {
-    if (op.interval.count() > 0) values.ignores_failures = meta_value(op, "on_fail") == "ignore";
-    values.is_stop_only = op.task == "stop" && meta_value(op, "multiple_active") == "stop_only";
-  }
+  if (op.interval.count() > 0) values.ignores_failures = meta_value(op, "on_fail") == "ignore";
+  values.is_stop_only = op.task == "stop" && meta_value(op, "multiple_active") == "stop_only";
   entry.write(values);
 }
 

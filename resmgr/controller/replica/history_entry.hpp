@@ -10,7 +10,6 @@
 namespace relevo::controller {
 
 /// Writes the result into a new entry.
-void write_entry(op_history::Entry entry, std::string_view node, const executor::OperationResult& result,
-                 const HistoryRules& rules);
+void write_entry(op_history::Entry entry, std::string_view node, const executor::OperationResult& result);
 
 }  // namespace relevo::controller

@@ -22,15 +22,12 @@ constexpr std::size_t max_text = 64U << 20;
 constexpr std::size_t max_name = model::max_name_bytes;
 /// A reason with a longer encoding is sent only as text. Every release accepts a meta attribute of this size.
 constexpr std::size_t max_encoded_reason = 64U << 10;
-/// The meta attribute in which an OpResult carries its encoded exit reason. All earlier releases ignore it.
-///
-/// The reason cannot follow the last field. A queued OpResult can be delivered after a member of level 0 has joined.
-/// That member would reject the longer message while the others apply it, and the replicas would diverge.
+/// The meta attribute in which an OpResult carries its encoded exit reason.
 constexpr const char* encoded_reason_attribute = "#encoded-exit-reason";
 
 /// Returns the encoded reason, or an empty string if only its text is to be sent.
-std::string encoded_reason(const UserMessage& reason, std::uint8_t level) {
-  if (level < typed_reasons_level || reason.code().empty()) return {};
+std::string encoded_reason(const UserMessage& reason) {
+  if (reason.code().empty()) return {};
   auto encoded = encode_message(reason);
   return encoded.size() <= max_encoded_reason ? encoded : std::string();
 }
@@ -147,7 +144,6 @@ Incarnation get_incarnation(Reader& in) {
   return m;
 }
 
-/// The part of an image that safe_fencing_level adds.
 void put_fence_progress(Writer& out, const Image& m) {
   out.u64(m.fences.last_cancelled());
   for (const auto& entry : m.fences.entries()) {
@@ -177,7 +173,7 @@ void get_fence_progress(Reader& in, Image& m) {
   }
 }
 
-/// The part of an image that expiring_proofs_level adds. It is left out if no flag is set.
+/// This part of an image is left out if no flag is set.
 void put_overlapping_fences(Writer& out, const Image& m) {
   if (std::ranges::none_of(m.fences.entries(), &FenceEntry::overlaps_migration)) return;
   for (const auto& entry : m.fences.entries()) out.boolean(entry.overlaps_migration);
@@ -185,7 +181,6 @@ void put_overlapping_fences(Writer& out, const Image& m) {
 void get_overlapping_fences(Reader& in, Image& m) {
   auto entries = m.fences.entries();
   for (auto& entry : entries) entry.overlaps_migration = in.boolean();
-  if (std::ranges::any_of(entries, &FenceEntry::overlaps_migration)) m.level = expiring_proofs_level;
   m.fences = Fences(std::move(entries), m.fences.last_cancelled());
 }
 
@@ -207,14 +202,13 @@ void put(Writer& out, const Image& m) {
   }
   out.u32(static_cast<std::uint32_t>(m.orphaned.size()));
   for (const auto node : m.orphaned) out.u32(node.value);
-  if (m.level == 0) return;  // that release reads an image to its last byte
   for (const auto& [node, last] : m.commands) {
     out.u32(static_cast<std::uint32_t>(last.refused.size()));
     for (const auto id : last.refused) out.u64(id);
   }
-  if (m.level >= fencing_level) put(out, m.fences);
-  if (m.level >= safe_fencing_level) put_fence_progress(out, m);
-  if (m.level >= expiring_proofs_level) put_overlapping_fences(out, m);
+  put(out, m.fences);
+  put_fence_progress(out, m);
+  put_overlapping_fences(out, m);
 }
 Result<Message> get_image(Reader& in) {
   Image m;
@@ -236,17 +230,11 @@ Result<Message> get_image(Reader& in) {
   }
   m.orphaned.resize(in.count(in.u32(), 4));
   for (auto& node : m.orphaned) node = NodeId(in.u32());
-  if (in.left() == 0) return m;
-  m.level = 1;
   for (auto& [node, last] : m.commands) {
     last.refused.resize(in.count(in.u32(), 8));
     for (auto& id : last.refused) id = in.u64();
   }
-  if (in.left() == 0) return m;
-  m.level = fencing_level;
   m.fences = get_fences(in);
-  if (in.left() == 0) return m;
-  m.level = safe_fencing_level;
   get_fence_progress(in, m);
   if (in.left() > 0) get_overlapping_fences(in, m);
   return m;
@@ -375,9 +363,9 @@ Result<Message> get_op_request(Reader& in) {
   return m;
 }
 
-void put(Writer& out, const OpResult& m, std::uint8_t level) {
+void put(Writer& out, const OpResult& m) {
   out.text(m.node);
-  auto encoded = encoded_reason(m.result.exit_reason, level);
+  auto encoded = encoded_reason(m.result.exit_reason);
   if (encoded.empty()) return out.bytes(executor::encode(m.result));
   auto result = m.result;
   result.operation.meta[encoded_reason_attribute] = std::move(encoded);
@@ -422,11 +410,9 @@ void put(Writer& out, const Details& m) {
     out.text(attribute.name);
     out.text(attribute.value);
   }
-  if (m.level < safe_fencing_level) return;
   out.text(m.boot);
   out.boolean(m.has_resources);
   out.boolean(m.has_called_device);
-  if (m.level < expiring_proofs_level) return;
   out.boolean(m.has_unknown_resources);
   put_unfencing_calls(out, m.unfencing_calls);
 }
@@ -434,6 +420,7 @@ Result<Message> get_details(Reader& in) {
   Details m;
   m.level = in.u8();
   m.established = in.boolean();
+  if (m.level < oldest_level) return m;
   m.has_copy = in.boolean();
   m.proven = in.boolean();
   auto trail = ConfigAncestry::parse(in.text(max_name));
@@ -446,11 +433,9 @@ Result<Message> get_details(Reader& in) {
     attribute.value = in.text(max_text);
   }
   if (known) m.attributes = std::move(attributes);
-  if (m.level < safe_fencing_level) return m;
   m.boot = in.text(max_name);
   m.has_resources = in.boolean();
   m.has_called_device = in.boolean();
-  if (m.level < expiring_proofs_level) return m;
   m.has_unknown_resources = in.boolean();
   m.unfencing_calls = get_unfencing_calls(in);
   return m;
@@ -480,7 +465,7 @@ Result<Message> get_fence_planned(Reader& in) { return FencePlanned{get_fence_re
 /// The values of the optional byte that follows the time in Fenced.
 constexpr std::uint8_t fenced_by_device = 0, fenced_cancelled = 1, fenced_by_itself = 2;
 
-void put(Writer& out, const Fenced& m, std::uint8_t level) {
+void put(Writer& out, const Fenced& m) {
   out.u64(m.number);
   out.boolean(m.success);
   out.text(m.delegate);
@@ -488,7 +473,7 @@ void put(Writer& out, const Fenced& m, std::uint8_t level) {
   out.text(m.reason.text());
   out.i64(m.at.seconds);
   // Every release that knows this message ignores what follows, so a queued one is harmless after a membership change.
-  const auto encoded = encoded_reason(m.reason, level);
+  const auto encoded = encoded_reason(m.reason);
   const auto kind = m.cancelled ? fenced_cancelled : m.self_fenced ? fenced_by_itself : fenced_by_device;
   if (kind != fenced_by_device || !encoded.empty()) out.u8(kind);
   if (!encoded.empty()) out.text(encoded);
@@ -564,11 +549,8 @@ Result<Message> get_node_answer(Reader& in) {
   return m;
 }
 
-/// The encoding of the other messages does not depend on the level in use.
-template <class T>
-void put(Writer& out, const T& m, std::uint8_t /*level*/) {
-  put(out, m);
-}
+void put(Writer&, const RefuseOlderMembers&) {}
+Result<Message> get_refusal(Reader&) { return RefuseOlderMembers{}; }
 
 /// The number of a type is for ever. `optional`: see is_optional().
 struct Type {
@@ -577,7 +559,7 @@ struct Type {
   Result<Message> (*get)(Reader&);
 };
 // In the order of the variant.
-constexpr std::array<Type, 20> types{{{0, false, get_hello},
+constexpr std::array<Type, 21> types{{{0, false, get_hello},
                                       {1, false, get_image},
                                       {2, false, get_give_up},
                                       {3, false, get_command},
@@ -596,7 +578,8 @@ constexpr std::array<Type, 20> types{{{0, false, get_hello},
                                       {16, true, get_powered_off},
                                       {17, true, get_secret_keys},
                                       {18, true, get_node_query},
-                                      {19, true, get_node_answer}}};
+                                      {19, true, get_node_answer},
+                                      {20, false, get_refusal}}};
 static_assert(types.size() == std::variant_size_v<Message>);
 
 constexpr std::uint64_t upper_half = 0xffff'ffff'0000'0000ULL;
@@ -632,10 +615,10 @@ std::uint64_t mark_instance(std::uint64_t random) {
 
 bool sends_details(std::uint64_t instance) { return instance == mark_instance(instance); }
 
-Bytes encode(const Message& message, std::uint8_t level) {
+Bytes encode(const Message& message) {
   Writer out;
   out.u8(types[message.index()].number);
-  std::visit([&out, level](const auto& m) { put(out, m, level); }, message);
+  std::visit([&out](const auto& m) { put(out, m); }, message);
   return out.take();
 }
 

@@ -14,33 +14,11 @@
 
 namespace relevo::controller {
 
-/// What a release's resource managers can say to each other and how they compute; a cluster goes by its lowest. 0 is
-/// the first release, which knows no levels. docs/internals/controller.md, "Two releases", tells what each level added.
-inline constexpr std::uint8_t own_level = 4;
-/// From this one on they fence. Nobody does while a member of an older one is in sync.
-inline constexpr std::uint8_t fencing_level = 2;
-/// From this one on, a pending fence can be cancelled, a fenced process stays out, a device's status counts as proof,
-/// and a node without quorum has a grace period.
-inline constexpr std::uint8_t safe_fencing_level = 3;
-/// From this one on, a private attribute does not count as an update of the CIB, and a ticket can be revoked without
-/// quorum.
-inline constexpr std::uint8_t private_attributes_level = 3;
-/// From this one on, OpResult and Fenced carry their reason as a code with arguments, in addition to its text.
-inline constexpr std::uint8_t typed_reasons_level = 3;
-/// From this one on, a tag may name a node or an unknown ID.
-inline constexpr std::uint8_t any_tag_reference_level = 3;
-/// From this one on, members exchange SecretKeys and decrypt secret parameters.
-inline constexpr std::uint8_t secrets_level = 3;
-/// From this level on, the proof that an absent node holds nothing can expire, a live migration is recorded on its
-/// target, and a member in safe mode ranks last.
-inline constexpr std::uint8_t expiring_proofs_level = 4;
-/// From this level on, the history has what the scheduler needs for reloads and shutdown locks. A cleanup also clears
-/// failed migrations, and `node-pending-timeout` applies.
-inline constexpr std::uint8_t complete_history_level = 4;
-/// From this level on, members answer NodeQuery.
-inline constexpr std::uint8_t node_queries_level = 4;
-/// From this level on, a fence request can be answered by another fence; see FenceOrder::since_ring.
-inline constexpr std::uint8_t shared_fences_level = 4;
+/// The protocol level of this release. The members follow the rules of the lowest level among them.
+/// docs/internals/controller.md, "Two releases", lists what each level adds.
+inline constexpr std::uint8_t own_level = 5;
+/// The level of the previous release. This release never synchronizes with a member of a lower level.
+inline constexpr std::uint8_t oldest_level = 4;
 
 /// A transient node attribute.
 struct AttributeValue {
@@ -48,7 +26,8 @@ struct AttributeValue {
   bool operator==(const AttributeValue&) const = default;
 };
 
-/// What a Hello cannot say, because the first release reads its bytes to the last one: sent just before each.
+/// The rest of a member's report in a sync. It is sent just before each Hello.
+/// Only `level` and `established` are read if the level is below `oldest_level`.
 struct Details {
   std::uint8_t level = own_level;
   bool established = false;  ///< the sender has the right to act, and so the better word about the status
@@ -58,11 +37,9 @@ struct Details {
   ConfigAncestry trail;  ///< of its configuration
   /// Of its own node; nothing when the process has just started and does not know them.
   std::optional<std::vector<AttributeValue>> attributes;
-  // ---- from safe_fencing_level on
   std::string boot{};              ///< see Incarnation
   bool has_resources = false;      ///< managed resources are or may be active on the sender
   bool has_called_device = false;  ///< the sender's state has a dispatched fence, which must not be forgotten
-  // ---- from expiring_proofs_level on
   bool has_unknown_resources = false;  ///< the sender may run resources that its history does not show
   std::vector<AgedUnfencingCall> unfencing_calls{};  ///< those that the sender knows, on any node
 };
@@ -96,14 +73,12 @@ struct LastCommand {
   std::uint64_t instance = 0;
   std::uint64_t id = 0;
   /// Earlier ones that were refused: the sender may not have heard it, and then a resent one is no repetition.
-  /// Level 0 knows none.
   std::vector<std::uint64_t> refused;
   bool operator==(const LastCommand&) const = default;
 };
 
 /// The whole replicated state, from the member that has the best one.
 struct Image {
-  std::uint8_t level = 0;  ///< the lowest of those that are to read it
   std::string cib;
   std::uint64_t lineage = 0;
   bool established = false;
@@ -111,8 +86,8 @@ struct Image {
   std::vector<NodeName> names;
   std::map<NodeId, LastCommand> commands;
   std::vector<NodeId> orphaned;  ///< hosts that left the ring after their resource manager had vanished
-  Fences fences{};               ///< from fencing_level on
-  std::map<NodeId, Incarnation> incarnations{};  ///< from safe_fencing_level on
+  Fences fences{};
+  std::map<NodeId, Incarnation> incarnations{};
 };
 
 /// "These members keep the others waiting": they are left out of this round.
@@ -154,8 +129,7 @@ struct Idle {
   std::uint64_t position = 0;
 };
 /// The leader waited long enough for a vanished process: its node counts as lost.
-/// From expiring_proofs_level on, it also ends the proof that an absent node holds nothing.
-/// From complete_history_level on, it also applies `node-pending-timeout`.
+/// It also ends the proof that an absent node holds nothing, and applies `node-pending-timeout`.
 struct NodeLost {
   NodeId node;
 };
@@ -182,7 +156,7 @@ struct Fenced {
   std::string delegate, devices;  ///< the node that ran the last device, and the devices
   UserMessage reason;             ///< why it failed; after decode(), its English text is exactly the sender's
   WallTime at;
-  bool cancelled = false;  ///< the target returned before any device had run; from safe_fencing_level on
+  bool cancelled = false;  ///< the target returned before any device had run
   /// Only watchdog fencing was used, so the target may have stopped its resources instead of resetting.
   bool self_fenced = false;
 };
@@ -205,12 +179,14 @@ struct NodeAnswer {
   std::uint64_t number = 0;
 };
 
+/// Makes the members of an older release drop out, because they cannot decode it. Other members ignore it.
+struct RefuseOlderMembers {};
+
 using Message = std::variant<Hello, Image, GiveUp, Command, OnDisk, OpRequest, OpResult, NodeShutdown, Idle, NodeLost,
                              Resync, Details, Proceed, Checksum, FencePlanned, Fenced, PoweredOff, SecretKeys,
-                             NodeQuery, NodeAnswer>;
+                             NodeQuery, NodeAnswer, RefuseOlderMembers>;
 
-/// `level` is the level in use. Below typed_reasons_level, reasons are sent only as text.
-[[nodiscard]] Bytes encode(const Message& message, std::uint8_t level = own_level);
+[[nodiscard]] Bytes encode(const Message& message);
 /// Total: any bytes give a message or an error. What a newer release has put behind the fields known here is ignored.
 /// Errors: unsupported (a type that this release does not know), invalid.
 Result<Message> decode(BytesView bytes);

@@ -12,7 +12,6 @@
 #include "resmgr/cib/quorum_exemptions.hpp"
 #include "resmgr/controller/replica/digest.hpp"
 #include "resmgr/controller/replica/history.hpp"
-#include "resmgr/model/feature_set.hpp"
 #include "resmgr/model/instance_name.hpp"
 
 namespace relevo::controller {
@@ -55,7 +54,7 @@ void Replica::set_node_list(const std::vector<NodeName>& nodes) {
 }
 
 void Replica::forget_removed_nodes() {
-  if (node_list_.empty() || level() < safe_fencing_level) return;
+  if (node_list_.empty()) return;
   std::erase_if(names_, [this](const auto& entry) {
     const auto node = entry.first;
     return !node_list_.contains(node) && !is_member(node) && !xml::child(cib_.section("nodes"), "node", uuid_of(node));
@@ -142,7 +141,7 @@ bool Replica::is_majority() const {
 }
 
 bool Replica::misses_memory() const {
-  if (level() == 0 || is_majority()) return false;
+  if (is_majority()) return false;
   return !proven_members().empty() && std::uint64_t{2} * votes_of(seniority_) > votes_of_nodes();
 }
 
@@ -155,15 +154,8 @@ std::uint8_t Replica::level() const {
   return lowest;
 }
 
-std::string_view Replica::feature_set() const { return level() == 0 ? "3.16.2" : model::feature_set; }
-
-HistoryRules Replica::history_rules() const {
-  return {feature_set(), level() >= safe_fencing_level ? KeepPending::after_any_operation : KeepPending::after_probe,
-          level() >= complete_history_level};
-}
-
 bool Replica::may_fence_pending_node(NodeId node) const {
-  return level() >= complete_history_level && is_fencing_enabled() && is_in_ring(node) && !is_member(node) &&
+  return is_fencing_enabled() && is_in_ring(node) && !is_member(node) &&
          standing(cib_, uuid_of(node)) == Standing::left && option("node-pending-timeout") > Duration::zero();
 }
 
@@ -190,7 +182,7 @@ bool Replica::refresh_rights() {
     // Any two majorities share a member, which brings what it knows. Half of the votes, or one node of two, may have
     // missed what the other half did: they count only when nobody in reach can know more, and never get a later
     // lineage.
-    const bool by_majority = is_majority() || level() == 0;
+    const bool by_majority = is_majority();
     if (by_majority || unheard().empty()) established_ = true;
     // The quorum of a ring is told after the ring: until then the votes are those of the ring before.
     // Nor does a state count that the others have gone on without: its members are not in sync with it any more.
@@ -201,7 +193,7 @@ bool Replica::refresh_rights() {
   }
   track_currency();
   if (!seniority_.empty()) {
-    if (established_ && ensure_nodes(before && level() >= safe_fencing_level)) {
+    if (established_ && ensure_nodes(before)) {
       count_configuration(cib_);
       touch();
     }
@@ -241,9 +233,8 @@ std::string_view Replica::find_stale_cache() const {
 
 const std::set<std::string>& Replica::exempt_resources() const {
   static const std::set<std::string> none;
-  // Earlier releases know no exemptions, and all replicas must accept the same starts. While the vote of a
-  // quorum device is in doubt, nothing is planned and nothing stops.
-  if (quorum_.quorate || quorum_.in_doubt || level() < safe_fencing_level) return none;
+  // While the vote of a quorum device is in doubt, nothing is planned and nothing stops.
+  if (quorum_.quorate || quorum_.in_doubt) return none;
   return exemptions().resources;
 }
 
@@ -257,7 +248,7 @@ bool Replica::may_start_without_quorum(const std::string& resource) const {
 
 Duration Replica::guard_time() const {
   // The guard time lets a node that is only cut off stop its resources. There is no point if it stops none.
-  const bool stops_nothing = ignores_quorum() || (level() >= safe_fencing_level && exemptions().covers_all);
+  const bool stops_nothing = ignores_quorum() || exemptions().covers_all;
   return stops_nothing ? Duration::zero() : option("relevo-guard-time");
 }
 
@@ -276,7 +267,7 @@ bool Replica::ensure_nodes(bool are_new) {
     if (are_new && !has_standing(cib_, uuid_of(node))) mark_stopped(node, Evidence::never_started);
   }
   // It shares the change that adds the nodes. A change of its own could raise the epoch of one half of a split cluster.
-  if (added && !cluster_name_.empty() && level() >= complete_history_level) ensure_cluster_name(cib_, cluster_name_);
+  if (added && !cluster_name_.empty()) ensure_cluster_name(cib_, cluster_name_);
   return added;
 }
 
@@ -315,7 +306,7 @@ bool Replica::is_member(NodeId node) const {
 
 bool Replica::takes_only_attributes() const {
   if (quorum_.quorate) return may_act() && peer_that_may_be_ahead().has_value();
-  return level() >= safe_fencing_level && ignores_quorum();
+  return ignores_quorum();
 }
 
 bool Replica::is_in_ring(NodeId node) const {

@@ -109,7 +109,7 @@ class Replica {
 
   // ---- questions
 
-  [[nodiscard]] Image image(std::uint8_t level) const;
+  [[nodiscard]] Image image() const;
   [[nodiscard]] const cib::Document& cib() const { return cib_; }
   /// Returns the operation histories of the CIB, with fast lookups.
   [[nodiscard]] HistoryView history() const { return {cib_, &history_index_}; }
@@ -126,10 +126,6 @@ class Replica {
   [[nodiscard]] const ConfigAncestry& trail() const { return trail_; }
   /// By which level of releases all synced members compute: the lowest of theirs.
   [[nodiscard]] std::uint8_t level() const;
-  /// The `crm_feature_set` that all write: the first release had another one in its histories than it told its agents.
-  [[nodiscard]] std::string_view feature_set() const;
-  /// Returns the history format that all members write.
-  [[nodiscard]] HistoryRules history_rules() const;
   /// See Details::proven.
   [[nodiscard]] bool is_proven(NodeId node) const;
   [[nodiscard]] const Configuration& ring() const { return ring_; }
@@ -146,8 +142,8 @@ class Replica {
   [[nodiscard]] const std::vector<groups::Member>& seniority() const { return seniority_; }
   [[nodiscard]] std::optional<groups::Member> leader() const;
   /// What only a leader may say counts from `member`. One that was not scheduled for a while may still take itself for
-  /// the leader after the others have gone on without it. Level 0 believes everyone.
-  [[nodiscard]] bool follows(const groups::Member& member) const { return level() == 0 || leader() == member; }
+  /// the leader after the others have gone on without it.
+  [[nodiscard]] bool follows(const groups::Member& member) const { return leader() == member; }
   /// Returns the last unfencing of a node that may run resources if it has failed, or null. Its agent may still run.
   [[nodiscard]] const FenceEntry* failed_unfencing(const std::string& target) const;
   /// Returns whether the node may run a resource that its history does not show, so that it cannot leave cleanly.
@@ -221,10 +217,6 @@ class Replica {
   [[nodiscard]] bool is_unclean_and_silent(NodeId node) const;
   /// A pending fence may take the node down at any moment, so nothing is started on it.
   [[nodiscard]] bool is_being_fenced(const std::string& node) const;
-  /// A member of an older release: nobody is fenced while it is in sync.
-  [[nodiscard]] std::optional<std::string> member_without_fencing() const { return member_below_level(fencing_level); }
-  /// Returns the name of a synced member whose release has a lower level.
-  [[nodiscard]] std::optional<std::string> member_below_level(std::uint8_t needed) const;
   /// Who has that node fenced.
   [[nodiscard]] std::optional<groups::Member> fencer_of(const std::string& target) const;
 

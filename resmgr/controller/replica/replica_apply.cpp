@@ -9,7 +9,6 @@
 #include "resmgr/cib/attributes/private.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/configuration_only.hpp"
-#include "resmgr/cib/tag_references.hpp"
 #include "resmgr/controller/replica/attribute_changes.hpp"
 #include "resmgr/controller/replica/erased_history.hpp"
 #include "resmgr/controller/replica/history.hpp"
@@ -89,8 +88,8 @@ CommandOutcome Replica::apply(const Command& command, NodeId from) {
     return outcome;
   }
   last.id = std::max(last.id, command.id);
-  // Also what changes nothing is part of the state that is compared. The first release does not count it.
-  if (level() >= 1) ++position_;
+  // Also what changes nothing is part of the state that is compared.
+  ++position_;
   if (const auto* change = std::get_if<cib::Change>(&command.what))
     outcome.answer = run(*change, outcome.configuration_changed);
   else if (const auto* cleanup = std::get_if<CleanupRequest>(&command.what))
@@ -101,7 +100,7 @@ CommandOutcome Replica::apply(const Command& command, NodeId from) {
     run(*fence, outcome);
   else
     outcome.answer = run(std::get<FenceCleanupRequest>(command.what));
-  if (level() >= 1 && std::holds_alternative<Error>(outcome.answer)) {
+  if (std::holds_alternative<Error>(outcome.answer)) {
     last.refused.push_back(command.id);
     if (last.refused.size() > remembered_refusals) last.refused.erase(last.refused.begin());
   }
@@ -109,7 +108,7 @@ CommandOutcome Replica::apply(const Command& command, NodeId from) {
 }
 
 TicketRevocations Replica::revocations_without_votes(const cib::Change& change) const {
-  return may_change() || level() < private_attributes_level ? TicketRevocations{} : revoked_tickets(cib_, change);
+  return may_change() ? TicketRevocations{} : revoked_tickets(cib_, change);
 }
 
 Answer Replica::run(const cib::Change& change, bool& configuration_changed) {
@@ -122,11 +121,8 @@ Answer Replica::run(const cib::Change& change, bool& configuration_changed) {
                                    : msg::controller::no_quorum(quorum_reason()),
                  ErrorKind::no_quorum};
   }
-  auto applied = cib::try_change(cib_, change, feature_set());
+  auto applied = cib::try_change(cib_, change);
   if (!applied) return applied.error();
-  // Earlier releases refuse a tag that names a node or an unknown ID, and all replicas must decide alike.
-  if (level() < any_tag_reference_level && applied->configuration_changed)
-    if (auto ok = cib::check_tag_references(applied->document); !ok) return ok.error();
   const auto before = cib_.version();
   if (cib::ignores_status(change)) {
     cib::commit_in_place(cib_, change, *applied);
@@ -160,9 +156,8 @@ Answer Replica::run(const CleanupRequest& cleanup) {
   for (const auto& member : seniority_)
     if (cleanup.node.empty() || member.node == *node) clean(member.node, named, cleanup.refresh, cleaned);
   const auto is_it = [&](const groups::Member& member) { return member.node == *node; };
-  // The first release knows only members.
   const bool is_absent = !cleanup.node.empty() && std::none_of(seniority_.begin(), seniority_.end(), is_it);
-  if (is_absent && level() >= 1) clean(*node, named, cleanup.refresh, cleaned);
+  if (is_absent) clean(*node, named, cleanup.refresh, cleaned);
   if (!cleaned.items.empty()) touch();
   return cleaned;
 }
@@ -170,7 +165,7 @@ Answer Replica::run(const CleanupRequest& cleanup) {
 void Replica::clean(NodeId node, const NamedResource& named, bool refresh, Cleaned& cleaned) {
   const auto uuid = uuid_of(node);
   // Rule P8 in docs/internals/safety.md. The node could leave or be unfenced before the probes have restored its history.
-  const bool is_protected = level() >= expiring_proofs_level && is_member(node);
+  const bool is_protected = is_member(node);
   const bool may_leave = is_protected && is_shutting_down(node);
   const bool awaits_unfencing = is_protected &&
                                 !attributes::transient(cib_, uuid, model::unfenced_attribute) &&
@@ -182,12 +177,11 @@ void Replica::clean(NodeId node, const NamedResource& named, bool refresh, Clean
   for (const auto& resource : recorded_resources(cib_, uuid)) {
     if (!named.has(resource)) continue;
     // Only this entry tells the target that the resource may still arrive.
-    if (level() >= expiring_proofs_level && is_member(node) && last_migration(history(), uuid, resource).is_pending()) {
+    if (is_member(node) && last_migration(history(), uuid, resource).is_pending()) {
       if (forget_failures(cib_, uuid, resource)) touch();
       continue;
     }
-    const bool has_failed = has_failure(history(), uuid, resource) ||
-                            (level() >= complete_history_level && has_uncounted_failure(history(), uuid, resource));
+    const bool has_failed = has_failure(history(), uuid, resource) || has_uncounted_failure(history(), uuid, resource);
     if (!refresh && !has_failed) continue;
     if (const auto entries = history().find(uuid, resource); !entries.last() || op_history::may_be_active(entries)) {
       // A cleanup of a failed stop is the way to repeat that stop, which a node that is leaving still needs.
@@ -206,12 +200,12 @@ Answer Replica::run(const AttributeRequest& attribute) {
   const auto node = node_of(attribute.node);
   if (!node) return Error{msg::controller::unknown_node(attribute.node), ErrorKind::not_found};
   const auto uuid = uuid_of(*node);
-  // The first release lets its clients send anything, and a control character would end every tool.
+  // A control character would make the CIB unreadable for every tool.
   const auto name = model::replace_invalid_bytes(attribute.name);
   const bool changed = attribute.value
                            ? attributes::set_transient(cib_, uuid, name, model::replace_invalid_bytes(*attribute.value))
                            : attributes::remove_transient(cib_, uuid, name);
-  if (changed && !(attributes::is_private_name(name) && level() >= private_attributes_level)) touch();
+  if (changed && !attributes::is_private_name(name)) touch();
   return Done{};
 }
 
@@ -223,15 +217,14 @@ bool Replica::apply(const OpRequest& request) {
   const bool is_leaving = op.task == "migrate_from" ? !may_complete_migration(request.node, op.resource) : is_shutting_down(*node);
   // It was ordered after something that its sender did not know yet.
   if (starts && (is_leaving || (!may_act() && !may_start_without_quorum(op.resource)))) return false;
-  if (starts && level() >= safe_fencing_level && is_being_fenced(request.node)) return false;
+  if (starts && is_being_fenced(request.node)) return false;
   // The lock has expired while its node is absent.
-  if (op.task == forget_task && !is_member(*node) && level() >= complete_history_level &&
-      remove_shutdown_lock(history(), uuid_of(*node), op.resource)) {
+  if (op.task == forget_task && !is_member(*node) && remove_shutdown_lock(history(), uuid_of(*node), op.resource)) {
     touch();
     return true;
   }
   if (!is_member(*node)) return false;
-  if (const auto target = migration_target(op); !target.empty() && level() >= expiring_proofs_level) {
+  if (const auto target = migration_target(op); !target.empty()) {
     if (!accepts_migration(target)) return false;
     attributes::set_transient(cib_, uuid_of(*node_of(target)), arrival_attribute(op.resource), request.node);
   }
@@ -245,7 +238,7 @@ bool Replica::apply(const OpRequest& request) {
 bool Replica::may_complete_migration(const std::string& target, const std::string& resource) const {
   const auto node = node_of(target);
   if (!node || !is_shutting_down(*node)) return true;
-  return level() >= expiring_proofs_level && attributes::transient(cib_, uuid_of(*node), arrival_attribute(resource));
+  return attributes::transient(cib_, uuid_of(*node), arrival_attribute(resource));
 }
 
 bool Replica::accepts_migration(const std::string& target) const {
@@ -256,7 +249,7 @@ bool Replica::accepts_migration(const std::string& target) const {
 // A new DC repeats a pending stop. If the first one has ended, the node may leave before it answers again, and a
 // pending entry would get it fenced.
 bool Replica::is_repeated_last_stop(const OpRequest& request, const std::string& uuid) {
-  return level() >= expiring_proofs_level && request.operation.task == "stop" && is_shutting_down(*node_of(request.node)) &&
+  return request.operation.task == "stop" && is_shutting_down(*node_of(request.node)) &&
          !op_history::may_be_active(history().find(uuid, request.operation.resource));
 }
 
@@ -267,15 +260,14 @@ void Replica::write_down(const OpRequest& request, const std::string& uuid) {
   } else if (op.task == clear_failures_task) {
     forget_failures(cib_, uuid, op.resource);
     // A failure can expire before its recovery has begun, and a recurring operation reports only changes.
-    if (level() >= expiring_proofs_level) forget_failed_recurring(history(), uuid, op.resource);
+    forget_failed_recurring(history(), uuid, op.resource);
     forget_last_failure(history(), uuid, op.resource);
   } else if (op.task == forget_task) {
     forget_resource(history(), uuid, op.resource);
   } else if (!is_repeated_last_stop(request, uuid)) {
     // The executor ends them without a result. The next plan must see that they have to be started again.
-    if (level() >= safe_fencing_level && executor::ends_recurring(op.task))
-      forget_all_recurring(history(), uuid, op.resource);
-    record(history(), uuid, request.node, pending(op, request.at), history_rules());
+    if (executor::ends_recurring(op.task)) forget_all_recurring(history(), uuid, op.resource);
+    record(history(), uuid, request.node, pending(op, request.at));
   }
 }
 
@@ -284,25 +276,22 @@ bool Replica::apply(const OpResult& message) {
   if (!node) return false;
   const auto uuid = uuid_of(*node);
   // A fenced node may still be reporting. Its history must stay empty, or its resources would not be recovered.
-  if (level() >= safe_fencing_level && !is_member(*node) && standing(cib_, uuid) == Standing::left) return false;
-  record(history(), uuid, message.node, message.result, history_rules());
-  if (level() >= complete_history_level) update_shutdown_locks(history(), uuid, message.result);
-  if (level() >= expiring_proofs_level) {
-    const auto& op = message.result.operation;
-    if (op_history::is_migration_step(op.task) && message.result.status == model::OpStatus::cancelled) {
-      auto entries = history().find(uuid, op.resource);
-      entries.remove(entries.find(op_history::operation_key(op.resource, op.task, {})));
-    }
-    for (const auto& id : obsolete_migration_entries(message.result)) {
-      auto entries = history().find(uuid, op.resource);
-      if (const auto entry = entries.find(id); entry.status() == model::OpStatus::done && entry.rc() == model::ocf_ok) entries.remove(entry);
-    }
-    const auto arrival = arrival_attribute(op.resource);
-    if (attributes::transient(cib_, uuid, arrival) && settles_arrival(history(), message.result))
-      attributes::remove_transient(cib_, uuid, arrival);
+  if (!is_member(*node) && standing(cib_, uuid) == Standing::left) return false;
+  record(history(), uuid, message.node, message.result);
+  update_shutdown_locks(history(), uuid, message.result);
+  const auto& op = message.result.operation;
+  if (op_history::is_migration_step(op.task) && message.result.status == model::OpStatus::cancelled) {
+    auto entries = history().find(uuid, op.resource);
+    entries.remove(entries.find(op_history::operation_key(op.resource, op.task, {})));
   }
-  const bool is_countable = level() >= complete_history_level || !model::is_reload(message.result.operation.task);
-  const bool counted = is_countable && count_failure(cib_, uuid, message.result);
+  for (const auto& id : obsolete_migration_entries(message.result)) {
+    auto entries = history().find(uuid, op.resource);
+    if (const auto entry = entries.find(id); entry.status() == model::OpStatus::done && entry.rc() == model::ocf_ok) entries.remove(entry);
+  }
+  const auto arrival = arrival_attribute(op.resource);
+  if (attributes::transient(cib_, uuid, arrival) && settles_arrival(history(), message.result))
+    attributes::remove_transient(cib_, uuid, arrival);
+  const bool counted = count_failure(cib_, uuid, message.result);
   touch();
   return counted || is_failure(message.result);
 }
@@ -323,7 +312,6 @@ void Replica::apply(const Idle& idle) {
   if (idle.position != position_) return;
   idle_ = true;
   // Rule P8. The probes of the last cleanup have ended. No plan depends on its record now, so the cluster stays idle.
-  if (level() < expiring_proofs_level) return;
   for (const auto& member : seniority_)
     if (clear_erased_history(cib_, uuid_of(member.node))) count_update(cib_);
 }
@@ -332,7 +320,7 @@ bool Replica::apply(const Proceed& proceed) {
   if (proceed.ring != ring_.ring || unheard().empty()) return false;
   established_ = true;
   // The nodes of a cluster that is only now coming up are not new: they may have run resources before.
-  if (level() >= safe_fencing_level && ensure_nodes(false)) count_configuration(cib_);
+  if (ensure_nodes(false)) count_configuration(cib_);
   touch();
   refresh_rights();
   return true;

@@ -45,7 +45,7 @@ bool can_answer(const FenceEntry& entry, const model::FenceOrder& order) {
 // With two_node, both halves of a split keep quorum, and each tries to fence the other. The loser's changes would be
 // discarded. Neither half may therefore acknowledge a change while this function returns a node.
 std::optional<NodeId> Replica::unfenced_peer() const {
-  if (!quorum_.two_node || quorum_.members.size() != 1 || level() < safe_fencing_level || !is_fencing_enabled())
+  if (!quorum_.two_node || quorum_.members.size() != 1 || !is_fencing_enabled())
     return std::nullopt;
   // With wait_for_all, track_unseen_peer() covers a node that this process has never seen.
   const bool unseen_may_act = !quorum_.wait_for_all && cib::bool_option(cib_, "startup-fencing");
@@ -68,7 +68,7 @@ bool Replica::has_fence_device() const {
 
 bool Replica::is_alone_with_arbiter() const {
   if (!quorum_.device_configured || quorum_.members.size() != 1 || votes_of_nodes() != 2) return false;
-  return level() >= safe_fencing_level && is_fencing_enabled() && may_have_fence_device(quorum_.members.front());
+  return is_fencing_enabled() && may_have_fence_device(quorum_.members.front());
 }
 
 // Tracks whether a lone node with the arbiter's vote has the newest configuration.
@@ -118,15 +118,7 @@ bool Replica::is_being_fenced(const std::string& node) const {
 bool Replica::may_fence() const {
   // Only a partition that may act fences, so a minority cannot power off the majority. The exception is
   // no-quorum-policy=ignore, with which the administrator accepts that every partition acts.
-  return level() >= fencing_level && (may_act() || (ignores_quorum() && !quorum_.quorate));
-}
-
-std::optional<std::string> Replica::member_below_level(std::uint8_t needed) const {
-  for (const auto& member : seniority_) {
-    const auto known = peers_.find(member.node);
-    if (known == peers_.end() || known->second.level < needed) return name_of(member.node);
-  }
-  return std::nullopt;
+  return may_act() || (ignores_quorum() && !quorum_.quorate);
 }
 
 std::optional<groups::Member> Replica::fencer_of(const std::string& target) const {
@@ -154,7 +146,7 @@ Result<std::uint64_t> Replica::begin_fence(const FenceRequest& request, bool pla
   // DLM and the DC react to the same failure, so the DC's fence may have finished just before this request. After
   // storage fencing, a node can be readmitted without leaving the ring. That fence then says nothing about a later
   // failure.
-  const bool is_shared = order.since_ring != 0 && level() >= shared_fences_level;
+  const bool is_shared = order.since_ring != 0;
   // Like the DC, DLM no longer needs the fence if the node returns after a reboot. Otherwise it asks again.
   planned = planned || (is_shared && is_fencing_enabled());
   if (is_shared && standing(cib_, uuid_of(*node)) == Standing::left)
@@ -179,8 +171,7 @@ Result<std::uint64_t> Replica::begin_fence(const FenceRequest& request, bool pla
                   request.at, request.reason};
   entry.timeout = order.timeout;
   entry.delay = order.delay;
-  // Members of older releases cannot cancel a fence. The flag stays unset, so that all replicas remain equal.
-  entry.planned = planned && level() >= safe_fencing_level;
+  entry.planned = planned;
   touch();
   return fences_.add(std::move(entry), ring_.ring.seq).number;
 }
@@ -222,8 +213,8 @@ bool Replica::begin_fence_call(const executor::Operation& call) {
   auto* entry = fences_.find(*number);
   // The target of a fence that was canceled or has ended may be running resources again.
   if (entry == nullptr || entry->record.state != model::FenceState::pending) return false;
-  if (level() >= safe_fencing_level && has_other_target(call, *entry)) return false;
-  if (level() < safe_fencing_level || !executor::is_off_or_reboot(call) || std::exchange(entry->dispatched, true))
+  if (has_other_target(call, *entry)) return false;
+  if (!executor::is_off_or_reboot(call) || std::exchange(entry->dispatched, true))
     return true;
   // This is the dispatch: the first `off` or `reboot`. From now on `returned` means that the target joined after the
   // call. The victim lets complete_fence() determine whether the target has rebooted since.
@@ -237,7 +228,7 @@ bool Replica::begin_fence_call(const executor::Operation& call) {
 std::optional<std::uint64_t> Replica::apply(const PoweredOff& proof) {
   // The answer is proof only in the ring in which the devices were asked. A node that has booted since cannot start
   // resources in this partition without joining, and joining changes the ring.
-  if (level() < safe_fencing_level || !may_fence() || proof.ring != ring_.ring || !is_unclean_and_silent(proof.node))
+  if (!may_fence() || proof.ring != ring_.ring || !is_unclean_and_silent(proof.node))
     return std::nullopt;
   // Rule P5. The node would be powered on while the migration still runs. A fence request aborts the migration first.
   if (has_running_arrival(proof.node)) return std::nullopt;
@@ -270,7 +261,6 @@ bool Replica::has_rebooted(const FenceEntry& entry, NodeId node) const {
 }
 
 void Replica::review_fences() {
-  if (level() < safe_fencing_level) return;
   using Cause = CancelledFence::Cause;
   const bool has_lost_quorum = !quorum_.quorate && !ignores_quorum();
   bool changed = false;
@@ -316,7 +306,7 @@ FenceEffect Replica::apply(const Fenced& fenced) {
   // An outcome can be sent again after a sync, or arrive after a confirmation. Only the first one counts.
   if (entry == nullptr || entry->record.state != model::FenceState::pending) return FenceEffect::none;
   touch();
-  if (fenced.cancelled && level() >= safe_fencing_level) {
+  if (fenced.cancelled) {
     cancelled_fences_.push_back({entry->record.target, CancelledFence::Cause::target_returned});
     fences_.cancel(fenced.number);
     review_fences();
@@ -331,7 +321,7 @@ FenceEffect Replica::apply(const Fenced& fenced) {
     record.typed_reason = fenced.reason;
   }
   const auto node = node_of(record.target);
-  if (node && entry->returned && may_have_cut_storage(*entry) && level() >= safe_fencing_level)
+  if (node && entry->returned && may_have_cut_storage(*entry))
     attributes::remove_transient(cib_, uuid_of(*node), model::unfenced_attribute);
   if (fenced.success && node && record.action != "on")
     still_fencing_peer_ = can_still_fence(*node, fenced) ? node : std::nullopt;
@@ -348,10 +338,10 @@ FenceEffect Replica::complete_fence(FenceEntry& entry, NodeId node, bool self_fe
                                 fmt::format("{}", entry.record.at.seconds));
     return FenceEffect::let_in;
   }
-  // Below safe_fencing_level, no dispatch or boot ID is recorded. It is then unknown whether the target joined before
-  // or after the device acted, so the success must not release its resources.
+  // Without a dispatch, no boot ID is recorded. It is then unknown whether the target joined before or after the device
+  // acted, so the success must not release its resources.
   if (entry.returned && !entry.dispatched) return FenceEffect::outdated;
-  if (self_fenced && level() >= safe_fencing_level && (entry.returned || !was_member)) {
+  if (self_fenced && (entry.returned || !was_member)) {
     // The target may have stopped its resources and kept running, so its process may rejoin. If it has already done so,
     // it has reported its resources itself.
     entry.fenced_incarnation = {};
@@ -378,7 +368,7 @@ FenceEffect Replica::complete_fence(FenceEntry& entry, NodeId node, bool self_fe
   mark_fenced(node, evidence_of(entry, node, self_fenced));
   // The departure that follows must not mark the node as lost, or it would be fenced a second time.
   entry.departure_pending = was_member;
-  if (was_member && level() >= safe_fencing_level) {
+  if (was_member) {
     // The target is removed without waiting for its departure. It may be the DC, and after storage fencing it may need
     // minutes to stop its resources and leave.
     std::erase_if(seniority_, [node](const groups::Member& member) { return member.node == node; });
@@ -388,7 +378,7 @@ FenceEffect Replica::complete_fence(FenceEntry& entry, NodeId node, bool self_fe
 }
 
 bool Replica::can_still_fence(NodeId peer, const Fenced& fenced) const {
-  if (!quorum_.two_node || quorum_.members.size() != 1 || is_in_ring(peer) || level() < safe_fencing_level)
+  if (!quorum_.two_node || quorum_.members.size() != 1 || is_in_ring(peer))
     return false;
   const auto own_name = name_of(quorum_.members.front()), peer_name = name_of(peer);
   const auto used = split(fenced.devices, ',');

@@ -18,11 +18,9 @@
 
 namespace relevo::controller {
 
-Image Replica::image(std::uint8_t level) const {
+Image Replica::image() const {
   Image image;
-  image.level = level;
-  // A member of an earlier release could never remove a lock.
-  image.cib = level >= complete_history_level ? cib_.text() : without_shutdown_locks(cib_).text();
+  image.cib = cib_.text();
   image.lineage = lineage_;
   image.established = established_;
   image.seniority = seniority_;
@@ -90,34 +88,31 @@ void Replica::take_in(const groups::Member& member, const Hello& hello, bool joi
   incarnations_[member.node] = {hello.details.boot, hello.instance};
   set_standing(cib_, uuid, hello.name, Standing::member);
   const auto locks = shutdown_locks(history(), uuid);
-  auto rules = history_rules();
-  rules.keep_pending = KeepPending::after_any_operation;  // every release replaces a history by this rule
-  replace_history(history(), uuid, hello.name, hello.history, rules);
-  if (level() >= complete_history_level) restore_shutdown_locks(history(), uuid, locks);
+  replace_history(history(), uuid, hello.name, hello.history);
+  restore_shutdown_locks(history(), uuid, locks);
   // Of its own node each knows best: the others may have taken it for lost and forgotten what it had.
-  if (level() >= 1 && hello.details.attributes) {
+  if (hello.details.attributes) {
     reset_attributes(uuid);
     for (const auto& [name, value] : *hello.details.attributes) attributes::set_transient(cib_, uuid, name, value);
   }
-  if (level() >= 1 && !trail_.contains(hello.details.trail))
+  if (!trail_.contains(hello.details.trail))
     attributes::set_transient(cib_, uuid, cib::discarded_configuration_notice, apart_file(hello.version));
   // Rule P5. A target that has rebooted must be probed, even if the configuration disables probes.
   const bool needs_probes = hello.details.has_unknown_resources ||
                             (joined && std::ranges::any_of(recorded_arrivals(cib_, uuid), [&](const auto& arrival) {
                                return !history().find(uuid, arrival.first).last();
                              }));
-  if (level() >= expiring_proofs_level && needs_probes)
+  if (needs_probes)
     attributes::set_transient(cib_, uuid, model::unknown_resources_attribute, "true");
   if (joined && !hello.shutting_down) attributes::remove_transient(cib_, uuid, "shutdown");
   if (const auto* fence = fences_.newest(hello.name);
-      joined && fence != nullptr && may_have_cut_storage(*fence) && level() >= safe_fencing_level)
+      joined && fence != nullptr && may_have_cut_storage(*fence))
     attributes::remove_transient(cib_, uuid, model::unfenced_attribute);
   if (joined) fences_.on_joined(hello.name);
 }
 
 void Replica::rank_safe_mode_last() {
   // Safe mode begins only when a process starts, so a sync always follows. The DC thus never changes within a plan.
-  if (level() < expiring_proofs_level) return;
   std::ranges::stable_partition(seniority_, [this](const groups::Member& member) {
     return !attributes::transient(cib_, uuid_of(member.node), cib::safe_mode_notice);
   });

@@ -58,16 +58,6 @@ void restore_shutdown_locks(HistoryView history, std::string_view uuid,
       xml::set_attribute(entries.element(), lock_attribute, time);
 }
 
-cib::Document without_shutdown_locks(const cib::Document& cib) {
-  auto copy = cib.clone();
-  const HistoryView history(copy);
-  for (const auto& state : copy.section("status").children("node_state")) {
-    const auto uuid = xml::attribute_or(state, "id");
-    for (const auto& [resource, time] : shutdown_locks(history, uuid)) remove_shutdown_lock(history, uuid, resource);
-  }
-  return copy;
-}
-
 bool remove_shutdown_lock(HistoryView history, std::string_view uuid, std::string_view resource) {
   const auto entries = history.find(uuid, resource);
   if (!entries.element().remove_attribute(lock_attribute)) return false;

@@ -23,8 +23,6 @@ void update_shutdown_locks(HistoryView history, std::string_view uuid, const exe
 void restore_shutdown_locks(HistoryView history, std::string_view uuid,
                             const std::map<std::string, std::string>& locks);
 
-/// Returns a copy of the CIB that has no locks.
-[[nodiscard]] cib::Document without_shutdown_locks(const cib::Document& cib);
 
 /// Removes one lock. Returns whether it existed.
 bool remove_shutdown_lock(HistoryView history, std::string_view uuid, std::string_view resource);

@@ -43,11 +43,8 @@ void SyncRound::take(const groups::Member& from, Hello hello) {
 void SyncRound::give_up(const GiveUp& message) {
   if (!active_ || message.members != members_) return;
   const auto slow = laggards();
-  for (const auto& member : message.mute) {
-    if (std::find(slow.begin(), slow.end(), member) == slow.end()) continue;
-    mute_.insert(member);
-    hellos_.erase(member);
-  }
+  for (const auto& member : message.mute)
+    if (std::find(slow.begin(), slow.end(), member) != slow.end()) leave_out(member);
 }
 
 bool SyncRound::is_complete() const {
@@ -56,23 +53,25 @@ bool SyncRound::is_complete() const {
                      [this](const auto& m) { return hellos_.contains(m) || mute_.contains(m); });
 }
 
-std::uint8_t SyncRound::level() const {
-  auto lowest = own_level;
-  for (const auto& [member, hello] : hellos_) lowest = std::min(lowest, hello.details.level);
-  return lowest;
+std::vector<groups::Member> SyncRound::older_members() const {
+  std::vector<groups::Member> older;
+  for (const auto& [member, hello] : hellos_)
+    if (hello.details.level < oldest_level) older.push_back(member);
+  return older;
+}
+
+void SyncRound::leave_out(const groups::Member& member) {
+  mute_.insert(member);
+  hellos_.erase(member);
 }
 
 std::optional<groups::Member> SyncRound::chosen() const {
-  // The first release looks at lineage and version only: where one of its members speaks all must do the same.
-  const bool all_newer = level() >= 1;
-  const bool all_know_fences = level() >= safe_fencing_level;
-  const bool all_know_mark = level() >= expiring_proofs_level;
   const auto rank = [&](const auto& entry) {
     const Hello& h = entry.second;
     const cib::Version configuration{h.version.admin_epoch, h.version.epoch, 0};
-    const bool is_fencing = all_know_fences && h.details.has_called_device;
-    const bool has_unranked = all_know_mark && h.version.num_updates == unranked_changes_mark;
-    return std::tuple(h.lineage, configuration, is_fencing, has_unranked, all_newer && h.details.established, h.version.num_updates);
+    const bool has_unranked = h.version.num_updates == unranked_changes_mark;
+    return std::tuple(h.lineage, configuration, h.details.has_called_device, has_unranked, h.details.established,
+                      h.version.num_updates);
   };
   std::optional<groups::Member> best;
   for (auto h = hellos_.begin(), top = hellos_.end(); h != hellos_.end(); ++h) {

@@ -24,6 +24,8 @@ class SyncRound {
   void take(const groups::Member& from, Hello hello);
   /// Leaves members out when they still keep the round waiting.
   void give_up(const GiveUp& message);
+  /// Completes the round without this member.
+  void leave_out(const groups::Member& member);
   /// A result that came while no state could take it.
   void keep(const groups::Member& from, Message message) { kept_.emplace_back(from, std::move(message)); }
   void end() { active_ = false; }
@@ -34,8 +36,8 @@ class SyncRound {
   /// Whose image is awaited: the greatest (lineage, version), then who has called a fence device, then who has
   /// unranked changes, then who may act, then the lowest member. None if every member that has spoken has lost its copy.
   [[nodiscard]] std::optional<groups::Member> chosen() const;
-  /// The lowest level of those that have spoken.
-  [[nodiscard]] std::uint8_t level() const;
+  /// Returns the members whose Hello shows a level below `oldest_level`.
+  [[nodiscard]] std::vector<groups::Member> older_members() const;
   /// Whom to leave out when it takes too long.
   [[nodiscard]] std::vector<groups::Member> laggards() const;
   [[nodiscard]] const std::vector<groups::Member>& members() const { return members_; }

@@ -98,23 +98,6 @@ TEST_CASE("A private attribute reaches every node and does not change the CIB") 
   }
 }
 
-TEST_CASE("A private write goes to the CIB while a node of an earlier release is a member") {
-  auto node = in_sync();
-  const groups::Member older{NodeId(2), 1};
-  node.feed(groups::GroupView{group_name, {NodeId(1), 4}, {node.me, older}, {older}, {}, groups::Reason::join, {}});
-  Details details;
-  details.level = fencing_level;
-  Hello hello;
-  hello.name = "n2";
-  hello.instance = mark_instance(std::uint64_t{7} << 32U);
-  for (const Message& message : {Message(details), Message(hello)})
-    for (auto& packet : to_pieces(encode(message), is_optional(message)))
-      node.feed(groups::GroupMessage{group_name, older, groups::Guarantee::agreed, std::move(packet)});
-  REQUIRE(node.core.is_synced());
-  node.ask(1, private_write("n1", "7"));
-  CHECK_THAT(node.core.snapshot().cib, Contains(R"(name="lsn" value="7")"));
-}
-
 TEST_CASE("A write in a notification does not hold up the promotion unless it changes the CIB") {
   auto node = with_standby();
   SECTION("a private attribute with a new value") {

@@ -24,16 +24,16 @@ executor::OperationResult started_there() {
   return result;
 }
 
-Hello hello_of(NodeId node, std::uint8_t level = own_level) {
+Hello hello_of(NodeId node) {
   Hello hello;
   hello.name = fmt::format("n{}", node);
-  hello.details.level = level;
+  hello.details.level = own_level;
   if (node == two) hello.history = {started_there()};
   return hello;
 }
 
 /// Returns a state in which n1, n2 and n3 are in sync and have quorum. Node n2 runs VIP.
-Replica three_nodes(std::uint8_t level_of_three = own_level) {
+Replica three_nodes() {
   Replica replica;
   replica.set_ring({Configuration::Kind::regular, {one, 8}, {one, two, three}});
   QuorumView quorum;
@@ -46,11 +46,10 @@ Replica three_nodes(std::uint8_t level_of_three = own_level) {
   replica.set_quorum(quorum);
   Image image;
   image.cib = cib::Document{}.text();
-  image.level = own_level;
   std::map<groups::Member, Hello> hellos;
   for (const auto node : {one, two, three}) {
     image.names.push_back({node, fmt::format("n{}", node)});
-    hellos[{node, 1}] = hello_of(node, node == three ? level_of_three : own_level);
+    hellos[{node, 1}] = hello_of(node);
   }
   REQUIRE(replica.load(image, {one, 1}, hellos));
   REQUIRE(replica.may_act());
@@ -119,7 +118,7 @@ TEST_CASE("fences: a success is outdated only if the node rejoined after the cal
   call.task = "reboot";
   call.transition_key = fence_key(*number, 1);
   REQUIRE(replica.begin_fence_call(call));
-  const auto image = replica.image(own_level);
+  const auto image = replica.image();
   REQUIRE(replica.load(image, {one, 1},
                        {{{one, 1}, hello_of(one)}, {{two, 2}, hello_of(two)}, {{three, 1}, hello_of(three)}}));
   SECTION("the rejoined node has acknowledged the message") {
@@ -229,24 +228,16 @@ TEST_CASE("fences: manual confirmation is accepted only for a node that is not a
   CHECK_FALSE(replica.has_pending());
 }
 
-TEST_CASE("fences: fencing requires quorum and support on all members, and an older member is reported",
-          "[controller]") {
+TEST_CASE("fences: fencing requires quorum", "[controller]") {
   auto replica = three_nodes();
   replica.set_quorum({});
   CHECK(replica.begin_fence(request("n2")).error().kind == ErrorKind::no_quorum);
-  CHECK_FALSE(three_nodes(1).may_fence());
-  CHECK(three_nodes(1).member_without_fencing() == "n3");
-  CHECK_FALSE(three_nodes().member_without_fencing());
 }
 
-TEST_CASE("fences: the state image includes the fencing history, except at an older protocol level", "[controller]") {
+TEST_CASE("fences: the state image includes the fencing history", "[controller]") {
   auto replica = three_nodes();
   REQUIRE(replica.begin_fence(request("n2")));
-  const auto read_back = [&](std::uint8_t level) {
-    return std::get<Image>(decode(encode(replica.image(level))).value()).fences.entries();
-  };
-  CHECK(read_back(own_level) == replica.fences().entries());
-  CHECK(read_back(1).empty());
+  CHECK(std::get<Image>(decode(encode(replica.image())).value()).fences.entries() == replica.fences().entries());
 }
 
 TEST_CASE("fences: unfencing sets the #node-unfenced attribute, and the node remains a member", "[controller]") {
@@ -283,7 +274,7 @@ TEST_CASE("fences: a node that rejoins is unfenced again, because a failed call 
   auto hello = hello_of(two);
   hello.details.attributes.emplace().push_back({"#node-unfenced", "1700000000"});
   const auto rejoin = [&](std::uint32_t client) {
-    REQUIRE(replica.load(replica.image(own_level), {one, 1},
+    REQUIRE(replica.load(replica.image(), {one, 1},
                          {{{one, 1}, hello_of(one)}, {{two, client}, hello}, {{three, 1}, hello_of(three)}}));
   };
   const bool rejoins_first = GENERATE(true, false);
@@ -332,12 +323,12 @@ TEST_CASE("fences: the message code of a failure reason is not replicated, but i
   typed.apply(Fenced{begin(typed, request("n2")), false, "", "", reason, {1700000009}});
   plain.apply(Fenced{begin(plain, request("n2")), false, "", "", verbatim(reason.text()), {1700000009}});
   CHECK(typed.digest() == plain.digest());
-  CHECK(encode(typed.image(own_level)) == encode(plain.image(own_level)));
+  CHECK(encode(typed.image()) == encode(plain.image()));
   CHECK(typed.fences().records().at(0).reason_message() == reason);
 
-  const auto image = std::get<Image>(decode(encode(typed.image(own_level))).value());
+  const auto image = std::get<Image>(decode(encode(typed.image())).value());
   std::map<groups::Member, Hello> hellos;
-  for (const auto node : {one, two, three}) hellos[{node, 1}] = hello_of(node, own_level);
+  for (const auto node : {one, two, three}) hellos[{node, 1}] = hello_of(node);
   REQUIRE(typed.load(image, {one, 1}, hellos));
   REQUIRE(plain.load(image, {one, 1}, hellos));
   CHECK(typed.fences().records().at(0).reason_message() == reason);

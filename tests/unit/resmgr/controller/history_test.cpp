@@ -262,13 +262,6 @@ TEST_CASE("history: both halves of a migration have entries of their own that na
   CHECK(entry(cib, "VIP_migrate_from_0", "migrate_target") == "n1");
 }
 
-TEST_CASE("history: with members of an earlier release, a reload is recorded as a start", "[controller]") {
-  auto cib = with_member();
-  record(cib, "1", "nodo1", ended(operation("reload-agent"), 0), {.tracks_parameters = false});
-  CHECK(entry(cib, "VIP_last_0", "operation_key") == "VIP_start_0");
-  CHECK(entry(cib, "VIP_last_0", "operation") == "start");
-}
-
 TEST_CASE("history: what nobody planned says what was expected of it", "[controller]") {
   auto cib = with_member();
   auto stop = operation("stop");

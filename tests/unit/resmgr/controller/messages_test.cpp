@@ -46,7 +46,6 @@ std::vector<Message> samples() {
   hello.shutting_down = true;
   hello.history = {some_result(), some_result()};
   Image image;
-  image.level = own_level;
   image.cib = "<cib/>";
   image.lineage = 5;
   image.established = true;
@@ -105,36 +104,24 @@ TEST_CASE("messages: each comes back as it was sent", "[controller]") {
   }
 }
 
-TEST_CASE("messages: an exit reason keeps its code from level 3 on", "[controller]") {
+TEST_CASE("messages: an exit reason keeps its code", "[controller]") {
   OpResult typed{"nodo2", some_result()};
   const auto reason = typed.result.exit_reason = msg::controller::operation_interrupted("start");
-  auto plain = typed;
-  plain.result.exit_reason = verbatim(reason.text());
-  CHECK(encode(typed, typed_reasons_level - 1) == encode(plain));
-
-  const auto bytes = encode(typed, typed_reasons_level);
+  const auto bytes = encode(typed);
   const auto back = std::get<OpResult>(decode(bytes).value());
   CHECK(back.result.exit_reason == reason);
   CHECK(back.result.operation.meta == typed.result.operation.meta);
-
-  // A queued message can reach a member of level 0, which reads these two fields and rejects any further bytes.
-  Reader in(bytes);
-  in.u8();
-  CHECK(in.text() == "nodo2");
-  CHECK(executor::decode_result(in.bytes()).value().exit_reason == plain.result.exit_reason);
-  CHECK(in.done());
 }
 
-TEST_CASE("messages: the reason of a fence outcome keeps its code from level 3 on", "[controller]") {
+TEST_CASE("messages: the reason of a fence outcome keeps its code", "[controller]") {
   const auto reason = msg::controller::fence_safe_mode("nodo1");
   for (const bool cancelled : {false, true}) {
     const Fenced typed{7, false, "", "", reason, {1700000000}, cancelled};
     auto plain = typed;
     plain.reason = verbatim(reason.text());
     const auto plain_bytes = encode(plain);
-    CHECK(encode(typed, typed_reasons_level - 1) == plain_bytes);
 
-    auto bytes = encode(typed, typed_reasons_level);
+    auto bytes = encode(typed);
     REQUIRE(bytes.size() > plain_bytes.size());
     CHECK(std::equal(plain_bytes.begin(), plain_bytes.end(), bytes.begin()));
     const auto back = std::get<Fenced>(decode(bytes).value());
@@ -179,11 +166,7 @@ TEST_CASE("messages: an absent attribute value is not an empty one", "[controlle
 TEST_CASE("messages: a shortened one is an error, what a newer release put behind it is ignored", "[controller]") {
   for (const auto& message : samples()) {
     const auto bytes = encode(message);
-    for (std::size_t n = 0; n < bytes.size(); ++n)
-      if (const auto less = decode(BytesView(bytes).first(n))) {
-        REQUIRE(std::holds_alternative<Image>(*less));  // those of older releases end earlier
-        CHECK(std::get<Image>(*less).level < own_level);
-      }
+    for (std::size_t n = 0; n < bytes.size(); ++n) CHECK_FALSE(decode(BytesView(bytes).first(n)).has_value());
     auto longer = bytes;
     longer.insert(longer.end(), {0, 7, 255});
     const auto read = decode(longer);

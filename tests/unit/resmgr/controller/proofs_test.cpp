@@ -312,28 +312,6 @@ TEST_CASE_METHOD(MigratingCluster, "a resource can migrate back within the same 
   CHECK(nodes[1].core.snapshot().cib.find("S3_migrate_to_0") == std::string::npos);
 }
 
-TEST_CASE_METHOD(MigratingCluster, "the source keeps its record of a migration that began before an upgrade") {
-  hand_over();
-  finish_slow_operation();
-  level = expiring_proofs_level - 1;
-  restart_process(1);
-  pass(5s);
-  prefer("n3", 300);
-  REQUIRE(count("migrate_to S3 on n2") == 1);
-  slow_task = "migrate_from";
-  nodes[2].running.erase("S3");
-  finish_slow_operation();
-  level = own_level;
-  restart_process(1);
-  pass(1s);
-  while (has_slow_operation()) finish_slow_operation();
-  watch(5s);
-  REQUIRE(count("stop S3 on n2") == 1);
-  restart_process(1);  // the sync replaces each history with the node's own record
-  watch(5s);
-  CHECK(nodes[1].core.snapshot().cib.find("S3_migrate_to_0") != std::string::npos);
-}
-
 TEST_CASE_METHOD(MigratingCluster, "a pending migration does not run again after a sync") {
   restart_process(1);
   pass(5s);

@@ -1,5 +1,4 @@
-// Tests for the replicated state without a controller: cleanups, unproven nodes and the lineage. Members of different
-// releases must compute the same results.
+// Tests for the replicated state without a controller: cleanups, unproven nodes and the lineage.
 #include <catch2/catch.hpp>
 
 #include "resmgr/controller/replica/history.hpp"
@@ -13,9 +12,8 @@ namespace {
 
 const groups::Member here{NodeId(1), 1};
 
-/// Returns a state in which node 1 is a member with the protocol level `level`. Node 2 is offline, and its history has
-/// a failed start of `d`.
-Replica with_absent_failure(std::uint8_t level) {
+/// Returns a state in which node 1 is a member. Node 2 is offline, and its history has a failed start of `d`.
+Replica with_absent_failure() {
   cib::Document cib;
   set_standing(cib, "1", "n1", Standing::member);
   set_standing(cib, "2", "n2", Standing::member);
@@ -30,12 +28,11 @@ Replica with_absent_failure(std::uint8_t level) {
   failure.status = model::OpStatus::error;
   record(cib, "2", "n2", failure);
   Image image;
-  image.level = level;
   image.cib = cib.text();
   image.names = {{NodeId(1), "n1"}, {NodeId(2), "n2"}};
   Hello hello;
   hello.name = "n1";
-  hello.details.level = level;
+  hello.details.level = own_level;
   Replica replica;
   REQUIRE(replica.load(image, here, {{here, hello}}));
   return replica;
@@ -51,32 +48,23 @@ std::size_t cleaned(Replica& replica, const std::string& node) {
 }  // namespace
 
 TEST_CASE("replica: a cleanup clears a failure on an offline node only if it names that node", "[controller]") {
-  auto named = with_absent_failure(1);
+  auto named = with_absent_failure();
   CHECK(cleaned(named, "n2") == 1);
-  auto everywhere = with_absent_failure(1);
+  auto everywhere = with_absent_failure();
   CHECK(cleaned(everywhere, "") == 0);
 }
 
-TEST_CASE("replica: at protocol level 0, a cleanup does not clear a failure on an offline node", "[controller]") {
-  auto replica = with_absent_failure(0);
-  CHECK(cleaned(replica, "n2") == 0);
-}
-
-TEST_CASE("replica: a pending promote survives an earlier result only if all members use that rule", "[controller]") {
-  const auto stays_pending = [](std::uint8_t level) {
-    auto replica = with_absent_failure(level);
-    executor::OperationResult result;
-    result.operation.resource = "d";
-    result.operation.task = "promote";
-    replica.apply(OpResult{"n1", pending(result.operation, {})});
-    REQUIRE(has_pending(replica.cib(), "1"));
-    result.operation.task = "start";
-    result.status = model::OpStatus::done;
-    replica.apply(OpResult{"n1", result});
-    return has_pending(replica.cib(), "1");
-  };
-  CHECK(stays_pending(safe_fencing_level));
-  CHECK_FALSE(stays_pending(fencing_level));
+TEST_CASE("replica: a pending promote survives an earlier result", "[controller]") {
+  auto replica = with_absent_failure();
+  executor::OperationResult result;
+  result.operation.resource = "d";
+  result.operation.task = "promote";
+  replica.apply(OpResult{"n1", pending(result.operation, {})});
+  REQUIRE(has_pending(replica.cib(), "1"));
+  result.operation.task = "start";
+  result.status = model::OpStatus::done;
+  replica.apply(OpResult{"n1", result});
+  CHECK(has_pending(replica.cib(), "1"));
 }
 
 TEST_CASE("replica: a change is rejected while only an offline node may have the latest configuration",
@@ -84,10 +72,9 @@ TEST_CASE("replica: a change is rejected while only an offline node may have the
   const groups::Member other{NodeId(2), 1};
   const auto refused = [&](std::vector<bool> proven) {
     Image image;
-    image.level = 1;
     image.cib = cib::Document().text();
     Hello hello;
-    hello.details.level = 1;
+    hello.details.level = own_level;
     std::map<groups::Member, Hello> hellos;
     for (const auto& member : {here, other}) {
       hello.details.proven = proven[member.node.value - 1];
@@ -114,7 +101,7 @@ TEST_CASE("replica: a change is rejected while only an offline node may have the
 }
 
 TEST_CASE("replica: a new ring does not advance the lineage while a sync is in progress", "[controller]") {
-  auto replica = with_absent_failure(own_level);
+  auto replica = with_absent_failure();
   const auto see = [&](std::uint64_t seq) {
     replica.set_ring({Configuration::Kind::regular, {NodeId(1), seq}, {NodeId(1)}});
     QuorumView quorum;
@@ -130,22 +117,4 @@ TEST_CASE("replica: a new ring does not advance the lineage while a sync is in p
   replica.begin_sync();
   see(12);
   CHECK(replica.lineage() == 8);
-}
-
-TEST_CASE("replica: a tag with an unknown ID is refused while an earlier release is a member", "[controller]") {
-  const auto is_refused = [](std::uint8_t level) {
-    auto replica = with_absent_failure(level);
-    QuorumView quorum;
-    quorum.quorate = true;
-    quorum.quorum = quorum.expected_votes = quorum.total_votes = 1;
-    quorum.members = {NodeId(1)};
-    quorum.votes = {1};
-    replica.set_quorum(quorum);
-    REQUIRE(replica.may_change());
-    const cib::Operation tag{cib::Verb::create, "tags", R"(<tag id="t"><obj_ref id="unknown"/></tag>)"};
-    const auto outcome = replica.apply(Command{7, 1, cib::Change{{tag}, "n1", "pcs", "root", {1}}}, NodeId(1));
-    return std::holds_alternative<Error>(outcome.answer);
-  };
-  CHECK(is_refused(fencing_level));
-  CHECK_FALSE(is_refused(own_level));
 }

@@ -82,17 +82,6 @@ class RunningCluster : public TestCluster {
     return {running("S2")};
   }
 
-  /// Causes a sync in which the members announce the protocol level of the previous release.
-  void continue_with_previous_release(const Partition& members) {
-    events.clear();
-    level = safe_fencing_level;
-    input(2, MembershipLost{verbatim("restarted")});
-    disconnect(2);
-    reconnect(2);
-    connect({members});
-    pass(1s);
-  }
-
   [[nodiscard]] bool has_reply() { return !nodes[1].replies.empty(); }
   template <class T>
   [[nodiscard]] bool last_reply_is() {
@@ -193,18 +182,6 @@ TEST_CASE("a primary restarts for a new parameter even if its agent causes a new
   CHECK(cluster.count("promote db on n1") == 1);
 }
 
-TEST_CASE("with a member of the previous release, a reloadable parameter causes a restart") {
-  RunningCluster cluster(2);
-  cluster.set_database("a", "1");
-  cluster.set_database("a", "2");
-  cluster.continue_with_previous_release({1, 2});
-  CHECK(cluster.actions().empty());
-  cluster.set_database("a", "3");
-  CHECK(cluster.count("reload") == 0);
-  CHECK(cluster.count("demote db on n1") == 1);
-  CHECK(cluster.count("promote db on n2") == 0);
-}
-
 TEST_CASE("a shutdown ends in a partition that plans without quorum") {
   RunningCluster cluster(5, {{"no-quorum-policy", "freeze"}});
   cluster.connect({{2, 3}});
@@ -262,10 +239,6 @@ TEST_CASE("shutdown-lock keeps a resource stopped while its node is down") {
   SECTION("until the resource is refreshed on that node") {
     cluster.ask(1, CleanupRequest{"S3", "n3", true});
     cluster.pass(1s);
-    CHECK(cluster.holders("S3") == "n1");
-  }
-  SECTION("until a member of the previous release joins") {
-    cluster.continue_with_previous_release({1, 2});
     CHECK(cluster.holders("S3") == "n1");
   }
   CHECK(cluster.nodes[1].core.snapshot().idle);
@@ -451,23 +424,6 @@ TEST_CASE("a live migration is completed if its target becomes unavailable, and 
   CHECK(cluster.count("migrate_from S1 on " + next) == 1);
   CHECK(cluster.count("start S1") + cluster.count("stop S3") + cluster.count("reboot") == 0);
   CHECK(cluster.holders("S1") == next);
-}
-
-TEST_CASE("with a member of the previous release, a resource is stopped on a migration target that shuts down") {
-  RunningCluster cluster(3);
-  cluster.configure(
-      "rsc_defaults",
-      R"(<meta_attributes id="rd"><nvpair id="rm" name="allow-migrate" value="true"/></meta_attributes>)");
-  cluster.continue_with_previous_release({1, 2, 3});
-  cluster.slow_task = "migrate_to";
-  cluster.configure("constraints", R"(<rsc_location id="l1" rsc="S1" node="n2" score="100"/>)");
-  cluster.slow_task.clear();
-  cluster.input(2, ShutdownRequested{});
-  cluster.pass(1s);
-  cluster.finish_slow_operation();
-  cluster.pass(2s);
-  CHECK(cluster.count("stop S1 on n2") == 1);
-  CHECK(cluster.nodes[1].core.snapshot().idle);
 }
 
 TEST_CASE("a ping of another node is answered only by that node") {

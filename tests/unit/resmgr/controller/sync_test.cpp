@@ -87,18 +87,14 @@ TEST_CASE("sync: who lost its copy is never chosen, and when all did nobody is",
 }
 
 TEST_CASE("sync: of two with the same configuration the one that may act knows the status better", "[controller]") {
-  for (const bool with_first_release : {false, true}) {
-    SyncRound round;
-    round.restart({one, two}, {});
-    auto idle = hello(4, 7, 90);
-    auto acting = hello(4, 7, 3);
-    idle.details.level = with_first_release ? 0 : 1;
-    acting.details.level = 1;
-    acting.details.established = true;
-    say(round, one, idle);
-    say(round, two, acting);
-    CHECK(round.chosen() == (with_first_release ? one : two));
-  }
+  SyncRound round;
+  round.restart({one, two}, {});
+  auto idle = hello(4, 7, 90);
+  auto acting = hello(4, 7, 3);
+  acting.details.established = true;
+  say(round, one, idle);
+  say(round, two, acting);
+  CHECK(round.chosen() == two);
 }
 
 TEST_CASE("sync: a hello counts with the details said for the same round", "[controller]") {

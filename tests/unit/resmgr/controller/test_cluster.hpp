@@ -32,6 +32,8 @@ class TestCluster {
     Controller core;
     bool powered = true, exited = false, panicked = false, in_group = false;
     std::uint32_t boots = 0, process = 0;
+    std::uint8_t level = own_level;  ///< the protocol level that the other nodes hear from this one
+    std::string log;
     std::set<std::string> running;
     std::vector<groups::Member> view;
     std::vector<Reply> replies;
@@ -216,13 +218,12 @@ class TestCluster {
   bool delays_messages = false;                ///< nothing is delivered
   bool delays_departures = false;              ///< a process that leaves stays in the group until deliver_departure()
   bool confirms_holdings = true;               ///< the membership daemons answer each report of holdings at once
-  std::uint8_t level = own_level;              ///< the protocol level that the nodes announce in the next sync
   /// Changes the result of each operation of a resource before the node receives it.
   std::function<void(std::uint32_t node, executor::OperationResult&)> adjust_result;
 
  private:
   /// Changes the level in a message that announces one.
-  [[nodiscard]] Bytes with_level(Bytes piece) const {
+  [[nodiscard]] static Bytes with_level(Bytes piece, std::uint8_t level) {
     const auto bytes = Assembler().take({}, piece);
     if (level == own_level || !bytes) return piece;
     auto message = decode(*bytes).value();
@@ -305,6 +306,7 @@ class TestCluster {
     if (!node.powered || node.exited) return;
     auto out = node.core.step(std::move(value), now, wall());
     node.replies.insert(node.replies.end(), out.replies.begin(), out.replies.end());
+    for (const auto& note : out.notes) node.log += note.message.text() + "\n";
     node.exited = out.exit;
     node.panicked = node.panicked || out.panic;
     node.lease_extension = out.lease_extension;
@@ -322,7 +324,7 @@ class TestCluster {
         local_.emplace_back(id, WatchdogAnswer{one.id});
     }
     for (auto& multicast : out.multicasts)
-      messages_.push_back({group_name, member(id), multicast.guarantee, with_level(std::move(multicast.payload))});
+      messages_.push_back({group_name, member(id), multicast.guarantee, with_level(multicast.payload, node.level)});
     for (const auto& command : out.commands) {
       if (const auto* execute = std::get_if<Execute>(&command)) run(id, execute->operation);
       if (const auto* migration = std::get_if<AbortMigration>(&command))
