@@ -170,7 +170,7 @@ void Controller::Impl::watch_round(Turn& turn) {
     membership.leave_and_rejoin_later(turn);
     sync.on_left_group();
   }
-  sync.give_up_if_overdue(membership.me(), replica, turn);
+  sync.give_up_if_overdue(membership.me(), turn);
 }
 
 }  // namespace relevo::controller

@@ -57,7 +57,7 @@ void Controller::Impl::settle(Turn& turn) {
   watchers.push_changes(node_view(), turn);
   turn.out.may_renew_leases =
       !pause.is_paused() && !shutdown.is_finished() && cut_off.may_renew_leases(node_view(), turn.now);
-  assert_safety_rules(node_view(), watchdog_guard);
+  assert_safety_rules(node_view(), watchdog_guard, local_fence_calls);
 }
 
 void Controller::Impl::update_safe_mode(Turn& turn) {

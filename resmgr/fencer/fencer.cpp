@@ -210,9 +210,11 @@ std::vector<Call> Job::enter_step(Instant now) {
   // so the fence can still be canceled safely.
   auto begins = is_fencing_task(step.task) ? std::max(now, end_of_delay(device, now)) : now;
   // Rule P9 in docs/internals/safety.md. An `on` that takes effect after the `off` would undo the fence.
+  unfencing_ends_ = {};
   if (const auto& failed = request_.failed_unfencing; failed && device.unfences && is_fencing_task(step.task)) {
     const auto timeout = time_option(device.runners.front().parameters, "pcmk_on_timeout", failed->timeout);
-    begins = std::max(begins, started_ + timeout - failed->age);
+    unfencing_ends_ = started_ + timeout - failed->age;
+    begins = std::max(begins, *unfencing_ends_);
   }
   step_ends_ = begins + timeout_of(device.runners.front().parameters, step.task);
   if (device.self_fencing) step_ends_ = std::max(step_ends_, begins + request_.self_fencing_timeout);
@@ -266,6 +268,8 @@ std::vector<Call> Job::call(Instant now) {
   const auto& step = steps_.front();
   const auto& device = levels_.front()[step.device];
   if (device.runners.empty()) return fail_step(msg::fencing::no_node_left(), now);
+  RELEVO_ASSERT(!unfencing_ends_ || now >= *unfencing_ends_, "rule P9: {} is called while an unfencing may still run",
+                device.id);
   // Each retry uses the next node, because the device may be reachable from some nodes only.
   const auto& runner = device.runners[static_cast<std::size_t>(failures_) % device.runners.size()];
   executor::Operation operation;

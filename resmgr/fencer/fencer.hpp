@@ -153,6 +153,7 @@ class Job {
   bool has_cut_off_storage_ = false;
   bool is_withdrawn_ = false;
   Instant started_;
+  std::optional<Instant> unfencing_ends_;  ///< the current step must not call its device earlier
   Instant step_ends_;                      ///< the end of the current step's timeout
   std::map<std::string, Instant> delays_;  ///< when the delay of each device ends
   std::vector<std::string> done_by_;       ///< the devices of the current level that have succeeded

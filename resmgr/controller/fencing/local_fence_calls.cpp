@@ -1,6 +1,7 @@
 // Decides when a fence call on this node is dropped from its queue, and when its agent is killed.
 #include "resmgr/controller/fencing/local_fence_calls.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "resmgr/controller/fencing/fence_job.hpp"
@@ -28,6 +29,10 @@ void LocalFenceCalls::ended(const executor::Operation& operation) {
   auto& calls = operation.task == "on" ? unfencings_ : calls_;
   const auto found = calls.find(operation.transition_key);
   if (found != calls.end() && --found->second.open == 0) calls.erase(found);
+}
+
+bool LocalFenceCalls::has_live_unfencing() const {
+  return std::ranges::any_of(unfencings_, [](const auto& entry) { return !entry.second.is_dequeued; });
 }
 
 std::vector<CancelFenceCalls> LocalFenceCalls::take_unwanted(const Replica& replica, bool is_connected,

@@ -24,6 +24,8 @@ class LocalFenceCalls {
   void ended(const executor::Operation& operation);
   /// Returns whether any `off` or `reboot` call is queued or running.
   [[nodiscard]] bool has_open_calls() const { return !calls_.empty(); }
+  /// Returns whether an unfencing agent may be running that this node has not killed.
+  [[nodiscard]] bool has_live_unfencing() const;
   /// Returns the commands that cancel the calls which are no longer justified.
   ///
   /// `is_connected` is false if this node has lost the cluster. `is_current` says whether `replica` is current.

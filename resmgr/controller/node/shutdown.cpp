@@ -4,6 +4,7 @@
 
 #include <utility>
 
+#include "common/base/assert.hpp"
 #include "common/message/codes/controller.hpp"
 #include "common/message/codes/event.hpp"
 #include "common/xml/tree.hpp"
@@ -71,6 +72,8 @@ void Shutdown::advance(Conditions conditions, const NodeView& node, ResourceStop
     is_drained = turn.now >= *drained_at_ + withdrawal_time;
     if (is_drained) turn.say(Level::warning, msg::event::withdrawal_timed_out());
   }
+  RELEVO_ASSERT(!is_drained || history.actives_without_entries().empty(),
+                "rule P8: the node leaves with an active resource that its history does not show");
   const bool out_of_attempts = has_resources && stopper.has_finished_attempts(max_stop_attempts) && history.is_quiet();
   const bool timed_out = turn.now > *began_ + replica.option("shutdown-escalation");
   if (is_drained || out_of_attempts || timed_out) finish(timed_out, node, turn);

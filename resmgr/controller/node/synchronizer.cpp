@@ -124,7 +124,7 @@ void Synchronizer::exclude_if_overdue(Replica& replica, Turn& turn) {
     exclude(msg::controller::synchronized_without_node(), replica, turn);
 }
 
-void Synchronizer::give_up_if_overdue(const groups::Member& me, const Replica& replica, Turn& turn) {
+void Synchronizer::give_up_if_overdue(const groups::Member& me, Turn& turn) {
   const auto deadline = next_deadline(me);
   if (!deadline || turn.now < *deadline) return;
   round_.wait_again(turn.now);

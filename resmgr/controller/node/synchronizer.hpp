@@ -59,7 +59,7 @@ class Synchronizer {
   /// Excludes this member if the others have continued without it for too long.
   void exclude_if_overdue(Replica& replica, Turn& turn);
   /// Sends GiveUp for the members that have delayed the round for too long.
-  void give_up_if_overdue(const groups::Member& me, const Replica& replica, Turn& turn);
+  void give_up_if_overdue(const groups::Member& me, Turn& turn);
   /// Returns when give_up_if_overdue() is due.
   [[nodiscard]] std::optional<Instant> next_deadline(const groups::Member& me) const;
   /// Returns whether one of these three timeouts is running.

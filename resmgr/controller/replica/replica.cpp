@@ -6,10 +6,8 @@
 
 #include <algorithm>
 
-#include "common/xml/tree.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/notices.hpp"
-#include "resmgr/cib/quorum_exemptions.hpp"
 #include "resmgr/controller/replica/digest.hpp"
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/model/instance_name.hpp"
@@ -23,307 +21,187 @@ bool has_no_tie_breaker(const QuorumView& quorum) { return !quorum.device_config
 }  // namespace
 
 void Replica::start(cib::Document cib, std::uint64_t lineage, ConfigAncestry trail, std::uint64_t unranked_epochs) {
-  set_cib(std::move(cib));
-  lineage_ = lineage;
-  trail_ = std::move(trail);
-  unranked_epochs_ = unranked_epochs;
-}
-
-void Replica::set_cib(cib::Document cib) {
-  cib_ = std::move(cib);
-  history_index_.clear();
-  read_properties();
-}
-
-void Replica::read_properties() {
-  exemptions_.reset();
-  has_watchdog_ = cib::bool_option(cib_, "have-watchdog");
-  no_quorum_policy_ = cib::text_option(cib_, "no-quorum-policy");
-  fencing_enabled_ = cib::bool_option(cib_, "stonith-enabled");
-}
-
-void Replica::add_names(const std::vector<NodeName>& names) {
-  for (const auto& name : names) names_[name.id] = name.name;
+  cib_.replace(std::move(cib), lineage, std::move(trail));
+  two_nodes_.start(unranked_epochs);
 }
 
 void Replica::set_node_list(const std::vector<NodeName>& nodes) {
-  add_names(nodes);
-  node_list_.clear();
-  for (const auto& node : nodes) node_list_.insert(node.id);
-  forget_removed_nodes();
-}
-
-void Replica::forget_removed_nodes() {
-  if (node_list_.empty()) return;
-  std::erase_if(names_, [this](const auto& entry) {
-    const auto node = entry.first;
-    return !node_list_.contains(node) && !is_member(node) && !xml::child(cib_.section("nodes"), "node", uuid_of(node));
-  });
+  nodes_.set_configured(nodes);
+  nodes_.forget_removed(cib_);
 }
 
 std::vector<NodeId> Replica::set_members_unsynced() {
   on_left_behind();
-  seniority_.clear();
-  quorum_.quorate = quorum_.in_doubt = false;
+  nodes_.remove_all_members();
+  partition_.quorum.quorate = partition_.quorum.in_doubt = false;
   auto expired = expired_absences();
   for (const auto node : expired) expire_absence(node);
-  established_ = in_sync_ = false;
-  idle_ = false;
-  ring_ = {};
-  together_.clear();
-  quorum_ = {};
+  cib_.set_idle(false);
+  partition_ = {};
   return expired;
 }
 
 std::vector<NodeId> Replica::set_ring(const Configuration& ring) {
-  has_ring_grown_ = ring.members.size() > (together_.empty() ? ring_.members : together_).size();
-  ring_ = ring;
-  together_.clear();
-  if (ring_.members.size() > 1) {
-    still_fencing_peer_.reset();
-    // Rule P7. The other node may have continued before this process could act, or have won the fence race.
-    if (!left_behind_in_ && (!established_ || unfenced_peer())) left_behind_in_ = ring_.ring;
-  }
+  const auto& survivors = partition_.together.empty() ? partition_.ring.members : partition_.together;
+  partition_.has_grown = ring.members.size() > survivors.size();
+  partition_.ring = ring;
+  partition_.together.clear();
+  two_nodes_.on_ring(view());
   std::vector<NodeId> lost;
-  for (const auto& [node, name] : names_) {
-    if (is_in_ring(node) || standing(cib_, uuid_of(node)) != Standing::process_gone) continue;
+  for (const auto& [node, name] : names()) {
+    if (is_in_ring(node) || standing(cib(), uuid_of(node)) != Standing::process_gone) continue;
     mark(node, Standing::lost);
     lost.push_back(node);
-    orphaned_.insert(node);
+    nodes_.set_orphaned(node, true);
   }
-  if (!lost.empty()) touch();
+  if (!lost.empty()) cib_.touch();
   refresh_rights();
   return lost;
 }
 
 bool Replica::set_quorum(const QuorumView& quorum) {
-  if (quorum.members.size() != 1)
-    was_unblocked_ = false;
-  else if (quorum.quorate && !quorum_.quorate && quorum_.members.size() == 1)
-    was_unblocked_ = true;
-  quorum_ = quorum;
+  two_nodes_.on_quorum(partition_.quorum, quorum);
+  partition_.quorum = quorum;
   const bool changed = refresh_rights();
-  if (!quorum_.quorate) review_fences();
+  if (!partition_.quorum.quorate) review_fences();
   return changed;
 }
 
-std::uint32_t Replica::votes_of(const std::vector<groups::Member>& members) const {
-  std::uint32_t votes = 0;
-  for (std::size_t i = 0; i < quorum_.members.size() && i < quorum_.votes.size(); ++i) {
-    const auto is_node = [&](const groups::Member& m) { return m.node == quorum_.members[i]; };
-    if (std::any_of(members.begin(), members.end(), is_node)) votes += quorum_.votes[i];
-  }
-  return votes;
+bool Replica::may_change() const {
+  // A node that is in the ring without its resource manager has a vote, but stores no change.
+  if (!may_act() || !has_votes()) return false;
+  // In these cases an absent node may have acknowledged changes, or may yet do so. One side's would be lost.
+  return !misses_memory() && !unfenced_peer() && !peer_that_may_be_ahead();
 }
 
-bool Replica::is_enough(const std::vector<groups::Member>& members) const {
-  if (!quorum_.quorate || members.empty()) return false;
-  const auto votes = votes_of(members) + (quorum_.device_vote ? quorum_.device_votes : 0);
-  // The half that wins a tie has quorum with fewer votes than the number says, and then needs all of them.
-  return votes >= std::min(quorum_.quorum, quorum_.total_votes);
-}
-
-std::uint32_t Replica::votes_of_nodes() const {
-  const auto device = quorum_.device_configured ? std::min(quorum_.device_votes, quorum_.expected_votes) : 0;
-  return quorum_.expected_votes - device;
-}
-
-std::vector<groups::Member> Replica::proven_members() const {
-  auto proven = seniority_;
-  std::erase_if(proven, [this](const auto& m) { return !is_proven(m.node); });
-  return proven;
+cib::Version Replica::ranked_version() const {
+  const auto version = cib().version();
+  if (unranked_epochs() == 0) return version;
+  // The attribute changes still win against a peer that has changed nothing.
+  return {version.admin_epoch, version.epoch - std::min(version.epoch, unranked_epochs()), unranked_changes_mark};
 }
 
 bool Replica::is_majority() const {
   // Who came with an empty disk knows nothing of what it took part in: it counts when everybody is here.
-  const auto all = votes_of_nodes();
-  return std::uint64_t{2} * votes_of(proven_members()) > all || votes_of(seniority_) >= all;
+  const auto all = partition_.votes_of_nodes();
+  return std::uint64_t{2} * partition_.votes_of(nodes_.proven_members()) > all || partition_.votes_of(seniority()) >= all;
 }
 
 bool Replica::misses_memory() const {
   if (is_majority()) return false;
-  return !proven_members().empty() && std::uint64_t{2} * votes_of(seniority_) > votes_of_nodes();
-}
-
-std::uint8_t Replica::level() const {
-  auto lowest = own_level;
-  for (const auto& member : seniority_) {
-    const auto known = peers_.find(member.node);
-    lowest = std::min(lowest, known == peers_.end() ? std::uint8_t{0} : known->second.level);
-  }
-  return lowest;
+  return !nodes_.proven_members().empty() && std::uint64_t{2} * partition_.votes_of(seniority()) > partition_.votes_of_nodes();
 }
 
 bool Replica::may_fence_pending_node(NodeId node) const {
   return is_fencing_enabled() && is_in_ring(node) && !is_member(node) &&
-         standing(cib_, uuid_of(node)) == Standing::left && option("node-pending-timeout") > Duration::zero();
-}
-
-bool Replica::is_proven(NodeId node) const {
-  const auto known = peers_.find(node);
-  return known != peers_.end() && known->second.proven;
+         standing(cib(), uuid_of(node)) == Standing::left && option("node-pending-timeout") > Duration::zero();
 }
 
 std::optional<std::string> Replica::disk_trouble(NodeId node) const {
-  return attributes::transient(cib_, uuid_of(node), cib::disk_notice);
+  return attributes::transient(cib(), uuid_of(node), cib::disk_notice);
 }
 
 std::vector<NodeId> Replica::unheard() const {
-  if (established_ || !has_votes()) return {};
-  auto nodes = ring_.members;
-  for (const auto& member : seniority_) std::erase(nodes, member.node);
+  if (partition_.is_established || !has_votes()) return {};
+  auto nodes = ring().members;
+  for (const auto& member : seniority()) std::erase(nodes, member.node);
   return nodes;
 }
 
 bool Replica::refresh_rights() {
   const bool before = may_act();
-  if (!quorum_.quorate) established_ = false;
+  if (!partition_.quorum.quorate) partition_.is_established = false;
   if (has_votes()) {
     // Any two majorities share a member, which brings what it knows. Half of the votes, or one node of two, may have
     // missed what the other half did: they count only when nobody in reach can know more, and never get a later
     // lineage.
     const bool by_majority = is_majority();
-    if (by_majority || unheard().empty()) established_ = true;
+    if (by_majority || unheard().empty()) partition_.is_established = true;
     // The quorum of a ring is told after the ring: until then the votes are those of the ring before.
     // Nor does a state count that the others have gone on without: its members are not in sync with it any more.
-    if (by_majority && in_sync_ && quorum_.ring == ring_.ring) {
-      lineage_ = std::max(lineage_, ring_.ring.seq);
-      for (const auto& member : seniority_) peers_[member.node].proven = true;
+    if (by_majority && partition_.is_in_sync && partition_.has_quorum_report()) {
+      cib_.raise_lineage(ring().ring.seq);
+      nodes_.prove_members();
     }
   }
-  track_currency();
-  if (!seniority_.empty()) {
-    if (established_ && ensure_nodes(before)) {
-      count_configuration(cib_);
-      touch();
+  if (two_nodes_.track_arbiter_vote(view())) cib_.raise_lineage(ring().ring.seq);
+  if (!seniority().empty()) {
+    if (partition_.is_established && ensure_nodes(before)) {
+      count_configuration(cib_.document());
+      cib_.touch();
     }
-    track_unseen_peer();
+    two_nodes_.track_unseen_peer(view());
     refresh_attributes();
   }
   return before != may_act();
 }
 
-bool Replica::ignores_quorum() const { return no_quorum_policy_ == "ignore"; }
-
-bool Replica::policy_stops_resources() const {
-  return no_quorum_policy_ != "ignore" && no_quorum_policy_ != "freeze";
-}
-
-const Replica::Exemptions& Replica::exemptions() const {
-  // read_properties() clears the cache after a change or a sync. The epoch covers the nodes that ensure_nodes() adds.
-  const auto epoch = cib_.version().epoch;
-  const bool two_node = has_no_tie_breaker(quorum_);
-  if (!exemptions_ || exemptions_->epoch != epoch || exemptions_->two_node != two_node)
-    exemptions_ = Exemptions{epoch, two_node, cib::are_all_exempt_from_quorum(cib_, two_node),
-                             cib::resources_exempt_from_quorum(cib_, two_node)};
-  return *exemptions_;
-}
-
-std::string_view Replica::find_stale_cache() const {
-  if (has_watchdog_ != cib::bool_option(cib_, "have-watchdog") ||
-      no_quorum_policy_ != cib::text_option(cib_, "no-quorum-policy") ||
-      fencing_enabled_ != cib::bool_option(cib_, "stonith-enabled"))
-    return "cluster properties";
-  const bool two_node = has_no_tie_breaker(quorum_);
-  if (exemptions().covers_all != cib::are_all_exempt_from_quorum(cib_, two_node) ||
-      exemptions().resources != cib::resources_exempt_from_quorum(cib_, two_node))
-    return "resources that need no quorum";
-  return history().is_index_current() ? "" : "history index";
-}
+std::string_view Replica::find_stale_cache() const { return cib_.find_stale_cache(has_no_tie_breaker(quorum())); }
 
 const std::set<std::string>& Replica::exempt_resources() const {
   static const std::set<std::string> none;
   // While the vote of a quorum device is in doubt, nothing is planned and nothing stops.
-  if (quorum_.quorate || quorum_.in_doubt) return none;
-  return exemptions().resources;
+  if (partition_.quorum.quorate || partition_.quorum.in_doubt) return none;
+  return cib_.exemptions(has_no_tie_breaker(quorum())).resources;
 }
 
-bool Replica::runs_exempt_resources() const { return policy_stops_resources() && !exempt_resources().empty(); }
+bool Replica::runs_exempt_resources() const { return cib_.policy_stops_resources() && !exempt_resources().empty(); }
 
-bool Replica::stops_without_quorum() const { return policy_stops_resources() && exempt_resources().empty(); }
+bool Replica::stops_without_quorum() const { return cib_.policy_stops_resources() && exempt_resources().empty(); }
 
 bool Replica::may_start_without_quorum(const std::string& resource) const {
-  return !policy_stops_resources() || exempt_resources().contains(model::primitive_id_string(resource));
+  return !cib_.policy_stops_resources() || exempt_resources().contains(model::primitive_id_string(resource));
 }
 
 Duration Replica::guard_time() const {
   // The guard time lets a node that is only cut off stop its resources. There is no point if it stops none.
-  const bool stops_nothing = ignores_quorum() || exemptions().covers_all;
+  const bool stops_nothing = ignores_quorum() || cib_.exemptions(has_no_tie_breaker(quorum())).covers_all;
   return stops_nothing ? Duration::zero() : option("relevo-guard-time");
 }
 
 void Replica::refresh_attributes() {
-  bool changed = set_cib_attribute(cib_, "have-quorum", may_act() ? "1" : "0");
-  if (const auto first = leader()) changed = set_cib_attribute(cib_, "dc-uuid", uuid_of(first->node)) || changed;
-  if (changed) touch();
+  bool changed = set_cib_attribute(cib_.document(), "have-quorum", may_act() ? "1" : "0");
+  if (const auto first = leader()) changed = set_cib_attribute(cib_.document(), "dc-uuid", uuid_of(first->node)) || changed;
+  if (changed) cib_.touch();
 }
 
 bool Replica::ensure_nodes(bool are_new) {
   bool added = false;
-  for (const auto& [node, name] : names_) {
-    if (!ensure_node(cib_, node, name)) continue;
+  for (const auto& [node, name] : names()) {
+    if (!ensure_node(cib_.document(), node, name)) continue;
     added = true;
     // Without a node_state it would count as never seen, and startup fencing would power it off.
-    if (are_new && !has_standing(cib_, uuid_of(node))) mark_stopped(node, Evidence::never_started);
+    if (are_new && !has_standing(cib(), uuid_of(node))) nodes_.mark_stopped(cib_, node, Evidence::never_started);
   }
   // It shares the change that adds the nodes. A change of its own could raise the epoch of one half of a split cluster.
-  if (added && !cluster_name_.empty()) ensure_cluster_name(cib_, cluster_name_);
+  if (added && !cluster_name_.empty()) ensure_cluster_name(cib_.document(), cluster_name_);
   return added;
 }
 
-void Replica::touch() {
-  count_update(cib_);
-  ++position_;
-  idle_ = false;
-}
-
 std::optional<groups::Member> Replica::leader() const {
-  return seniority_.empty() ? std::nullopt : std::optional(seniority_.front());
+  return seniority().empty() ? std::nullopt : std::optional(seniority().front());
 }
-
-std::string Replica::name_of(NodeId node) const {
-  const auto found = names_.find(node);
-  return found != names_.end() ? found->second : fmt::format("node{}", node);
-}
-
-std::optional<NodeId> Replica::node_of(const std::string& name) const {
-  for (const auto& [id, known] : names_)
-    if (known == name) return id;
-  return std::nullopt;
-}
-
-std::string Replica::uuid_of(NodeId node) const { return node_uuid(cib_, node, name_of(node)); }
 
 bool Replica::has_pending() const {
-  return fences_.has_pending() || std::any_of(seniority_.begin(), seniority_.end(), [this](const groups::Member& m) {
-           return controller::has_pending(cib_, uuid_of(m.node));
+  return fences_.has_pending() || std::any_of(seniority().begin(), seniority().end(), [this](const groups::Member& m) {
+           return controller::has_pending(cib(), uuid_of(m.node));
          });
 }
 
-bool Replica::is_member(NodeId node) const {
-  return std::any_of(seniority_.begin(), seniority_.end(), [node](const groups::Member& m) { return m.node == node; });
-}
-
 bool Replica::takes_only_attributes() const {
-  if (quorum_.quorate) return may_act() && peer_that_may_be_ahead().has_value();
+  if (partition_.quorum.quorate) return may_act() && peer_that_may_be_ahead().has_value();
   return ignores_quorum();
 }
 
-bool Replica::is_in_ring(NodeId node) const {
-  return std::binary_search(ring_.members.begin(), ring_.members.end(), node);
-}
-
-bool Replica::is_shutting_down(NodeId node) const {
-  return attributes::transient(cib_, uuid_of(node), "shutdown").value_or("0") != "0";
-}
+bool Replica::is_shutting_down(NodeId node) const { return has_announced_shutdown(cib(), uuid_of(node)); }
 
 std::string Replica::digest() const {
-  auto text = fmt::format("{} {} {} {}", cib_.digest(), cib::to_string(cib_.version()), lineage_, established_);
-  for (const auto& m : seniority_) text += fmt::format(" {}.{}", m.node, m.client);
+  auto text = fmt::format("{} {} {} {}", cib().digest(), cib::to_string(cib().version()), lineage(), partition_.is_established);
+  for (const auto& m : seniority()) text += fmt::format(" {}.{}", m.node, m.client);
   for (const auto& [node, last] : commands_)
     text += fmt::format(" {}:{}:{}:{}", node, last.instance, last.id, last.refused.size());
-  for (const auto node : orphaned_) text += fmt::format(" {}", node);
-  return text_digest(text + trail_.text() + fences_.digest_text());
+  for (const auto node : nodes_.orphaned()) text += fmt::format(" {}", node);
+  return text_digest(text + trail().text() + fences_.digest_text());
 }
 
 }  // namespace relevo::controller

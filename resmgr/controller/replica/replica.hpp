@@ -1,5 +1,8 @@
-// The replicated state: the CIB, who is how old, and what was applied. Only ordered messages, views and quorum change it,
-// so all members of one synced view hold the same. It sends nothing and knows no time.
+// The replicated state. It applies the ordered messages, views and quorum reports to its parts, so all members of one
+// synced view hold the same state. It sends nothing and knows no time.
+//
+// SharedCib holds the CIB, NodeTable the nodes and what is known about them, and Fences the fence history.
+// TwoNodeState is local to this node.
 #pragma once
 
 #include <map>
@@ -15,10 +18,9 @@
 #include "resmgr/controller/replica/messages.hpp"
 #include "resmgr/controller/replica/status.hpp"
 #include "resmgr/controller/replica/ticket_revocations.hpp"
+#include "resmgr/controller/replica/two_node_state.hpp"
 
 namespace relevo::controller {
-
-class NamedResource;
 
 /// The name of the file that keeps a configuration which was not taken over.
 [[nodiscard]] std::string apart_file(const cib::Version& version);
@@ -58,7 +60,7 @@ class Replica {
   /// A regular configuration. Gives the nodes that count as lost by it.
   std::vector<NodeId> set_ring(const Configuration& ring);
   /// A transitional configuration: what is still delivered is seen by `together` alone.
-  void ring_breaks(const std::vector<NodeId>& together) { together_ = together; }
+  void ring_breaks(const std::vector<NodeId>& together) { partition_.together = together; }
   /// True when the partition's right to act changed.
   bool set_quorum(const QuorumView& quorum);
   /// A synced member left: how its node stands now.
@@ -87,7 +89,7 @@ class Replica {
   /// The fences that ordered events have cancelled since the last call.
   [[nodiscard]] std::vector<CancelledFence> take_cancelled_fences() { return std::exchange(cancelled_fences_, {}); }
 
-  // ---- what is known about absent nodes (proofs/absences.cpp)
+  // ---- what is known about absent nodes (proofs/evidence.cpp)
   /// Returns the absent nodes that count as stopped, although they can now get quorum without this partition, or
   /// although a live migration to them has outlasted their fence.
   /// The members can disagree on this, because each one has its own connection to the arbiter.
@@ -103,43 +105,45 @@ class Replica {
   /// `has_kept_quorum` means that the membership daemon has not lost quorum in that ring.
   void restore_departures(const Departures& saved, bool has_kept_quorum);
   /// Records that the other members may continue without this process, and acknowledge changes that it never sees.
-  void on_left_behind();
+  void on_left_behind() { two_nodes_.on_left_behind(partition_); }
   /// Returns whether the other of two nodes may have acknowledged changes while this process was not in sync.
-  [[nodiscard]] bool has_unseen_peer() const { return unseen_peer_.has_value(); }
+  [[nodiscard]] bool has_unseen_peer() const { return two_nodes_.has_unseen_peer(); }
 
   // ---- questions
 
   [[nodiscard]] Image image() const;
-  [[nodiscard]] const cib::Document& cib() const { return cib_; }
+  [[nodiscard]] const cib::Document& cib() const { return cib_.document(); }
   /// Returns the operation histories of the CIB, with fast lookups.
-  [[nodiscard]] HistoryView history() const { return {cib_, &history_index_}; }
+  [[nodiscard]] HistoryView history() const { return cib_.history(); }
   /// A cluster option that is a time.
-  [[nodiscard]] Duration option(std::string_view name) const { return cib::duration_option(cib_, name); }
+  [[nodiscard]] Duration option(std::string_view name) const { return cib::duration_option(cib_.document(), name); }
   /// Each node of a partition without quorum stops all its resources by itself. Otherwise the DC still plans.
   [[nodiscard]] bool stops_without_quorum() const;
-  [[nodiscard]] bool ignores_quorum() const;
+  [[nodiscard]] bool ignores_quorum() const { return cib_.ignores_quorum(); }
   /// This partition has no quorum, and its DC plans only because some resources need none (`requires=nothing`).
   [[nodiscard]] bool runs_exempt_resources() const;
   /// What ran on a lost node waits so long for its end there: not at all when both halves of a cluster may act.
   [[nodiscard]] Duration guard_time() const;
-  [[nodiscard]] std::uint64_t lineage() const { return lineage_; }
-  [[nodiscard]] const ConfigAncestry& trail() const { return trail_; }
+  [[nodiscard]] std::uint64_t lineage() const { return cib_.lineage(); }
+  [[nodiscard]] const ConfigAncestry& trail() const { return cib_.trail(); }
   /// By which level of releases all synced members compute: the lowest of theirs.
-  [[nodiscard]] std::uint8_t level() const;
+  [[nodiscard]] std::uint8_t level() const { return nodes_.level(); }
   /// See Details::proven.
-  [[nodiscard]] bool is_proven(NodeId node) const;
-  [[nodiscard]] const Configuration& ring() const { return ring_; }
-  [[nodiscard]] const QuorumView& quorum() const { return quorum_; }
+  [[nodiscard]] bool is_proven(NodeId node) const { return nodes_.is_proven(node); }
+  [[nodiscard]] const Configuration& ring() const { return partition_.ring; }
+  [[nodiscard]] const QuorumView& quorum() const { return partition_.quorum; }
   /// Returns false during a change of the Totem ring. The quorum of the new ring is reported after its departures.
-  [[nodiscard]] bool is_quorum_current() const { return together_.empty() && quorum_.ring == ring_.ring; }
+  [[nodiscard]] bool is_quorum_current() const { return partition_.together.empty() && partition_.has_quorum_report(); }
   /// Returns whether the Totem ring has gained a node whose resource manager has not been in a sync with this one.
-  [[nodiscard]] bool may_expect_sync() const { return has_ring_grown_ && ring_.members.size() > seniority_.size(); }
+  [[nodiscard]] bool may_expect_sync() const {
+    return partition_.has_grown && ring().members.size() > seniority().size();
+  }
   /// Returns why the partition has or lacks quorum.
   [[nodiscard]] UserMessage quorum_reason() const {
-    return quorum_.typed_reason.empty() ? verbatim(quorum_.reason) : quorum_.typed_reason;
+    return quorum().typed_reason.empty() ? verbatim(quorum().reason) : quorum().typed_reason;
   }
   /// Synced members, oldest first.
-  [[nodiscard]] const std::vector<groups::Member>& seniority() const { return seniority_; }
+  [[nodiscard]] const std::vector<groups::Member>& seniority() const { return nodes_.members(); }
   [[nodiscard]] std::optional<groups::Member> leader() const;
   /// What only a leader may say counts from `member`. One that was not scheduled for a while may still take itself for
   /// the leader after the others have gone on without it.
@@ -147,28 +151,21 @@ class Replica {
   /// Returns the last unfencing of a node that may run resources if it has failed, or null. Its agent may still run.
   [[nodiscard]] const FenceEntry* failed_unfencing(const std::string& target) const;
   /// Returns whether the node may run a resource that its history does not show, so that it cannot leave cleanly.
-  [[nodiscard]] bool has_incomplete_history(NodeId node) const;
-  /// Returns whether a live migration to the node may still be running on its source.
-  [[nodiscard]] bool has_running_arrival(NodeId node) const;
-  [[nodiscard]] std::string name_of(NodeId node) const;
-  [[nodiscard]] std::optional<NodeId> node_of(const std::string& name) const;
-  [[nodiscard]] std::string uuid_of(NodeId node) const;
-  [[nodiscard]] const std::map<NodeId, std::string>& names() const { return names_; }
-  /// Enough of the votes are resource managers in sync, and their state is the cluster's: a change may be accepted.
-  [[nodiscard]] bool may_change() const {
-    return may_act() && has_votes() && !misses_memory() && !unfenced_peer() && !peer_that_may_be_ahead();
+  [[nodiscard]] bool has_incomplete_history(NodeId node) const { return nodes_.has_incomplete_history(cib_, node); }
+  [[nodiscard]] std::string name_of(NodeId node) const { return nodes_.name_of(node); }
+  [[nodiscard]] std::optional<NodeId> node_of(const std::string& name) const { return nodes_.node_of(name); }
+  [[nodiscard]] std::string uuid_of(NodeId node) const { return nodes_.uuid_of(cib_, node); }
+  [[nodiscard]] const std::map<NodeId, std::string>& names() const { return nodes_.names(); }
+  /// Returns whether a change may be accepted, because no other partition can acknowledge one that replaces it.
+  [[nodiscard]] bool may_change() const;
+  /// See controller::unfenced_peer().
+  [[nodiscard]] std::optional<NodeId> unfenced_peer() const { return controller::unfenced_peer(view()); }
+  /// See TwoNodeState::peer_that_may_be_ahead().
+  [[nodiscard]] std::optional<NodeId> peer_that_may_be_ahead() const {
+    return two_nodes_.peer_that_may_be_ahead(view());
   }
-  /// In a two-node cluster, the lost node that has yet to be fenced. Both halves have quorum until then, and a change
-  /// that either acknowledged would be lost if that half lost the fence race.
-  [[nodiscard]] std::optional<NodeId> unfenced_peer() const;
-  /// With fencing and a quorum device, the other of two nodes if it may have held the device's vote since the two were
-  /// last in sync. It may then have acknowledged changes that this node lacks, and one side's changes would be lost.
-  /// With `two_node`, a peer that was only cut off from its storage and can still power this node off, or one that
-  /// this process has not met since it was restarted.
-  [[nodiscard]] std::optional<NodeId> peer_that_may_be_ahead() const;
-  /// Returns how far the epoch has risen while the peer may have been ahead. Those attribute changes must not outrank
-  /// the changes that the peer has acknowledged.
-  [[nodiscard]] std::uint64_t unranked_epochs() const { return unranked_epochs_; }
+  /// See TwoNodeState::unranked_epochs().
+  [[nodiscard]] std::uint64_t unranked_epochs() const { return two_nodes_.unranked_epochs(); }
   /// Returns the version by which a sync ranks this state.
   [[nodiscard]] cib::Version ranked_version() const;
   /// This partition runs agents although it may not change the configuration: it ignores quorum, or its peer may be
@@ -180,37 +177,41 @@ class Replica {
   /// nobody here does, and what is changed now would be lost when he is back.
   [[nodiscard]] bool misses_memory() const;
   /// The votes of `members` are enough for what a change needs.
-  [[nodiscard]] bool is_enough(const std::vector<groups::Member>& members) const;
+  [[nodiscard]] bool is_enough(const std::vector<groups::Member>& members) const {
+    return partition_.is_enough(members);
+  }
+  /// Returns whether the synced members have more than half of the nodes' votes.
+  [[nodiscard]] bool is_majority() const;
   /// What a node has told of its disk, if that does not take the configuration.
   [[nodiscard]] std::optional<std::string> disk_trouble(NodeId node) const;
   /// Hosts of the ring whose resource managers might know more than the synced ones, which therefore wait for them.
   [[nodiscard]] std::vector<NodeId> unheard() const;
   /// The partition has quorum and its state is the cluster's.
-  [[nodiscard]] bool may_act() const { return quorum_.quorate && established_; }
+  [[nodiscard]] bool may_act() const { return partition_.may_act(); }
   /// Nodes that are members, not asked to shut down, and have nothing pending, count as quiet.
   [[nodiscard]] bool has_pending() const;
-  [[nodiscard]] bool is_in_ring(NodeId node) const;
+  [[nodiscard]] bool is_in_ring(NodeId node) const { return partition_.contains(node); }
   /// Returns false if the node is shutting down, and nothing keeps it in the cluster until the resource has arrived.
   [[nodiscard]] bool may_complete_migration(const std::string& target, const std::string& resource) const;
   /// Nobody on the host can have stopped what it ran: its leases have to end.
-  [[nodiscard]] bool is_orphaned(NodeId node) const { return orphaned_.contains(node) || is_in_ring(node); }
+  [[nodiscard]] bool is_orphaned(NodeId node) const { return nodes_.orphaned().contains(node) || is_in_ring(node); }
   [[nodiscard]] bool is_shutting_down(NodeId node) const;
-  [[nodiscard]] bool is_idle() const { return idle_; }
+  [[nodiscard]] bool is_idle() const { return cib_.is_idle(); }
   /// Counts everything that may need a plan.
-  [[nodiscard]] std::uint64_t position() const { return position_; }
+  [[nodiscard]] std::uint64_t position() const { return cib_.position(); }
   [[nodiscard]] std::string digest() const;
   /// Returns the name of a cache that differs from a fresh computation, or an empty string.
   [[nodiscard]] std::string_view find_stale_cache() const;
   /// What belongs on disk, and its fingerprint.
-  [[nodiscard]] std::string disk_text() const { return cib_.disk_text(); }
+  [[nodiscard]] std::string disk_text() const { return cib_.document().disk_text(); }
 
   [[nodiscard]] const Fences& fences() const { return fences_; }
-  [[nodiscard]] bool is_fencing_enabled() const { return fencing_enabled_; }
+  [[nodiscard]] bool is_fencing_enabled() const { return cib_.is_fencing_enabled(); }
   /// Returns the property `have-watchdog`.
-  [[nodiscard]] bool has_watchdog() const { return has_watchdog_; }
+  [[nodiscard]] bool has_watchdog() const { return cib_.has_watchdog(); }
   [[nodiscard]] bool may_fence() const;
   /// The node has a synced resource manager.
-  [[nodiscard]] bool is_member(NodeId node) const;
+  [[nodiscard]] bool is_member(NodeId node) const { return nodes_.is_member(node); }
   /// Returns whether `node-pending-timeout` applies: the host is in the ring, and the cluster counts it as stopped.
   [[nodiscard]] bool may_fence_pending_node(NodeId node) const;
   /// The node was lost, has not been fenced, and is not in the ring.
@@ -227,80 +228,51 @@ class Replica {
   /// The connection to the membership daemon is lost. Returns the nodes whose absence has expired with it.
   std::vector<NodeId> set_members_unsynced();
   /// A new sync has begun: until load() the members that are known here are those of an older state.
-  void begin_sync() { in_sync_ = false; }
+  void begin_sync() { partition_.is_in_sync = false; }
 
  private:
-  void touch();
-  void set_cib(cib::Document cib);
-  void read_properties();
-  [[nodiscard]] bool has_votes() const { return is_enough(seniority_); }
-  [[nodiscard]] std::uint32_t votes_of(const std::vector<groups::Member>& members) const;
-  [[nodiscard]] std::uint32_t votes_of_nodes() const;
-  [[nodiscard]] std::vector<groups::Member> proven_members() const;
-  [[nodiscard]] bool is_majority() const;
-  [[nodiscard]] bool policy_stops_resources() const;
+  [[nodiscard]] ReplicaView view() const { return {cib_, nodes_, partition_}; }
+
+  // ---- rights (replica.cpp)
+  [[nodiscard]] bool has_votes() const { return is_enough(seniority()); }
   /// The resources that may run although this partition has no quorum. Empty while it has quorum.
   [[nodiscard]] const std::set<std::string>& exempt_resources() const;
-  /// The resources that need no quorum. Every step asks for them while a node is absent, so they are cached.
-  struct Exemptions {
-    std::uint64_t epoch = 0;
-    bool two_node = false;
-    bool covers_all = false;
-    std::set<std::string> resources;
-  };
-  [[nodiscard]] const Exemptions& exemptions() const;
   [[nodiscard]] bool may_start_without_quorum(const std::string& resource) const;
-  /// One of two nodes, which acts by the vote of a quorum device, with fencing on.
-  [[nodiscard]] bool is_alone_with_arbiter() const;
-  void track_currency();
-  void track_unseen_peer();
-  [[nodiscard]] bool may_have_missed_changes_of(NodeId peer) const;
   bool refresh_rights();
   void refresh_attributes();
   /// `are_new`: they were added to a running cluster, so they have never run a resource.
   bool ensure_nodes(bool are_new);
-  void add_names(const std::vector<NodeName>& names);
-  /// Forgets the nodes that are neither in cluster.conf nor in the CIB, so that they are not added again and fenced.
-  void forget_removed_nodes();
+
+  // ---- the end of a sync (replica_load.cpp)
   void take_in(const groups::Member& member, const Hello& hello, bool joined);
   void refresh_absent();
-  [[nodiscard]] bool can_absence_expire(NodeId node) const;
+
+  // ---- evidence (proofs/evidence.cpp)
+  /// Records that a node is absent and may still run resources, and applies that to the pending fences.
+  void mark(NodeId node, Standing standing);
+  /// Nothing runs on the node, and it is not expected back.
+  void mark_fenced(NodeId node, Evidence evidence = Evidence::fenced);
   /// Sets FenceEntry::overlaps_migration where it applies now.
   void flag_fences_during_migration();
-  /// Returns whether the node's fence overlapped a live migration to it, and that migration has ended since.
-  [[nodiscard]] bool was_fenced_too_early(NodeId node) const;
-  /// Removes the transient attributes that a node reports by itself when it joins.
-  void reset_attributes(const std::string& uuid);
-  /// Moves the members in safe mode to the end of the seniority, so that a healthy member is the DC.
-  void rank_safe_mode_last();
-  /// Why an absent node is known to hold nothing.
-  enum class Evidence : std::uint8_t {
-    fenced,
-    fenced_during_migration,  ///< holds for all resources but the migrating ones, until the migration has ended
-    left_cleanly,
-    never_started,
-    saved_departure
-  };
   /// Returns what a successful fence proves, and sets its flag `overlaps_migration` accordingly.
   [[nodiscard]] Evidence evidence_of(FenceEntry& entry, NodeId node, bool self_fenced) const;
-  /// Records that a node is absent and may still run resources.
-  void mark(NodeId node, Standing standing);
-  /// Records that a node is absent and needs no fence. No other function does that.
-  void mark_stopped(NodeId node, Evidence evidence);
   void cancel_unfencing_of_others(NodeId lost);
   /// Returns the numbers of the failed unfencings that a cleanup of the fence history must keep.
   [[nodiscard]] std::vector<std::uint64_t> unfencings_that_delay_a_fence() const;
-  [[nodiscard]] bool has_fence_device() const;
-  /// A node with a new disk has an empty CIB, which does not show the fence devices of its cluster.
-  [[nodiscard]] bool may_have_fence_device(NodeId self) const { return !is_proven(self) || has_fence_device(); }
+
+  // ---- commands and operations (replica_apply.cpp)
   Answer run(const cib::Change& change, bool& configuration_changed);
-  Answer run(const CleanupRequest& cleanup);
   Answer run(const AttributeRequest& attribute);
+  /// What an accepted request leaves in the CIB.
+  void write_down(const OpRequest& request, const std::string& uuid);
+  [[nodiscard]] bool is_repeated_last_stop(const OpRequest& request, const std::string& uuid);
+  /// Returns whether the node may be the target of a live migration.
+  [[nodiscard]] bool accepts_migration(const std::string& target) const;
+
+  // ---- fences (replica_fence.cpp)
   void run(const FenceRequest& request, CommandOutcome& outcome);
   Answer run(const FenceCleanupRequest& cleanup);
   Result<std::uint64_t> confirm_fence(const FenceRequest& request, NodeId node, FenceEntry* pending);
-  /// Nothing runs on the node, and it is not expected back.
-  void mark_fenced(NodeId node, Evidence evidence = Evidence::fenced);
   /// Returns whether the other of two nodes can still win the fence race after these devices have fenced it.
   [[nodiscard]] bool can_still_fence(NodeId peer, const Fenced& fenced) const;
   /// What a successful fence means for its target.
@@ -308,59 +280,15 @@ class Replica {
   [[nodiscard]] bool has_rebooted(const FenceEntry& entry, NodeId node) const;
   /// Cancels pending fences that are no longer justified, and marks members that a dispatched fence may still hit.
   void review_fences();
-  /// What an accepted request leaves in the CIB.
-  void write_down(const OpRequest& request, const std::string& uuid);
-  [[nodiscard]] bool is_repeated_last_stop(const OpRequest& request, const std::string& uuid);
-  /// Returns whether the node may be the target of a live migration.
-  [[nodiscard]] bool accepts_migration(const std::string& target) const;
-  void clean(NodeId node, const NamedResource& named, bool refresh, Cleaned& cleaned);
 
-  cib::Document cib_;
-  mutable HistoryIndex history_index_;
-  mutable std::optional<Exemptions> exemptions_;
-  // These properties are read from the CIB once, because every step asks for them.
-  bool fencing_enabled_ = true, has_watchdog_ = false;
-  std::string no_quorum_policy_ = "stop";
-  std::uint64_t lineage_ = 0;
-  ConfigAncestry trail_;
-  bool established_ = false;
-  /// What this node knows about its copy when it is alone with the arbiter. It is not replicated.
-  enum class Currency : std::uint8_t {
-    unknown,    ///< the peer may have gone on alone
-    shared,     ///< in sync with the peer, and no other node can have had the arbiter's vote since
-    newest,     ///< this node went on alone from `shared`, so the peer cannot have
-    confirmed,  ///< an administrator has confirmed that the peer is off, and takes the risk
-  };
-  Currency currency_ = Currency::unknown;
-  /// See can_still_fence(). Only a node that is alone has one, so it is not part of the shared state.
-  std::optional<NodeId> still_fencing_peer_;
-  /// See track_unseen_peer(). It is not part of the shared state either.
-  std::optional<NodeId> unseen_peer_;
-  std::optional<RingId> left_behind_in_;  ///< see on_left_behind(); set until this process is in sync with another one
-  std::uint64_t unranked_epochs_ = 0;
-  bool was_unblocked_ = false;  ///< this node gained quorum alone, because an administrator ended wait_for_all
-  bool in_sync_ = false;
-  /// What a synced member brought with it.
-  struct Peer {
-    std::uint8_t level = 0;
-    bool proven = false;  ///< see Details
-  };
-  std::map<NodeId, Peer> peers_;
-  std::vector<groups::Member> seniority_;
-  std::map<NodeId, std::string> names_;
-  std::set<NodeId> node_list_;
-  std::string cluster_name_;
-  std::map<NodeId, LastCommand> commands_;
-  std::set<NodeId> orphaned_;
+  SharedCib cib_;
+  NodeTable nodes_;
+  Partition partition_;
+  TwoNodeState two_nodes_;
   Fences fences_;
-  std::map<NodeId, Incarnation> incarnations_;  ///< the last one that joined
   std::vector<CancelledFence> cancelled_fences_;
-  std::uint64_t position_ = 0;
-  bool idle_ = false;
-  Configuration ring_;
-  std::vector<NodeId> together_;  ///< while the ring breaks up
-  bool has_ring_grown_ = false;   ///< `ring_` has a node that did not come from the previous ring with this one
-  QuorumView quorum_;
+  std::map<NodeId, LastCommand> commands_;
+  std::string cluster_name_;
 };
 
 }  // namespace relevo::controller

@@ -5,11 +5,11 @@
 #include <algorithm>
 
 #include "common/message/codes/controller.hpp"
-#include "common/xml/tree.hpp"
 #include "resmgr/cib/attributes/private.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/configuration_only.hpp"
 #include "resmgr/controller/replica/attribute_changes.hpp"
+#include "resmgr/controller/replica/cleanup.hpp"
 #include "resmgr/controller/replica/erased_history.hpp"
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/controller/replica/migrations.hpp"
@@ -18,62 +18,15 @@
 #include "resmgr/executor/core.hpp"
 #include "resmgr/history/entry_id.hpp"
 #include "resmgr/history/resource_state.hpp"
-#include "resmgr/model/fence_agent_traits.hpp"
-#include "resmgr/model/instance_name.hpp"
 #include "resmgr/model/ocf.hpp"
 #include "resmgr/model/text_validation.hpp"
-#include "resmgr/model/unfencing_attributes.hpp"
 
 namespace relevo::controller {
 namespace {
 
-/// Returns whether a node has been unfenced, or a fence device may provide unfencing. It evaluates no rule.
-bool uses_unfencing(const cib::Document& cib) {
-  const auto provides = [](const pugi::xml_node& element) {
-    return xml::attribute_or(element, "name") == "provides" || model::unfences_automatically(xml::attribute_or(element, "type"));
-  };
-  return attributes::any_node_has(cib, model::unfenced_attribute) || cib.section("resources").find_node(provides);
-}
-
 constexpr std::size_t remembered_refusals = 32;
-/// pugixml frees a memory page only when all its elements are gone. An occasional copy compacts the document.
-constexpr std::uint64_t changes_between_copies = 64;
-
-bool is_number(std::string_view text) {
-  return !text.empty() && std::all_of(text.begin(), text.end(), [](char c) { return c >= '0' && c <= '9'; });
-}
-
-/// The parts of a bundle stand nowhere in the configuration: `web-0`, `web-docker-0`, `web-ip-192.168.1.2`.
-bool is_bundle_part(std::string_view recorded, std::string_view bundle) {
-  if (!recorded.starts_with(bundle) || !recorded.substr(bundle.size()).starts_with('-')) return false;
-  const auto part = recorded.substr(bundle.size() + 1);
-  if (part.starts_with("ip-")) return part.find('.') != std::string_view::npos;  // also for the colons of IPv6: no id may hold them
-  for (const std::string_view container : {"docker-", "podman-", "rkt-"})
-    if (part.starts_with(container)) return is_number(part.substr(container.size()));
-  return is_number(part);
-}
 
 }  // namespace
-
-/// What a cleanup named. Found in the configuration once: there may be thousands of results to ask it about.
-class NamedResource {
- public:
-  NamedResource(const cib::Document& cib, const std::string& name) : name_(name) {
-    const auto element = cib.section("resources").find_node([&](const pugi::xml_node& node) { return xml::attribute_or(node, "id") == name; });
-    is_bundle_ = std::string_view(element.name()) == "bundle";
-    for (const auto& found : element.select_nodes(".//primitive")) primitives_.emplace(xml::attribute_or(found.node(), "id"));
-  }
-  /// Results are recorded by primitive and instance.
-  [[nodiscard]] bool has(std::string_view recorded) const {
-    const auto primitive = model::primitive_id(recorded);
-    return name_.empty() || recorded == name_ || primitive == name_ || primitives_.contains(primitive) || (is_bundle_ && is_bundle_part(recorded, name_));
-  }
-
- private:
-  std::string name_;  ///< empty: all of them
-  bool is_bundle_ = false;
-  std::set<std::string, std::less<>> primitives_;
-};
 
 CommandOutcome Replica::apply(const Command& command, NodeId from) {
   CommandOutcome outcome;
@@ -81,7 +34,7 @@ CommandOutcome Replica::apply(const Command& command, NodeId from) {
   if (last.instance != command.instance) last = {command.instance, 0, {}};
   if (command.id <= last.id && std::erase(last.refused, command.id) == 0) {
     outcome.repeated = true;
-    outcome.answer = cib_.version();
+    outcome.answer = cib().version();
     // The newest entry may be too old for an order with `since_ring`. Its client repeats the request.
     if (const auto* fence = std::get_if<FenceRequest>(&command.what); fence != nullptr && fence->order.since_ring == 0)
       if (const auto* known = fences_.newest(fence->order.node)) outcome.fence = known->number;
@@ -89,11 +42,11 @@ CommandOutcome Replica::apply(const Command& command, NodeId from) {
   }
   last.id = std::max(last.id, command.id);
   // Also what changes nothing is part of the state that is compared.
-  ++position_;
+  cib_.count_message();
   if (const auto* change = std::get_if<cib::Change>(&command.what))
     outcome.answer = run(*change, outcome.configuration_changed);
   else if (const auto* cleanup = std::get_if<CleanupRequest>(&command.what))
-    outcome.answer = run(*cleanup);
+    outcome.answer = clean_up(*cleanup, cib_, nodes_);
   else if (const auto* attribute = std::get_if<AttributeRequest>(&command.what))
     outcome.answer = run(*attribute);
   else if (const auto* fence = std::get_if<FenceRequest>(&command.what))
@@ -108,92 +61,30 @@ CommandOutcome Replica::apply(const Command& command, NodeId from) {
 }
 
 TicketRevocations Replica::revocations_without_votes(const cib::Change& change) const {
-  return may_change() ? TicketRevocations{} : revoked_tickets(cib_, change);
+  return may_change() ? TicketRevocations{} : revoked_tickets(cib(), change);
 }
 
 Answer Replica::run(const cib::Change& change, bool& configuration_changed) {
   const bool has_full_rights = may_change();
-  if (!has_full_rights && !(takes_only_attributes() && changes_only_attributes(cib_, change)) &&
+  if (!has_full_rights && !(takes_only_attributes() && changes_only_attributes(cib(), change)) &&
       revocations_without_votes(change).empty()) {
     return Error{misses_memory()   ? msg::controller::absent_node_may_be_newer()
                  : unfenced_peer() ? msg::controller::peer_not_fenced_yet(name_of(*unfenced_peer()))
-                 : quorum_.quorate ? msg::controller::too_few_resource_managers()
+                 : quorum().quorate ? msg::controller::too_few_resource_managers()
                                    : msg::controller::no_quorum(quorum_reason()),
                  ErrorKind::no_quorum};
   }
-  auto applied = cib::try_change(cib_, change);
+  auto applied = cib::try_change(cib(), change);
   if (!applied) return applied.error();
-  const auto before = cib_.version();
-  if (cib::ignores_status(change)) {
-    cib::commit_in_place(cib_, change, *applied);
-    read_properties();
-    if (applied->changed && cib_.version().epoch % changes_between_copies == 0) set_cib(cib_.clone());
-  } else {
-    set_cib(std::move(applied->document));
-  }
+  const auto before = cib().version();
   configuration_changed = applied->configuration_changed;
-  if (configuration_changed) trail_.record_change(partition_hash(ring_.ring, together_), before, cib_.version());
-  // Rule P7. A node that was in sync and has cut its peer off from the storage must win, so its changes count.
-  if (configuration_changed && has_full_rights) unranked_epochs_ = 0;
-  if (configuration_changed && !has_full_rights && peer_that_may_be_ahead() && (unseen_peer_ || !still_fencing_peer_))
-    unranked_epochs_ += cib_.version().epoch - before.epoch;
-  if (applied->changed) {
-    ++position_;
-    idle_ = false;
+  cib_.commit(change, std::move(*applied), partition_hash(ring().ring, partition_.together));
+  if (configuration_changed) {
+    two_nodes_.on_change(view(), has_full_rights, cib().version().epoch - before.epoch);
+    nodes_.forget_removed(cib_);
+    if (fences_.has_pending()) review_fences();
   }
-  if (configuration_changed) forget_removed_nodes();
-  if (configuration_changed && fences_.has_pending()) review_fences();
-  return cib_.version();
-}
-
-Answer Replica::run(const CleanupRequest& cleanup) {
-  Cleaned cleaned;
-  if (!cleanup.node.empty() && !node_of(cleanup.node))
-    return Error{msg::controller::unknown_node(cleanup.node), ErrorKind::not_found};
-  const NamedResource named(cib_, cleanup.resource);
-  // What is recorded of an absent node goes only when somebody names it, and so vouches for it.
-  const auto node = node_of(cleanup.node);
-  for (const auto& member : seniority_)
-    if (cleanup.node.empty() || member.node == *node) clean(member.node, named, cleanup.refresh, cleaned);
-  const auto is_it = [&](const groups::Member& member) { return member.node == *node; };
-  const bool is_absent = !cleanup.node.empty() && std::none_of(seniority_.begin(), seniority_.end(), is_it);
-  if (is_absent) clean(*node, named, cleanup.refresh, cleaned);
-  if (!cleaned.items.empty()) touch();
-  return cleaned;
-}
-
-void Replica::clean(NodeId node, const NamedResource& named, bool refresh, Cleaned& cleaned) {
-  const auto uuid = uuid_of(node);
-  // Rule P8 in docs/internals/safety.md. The node could leave or be unfenced before the probes have restored its history.
-  const bool is_protected = is_member(node);
-  const bool may_leave = is_protected && is_shutting_down(node);
-  const bool awaits_unfencing = is_protected &&
-                                !attributes::transient(cib_, uuid, model::unfenced_attribute) &&
-                                uses_unfencing(cib_);
-  if (refresh && !is_member(node))
-    for (auto& resource : confirm_erased_resources(cib_, uuid, [&](const std::string& id) { return named.has(id); }))
-      if (!history().find(uuid, resource).last()) cleaned.items.push_back({std::move(resource), name_of(node)});
-  ErasedHistory erased;
-  for (const auto& resource : recorded_resources(cib_, uuid)) {
-    if (!named.has(resource)) continue;
-    // Only this entry tells the target that the resource may still arrive.
-    if (is_member(node) && last_migration(history(), uuid, resource).is_pending()) {
-      if (forget_failures(cib_, uuid, resource)) touch();
-      continue;
-    }
-    const bool has_failed = has_failure(history(), uuid, resource) || has_uncounted_failure(history(), uuid, resource);
-    if (!refresh && !has_failed) continue;
-    if (const auto entries = history().find(uuid, resource); !entries.last() || op_history::may_be_active(entries)) {
-      // A cleanup of a failed stop is the way to repeat that stop, which a node that is leaving still needs.
-      if (may_leave && entries.last().task() != "stop") continue;
-      if (awaits_unfencing) attributes::set_transient(cib_, uuid, model::unknown_resources_attribute, "true");
-    }
-    if (is_protected) erased.add(history().find(uuid, resource));
-    forget_resource(history(), uuid, resource);
-    forget_failures(cib_, uuid, resource);
-    cleaned.items.push_back({resource, name_of(node)});
-  }
-  erased.store(cib_, uuid);
+  return cib().version();
 }
 
 Answer Replica::run(const AttributeRequest& attribute) {
@@ -203,9 +94,9 @@ Answer Replica::run(const AttributeRequest& attribute) {
   // A control character would make the CIB unreadable for every tool.
   const auto name = model::replace_invalid_bytes(attribute.name);
   const bool changed = attribute.value
-                           ? attributes::set_transient(cib_, uuid, name, model::replace_invalid_bytes(*attribute.value))
-                           : attributes::remove_transient(cib_, uuid, name);
-  if (changed && !attributes::is_private_name(name)) touch();
+                           ? attributes::set_transient(cib_.document(), uuid, name, model::replace_invalid_bytes(*attribute.value))
+                           : attributes::remove_transient(cib_.document(), uuid, name);
+  if (changed && !attributes::is_private_name(name)) cib_.touch();
   return Done{};
 }
 
@@ -220,17 +111,17 @@ bool Replica::apply(const OpRequest& request) {
   if (starts && is_being_fenced(request.node)) return false;
   // The lock has expired while its node is absent.
   if (op.task == forget_task && !is_member(*node) && remove_shutdown_lock(history(), uuid_of(*node), op.resource)) {
-    touch();
+    cib_.touch();
     return true;
   }
   if (!is_member(*node)) return false;
   if (const auto target = migration_target(op); !target.empty()) {
     if (!accepts_migration(target)) return false;
-    attributes::set_transient(cib_, uuid_of(*node_of(target)), arrival_attribute(op.resource), request.node);
+    attributes::set_transient(cib_.document(), uuid_of(*node_of(target)), arrival_attribute(op.resource), request.node);
   }
   const auto uuid = uuid_of(*node);
   write_down(request, uuid);
-  touch();
+  cib_.touch();
   return true;
 }
 
@@ -238,7 +129,7 @@ bool Replica::apply(const OpRequest& request) {
 bool Replica::may_complete_migration(const std::string& target, const std::string& resource) const {
   const auto node = node_of(target);
   if (!node || !is_shutting_down(*node)) return true;
-  return attributes::transient(cib_, uuid_of(*node), arrival_attribute(resource));
+  return attributes::transient(cib(), uuid_of(*node), arrival_attribute(resource)).has_value();
 }
 
 bool Replica::accepts_migration(const std::string& target) const {
@@ -258,7 +149,7 @@ void Replica::write_down(const OpRequest& request, const std::string& uuid) {
   if (op.task == "cancel") {
     forget_recurring(history(), uuid, op.resource, cancelled_task(op), op.interval);
   } else if (op.task == clear_failures_task) {
-    forget_failures(cib_, uuid, op.resource);
+    forget_failures(cib_.document(), uuid, op.resource);
     // A failure can expire before its recovery has begun, and a recurring operation reports only changes.
     forget_failed_recurring(history(), uuid, op.resource);
     forget_last_failure(history(), uuid, op.resource);
@@ -276,7 +167,7 @@ bool Replica::apply(const OpResult& message) {
   if (!node) return false;
   const auto uuid = uuid_of(*node);
   // A fenced node may still be reporting. Its history must stay empty, or its resources would not be recovered.
-  if (!is_member(*node) && standing(cib_, uuid) == Standing::left) return false;
+  if (!is_member(*node) && standing(cib(), uuid) == Standing::left) return false;
   record(history(), uuid, message.node, message.result);
   update_shutdown_locks(history(), uuid, message.result);
   const auto& op = message.result.operation;
@@ -289,39 +180,39 @@ bool Replica::apply(const OpResult& message) {
     if (const auto entry = entries.find(id); entry.status() == model::OpStatus::done && entry.rc() == model::ocf_ok) entries.remove(entry);
   }
   const auto arrival = arrival_attribute(op.resource);
-  if (attributes::transient(cib_, uuid, arrival) && settles_arrival(history(), message.result))
-    attributes::remove_transient(cib_, uuid, arrival);
-  const bool counted = count_failure(cib_, uuid, message.result);
-  touch();
+  if (attributes::transient(cib(), uuid, arrival) && settles_arrival(history(), message.result))
+    attributes::remove_transient(cib_.document(), uuid, arrival);
+  const bool counted = count_failure(cib_.document(), uuid, message.result);
+  cib_.touch();
   return counted || is_failure(message.result);
 }
 
 void Replica::apply(const NodeShutdown& shutdown) {
-  attributes::set_transient(cib_, uuid_of(shutdown.node), "shutdown", fmt::format("{}", shutdown.at.seconds));
-  touch();
+  attributes::set_transient(cib_.document(), uuid_of(shutdown.node), "shutdown", fmt::format("{}", shutdown.at.seconds));
+  cib_.touch();
 }
 
 bool Replica::apply(const NodeLost& lost) {
-  if (standing(cib_, uuid_of(lost.node)) != Standing::process_gone && !may_fence_pending_node(lost.node)) return false;
+  if (standing(cib(), uuid_of(lost.node)) != Standing::process_gone && !may_fence_pending_node(lost.node)) return false;
   mark(lost.node, Standing::lost);
-  touch();
+  cib_.touch();
   return true;
 }
 
 void Replica::apply(const Idle& idle) {
-  if (idle.position != position_) return;
-  idle_ = true;
+  if (idle.position != position()) return;
+  cib_.set_idle(true);
   // Rule P8. The probes of the last cleanup have ended. No plan depends on its record now, so the cluster stays idle.
-  for (const auto& member : seniority_)
-    if (clear_erased_history(cib_, uuid_of(member.node))) count_update(cib_);
+  for (const auto& member : seniority())
+    if (clear_erased_history(cib_.document(), uuid_of(member.node))) count_update(cib_.document());
 }
 
 bool Replica::apply(const Proceed& proceed) {
-  if (proceed.ring != ring_.ring || unheard().empty()) return false;
-  established_ = true;
+  if (proceed.ring != ring().ring || unheard().empty()) return false;
+  partition_.is_established = true;
   // The nodes of a cluster that is only now coming up are not new: they may have run resources before.
-  if (ensure_nodes(false)) count_configuration(cib_);
-  touch();
+  if (ensure_nodes(false)) count_configuration(cib_.document());
+  cib_.touch();
   refresh_rights();
   return true;
 }

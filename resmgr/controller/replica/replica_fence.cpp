@@ -1,4 +1,4 @@
-// Applies fence requests, calls and outcomes to the replicated state, and implements the two-node rules.
+// Applies fence requests, calls and outcomes to the replicated state.
 // These functions run at the same position in the total order on every member, so all members reach the same decision.
 // docs/internals/fencing.md gives an overview.
 #include <fmt/format.h>
@@ -7,14 +7,11 @@
 
 #include "common/base/text.hpp"
 #include "common/message/codes/controller.hpp"
-#include "common/xml/tree.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
-#include "resmgr/cib/watchdog.hpp"
 #include "resmgr/controller/replica/fence_rules.hpp"
 #include "resmgr/controller/replica/replica.hpp"
 #include "resmgr/executor/fence_agent.hpp"
 #include "resmgr/history/node_history.hpp"
-#include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/unfencing_attributes.hpp"
 #include "resmgr/scheduler/fence_devices/devices.hpp"
 
@@ -42,72 +39,8 @@ bool can_answer(const FenceEntry& entry, const model::FenceOrder& order) {
 
 }  // namespace
 
-// With two_node, both halves of a split keep quorum, and each tries to fence the other. The loser's changes would be
-// discarded. Neither half may therefore acknowledge a change while this function returns a node.
-std::optional<NodeId> Replica::unfenced_peer() const {
-  if (!quorum_.two_node || quorum_.members.size() != 1 || !is_fencing_enabled())
-    return std::nullopt;
-  // With wait_for_all, track_unseen_peer() covers a node that this process has never seen.
-  const bool unseen_may_act = !quorum_.wait_for_all && cib::bool_option(cib_, "startup-fencing");
-  for (const auto& [node, name] : names_) {
-    if (node == quorum_.members.front() || is_member(node)) continue;
-    const auto uuid = uuid_of(node);
-    const bool may_be_active = has_standing(cib_, uuid) ? standing(cib_, uuid) != Standing::left : unseen_may_act;
-    // Without a device the wait would never end, and no device could be added.
-    if (may_be_active && has_fence_device()) return node;
-  }
-  return std::nullopt;
-}
-
-bool Replica::has_fence_device() const {
-  const auto is_device = [](const pugi::xml_node& node) {
-    return model::is_fence_class(xml::attribute_or(node, "class"));
-  };
-  return !cib_.section("resources").find_node(is_device).empty() || cib::assumes_self_reset(cib_);
-}
-
-bool Replica::is_alone_with_arbiter() const {
-  if (!quorum_.device_configured || quorum_.members.size() != 1 || votes_of_nodes() != 2) return false;
-  return is_fencing_enabled() && may_have_fence_device(quorum_.members.front());
-}
-
-// Tracks whether a lone node with the arbiter's vote has the newest configuration.
-//
-// The arbiter gives its vote to one node at a time. If this node has held the vote without a break since it was last
-// in sync with its peer, the peer cannot have acknowledged a change. After any break, the peer may have done so.
-void Replica::track_currency() {
-  if (!quorum_.quorate) {
-    // While the vote is in doubt, the arbiter gives it to no other node.
-    if (!quorum_.in_doubt && currency_ == Currency::shared) currency_ = Currency::unknown;
-    return;
-  }
-  if (!in_sync_ || !established_ || quorum_.ring != ring_.ring) return;
-  if (quorum_.members.size() > 1 && seniority_.size() > 1) currency_ = Currency::shared;
-  if (quorum_.members.size() > 1 || !is_alone_with_arbiter()) return;
-  // If the lineage equals the number of this single-node ring, this node raised it before its process restarted.
-  if (currency_ == Currency::shared || lineage_ == ring_.ring.seq) currency_ = Currency::newest;
-  // The peer may still store attributes on its own, and its version must not outrank this one.
-  if (currency_ == Currency::newest) lineage_ = std::max(lineage_, ring_.ring.seq);
-}
-
-cib::Version Replica::ranked_version() const {
-  const auto version = cib_.version();
-  if (unranked_epochs_ == 0) return version;
-  // The attribute changes still win against a peer that has changed nothing.
-  return {version.admin_epoch, version.epoch - std::min(version.epoch, unranked_epochs_), unranked_changes_mark};
-}
-
-std::optional<NodeId> Replica::peer_that_may_be_ahead() const {
-  if (still_fencing_peer_) return still_fencing_peer_;
-  if (unseen_peer_) return unseen_peer_;
-  if (currency_ != Currency::unknown || !is_alone_with_arbiter()) return std::nullopt;
-  for (const auto& [node, name] : names_)
-    if (node != quorum_.members.front()) return node;
-  return std::nullopt;
-}
-
 bool Replica::is_unclean_and_silent(NodeId node) const {
-  return !is_in_ring(node) && is_fencing_enabled() && standing(cib_, uuid_of(node)) == Standing::lost;
+  return !is_in_ring(node) && is_fencing_enabled() && standing(cib(), uuid_of(node)) == Standing::lost;
 }
 
 bool Replica::is_being_fenced(const std::string& node) const {
@@ -118,12 +51,12 @@ bool Replica::is_being_fenced(const std::string& node) const {
 bool Replica::may_fence() const {
   // Only a partition that may act fences, so a minority cannot power off the majority. The exception is
   // no-quorum-policy=ignore, with which the administrator accepts that every partition acts.
-  return may_act() || (ignores_quorum() && !quorum_.quorate);
+  return may_act() || (ignores_quorum() && !quorum().quorate);
 }
 
 std::optional<groups::Member> Replica::fencer_of(const std::string& target) const {
   // The target would lose power before it could report the outcome. It is responsible only if it is the only member.
-  for (const auto& member : seniority_)
+  for (const auto& member : seniority())
     if (name_of(member.node) != target) return member;
   return leader();
 }
@@ -149,7 +82,7 @@ Result<std::uint64_t> Replica::begin_fence(const FenceRequest& request, bool pla
   const bool is_shared = order.since_ring != 0;
   // Like the DC, DLM no longer needs the fence if the node returns after a reboot. Otherwise it asks again.
   planned = planned || (is_shared && is_fencing_enabled());
-  if (is_shared && standing(cib_, uuid_of(*node)) == Standing::left)
+  if (is_shared && standing(cib(), uuid_of(*node)) == Standing::left)
     if (const auto* last = fences_.newest(order.node);
         last != nullptr && last->record.state == model::FenceState::success && can_answer(*last, order))
       return last->number;
@@ -172,8 +105,8 @@ Result<std::uint64_t> Replica::begin_fence(const FenceRequest& request, bool pla
   entry.timeout = order.timeout;
   entry.delay = order.delay;
   entry.planned = planned;
-  touch();
-  return fences_.add(std::move(entry), ring_.ring.seq).number;
+  cib_.touch();
+  return fences_.add(std::move(entry), ring().ring.seq).number;
 }
 
 Result<std::uint64_t> Replica::confirm_fence(const FenceRequest& request, NodeId node, FenceEntry* pending) {
@@ -191,16 +124,13 @@ Result<std::uint64_t> Replica::confirm_fence(const FenceRequest& request, NodeId
                             confirmed_reason,
                             msg::controller::fence_confirmed_manually()};
   // A pending entry is completed, which also answers the clients that wait for it.
-  auto& entry = pending != nullptr ? *pending : fences_.add({}, ring_.ring.seq);
-  // The administrator accepts the risk that the peer has newer changes, so a lone node may accept changes again.
-  if (still_fencing_peer_ == node) still_fencing_peer_.reset();
-  if (unseen_peer_ == node) unseen_peer_.reset();
-  if (peer_that_may_be_ahead()) currency_ = Currency::confirmed;
+  auto& entry = pending != nullptr ? *pending : fences_.add({}, ring().ring.seq);
+  two_nodes_.on_peer_confirmed(view(), node);
   entry.record = record;
   // No incarnation is barred from rejoining.
   entry.fenced_incarnation = {};
   mark_fenced(node);
-  touch();
+  cib_.touch();
   return entry.number;
 }
 
@@ -220,27 +150,27 @@ bool Replica::begin_fence_call(const executor::Operation& call) {
   // call. The victim lets complete_fence() determine whether the target has rebooted since.
   entry->returned = false;
   flag_fences_during_migration();
-  if (const auto node = node_of(entry->record.target); node && incarnations_.contains(*node))
-    entry->fenced_incarnation = incarnations_.at(*node);
+  if (const auto node = node_of(entry->record.target); node && nodes_.incarnation_of(*node) != Incarnation{})
+    entry->fenced_incarnation = nodes_.incarnation_of(*node);
   return true;
 }
 
 std::optional<std::uint64_t> Replica::apply(const PoweredOff& proof) {
   // The answer is proof only in the ring in which the devices were asked. A node that has booted since cannot start
   // resources in this partition without joining, and joining changes the ring.
-  if (!may_fence() || proof.ring != ring_.ring || !is_unclean_and_silent(proof.node))
+  if (!may_fence() || proof.ring != ring().ring || !is_unclean_and_silent(proof.node))
     return std::nullopt;
   // Rule P5. The node would be powered on while the migration still runs. A fence request aborts the migration first.
-  if (has_running_arrival(proof.node)) return std::nullopt;
+  if (nodes_.has_running_arrival(cib_, proof.node)) return std::nullopt;
   const auto target = name_of(proof.node);
   auto* pending = fences_.pending(target);
   // The proof may replace only a planned fence that has not been dispatched. A device that is rebooting the node
   // reports it off for a moment, and that fence has its own outcome. An administrator's action is carried out as given.
   if (pending != nullptr && (pending->dispatched || !pending->planned || !pending->is_pending_fence()))
     return std::nullopt;
-  auto& entry = pending != nullptr ? *pending : fences_.add({}, ring_.ring.seq);
+  auto& entry = pending != nullptr ? *pending : fences_.add({}, ring().ring.seq);
   entry.record = {target,
-                  cib::text_option(cib_, "stonith-action") == "reboot" ? "reboot" : "off",
+                  cib::text_option(cib(), "stonith-action") == "reboot" ? "reboot" : "off",
                   model::FenceState::success,
                   "relevo-resmgrd",
                   proof.origin,
@@ -249,24 +179,23 @@ std::optional<std::uint64_t> Replica::apply(const PoweredOff& proof) {
                   already_off_reason,
                   msg::controller::fence_already_off()};
   mark_fenced(proof.node);
-  touch();
+  cib_.touch();
   return entry.number;
 }
 
 bool Replica::has_rebooted(const FenceEntry& entry, NodeId node) const {
   // If a boot ID is unknown, do not assume that the node has rebooted.
-  const auto known = incarnations_.find(node);
-  return known != incarnations_.end() && !known->second.boot.empty() && !entry.fenced_incarnation.boot.empty() &&
-         known->second.boot != entry.fenced_incarnation.boot;
+  const auto boot = nodes_.incarnation_of(node).boot;
+  return !boot.empty() && !entry.fenced_incarnation.boot.empty() && boot != entry.fenced_incarnation.boot;
 }
 
 void Replica::review_fences() {
   using Cause = CancelledFence::Cause;
-  const bool has_lost_quorum = !quorum_.quorate && !ignores_quorum();
+  const bool has_lost_quorum = !quorum().quorate && !ignores_quorum();
   bool changed = false;
   // Before the dispatch no device has been asked to act, and begin_fence_call() rejects the calls of an entry that is
   // no longer pending. Ending the entry here therefore guarantees that the fence never takes effect.
-  for (const auto& [node, name] : names_) {
+  for (const auto& [node, name] : names()) {
     auto* entry = fences_.pending(name);
     if (entry == nullptr || entry->dispatched || !entry->is_pending_fence()) continue;
     if (!entry->planned) {
@@ -290,22 +219,22 @@ void Replica::review_fences() {
   // A node that rejoins after the dispatch may lose power at any moment, so it gets no resources. If it has rebooted,
   // it runs nothing, and it is shown as offline so that its resources are recovered at once. Otherwise it is shown as
   // unclean, and its resources keep waiting for the fence.
-  for (const auto& member : seniority_) {
+  for (const auto& member : seniority()) {
     const auto name = name_of(member.node);
     const auto* entry = fences_.pending(name);
     auto node_status = Standing::member;
     if (entry != nullptr && entry->dispatched && entry->returned && is_fencing_enabled())
       node_status = has_rebooted(*entry, member.node) ? Standing::left : Standing::unclean;
-    changed = set_standing(cib_, uuid_of(member.node), name, node_status) || changed;
+    changed = set_standing(cib_.document(), uuid_of(member.node), name, node_status) || changed;
   }
-  if (changed) touch();
+  if (changed) cib_.touch();
 }
 
 FenceEffect Replica::apply(const Fenced& fenced) {
   auto* entry = fences_.find(fenced.number);
   // An outcome can be sent again after a sync, or arrive after a confirmation. Only the first one counts.
   if (entry == nullptr || entry->record.state != model::FenceState::pending) return FenceEffect::none;
-  touch();
+  cib_.touch();
   if (fenced.cancelled) {
     cancelled_fences_.push_back({entry->record.target, CancelledFence::Cause::target_returned});
     fences_.cancel(fenced.number);
@@ -322,9 +251,8 @@ FenceEffect Replica::apply(const Fenced& fenced) {
   }
   const auto node = node_of(record.target);
   if (node && entry->returned && may_have_cut_storage(*entry))
-    attributes::remove_transient(cib_, uuid_of(*node), model::unfenced_attribute);
-  if (fenced.success && node && record.action != "on")
-    still_fencing_peer_ = can_still_fence(*node, fenced) ? node : std::nullopt;
+    attributes::remove_transient(cib_.document(), uuid_of(*node), model::unfenced_attribute);
+  if (fenced.success && node && record.action != "on") two_nodes_.on_peer_fenced(*node, can_still_fence(*node, fenced));
   const auto effect = fenced.success && node ? complete_fence(*entry, *node, fenced.self_fenced) : FenceEffect::failed;
   review_fences();
   return effect;
@@ -334,7 +262,7 @@ FenceEffect Replica::complete_fence(FenceEntry& entry, NodeId node, bool self_fe
   const bool was_member = is_member(node);
   if (entry.record.action == "on") {
     if (was_member)
-      attributes::set_transient(cib_, uuid_of(node), model::unfenced_attribute,
+      attributes::set_transient(cib_.document(), uuid_of(node), model::unfenced_attribute,
                                 fmt::format("{}", entry.record.at.seconds));
     return FenceEffect::let_in;
   }
@@ -355,15 +283,15 @@ FenceEffect Replica::complete_fence(FenceEntry& entry, NodeId node, bool self_fe
     //   acted, so it stays a member.
     // - It has another or an unknown boot ID, and did not acknowledge the outcome. The device may have acted after it
     //   booted and joined, so it is down.
-    // The outcome is a safe message. Delivery in a regular configuration (`together_` is empty) proves that every node
-    // acknowledged it. In a transitional configuration, it proves that only for the nodes in `together_`.
+    // The outcome is a safe message. Delivery in a regular configuration (`partition_.together` is empty) proves that every node
+    // acknowledged it. In a transitional configuration, it proves that only for the nodes in `partition_.together`.
     const bool is_same_boot = !entry.fenced_incarnation.boot.empty() && !has_rebooted(entry, node);
-    const bool is_alive = together_.empty() || std::find(together_.begin(), together_.end(), node) != together_.end();
+    const bool is_alive = partition_.together.empty() || std::find(partition_.together.begin(), partition_.together.end(), node) != partition_.together.end();
     if (!is_same_boot && is_alive) {
       entry.fenced_incarnation = {};
       return FenceEffect::outdated;
     }
-    entry.fenced_incarnation = incarnations_[node];
+    entry.fenced_incarnation = nodes_.incarnation_of(node);
   }
   mark_fenced(node, evidence_of(entry, node, self_fenced));
   // The departure that follows must not mark the node as lost, or it would be fenced a second time.
@@ -371,33 +299,33 @@ FenceEffect Replica::complete_fence(FenceEntry& entry, NodeId node, bool self_fe
   if (was_member) {
     // The target is removed without waiting for its departure. It may be the DC, and after storage fencing it may need
     // minutes to stop its resources and leave.
-    std::erase_if(seniority_, [node](const groups::Member& member) { return member.node == node; });
+    nodes_.remove_member(node);
     refresh_rights();
   }
   return FenceEffect::down;
 }
 
 bool Replica::can_still_fence(NodeId peer, const Fenced& fenced) const {
-  if (!quorum_.two_node || quorum_.members.size() != 1 || is_in_ring(peer))
+  if (!quorum().two_node || quorum().members.size() != 1 || is_in_ring(peer))
     return false;
-  const auto own_name = name_of(quorum_.members.front()), peer_name = name_of(peer);
+  const auto own_name = name_of(quorum().members.front()), peer_name = name_of(peer);
   const auto used = split(fenced.devices, ',');
   const auto controls_power = [](const fencer::Device& device) { return !device.unfences; };
   // If a power device took part in the fence, the peer is off and cannot fence this node.
-  for (const auto& devices : fencer::fencing_levels_for(cib_, {peer_name, false, {own_name}}, fenced.at).levels)
+  for (const auto& devices : fencer::fencing_levels_for(cib(), {peer_name, false, {own_name}}, fenced.at).levels)
     for (const auto& device : devices)
       if (controls_power(device) && std::ranges::find(used, device.id) != used.end()) return false;
   // The peer keeps running, has quorum, and does not know that it was fenced. Only its storage devices will fail, so it
   // can still fence this node if one level consists of power devices alone.
   return std::ranges::any_of(
-      fencer::fencing_levels_for(cib_, {own_name, false, {peer_name}}, fenced.at).levels,
+      fencer::fencing_levels_for(cib(), {own_name, false, {peer_name}}, fenced.at).levels,
       [&](const fencer::Level& devices) { return std::ranges::all_of(devices, controls_power); });
 }
 
 Answer Replica::run(const FenceCleanupRequest& cleanup) {
   if (!cleanup.node.empty() && !node_of(cleanup.node))
     return Error{msg::controller::unknown_node(cleanup.node), ErrorKind::not_found};
-  if (fences_.remove_failed(cleanup.node, unfencings_that_delay_a_fence())) touch();
+  if (fences_.remove_failed(cleanup.node, unfencings_that_delay_a_fence())) cib_.touch();
   return Done{};
 }
 

@@ -105,6 +105,10 @@ bool set_standing(cib::Document& cib, std::string_view uuid, std::string_view na
   return changed;
 }
 
+bool has_announced_shutdown(const cib::Document& cib, std::string_view uuid) {
+  return attributes::transient(cib, uuid, "shutdown").value_or("0") != "0";
+}
+
 bool has_standing(const cib::Document& cib, std::string_view uuid) { return !attributes::node_state(cib, uuid).empty(); }
 
 Standing standing(const cib::Document& cib, std::string_view uuid) {

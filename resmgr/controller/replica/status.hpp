@@ -34,6 +34,8 @@ enum class Standing {
 };
 /// Writes it into the node_state, which is made when missing. True when something changed.
 bool set_standing(cib::Document& cib, std::string_view uuid, std::string_view name, Standing standing);
+/// Returns whether the node has announced that it is shutting down.
+[[nodiscard]] bool has_announced_shutdown(const cib::Document& cib, std::string_view uuid);
 /// There is a node_state.
 [[nodiscard]] bool has_standing(const cib::Document& cib, std::string_view uuid);
 /// What the node_state says; nothing known counts as left.

@@ -226,8 +226,9 @@ TEST_CASE("leaving: a resource that failed to stop on a departed node starts els
   down.operation.resource = "free";
   down.rc = 0;
   hello.history.push_back(down);
-  for (auto& piece : to_pieces(encode(Message(hello))))
-    node.feed(groups::GroupMessage{group_name, other, groups::Guarantee::agreed, piece});
+  hello.instance = mark_instance(7);
+  for (const auto& message : {Message(Details{}), Message(hello)})
+    node.feed(groups::GroupMessage{group_name, other, groups::Guarantee::agreed, to_pieces(encode(message)).front()});
   node.stored();
   REQUIRE(node.core.is_synced());
   const auto started_here = [&] {

@@ -77,7 +77,7 @@ std::vector<Message> samples() {
       Idle{42},
       NodeLost{NodeId(2)},
       Resync{},
-      Details{1, true, false, true, some_trail(), std::vector<AttributeValue>{{"color", "red"}, {"a", ""}}},
+      Details{own_level, true, false, true, some_trail(), std::vector<AttributeValue>{{"color", "red"}, {"a", ""}}},
       Details{},
       Proceed{{NodeId(2), 44}},
       Checksum{7, "abc"}};
