@@ -21,15 +21,17 @@ namespace {
 
 constexpr int looks_for_an_answer = 16;
 constexpr std::size_t icmp_header_size = 8;  // type, code, checksum, id, sequence: the same in both versions
+/// The header, followed by the time of the request.
+using EchoMessage = std::array<std::uint8_t, icmp_header_size + sizeof(Duration::rep)>;
 
-std::uint16_t checksum(const std::array<std::uint8_t, icmp_header_size>& bytes) {
+std::uint16_t checksum(const EchoMessage& bytes) {
   std::uint32_t sum = 0;
   for (std::size_t i = 0; i < bytes.size(); i += 2) sum += static_cast<std::uint32_t>(bytes[i] << 8 | bytes[i + 1]);
   while (sum > 0xffff) sum = (sum & 0xffff) + (sum >> 16);
   return static_cast<std::uint16_t>(~sum);
 }
 
-void put(std::array<std::uint8_t, icmp_header_size>& bytes, std::size_t at, std::uint16_t value) {
+void put(EchoMessage& bytes, std::size_t at, std::uint16_t value) {
   bytes[at] = static_cast<std::uint8_t>(value >> 8);
   bytes[at + 1] = static_cast<std::uint8_t>(value);
 }
@@ -69,11 +71,13 @@ Result<EchoSocket> EchoSocket::open(const Address& local) {
   return EchoSocket(std::move(fd), local, static_cast<std::uint16_t>(::getpid()));
 }
 
-void EchoSocket::ask(const Address& host) {
+void EchoSocket::ask(const Address& host, Instant now) {
   const bool v6 = host.family == Address::Family::v6;
-  std::array<std::uint8_t, icmp_header_size> message{};
+  EchoMessage message{};
   message[0] = v6 ? ICMP6_ECHO_REQUEST : ICMP_ECHO;
   put(message, 4, id_);
+  const auto time = now.time_since_epoch().count();
+  std::memcpy(&message[icmp_header_size], &time, sizeof time);
   if (!v6) put(message, 2, checksum(message));  // the kernel does it for IPv6
   auto to = host;
   to.port = 0;
@@ -84,21 +88,33 @@ void EchoSocket::ask(const Address& host) {
 
 std::vector<Address> EchoSocket::answers() {
   std::vector<Address> hosts;
-  if (looks_left_ == 0) return hosts;
+  for (const auto& reply : expected_replies()) hosts.push_back(reply.host);
+  return hosts;
+}
+
+std::vector<EchoReply> EchoSocket::expected_replies() {
+  if (looks_left_ == 0) return {};
   --looks_left_;
+  return read_replies();
+}
+
+std::vector<EchoReply> EchoSocket::read_replies() {
+  std::vector<EchoReply> replies;
   const bool v6 = local_.family == Address::Family::v6;
   std::array<std::uint8_t, 128> packet;
   sockaddr_storage from{};
   socklen_t length = sizeof from;
   for (;;) {
     const auto size = ::recvfrom(fd_.get(), packet.data(), packet.size(), MSG_DONTWAIT, reinterpret_cast<sockaddr*>(&from), &length);
-    if (size < 0) return hosts;
+    if (size < 0) return replies;
     const auto message = message_in(BytesView(packet.data(), static_cast<std::size_t>(size)), v6);
-    if (message.size() < icmp_header_size || message[0] != (v6 ? ICMP6_ECHO_REPLY : ICMP_ECHOREPLY)) continue;
+    if (message.size() != EchoMessage().size() || message[0] != (v6 ? ICMP6_ECHO_REPLY : ICMP_ECHOREPLY)) continue;
     if ((message[4] << 8 | message[5]) != id_) continue;
     auto host = from_sockaddr(reinterpret_cast<const sockaddr*>(&from));
     host.port = 0;
-    hosts.push_back(host);
+    Duration::rep time = 0;
+    std::memcpy(&time, &message[icmp_header_size], sizeof time);
+    if (time >= 0) replies.push_back({host, Instant(Duration(time))});
   }
 }
 

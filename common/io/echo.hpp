@@ -6,9 +6,16 @@
 
 #include "common/base/address.hpp"
 #include "common/base/result.hpp"
+#include "common/base/time.hpp"
 #include "common/io/fd.hpp"
 
 namespace relevo::io {
+
+/// The answer to an echo request.
+struct EchoReply {
+  Address host;     ///< without a port
+  Instant asked{};  ///< as given to EchoSocket::ask()
+};
 
 /// Sends echo requests from one local address and takes the answers to them when it is asked. Nothing waits and nothing
 /// wakes the loop: whoever wants to know looks.
@@ -17,9 +24,15 @@ class EchoSocket {
   /// Errors: not permitted (CAP_NET_RAW), no such address.
   static Result<EchoSocket> open(const Address& local);
 
-  void ask(const Address& host);
+  /// Sends a request. The reply returns `now`.
+  void ask(const Address& host, Instant now = {});
   /// Whose answers have come since the last call, without ports. Costs nothing while none is expected.
   [[nodiscard]] std::vector<Address> answers();
+  /// The same, with the times of the requests.
+  [[nodiscard]] std::vector<EchoReply> expected_replies();
+  /// Reads all replies that are waiting, for a caller that has found descriptor() readable.
+  [[nodiscard]] std::vector<EchoReply> read_replies();
+  [[nodiscard]] int descriptor() const { return fd_.get(); }
   [[nodiscard]] const Address& local() const { return local_; }
 
  private:

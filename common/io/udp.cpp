@@ -69,15 +69,27 @@ bool says_too_large(const sock_extended_err& error) {
          (error.ee_origin == SO_EE_ORIGIN_LOCAL || error.ee_origin == SO_EE_ORIGIN_ICMP || error.ee_origin == SO_EE_ORIGIN_ICMP6);
 }
 
+/// An entry of the kernel's error queue.
+struct QueuedError {
+  sock_extended_err error{};
+  sockaddr_in6 sender{};  ///< of the ICMP message; it has room for either family
+};
+
+/// Returns whether the host at `to` has itself rejected the port.
+bool says_port_closed(const QueuedError& queued, const Address& to) {
+  const auto sender = from_sockaddr(reinterpret_cast<const sockaddr*>(&queued.sender));
+  return queued.error.ee_errno == ECONNREFUSED && sender.family == to.family && sender.bytes == to.bytes;
+}
+
 /// What the kernel's error queue says in this message.
-std::optional<sock_extended_err> error_in(msghdr& message) {
+std::optional<QueuedError> error_in(msghdr& message) {
   for (cmsghdr* c = CMSG_FIRSTHDR(&message); c != nullptr; c = CMSG_NXTHDR(&message, c)) {
     const bool v4 = c->cmsg_level == IPPROTO_IP && c->cmsg_type == IP_RECVERR;
     const bool v6 = c->cmsg_level == IPPROTO_IPV6 && c->cmsg_type == IPV6_RECVERR;
     if (!v4 && !v6) continue;
-    sock_extended_err error{};
-    std::memcpy(&error, CMSG_DATA(c), sizeof error);
-    return error;
+    QueuedError queued;
+    std::memcpy(&queued, CMSG_DATA(c), std::min<std::size_t>(sizeof queued, c->cmsg_len - CMSG_LEN(0)));
+    return queued;
   }
   return std::nullopt;
 }
@@ -131,6 +143,7 @@ struct UdpSocket::Impl : std::enable_shared_from_this<UdpSocket::Impl> {
   asio::posix::stream_descriptor descriptor;
   std::function<void(const std::vector<Datagram>&)> on_batch;
   std::function<void(const Address&)> on_error;
+  std::function<void(const Address&)> on_port_closed;
   std::function<void(const TooLarge&)> on_too_large;
   std::function<void(const Refused&)> on_refused;
   std::uint64_t dropped = 0;
@@ -222,7 +235,10 @@ struct UdpSocket::Impl : std::enable_shared_from_this<UdpSocket::Impl> {
     }
   }
 
-  void on_queued(const sock_extended_err& error, const Address& to) {
+  void on_queued(const QueuedError& queued, const Address& to) {
+    const auto& error = queued.error;
+    if (on_port_closed && says_port_closed(queued, to)) on_port_closed(to);
+    if (closed) return;
     if (on_error && says_unreachable(error)) return on_error(to);
     if (!on_too_large || !says_too_large(error)) return;
     const std::size_t headers = to.family == Address::Family::v6 ? 48 : 28;
@@ -269,6 +285,11 @@ void UdpSocket::receive(std::function<void(const std::vector<Datagram>&)> on_bat
 
 void UdpSocket::on_unreachable(std::function<void(const Address&)> on_error) {
   impl_->on_error = std::move(on_error);
+  impl_->wait();
+}
+
+void UdpSocket::on_port_closed(std::function<void(const Address&)> handler) {
+  impl_->on_port_closed = std::move(handler);
   impl_->wait();
 }
 

@@ -54,6 +54,8 @@ class UdpSocket {
   void receive(std::function<void(const std::vector<Datagram>&)> on_batch);
   /// `on_error` is called with the peer when the kernel reports one unreachable (IP_RECVERR): a hint only.
   void on_unreachable(std::function<void(const Address&)> on_error);
+  /// `handler` is also called if that report is a "port unreachable" error from the peer's own address, and not from a router.
+  void on_port_closed(std::function<void(const Address&)> handler);
   /// `handler` is called when the kernel names the size that a path takes, after a packet was too large for it.
   void on_too_large(std::function<void(const TooLarge&)> handler);
   /// `handler` is called from a later turn of the loop for packets that were refused; of many only the first 64 are told.

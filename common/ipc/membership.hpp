@@ -48,6 +48,7 @@ enum class MembershipFrame : std::uint16_t {
   quorum_reason = 74,
   watchdog = 75,  ///< an encoded watchdog::State
   cmap = 76,      ///< the report `cmap` after a change, for clients that have asked for cmap_watch_report
+  sign_of_life = 77,  ///< for clients that watch the node; see signs_of_life.hpp
 };
 
 // ---- requests -------------------------------------------------------------------------------------------------

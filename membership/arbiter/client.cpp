@@ -80,6 +80,8 @@ ClientOutput Client::on_frame(BytesView bytes, Instant now) {
     on_vote(*vote, out);
   } else if (const auto* last = std::get_if<LastAnswered>(&*message)) {
     if (report_ && report_->configured.contains(last->node)) last_answered_[last->node] = now - last->age;
+  } else if (const auto* heard = std::get_if<LastHeard>(&*message)) {
+    on_last_heard(*heard, now, out);
   } else if (const auto* pong = std::get_if<Pong>(&*message)) {
     const auto sent = std::find_if(unanswered_.begin(), unanswered_.end(), [&](const auto& p) { return p.first == pong->number; });
     if (sent != unanswered_.end()) {
@@ -102,6 +104,8 @@ void Client::on_welcome(const Welcome& welcome, Instant now, ClientOutput& out) 
     return end(msg::arbiter::authentication_failed(), now, out);
   }
   state_ = State::up;
+  version_ = welcome.version;
+  fastest_answer_.reset();
   wait_ = {};
   last_refusal_.clear();
   lease_ = std::min(welcome.lease, options_.longest_lease);
@@ -209,9 +213,11 @@ Instant Client::silent_since(NodeId node) const {
   return reported == last_answered_.end() ? voted_ : reported->second;
 }
 
+Duration Client::ping_interval() const { return lease_ / pings_a_lease; }
+
 void Client::ping(Instant now, ClientOutput& out) {
   unanswered_.emplace_back(++pings_, now);
-  next_ = now + lease_ / pings_a_lease;
+  next_ = now + ping_interval();
   send(Ping{pings_}, out);
 }
 

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "common/base/note.hpp"
+#include "common/base/sign_of_life.hpp"
 #include "membership/arbiter/messages.hpp"
 #include "membership/arbiter/proof.hpp"
 
@@ -34,6 +35,7 @@ using ClientAction = std::variant<Connect, SendFrame, Disconnect>;
 struct ClientOutput {
   std::vector<ClientAction> actions;  ///< in order
   Notes notes;
+  std::optional<SignOfLife> sign{};  ///< the answer to Client::ask_last_heard()
 };
 
 class Client {
@@ -63,6 +65,9 @@ class Client {
   /// It has refused the vote for `ring`.
   [[nodiscard]] bool is_refused(const RingId& ring) const { return no_ && no_->ring == ring; }
 
+  /// Asks when the arbiter last heard `node`. Does nothing without a connection, or if the arbiter is too old.
+  [[nodiscard]] ClientOutput ask_last_heard(NodeId node, Instant now) const;
+
   /// Sends the next ping early, because the watchdog needs a recent answer.
   [[nodiscard]] ClientOutput ping_now(Instant now);
   /// Returns when the last answered ping was sent.
@@ -82,6 +87,8 @@ class Client {
   void send(const Message& message, ClientOutput& out) const;
   void send_report(ClientOutput& out);
   void ping(Instant now, ClientOutput& out);
+  [[nodiscard]] Duration ping_interval() const;
+  void on_last_heard(const LastHeard& answer, Instant now, ClientOutput& out);
   void look_at_lease(Instant now, ClientOutput& out);
 
   ClientOptions options_;
@@ -90,6 +97,9 @@ class Client {
   Duration wait_{};
   Hello hello_;
   Binding binding_{};
+  std::uint16_t version_ = 0;                 ///< of the protocol on this connection
+  std::optional<Duration> fastest_answer_;    ///< the shortest round trip of a LastHeard on this connection
+  Instant stalled_from_{}, stalled_until_{};  ///< the last time in which those answers were held up
   Duration lease_{};
   std::optional<Instant> good_until_;  ///< of the vote, whatever becomes of the connection
   bool good_ = false;                  ///< it was not over at the last step

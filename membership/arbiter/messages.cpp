@@ -9,7 +9,7 @@
 namespace relevo::arbiter {
 namespace {
 
-enum class Type : std::uint8_t { hello = 1, welcome, refused, report, vote, vote_taken, ping, pong, last_answered };
+enum class Type : std::uint8_t { hello = 1, welcome, refused, report, vote, vote_taken, ping, pong, last_answered, ask_last_heard, last_heard };
 
 void put(Writer& out, const RingId& ring) {
   out.u32(ring.rep.value);
@@ -19,6 +19,12 @@ void put(Writer& out, const Nodes& nodes) {
   out.u16(static_cast<std::uint16_t>(nodes.size()));
   for (const auto node : nodes) out.u32(node.value);
 }
+void put(Writer& out, const AskLastHeard& question) {
+  out.u32(question.node.value);
+  out.u64(static_cast<std::uint64_t>(question.asked.time_since_epoch().count()));
+}
+/// Writes whole milliseconds. A longer time than 49 days is cut to that.
+void put_ms(Writer& out, Duration time) { out.u32(static_cast<std::uint32_t>(std::clamp<std::int64_t>(to_ms(time), 0, UINT32_MAX))); }
 
 struct Encoder {
   Writer out;
@@ -66,7 +72,17 @@ struct Encoder {
   void operator()(const LastAnswered& v) {
     type(Type::last_answered);
     out.u32(v.node.value);
-    out.u32(static_cast<std::uint32_t>(std::clamp<std::int64_t>(to_ms(v.age), 0, UINT32_MAX)));
+    put_ms(out, v.age);
+  }
+  void operator()(const AskLastHeard& v) {
+    type(Type::ask_last_heard);
+    put(out, v);
+  }
+  void operator()(const LastHeard& v) {
+    type(Type::last_heard);
+    put(out, v.question);
+    put_ms(out, v.age);
+    put_ms(out, v.connected_for);
   }
   void number(Type t, std::uint64_t n) {
     type(t);
@@ -134,6 +150,8 @@ std::optional<Message> read_report(Reader& in) {
   return v;
 }
 
+AskLastHeard read_question(Reader& in) { return {NodeId{in.u32()}, Instant(Duration(static_cast<std::int64_t>(in.u64())))}; }
+
 std::optional<Message> read_body(Type type, Reader& in) {
   switch (type) {
     case Type::hello: return read_hello(in);
@@ -157,6 +175,8 @@ std::optional<Message> read_body(Type type, Reader& in) {
     case Type::ping: return Ping{in.u64()};
     case Type::pong: return Pong{in.u64()};
     case Type::last_answered: return LastAnswered{NodeId{in.u32()}, std::chrono::milliseconds(in.u32())};
+    case Type::ask_last_heard: return read_question(in);
+    case Type::last_heard: return LastHeard{read_question(in), std::chrono::milliseconds(in.u32()), std::chrono::milliseconds(in.u32())};
   }
   return std::nullopt;
 }

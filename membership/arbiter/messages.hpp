@@ -17,9 +17,11 @@
 namespace relevo::arbiter {
 
 /// The greatest version both sides know is spoken; 1 is the first.
-constexpr std::uint16_t protocol = 2;
+constexpr std::uint16_t protocol = 3;
 /// The first version with LastAnswered.
 constexpr std::uint16_t last_answered_protocol = 2;
+/// The first version with AskLastHeard and LastHeard.
+constexpr std::uint16_t last_heard_protocol = 3;
 /// Longest frame before a node has proven itself, and after.
 constexpr std::size_t max_frame_before = 4096;
 constexpr std::size_t max_frame = 65536;
@@ -109,8 +111,21 @@ struct LastAnswered {
   Duration age{};
   bool operator==(const LastAnswered&) const = default;
 };
+/// Asks when the arbiter last heard `node`. There is no answer if that node is not connected.
+struct AskLastHeard {
+  NodeId node;
+  Instant asked{};  ///< on the sender's clock
+  bool operator==(const AskLastHeard&) const = default;
+};
+/// The answer to AskLastHeard.
+struct LastHeard {
+  AskLastHeard question;
+  Duration age{};            ///< of the node's last message
+  Duration connected_for{};  ///< how long its connection had lasted at that message
+  bool operator==(const LastHeard&) const = default;
+};
 
-using Message = std::variant<Hello, Welcome, Refused, Report, Vote, VoteTaken, Ping, Pong, LastAnswered>;
+using Message = std::variant<Hello, Welcome, Refused, Report, Vote, VoteTaken, Ping, Pong, LastAnswered, AskLastHeard, LastHeard>;
 
 [[nodiscard]] Bytes encode(const Message& message);
 /// Nothing when the bytes are no message; any bytes are safe.

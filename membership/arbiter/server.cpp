@@ -65,7 +65,7 @@ void Server::on_hello(ConnectionId id, Connection& connection, const Hello& hell
   connection.node = hello.node;
   connection.version = hello.version;
   connection.settings = hello.settings;
-  connection.heard = now;
+  connection.heard = connection.proven_at = now;
   auto& nodes = cluster->second.nodes;
   if (const auto before = nodes.find(hello.node); before != nodes.end()) {
     // Half open, or a second host with the same number: the newest counts.
@@ -94,6 +94,8 @@ void Server::on_message(ConnectionId id, Connection& connection, Message message
     take(it->first, cluster, cluster.court.on_report(connection.node, connection.settings, std::move(*report), now), now, out);
   } else if (const auto* taken = std::get_if<VoteTaken>(&message)) {
     take(it->first, cluster, cluster.court.on_taken(connection.node, taken->number, now), now, out);
+  } else if (const auto* question = std::get_if<AskLastHeard>(&message)) {
+    answer_last_heard(id, cluster, *question, now, out);
   } else {
     drop(id, msg::arbiter::unexpected_node_message(), now, out);
   }

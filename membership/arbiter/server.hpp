@@ -101,9 +101,11 @@ class Server {
     Settings settings;
     Instant heard;
     std::uint16_t version = 0;
+    Instant proven_at{};
   };
   void on_hello(ConnectionId id, Connection& connection, const Hello& hello, Instant now, ServerOutput& out);
   void on_message(ConnectionId id, Connection& connection, Message message, Instant now, ServerOutput& out);
+  void answer_last_heard(ConnectionId id, const Cluster& cluster, const AskLastHeard& question, Instant now, ServerOutput& out) const;
   void drop(ConnectionId id, const UserMessage& why, Instant now, ServerOutput& out);
   void refuse(ConnectionId id, const UserMessage& why, ServerOutput& out);
   void forget(ConnectionId id, Instant now, ServerOutput& out);

@@ -3,12 +3,14 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <utility>
 
 #include "common/io/alarm.hpp"
 #include "common/io/heartbeat_timeout.hpp"
 #include "common/io/unix_socket.hpp"
 #include "common/ipc/membership.hpp"
+#include "common/ipc/signs_of_life.hpp"
 #include "common/message/codes/membership.hpp"
 #include "membership/client/convert.hpp"
 #include "membership/client/listing.hpp"
@@ -46,6 +48,7 @@ struct Client::Impl : std::enable_shared_from_this<Client::Impl> {
   ipc::QuorumReason next_reason;  // for the next quorum view; an older daemon sends none
   std::map<std::uint32_t, std::function<void()>> pings, flushes;
   std::map<std::uint32_t, std::function<void(Result<std::string>)>> answers;
+  std::set<NodeId> watched_nodes;
   bool watches = false;                // keep_watch was called
   std::optional<io::HeartbeatTimeout> silence;  // of the daemon, once it has agreed
   Duration limit{};                    // of that silence
@@ -131,6 +134,11 @@ struct Client::Impl : std::enable_shared_from_this<Client::Impl> {
         next_reason = ipc::decode_quorum_reason(in).value_or(ipc::QuorumReason{});
         return {};
       case Type::watchdog: tell(handlers.on_watchdog, in); return {};
+      case Type::sign_of_life:
+        // A sign may have been on its way when the watch ended.
+        if (const auto sign = ipc::decode_sign_of_life(in, loop->now()); sign && watched_nodes.contains(sign->node))
+          tell(handlers.on_sign_of_life, *sign);
+        return {};
       case Type::quorum:
         return hand_over(ipc::decode_typed_quorum_view(in, std::exchange(next_reason, {})),
                          [this](auto v) { tell(handlers.on_quorum, quorum.emplace(std::move(v))); });
@@ -289,6 +297,13 @@ void Client::ping(std::function<void()> answer) {
 void Client::keep_watch() {
   // One sign only until the daemon answers in kind: an older one would keep all of them until it has a ring.
   if (!std::exchange(impl_->watches, true)) impl_->begin_watch();
+}
+
+void Client::watch_nodes(const std::vector<NodeId>& nodes) {
+  std::set<NodeId> wanted(nodes.begin(), nodes.end());
+  if (wanted == impl_->watched_nodes) return;
+  impl_->watched_nodes = std::move(wanted);
+  impl_->ask(Type::control, ipc::watch_nodes_command(impl_->watched_nodes), nullptr);
 }
 
 void Client::report(const std::string& what, std::function<void(Result<std::string> json)> answer) {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "common/base/result.hpp"
+#include "common/base/sign_of_life.hpp"
 #include "common/base/view.hpp"
 #include "common/io/loop.hpp"
 #include "membership/groups/types.hpp"
@@ -50,6 +51,8 @@ struct Handlers {
   std::function<void(const std::string& reason)> on_lost;
   /// Receives the encoded state of watchdog fencing, after the welcome and after each change.
   std::function<void(BytesView state)> on_watchdog{};
+  /// Receives the signs of life of the nodes given to Client::watch_nodes().
+  std::function<void(const SignOfLife&)> on_sign_of_life{};
 };
 
 /// A member of a group, wherever it runs.
@@ -95,6 +98,10 @@ class Client {
   /// says so. A program that is silent for 5 s is taken out of its groups and its connection is ended. Daemons of an
   /// earlier release watch nobody and are not watched. Calling it again changes nothing.
   void keep_watch();
+  /// Replaces the nodes whose signs of life go to on_sign_of_life. An empty list ends the watch, and the same
+  /// list again changes nothing. The signs of the last 2 s come first. A daemon of an earlier release sends none, and
+  /// neither does one that allows this user no commands.
+  void watch_nodes(const std::vector<NodeId>& nodes);
   /// A JSON report for tools: `status` (ring, members, quorum, links, counters), `cmap` or `groups`. When the
   /// connection ends before the answer, the answer is an error (this, list_groups and control).
   void report(const std::string& what, std::function<void(Result<std::string> json)> answer);

@@ -120,6 +120,8 @@ std::optional<Error> Daemon::step(const stack::Input& input) {
   auto output = stack_->step(input, now);
   auto refused = std::move(output.refused);
   for (auto& packet : output.watchdog_packets) watchdog_packets_.push_back(std::move(packet));
+  // A node is lost just when a ring number is written, and a slow disk must not hide that it is still running.
+  for (const auto& sign : output.signs) sessions_->deliver(sign, now);
   perform(std::move(output));
   if (started_) store_.expect(stack_->greatest_ring_seq());
   return refused;

@@ -10,6 +10,7 @@
 #include "common/io/alarm.hpp"
 #include "common/io/echo.hpp"
 #include "common/io/loop.hpp"
+#include "common/io/readable.hpp"
 #include "common/io/udp.hpp"
 #include "membership/daemon/arbiter_link.hpp"
 #include "membership/daemon/cmap.hpp"
@@ -76,6 +77,7 @@ class Daemon {
   // hosts.cpp: the kernels of the peers' hosts
   void ask_hosts(const std::vector<links::AskHost>& hosts);
   void hear_hosts();
+  void await_echoes(LinkId link);
   void tick();
   void on_packets(LinkId link, const std::vector<io::Datagram>& batch);
   bool has_ring() const;
@@ -159,6 +161,7 @@ class Daemon {
   std::optional<UserMessage> stop_when_written_;            ///< why: what this node says last must not be kept back
   UserMessage aside_;                                       ///< why this node left the cluster and does not come back
   std::map<LinkId, std::optional<io::EchoSocket>> echoes_;  ///< made when first wanted; none: not possible here
+  std::map<LinkId, std::unique_ptr<io::Readable>> echo_waits_;  ///< wake the daemon for echo replies during a watch
   Outbox outbox_;
   bool in_turn_ = false;      ///< after_steps() comes, and sends what waits
   bool send_posted_ = false;

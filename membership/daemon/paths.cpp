@@ -19,6 +19,7 @@ void Daemon::watch_path(LinkId link, io::UdpSocket& socket) {
     after_steps();
   };
   socket.on_unreachable([tell, link](const Address& peer) { tell(stack::Unreachable{link, peer}); });
+  socket.on_port_closed([tell, link](const Address& peer) { tell(stack::PortClosed{link, peer}); });
   socket.on_too_large([tell, link](const io::TooLarge& what) {
     tell(stack::PacketTooBig{link, what.to, what.payload, what.local});
   });

@@ -5,6 +5,7 @@
 #include <deque>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <variant>
 
@@ -28,6 +29,7 @@ struct Sessions::Session {
   std::deque<Postponed> postponed;  ///< reading is paused until they are taken
   SessionFacts facts;
   std::optional<std::string> watched_cmap;  ///< what a client that watches the report `cmap` has received last
+  std::set<NodeId> watched_nodes;           ///< whose signs of life it receives
   std::uint64_t taken_before = 0;  ///< bytes the kernel had taken when breath() looked last
   std::optional<io::HeartbeatTimeout> silence;  ///< of a program that wants to be watched
   io::Fd alarm;                        ///< that wakes it up when this daemon is silent

@@ -9,6 +9,7 @@
 
 #include "common/io/fd.hpp"
 #include "common/ipc/library_report.hpp"
+#include "common/ipc/signs_of_life.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codec.hpp"
 #include "common/message/codes/membership.hpp"
@@ -100,8 +101,12 @@ void Sessions::end(Id id, const UserMessage& reason) {
 void Sessions::forget(Id id) {
   count_unread(id, 0);
   slow_.erase(id);
-  if (sessions_.erase(id) == 0) return;
+  const auto found = sessions_.find(id);
+  if (found == sessions_.end()) return;
+  const bool was_watching = !found->second->watched_nodes.empty();
+  sessions_.erase(found);
   ++ended_;
+  if (was_watching) step_watched_nodes();
   hooks_.step(stack::ClientGone{id});
 }
 
@@ -142,6 +147,9 @@ Status Sessions::take(Id id, const io::Frame& frame) {
         on_report(id, *v);
       } else if (const auto why = access_.command_refusal(uid); !why.empty()) {
         send(id, Type::answer, ipc::encode(ipc::Answer{v->number, fail(ErrorKind::permission, why)}));
+      } else if (auto nodes = ipc::parse_watch_nodes_command(v->text)) {
+        on_watch_nodes(id, std::move(*nodes));
+        send(id, Type::answer, ipc::encode(ipc::Answer{v->number, std::string()}));
       } else {
         const std::weak_ptr<bool> alive = alive_;
         hooks_.control(v->text, [this, alive, id, number = v->number](Result<std::string> answer) {

@@ -7,6 +7,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -61,6 +62,8 @@ class Sessions {
   Status listen(io::Loop& loop, const std::string& path);
   /// Hands an event of the core to those it is for.
   void deliver(const stack::ClientEvent& event);
+  /// Sends a sign of life to the clients that watch its node. Its age counts from `now`.
+  void deliver(const SignOfLife& sign, Instant now);
   /// After the ring has moved: offers what it could not take before, answers the pings that waited for a ring.
   void retry();
   /// Who may connect from now on; who is connected stays.
@@ -115,6 +118,9 @@ class Sessions {
   void end_slow();
   void on_ping(Id id, std::uint32_t number);
   void on_report(Id id, const ipc::NumberedRequest& request);
+  // sessions_watch.cpp
+  void on_watch_nodes(Id id, std::set<NodeId> nodes);
+  void step_watched_nodes();
   // sessions_heartbeat.cpp
   void on_heartbeat(Id id, Duration longest);
   void send_heartbeat(Id id, bool is_asked = false);

@@ -69,6 +69,12 @@ void Links::Impl::on_hello(Peer& peer, Path& path, const seal::Header& header, B
   if (!opened) return on_bad_tag(path, frame.size(), now);
   const auto challenge = decode_challenge(opened->body);
   if (!challenge) return drop(seal::Drop::bad_content);
+  // A peer that cannot hear this node sends nothing but HELLOs. A repeated one is no sign of life.
+  if (header.incarnation != peer.hello_incarnation || header.sequence > peer.hello_sequence) {
+    peer.hello_incarnation = header.incarnation;
+    peer.hello_sequence = header.sequence;
+    out.heard = {peer.node, header.incarnation, path.pace.interval};
+  }
   if (now - path.last_answer < answer_gap && path.last_answer != Instant{}) return;
   path.last_answer = now;
   path.meter.received.add(frame.size());
@@ -93,6 +99,7 @@ void Links::Impl::on_answer(Peer& peer, Path& path, const seal::Header& header, 
   if (!opened) return on_bad_tag(path, frame.size(), now);
   auto answer = decode_answer(opened->body);
   if (!answer || answer->challenge != path.challenge) return drop(seal::Drop::replay);
+  out.heard = {peer.node, header.incarnation, path.pace.interval};
   ++counters.frames_received;
   path.meter.received.add(frame.size());
   if (sealer.go_on_after(answer->counted))
@@ -113,6 +120,7 @@ void Links::Impl::on_session_frame(Peer& peer, Path& path, const seal::Header& h
   auto opened = open(peer, header, frame);
   if (!opened) return on_bad_tag(path, frame.size(), now);
   window.mark(header.sequence);
+  out.heard = {peer.node, header.incarnation, path.pace.interval};
   guess_newest(*peer.session, header.newest_key);
   ++counters.frames_received;
   path.meter.received.add(frame.size());

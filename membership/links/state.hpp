@@ -102,6 +102,8 @@ struct Peer {
   bool lost_route = false;    ///< a path that carried is down or gone, and the ring was not told yet
   std::vector<Path*> routes;  ///< paths that carry its traffic now, in the mode's order
   std::optional<Instant> strange_key_since;  ///< its frames bear a key that this node does not have
+  Incarnation hello_incarnation;             ///< of the newest HELLO
+  std::uint64_t hello_sequence = 0;          ///< of the newest HELLO
 };
 
 /// The body of an authentic frame, and the key that opened it.

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <string>
 #include <variant>
 #include <vector>
@@ -74,12 +75,20 @@ struct PathSwitched {
 };
 using Event = std::variant<PeerUp, PeerDown, Received, PathSwitched>;
 
+/// A new, authenticated frame has arrived, whether or not its path is up.
+struct Heard {
+  NodeId node;
+  Incarnation incarnation;
+  Duration heartbeat{};  ///< the interval on that path
+};
+
 struct Output {
   std::vector<Send> sends;
   std::vector<AskHost> hosts;
   std::vector<Event> events;
   Notes notes;
   bool beat = false;  ///< regular heartbeats are among the sends
+  std::optional<Heard> heard;
 };
 
 /// Numbers since the start. Drops by reason are kept apart, see Links::drops().

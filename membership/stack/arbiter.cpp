@@ -41,6 +41,7 @@ void Stack::Impl::on(const ArbiterLost& input, Instant now) {
 void Stack::Impl::take(arbiter::ClientOutput output) {
   std::move(output.actions.begin(), output.actions.end(), std::back_inserter(out.arbiter));
   std::move(output.notes.begin(), output.notes.end(), std::back_inserter(out.notes));
+  if (output.sign) life.on_arbiter(*output.sign, step_time);
 }
 
 /// A new configuration: another arbiter is another client, which the shell asks for with a token.

@@ -6,6 +6,7 @@
 #include "membership/arbiter/client.hpp"
 #include "membership/groups/groups.hpp"
 #include "membership/keys/rotation.hpp"
+#include "membership/links/life_watch.hpp"
 #include "membership/links/links.hpp"
 #include "membership/quorum/quorum.hpp"
 #include "membership/reload/agreement.hpp"
@@ -52,6 +53,7 @@ struct Stack::Impl {
   bool vote_told = false;
   config::TotemConfig configured_totem{};
   links::Options configured_links{};
+  links::LifeWatch life{};
   bool waits_for_grace = false;              ///< the long timers of timers.cpp are in use
   bool all_can_wait = true;                  ///< no member runs a release that lacks those timers
   bool is_grace_refused = false;             ///< a program uses libcpg, but such a member prevents those timers
@@ -69,6 +71,12 @@ struct Stack::Impl {
   void tell_room(Instant now);
   static std::vector<LinkStatus> link_status(const links::PeerStatus& peer);
   void count_links(std::map<std::string, std::uint64_t>& counters) const;
+  // signs_of_life.cpp
+  void on(const WatchNodes& input, Instant now);
+  void on(const PortClosed& input, Instant now);
+  void drive_life_watch(Instant now);
+  [[nodiscard]] std::vector<links::AskHost> hosts_of(NodeId node) const;
+  [[nodiscard]] std::optional<NodeId> node_at(LinkId link, const Address& address) const;
   // counters.cpp
   void count_ring(std::map<std::string, std::uint64_t>& counters, const totem::View& view) const;
   void count_groups(std::map<std::string, std::uint64_t>& counters) const;

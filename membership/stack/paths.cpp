@@ -5,7 +5,10 @@ namespace relevo::stack {
 
 void Stack::Impl::on(const Unreachable& input, Instant now) { take(links.unreachable(input.link, input.peer, now), now); }
 
-void Stack::Impl::on(const HostAnswered& input, Instant now) { take(links.host_answered(input.link, input.peer, now), now); }
+void Stack::Impl::on(const HostAnswered& input, Instant now) {
+  if (const auto node = node_at(input.link, input.peer)) life.on_echo_reply(*node, input.asked, now);
+  take(links.host_answered(input.link, input.peer, now), now);
+}
 
 void Stack::Impl::on(const SendFailed& input, Instant now) { take(links.send_failed(input.link, input.peer, now), now); }
 

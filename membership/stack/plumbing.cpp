@@ -18,6 +18,7 @@ void Stack::Impl::take(links::Output output, Instant now) {
   std::move(output.sends.begin(), output.sends.end(), std::back_inserter(out.sends));
   std::move(output.hosts.begin(), output.hosts.end(), std::back_inserter(out.hosts));
   append(out.notes, output.notes);
+  if (const auto& heard = output.heard) life.on_frame(heard->node, heard->incarnation, heard->heartbeat, now);
   for (auto& event : output.events) {
     stirred = stirred || !std::holds_alternative<links::Received>(event);
     if (const auto* up = std::get_if<links::PeerUp>(&event)) {

@@ -33,6 +33,7 @@ Output Stack::step(const Input& input, Instant now) {
   const auto due = impl.deadline_above();
   if (impl.stirred || (due && *due <= now)) impl.drive(now);
   impl.submit_outgoing(now);
+  impl.drive_life_watch(now);
   return std::exchange(impl.out, {});
 }
 
@@ -58,7 +59,8 @@ std::optional<Instant> Stack::Impl::deadline_above() const { return stirred ? as
 
 std::optional<Instant> Stack::next_deadline() const {
   if (impl_->phase != Impl::Phase::running) return std::nullopt;
-  return earliest({impl_->links.next_deadline(), impl_->ring.next_deadline(), impl_->deadline_above()});
+  return earliest({impl_->links.next_deadline(), impl_->ring.next_deadline(), impl_->life.next_deadline(),
+                   impl_->deadline_above()});
 }
 
 Status Stack::status() const { return impl_->status(); }

@@ -6,6 +6,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <variant>
@@ -16,6 +17,7 @@
 #include "common/base/ids.hpp"
 #include "common/base/note.hpp"
 #include "common/base/result.hpp"
+#include "common/base/sign_of_life.hpp"
 #include "common/base/time.hpp"
 #include "common/base/view.hpp"
 #include "common/config/cluster_config.hpp"
@@ -61,6 +63,16 @@ struct Unreachable {
 struct HostAnswered {
   LinkId link;
   Address peer;
+  Instant asked{};  ///< when the request was sent
+};
+/// The host at `peer` has itself reported that nothing listens on the port. An Unreachable is given too.
+struct PortClosed {
+  LinkId link;
+  Address peer;
+};
+/// Replaces the nodes whose signs of life are reported in Output::signs.
+struct WatchNodes {
+  std::set<NodeId> nodes;
 };
 /// This host's own kernel would not send to `peer` on `link`: no route, interface down.
 struct SendFailed {
@@ -122,7 +134,8 @@ struct AskToLeave {
 using Input = std::variant<Start, Datagram, Unreachable, HostAnswered, SendFailed, PacketTooBig, ClientConnected,
                            ClientGone, ClientJoin, ClientLeave, ClientMulticast, SetExpectedVotes, CancelWaitForAll,
                            Leave, Tick, AskToLeave, Propose, ProposalChecked, TakenOver, HostsMoved, RotateKey,
-                           RetireKey, KeyringStored, ArbiterToken, ArbiterConnected, ArbiterFrame, ArbiterLost, PingArbiter>;
+                           RetireKey, KeyringStored, ArbiterToken, ArbiterConnected, ArbiterFrame, ArbiterLost, PingArbiter,
+                           PortClosed, WatchNodes>;
 
 // ---- outputs ------------------------------------------------------------------------------------------------
 
@@ -163,6 +176,8 @@ struct Output {
 
   /// The received packets for the watchdog core, with their senders.
   std::vector<std::pair<NodeId, Bytes>> watchdog_packets{};
+  /// The new signs of life of the watched nodes. Like `hosts`, they do not wait for the disk.
+  std::vector<SignOfLife> signs{};
 };
 
 // ---- status -------------------------------------------------------------------------------------------------
@@ -236,6 +251,8 @@ class Stack {
   [[nodiscard]] Status status() const;
   /// This node has a ring now; cheaper than status().
   [[nodiscard]] bool has_ring() const;
+  /// Returns whether any node is watched for signs of life.
+  [[nodiscard]] bool is_watching() const;
   /// The greatest ring number that this node knows of: the next ring will have to store a greater one.
   [[nodiscard]] std::uint64_t greatest_ring_seq() const;
   /// What of the ring's expensive invariants is broken, if anything. For tests and simulation.

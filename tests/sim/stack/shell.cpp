@@ -38,11 +38,11 @@ void World::ask_host(std::uint32_t node, const links::AskHost& ask) {
   const auto [peer, link] = place->second;
   const auto there = net_.carry({node, peer, link}, echo_size, false);
   if (there.empty()) return;
-  at(now_ + there.front(), [this, node, ask, who = peer, on = link] {
+  at(now_ + there.front(), [this, node, ask, asked = hosts_.at(node).clock.at(now_), who = peer, on = link] {
     const auto& host = hosts_.at(who);
     if (host.stack == nullptr || now_ < host.frozen_until) return;
     const auto back = net_.carry({who, node, on}, echo_size, false);
-    if (!back.empty()) in_this_start(node, back.front(), [this, node, ask] { input(node, stack::HostAnswered{ask.link, ask.to}); });
+    if (!back.empty()) in_this_start(node, back.front(), [this, node, ask, asked] { input(node, stack::HostAnswered{ask.link, ask.to, asked}); });
   });
 }
 

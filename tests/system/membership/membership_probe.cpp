@@ -1,7 +1,7 @@
 // A local program for the system tests: prints every event of the membership socket, does what standard input says.
 // usage: membership_probe SOCKET; lines: join G | leave G | send G TEXT | safe G TEXT | flood G N SIZE |
 // pace G N PER_SECOND | ping |
-// report WHAT | control COMMAND | quit
+// report WHAT | control COMMAND | watch [NODE...] | quit
 #include <unistd.h>
 
 #include <array>
@@ -77,6 +77,11 @@ class Probe {
           m.payload.size() > 200 ? fmt::format("({} bytes)", m.payload.size()) : std::string(as_text(m.payload)));
     };
     h.on_rejected = [](const std::string& group, const Error& e) { say("rejected {} {}", group, e.message); };
+    h.on_sign_of_life = [this](const SignOfLife& sign) {
+      constexpr std::array sources{"ping", "link", "arbiter", "disk"};
+      say("sign {} {} at {} unbroken {} period {}", sign.node, sources.at(static_cast<std::size_t>(sign.source)),
+          to_ms((loop_.now() - sign.age).time_since_epoch()), to_ms(sign.unbroken), to_ms(sign.period));
+    };
     h.on_lost = [this](const std::string& reason) {
       say("lost {}", reason);
       loop_.stop();
@@ -126,6 +131,11 @@ class Probe {
     }
     if (verb == "control") {
       return client_->control(rest, [](const Status& s) { say("control {}", s ? "ok" : "error " + s.error().message); });
+    }
+    if (verb == "watch") {
+      std::vector<NodeId> nodes;
+      for (const auto& id : words(rest)) nodes.emplace_back(static_cast<std::uint32_t>(parse_uint(id).value_or(0)));
+      return client_->watch_nodes(nodes);
     }
     if (verb == "quit") return loop_.stop();
     say("error: what is '{}'?", line);

@@ -15,7 +15,8 @@ Hello hello() { return {1, "rack-7", NodeId{3}, Incarnation{99}, {Algorithm::lms
 TEST_CASE("arbiter: every message round-trips, and no proper prefix of one is a message", "[arbiter]") {
   const Report report{{NodeId{1}, 8}, {NodeId{1}, NodeId{2}}, {NodeId{1}, NodeId{2}, NodeId{3}}, 7, true, true, 1s};
   for (const Message& m : std::vector<Message>{hello(), Welcome{1, 1s, {}}, Refused{"no"}, report, Vote{4, {NodeId{1}, 8}, true},
-                                               VoteTaken{4}, Ping{5}, Pong{5}}) {
+                                               VoteTaken{4}, Ping{5}, Pong{5}, AskLastHeard{NodeId{2}, Instant(1h)},
+                                               LastHeard{{NodeId{2}, Instant(1h)}, 30ms, 9s}}) {
     const auto bytes = encode(m);
     REQUIRE(decode(bytes) == m);
     for (std::size_t n = 0; n < bytes.size(); ++n) CHECK_FALSE(decode(BytesView(bytes).first(n)));
