@@ -62,6 +62,8 @@ class Client {
   /// Nobody else can have the vote: it was given for this ring, or for the one before and not refused since, and the lease is
   /// not over. The arbiter is told so, and waits for it to end.
   [[nodiscard]] bool keeps_vote() const { return good_ && (yes_ || carried_); }
+  /// Returns Vote::tenure if has_vote() is true, and otherwise 0.
+  [[nodiscard]] std::uint64_t tenure(const RingId& ring) const { return has_vote(ring) ? yes_->tenure : 0; }
   /// It has refused the vote for `ring`.
   [[nodiscard]] bool is_refused(const RingId& ring) const { return no_ && no_->ring == ring; }
 

@@ -12,7 +12,8 @@ Court::Court(Duration lease, std::optional<Record> record, bool readable, Instan
     : lease_(lease), record_(record.value_or(Record{})), readable_(readable) {
   const auto longest = std::max(lease, record_.lease);
   quarantine_ends_ = now + longest + margin_of(longest);
-  stored_ = record_.number;
+  // The last record may not be the first of its tenure. A node then finds another tenure, and merely loses its proof.
+  stored_ = tenure_ = record_.number;
   lease_changed_ = std::exchange(record_.lease, lease) != lease;
 }
 
@@ -153,6 +154,7 @@ void Court::give(const Granted& winner, std::uint64_t version, CourtOutput& out)
     out.notes.push_back({Level::notice, msg::arbiter::vote_granted(winner.ring, winner.members.size(), state())});
   if (moves || record_.version != version || lease_changed_) {
     lease_changed_ = false;
+    if (!record_.granted || record_.granted->members != winner.members) tenure_ = record_.number + 1;
     record_.granted = winner;
     record_.version = version;
     ++record_.number;
@@ -169,7 +171,7 @@ void Court::tell(NodeId node, const RingId& ring, bool yes, CourtOutput& out) {
   if (told.number != 0 && told.ring == ring && told.yes == yes) return;
   told = {ring, yes, ++votes_sent_, false};
   if (yes) holds_[node] = Hold{ring};
-  out.sends.push_back({node, Vote{told.number, ring, yes}});
+  out.sends.push_back({node, Vote{told.number, ring, yes, yes ? tenure_ : 0}});
 }
 
 std::optional<Instant> Court::next_deadline() const {

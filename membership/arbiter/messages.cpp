@@ -65,6 +65,7 @@ struct Encoder {
     out.u64(v.number);
     put(out, v.ring);
     out.boolean(v.yes);
+    if (v.tenure != 0) out.u64(v.tenure);
   }
   void operator()(const VoteTaken& v) { number(Type::vote_taken, v.number); }
   void operator()(const Ping& v) { number(Type::ping, v.number); }
@@ -169,6 +170,7 @@ std::optional<Message> read_body(Type type, Reader& in) {
       v.number = in.u64();
       v.ring = read_ring(in);
       v.yes = in.boolean();
+      if (in.left() >= sizeof v.tenure) v.tenure = in.u64();
       return v;
     }
     case Type::vote_taken: return VoteTaken{in.u64()};

@@ -91,6 +91,8 @@ struct Vote {
   std::uint64_t number = 0;
   RingId ring;
   bool yes = false;
+  /// With a yes: a number that stays the same for as long as no other set of nodes gets the vote. 0 from an older arbiter.
+  std::uint64_t tenure = 0;
   bool operator==(const Vote&) const = default;
 };
 struct VoteTaken {

@@ -62,6 +62,8 @@ Result<arbiter::ClusterFiles> load_cluster(const Paths& paths, const std::string
   } else {
     out.readable = bytes.error().kind == ErrorKind::not_found;
   }
+  // A record's number names a tenure. After the loss of its files, the arbiter must not repeat one that a node remembers.
+  if (!out.record) out.record = arbiter::Record{.number = std::uint64_t{randombytes_random()} << 24U, .granted = {}};
   return out;
 }
 

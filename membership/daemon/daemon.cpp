@@ -142,7 +142,10 @@ void Daemon::act(stack::Output output) {
   if (!in_turn_) send_later();
   ask_hosts(output.hosts);
   for (const auto& event : output.events) {
-    if (const auto* configuration = std::get_if<Configuration>(&event.body)) joins_.take(*configuration, loop_.now());
+    if (const auto* configuration = std::get_if<Configuration>(&event.body)) {
+      joins_.take(*configuration, loop_.now());
+      if (event.all) meeting_.on_configuration(*configuration);
+    }
     if (const auto* quorum = std::get_if<QuorumView>(&event.body); quorum != nullptr && event.all) record_quorum(*quorum);
     sessions_->deliver(event);
   }
@@ -233,6 +236,8 @@ void Daemon::stop(const UserMessage& why) {
   step(stack::Leave{});
   outbox_.flush(sockets_);
   stopping_ = true;
+  // After a stop, an administrator may start the other node alone. Only an arbiter would notice that.
+  if (!setup_.config.quorum.device.configured) meeting_.on_stop(loop_.now());
   alarm_.clear();
   if (watchdog_) watchdog_->stop();
   sessions_->close();
@@ -243,6 +248,7 @@ Result<std::string> Daemon::report(const std::string& what) const {
   if (what == "keys") return keys_report();
   if (what == "watchdog") return std::string(as_text(watchdog::encode(watchdog_->state())));
   if (what == ipc::library_report) return library_report();
+  if (what == "tenure") return std::to_string(stack_->tenure(meeting_.number()));
   if (what == "groups") return groups_report(*stack_);
   if (what == "cmap") return cmap_report(configuration_map(stack_->status(), setup_.config, {joins_, last_reload_, debug_, admitted_}));
   if (what == "cmap-stats") return cmap_report(since_cleared(statistics_map(stack_->status(), shell_facts()), cleared_));
@@ -289,6 +295,11 @@ Result<std::string> Daemon::control_now(const std::string& command) {
     return decide(stack::AskToLeave{NodeId(static_cast<std::uint32_t>(*id))});
   }
   if (parts == std::vector<std::string>{"cancel-wait-for-all"}) return decide(stack::CancelWaitForAll{});
+  if (parts == std::vector<std::string>{"expect-renewal"}) {
+    if (stack_->tenure(meeting_.number()) == 0) return fail(ErrorKind::unsupported, msg::membership::no_tenure());
+    meeting_.expect_renewal(loop_.now());
+    return "";
+  }
   if (parts == std::vector<std::string>{"shutdown"}) {
     loop_.post([this] { stop(msg::membership::requested_by_client()); });
     return "";

@@ -14,6 +14,7 @@
 #include "common/io/udp.hpp"
 #include "membership/daemon/arbiter_link.hpp"
 #include "membership/daemon/cmap.hpp"
+#include "membership/daemon/meeting_file.hpp"
 #include "membership/daemon/misses.hpp"
 #include "membership/daemon/outbox.hpp"
 #include "membership/daemon/reload.hpp"
@@ -145,6 +146,7 @@ class Daemon {
   std::optional<RingId> had_quorum_in_, lost_quorum_in_;  ///< the last Totem ring in which that happened
   std::function<void(const QuorumView&)> on_quorum_ = [](const QuorumView&) {};
   Setup setup_;
+  MeetingFile meeting_{setup_.root.run_dir()};
   RingStore store_;
   stack::DiskGate gate_;
   std::unique_ptr<stack::Stack> stack_;

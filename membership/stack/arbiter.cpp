@@ -1,6 +1,7 @@
 // The arbiter in the stack: it hears where this node is, and what it says to one member the ring tells to all.
 #include "membership/stack/impl.hpp"
 #include "membership/quorum/configured.hpp"
+#include "membership/quorum/tenure.hpp"
 #include "membership/stack/translate.hpp"
 
 #include <algorithm>
@@ -88,6 +89,13 @@ void Stack::Impl::drive_arbiter(Instant now) {
   } else if (!vote && !quorum.device_said_yes_to(self)) {
     take(arbiter->vote_withdrawn(now));
   }
+}
+
+std::uint64_t Stack::tenure(std::uint64_t meeting) const {
+  const auto& view = impl_->quorum.view();
+  const auto device_id = quorum::device_id(impl_->device);
+  const bool has_arbiter = impl_->arbiter && impl_->arbiter_id == device_id;
+  return quorum::tenure(view, meeting, device_id, has_arbiter ? impl_->arbiter->tenure(view.ring) : 0);
 }
 
 bool Stack::Impl::on_device_control(NodeId from, BytesView payload) {

@@ -255,6 +255,8 @@ class Stack {
   [[nodiscard]] bool is_watching() const;
   /// The greatest ring number that this node knows of: the next ring will have to store a greater one.
   [[nodiscard]] std::uint64_t greatest_ring_seq() const;
+  /// Returns quorum::tenure() for this node. `meeting` changes whenever another node has been in its ring.
+  [[nodiscard]] std::uint64_t tenure(std::uint64_t meeting) const;
   /// What of the ring's expensive invariants is broken, if anything. For tests and simulation.
   [[nodiscard]] std::optional<std::string> broken_invariant() const;
   /// All groups: their members with the process id of each.
