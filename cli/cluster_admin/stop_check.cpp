@@ -81,12 +81,6 @@ bool stop_causes_reset(const std::string& prefix) {
          std::ranges::any_of(session->snapshot().private_attributes, needs_withdrawal);
 }
 
-bool restart_costs_quorum(const std::string& prefix) {
-  const auto report = supervisor::ask_ring(io::find_root(prefix), 5s);
-  return report && is_alone(supervisor::summarize(*report)) &&
-         report->value("quorum", nlohmann::json::object()).value("wait_for_all", false);
-}
-
 std::vector<std::string> resources_left_on(const std::string& prefix, const std::string& node) {
   session::CibSource source;
   source.root = prefix;

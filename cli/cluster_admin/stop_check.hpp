@@ -17,9 +17,6 @@ namespace relevo::cli::cluster_admin {
 /// its promise cannot be withdrawn: no other node is online to store that, or the membership daemon is too old.
 [[nodiscard]] bool stop_causes_reset(const std::string& prefix);
 
-/// Returns whether this node is alone, and would wait for the absent nodes after a restart of its daemons.
-[[nodiscard]] bool restart_costs_quorum(const std::string& prefix);
-
 /// Returns the resources that would be active on `node` after a clean stop, because the cluster does not manage them.
 /// For a node that has stopped, these are the resources that it has left running. Empty if the cluster is not running.
 [[nodiscard]] std::vector<std::string> resources_left_on(const std::string& prefix, const std::string& node);

@@ -24,6 +24,7 @@
 #include "resmgr/controller/node/drain_delay.hpp"
 #include "resmgr/controller/node/event_recorder.hpp"
 #include "resmgr/controller/node/link_state.hpp"
+#include "resmgr/controller/node/lone_tenure.hpp"
 #include "resmgr/controller/node/membership_connection.hpp"
 #include "resmgr/controller/node/node_queries.hpp"
 #include "resmgr/controller/node/node_view.hpp"
@@ -60,6 +61,9 @@ struct Controller::Impl {
   void on(groups::GroupMessage&&, Turn&);
   void on(PingAnswered&&, Turn&);
   void on(QuorumKept&&, Turn&);
+  void on(Tenure&& input, Turn&) { lone_tenure.on_tenure(input.value); }
+  void on(ClusterCarrier&& input, Turn&) { has_carrier = input.is_up; }
+  void on(SignOfLife&&, Turn&);
   void on(executor::OperationResult&&, Turn&);
   void on(Stored&&, Turn&);
   void on(ClientRequest&&, Turn&);
@@ -87,6 +91,7 @@ struct Controller::Impl {
   void heard(const groups::Member& from, FencePlanned&& m, Turn&);
   void heard(const groups::Member& from, Fenced&& m, Turn&);
   void heard(const groups::Member& from, PoweredOff&& m, Turn&);
+  void heard(const groups::Member& from, DeviceVerdicts&& m, Turn&);
   void heard(const groups::Member&, RefuseOlderMembers&&, Turn&) {}
   void heard(const groups::Member& from, NodeQuery&& m, Turn& turn) { node_queries.on_query(from, m, node_view(), turn); }
   void heard(const groups::Member&, NodeAnswer&& m, Turn& turn) { node_queries.on_answer(m, node_view(), turn); }
@@ -99,6 +104,11 @@ struct Controller::Impl {
   // ---- fences (on_fence.cpp)
   /// Sends the fence agent calls and outcomes that are due, and answers the clients that wait for a fence.
   void advance_fencing(Turn&);
+  /// Requests the fence that a waiting change needs, and refuses the change if that fence fails.
+  void advance_repair(Turn&);
+  /// Distrusts the devices that have claimed to end the boot with which this node joins.
+  void examine_boot(NodeId node, const std::string& boot, Turn&);
+  [[nodiscard]] JobContext job_context() { return {repair.configuration(replica), target_watch, has_carrier}; }
   /// Handles an ordered call of a fence agent.
   void on_fence_call(OpRequest&& m, Turn&);
   /// Cancels the calls in this node's executor that are no longer justified.
@@ -119,6 +129,8 @@ struct Controller::Impl {
   void depart(const groups::Departure& departure, Turn&);
   /// Marks the absent nodes as lost that must be fenced again, by rules P2 and P5 of docs/internals/safety.md.
   void expire_absences(Turn&);
+  /// Keeps or restores what this node knows about its absent peer, by rule P11.
+  void advance_tenure(Turn&);
   /// Logs that an absent node must be fenced again, and informs the DC.
   void on_absence_expired(NodeId node, Turn&);
   void begin_round(Turn&);
@@ -140,6 +152,8 @@ struct Controller::Impl {
   void send_commands(Turn&);
   void lead(Turn&);
   void stop_if_cut_off(Turn&);
+  /// See Shutdown::Conditions::awaits_lost_node.
+  [[nodiscard]] bool awaits_lost_node(Instant now) const;
   void advance_shutdown(Turn&);
   void advance_drains(Turn&);
   void check_alerts(Turn&);
@@ -191,6 +205,7 @@ struct Controller::Impl {
   Assembler assembler;
   Synchronizer sync{settings.hello_timeout, settings.unsynced_limit};
   Replica replica;
+  LoneTenure lone_tenure;
   DivergenceCheck divergence;
   Disks disks;
   DiskHealth disk_health;
@@ -217,6 +232,9 @@ struct Controller::Impl {
   Fencing fencing;
   PowerChecks power_checks;
   LocalFenceCalls local_fence_calls;
+  TargetWatch target_watch;
+  FenceRepair repair;
+  bool has_carrier = true;  ///< see ClusterCarrier
 
   // ---- watchdog fencing
   WatchdogConnection watchdog_daemon;

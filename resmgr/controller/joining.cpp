@@ -34,6 +34,7 @@ Details Controller::Impl::details(Instant now) const {
   mine.has_unknown_resources = watchdog_guard.has_unknown_resources();
   // With this node's state it stays the oldest member, so no other node calls the device a second time.
   mine.has_called_device = fencing.has_called_device(replica);
+  mine.device_verdicts = replica.device_trust().verdicts();
   mine.unfencing_calls = fencing.unfencing_calls().list(now);
   // A process that has just started knows its node's attributes only if its predecessor saved them.
   if (const auto& values = own_attributes.values()) {
@@ -145,6 +146,7 @@ void Controller::Impl::heard(const groups::Member& from, Details&& m, Turn& turn
     for (const auto& member : membership.members()) members.insert(replica.name_of(member.node));
     fencing.unfencing_calls().learn(m.unfencing_calls, members, turn.now);
   }
+  examine_boot(from.node, m.boot, turn);
   sync.on_details(from, std::move(m));
 }
 

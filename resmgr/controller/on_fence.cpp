@@ -2,6 +2,7 @@
 // the clients that wait for a fence.
 #include "common/message/codes/controller.hpp"
 #include "common/message/codes/event.hpp"
+#include "common/message/codes/fencing.hpp"
 #include "resmgr/controller/impl.hpp"
 #include "resmgr/model/watchdog_agents.hpp"
 
@@ -74,8 +75,47 @@ void Controller::Impl::heard(const groups::Member& from, PoweredOff&& m, Turn& t
   leader.on_fenced(replica, entry, FenceEffect::down, turn.now);
   // With stonith-action=reboot, the node is expected to come back. Only the sender powers it on, so that happens once.
   if (from == membership.me() && record.action == "reboot" && !safe_mode.is_active())
-    power_checks.restore_power(replica, m.node, turn.now, turn.wall);
+    power_checks.restore_power(replica, job_context(), m.node, turn.now, turn.wall);
   acknowledge_stored(turn);
+}
+
+void Controller::Impl::on(SignOfLife&& sign, Turn& turn) {
+  target_watch.on_sign(sign, turn.now);
+  fencing.on_sign(sign, turn.now);
+  power_checks.on_sign(sign, turn.now);
+}
+
+void Controller::Impl::examine_boot(NodeId node, const std::string& boot, Turn& turn) {
+  DeviceVerdicts message;
+  for (auto& use : target_watch.on_return(node, boot))
+    message.verdicts.push_back(replica.device_trust().next(std::move(use), false, replica.ring().ring.seq));
+  if (!message.verdicts.empty()) send(message, turn);
+}
+
+void Controller::Impl::heard(const groups::Member&, DeviceVerdicts&& m, Turn& turn) {
+  for (const auto& verdict : m.verdicts) {
+    if (!replica.apply(verdict)) continue;
+    const auto& use = verdict.use;
+    if (verdict.is_trusted)
+      turn.say(Level::notice, msg::event::device_trusted_again(use.device, use.target));
+    else
+      turn.say(Level::error, msg::fencing::distrust_warning(use.device, use.target));
+  }
+  // The end of a sync stores the verdicts too.
+  if (!sync.is_synced()) return;
+  leader.on_change();
+  configuration_changed();
+}
+
+void Controller::Impl::advance_repair(Turn& turn) {
+  const auto waiting = commands.waiting_changes();
+  // Safe mode forbids planning.
+  const auto peer = !waiting.empty() && is_dc() && !safe_mode.is_active() ? replica.peer_to_fence_first() : std::nullopt;
+  if (!peer) return repair.reset();
+  const auto holds = leader.holds(replica, /*is_dc=*/false, turn.now);
+  if (auto request = repair.advance(replica, *peer, waiting, holds, turn.wall, leader.utc_offset()))
+    send(FencePlanned{std::move(*request)}, turn);
+  commands.follow_repair(repair.state(), *peer, replica, turn);
 }
 
 void Controller::Impl::on_fence_call(OpRequest&& m, Turn& turn) {
@@ -135,8 +175,10 @@ void Controller::Impl::advance_fencing(Turn& turn) {
     power_checks.clear();
   }
   cancel_stale_fence_calls(turn);
+  if (sync.is_synced()) target_watch.update(replica, membership.me());
+  turn.out.watched_nodes = target_watch.watched();
   if (sync.is_synced() && !safe_mode.is_active() && !cut_off.waits_for_others(node_view(), turn.now)) {
-    for (const auto& message : fencing.perform(replica, turn.now, turn.wall)) {
+    for (const auto& message : fencing.perform(replica, job_context(), turn.now, turn.wall)) {
       // Safe delivery shows whether a target that has returned is still alive: see Replica::complete_fence().
       const auto* outcome = std::get_if<Fenced>(&message);
       const bool is_proof = outcome != nullptr && replica.fences().find(outcome->number)->returned;
@@ -144,7 +186,8 @@ void Controller::Impl::advance_fencing(Turn& turn) {
     }
     // Only the DC queries the power status, because only its wait is shortened by the answer.
     const auto awaited_nodes = is_dc() ? leader.suspects(replica, turn.now) : std::map<NodeId, Instant>{};
-    for (const auto& message : power_checks.perform(replica, awaited_nodes, turn.now, turn.wall)) send(message, turn);
+    for (const auto& message : power_checks.perform(replica, job_context(), is_dc(), awaited_nodes, turn.now, turn.wall))
+      send(message, turn);
   }
   commands.answer_fence_requests(node_view(), turn);
 }

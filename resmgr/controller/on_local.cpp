@@ -23,6 +23,8 @@ void Controller::Impl::on(Started&& input, Turn& turn) {
   auto trail = ConfigAncestry::parse(input.trail);
   if (!trail) turn.say(Level::warning, msg::event::ancestry_unreadable(trail.error().reason));
   replica.start(std::move(input.cib), input.lineage, trail.value_or(ConfigAncestry{}), input.unranked_epochs);
+  if (!replica.restore_device_trust(input.device_trust)) turn.say(Level::error, msg::event::device_trust_unreadable());
+  lone_tenure.start(std::move(input.lone_record));
   safe_mode.start(std::move(input.crash_loop), replica, turn);
   resume(input, turn);
 }
@@ -66,6 +68,7 @@ void Controller::Impl::configuration_changed() {
   write.cib = replica.disk_text();
   write.lineage = replica.lineage();
   write.unranked_epochs = replica.unranked_epochs();
+  write.device_trust = replica.device_trust().stored_form();
   write.trail = replica.trail().text();
   write.proven = disk_health.is_proven(node_view());
   disks.changed(replica.cib().version(), std::move(write));

@@ -29,6 +29,7 @@ void Controller::Impl::on(MembershipLost&& input, Turn& turn) {
   turn.say(Level::error, msg::event::membership_daemon_lost(input.reason));
   sync.on_membership_lost(std::move(input.reason));
   membership.on_lost();
+  lone_tenure.on_quorum_change();
   watchdog_daemon.set_state(std::nullopt);
   pause.on_membership_lost();
   shutdown.announce_again();
@@ -37,6 +38,12 @@ void Controller::Impl::on(MembershipLost&& input, Turn& turn) {
   disks.forget_members();
   commands.resend_all();
   for (const auto node : replica.set_members_unsynced()) on_absence_expired(node, turn);
+}
+
+void Controller::Impl::advance_tenure(Turn& turn) {
+  if (!lone_tenure.advance(replica, sync.is_synced(), sync.was_fenced(), turn)) return;
+  turn.say(Level::notice, msg::event::absence_restored(replica.name_of(lone_tenure.peer())));
+  leader.on_departure(replica, lone_tenure.peer(), Standing::left, turn.now);
 }
 
 void Controller::Impl::expire_absences(Turn& turn) {
@@ -81,6 +88,7 @@ void Controller::Impl::on(QuorumKept&&, Turn&) {
 
 void Controller::Impl::on(QuorumView&& input, Turn& turn) {
   divergence.on_membership_change();
+  lone_tenure.on_quorum_change();
   const bool before = replica.quorum().quorate;
   const bool was_in_doubt = replica.quorum().in_doubt;
   cut_off.on_quorum(input.quorate, turn.now);

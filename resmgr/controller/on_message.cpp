@@ -179,7 +179,7 @@ void Controller::Impl::heard(const groups::Member& from, NodeShutdown&& m, Turn&
 
 void Controller::Impl::heard(const groups::Member& from, Idle&& m, Turn& turn) {
   if (!sync.is_synced() || !replica.follows(from)) return;
-  replica.apply(m);
+  if (replica.apply(m)) leader.on_change();
   divergence.on_idle(turn.now);
   // The resources are claimed only when the DC is idle. Before that, its plan may be about to move them.
   if (replica.is_idle() && replica.may_act() && !std::exchange(has_claimed, true))

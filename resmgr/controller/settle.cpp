@@ -27,6 +27,7 @@ void Controller::Impl::settle(Turn& turn) {
   update_safe_mode(turn);
   grace.observe(replica, membership.is_connected(), sync.is_synced(), turn.now);
   turn.out.lease_extension = grace.lease_extension();
+  advance_tenure(turn);
   expire_absences(turn);
   advance_watchdog(turn);
   update_local_state(turn);
@@ -37,6 +38,7 @@ void Controller::Impl::settle(Turn& turn) {
   report_repeating_plan(is_dc() ? leader.repeating_action() : std::nullopt, own_attributes, turn);
   commands.serve_own_attributes(stopper.is_stopping(node_view()), node_view(), own_attributes, turn);
   arrivals.publish(node_view(), own_attributes);
+  advance_repair(turn);
   send_commands(turn);
   node_queries.advance(node_view(), turn);
   pending_nodes.observe(replica, turn.now);
@@ -124,6 +126,14 @@ void Controller::Impl::stop_if_cut_off(Turn& turn) {
   }
 }
 
+bool Controller::Impl::awaits_lost_node(Instant now) const {
+  // A majority keeps the record of a departure, and brings it to the nodes that return.
+  if (node_view().has_lost_cluster() || (replica.may_act() && replica.is_majority())) return false;
+  return std::ranges::any_of(leader.suspects(replica, now), [this](const auto& suspect) {
+    return standing(replica.cib(), replica.uuid_of(suspect.first)) == Standing::lost;
+  });
+}
+
 void Controller::Impl::advance_shutdown(Turn& turn) {
   if (!shutdown.is_in_progress()) return;
   // Rule P8 in docs/internals/safety.md. The DC may not repeat the probe of a cleanup before this node leaves.
@@ -133,7 +143,8 @@ void Controller::Impl::advance_shutdown(Turn& turn) {
       .has_fence_calls = fencing.has_called_device(replica) || local_fence_calls.has_open_calls(),
       .has_arrivals = arrivals.has_any(),
       .awaits_withdrawal = watchdog_guard.awaits_withdrawal(watchdog_daemon, node_view()),
-      .is_waiting_dc = is_dc() && cut_off.waits_for_others(node_view(), turn.now)};
+      .is_waiting_dc = is_dc() && cut_off.waits_for_others(node_view(), turn.now),
+      .awaits_lost_node = awaits_lost_node(turn.now)};
   shutdown.advance(conditions, node_view(), stopper, local, turn);
 }
 

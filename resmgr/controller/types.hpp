@@ -11,6 +11,7 @@
 
 #include "common/base/failure_grace.hpp"
 #include "common/base/note.hpp"
+#include "common/base/sign_of_life.hpp"
 #include "common/base/view.hpp"
 #include "common/watchdog/state.hpp"
 #include "membership/groups/types.hpp"
@@ -44,6 +45,16 @@ struct Departures {
   std::vector<NodeId> nodes{};
   bool end_with_quorum = false;  ///< the nodes can act without this partition as soon as it has lost quorum
   bool operator==(const Departures&) const = default;
+};
+
+/// What one of two nodes knew about its absent peer during one tenure. It does not survive a reboot.
+struct LoneRecord {
+  std::uint64_t tenure = 0;  ///< 0 means that there is no record
+  NodeId peer{};
+  std::string peer_state{};  ///< the peer's `node_state` if the peer was stopped or fenced, otherwise empty
+  /// Set if this node could accept changes: a version of its CIB that has every change of the peer.
+  std::optional<cib::Version> newest_since{};
+  bool operator==(const LoneRecord&) const = default;
 };
 
 /// A call of a fence agent with which one node unfences another.
@@ -103,6 +114,8 @@ struct Started {
   std::set<std::string> secret_keys{};    ///< from disk
   bool may_run_anything = false;          ///< `remembered` may be incomplete, because it could not be stored or read
   bool is_first_of_boot = false;          ///< `remembered` is from before a reboot, which has stopped those resources
+  LoneRecord lone_record{};               ///< the last Output::lone_record of this boot
+  std::string device_trust{};             ///< the last Persist::device_trust
 };
 /// The membership daemon answered (again).
 struct Connected {
@@ -118,6 +131,14 @@ struct MembershipLost {
 struct PingAnswered {};
 /// The membership daemon has not lost quorum in its current Totem ring. It reports that after Connected.
 struct QuorumKept {};
+/// Names the period in which this node has been alone, and its peer cannot have had quorum. It follows each QuorumView.
+struct Tenure {
+  std::uint64_t value = 0;  ///< 0 if nothing proves such a period
+};
+/// Whether any cluster link of this node has a carrier. It is reported when that changes.
+struct ClusterCarrier {
+  bool is_up = true;
+};
 /// The interfaces of this host that have a carrier, and the networks that they are in (`172.31.0.11/16`); told when
 /// that changes, and once at the start.
 struct LinksUp {
@@ -201,7 +222,7 @@ struct ClientRequest {
 using Input = std::variant<Tick, Started, Connected, MembershipLost, Configuration, QuorumView, groups::GroupView,
                            groups::GroupMessage, PingAnswered, executor::OperationResult, Stored, ClientRequest,
                            ClientGone, ShutdownRequested, LinksUp, AlertTrouble, FailureGrace, watchdog::State,
-                           WatchdogAnswer, QuorumKept>;
+                           WatchdogAnswer, QuorumKept, Tenure, ClusterCarrier, SignOfLife>;
 
 // ---- what goes out, performed top to bottom
 
@@ -228,6 +249,7 @@ struct Persist {
   std::uint64_t change_number = 0;          ///< counts the configurations of this process, from 1
   std::set<std::string> secret_keys{};      ///< must be on disk before the CIB
   std::uint64_t unranked_epochs = 0;        ///< see Replica::unranked_epochs()
+  std::string device_trust{};               ///< see DeviceTrust::stored_form()
 };
 struct Multicast {
   groups::Guarantee guarantee = groups::Guarantee::agreed;
@@ -317,6 +339,8 @@ struct Output {
   ActiveChanges remember;
   /// To be saved before the commands and replies below are performed.
   std::optional<RestartState> restart_state;
+  /// To be saved for later processes of this boot, before the multicasts are sent. A tenure of 0 deletes the record.
+  std::optional<LoneRecord> lone_record;
   /// With `exit`: the attributes for the next process of this boot, because unmanaged resources stay running.
   std::optional<AttributeMap> kept_attributes;
   bool found_all_resources = false;  ///< all resources were probed, so Started::may_run_anything no longer applies
@@ -328,6 +352,9 @@ struct Output {
   bool join = false;   ///< join the group now
   bool leave = false;  ///< leave it
   bool ping = false;   ///< ask the membership daemon for a sign of life
+  bool cancel_wait_for_all = false;  ///< ask the membership daemon for quorum without the peer
+  /// A state: the nodes whose signs of life are wanted. The watch must begin before the multicasts are sent.
+  std::vector<NodeId> watched_nodes;
   std::vector<WatchdogCommand> watchdog_commands;
   bool handled_self_reset = false;  ///< later processes of this boot must not receive watchdog::State::last_reset
   std::vector<Multicast> multicasts;

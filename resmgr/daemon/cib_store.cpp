@@ -91,6 +91,12 @@ Result<StoredCib> CibStore::read_generation(const std::string& file) const {
 }
 
 StoredCib CibStore::load() const {
+  auto stored = load_cib();
+  stored.device_trust = io::read_file(device_trust_path()).value_or("");
+  return stored;
+}
+
+StoredCib CibStore::load_cib() const {
   // What was set aside for good is still no empty configuration.
   const bool any = io::file_exists(path_) || io::file_exists(backup_path()) || io::file_exists(path_ + ".bad");
   if (!any) {
@@ -136,6 +142,8 @@ Status CibStore::save(const controller::Persist& what) const {
   if (what.apart)
     if (auto written = io::write_file_durably(folder + "/" + what.apart->name, what.apart->text, file_mode); !written)
       return written;
+  if (!what.device_trust.empty() && io::read_file(device_trust_path()).value_or("") != what.device_trust)
+    if (auto written = io::write_file_durably(device_trust_path(), what.device_trust, file_mode); !written) return written;
   auto signature =
       fmt::format("{}\ndigest {}\nlineage {}\n", first_line, controller::text_digest(what.cib), what.lineage);
   if (!what.proven) signature += fmt::format("{}\n", unproven_line);

@@ -21,6 +21,7 @@ struct StoredCib {
   /// Why nothing of what is there can be used: then `cib` is empty and says nothing about the cluster.
   UserMessage damage;
   Notes notes;
+  std::string device_trust{};  ///< see controller::Persist
 };
 
 class CibStore {
@@ -38,6 +39,8 @@ class CibStore {
  private:
   [[nodiscard]] std::string signature_path(const std::string& file) const { return file + ".sig"; }
   [[nodiscard]] std::string backup_path() const { return path_ + ".1"; }
+  [[nodiscard]] std::string device_trust_path() const { return path_ + ".fence-devices"; }
+  StoredCib load_cib() const;
   Result<StoredCib> read_generation(const std::string& file) const;
   Status keep_generation() const;
   void set_aside(const std::string& file) const;

@@ -80,6 +80,7 @@ void Daemon::start() {
   started.trail = std::move(stored.trail);
   started.proven = stored.proven;
   started.unranked_epochs = stored.unranked_epochs;
+  started.device_trust = std::move(stored.device_trust);
   started.damage = std::move(stored.damage);
   started.instance = random_number();
   started.utc_offset = io::utc_offset(loop_.wall());
@@ -113,6 +114,7 @@ void Daemon::take_over(controller::Started& started) {
     started.previous = std::move(*previous);
   else
     log::write(Level::error, msg::resmgrd::restart_state_lost(previous.error().reason));
+  started.lone_record = restart_files_.load_lone_record();
   if (auto kept = restart_files_.take_kept_attributes(); kept && !started.previous.attributes)
     started.previous.attributes = std::move(kept);
   const auto path = restart_files_.current_actives_path(root_);
@@ -142,6 +144,8 @@ void Daemon::on_links(const controller::LinksUp& up) {
   links_up_ = up.interfaces;
   if (leases_) leases_->set_links(up.interfaces);
   feed(up);
+  networks_up_ = up.networks;
+  report_carrier();
 }
 
 /// An address on an interface without a carrier is of no use to anybody. Its agent says so when it is asked, and that
@@ -201,12 +205,15 @@ void Daemon::perform(controller::Output& output) {
   if (!output.remember.empty()) remember(output.remember);
   if (output.restart_state)
     if (auto saved = restart_files_.save(*output.restart_state); !saved) log::write(Level::error, saved.error().reason);
+  if (output.lone_record)
+    if (auto saved = restart_files_.save(*output.lone_record); !saved) log::write(Level::error, saved.error().reason);
   if (output.kept_attributes)
     if (auto kept = restart_files_.keep_attributes(*output.kept_attributes); !kept) log::write(Level::error, kept.error().reason);
   if (output.found_all_resources) ::unlink(restart_files_.unknown_actives_path().c_str());
   if (output.secret_keys && runner_) runner_->set_secret_keys(std::move(*output.secret_keys));
   if (output.left_safe_mode) crashes_->reset_count();
   perform_watchdog(output);
+  perform_requests(output);
   if (output.join && membership_) membership_->join(controller::group_name);
   if (output.ping && membership_) membership_->ping([this] { feed(controller::PingAnswered{}); });
   for (auto& multicast : output.multicasts) waiting_.push_back(std::move(multicast));

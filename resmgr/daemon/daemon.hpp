@@ -73,6 +73,12 @@ class Daemon {
   void on_welcome(const membership::Welcome& welcome);
   membership::Handlers handlers();
   void send_waiting();
+  /// Asks the membership daemon for the tenure that belongs to this quorum.
+  void ask_tenure(const QuorumView& quorum);
+  /// Performs the requests to the membership daemon that must precede the multicasts.
+  void perform_requests(const controller::Output& output);
+  /// Tells the controller whether any cluster link has a carrier.
+  void report_carrier();
   void on_watchdog(BytesView payload);
   void perform_watchdog(const controller::Output& output);
   void persist(controller::Persist what);
@@ -115,6 +121,8 @@ class Daemon {
   std::unique_ptr<AddressAnnouncer> claims_;
   std::unique_ptr<LinkWatch> links_;
   std::optional<std::set<std::string>> links_up_;
+  std::optional<std::set<std::string>> networks_up_;  ///< see controller::LinksUp
+  std::set<std::string> cluster_addresses_;           ///< this node's end of each cluster link
   std::string node_name_;
 
   std::deque<controller::ExecutorCommand> held_;  ///< until it is told that resources go

@@ -1,7 +1,9 @@
 // The shell's side towards relevo-membershipd: connecting again and again, events in, multicasts out.
+#include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "common/base/quorum_line.hpp"
+#include "common/base/text.hpp"
 #include "common/io/boot_id.hpp"
 #include "common/io/file.hpp"
 #include "common/log/fields.hpp"
@@ -34,6 +36,18 @@ FailureGrace failure_grace_in(const nlohmann::json& json) {
 /// A daemon of an older release does not report this.
 bool has_kept_quorum(const nlohmann::json& report) {
   return report.contains("quorum") && report["quorum"].contains("lost_in_ring") && report["quorum"]["lost_in_ring"] == false;
+}
+
+/// Returns this node's address on each cluster link, as the kernel prints it.
+std::set<std::string> local_link_addresses(const nlohmann::json& report) {
+  std::set<std::string> addresses;
+  if (!report.is_object()) return addresses;
+  for (const auto& peer : report.value("peers", nlohmann::json::array()))
+    for (const auto& link : peer.value("links", nlohmann::json::array())) {
+      const auto address = link.value("local", "");
+      addresses.insert(address.substr(0, address.find('%')));
+    }
+  return addresses;
 }
 
 std::string watchdog_command_text(const watchdog::Command& command) {
@@ -71,8 +85,10 @@ membership::Handlers Daemon::handlers() {
   h.on_configuration = [this](const Configuration& configuration) { feed(configuration); };
   h.on_quorum = [this](const QuorumView& quorum) {
     on_state_(quorum_line(quorum));
+    ask_tenure(quorum);
     feed(quorum);
   };
+  h.on_sign_of_life = [this](const SignOfLife& sign) { feed(sign); };
   h.on_group = [this](const groups::GroupView& view) { feed(view); };
   h.on_message = [this](const groups::GroupMessage& message) {
     if (message.group == departure_group) is_departure_unconfirmed_ = false;
@@ -104,6 +120,8 @@ void Daemon::on_welcome(const membership::Welcome& welcome) {
     const auto json = parse_json(*report);
     feed(failure_grace_in(json));
     if (has_kept_quorum(json)) feed(controller::QuorumKept{});
+    cluster_addresses_ = local_link_addresses(json);
+    report_carrier();
   });
   event_log_.logger().set_cluster_name(welcome.cluster_name);
   const auto is_json = std::make_shared<bool>();
@@ -111,6 +129,29 @@ void Daemon::on_welcome(const membership::Welcome& welcome) {
                 [is_json] { log::use_json_format(*is_json); }, io::Loop::Helping::configuration);
   if (!runner_) make_executor(local_name, fmt::format("{}", welcome.local));
   feed(std::move(connected));
+}
+
+void Daemon::ask_tenure(const QuorumView& quorum) {
+  if (quorum.members.size() != 1) return;
+  // The answer arrives in order with the events, so it is never older than the last quorum report. A daemon of the
+  // previous release answers with an error.
+  membership_->report("tenure", [this](const Result<std::string>& answer) {
+    if (answer) feed(controller::Tenure{parse_uint(*answer).value_or(0)});
+  });
+}
+
+void Daemon::perform_requests(const controller::Output& output) {
+  if (!membership_) return;
+  membership_->watch_nodes(output.watched_nodes);
+  // The request fails only if the peer has joined meanwhile, which has ended the wait too.
+  if (output.cancel_wait_for_all) membership_->control("cancel-wait-for-all", [](const Status&) {});
+}
+
+void Daemon::report_carrier() {
+  if (!networks_up_ || cluster_addresses_.empty()) return;
+  feed(controller::ClusterCarrier{std::ranges::any_of(*networks_up_, [this](const std::string& network) {
+    return cluster_addresses_.contains(network.substr(0, network.find('/')));
+  })});
 }
 
 void Daemon::on_watchdog(BytesView payload) {

@@ -71,6 +71,29 @@ Result<controller::RestartState> decode_restart_state(BytesView bytes) {
   return state;
 }
 
+Bytes encode(const controller::LoneRecord& record) {
+  Writer out;
+  out.u64(record.tenure);
+  out.u32(record.peer.value);
+  out.text(record.peer_state);
+  out.boolean(record.newest_since.has_value());
+  out.u64(record.newest_since.value_or(cib::Version{}).admin_epoch);
+  out.u64(record.newest_since.value_or(cib::Version{}).epoch);
+  return out.take();
+}
+
+controller::LoneRecord decode_lone_record(BytesView bytes) {
+  Reader in(bytes);
+  controller::LoneRecord record;
+  record.tenure = in.u64();
+  record.peer = NodeId(in.u32());
+  record.peer_state = in.text();
+  const bool is_newest = in.boolean();
+  const cib::Version version{in.u64(), in.u64(), 0};
+  if (is_newest) record.newest_since = version;
+  return in.ok() ? record : controller::LoneRecord{};
+}
+
 // /run is normally empty after a reboot, but with --root it may be on a disk.
 bool RestartFiles::is_from_earlier_boot() const {
   const auto saved_boot = io::read_file(boot_path());
@@ -120,6 +143,15 @@ std::optional<controller::AttributeMap> RestartFiles::take_kept_attributes() con
   ::unlink(attributes_path().c_str());
   if (!text) return std::nullopt;
   return decode_restart_state(as_bytes(*text)).value_or(controller::RestartState{}).attributes;
+}
+
+Status RestartFiles::save(const controller::LoneRecord& record) const {
+  ::unlink(lone_record_path().c_str());
+  return record.tenure == 0 ? Status{} : replace_private_file(lone_record_path(), as_text(encode(record)));
+}
+
+controller::LoneRecord RestartFiles::load_lone_record() const {
+  return decode_lone_record(as_bytes(io::read_file(lone_record_path()).value_or("")));
 }
 
 void RestartFiles::clear() const {

@@ -16,6 +16,11 @@ namespace relevo::resmgr {
 /// Parses the state file, and ignores fields that a newer release has appended. Errors: invalid.
 Result<controller::RestartState> decode_restart_state(BytesView bytes);
 
+/// Returns the content of the file `lone-record`.
+[[nodiscard]] Bytes encode(const controller::LoneRecord& record);
+/// Parses that file. A damaged file gives no record.
+[[nodiscard]] controller::LoneRecord decode_lone_record(BytesView bytes);
+
 /// The directory `resmgr-state`, with the saved state, the crash count and the records of running agents.
 class RestartFiles {
  public:
@@ -36,6 +41,9 @@ class RestartFiles {
   Status keep_attributes(const controller::AttributeMap& attributes) const;
   /// Returns those attributes once.
   [[nodiscard]] std::optional<controller::AttributeMap> take_kept_attributes() const;
+  /// Replaces the record of a lone node, which outlasts a clean stop. No older record remains after an error.
+  Status save(const controller::LoneRecord& record) const;
+  [[nodiscard]] controller::LoneRecord load_lone_record() const;
   /// Removes the saved state and the crash record, for a clean stop.
   void clear() const;
 
@@ -55,6 +63,7 @@ class RestartFiles {
   [[nodiscard]] std::string state_path() const { return directory_ + "/state"; }
 
   [[nodiscard]] std::string attributes_path() const { return directory_ + "/attributes"; }
+  [[nodiscard]] std::string lone_record_path() const { return directory_ + "/lone-record"; }
   std::string directory_;
 };
 

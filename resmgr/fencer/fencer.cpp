@@ -11,6 +11,7 @@
 #include "common/message/codes/general.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/properties.hpp"
+#include "resmgr/fencer/delays.hpp"
 #include "resmgr/model/fence_parameters.hpp"
 #include "resmgr/model/ocf.hpp"
 #include "resmgr/model/watchdog_agents.hpp"
@@ -90,6 +91,10 @@ Job::Job(const cib::Document& document, JobRequest request, const std::vector<st
   auto selection = fencing_levels_for(document, fence_target, request_.at);
   levels_ = std::move(selection.levels);
   reasons_ = std::move(selection.reasons);
+  // The devices of the other nodes are no explanation if the target's own device fails.
+  if (!levels_.empty())
+    std::erase_if(reasons_, [](const UserMessage& reason) { return reason.is(msg::fencing::target_not_in_host_list); });
+  if (request_.action != "on") apply_distrust();
   if (request_.timeout.count() <= 0)
     request_.timeout = std::chrono::duration_cast<milliseconds>(cib::duration_option(document, "stonith-timeout"));
 }
@@ -138,6 +143,7 @@ void Job::plan_power_steps(const Level& level) {
 std::vector<Call> Job::enter_level(Instant now) {
   steps_.clear();
   done_by_.clear();
+  level_called_at_.reset();
   list_failed_ = level_failed_ = false;
   while (request_.purpose != Purpose::fence && !levels_.empty()) {
     // A storage or fabric device says nothing about power, so a level that contains one cannot prove a power loss.
@@ -177,7 +183,7 @@ std::vector<Call> Job::leave_level(Instant now) {
 std::vector<Call> Job::ask_other_devices(Instant now) {
   RELEVO_ASSERT(done_by_.size() == levels_.front().size(), "rule P1: only {} of {} devices have reported off",
                 done_by_.size(), levels_.front().size());
-  proof_ = Outcome{true, join(done_by_, ","), last_node_, join_messages(reasons_, "; ")};
+  proof_ = Outcome{true, join(done_by_, ","), last_node_, join_messages(reasons_, "; "), false, power_devices()};
   std::vector<std::string> asked = done_by_;
   for (auto& level : std::exchange(levels_, {}))
     for (auto& device : level) {
@@ -186,6 +192,12 @@ std::vector<Call> Job::ask_other_devices(Instant now) {
       levels_.push_back({std::move(device)});
     }
   return enter_level(now);
+}
+
+std::vector<Call> Job::accept_level(Instant now) {
+  if (request_.purpose == Purpose::check_power) return ask_other_devices(now);
+  finish(!is_withdrawn_);
+  return {};
 }
 
 std::vector<Call> Job::fail_power_check() {
@@ -198,9 +210,7 @@ std::vector<Call> Job::enter_step(Instant now) {
   if (steps_.empty()) {
     // A failed `on` is harmless after a fence. When restoring power is the whole purpose, the next level is tried.
     if (request_.purpose == Purpose::restore_power && level_failed_) return leave_level(now);
-    if (request_.purpose == Purpose::check_power) return proof_ ? leave_level(now) : ask_other_devices(now);
-    finish(!is_withdrawn_);
-    return {};
+    return proof_ ? leave_level(now) : complete_level(now);
   }
   const auto& step = steps_.front();
   const auto& device = levels_.front()[step.device];
@@ -233,16 +243,10 @@ Instant Job::end_of_delay(const Device& device, Instant now) {
   if (request_.delay.count() < 0) return now;
   // Each device is delayed once, even if it appears in several levels or falls back from `reboot` to `off`.
   if (const auto known = delays_.find(device.id); known != delays_.end()) return known->second;
-  const auto& parameters = device.runners.front().parameters;
-  // pcmk_delay_base is either one duration or a map from node names to durations.
-  const auto configured = option(parameters, "pcmk_delay_base");
-  auto base = parse_duration(entry_for(configured, request_.target).value_or(std::string(configured)))
-                  .value_or(milliseconds(0));
-  // pcmk_delay_max limits the sum of the fixed and the random delay.
-  if (const auto max_delay = time_option(parameters, "pcmk_delay_max", milliseconds(0)); max_delay.count() > 0)
-    base = milliseconds(rng_.between(std::min(base, max_delay).count(), max_delay.count()));
+  const auto [least, most] = delay_range(device.runners.front().parameters, request_.target);
+  const auto base = least < most ? milliseconds(rng_.between(least.count(), most.count())) : most;
   // The order's delay applies once. The first delay includes the time that `list` and `status` have taken.
-  const auto ends = (delays_.empty() ? started_ + request_.delay : now) + base;
+  const auto ends = (delays_.empty() ? started_ + request_.delay + request_.extra_delay : now) + base;
   return delays_[device.id] = ends;
 }
 
@@ -291,6 +295,8 @@ std::vector<Call> Job::call(Instant now) {
     operation.meta[model::self_fencing_mark] =
         delay_decides_race(request_, runner.parameters) ? model::self_fencing_delayed : "true";
   has_sent_fence_call_ = has_sent_fence_call_ || is_fencing_task(step.task);
+  const bool makes_claim = request_.purpose == Purpose::fence ? is_fencing_task(step.task) : step.task == "status";
+  if (makes_claim && !level_called_at_) level_called_at_ = now;
   return {{runner.node, std::move(operation)}};
 }
 
@@ -416,6 +422,7 @@ std::vector<Call> Job::on_node_lost(const std::string& node, Instant now) {
 }
 
 std::vector<Call> Job::on_time(Instant now) {
+  if (claim_) return examine_claim(now);
   if (call_at_ && now >= *call_at_) {
     step_ends_ += now - *call_at_;  // a late timer does not shorten the call's timeout
     return call(now);
@@ -429,6 +436,7 @@ std::vector<Call> Job::on_time(Instant now) {
 std::vector<Call> Job::withdraw(Instant now) {
   if (outcome_) return {};
   is_withdrawn_ = true;
+  claim_.reset();
   run_.reset();
   steps_.clear();
   // Only the current level is restored. Outlets that an earlier, failed level has switched off stay off.
@@ -440,11 +448,15 @@ std::vector<Call> Job::withdraw(Instant now) {
   return enter_step(now);
 }
 
-std::optional<Instant> Job::next_deadline() const { return run_ ? std::optional(run_->deadline) : call_at_; }
+std::optional<Instant> Job::next_deadline() const {
+  if (claim_) return claim_due_;
+  return run_ ? std::optional(run_->deadline) : call_at_;
+}
 
 void Job::finish(bool success) {
   outcome_ = Outcome{success, join(done_by_, ","), last_node_, join_messages(reasons_, "; "),
                      success && std::ranges::all_of(levels_.front(), &Device::self_fencing)};
+  if (success && level_called_at_) outcome_->power_devices = power_devices();
 }
 
 }  // namespace relevo::fencer

@@ -7,13 +7,16 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "common/base/rng.hpp"
 #include "common/base/time.hpp"
 #include "resmgr/cib/document.hpp"
 #include "resmgr/executor/operation.hpp"
+#include "resmgr/fencer/signs_of_life.hpp"
 #include "resmgr/scheduler/fence_devices/devices.hpp"
+#include "resmgr/scheduler/fence_devices/distrust.hpp"
 
 namespace relevo::fencer {
 
@@ -44,6 +47,17 @@ struct JobRequest {
   Purpose purpose = Purpose::fence;      ///< `action` and `delay` apply to Purpose::fence only
   std::chrono::milliseconds self_fencing_timeout{0};  ///< the least timeout of a call for watchdog fencing
   std::optional<FailedUnfencing> failed_unfencing{};  ///< a storage device waits until that call has timed out
+  std::chrono::milliseconds extra_delay{0};           ///< is added to `delay`; see delay_without_carrier()
+  SignsOfLife signs{};                                ///< of the target, from before the job
+  /// An administrator fences a running node, which shows whether a device works. Distrusted devices are then tried
+  /// first. Any other job skips them.
+  bool tests_devices = false;
+};
+
+/// What a job has learned about a device.
+struct Finding {
+  DeviceUse use;
+  bool is_trusted = false;  ///< true if a distrusted device has worked, false if the target has contradicted a device
 };
 
 /// One run of a fence agent.
@@ -60,6 +74,7 @@ struct Outcome {
   std::string node;          ///< the node that ran the last successful device
   UserMessage reason;        ///< why the job failed; after a success, the errors that occurred before it
   bool self_fenced = false;  ///< the job succeeded, and its last level used only watchdog fencing
+  std::vector<DeviceUse> power_devices{};  ///< those of `devices` that claim to have ended the target's boot
 };
 
 /// Tries the fencing levels of one target in order, until all devices of one level have succeeded.
@@ -67,6 +82,7 @@ struct Outcome {
 /// A job waits for at most one call at a time. Each input function returns the call to execute next, if there is one.
 /// A job reports success only after a device has confirmed the action. A timeout or a lost node never counts as
 /// success, because the cluster starts the target's resources elsewhere as soon as the job has succeeded.
+/// Neither does the answer of a power device while the target is still heard.
 class Job {
  public:
   /// Selects the levels and devices from `document`. Later changes of the configuration do not affect the job.
@@ -85,6 +101,10 @@ class Job {
   [[nodiscard]] std::vector<Call> on_node_lost(const std::string& node, Instant now);
   /// Issues a delayed call, or gives up on a call that has no result. The owner calls this at next_deadline().
   [[nodiscard]] std::vector<Call> on_time(Instant now);
+  /// Processes a sign of life of the target.
+  [[nodiscard]] std::vector<Call> on_sign(const SignOfLife& sign, Instant now);
+  /// Returns the findings since the last call.
+  [[nodiscard]] std::vector<Finding> take_findings() { return std::exchange(findings_, {}); }
   /// Returns whether withdraw() can undo the job. It cannot after a storage or fabric device has acted, because
   /// unfencing is a separate operation that normally runs on the target.
   [[nodiscard]] bool can_withdraw() const { return !has_cut_off_storage_; }
@@ -110,12 +130,21 @@ class Job {
     Instant deadline;
   };
 
+  /// Removes the levels with a distrusted device, or moves them to the front for a test.
+  void apply_distrust();
   /// Fills `steps_` for Purpose::fence.
   void plan_fence(const Level& level);
   /// Fills `steps_` for Purpose::check_power and Purpose::restore_power.
   void plan_power_steps(const Level& level);
   std::vector<Call> enter_level(Instant now);
   std::vector<Call> leave_level(Instant now);
+  /// Continues after the last step of a level has succeeded.
+  std::vector<Call> complete_level(Instant now);
+  /// Accepts the level, fails it, or keeps waiting, as the target's signs of life require.
+  std::vector<Call> examine_claim(Instant now);
+  std::vector<Call> accept_level(Instant now);
+  /// Returns the devices of the current level that cut the power.
+  [[nodiscard]] std::vector<DeviceUse> power_devices() const;
   /// Keeps the proof of the current level, and replaces the later levels with one level for each of their power
   /// devices.
   std::vector<Call> ask_other_devices(Instant now);
@@ -159,6 +188,11 @@ class Job {
   std::vector<std::string> done_by_;       ///< the devices of the current level that have succeeded
   std::vector<UserMessage> reasons_;       ///< all errors so far
   std::string last_node_;
+  std::optional<Instant> level_called_at_;  ///< when the current level made its first call that claims anything
+  std::optional<PowerClaim> claim_;         ///< of the current level, while it is compared with the signs of life
+  std::optional<Instant> claim_due_;        ///< when it is examined again
+  bool is_confirming_silence_ = false;      ///< see examine_claim()
+  std::vector<Finding> findings_;
   std::optional<Outcome> outcome_;
   std::optional<Outcome> proof_;  ///< the result of a power check, unless one of the remaining devices reports "on"
 };

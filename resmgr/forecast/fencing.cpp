@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/fencing.hpp"
 #include "common/message/codes/forecast.hpp"
 #include "common/message/codes/takeover.hpp"
 #include "common/sbd/format.hpp"
@@ -12,6 +13,7 @@
 #include "resmgr/forecast/votes.hpp"
 #include "resmgr/model/watchdog_agents.hpp"
 #include "resmgr/scheduler/fence_devices/devices.hpp"
+#include "resmgr/scheduler/fence_devices/distrust.hpp"
 
 namespace relevo::forecast {
 namespace {
@@ -64,6 +66,7 @@ bool would_fail(const ClusterState& cluster, ResourceIndex index, const fencer::
 UserMessage level_problem(const cib::Document& document, const ClusterState& cluster, const fencer::Level& level,
                           const std::string& target, const DeviceIds& failed_earlier) {
   for (const auto& device : level) {
+    if (device.is_distrusted) return msg::fencing::distrust_warning(device.id, target);
     if (device.self_fencing) {
       if (auto problem = watchdog_problem(document, target); !problem.empty()) return problem;
     } else if (const auto index = find_resource(cluster, device.id);
@@ -132,7 +135,7 @@ UserMessage fencing_problem(const cib::Document& document, const ClusterState& c
   for (const auto& node : cluster.nodes)
     if (node.online && node.name != target) fence.online.emplace_back(node.name);
   // fencing_levels_for() reads the whole CIB again. Without a topology, one usable device gives the same answer.
-  if (!document.section("fencing-topology").child("fencing-level"))
+  if (!document.section("fencing-topology").child("fencing-level") && fencer::distrusted_devices(document).empty())
     for (const auto index : cluster.resources.indexes()) {
       const auto& device = cluster.resources[index];
       const bool uses_watchdog = device.type == model::watchdog_agent || model::is_sbd_agent(device.type);
@@ -146,7 +149,7 @@ UserMessage fencing_problem(const cib::Document& document, const ClusterState& c
   for (const auto& level : fencer::fencing_levels_for(document, fence, cluster.now).levels) {
     // The implicit watchdog does not replace a device that has accepted the target and failed.
     if (level.front().is_fallback && has_tried_device) continue;
-    has_tried_device |= level.front().host_check == fencer::Device::HostCheck::known;
+    has_tried_device |= level.front().host_check == fencer::Device::HostCheck::known && !level.front().is_distrusted;
     problem = level_problem(document, cluster, level, target, failed_earlier);
     if (problem.empty()) break;
   }

@@ -3,10 +3,12 @@
 
 #include <algorithm>
 
+#include "common/message/codes/fencing.hpp"
 #include "common/message/codes/forecast.hpp"
 #include "common/message/codes/planner.hpp"
 #include "common/message/codes/takeover.hpp"
 #include "resmgr/forecast/forecast.hpp"
+#include "resmgr/scheduler/fence_devices/distrust.hpp"
 #include "resmgr/takeover/dependencies.hpp"
 #include "resmgr/takeover/published_checks.hpp"
 
@@ -36,8 +38,8 @@ Serving serving_nodes(const scheduler::ClusterState& cluster, const scheduler::R
 
 class Assessment {
  public:
-  explicit Assessment(const scheduler::ClusterState& cluster)
-      : cluster_(cluster), dependencies_(cluster), checks_(cluster) {}
+  Assessment(const cib::Document& document, const scheduler::ClusterState& cluster)
+      : cluster_(cluster), dependencies_(cluster), checks_(cluster), distrusted_(fencer::distrusted_devices(document)) {}
 
   [[nodiscard]] Answers answers_for(NodeIndex lost, const Forecast& outcome,
                                     const std::map<ResourceIndex, Serving>& resources) const {
@@ -107,6 +109,16 @@ class Assessment {
     return no_target;
   }
 
+  /// Returns the warning about a distrusted device of either node. It counts even if another fencing level works,
+  /// because the configured protection is missing until an administrator has acted.
+  [[nodiscard]] UserMessage distrust_of(const scheduler::Resource& resource, const std::string& lost,
+                                        const std::string& target) const {
+    if (!cluster_.options.fencing || resource.options.requires_ < scheduler::Requires::fencing) return {};
+    for (const auto& use : distrusted_)
+      if (use.target == lost || use.target == target) return msg::fencing::distrust_warning(use.device, use.target);
+    return {};
+  }
+
   [[nodiscard]] Readiness answer_for(NodeIndex lost, const Forecast& outcome, ResourceIndex index,
                                      const Serving& serving) const {
     const auto& resource = cluster_.resources[index];
@@ -121,6 +133,8 @@ class Assessment {
       answer.reason = target ? msg::forecast::starts_after_failure(failure->reason, answer.target) : failure->reason;
     } else if (!target) {
       answer.reason = obstacle(lost, outcome, index, serving.is_promoted);
+    } else if (auto warning = distrust_of(resource, answer.node, answer.target); !warning.empty()) {
+      answer.reason = std::move(warning);
     } else {
       auto judgment = checks_.judge(index, lost, *target);
       answer.verdict = judgment.verdict;
@@ -132,6 +146,7 @@ class Assessment {
   const scheduler::ClusterState& cluster_;
   takeover::Dependencies dependencies_;
   takeover::PublishedChecks checks_;
+  std::vector<fencer::DeviceUse> distrusted_;
 };
 
 }  // namespace
@@ -155,7 +170,7 @@ std::vector<Readiness> failovers(const cib::Document& document, const Conditions
   }
   if (is_too_large) return all;
 
-  const Assessment assessment(cluster);
+  const Assessment assessment(document, cluster);
   Answers worst;
   for (const auto node : nodes) {
     const auto outcome =

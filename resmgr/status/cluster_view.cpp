@@ -11,6 +11,7 @@
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/event.hpp"
+#include "common/message/codes/fencing.hpp"
 #include "common/message/codes/rollback.hpp"
 #include "common/message/codes/status.hpp"
 #include "common/xml/tree.hpp"
@@ -20,6 +21,7 @@
 #include "resmgr/fencer/fencer.hpp"
 #include "resmgr/manifest/state/rollback.hpp"
 #include "resmgr/model/secret.hpp"
+#include "resmgr/scheduler/fence_devices/distrust.hpp"
 #include "resmgr/scheduler/holds/absent_nodes.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
 #include "resmgr/scheduler/scheduler.hpp"
@@ -110,6 +112,16 @@ void put_unfenced(ClusterView& cluster, const cib::Document& document, const Clu
   }
 }
 
+/// The warning of an unclean node already names the next command, and a test needs a node that is online.
+void put_distrusted_devices(ClusterView& cluster, const cib::Document& document, const ClusterState& facts) {
+  for (const auto& use : fencer::distrusted_devices(document)) {
+    const auto node = scheduler::find_node(facts, use.target);
+    if (!node) continue;
+    const auto warning = facts.nodes[*node].online ? msg::fencing::distrust_warning_online : msg::fencing::distrust_warning;
+    cluster.warnings.push_back(warning(use.device, use.target));
+  }
+}
+
 /// What is configured or needed and cannot be carried out: nothing of it shall be silent.
 void put_warnings(ClusterView& cluster, const ClusterState& facts) {
   auto& warnings = cluster.warnings;
@@ -166,6 +178,7 @@ Result<ClusterView> build(const cib::Document& document, const resmgr::Snapshot&
       if (node.is_dc) cluster.dc = node.name;
   cluster.fences = snapshot.fences;
   put_unfenced(cluster, document, facts);
+  put_distrusted_devices(cluster, document, facts);
   if (cluster.has_cluster) put_held_starts(cluster, document, facts, snapshot);
   put_warnings(cluster, facts);
   for (const auto& probe : cluster.refused_probes)

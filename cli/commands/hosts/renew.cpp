@@ -7,10 +7,11 @@
 #include "cli/cluster_admin/dlm_stop.hpp"
 #include "cli/cluster_admin/host_names.hpp"
 #include "cli/cluster_admin/membership_check.hpp"
-#include "cli/cluster_admin/stop_check.hpp"
 #include "cli/commands/hosts/hostd_restart.hpp"
 #include "cli/hostd/client/client.hpp"
 #include "cli/sbd_admin/pause.hpp"
+#include "cli/session/session.hpp"
+#include "cli/supervisor/membership_query.hpp"
 #include "cli/supervisor/ring.hpp"
 #include "cli/supervisor/running.hpp"
 #include "cli/support/exit_codes.hpp"
@@ -21,6 +22,8 @@
 #include "common/io/installation.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/hosts.hpp"
+#include "resmgr/cib/node_membership.hpp"
+#include "resmgr/cib/properties.hpp"
 
 namespace relevo::cli::hosts {
 namespace {
@@ -88,12 +91,36 @@ Status restart_in_maintenance_mode(const io::Root& root) {
   return restored ? Status{} : pass(restored.error());
 }
 
+/// Checks that a node without another member will still know after the restart that the absent nodes are stopped.
+/// It would otherwise wait for them or fence them, and could not end maintenance mode.
+Status prepare_lone_node(const io::Root& root) {
+  const auto report = supervisor::ask_ring(root, 5s);
+  if (!report) return {};
+  const auto ring = supervisor::summarize(*report);
+  if (ring.members.size() != 1 || ring.missing.empty()) return {};
+  const auto session = session::Session::open_for_tool(root.prefix, "");
+  if (!session) return pass(session.error());
+  const auto& document = session->document();
+  const auto quorum = report->value("quorum", nlohmann::json::object());
+  if (!quorum.value("wait_for_all", false) && !quorum.value("device_configured", false) &&
+      !cib::bool_option(document, "stonith-enabled"))
+    return {};
+  const auto refuse = [](const UserMessage& why) { return fail(ErrorKind::no_quorum, msg::hosts::renew_alone(why)); };
+  for (const auto& name : ring.missing) {
+    const auto state = document.section("status").find_child_by_attribute("node_state", "uname", name.c_str());
+    if (const auto node = cib::read_membership(state); !node.is_known || node.is_expected)
+      return refuse(msg::hosts::renew_peer_not_stopped());
+  }
+  const auto daemon = RingDaemon::connect(root.prefix);
+  if (!daemon) return pass(daemon.error());
+  return (*daemon)->command("expect-renewal") ? Status{} : refuse(msg::hosts::renew_forgets_peer());
+}
+
 /// Pauses watchdog fencing for the restart, because the node keeps its resources while no daemon feeds its watchdog.
 Status renew_local_node(const io::Root& root) {
   if (!supervisor::any_daemon(supervisor::what_runs(root)))
     return fail(ErrorKind::not_connected, msg::hosts::renew_not_running());
-  if (cluster_admin::restart_costs_quorum(root.prefix))
-    return fail(ErrorKind::no_quorum, msg::hosts::renew_loses_quorum());
+  if (auto prepared = prepare_lone_node(root); !prepared) return prepared;
   if (auto unused = cluster_admin::check_no_lockspaces(root); !unused) return unused;
   return sbd_admin::with_fencing_paused(root, [&root] { return restart_in_maintenance_mode(root); });
 }

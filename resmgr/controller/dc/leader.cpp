@@ -117,6 +117,8 @@ void Leader::reset(const Replica& replica, bool newcomer, Instant now) {
     const auto& members = replica.seniority();
     const auto stands = standing(replica.cib(), replica.uuid_of(node));
     const bool member = std::any_of(members.begin(), members.end(), is_node);
+    // The failures belong to the last absence of the node, and must not delay the fence after the next one.
+    if (member && absent_.contains(node)) failing_.erase(name);
     const auto known = absent_.find(node);
     const bool leases = replica.is_orphaned(node);
     // A host in the ring of which nothing is known may have lost its resource manager a moment ago.
@@ -192,6 +194,11 @@ bool Leader::collects_membership_change(const Replica& replica, Instant now) {
 }
 
 void Leader::on_configuration_change(Instant now) {
+  shorten_fence_pauses(now);
+  collect_change(now);
+}
+
+void Leader::collect_change(Instant now) {
   if (batching_time() == Duration::zero())
     dirty_ = true;
   else if (!changes_due_)
@@ -241,7 +248,7 @@ void Leader::on_unplanned_result(Instant now) {
   // A plan for each result would keep the main loop of a large cluster busy, so only the first one is planned at once.
   constexpr int series_factor = 4;
   if (now < std::exchange(result_series_end_, now + series_factor * batching_time()))
-    on_configuration_change(now);
+    collect_change(now);
   else
     dirty_ = true;
 }

@@ -99,6 +99,7 @@ class Leader {
   /// Attempts to fence a node that failed one after the other.
   struct Failing {
     std::int64_t times = 0;
+    Instant at;            ///< of the last one
     Instant again;         ///< not before
     bool goes_on = false;  ///< else only after something new has happened
     UserMessage reason;    ///< of the last one
@@ -112,6 +113,8 @@ class Leader {
   [[nodiscard]] Delays delayed_fences(const Replica& replica, bool is_dc, Instant now) const;
   [[nodiscard]] static std::map<std::string, model::FencingBlocker> fencing_blockers(const Replica& replica,
                                                                                      const Delays& delays);
+  /// Ends the long pauses between failed fences, because a device may have been corrected.
+  void shorten_fence_pauses(Instant now);
   /// Another look when a fence that the plan wants may be tried.
   void replan_after_fence_delays(const scheduler::Plan& plan, const Delays& delays, Instant now);
   [[nodiscard]] bool may_plan(const Replica& replica) const;
@@ -124,6 +127,8 @@ class Leader {
   void plan(const Replica& replica, Instant now, WallTime wall, Duties& duties);
   /// Returns whether the same operation on that node has been requested, and the request has not been ordered yet.
   [[nodiscard]] bool is_unordered(const executor::Operation& operation, const std::string& node) const;
+  /// Plans now, or after batching_time() in a large cluster.
+  void collect_change(Instant now);
   void on_unplanned_result(Instant now);
   void drop_recurring(const std::string& resource, const std::string& node);
   void fire(const Replica& replica, Instant now, WallTime wall, Duties& duties);

@@ -1,5 +1,7 @@
-// Decides when the DC may request a fence. A failed fence is retried after a pause. After stonith-max-attempts
-// failures in a row, it is retried only when another event causes a plan.
+// Decides when the DC may request a fence. A failed fence is retried after a pause that grows. After
+// stonith-max-attempts failures in a row, it is retried only when another event causes a plan.
+#include <algorithm>
+
 #include "common/message/codes/controller.hpp"
 #include "resmgr/controller/dc/leader.hpp"
 #include "resmgr/controller/replica/status.hpp"
@@ -9,7 +11,14 @@ namespace relevo::controller {
 namespace {
 
 /// Gives a transient fault time to clear, such as a device that is restarting or a network that is recovering.
-constexpr auto pause_between_attempts = std::chrono::seconds(2);
+constexpr Duration first_pause = std::chrono::seconds(2);
+/// Bounds the outage after a device has returned, and spares a device that keeps refusing the login.
+constexpr Duration longest_pause = std::chrono::seconds(30);
+
+Duration pause_after(std::int64_t failures) {
+  constexpr std::int64_t most_doublings = 4;
+  return std::min(longest_pause, first_pause * (1 << std::min(failures - 1, most_doublings)));
+}
 
 /// Returns how many consecutive failures stop the automatic retries.
 std::int64_t max_fence_attempts(const cib::Document& cib) { return cib::number_option(cib, "stonith-max-attempts"); }
@@ -74,10 +83,15 @@ void Leader::on_fenced(const Replica& replica, const FenceEntry& entry, FenceEff
   if (verdict == transition::Verdict::foreign) return on_change();
   auto& failing = failing_[target];
   ++failing.times;
-  failing.again = now + pause_between_attempts;
+  failing.at = now;
+  failing.again = now + pause_after(failing.times);
   failing.reason = entry.record.reason_message();
   failing.goes_on = failing.times < max_fence_attempts(replica.cib());
-  if (failing.goes_on) on_change(now, pause_between_attempts);
+  if (failing.goes_on) on_change(now, failing.again - now);
+}
+
+void Leader::shorten_fence_pauses(Instant now) {
+  for (auto& [target, failing] : failing_) failing.again = std::min(failing.again, std::max(now, failing.at + first_pause));
 }
 
 void Leader::on_fence_dropped(const std::string& target) {

@@ -16,11 +16,19 @@ std::vector<std::string> member_names(const Replica& replica) {
   return names;
 }
 
+fencer::JobRequest with_signs(fencer::JobRequest job_request, fencer::SignsOfLife signs) {
+  job_request.signs = std::move(signs);
+  return job_request;
+}
+
 }  // namespace
 
-FenceJob::FenceJob(const Replica& replica, fencer::JobRequest job_request, const std::string& key, std::uint64_t seed,
-                   Instant now)
-    : key_(key), job_(replica.cib(), std::move(job_request), member_names(replica), key, seed) {
+FenceJob::FenceJob(const Replica& replica, const JobContext& context, fencer::JobRequest job_request,
+                   const std::string& key, std::uint64_t seed, Instant now)
+    : key_(key),
+      target_(replica.node_of(job_request.target).value_or(NodeId{})),
+      job_(context.configuration, with_signs(std::move(job_request), context.watch.signs_of(target_)),
+           member_names(replica), key, seed) {
   queue(job_.start(now));
 }
 
@@ -53,6 +61,13 @@ void FenceJob::on_result(const OpResult& message, Instant now) {
 void FenceJob::on_departure(const std::string& node, Instant now) {
   std::erase_if(calls_, [&](const QueuedCall& queued) { return queued.call.node == node; });
   queue(job_.on_node_lost(node, now));
+}
+
+void FenceJob::send_verdicts(const Replica& replica, std::vector<Message>& messages) {
+  DeviceVerdicts message;
+  for (auto& [use, is_trusted] : job_.take_findings())
+    message.verdicts.push_back(replica.device_trust().next(std::move(use), is_trusted, replica.ring().ring.seq));
+  if (!message.verdicts.empty()) messages.emplace_back(std::move(message));
 }
 
 void FenceJob::send_again() {

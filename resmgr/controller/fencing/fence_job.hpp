@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "resmgr/controller/fencing/target_watch.hpp"
 #include "resmgr/controller/replica/replica.hpp"
 #include "resmgr/fencer/fencer.hpp"
 
@@ -15,11 +16,17 @@ namespace relevo::controller {
 class FenceJob {
  public:
   /// Starts the job. The synced members may run its agents. `key` becomes the transition key of every call.
-  FenceJob(const Replica& replica, fencer::JobRequest job_request, const std::string& key, std::uint64_t seed,
-           Instant now);
+  FenceJob(const Replica& replica, const JobContext& context, fencer::JobRequest job_request, const std::string& key,
+           std::uint64_t seed, Instant now);
 
   /// Advances the job's delays and timeouts.
   void on_time(Instant now) { queue(job_.on_time(now)); }
+  /// Processes a sign of life. Ignores the signs of other nodes.
+  void on_sign(const SignOfLife& sign, Instant now) {
+    if (sign.node == target_) queue(job_.on_sign(sign, now));
+  }
+  /// Appends what the job has learned about its devices since the last call.
+  void send_verdicts(const Replica& replica, std::vector<Message>& messages);
   /// Records that a call was ordered and accepted. Its node executes it, so it is never sent again.
   void on_request(const OpRequest& request);
   /// Processes the result of a call. Ignores the results of other jobs.
@@ -54,6 +61,7 @@ class FenceJob {
   void queue(std::vector<fencer::Call> calls);
 
   std::string key_;
+  NodeId target_;
   fencer::Job job_;
   std::vector<QueuedCall> calls_;  ///< the calls that have not been ordered yet
   bool has_fenced_ = false, has_failed_call_ = false;

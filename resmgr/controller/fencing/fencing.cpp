@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/message/codes/controller.hpp"
+#include "resmgr/fencer/delays.hpp"
 
 namespace relevo::controller {
 
@@ -17,7 +18,8 @@ bool Fencing::has_called_device(const Replica& replica) const {
   });
 }
 
-Fencing::Task& Fencing::begin(const Replica& replica, const FenceEntry& entry, Instant now, WallTime wall) {
+Fencing::Task& Fencing::begin(const Replica& replica, const JobContext& context, const FenceEntry& entry, Instant now,
+                              WallTime wall) {
   fencer::JobRequest job_request{entry.record.target, entry.record.action, entry.delay, entry.timeout, wall};
   job_request.self_fencing_timeout = self_fencing_timeout_;
   if (const auto* failed = replica.failed_unfencing(entry.record.target)) {
@@ -30,11 +32,18 @@ Fencing::Task& Fencing::begin(const Replica& replica, const FenceEntry& entry, I
     const auto failed = job_request.failed_unfencing.value_or(*call);
     job_request.failed_unfencing = {std::min(failed.age, call->age), std::max(failed.timeout, call->timeout)};
   }
-  FenceJob job(replica, std::move(job_request), fence_key(entry.number, instance_), instance_ ^ entry.number, now);
+  const auto target = replica.node_of(entry.record.target);
+  job_request.tests_devices = !entry.planned && target && replica.is_member(*target);
+  // Both of two nodes keep quorum. If the one that has lost its network won the race, the service would be on neither.
+  // It still fences in the end, because the peer's failure takes the carrier of a direct cable.
+  if (entry.planned && !context.has_carrier && replica.quorum().two_node)
+    job_request.extra_delay =
+        fencer::delay_without_carrier(context.configuration, replica.name_of(self_.node), entry.record.target, wall);
+  FenceJob job(replica, context, std::move(job_request), fence_key(entry.number, instance_), instance_ ^ entry.number, now);
   return tasks_.emplace(entry.number, Task{std::move(job), entry.record.target, entry.record.action}).first->second;
 }
 
-std::vector<Message> Fencing::perform(const Replica& replica, Instant now, WallTime wall) {
+std::vector<Message> Fencing::perform(const Replica& replica, const JobContext& context, Instant now, WallTime wall) {
   // A job ends when its entry has ended or another node has become responsible. Two nodes must not drive one fence.
   std::erase_if(tasks_, [&](const auto& task) {
     const auto* entry = replica.fences().find(task.first);
@@ -60,7 +69,12 @@ std::vector<Message> Fencing::perform(const Replica& replica, Instant now, WallT
       messages.emplace_back(Fenced{entry.number, false, "", "", msg::controller::fence_target_returned(), wall});
       continue;
     }
-    advance(known == tasks_.end() ? begin(replica, entry, now, wall) : known->second, entry, now, wall, messages);
+    auto& task = known == tasks_.end() ? begin(replica, context, entry, now, wall) : known->second;
+    const bool was_reported = task.reported;
+    advance(task, entry, now, wall, messages);
+    task.job.send_verdicts(replica, messages);
+    if (const auto target = replica.node_of(entry.record.target); target && !was_reported && task.job.outcome())
+      context.watch.on_success(*target, entry.fenced_incarnation.boot, *task.job.outcome());
   }
   return messages;
 }
@@ -107,6 +121,10 @@ void Fencing::on_request(const OpRequest& request, const Replica& replica) {
 void Fencing::on_result(const OpResult& result, Instant now) {
   unfencing_calls_.on_result(result, now);
   for (auto& [number, task] : tasks_) task.job.on_result(result, now);
+}
+
+void Fencing::on_sign(const SignOfLife& sign, Instant now) {
+  for (auto& [number, task] : tasks_) task.job.on_sign(sign, now);
 }
 
 void Fencing::on_departure(const std::string& node, Instant now) {

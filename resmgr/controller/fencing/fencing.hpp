@@ -37,11 +37,13 @@ class Fencing {
   }
 
   /// Starts and advances the jobs. Returns the messages to send: OpRequest for a call, and Fenced for an outcome.
-  [[nodiscard]] std::vector<Message> perform(const Replica& replica, Instant now, WallTime wall);
+  [[nodiscard]] std::vector<Message> perform(const Replica& replica, const JobContext& context, Instant now, WallTime wall);
   /// Records that a call was ordered and accepted.
   void on_request(const OpRequest& request, const Replica& replica);
   /// Passes the result of a fence agent call to the jobs.
   void on_result(const OpResult& result, Instant now);
+  /// Passes a sign of life to the jobs.
+  void on_sign(const SignOfLife& sign, Instant now);
   /// Informs the jobs that `node` can no longer run agents.
   void on_departure(const std::string& node, Instant now);
   /// Repeats the unordered calls and the outcomes after a sync, because members discard them during the sync.
@@ -67,7 +69,7 @@ class Fencing {
     bool suspended = false;  ///< the partition lost the right to fence while the job ran
   };
   [[nodiscard]] bool is_responsible(const Replica& replica, const FenceEntry& entry) const;
-  Task& begin(const Replica& replica, const FenceEntry& entry, Instant now, WallTime wall);
+  Task& begin(const Replica& replica, const JobContext& context, const FenceEntry& entry, Instant now, WallTime wall);
   void advance(Task& task, const FenceEntry& entry, Instant now, WallTime wall, std::vector<Message>& messages) const;
 
   groups::Member self_;

@@ -14,11 +14,32 @@ namespace {
 constexpr auto check_interval = std::chrono::seconds(1);
 /// A device serves one call at a time. A query that hangs must not hold up the fence that follows it for long.
 constexpr auto check_timeout = std::chrono::duration_cast<std::chrono::milliseconds>(default_failure_grace);
+/// The interval after the grace period. A device that lost power together with its node may be away for hours.
+constexpr auto late_check_interval = std::chrono::seconds(5);
+
+bool is_in_maintenance(const Replica& replica, NodeId node, WallTime wall) {
+  const auto cluster = scheduler::read_cluster_state(replica.cib(), wall);
+  const auto index = scheduler::find_node(cluster, replica.name_of(node));
+  return cluster.options.maintenance || (index && cluster.nodes[*index].maintenance);
+}
 
 }  // namespace
 
-FenceJob PowerChecks::make_job(const Replica& replica, fencer::JobRequest job_request, Instant now) {
-  return {replica, std::move(job_request), fmt::format("power:{}:{:x}", ++jobs_made_, instance_), instance_, now};
+FenceJob PowerChecks::make_job(const Replica& replica, const JobContext& context, fencer::JobRequest job_request,
+                               Instant now) {
+  const auto key = fmt::format("power:{}:{:x}", ++jobs_made_, instance_);
+  return {replica, context, std::move(job_request), key, instance_, now};
+}
+
+bool PowerChecks::is_due(NodeId node, std::optional<Instant> wait_ends, Instant now) const {
+  const auto known = checks_.find(node);
+  if (known == checks_.end()) return true;
+  const auto& check = known->second;
+  if (!check.job.outcome()) return false;
+  // A proof that the members have refused is repeated too, because the obstacle may have been a live migration.
+  if (!wait_ends || check.job.outcome()->success) return now >= check.began + late_check_interval;
+  // A failed query is not repeated in the last second of the wait, where it could delay the fence.
+  return now >= check.began + check_interval && now + check_interval <= *wait_ends;
 }
 
 PoweredOff PowerChecks::proof_of(const Replica& replica, NodeId node, const Check& check, WallTime wall) const {
@@ -26,8 +47,8 @@ PoweredOff PowerChecks::proof_of(const Replica& replica, NodeId node, const Chec
   return {node, check.ring, replica.name_of(self_), outcome.node, outcome.devices, wall};
 }
 
-std::vector<Message> PowerChecks::perform(const Replica& replica, const std::map<NodeId, Instant>& suspects,
-                                          Instant now, WallTime wall) {
+std::vector<Message> PowerChecks::perform(const Replica& replica, const JobContext& context, bool is_dc,
+                                          const std::map<NodeId, Instant>& suspects, Instant now, WallTime wall) {
   // After a membership change the node may have booted and joined, so an earlier "off" is no longer proof.
   std::erase_if(checks_, [&](const auto& entry) {
     return entry.second.ring != replica.ring().ring || !replica.is_unclean_and_silent(entry.first);
@@ -39,25 +60,26 @@ std::vector<Message> PowerChecks::perform(const Replica& replica, const std::map
   });
   std::vector<Message> messages;
   if (!replica.may_fence()) return messages;
-  for (const auto& [node, wait_ends] : suspects) {
+  for (const auto& [node, name] : replica.names()) {
     // A pending fence has its own outcome, and needs the device.
-    if (!replica.is_unclean_and_silent(node) || replica.fences().is_pending(replica.name_of(node))) continue;
-    if (const auto known = checks_.find(node); known != checks_.end()) {
-      const auto& outcome = known->second.job.outcome();
-      // A failed query is repeated, but not in the last second of the wait, where it could delay the fence.
-      const bool is_due = now >= known->second.began + check_interval && now + check_interval <= wait_ends;
-      if (!outcome || outcome->success || !is_due) continue;
-      checks_.erase(known);
-    }
-    fencer::JobRequest job_request{replica.name_of(node), "off", {}, check_timeout, wall, fencer::Purpose::check_power};
-    checks_.emplace(node, Check{make_job(replica, std::move(job_request), now), replica.ring().ring, now});
+    if (!is_dc || !replica.is_unclean_and_silent(node) || replica.fences().is_pending(name)) continue;
+    const auto suspect = suspects.find(node);
+    const bool is_early = suspect != suspects.end();
+    if (!is_due(node, is_early ? std::optional(suspect->second) : std::nullopt, now)) continue;
+    const auto timeout = is_early ? check_timeout : std::chrono::milliseconds::zero();
+    fencer::JobRequest job_request{name, "off", {}, timeout, wall, fencer::Purpose::check_power};
+    checks_.erase(node);
+    checks_.emplace(node,
+                    Check{make_job(replica, context, std::move(job_request), now), replica.ring().ring, now, is_early});
   }
   for (auto& [node, check] : checks_) {
     check.job.on_time(now);
     check.job.send(messages, wall);
+    check.job.send_verdicts(replica, messages);
     const auto& outcome = check.job.outcome();
-    if (outcome && outcome->success && !std::exchange(check.reported, true))
-      messages.emplace_back(proof_of(replica, node, check, wall));
+    if (!outcome || !outcome->success || std::exchange(check.reported, true)) continue;
+    context.watch.on_success(node, replica.boot_of(node), *outcome);
+    messages.emplace_back(proof_of(replica, node, check, wall));
   }
   for (auto& [node, job] : restores_) {
     job.on_time(now);
@@ -66,10 +88,19 @@ std::vector<Message> PowerChecks::perform(const Replica& replica, const std::map
   return messages;
 }
 
-void PowerChecks::restore_power(const Replica& replica, NodeId node, Instant now, WallTime wall) {
+void PowerChecks::restore_power(const Replica& replica, const JobContext& context, NodeId node, Instant now,
+                                WallTime wall) {
+  // In maintenance mode no fence was due, so an administrator has switched the node off and may be working on it.
+  const auto check = checks_.find(node);
+  const bool is_early = check != checks_.end() && check->second.is_early;
+  if (!is_early && is_in_maintenance(replica, node, wall)) return;
   fencer::JobRequest job_request{replica.name_of(node), "reboot", {}, {}, wall, fencer::Purpose::restore_power};
   restores_.erase(node);
-  restores_.emplace(node, make_job(replica, std::move(job_request), now));
+  restores_.emplace(node, make_job(replica, context, std::move(job_request), now));
+}
+
+void PowerChecks::on_sign(const SignOfLife& sign, Instant now) {
+  for (auto& [node, check] : checks_) check.job.on_sign(sign, now);
 }
 
 void PowerChecks::on_request(const OpRequest& request) {
@@ -105,6 +136,7 @@ std::optional<Instant> PowerChecks::next_deadline(Instant last_step) const {
   for (const auto& [node, check] : checks_) {
     consider(check.job.next_deadline());
     consider(check.began + check_interval);
+    consider(check.began + late_check_interval);
   }
   for (const auto& [node, job] : restores_) consider(job.next_deadline());
   return next;

@@ -1,6 +1,7 @@
-// Asks the fence devices whether a silent node has lost power, while the DC waits for that node to return.
+// Asks the fence devices whether an unclean node has lost power, until that node has been fenced or has returned.
 //
-// A node that is off runs nothing, so its resources are recovered at once instead of after the grace period.
+// A node that is off runs nothing, so its resources are recovered without a grace period, and without a fence that its
+// device may be unable to complete.
 #pragma once
 
 #include <map>
@@ -21,11 +22,13 @@ class PowerChecks {
   void set_self(NodeId self, std::uint64_t instance) { self_ = self, instance_ = instance; }
 
   /// Starts and advances the queries. Returns the messages to send: OpRequest for a call, and PoweredOff for a proof.
-  /// `suspects` maps each lost node that the DC is waiting for to the end of that wait.
-  [[nodiscard]] std::vector<Message> perform(const Replica& replica, const std::map<NodeId, Instant>& suspects,
-                                             Instant now, WallTime wall);
+  /// Only the DC starts queries. `suspects` maps each lost node that it is waiting for to the end of that wait.
+  [[nodiscard]] std::vector<Message> perform(const Replica& replica, const JobContext& context, bool is_dc,
+                                             const std::map<NodeId, Instant>& suspects, Instant now, WallTime wall);
   /// Powers on a node that was found off, as a reboot would have done.
-  void restore_power(const Replica& replica, NodeId node, Instant now, WallTime wall);
+  void restore_power(const Replica& replica, const JobContext& context, NodeId node, Instant now, WallTime wall);
+  /// Passes a sign of life to the queries.
+  void on_sign(const SignOfLife& sign, Instant now);
   /// Records that a call was ordered and accepted.
   void on_request(const OpRequest& request);
   /// Passes the result of a fence agent call to the jobs.
@@ -44,9 +47,13 @@ class PowerChecks {
     FenceJob job;
     RingId ring;  ///< the answer is valid only while this ring lasts
     Instant began;
+    bool is_early = false;  ///< it began during the grace period
     bool reported = false;  ///< PoweredOff has been sent
   };
-  [[nodiscard]] FenceJob make_job(const Replica& replica, fencer::JobRequest job_request, Instant now);
+  [[nodiscard]] FenceJob make_job(const Replica& replica, const JobContext& context, fencer::JobRequest job_request,
+                                  Instant now);
+  /// Returns whether a new query for the node is due. `wait_ends` is set during its grace period.
+  [[nodiscard]] bool is_due(NodeId node, std::optional<Instant> wait_ends, Instant now) const;
   [[nodiscard]] PoweredOff proof_of(const Replica& replica, NodeId node, const Check& check, WallTime wall) const;
 
   NodeId self_;

@@ -55,8 +55,9 @@ std::optional<Answer> fence_answer(std::uint64_t number, const NodeView& node) {
 
 }  // namespace
 
-void CommandQueue::add(ConnectionId connection, std::uint64_t request, Body body, Instant now, bool needs_votes) {
-  pending_.add(connection, request, Command{instance_, 0, std::move(body)}, now, request_limit_ + grace_, needs_votes);
+PendingCommands::Pending& CommandQueue::add(ConnectionId connection, std::uint64_t request, Body body, Instant now,
+                                            bool needs_votes) {
+  return pending_.add(connection, request, Command{instance_, 0, std::move(body)}, now, request_limit_ + grace_, needs_votes);
 }
 
 void CommandQueue::submit(ConnectionId connection, std::uint64_t request, Body body, Instant now) {
@@ -80,11 +81,13 @@ void CommandQueue::submit_change(ConnectionId connection, std::uint64_t request,
   if (const auto revoked = synced ? replica.revocations_without_votes(change) : TicketRevocations{}; !revoked.empty()) {
     for (const auto& [ticket, states] : revoked)
       revocations_.try_emplace(ticket, states).first->second.after = states.after;
-    return add(connection, request, std::move(change), turn.now, /*needs_votes=*/false);
+    add(connection, request, std::move(change), turn.now, /*needs_votes=*/false);
+    return;
   }
-  if (synced && replica.takes_only_attributes() && !changes_only_attributes(replica.cib(), change))
-    return turn.reply(connection, request, no_quorum_error(replica));
-  submit(connection, request, std::move(change), turn.now);
+  const bool is_held = synced && replica.takes_only_attributes() && !changes_only_attributes(replica.cib(), change);
+  // The fence of the peer may need this change. follow_repair() refuses it otherwise.
+  if (is_held && !replica.peer_to_fence_first()) return turn.reply(connection, request, no_quorum_error(replica));
+  add(connection, request, std::move(change), turn.now, /*needs_votes=*/true).is_held = is_held;
 }
 
 void CommandQueue::client_gone(ConnectionId connection) {
@@ -147,7 +150,22 @@ void CommandQueue::expire(const Replica& replica, Turn& turn) {
     auto* error = std::get_if<Error>(&late.answer);
     if (const auto peer = replica.unfenced_peer(); peer && error != nullptr && error->kind == ErrorKind::try_again)
       *error = Error(msg::controller::peer_not_fenced(replica.name_of(*peer)), ErrorKind::try_again);
+    else if (error != nullptr && error->kind == ErrorKind::try_again && replica.takes_only_attributes())
+      *error = no_quorum_error(replica);
     turn.out.replies.push_back(std::move(late));
+  }
+}
+
+void CommandQueue::follow_repair(FenceRepair::State state, NodeId peer, const Replica& replica, Turn& turn) {
+  const auto name = replica.name_of(peer);
+  switch (state) {
+    case FenceRepair::State::unrelated:
+      return turn.reply(pending_.refuse_held(no_quorum_error(replica)));
+    case FenceRepair::State::running:
+      return pending_.extend_changes(turn.now + time_after_fence);
+    case FenceRepair::State::failed:
+      const auto why = replica.fences().newest(name)->record.reason_message();
+      return turn.reply(pending_.refuse_changes({msg::controller::repair_failed(name, why), ErrorKind::failed}));
   }
 }
 
@@ -175,7 +193,8 @@ void CommandQueue::send_unsent(const NodeView& node, Turn& turn) {
   const auto& replica = node.replica;
   // With quorum but too few resource managers, changes wait for the others. Cleanups and transient attributes belong
   // to the status, so they are sent at once in every partition.
-  for (auto& command : pending_.take_unsent(replica.may_change() || replica.takes_only_attributes())) {
+  const bool may_change = replica.may_change();
+  for (auto& command : pending_.take_unsent(may_change || replica.takes_only_attributes(), may_change)) {
     const bool is_change = std::holds_alternative<cib::Change>(command.what);
     node.send(command, turn, is_change ? groups::Guarantee::safe : groups::Guarantee::agreed);
   }

@@ -7,6 +7,7 @@
 #include <set>
 #include <vector>
 
+#include "resmgr/controller/dc/fence_repair.hpp"
 #include "resmgr/controller/local/own_attributes.hpp"
 #include "resmgr/controller/node/node_view.hpp"
 #include "resmgr/controller/replica/ticket_revocations.hpp"
@@ -48,6 +49,10 @@ class CommandQueue {
   /// Fails the commands that have waited too long. A change does not expire during the first fence of the other of two
   /// nodes.
   void expire(const Replica& replica, Turn& turn);
+  /// Returns the changes that wait for the right to change the CIB.
+  [[nodiscard]] std::vector<const PendingCommands::Pending*> waiting_changes() const { return pending_.waiting_changes(); }
+  /// Keeps those changes waiting for the fence of `peer` that uses them, or refuses them.
+  void follow_repair(FenceRepair::State state, NodeId peer, const Replica& replica, Turn& turn);
   /// Queues the ticket revocations that were made without quorum and then lost in a merge. The node must be in sync.
   void repeat_lost_revocations(const NodeView& node, Turn& turn);
   /// Refuses the unsent changes that the partition cannot accept. The node must be in sync.
@@ -77,7 +82,7 @@ class CommandQueue {
     ConnectionId connection;
     std::uint64_t request = 0, number = 0;
   };
-  void add(ConnectionId connection, std::uint64_t request, Body body, Instant now, bool needs_votes);
+  PendingCommands::Pending& add(ConnectionId connection, std::uint64_t request, Body body, Instant now, bool needs_votes);
   void answer_delayed_attribute_writes(const NodeView& node, OwnAttributes& own_attributes, Turn& turn);
   void answer_without_cluster(bool is_stopping, const NodeView& node, OwnAttributes& own_attributes, Turn& turn);
 

@@ -18,6 +18,8 @@ namespace {
 constexpr int max_stop_attempts = 3;
 /// The withdrawal of a watchdog promise takes one round trip and one disk write, unless too few nodes are online.
 constexpr auto withdrawal_time = std::chrono::seconds(3);
+/// The DC evaluates date rules by its own clock, which may be behind that of this node.
+constexpr auto replan_time = std::chrono::seconds(5);
 
 /// Without quorum, the DC cannot declare a node lost whose resource manager has died, and therefore never becomes idle.
 bool waits_for_quorum(const Replica& replica) {
@@ -42,8 +44,11 @@ void Shutdown::advance(Conditions conditions, const NodeView& node, ResourceStop
   if (can_hand_over && !is_announced && !std::exchange(has_sent_announcement_, true))
     node.send(NodeShutdown{node.id(), turn.wall}, turn);
   const bool has_resources = node.has_to_stop();
+  // A date rule ends a maintenance window without any message, so the cluster still counts as idle. A local stop would
+  // run beside the DC's next plan, and every operation would run twice.
+  if (node.unmanaged.size() < std::exchange(unmanaged_count_, node.unmanaged.size())) replan_ends_ = turn.now + replan_time;
   // If the DC is idle while a resource is still active here, the stop has failed.
-  const bool is_dc_finished = replica.is_idle() || waits_for_quorum(replica);
+  const bool is_dc_finished = (replica.is_idle() && turn.now >= replan_ends_) || waits_for_quorum(replica);
   const bool dc_stop_failed = is_announced && is_dc_finished;
   // A sync is short, so the node waits for it. The DC then moves the resources in the correct cluster-wide order.
   const bool is_in_round = connected && node.sync.was_synced() && node.sync.round().is_active();
@@ -64,8 +69,9 @@ void Shutdown::advance(Conditions conditions, const NodeView& node, ResourceStop
   // A sync can begin just before the departure. Its image must then show the announcement and every result.
   const bool awaits_delivery =
       is_in_round || (can_hand_over && !is_announced) || (connected && node.sync.is_synced() && undelivered_result_);
-  bool is_drained =
-      !has_resources && history.is_quiet() && recorded && !is_fencing && !awaits_probes && !awaits_delivery;
+  // A node that leaves during a short outage is not seen to leave, and the other side would fence it.
+  bool is_drained = !has_resources && history.is_quiet() && recorded && !is_fencing && !awaits_probes &&
+                    !awaits_delivery && !conditions.awaits_lost_node;
   // Rule P4: a node that leaves unmanaged resources running needs the other nodes to withdraw its promise.
   drained_at_ = is_drained ? std::optional(drained_at_.value_or(turn.now)) : std::nullopt;
   if (is_drained && conditions.awaits_withdrawal) {

@@ -19,6 +19,7 @@ class Shutdown {
     bool has_arrivals = false;       ///< see Arrivals::has_any()
     bool awaits_withdrawal = false;  ///< see WatchdogGuard::awaits_withdrawal()
     bool is_waiting_dc = false;  ///< this node is the DC, and does not plan yet; see CutOffPolicy::waits_for_others()
+    bool awaits_lost_node = false;  ///< a node in its grace period may continue without this partition
   };
 
   /// Begins the shutdown. Does nothing if it has already begun.
@@ -50,6 +51,8 @@ class Shutdown {
   std::optional<Instant> began_;
   std::optional<Instant> drained_at_;
   std::optional<int> undelivered_result_;
+  std::size_t unmanaged_count_ = 0;  ///< at the last step
+  Instant replan_ends_{};            ///< until then, the DC may not have noticed that a resource is managed again
   bool has_sent_announcement_ = false;
   bool is_finished_ = false;
 };

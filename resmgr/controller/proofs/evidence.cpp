@@ -2,6 +2,10 @@
 // docs/internals/safety.md states the rules that this file cites.
 #include <algorithm>
 
+#include "common/message/codes/controller.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/cib/attributes/transient.hpp"
+#include "resmgr/cib/configuration_only.hpp"
 #include "resmgr/controller/replica/migrations.hpp"
 #include "resmgr/controller/replica/replica.hpp"
 
@@ -142,6 +146,51 @@ void Replica::restore_departures(const Departures& saved, bool has_kept_quorum) 
   if (saved.ring != ring().ring || (saved.end_with_quorum && !has_kept_quorum)) return;
   for (const auto node : saved.nodes)
     if (names().contains(node) && !has_standing(cib(), uuid_of(node))) nodes_.mark_stopped(cib_, node, Evidence::saved_departure);
+}
+
+std::optional<NodeId> Replica::absent_peer() const {
+  if (names().size() != 2 || ring().members.size() != 1 || !partition_.is_alone() || !is_quorum_current())
+    return std::nullopt;
+  const auto first = names().begin()->first;
+  const auto peer = first != ring().members.front() ? first : names().rbegin()->first;
+  return is_member(peer) ? std::nullopt : std::optional(peer);
+}
+
+bool Replica::is_known_stopped(NodeId node) const {
+  return nodes_.standing_of(cib_, node) == Standing::left && !has_incomplete_history(node);
+}
+
+std::string Replica::node_state_text(NodeId node) const {
+  return xml::print(attributes::node_state(cib(), uuid_of(node)), xml::Style::compact);
+}
+
+bool Replica::resume_alone(const LoneRecord& record) {
+  const auto peer = record.peer;
+  // The disk may lack the changes that the peer had brought, if the previous process died before it had stored them.
+  two_nodes_.resume(partition_, peer, record.newest_since && cib().version() >= *record.newest_since);
+  const auto known = nodes_.standing_of(cib_, peer);
+  if (record.peer_state.empty() || known == Standing::left) return false;
+  // A new process also needs the peer's history, which blocks the resources that the peer has left running.
+  if (!known) {
+    pugi::xml_document saved;
+    if (!saved.load_string(record.peer_state.c_str())) return false;
+    cib_.document().section("status").append_copy(saved.first_child());
+    cib_.reindex();
+  }
+  nodes_.mark_stopped(cib_, peer, Evidence::same_tenure);
+  cib_.touch();
+  return true;
+}
+
+Status Replica::check_unclean_nodes_kept(const Request& request) const {
+  if (const auto* cleanup = std::get_if<CleanupRequest>(&request))
+    if (const auto node = node_of(cleanup->node); node && is_unclean(*node))
+      return fail(ErrorKind::invalid, msg::controller::node_is_unclean(cleanup->node));
+  const auto* apply = std::get_if<ApplyRequest>(&request);
+  if (apply == nullptr || !nodes_.has_unclean_node(cib_)) return {};
+  // A change that cannot be applied gets its error when it is ordered.
+  const auto tried = cib::try_change(cib(), apply->change);
+  return tried ? check_unclean_nodes_kept(tried->document, !cib::ignores_status(apply->change)) : Status{};
 }
 
 }  // namespace relevo::controller

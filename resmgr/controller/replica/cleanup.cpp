@@ -105,6 +105,9 @@ void clean_node(NodeId node, const NamedResource& named, bool refresh, SharedCib
 Answer clean_up(const CleanupRequest& request, SharedCib& cib, const NodeTable& nodes) {
   const auto node = nodes.node_of(request.node);
   if (!request.node.empty() && !node) return Error{msg::controller::unknown_node(request.node), ErrorKind::not_found};
+  // Rule P12. The history of an unclean node says which resources wait for its fence.
+  if (node && nodes.level() >= recovery_level && nodes.is_unclean(cib, *node))
+    return Error{msg::controller::node_is_unclean(request.node), ErrorKind::invalid};
   const NamedResource named(cib.document(), request.resource);
   Cleaned cleaned;
   // The history of an absent node is erased only if the administrator names that node, and so vouches for it.

@@ -415,6 +415,7 @@ void put(Writer& out, const Details& m) {
   out.boolean(m.has_called_device);
   out.boolean(m.has_unknown_resources);
   put_unfencing_calls(out, m.unfencing_calls);
+  if (m.level >= recovery_level) put_verdicts(out, m.device_verdicts);
 }
 Result<Message> get_details(Reader& in) {
   Details m;
@@ -438,6 +439,7 @@ Result<Message> get_details(Reader& in) {
   m.has_called_device = in.boolean();
   m.has_unknown_resources = in.boolean();
   m.unfencing_calls = get_unfencing_calls(in);
+  if (m.level >= recovery_level) m.device_verdicts = get_verdicts(in);
   return m;
 }
 
@@ -552,6 +554,9 @@ Result<Message> get_node_answer(Reader& in) {
 void put(Writer&, const RefuseOlderMembers&) {}
 Result<Message> get_refusal(Reader&) { return RefuseOlderMembers{}; }
 
+void put(Writer& out, const DeviceVerdicts& m) { put_verdicts(out, m.verdicts); }
+Result<Message> get_device_verdicts(Reader& in) { return DeviceVerdicts{get_verdicts(in)}; }
+
 /// The number of a type is for ever. `optional`: see is_optional().
 struct Type {
   std::uint8_t number;
@@ -559,7 +564,7 @@ struct Type {
   Result<Message> (*get)(Reader&);
 };
 // In the order of the variant.
-constexpr std::array<Type, 21> types{{{0, false, get_hello},
+constexpr std::array<Type, 22> types{{{0, false, get_hello},
                                       {1, false, get_image},
                                       {2, false, get_give_up},
                                       {3, false, get_command},
@@ -579,7 +584,8 @@ constexpr std::array<Type, 21> types{{{0, false, get_hello},
                                       {17, true, get_secret_keys},
                                       {18, true, get_node_query},
                                       {19, true, get_node_answer},
-                                      {20, false, get_refusal}}};
+                                      {20, false, get_refusal},
+                                      {21, true, get_device_verdicts}}};
 static_assert(types.size() == std::variant_size_v<Message>);
 
 constexpr std::uint64_t upper_half = 0xffff'ffff'0000'0000ULL;

@@ -9,6 +9,7 @@
 
 #include "common/base/bytes.hpp"
 #include "resmgr/controller/replica/config_ancestry.hpp"
+#include "resmgr/controller/replica/device_trust.hpp"
 #include "resmgr/controller/replica/fences.hpp"
 #include "resmgr/controller/types.hpp"
 
@@ -19,6 +20,9 @@ namespace relevo::controller {
 inline constexpr std::uint8_t own_level = 5;
 /// The level of the previous release. This release never synchronizes with a member of a lower level.
 inline constexpr std::uint8_t oldest_level = 4;
+/// From this level on, the CIB shows distrusted fence devices, no edit erases an unclean node, and the shutdown locks of
+/// a node end after its return.
+inline constexpr std::uint8_t recovery_level = 5;
 
 /// A transient node attribute.
 struct AttributeValue {
@@ -42,6 +46,7 @@ struct Details {
   bool has_called_device = false;  ///< the sender's state has a dispatched fence, which must not be forgotten
   bool has_unknown_resources = false;  ///< the sender may run resources that its history does not show
   std::vector<AgedUnfencingCall> unfencing_calls{};  ///< those that the sender knows, on any node
+  std::vector<DeviceVerdict> device_verdicts{};      ///< from `recovery_level` on
 };
 
 /// Writes the calls in the format of Details and of the restart state.
@@ -182,9 +187,14 @@ struct NodeAnswer {
 /// Makes the members of an older release drop out, because they cannot decode it. Other members ignore it.
 struct RefuseOlderMembers {};
 
+/// What a node has learned about fence devices.
+struct DeviceVerdicts {
+  std::vector<DeviceVerdict> verdicts;
+};
+
 using Message = std::variant<Hello, Image, GiveUp, Command, OnDisk, OpRequest, OpResult, NodeShutdown, Idle, NodeLost,
                              Resync, Details, Proceed, Checksum, FencePlanned, Fenced, PoweredOff, SecretKeys,
-                             NodeQuery, NodeAnswer, RefuseOlderMembers>;
+                             NodeQuery, NodeAnswer, RefuseOlderMembers, DeviceVerdicts>;
 
 [[nodiscard]] Bytes encode(const Message& message);
 /// Total: any bytes give a message or an error. What a newer release has put behind the fields known here is ignored.

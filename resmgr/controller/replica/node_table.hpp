@@ -22,7 +22,8 @@ enum class Evidence : std::uint8_t {
   fenced_during_migration,  ///< holds for all resources but the migrating ones, until the migration has ended
   left_cleanly,
   never_started,
-  saved_departure
+  saved_departure,
+  same_tenure,  ///< it was stopped, and cannot have had quorum since (rule P11)
 };
 
 /// The replicated table of nodes.
@@ -87,6 +88,13 @@ class NodeTable {
   void mark_absent(SharedCib& cib, NodeId node, Standing standing) const;
   /// Records that a node is absent and needs no fence. No other function does that.
   void mark_stopped(SharedCib& cib, NodeId node, Evidence evidence) const;
+
+  // ---- edits (proofs/unclean_edits.cpp)
+
+  [[nodiscard]] bool has_unclean_node(const SharedCib& cib) const;
+  /// Fails if `after`, the result of a change, lacks something that `cib` knows about an unclean node.
+  /// `has_status` is false if `after` was made without the status section, which the change does not touch.
+  [[nodiscard]] Status check_unclean_nodes_kept(const SharedCib& cib, const cib::Document& after, bool has_status) const;
 
  private:
   /// What a member has reported in the last sync.

@@ -74,6 +74,13 @@ bool Replica::may_change() const {
   return !misses_memory() && !unfenced_peer() && !peer_that_may_be_ahead();
 }
 
+std::optional<NodeId> Replica::peer_to_fence_first() const {
+  if (!may_act() || !partition_.is_alone()) return std::nullopt;
+  if (const auto peer = unfenced_peer()) return peer;
+  const auto peer = peer_that_may_be_ahead();
+  return peer && is_unclean(*peer) ? peer : std::nullopt;
+}
+
 cib::Version Replica::ranked_version() const {
   const auto version = cib().version();
   if (unranked_epochs() == 0) return version;
@@ -161,7 +168,13 @@ Duration Replica::guard_time() const {
 
 void Replica::refresh_attributes() {
   bool changed = set_cib_attribute(cib_.document(), "have-quorum", may_act() ? "1" : "0");
-  if (const auto first = leader()) changed = set_cib_attribute(cib_.document(), "dc-uuid", uuid_of(first->node)) || changed;
+  if (const auto first = leader()) {
+    const auto dc = uuid_of(first->node);
+    changed = set_cib_attribute(cib_.document(), "dc-uuid", dc) || changed;
+    // A member of the previous release does not know the verdicts, and its CIB must stay the same as this one.
+    if (level() >= recovery_level && partition_.is_in_sync)
+      changed = fencer::publish_distrust(cib_.document(), dc, device_trust_.distrusted()) || changed;
+  }
   if (changed) cib_.touch();
 }
 

@@ -1,8 +1,8 @@
 // The replicated state. It applies the ordered messages, views and quorum reports to its parts, so all members of one
 // synced view hold the same state. It sends nothing and knows no time.
 //
-// SharedCib holds the CIB, NodeTable the nodes and what is known about them, and Fences the fence history.
-// TwoNodeState is local to this node.
+// SharedCib holds the CIB, NodeTable the nodes and what is known about them, Fences the fence history, and
+// DeviceTrust the distrusted fence devices. TwoNodeState is local to this node.
 #pragma once
 
 #include <map>
@@ -75,7 +75,12 @@ class Replica {
   void apply(const NodeShutdown& shutdown);
   /// True when the node's standing changed by it.
   bool apply(const NodeLost& lost);
-  void apply(const Idle& idle);
+  /// Returns true if it has ended shutdown locks, so that the DC must plan again.
+  bool apply(const Idle& idle);
+  /// Merges a verdict, in sync or not. Returns whether the device has become trusted or distrusted by it.
+  bool apply(const DeviceVerdict& verdict);
+  /// Merges the verdicts from the disk. Returns false if they are damaged.
+  bool restore_device_trust(const std::string& stored) { return device_trust_.merge_stored(stored); }
   /// True when the partition may act by it.
   bool apply(const Proceed& proceed);
   /// Gives the number of the entry: of a new one, or of one that is or was about the same.
@@ -104,6 +109,21 @@ class Replica {
   /// Takes the departures() of the previous process, if the Totem ring is still the same.
   /// `has_kept_quorum` means that the membership daemon has not lost quorum in that ring.
   void restore_departures(const Departures& saved, bool has_kept_quorum);
+  /// Returns the other of two nodes, if this node is alone in the ring.
+  [[nodiscard]] std::optional<NodeId> absent_peer() const;
+  /// Returns whether the absent node was stopped or fenced, and its history shows everything that it may run.
+  [[nodiscard]] bool is_known_stopped(NodeId node) const;
+  [[nodiscard]] std::string node_state_text(NodeId node) const;
+  /// Applies a record whose tenure has not ended. Returns whether the peer has become clean by it.
+  bool resume_alone(const LoneRecord& record);
+  /// See NodeTable::is_unclean().
+  [[nodiscard]] bool is_unclean(NodeId node) const { return nodes_.is_unclean(cib_, node); }
+  /// See NodeTable::check_unclean_nodes_kept().
+  [[nodiscard]] Status check_unclean_nodes_kept(const cib::Document& after, bool has_status) const {
+    return nodes_.check_unclean_nodes_kept(cib_, after, has_status);
+  }
+  /// Fails if the request would erase what is known about an unclean node now.
+  [[nodiscard]] Status check_unclean_nodes_kept(const Request& request) const;
   /// Records that the other members may continue without this process, and acknowledge changes that it never sees.
   void on_left_behind() { two_nodes_.on_left_behind(partition_); }
   /// Returns whether the other of two nodes may have acknowledged changes while this process was not in sync.
@@ -164,6 +184,8 @@ class Replica {
   [[nodiscard]] std::optional<NodeId> peer_that_may_be_ahead() const {
     return two_nodes_.peer_that_may_be_ahead(view());
   }
+  /// Returns the unclean peer if no change is accepted before it has been fenced.
+  [[nodiscard]] std::optional<NodeId> peer_to_fence_first() const;
   /// See TwoNodeState::unranked_epochs().
   [[nodiscard]] std::uint64_t unranked_epochs() const { return two_nodes_.unranked_epochs(); }
   /// Returns the version by which a sync ranks this state.
@@ -206,6 +228,9 @@ class Replica {
   [[nodiscard]] std::string disk_text() const { return cib_.document().disk_text(); }
 
   [[nodiscard]] const Fences& fences() const { return fences_; }
+  [[nodiscard]] const DeviceTrust& device_trust() const { return device_trust_; }
+  /// Returns the boot ID with which the node has last joined, or an empty string.
+  [[nodiscard]] std::string boot_of(NodeId node) const { return nodes_.incarnation_of(node).boot; }
   [[nodiscard]] bool is_fencing_enabled() const { return cib_.is_fencing_enabled(); }
   /// Returns the property `have-watchdog`.
   [[nodiscard]] bool has_watchdog() const { return cib_.has_watchdog(); }
@@ -214,7 +239,7 @@ class Replica {
   [[nodiscard]] bool is_member(NodeId node) const { return nodes_.is_member(node); }
   /// Returns whether `node-pending-timeout` applies: the host is in the ring, and the cluster counts it as stopped.
   [[nodiscard]] bool may_fence_pending_node(NodeId node) const;
-  /// The node was lost, has not been fenced, and is not in the ring.
+  /// The node is unclean, and is not in the ring.
   [[nodiscard]] bool is_unclean_and_silent(NodeId node) const;
   /// A pending fence may take the node down at any moment, so nothing is started on it.
   [[nodiscard]] bool is_being_fenced(const std::string& node) const;
@@ -286,6 +311,7 @@ class Replica {
   Partition partition_;
   TwoNodeState two_nodes_;
   Fences fences_;
+  DeviceTrust device_trust_;
   std::vector<CancelledFence> cancelled_fences_;
   std::map<NodeId, LastCommand> commands_;
   std::string cluster_name_;

@@ -76,6 +76,9 @@ Answer Replica::run(const cib::Change& change, bool& configuration_changed) {
   }
   auto applied = cib::try_change(cib(), change);
   if (!applied) return applied.error();
+  // The sender has checked this too, but a node may have been lost since.
+  if (level() >= recovery_level)
+    if (auto kept = check_unclean_nodes_kept(applied->document, !cib::ignores_status(change)); !kept) return kept.error();
   const auto before = cib().version();
   configuration_changed = applied->configuration_changed;
   cib_.commit(change, std::move(*applied), partition_hash(ring().ring, partition_.together));
@@ -84,6 +87,8 @@ Answer Replica::run(const cib::Change& change, bool& configuration_changed) {
     nodes_.forget_removed(cib_);
     if (fences_.has_pending()) review_fences();
   }
+  // An edit of the status must not end the distrust of a fence device.
+  if (level() >= recovery_level && !cib::ignores_status(change)) refresh_attributes();
   return cib().version();
 }
 
@@ -199,12 +204,23 @@ bool Replica::apply(const NodeLost& lost) {
   return true;
 }
 
-void Replica::apply(const Idle& idle) {
-  if (idle.position != position()) return;
-  cib_.set_idle(true);
+bool Replica::apply(const Idle& idle) {
+  if (idle.position != position()) return false;
   // Rule P8. The probes of the last cleanup have ended. No plan depends on its record now, so the cluster stays idle.
   for (const auto& member : seniority())
     if (clear_erased_history(cib_.document(), uuid_of(member.node))) count_update(cib_.document());
+  // A node that has returned has now started all that it can. Its remaining locks would keep their resources stopped
+  // for good, for example the rest of a group whose first member has failed there.
+  bool has_unlocked = false;
+  for (const auto& member : seniority()) {
+    if (level() < recovery_level || is_shutting_down(member.node)) continue;
+    const auto uuid = uuid_of(member.node);
+    for (const auto& [resource, time] : shutdown_locks(history(), uuid))
+      has_unlocked = remove_shutdown_lock(history(), uuid, resource) || has_unlocked;
+  }
+  if (has_unlocked) cib_.touch();
+  cib_.set_idle(!has_unlocked);
+  return has_unlocked;
 }
 
 bool Replica::apply(const Proceed& proceed) {

@@ -40,7 +40,7 @@ bool can_answer(const FenceEntry& entry, const model::FenceOrder& order) {
 }  // namespace
 
 bool Replica::is_unclean_and_silent(NodeId node) const {
-  return !is_in_ring(node) && is_fencing_enabled() && standing(cib(), uuid_of(node)) == Standing::lost;
+  return !is_in_ring(node) && is_unclean(node);
 }
 
 bool Replica::is_being_fenced(const std::string& node) const {
@@ -181,6 +181,12 @@ std::optional<std::uint64_t> Replica::apply(const PoweredOff& proof) {
   mark_fenced(proof.node);
   cib_.touch();
   return entry.number;
+}
+
+bool Replica::apply(const DeviceVerdict& verdict) {
+  const bool changed = device_trust_.merge(verdict);
+  if (partition_.is_in_sync) refresh_attributes();
+  return changed;
 }
 
 bool Replica::has_rebooted(const FenceEntry& entry, NodeId node) const {

@@ -41,6 +41,8 @@ Status Replica::load(const Image& image, const groups::Member& chosen, const std
   commands_ = image.commands;
   const auto previous_fences = std::exchange(fences_, image.fences);
   fences_.keep_typed_reasons(previous_fences);
+  for (const auto& [member, hello] : all)
+    for (const auto& verdict : hello.details.device_verdicts) device_trust_.merge(verdict);
   // A fenced node that is still running, as after storage fencing, must not rejoin with its resources.
   auto hellos = all;
   std::erase_if(hellos, [&](const auto& entry) {

@@ -11,9 +11,8 @@ bool may_have_fence_device(const ReplicaView& state, NodeId self) {
 
 /// Returns whether this is one of two nodes, and only the arbiter's vote can give it quorum.
 bool is_alone_with_arbiter(const ReplicaView& state) {
-  const auto& [cib, nodes, partition] = state;
-  if (!partition.quorum.device_configured || !partition.is_alone() || partition.votes_of_nodes() != 2) return false;
-  return cib.is_fencing_enabled() && may_have_fence_device(state, partition.quorum.members.front());
+  const auto& partition = state.partition;
+  return partition.quorum.device_configured && partition.is_alone() && partition.votes_of_nodes() == 2;
 }
 
 }  // namespace
@@ -128,6 +127,18 @@ void TwoNodeState::on_peer_confirmed(const ReplicaView& state, NodeId peer) {
   if (still_fencing_peer_ == peer) still_fencing_peer_.reset();
   if (unseen_peer_ == peer) unseen_peer_.reset();
   if (peer_that_may_be_ahead(state)) currency_ = Currency::confirmed;
+}
+
+void TwoNodeState::resume(const Partition& partition, NodeId peer, bool is_newest) {
+  if (is_newest) {
+    unseen_peer_.reset();
+    was_unblocked_ = true;
+    // The lineage is not raised again, because the earlier right to change may have come from a confirmation.
+    if (currency_ == Currency::unknown) currency_ = Currency::confirmed;
+  } else if (partition.quorum.two_node && !still_fencing_peer_) {
+    // The canceled wait is no decision of an administrator, so it must not end rule P7.
+    unseen_peer_ = peer;
+  }
 }
 
 std::optional<NodeId> TwoNodeState::peer_that_may_be_ahead(const ReplicaView& state) const {

@@ -44,6 +44,8 @@ class TwoNodeState {
   void on_peer_fenced(NodeId peer, bool can_still_fence);
   /// Records an administrator's confirmation that the peer is off.
   void on_peer_confirmed(const ReplicaView& state, NodeId peer);
+  /// Restores what this node knew in the same tenure. `is_newest` means that its CIB has every change of the peer.
+  void resume(const Partition& partition, NodeId peer, bool is_newest);
 
   /// Returns the peer if it may have acknowledged changes that this node lacks, or can still power this node off.
   [[nodiscard]] std::optional<NodeId> peer_that_may_be_ahead(const ReplicaView& state) const;
@@ -61,7 +63,7 @@ class TwoNodeState {
     unknown,    ///< the peer may have continued alone
     shared,     ///< in sync with the peer, and no other node can have had the arbiter's vote since
     newest,     ///< this node continued alone from `shared`, so the peer cannot have
-    confirmed,  ///< an administrator has confirmed that the peer is off, and accepts the risk
+    confirmed,  ///< an administrator has confirmed that the peer is off, or the tenure has continued
   };
   [[nodiscard]] bool may_have_missed_changes_of(const ReplicaView& state, NodeId peer) const;
 

@@ -22,13 +22,25 @@ bool writes_attribute_of(const Command& command, const std::string& node) {
 
 Error in_doubt(const UserMessage& why) { return {msg::controller::change_in_doubt(why), ErrorKind::timeout}; }
 
-void PendingCommands::add(ConnectionId connection, std::uint64_t request, Command command, Instant now, Duration limit,
-                          bool needs_votes) {
+PendingCommands::Pending& PendingCommands::add(ConnectionId connection, std::uint64_t request, Command command,
+                                               Instant now, Duration limit, bool needs_votes) {
   command.id = 0;
   pending_.push_back({connection, request, std::move(command), false, std::nullopt, now + limit, needs_votes, 0, now});
+  return pending_.back();
 }
 
-std::vector<Command> PendingCommands::take_unsent(bool with_changes) {
+std::vector<const PendingCommands::Pending*> PendingCommands::waiting_changes() const {
+  std::vector<const Pending*> changes;
+  for (const auto& pending : pending_)
+    if (!pending.sent && is_change(pending.command) && pending.needs_votes) changes.push_back(&pending);
+  return changes;
+}
+
+std::vector<Reply> PendingCommands::refuse_held(const Error& error) {
+  return take([](const Pending& p) { return p.is_held && !p.was_sent(); }, [&](const Pending&) { return error; });
+}
+
+std::vector<Command> PendingCommands::take_unsent(bool with_changes, bool with_held) {
   // Whoever has applied an id takes all smaller ones for applied, too: what has one goes first, in their order.
   std::stable_sort(pending_.begin(), pending_.end(), [](const auto& a, const auto& b) {
     return (a.command.id != 0 ? a.command.id : no_id) < (b.command.id != 0 ? b.command.id : no_id);
@@ -36,7 +48,7 @@ std::vector<Command> PendingCommands::take_unsent(bool with_changes) {
   std::vector<Command> commands;
   for (auto& pending : pending_) {
     if (pending.sent) continue;
-    const bool waits = !with_changes && is_change(pending.command) && pending.needs_votes;
+    const bool waits = !(pending.is_held ? with_held : with_changes) && is_change(pending.command) && pending.needs_votes;
     if (waits && pending.was_sent()) break;
     if (waits) continue;
     if (!pending.was_sent()) pending.command.id = ++last_id_;

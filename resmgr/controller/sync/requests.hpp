@@ -26,15 +26,20 @@ class PendingCommands {
     bool needs_votes = true;  ///< false for a change of the CIB that any partition accepts
     int times_sent = 0;
     Instant submitted{};
+    bool is_held = false;  ///< it alters more than attributes, and waits in a partition that accepts only those
     /// At least once: whoever has it may go on without this node.
     [[nodiscard]] bool was_sent() const { return command.id != 0; }
   };
 
   /// Takes a client's command.
-  void add(ConnectionId connection, std::uint64_t request, Command command, Instant now, Duration limit,
-           bool needs_votes = true);
+  Pending& add(ConnectionId connection, std::uint64_t request, Command command, Instant now, Duration limit,
+               bool needs_votes = true);
   /// Those to be multicast now, in order; they count as sent. Changes of the CIB only when there are votes for them.
-  [[nodiscard]] std::vector<Command> take_unsent(bool with_changes);
+  [[nodiscard]] std::vector<Command> take_unsent(bool with_changes, bool with_held = true);
+  /// Returns the changes of the CIB that wait for votes, oldest first.
+  [[nodiscard]] std::vector<const Pending*> waiting_changes() const;
+  /// Answers the held changes with the error.
+  [[nodiscard]] std::vector<Reply> refuse_held(const Error& error);
   /// After a sync: what was sent and not applied is to be sent again; what was applied must be confirmed again.
   void resend_all();
   /// Keeps a change that the replica has refused, to send it again when there are votes for it.

@@ -125,6 +125,16 @@ Result<Device> device_for(const ClusterState& cluster, ResourceIndex resource, c
   return device;
 }
 
+bool cuts_power(const Device& device) {
+  if (device.unfences || device.self_fencing || device.runners.empty()) return false;
+  // These agents succeed while the node answers: one waits for a crash dump, and the others only check or pretend.
+  if (device.type == "fence_kdump" || device.type == "fence_dummy" || device.type.starts_with("fence_heuristics_"))
+    return false;
+  const auto& parameters = device.runners.front().parameters;
+  // `status_file` identifies a copy of fence_dummy under another name.
+  return !parameters.contains("status_file") && !parse_bool(option(parameters, "network_fencing")).value_or(false);
+}
+
 bool may_target(const ClusterState& cluster, ResourceIndex resource, const std::string& node) {
   const auto& config = cluster.resources[resource];
   const auto at = scheduler::find_node(cluster, node);

@@ -43,7 +43,13 @@ struct Device {
   std::size_t other_targets = 0;  ///< how many other nodes the device may be fencing at the same time
   bool self_fencing = false;      ///< the membership daemon carries out the fence, through the target's watchdog
   bool is_fallback = false;       ///< the implicit watchdog, which applies only if no other device accepts the target
+  // ---- set only by fencing_levels_for()
+  std::string digest{};        ///< see device_digest()
+  bool is_distrusted = false;  ///< it has reported this target as off while the target was running
 };
+
+/// Returns whether a node is expected to stop running when this device fences it.
+[[nodiscard]] bool cuts_power(const Device& device);
 
 /// A fencing level. It succeeds only if all its devices succeed.
 using Level = std::vector<Device>;

@@ -12,6 +12,7 @@
 #include "resmgr/model/watchdog_agents.hpp"
 #include "resmgr/scheduler/actions/unfencing.hpp"
 #include "resmgr/scheduler/fence_devices/devices.hpp"
+#include "resmgr/scheduler/fence_devices/distrust.hpp"
 
 namespace relevo::fencer {
 namespace {
@@ -146,9 +147,7 @@ Result<Level> unfencing_level(const ClusterState& cluster, const FenceTarget& fe
   return level;
 }
 
-}  // namespace
-
-FencingLevels fencing_levels_for(const cib::Document& document, const FenceTarget& fence_target, WallTime now) {
+FencingLevels select_levels(const cib::Document& document, const FenceTarget& fence_target, WallTime now) {
   const auto cluster = scheduler::read_cluster_state(document, now);
   FencingLevels selection;
   const auto is_target = [&](const std::string& node) { return equals_ignoring_case(node, fence_target.node); };
@@ -186,6 +185,19 @@ FencingLevels fencing_levels_for(const cib::Document& document, const FenceTarge
   std::stable_partition(selection.levels.begin(), selection.levels.end(),
                         [](const Level& level) { return level.front().type != model::watchdog_agent; });
   add_watchdog_fallback(document, cluster, fence_target, selection);
+  return selection;
+}
+
+}  // namespace
+
+FencingLevels fencing_levels_for(const cib::Document& document, const FenceTarget& fence_target, WallTime now) {
+  auto selection = select_levels(document, fence_target, now);
+  const auto distrusted = distrusted_devices(document);
+  for (auto& level : selection.levels)
+    for (auto& device : level) {
+      device.digest = device_digest(document, device.id);
+      device.is_distrusted = std::ranges::count(distrusted, DeviceUse{device.id, fence_target.node, device.digest}) > 0;
+    }
   return selection;
 }
 

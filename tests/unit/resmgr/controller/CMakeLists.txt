@@ -7,6 +7,8 @@ relevo_test(controller_health SOURCES health_test.cpp DEPS relevo_resmgr_control
 relevo_test(controller_watchdog SOURCES watchdog_test.cpp DEPS relevo_resmgr_controller relevo_resmgr_explain)
 relevo_test(controller_proofs SOURCES proofs_test.cpp two_nodes_test.cpp running_cluster_test.cpp releases_test.cpp
   DEPS relevo_resmgr_controller)
+relevo_test(controller_recovery SOURCES contrary_evidence_test.cpp lone_node_test.cpp repair_test.cpp
+  DEPS relevo_resmgr_controller relevo_resmgr_forecast)
 relevo_test(resmgr_files SOURCES files_test.cpp DEPS relevo_resmgr_daemon)
 relevo_test(resmgr_scale SOURCES scale_test.cpp DEPS relevo_resmgr_daemon)
 relevo_test(resmgr_protocol SOURCES protocol_test.cpp DEPS relevo_resmgr_client)
@@ -16,5 +18,6 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   target_compile_options(test_controller_health PRIVATE -Wno-maybe-uninitialized)
   target_compile_options(test_controller_watchdog PRIVATE -Wno-maybe-uninitialized)
   target_compile_options(test_controller_proofs PRIVATE -Wno-maybe-uninitialized)
+  target_compile_options(test_controller_recovery PRIVATE -Wno-maybe-uninitialized)
   target_compile_options(test_resmgr_scale PRIVATE -Wno-maybe-uninitialized)
 endif()

@@ -34,6 +34,10 @@ class TestCluster {
     std::uint32_t boots = 0, process = 0;
     std::uint8_t level = own_level;  ///< the protocol level that the other nodes hear from this one
     std::string log;
+    std::vector<NodeId> watched;  ///< the last Output::watched_nodes
+    LoneRecord lone_record;       ///< the last Output::lone_record of this boot
+    std::uint64_t tenure = 0;     ///< what its membership daemon reports when it is alone
+    bool waits_for_all = false;   ///< its membership daemon has not seen the other of two nodes
     std::set<std::string> running;
     std::vector<groups::Member> view;
     std::vector<Reply> replies;
@@ -92,6 +96,7 @@ class TestCluster {
     auto& node = nodes[id];
     node.powered = true;
     node.running.clear();
+    node.lone_record = {};
     ++node.boots;
     start_process(id);
   }
@@ -106,7 +111,9 @@ class TestCluster {
       started.trail = node.disk.trail;
       started.proven = node.disk.proven;
       started.unranked_epochs = node.disk.unranked_epochs;
+      started.device_trust = node.disk.device_trust;
     }
+    started.lone_record = node.lone_record;
     started.instance = std::uint64_t{id * 100 + ++node.process} << 32U;
     started.boot_id = fmt::format("boot {}", node.boots);
     feed(id, std::move(started));
@@ -161,6 +168,7 @@ class TestCluster {
     for (const auto end = now + time; now < end;) {
       now = std::min(end, now + std::chrono::milliseconds(100));
       for (const auto& [id, node] : nodes) feed(id, Tick{});
+      report_pings();
       deliver();
     }
   }
@@ -212,6 +220,8 @@ class TestCluster {
   bool reports_automatic_unfencing = false;    ///< probes of the device report automatic unfencing
   bool starts_from_disk = false;               ///< a new process reads Node::disk instead of the first configuration
   bool has_kept_quorum = false;                ///< the membership daemons report QuorumKept
+  std::set<std::uint32_t> answers_ping;        ///< these hosts answer the nodes that watch them
+  bool status_says_off = false;                ///< the device reports every node as off
   bool status_works = true;                    ///< else the device cannot tell whether a node is off
   std::string slow_task;                       ///< operations with this task run until finish_slow_operation()
   bool queues_behind_slow_operations = false;  ///< so do later operations of the same resource on that node
@@ -249,6 +259,16 @@ class TestCluster {
   }
   [[nodiscard]] groups::Member member(std::uint32_t id) const { return {NodeId(id), nodes.at(id).process}; }
 
+  void report_pings() {
+    for (const auto& [id, node] : nodes)
+      for (const auto target : std::vector(node.watched)) report_ping(id, target);
+  }
+  void report_ping(std::uint32_t id, NodeId target) {
+    if (!answers_ping.contains(target.value)) return;
+    local_.emplace_front(
+        id, SignOfLife{target, SignOfLife::Source::ping, {}, std::chrono::minutes(10), std::chrono::milliseconds(250)});
+  }
+
   void welcome(std::uint32_t id) {
     Connected connected{NodeId(id), nodes[id].process, {}};
     for (std::uint32_t other = 1; other <= size_; ++other)
@@ -275,11 +295,15 @@ class TestCluster {
       quorum.total_votes += quorum.device_vote ? 1 : 0;
       quorum.quorum = quorum.expected_votes / 2 + 1;
     }
-    quorum.quorate = quorum.total_votes >= quorum.quorum;
+    if (partition.size() > 1)
+      for (const auto id : partition) nodes[id].waits_for_all = false;
+    quorum.waiting_for_all = nodes[partition.front()].waits_for_all;
+    quorum.quorate = quorum.total_votes >= quorum.quorum && !quorum.waiting_for_all;
     for (const auto id : partition) {
       feed(id, Configuration{Configuration::Kind::regular, ring, quorum.members});
       feed(id, quorum);
       if (has_kept_quorum) feed(id, QuorumKept{});
+      if (partition.size() == 1) feed(id, Tenure{arbiter_votes_for == 0 || quorum.device_vote ? nodes[id].tenure : 0});
     }
     change_view(partition, groups::Reason::node_down);
   }
@@ -311,6 +335,11 @@ class TestCluster {
     node.panicked = node.panicked || out.panic;
     node.lease_extension = out.lease_extension;
     if (out.restart_state) node.saved = *out.restart_state;
+    if (out.lone_record) node.lone_record = *out.lone_record;
+    if (out.cancel_wait_for_all) unblocked_.push_back(id);
+    for (const auto target : out.watched_nodes)
+      if (std::ranges::count(node.watched, target) == 0) report_ping(id, target);
+    node.watched = out.watched_nodes;
     if (out.unmanaged) node.unmanaged = *out.unmanaged;
     if (out.exit) node.kept = out.kept_attributes;
     const bool leaves = out.leave && !delays_departures;
@@ -345,7 +374,7 @@ class TestCluster {
       const auto found = nodes.find(static_cast<std::uint32_t>(target.back() - '0'));
       if (task == "status" && !status_works) {
         result.rc = 1;
-      } else if (task == "status" && found != nodes.end() && !found->second.powered) {
+      } else if (task == "status" && found != nodes.end() && (status_says_off || !found->second.powered)) {
         result.rc = 7;
         executor::mark_power_off(result);
       }
@@ -375,8 +404,12 @@ class TestCluster {
   }
 
   void deliver() {
-    while (!delays_messages && (!messages_.empty() || !local_.empty() || !leavers_.empty())) {
-      if (!messages_.empty()) {
+    while (!delays_messages && (!messages_.empty() || !local_.empty() || !leavers_.empty() || !unblocked_.empty())) {
+      if (!unblocked_.empty()) {
+        const auto id = std::exchange(unblocked_, {}).front();
+        nodes[id].waits_for_all = false;
+        form_ring(partition_of(id));
+      } else if (!messages_.empty()) {
         const auto message = std::move(messages_.front());
         messages_.pop_front();
         for (const auto id : partition_of(message.from.node.value))
@@ -401,7 +434,7 @@ class TestCluster {
   std::deque<groups::GroupMessage> messages_;
   std::deque<std::pair<std::uint32_t, Input>> local_;
   std::deque<std::pair<std::uint32_t, executor::OperationResult>> slow_results_;
-  std::vector<std::uint32_t> leavers_;
+  std::vector<std::uint32_t> leavers_, unblocked_;
 };
 
 }  // namespace relevo::controller::testing

@@ -1,0 +1,88 @@
+// Merges, numbers and encodes the verdicts on fence devices.
+#include "resmgr/controller/replica/device_trust.hpp"
+
+#include <algorithm>
+#include <tuple>
+
+#include "resmgr/model/fence.hpp"
+#include "resmgr/model/text_validation.hpp"
+
+namespace relevo::controller {
+namespace {
+
+/// Three empty texts, the flag and the number.
+constexpr std::size_t least_verdict_bytes = 21;
+
+/// The halves of a split cluster can choose the same number. Distrust then wins, because it is the safe mistake.
+auto rank_of(const DeviceVerdict& verdict) {
+  return std::tuple(verdict.number, !verdict.is_trusted, verdict.use.digest);
+}
+
+}  // namespace
+
+void put_verdicts(Writer& out, const std::vector<DeviceVerdict>& verdicts) {
+  out.u32(static_cast<std::uint32_t>(verdicts.size()));
+  for (const auto& [use, is_trusted, number] : verdicts) {
+    for (const auto* text : {&use.device, &use.target, &use.digest}) out.text(*text);
+    out.boolean(is_trusted);
+    out.u64(number);
+  }
+}
+
+std::vector<DeviceVerdict> get_verdicts(Reader& in) {
+  std::vector<DeviceVerdict> verdicts(in.count(in.u32(), least_verdict_bytes));
+  for (auto& [use, is_trusted, number] : verdicts) {
+    // The texts enter the CIB, which a control character would make unreadable.
+    for (auto* text : {&use.device, &use.target, &use.digest})
+      *text = model::replace_invalid_bytes(in.text(model::max_name_bytes));
+    is_trusted = in.boolean();
+    number = in.u64();
+  }
+  return verdicts;
+}
+
+bool DeviceTrust::merge(const DeviceVerdict& verdict) {
+  const auto [known, is_first] = verdicts_.try_emplace({verdict.use.device, verdict.use.target}, verdict);
+  if (is_first) return !verdict.is_trusted;
+  if (rank_of(verdict) <= rank_of(known->second)) return false;
+  const auto before = std::exchange(known->second, verdict);
+  return before.is_trusted != verdict.is_trusted || (!verdict.is_trusted && before.use != verdict.use);
+}
+
+DeviceVerdict DeviceTrust::next(fencer::DeviceUse use, bool is_trusted, std::uint64_t ring) const {
+  const auto known = verdicts_.find({use.device, use.target});
+  const auto last = known != verdicts_.end() ? known->second.number : 0;
+  return {std::move(use), is_trusted, std::max(last + 1, ring * model::fence_numbers_per_ring)};
+}
+
+std::vector<DeviceVerdict> DeviceTrust::verdicts() const {
+  std::vector<DeviceVerdict> all;
+  all.reserve(verdicts_.size());
+  for (const auto& [key, verdict] : verdicts_) all.push_back(verdict);
+  return all;
+}
+
+std::vector<fencer::DeviceUse> DeviceTrust::distrusted() const {
+  std::vector<fencer::DeviceUse> uses;
+  for (const auto& [key, verdict] : verdicts_)
+    if (!verdict.is_trusted) uses.push_back(verdict.use);
+  return uses;
+}
+
+std::string DeviceTrust::stored_form() const {
+  if (verdicts_.empty()) return {};
+  Writer out;
+  put_verdicts(out, verdicts());
+  return std::string(as_text(out.view()));
+}
+
+bool DeviceTrust::merge_stored(const std::string& stored) {
+  if (stored.empty()) return true;
+  Reader in(as_bytes(stored));
+  const auto all = get_verdicts(in);
+  if (!in.ok()) return false;
+  for (const auto& verdict : all) merge(verdict);
+  return true;
+}
+
+}  // namespace relevo::controller

@@ -1,0 +1,51 @@
+// Which fence devices are distrusted for which nodes (rule P10 in docs/internals/safety.md).
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "common/base/bytes.hpp"
+#include "resmgr/scheduler/fence_devices/distrust.hpp"
+
+namespace relevo::controller {
+
+/// A device has reported a running node as off, or has since passed a test.
+struct DeviceVerdict {
+  fencer::DeviceUse use;
+  bool is_trusted = false;
+  std::uint64_t number = 0;  ///< a later verdict on the same device and target has a greater number
+  bool operator==(const DeviceVerdict&) const = default;
+};
+
+/// Writes the verdicts in the format of the messages and of the disk.
+void put_verdicts(Writer& out, const std::vector<DeviceVerdict>& verdicts);
+/// Reads what put_verdicts() has written.
+[[nodiscard]] std::vector<DeviceVerdict> get_verdicts(Reader& in);
+
+/// The latest verdict on each device and target.
+///
+/// A sync merges the verdicts of all members, whichever CIB wins. The node that has seen the evidence may have the
+/// older CIB, and a node that was away must not bring back a distrust that a test has ended.
+class DeviceTrust {
+ public:
+  /// Keeps the verdict unless a later one is known. The order of the calls does not matter. Returns whether the device
+  /// has become trusted or distrusted by it.
+  bool merge(const DeviceVerdict& verdict);
+  /// Returns a verdict that outranks the known ones. `ring` is the sequence number of the Totem ring.
+  [[nodiscard]] DeviceVerdict next(fencer::DeviceUse use, bool is_trusted, std::uint64_t ring) const;
+  [[nodiscard]] std::vector<DeviceVerdict> verdicts() const;
+  [[nodiscard]] std::vector<fencer::DeviceUse> distrusted() const;
+
+  /// Returns the verdicts for the disk. The text is empty if there are none.
+  [[nodiscard]] std::string stored_form() const;
+  /// Merges the verdicts from the disk. Returns false if they are damaged.
+  bool merge_stored(const std::string& stored);
+
+ private:
+  std::map<std::pair<std::string, std::string>, DeviceVerdict> verdicts_;  ///< by device and target
+};
+
+}  // namespace relevo::controller
