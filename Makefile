@@ -118,13 +118,15 @@ check-platforms: deps-platforms
 	@tests/platforms/run $(SUITES)
 
 # The installed programs do not need the checkout. An existing PAM file is kept.
-# If relevo-hostd.service was linked with `systemctl link`, the unit of its helper is linked too.
+# If relevo-hostd.service was linked with `systemctl link`, the unit of its helper is linked too. So is the unit that relevo-resmgrd requires.
 install: programs
 	@cmake --install $(BUILD) --prefix $(PREFIX) --strip >/dev/null
 	@cp $(BUILD)/install_manifest.txt $(DESTDIR)$(PREFIX)/lib/relevo/
 	@if [ -z "$(DESTDIR)" ] && [ "$$(id -u)" = 0 ]; then \
 	  if [ /etc/systemd/system/relevo-hostd.service -ef $(PREFIX)/lib/systemd/system/relevo-hostd.service ]; then \
 	    systemctl link $(PREFIX)/lib/systemd/system/relevo-hostd-helper.service; fi; \
+	  if [ /etc/systemd/system/relevo-resmgrd.service -ef $(PREFIX)/lib/systemd/system/relevo-resmgrd.service ]; then \
+	    systemctl link $(PREFIX)/lib/systemd/system/relevo-stop-propagation.service; fi; \
 	  $(PREFIX)/lib/relevo/setup-host; \
 	fi
 	@if [ -z "$(DESTDIR)" ] && dpkg-query -W -f='$${Status}' relevo 2>/dev/null | grep -q 'ok installed'; then \
@@ -162,7 +164,7 @@ uninstall:
 	@[ -f $(DESTDIR)$(PREFIX)/lib/relevo/install_manifest.txt ] || { echo "Relevo is not installed in $(DESTDIR)$(PREFIX). Set PREFIX to the directory of the installation." >&2; exit 1; }
 	@if [ -z "$(DESTDIR)" ]; then \
 	  if pidof $(PREFIX)/sbin/relevo-resmgrd >/dev/null; then $(PREFIX)/bin/relevo cluster stop --force; fi; \
-	  for unit in relevo-hostd relevo-hostd-helper relevo-resmgrd relevo-membershipd relevo-arbiter; do \
+	  for unit in relevo-hostd relevo-hostd-helper relevo-resmgrd relevo-stop-propagation relevo-membershipd relevo-arbiter; do \
 	    known=$$(systemctl show --property=FragmentPath --value $$unit 2>/dev/null); \
 	    if [ -n "$$known" ] && [ "$$known" -ef $(PREFIX)/lib/systemd/system/$$unit.service ]; then systemctl disable --now $$unit 2>/dev/null || true; fi; \
 	  done; \

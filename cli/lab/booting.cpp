@@ -109,7 +109,8 @@ Status write_units() {
   fs::create_directories(generators, error);
   fs::create_symlink("/dev/null", generators / "systemd-sysv-generator", error);
   const bool has_hostd = io::file_exists(io::installation().daemons + "/relevo-hostd");  // it has its own package
-  for (const std::string unit : {"relevo-membershipd", "relevo-resmgrd", "relevo-hostd-helper", "relevo-hostd"}) {
+  for (const std::string unit :
+       {"relevo-membershipd", "relevo-stop-propagation", "relevo-resmgrd", "relevo-hostd-helper", "relevo-hostd"}) {
     if (unit.starts_with("relevo-hostd") && !has_hostd) continue;
     const auto name = unit + ".service";
     const auto text = unit_text(name);

@@ -187,6 +187,7 @@ cp %{compat_units}/*.service %{unit_directory} || :
 %{systemd_directory}/system-preset/85-relevo.preset
 %{unit_directory}/relevo-membershipd.service
 %{unit_directory}/relevo-resmgrd.service
+%{unit_directory}/relevo-stop-propagation.service
 %{users_directory}/relevo.conf
 %{systemd_directory}/catalog/relevo.catalog
 %{_datadir}/bash-completion/completions/relevo
