@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include <array>
+#include <thread>
 #include <filesystem>
 
 #include "cli/lab/machine.hpp"
@@ -72,6 +73,8 @@ void handle_power_connection(const Lab& lab, const Host& requester, const io::Fd
   ::send(connection.get(), text.data(), text.size(), MSG_NOSIGNAL);
   ::shutdown(connection.get(), SHUT_WR);
   if (!done || (request[0] != "on" && request[0] != "reboot")) return;
+  // A lab host boots faster than any real one. Without a pause, it would seem to have answered every ping.
+  if (request[0] == "reboot") std::this_thread::sleep_for(std::chrono::milliseconds(500));
   // The reply has been sent already, because fencing waits only for the node to go down, not for it to return.
   if (const auto host = find_host(lab, request[1])) power_on_and_start(lab, *host);
 }

@@ -18,6 +18,7 @@ void Client::take_over(const Client& old) {
   report_ = old.report_;
   yes_ = old.yes_;
   carried_ = old.carried_;
+  tenure_ = old.tenure_;
   voted_ = old.voted_;
 }
 
@@ -122,6 +123,7 @@ void Client::on_vote(const Vote& vote, ClientOutput& out) {
     no_.reset();
     to_acknowledge_.reset();
     yes_ = vote;
+    tenure_ = vote.tenure;
     send(VoteTaken{vote.number}, out);
     return;
   }

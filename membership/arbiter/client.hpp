@@ -62,8 +62,8 @@ class Client {
   /// Nobody else can have the vote: it was given for this ring, or for the one before and not refused since, and the lease is
   /// not over. The arbiter is told so, and waits for it to end.
   [[nodiscard]] bool keeps_vote() const { return good_ && (yes_ || carried_); }
-  /// Returns Vote::tenure if has_vote() is true, and otherwise 0.
-  [[nodiscard]] std::uint64_t tenure(const RingId& ring) const { return has_vote(ring) ? yes_->tenure : 0; }
+  /// Returns the tenure of the last vote if keeps_vote() is true, and otherwise 0.
+  [[nodiscard]] std::uint64_t tenure() const { return keeps_vote() ? tenure_ : 0; }
   /// It has refused the vote for `ring`.
   [[nodiscard]] bool is_refused(const RingId& ring) const { return no_ && no_->ring == ring; }
 
@@ -112,6 +112,7 @@ class Client {
   std::optional<Instant> answered_;
   Instant voted_{};  ///< when the last vote arrived
   std::map<NodeId, Instant> last_answered_;  ///< what the arbiter reported with that vote
+  std::uint64_t tenure_ = 0;  ///< of the last yes
   bool carried_ = false;  ///< the last ring's vote was good when that ring broke up
   std::optional<std::uint64_t> to_acknowledge_;
   std::string last_refusal_;

@@ -154,7 +154,9 @@ void Court::give(const Granted& winner, std::uint64_t version, CourtOutput& out)
     out.notes.push_back({Level::notice, msg::arbiter::vote_granted(winner.ring, winner.members.size(), state())});
   if (moves || record_.version != version || lease_changed_) {
     lease_changed_ = false;
-    if (!record_.granted || record_.granted->members != winner.members) tenure_ = record_.number + 1;
+    // A node that is missing from one grant can get the vote again only in a new tenure.
+    if (!record_.granted || !std::ranges::includes(record_.granted->members, winner.members))
+      tenure_ = record_.number + 1;
     record_.granted = winner;
     record_.version = version;
     ++record_.number;

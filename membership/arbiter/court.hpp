@@ -104,7 +104,7 @@ class Court {
   Instant quarantine_ends_;
   std::uint64_t stored_ = 0;  ///< greatest number that is durable
   std::uint64_t votes_sent_ = 0;
-  std::uint64_t tenure_ = 0;  ///< the number of the record that first gave the vote to the present members
+  std::uint64_t tenure_ = 0;  ///< see Vote::tenure; it is the number of the tenure's first record
   Seats seats_;                        ///< connected and reported
   std::map<NodeId, Instant> pinged_;   ///< connected: when last
   std::map<NodeId, Hold> holds_;

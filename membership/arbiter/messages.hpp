@@ -91,7 +91,8 @@ struct Vote {
   std::uint64_t number = 0;
   RingId ring;
   bool yes = false;
-  /// With a yes: a number that stays the same for as long as no other set of nodes gets the vote. 0 from an older arbiter.
+  /// With a yes: a number that changes whenever the vote goes to a node that did not share the previous grant.
+  /// A node that gets the same number twice has shared every grant in between. An older arbiter sends none.
   std::uint64_t tenure = 0;
   bool operator==(const Vote&) const = default;
 };

@@ -95,7 +95,7 @@ std::uint64_t Stack::tenure(std::uint64_t meeting) const {
   const auto& view = impl_->quorum.view();
   const auto device_id = quorum::device_id(impl_->device);
   const bool has_arbiter = impl_->arbiter && impl_->arbiter_id == device_id;
-  return quorum::tenure(view, meeting, device_id, has_arbiter ? impl_->arbiter->tenure(view.ring) : 0);
+  return quorum::tenure(view, meeting, device_id, has_arbiter ? impl_->arbiter->tenure() : 0);
 }
 
 bool Stack::Impl::on_device_control(NodeId from, BytesView payload) {

@@ -38,8 +38,8 @@ void Controller::Impl::settle(Turn& turn) {
   report_repeating_plan(is_dc() ? leader.repeating_action() : std::nullopt, own_attributes, turn);
   commands.serve_own_attributes(stopper.is_stopping(node_view()), node_view(), own_attributes, turn);
   arrivals.publish(node_view(), own_attributes);
-  advance_repair(turn);
   send_commands(turn);
+  advance_repair(turn);
   node_queries.advance(node_view(), turn);
   pending_nodes.observe(replica, turn.now);
   lead(turn);

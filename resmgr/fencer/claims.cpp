@@ -50,9 +50,15 @@ std::vector<Call> Job::on_sign(const SignOfLife& sign, Instant now) {
   return claim_ ? examine_claim(now) : std::vector<Call>{};
 }
 
+std::vector<Call> Job::on_target_rebooted(Instant now) {
+  has_target_rebooted_ = true;
+  return claim_ ? examine_claim(now) : std::vector<Call>{};
+}
+
 std::vector<Call> Job::examine_claim(Instant now) {
   using enum Judgment::Kind;
-  const auto judgment = request_.signs.judge(*claim_, now);
+  // A small virtual machine can reboot between two pings.
+  const auto judgment = has_target_rebooted_ ? Judgment{holds} : request_.signs.judge(*claim_, now);
   if (judgment.kind == undecided) {
     claim_due_ = judgment.due;
     is_confirming_silence_ = false;

@@ -103,6 +103,8 @@ class Job {
   [[nodiscard]] std::vector<Call> on_time(Instant now);
   /// Processes a sign of life of the target.
   [[nodiscard]] std::vector<Call> on_sign(const SignOfLife& sign, Instant now);
+  /// Records that the target has a new boot ID. That is better evidence of a reboot than any silence.
+  [[nodiscard]] std::vector<Call> on_target_rebooted(Instant now);
   /// Returns the findings since the last call.
   [[nodiscard]] std::vector<Finding> take_findings() { return std::exchange(findings_, {}); }
   /// Returns whether withdraw() can undo the job. It cannot after a storage or fabric device has acted, because
@@ -191,6 +193,7 @@ class Job {
   std::optional<Instant> level_called_at_;  ///< when the current level made its first call that claims anything
   std::optional<PowerClaim> claim_;         ///< of the current level, while it is compared with the signs of life
   std::optional<Instant> claim_due_;        ///< when it is examined again
+  bool has_target_rebooted_ = false;
   bool is_confirming_silence_ = false;      ///< see examine_claim()
   std::vector<Finding> findings_;
   std::optional<Outcome> outcome_;

@@ -25,6 +25,8 @@ class FenceJob {
   void on_sign(const SignOfLife& sign, Instant now) {
     if (sign.node == target_) queue(job_.on_sign(sign, now));
   }
+  /// See fencer::Job::on_target_rebooted().
+  void on_target_rebooted(Instant now) { queue(job_.on_target_rebooted(now)); }
   /// Appends what the job has learned about its devices since the last call.
   void send_verdicts(const Replica& replica, std::vector<Message>& messages);
   /// Records that a call was ordered and accepted. Its node executes it, so it is never sent again.

@@ -71,9 +71,11 @@ std::vector<Message> Fencing::perform(const Replica& replica, const JobContext& 
     }
     auto& task = known == tasks_.end() ? begin(replica, context, entry, now, wall) : known->second;
     const bool was_reported = task.reported;
+    const auto target = replica.node_of(entry.record.target);
+    if (target && replica.has_rebooted(entry, *target)) task.job.on_target_rebooted(now);
     advance(task, entry, now, wall, messages);
     task.job.send_verdicts(replica, messages);
-    if (const auto target = replica.node_of(entry.record.target); target && !was_reported && task.job.outcome())
+    if (target && !was_reported && task.job.outcome())
       context.watch.on_success(*target, entry.fenced_incarnation.boot, *task.job.outcome());
   }
   return messages;

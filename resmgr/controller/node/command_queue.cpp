@@ -55,9 +55,8 @@ std::optional<Answer> fence_answer(std::uint64_t number, const NodeView& node) {
 
 }  // namespace
 
-PendingCommands::Pending& CommandQueue::add(ConnectionId connection, std::uint64_t request, Body body, Instant now,
-                                            bool needs_votes) {
-  return pending_.add(connection, request, Command{instance_, 0, std::move(body)}, now, request_limit_ + grace_, needs_votes);
+void CommandQueue::add(ConnectionId connection, std::uint64_t request, Body body, Instant now, bool needs_votes) {
+  pending_.add(connection, request, Command{instance_, 0, std::move(body)}, now, request_limit_ + grace_, needs_votes);
 }
 
 void CommandQueue::submit(ConnectionId connection, std::uint64_t request, Body body, Instant now) {
@@ -81,13 +80,13 @@ void CommandQueue::submit_change(ConnectionId connection, std::uint64_t request,
   if (const auto revoked = synced ? replica.revocations_without_votes(change) : TicketRevocations{}; !revoked.empty()) {
     for (const auto& [ticket, states] : revoked)
       revocations_.try_emplace(ticket, states).first->second.after = states.after;
-    add(connection, request, std::move(change), turn.now, /*needs_votes=*/false);
-    return;
+    return add(connection, request, std::move(change), turn.now, /*needs_votes=*/false);
   }
-  const bool is_held = synced && replica.takes_only_attributes() && !changes_only_attributes(replica.cib(), change);
-  // The fence of the peer may need this change. follow_repair() refuses it otherwise.
-  if (is_held && !replica.peer_to_fence_first()) return turn.reply(connection, request, no_quorum_error(replica));
-  add(connection, request, std::move(change), turn.now, /*needs_votes=*/true).is_held = is_held;
+  // If the peer is unclean, its fence may need this change. follow_repair() refuses the change otherwise.
+  if (synced && replica.takes_only_attributes() && !replica.peer_to_fence_first() &&
+      !changes_only_attributes(replica.cib(), change))
+    return turn.reply(connection, request, no_quorum_error(replica));
+  submit(connection, request, std::move(change), turn.now);
 }
 
 void CommandQueue::client_gone(ConnectionId connection) {
@@ -160,7 +159,8 @@ void CommandQueue::follow_repair(FenceRepair::State state, NodeId peer, const Re
   const auto name = replica.name_of(peer);
   switch (state) {
     case FenceRepair::State::unrelated:
-      return turn.reply(pending_.refuse_held(no_quorum_error(replica)));
+      if (replica.takes_only_attributes()) turn.reply(pending_.refuse_held(no_quorum_error(replica)));
+      return;
     case FenceRepair::State::running:
       return pending_.extend_changes(turn.now + time_after_fence);
     case FenceRepair::State::failed:
@@ -194,6 +194,9 @@ void CommandQueue::send_unsent(const NodeView& node, Turn& turn) {
   // With quorum but too few resource managers, changes wait for the others. Cleanups and transient attributes belong
   // to the status, so they are sent at once in every partition.
   const bool may_change = replica.may_change();
+  // A peer that returns to the ring may be ahead until its sync. A change that has waited for it must keep waiting.
+  if (replica.quorum().quorate && replica.takes_only_attributes())
+    pending_.hold_if([&](const cib::Change& change) { return !changes_only_attributes(replica.cib(), change); });
   for (auto& command : pending_.take_unsent(may_change || replica.takes_only_attributes(), may_change)) {
     const bool is_change = std::holds_alternative<cib::Change>(command.what);
     node.send(command, turn, is_change ? groups::Guarantee::safe : groups::Guarantee::agreed);

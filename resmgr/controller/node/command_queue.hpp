@@ -82,7 +82,7 @@ class CommandQueue {
     ConnectionId connection;
     std::uint64_t request = 0, number = 0;
   };
-  PendingCommands::Pending& add(ConnectionId connection, std::uint64_t request, Body body, Instant now, bool needs_votes);
+  void add(ConnectionId connection, std::uint64_t request, Body body, Instant now, bool needs_votes);
   void answer_delayed_attribute_writes(const NodeView& node, OwnAttributes& own_attributes, Turn& turn);
   void answer_without_cluster(bool is_stopping, const NodeView& node, OwnAttributes& own_attributes, Turn& turn);
 

@@ -20,8 +20,9 @@ bool LoneTenure::advance(Replica& replica, bool is_synced, bool was_fenced, Turn
   // An image that was sent before the report of the tenure replaces the CIB, so the record is applied after it too.
   if (!is_synced) return has_restored;
   may_resume_ = false;
-  // Without quorum the peer counts as unclean, which must not replace what the record knows.
-  if (replica.may_act()) update(replica, *peer, turn);
+  // Without quorum the peer counts as unclean, which must not replace what the record knows. The arbiter's vote
+  // is in doubt for a second after the peer has stopped, and the arbiter may be lost before it decides.
+  if (replica.may_act() || replica.quorum().in_doubt) update(replica, *peer, turn);
   return has_restored;
 }
 
@@ -30,7 +31,7 @@ bool LoneTenure::resume(Replica& replica, Turn& turn) {
   // The wait for all nodes protects against a peer that is running alone. A stopped or fenced peer cannot be, because
   // it has to wait for this node.
   const bool cancels_wait = quorum.waiting_for_all && quorum.two_node && !record_.peer_state.empty();
-  if (!quorum.quorate && !cancels_wait) return false;
+  if (!quorum.quorate && !quorum.in_doubt && !cancels_wait) return false;
   if (cancels_wait && std::exchange(may_cancel_wait_, false)) {
     turn.say(Level::notice, msg::event::wait_for_all_cancelled(replica.name_of(record_.peer)));
     turn.out.cancel_wait_for_all = true;
@@ -40,7 +41,7 @@ bool LoneTenure::resume(Replica& replica, Turn& turn) {
 
 void LoneTenure::update(const Replica& replica, NodeId peer, Turn& turn) {
   const bool is_stopped = replica.is_known_stopped(peer);
-  const bool is_newest = replica.may_change();
+  const bool is_newest = replica.may_change() || (replica.quorum().in_doubt && !replica.peer_that_may_be_ahead());
   const bool is_same_tenure = record_.tenure == tenure_ && record_.peer == peer;
   // Printing the peer's history is slow in a large cluster, so it is not done in every step. That history only shrinks,
   // so an older copy blocks no less than the current one.

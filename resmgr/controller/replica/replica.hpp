@@ -243,6 +243,8 @@ class Replica {
   [[nodiscard]] bool is_unclean_and_silent(NodeId node) const;
   /// A pending fence may take the node down at any moment, so nothing is started on it.
   [[nodiscard]] bool is_being_fenced(const std::string& node) const;
+  /// Returns whether the node has joined with another boot ID since the fence was dispatched.
+  [[nodiscard]] bool has_rebooted(const FenceEntry& entry, NodeId node) const;
   /// Who has that node fenced.
   [[nodiscard]] std::optional<groups::Member> fencer_of(const std::string& target) const;
 
@@ -302,7 +304,6 @@ class Replica {
   [[nodiscard]] bool can_still_fence(NodeId peer, const Fenced& fenced) const;
   /// What a successful fence means for its target.
   FenceEffect complete_fence(FenceEntry& entry, NodeId node, bool self_fenced);
-  [[nodiscard]] bool has_rebooted(const FenceEntry& entry, NodeId node) const;
   /// Cancels pending fences that are no longer justified, and marks members that a dispatched fence may still hit.
   void review_fences();
 

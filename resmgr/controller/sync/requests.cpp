@@ -22,11 +22,10 @@ bool writes_attribute_of(const Command& command, const std::string& node) {
 
 Error in_doubt(const UserMessage& why) { return {msg::controller::change_in_doubt(why), ErrorKind::timeout}; }
 
-PendingCommands::Pending& PendingCommands::add(ConnectionId connection, std::uint64_t request, Command command,
-                                               Instant now, Duration limit, bool needs_votes) {
+void PendingCommands::add(ConnectionId connection, std::uint64_t request, Command command, Instant now, Duration limit,
+                          bool needs_votes) {
   command.id = 0;
   pending_.push_back({connection, request, std::move(command), false, std::nullopt, now + limit, needs_votes, 0, now});
-  return pending_.back();
 }
 
 std::vector<const PendingCommands::Pending*> PendingCommands::waiting_changes() const {
@@ -34,6 +33,13 @@ std::vector<const PendingCommands::Pending*> PendingCommands::waiting_changes() 
   for (const auto& pending : pending_)
     if (!pending.sent && is_change(pending.command) && pending.needs_votes) changes.push_back(&pending);
   return changes;
+}
+
+void PendingCommands::hold_if(const std::function<bool(const cib::Change&)>& needs_all_rights) {
+  // A change with an ID is not held, because it would block every later command.
+  for (auto& pending : pending_)
+    if (!pending.was_sent() && !pending.is_held && is_change(pending.command))
+      pending.is_held = needs_all_rights(std::get<cib::Change>(pending.command.what));
 }
 
 std::vector<Reply> PendingCommands::refuse_held(const Error& error) {

@@ -1,6 +1,7 @@
 // What local clients asked for and have not been answered: commands on their way, waiting for disks, or held back.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -32,12 +33,14 @@ class PendingCommands {
   };
 
   /// Takes a client's command.
-  Pending& add(ConnectionId connection, std::uint64_t request, Command command, Instant now, Duration limit,
-               bool needs_votes = true);
+  void add(ConnectionId connection, std::uint64_t request, Command command, Instant now, Duration limit,
+           bool needs_votes = true);
   /// Those to be multicast now, in order; they count as sent. Changes of the CIB only when there are votes for them.
   [[nodiscard]] std::vector<Command> take_unsent(bool with_changes, bool with_held = true);
   /// Returns the changes of the CIB that wait for votes, oldest first.
   [[nodiscard]] std::vector<const Pending*> waiting_changes() const;
+  /// Holds the unsent changes for which `needs_all_rights` is true.
+  void hold_if(const std::function<bool(const cib::Change&)>& needs_all_rights);
   /// Answers the held changes with the error.
   [[nodiscard]] std::vector<Reply> refuse_held(const Error& error);
   /// After a sync: what was sent and not applied is to be sent again; what was applied must be confirmed again.

@@ -337,3 +337,33 @@ TEST_CASE("arbiter: a vote under another lease than the record's is stored anew 
   b.take(b.court.on_stored(b.stored->number, b.now));
   CHECK(b.sent.size() == 4);
 }
+
+TEST_CASE("arbiter: a node gets the same tenure again only if it has shared every grant in between", "[arbiter]") {
+  Bench b;
+  b.configured = nodes({1, 2});
+  const auto alone = [&b](std::uint32_t node, std::uint64_t ring) {
+    for (const auto other : {1U, 2U}) b.take(b.court.on_lost(NodeId{other}, b.now));
+    b.now += 10s;
+    b.take(b.court.on_tick(b.now));
+    b.sent.clear();
+    b.connect(node);
+    b.report(node, ring, nodes({node}));
+    REQUIRE(b.last_word(node) == true);
+    return b.sent.back().vote.tenure;
+  };
+  for (const auto node : {1U, 2U}) {
+    b.connect(node);
+    b.report(node, 4, nodes({1, 2}));
+  }
+  const auto shared = b.sent.back().vote.tenure;
+  CHECK(shared != 0);
+  CHECK(alone(1, 8) == shared);
+  CHECK(alone(1, 12) == shared);
+  const bool restarts = GENERATE(false, true);
+  CHECK(alone(2, 16) != shared);
+  if (restarts) b.court = Court(lease, b.stored, true, b.now);
+  const auto later = alone(1, 12);
+  CHECK(later != shared);
+  b.court = Court(lease, b.stored, true, b.now);
+  CHECK(alone(1, 12) == later);
+}

@@ -74,6 +74,18 @@ TEST_CASE_METHOD(WrongDevice, "a device that cuts the power just after its answe
   CHECK_FALSE(is_distrusted());
 }
 
+TEST_CASE_METHOD(WrongDevice, "a new boot ID proves a reboot that was too short for the pings to show") {
+  answers_ping = {2};
+  lose_peer();
+  pass(4s);
+  answer_fence(true);
+  boot(2);
+  connect({{1, 2}});
+  pass(10s);
+  CHECK_FALSE(is_distrusted());
+  CHECK(nodes[1].core.snapshot().fences.front().state == model::FenceState::success);
+}
+
 TEST_CASE_METHOD(WrongDevice, "the next fencing level applies when the node contradicts a device") {
   submit(1, edit(cib::Verb::create, "resources", R"(<primitive id="pdu" class="stonith" type="fence_y"/>)"));
   submit(1, edit(cib::Verb::create, "configuration", R"(<fencing-topology>

@@ -121,13 +121,18 @@ TEST_CASE_METHOD(LoneNode, "a resource that the stopped peer has left running is
 
 TEST_CASE_METHOD(LoneNode, "a stopped peer stays clean after a loss of the arbiter only in the same tenure") {
   use_arbiter();
+  // The arbiter can be lost before it has given its vote to the remaining node.
+  is_arbiter_undecided = GENERATE(false, true);
+  if (is_arbiter_undecided) arbiter_votes_for = 2;
   stop_peer();
+  is_arbiter_undecided = false;
   lose_arbiter_for(2s);
   const std::uint64_t tenure = GENERATE(7U, 8U, 0U);
   nodes[1].tenure = tenure;
   connect({{1}});
   pass(10s);
   CHECK(count("reboot n2") == (tenure == 7 ? 0 : 1));
+  if (tenure == 7) CHECK(accepts_change(1));
 }
 
 TEST_CASE_METHOD(LoneNode, "the record ends when the peer is in the ring") {

@@ -118,6 +118,18 @@ TEST_CASE_METHOD(FailingFence, "ending maintenance fences a lost peer first") {
   CHECK(holders("S2") == "n1");
 }
 
+TEST_CASE_METHOD(FailingFence, "a waiting change is applied when the peer rejoins some time after its host") {
+  lose_peer();
+  submit(1, device_address("192.0.2.2"));
+  connect({{1, 2}});
+  pass(1s);
+  CHECK(nodes[1].replies.empty());
+  boot(2);
+  connect({{1, 2}});
+  pass(1s);
+  CHECK(is_acknowledged(1));
+}
+
 TEST_CASE_METHOD(FailingFence, "another change causes no fence in maintenance mode, and its error names the fence") {
   submit(1, property("maintenance-mode", "true"));
   lose_peer();

@@ -221,6 +221,7 @@ class TestCluster {
   bool starts_from_disk = false;               ///< a new process reads Node::disk instead of the first configuration
   bool has_kept_quorum = false;                ///< the membership daemons report QuorumKept
   std::set<std::uint32_t> answers_ping;        ///< these hosts answer the nodes that watch them
+  bool is_arbiter_undecided = false;           ///< a partition without the vote is in doubt
   bool status_says_off = false;                ///< the device reports every node as off
   bool status_works = true;                    ///< else the device cannot tell whether a node is off
   std::string slow_task;                       ///< operations with this task run until finish_slow_operation()
@@ -290,6 +291,7 @@ class TestCluster {
       quorum.two_node = quorum.wait_for_all = false;
       quorum.device_configured = true;
       quorum.device_vote = std::count(partition.begin(), partition.end(), arbiter_votes_for) > 0;
+      quorum.in_doubt = is_arbiter_undecided && !quorum.device_vote;
       quorum.device_votes = 1;
       quorum.expected_votes += 1;
       quorum.total_votes += quorum.device_vote ? 1 : 0;
@@ -303,7 +305,7 @@ class TestCluster {
       feed(id, Configuration{Configuration::Kind::regular, ring, quorum.members});
       feed(id, quorum);
       if (has_kept_quorum) feed(id, QuorumKept{});
-      if (partition.size() == 1) feed(id, Tenure{arbiter_votes_for == 0 || quorum.device_vote ? nodes[id].tenure : 0});
+      if (partition.size() == 1) feed(id, Tenure{arbiter_votes_for == 0 || quorum.device_vote || quorum.in_doubt ? nodes[id].tenure : 0});
     }
     change_view(partition, groups::Reason::node_down);
   }
