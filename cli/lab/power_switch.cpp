@@ -6,12 +6,12 @@
 #include <unistd.h>
 
 #include <array>
-#include <thread>
 #include <filesystem>
 
 #include "cli/lab/machine.hpp"
 #include "cli/lab/start_cluster.hpp"
 #include "cli/lab/store.hpp"
+#include "cli/support/process.hpp"
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/io/unix_path.hpp"
@@ -73,8 +73,8 @@ void handle_power_connection(const Lab& lab, const Host& requester, const io::Fd
   ::send(connection.get(), text.data(), text.size(), MSG_NOSIGNAL);
   ::shutdown(connection.get(), SHUT_WR);
   if (!done || (request[0] != "on" && request[0] != "reboot")) return;
-  // A lab host boots faster than any real one. Without a pause, it would seem to have answered every ping.
-  if (request[0] == "reboot") std::this_thread::sleep_for(std::chrono::milliseconds(500));
+  // A lab host boots faster than any real one. Without a pause, its reboot would look like a few lost pings.
+  if (request[0] == "reboot") pause_for(std::chrono::milliseconds(1200));
   // The reply has been sent already, because fencing waits only for the node to go down, not for it to return.
   if (const auto host = find_host(lab, request[1])) power_on_and_start(lab, *host);
 }

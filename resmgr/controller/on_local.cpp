@@ -24,6 +24,8 @@ void Controller::Impl::on(Started&& input, Turn& turn) {
   if (!trail) turn.say(Level::warning, msg::event::ancestry_unreadable(trail.error().reason));
   replica.start(std::move(input.cib), input.lineage, trail.value_or(ConfigAncestry{}), input.unranked_epochs);
   if (!replica.restore_device_trust(input.device_trust)) turn.say(Level::error, msg::event::device_trust_unreadable());
+  // Rule P11 in docs/internals/safety.md. The arbiter may need a moment to return its vote to a new membership daemon.
+  if (!input.lone_record.peer_state.empty() && replica.is_fencing_enabled()) cut_off.wait_for_quorum();
   lone_tenure.start(std::move(input.lone_record));
   safe_mode.start(std::move(input.crash_loop), replica, turn);
   resume(input, turn);

@@ -8,14 +8,21 @@ namespace {
 
 /// Some devices report success when they have accepted the command, and cut the power a few seconds later.
 constexpr Duration longest_power_cut = std::chrono::seconds(5);
+/// A shorter silence of a running node counts as packet loss, which is likely at the time of a fence.
+constexpr Duration shortest_outage = std::chrono::seconds(1);
 
 }  // namespace
 
 void SignsOfLife::add(const SignOfLife& sign, Instant now) {
   const auto last = now - sign.age;
-  const auto known = sources_.find(sign.source);
-  if (known == sources_.end() || known->second.last <= last)
-    sources_[sign.source] = {last - sign.unbroken, last, sign.period};
+  auto first = last - sign.unbroken;
+  if (const auto known = sources_.find(sign.source); known != sources_.end()) {
+    if (known->second.last > last) return;
+    // The other sources begin a series with a new process or connection, which a reboot may have caused.
+    if (sign.source == SignOfLife::Source::ping && first < known->second.last + shortest_outage)
+      first = std::min(first, known->second.first);
+  }
+  sources_[sign.source] = {first, last, sign.period};
 }
 
 bool SignsOfLife::was_heard_since(Instant time) const {
@@ -27,7 +34,9 @@ Judgment SignsOfLife::judge(const PowerClaim& claim, Instant now) const {
   Judgment judgment;
   bool is_superseded = false;
   for (const auto& [source, series] : sources_) {
-    const auto silent_at = series.last + series.period;
+    // After a real power loss the node was silent before the call, so that failover never waits this long.
+    const auto patience = series.last > claim.called_at ? std::max(series.period, shortest_outage) : series.period;
+    const auto silent_at = series.last + patience;
     if (now >= silent_at) continue;
     // No host boots within one period, so a series that began by then belongs to the boot that the call was aimed at.
     const bool is_same_boot = series.first <= claim.called_at + series.period;

@@ -20,6 +20,8 @@ class CutOffPolicy {
 
   /// Records the start of the process.
   void start(Instant now) { started_at_ = now; }
+  /// Keeps the whole startup wait even without quorum, because no other node can take over without a fence.
+  void wait_for_quorum() { no_quorum_limit_ = unsynced_limit_; }
   /// Records a quorum report of the membership daemon.
   void on_quorum(bool is_quorate, Instant now);
   /// Ends the startup wait at once, because the other nodes begin their guard time when the connection closes.

@@ -69,7 +69,7 @@ TEST_CASE_METHOD(WrongDevice, "a device that cuts the power just after its answe
   CHECK(count("start S2") == 0);
   power_off(2);
   answers_ping.clear();
-  pass(1s);
+  pass(1200ms);
   CHECK(holders("S2") == "n1");
   CHECK_FALSE(is_distrusted());
 }
@@ -100,7 +100,7 @@ TEST_CASE_METHOD(WrongDevice, "the next fencing level applies when the node cont
   CHECK(fence_calls.front().operation.resource == "pdu");
   answers_ping.clear();
   answer_fence_of("n2");
-  pass(1s);
+  pass(1200ms);
   CHECK(holders("S2") == "n1");
 }
 
@@ -138,7 +138,7 @@ TEST_CASE_METHOD(WrongDevice, "distrust ends when the parameters change or a tes
     submit(1, FenceRequest{{.node = "n2"}});
     answers_ping.clear();
     answer_fence_of("n2");
-    pass(1s);
+    pass(1200ms);
     connect({{1}});
     // The disk of n2 still has the distrust.
     boot(2);

@@ -69,6 +69,16 @@ TEST_CASE("cib store: a file without signature is imported", "[daemon]") {
   CHECK(stored.lineage == 0);
 }
 
+TEST_CASE("cib store: the verdicts on fence devices outlast a damaged CIB", "[daemon]") {
+  const Folder folder;
+  controller::Persist what;
+  what.cib = text_with_epoch("5");
+  what.device_trust = "verdicts";
+  REQUIRE(CibStore(folder.cib()).save(what));
+  write(folder.cib(), "torn");
+  CHECK(CibStore(folder.cib()).load().device_trust == "verdicts");
+}
+
 TEST_CASE("cib store: a torn file falls back to the older generation, loudly", "[daemon]") {
   const Folder folder;
   const CibStore store(folder.cib());

@@ -183,6 +183,14 @@ TEST_CASE("restart: a truncated state file is an error, and appended fields are 
   CHECK(decode_restart_state(bytes));
 }
 
+TEST_CASE("restart: a truncated record of a lone node proves nothing", "[restart]") {
+  const controller::LoneRecord record{7, NodeId(2), "<node_state/>", cib::Version{1, 5, 0}};
+  const auto bytes = encode(record);
+  CHECK(decode_lone_record(bytes) == record);
+  for (std::size_t size = 0; size < bytes.size(); ++size)
+    CHECK(decode_lone_record(BytesView(bytes).first(size)).tenure == 0);
+}
+
 TEST_CASE("restart: the state file keeps running and interrupted unfencing calls", "[restart]") {
   const controller::UnfencingCall call{"n3", "n2", "fabric", "key", std::chrono::seconds(60)};
   controller::RestartState state;

@@ -1,7 +1,9 @@
-// Fuzz target: any bytes as the restart state, as an agent record and as the journal of active resources.
+// Fuzz target: any bytes as the restart state, the record of a lone node, the verdicts on fence devices, an agent
+// record, and the journal of active resources.
 #include <cstdint>
 #include <cstdlib>
 
+#include "resmgr/controller/replica/device_trust.hpp"
 #include "resmgr/daemon/actives_journal.hpp"
 #include "resmgr/daemon/agent_records.hpp"
 #include "resmgr/daemon/restart_files.hpp"
@@ -10,6 +12,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   using namespace relevo;
   const BytesView bytes(data, size);
   (void)resmgr::parse_agent_record(as_text(bytes));
+  (void)resmgr::decode_lone_record(bytes);
+  (void)controller::DeviceTrust().merge_stored(std::string(as_text(bytes)));
   resmgr::Actives actives;
   resmgr::replay_actives_journal(bytes, "", actives);
   if (const auto state = resmgr::decode_restart_state(bytes)) {
