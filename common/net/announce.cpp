@@ -1,4 +1,4 @@
-// See announce.hpp. Source: RFC 826, RFC 5227 section 3 (ARP); RFC 4861 section 7.2.6 (advertisements).
+// See announce.hpp. Source: RFC 826, RFC 5227 section 3 (ARP); RFC 4861 sections 7.2.2 and 7.2.6 (neighbor discovery).
 #include "common/net/announce.hpp"
 
 #include <linux/if_ether.h>
@@ -14,6 +14,7 @@
 #include <cerrno>
 #include <cstddef>
 #include <cstring>
+#include <initializer_list>
 
 #include "common/base/bytes.hpp"
 #include "common/message/codes/net.hpp"
@@ -36,9 +37,12 @@ class Socket {
   int fd_;
 };
 
-tl::unexpected<Error> failed(int error, const Link& link, const Address& ip) {
+/// Turns the errno of a send into its outcome. `message` takes the address, the interface and the cause.
+template <class Message>
+Status outcome_of_send(int error, Message message, const Link& link, const Address& ip) {
+  if (error == 0) return {};
   return fail(error == EPERM ? ErrorKind::permission : ErrorKind::failed,
-              msg::net::announce_failed(ip_text(ip), link.name, errno_text(error)));
+              message(ip_text(ip), link.name, errno_text(error)));
 }
 
 void put_big_endian(Bytes& out, std::uint16_t v) {
@@ -46,29 +50,30 @@ void put_big_endian(Bytes& out, std::uint16_t v) {
   out.push_back(static_cast<std::uint8_t>(v & 0xff));
 }
 
-/// Sender and target are both the address: that is what makes it gratuitous. The target's hardware address is nobody's
+/// If sender and target are the same address, the packet is gratuitous. The target's hardware address is nobody's
 /// in a request and the sender's own in a reply: else some hosts, Linux among them, do not take it for an announcement.
-Bytes arp_packet(const Link& link, const Address& ip, std::uint16_t operation) {
+Bytes arp_packet(const Link& link, const Address& sender, const Address& target, std::uint16_t operation) {
   Bytes out;
   put_big_endian(out, link.hardware);
   put_big_endian(out, ETH_P_IP);
   out.push_back(static_cast<std::uint8_t>(link.mac.size()));
   out.push_back(4);
   put_big_endian(out, operation);
-  const auto put_ip = [&] { out.insert(out.end(), ip.bytes.begin(), ip.bytes.begin() + 4); };
+  const auto put_ip = [&](const Address& ip) { out.insert(out.end(), ip.bytes.begin(), ip.bytes.begin() + 4); };
   out.insert(out.end(), link.mac.begin(), link.mac.end());
-  put_ip();
+  put_ip(sender);
   if (operation == ARPOP_REQUEST)
     out.resize(out.size() + link.mac.size());
   else
     out.insert(out.end(), link.mac.begin(), link.mac.end());
-  put_ip();
+  put_ip(target);
   return out;
 }
 
-Status announce_v4(const Link& link, const Address& ip) {
+/// Broadcasts ARP packets. Returns an errno, or 0.
+int send_arp(const Link& link, std::initializer_list<Bytes> packets) {
   const Socket socket(AF_PACKET, SOCK_DGRAM, 0);
-  if (socket.fd() < 0) return failed(errno, link, ip);
+  if (socket.fd() < 0) return errno;
   // InfiniBand's hardware addresses are 20 bytes long, the structure has room for 8.
   sockaddr_ll head{};
   head.sll_family = AF_PACKET;
@@ -81,14 +86,26 @@ Status announce_v4(const Link& link, const Address& ip) {
   std::memcpy(to.data(), &head, fixed);
   std::memcpy(to.data() + fixed, link.broadcast.data(), head.sll_halen);
   const auto length = static_cast<socklen_t>(std::max(sizeof(sockaddr_ll), fixed + head.sll_halen));
-  for (const auto operation : {std::uint16_t{ARPOP_REQUEST}, std::uint16_t{ARPOP_REPLY}}) {
-    const auto packet = arp_packet(link, ip, operation);
+  for (const auto& packet : packets) {
     if (::sendto(socket.fd(), packet.data(), packet.size(), MSG_DONTWAIT, reinterpret_cast<const sockaddr*>(to.data()),
                  length) < 0) {
-      return failed(errno, link, ip);
+      return errno;
     }
   }
-  return {};
+  return 0;
+}
+
+/// Returns a message of neighbor discovery: `head`, and an option of type `option` with the interface's hardware address.
+template <class Head>
+Bytes discovery_message(const Head& head, std::uint8_t option, const Link& link) {
+  Bytes out(sizeof(head));
+  std::memcpy(out.data(), &head, sizeof(head));
+  const std::size_t size = (2 + link.mac.size() + 7) / 8 * 8;
+  out.push_back(option);
+  out.push_back(static_cast<std::uint8_t>(size / 8));
+  out.insert(out.end(), link.mac.begin(), link.mac.end());
+  out.resize(sizeof(head) + size);
+  return out;
 }
 
 Bytes advertisement(const Link& link, const Address& ip) {
@@ -98,19 +115,28 @@ Bytes advertisement(const Link& link, const Address& ip) {
   // Without the flag its neighbours drop their default route through a router that moves its address.
   if (routes_ipv6(link)) head.nd_na_flags_reserved |= ND_NA_FLAG_ROUTER;
   std::memcpy(&head.nd_na_target, ip.bytes.data(), 16);
-  Bytes out(sizeof(head));
-  std::memcpy(out.data(), &head, sizeof(head));
-  const std::size_t option = (2 + link.mac.size() + 7) / 8 * 8;
-  out.push_back(ND_OPT_TARGET_LINKADDR);
-  out.push_back(static_cast<std::uint8_t>(option / 8));
-  out.insert(out.end(), link.mac.begin(), link.mac.end());
-  out.resize(sizeof(head) + option);
-  return out;
+  return discovery_message(head, ND_OPT_TARGET_LINKADDR, link);
 }
 
-Status announce_v6(const Link& link, const Address& ip) {
+Bytes solicitation(const Link& link, const Address& target) {
+  nd_neighbor_solicit head{};
+  head.nd_ns_type = ND_NEIGHBOR_SOLICIT;
+  std::memcpy(&head.nd_ns_target, target.bytes.data(), 16);
+  return discovery_message(head, ND_OPT_SOURCE_LINKADDR, link);
+}
+
+using MulticastGroup = std::array<std::uint8_t, 16>;
+constexpr MulticastGroup all_nodes{0xff, 0x02, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0x01};
+
+/// Source: RFC 4291, section 2.7.1.
+MulticastGroup solicited_node_group(const Address& ip) {
+  return {0xff, 0x02, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0x01, 0xff, ip.bytes[13], ip.bytes[14], ip.bytes[15]};
+}
+
+/// Sends a message of neighbor discovery from `ip`. Returns an errno, or 0.
+int send_discovery(const Link& link, const Address& ip, const MulticastGroup& group, const Bytes& packet) {
   const Socket socket(AF_INET6, SOCK_RAW, IPPROTO_ICMPV6);
-  if (socket.fd() < 0) return failed(errno, link, ip);
+  if (socket.fd() < 0) return errno;
   const int hops = 255;  // receivers drop anything that could have crossed a router
   const int interface = link.index;
   sockaddr_in6 from{};
@@ -118,26 +144,35 @@ Status announce_v6(const Link& link, const Address& ip) {
   from.sin6_scope_id = static_cast<std::uint32_t>(link.index);
   std::memcpy(&from.sin6_addr, ip.bytes.data(), 16);
   auto to = from;
-  to.sin6_addr = in6_addr{};
-  to.sin6_addr.s6_addr[0] = 0xff;  // ff02::1, all nodes
-  to.sin6_addr.s6_addr[1] = 0x02;
-  to.sin6_addr.s6_addr[15] = 0x01;
-  const auto packet = advertisement(link, ip);
+  std::memcpy(&to.sin6_addr, group.data(), group.size());
   if (::setsockopt(socket.fd(), IPPROTO_IPV6, IPV6_MULTICAST_HOPS, &hops, sizeof(hops)) < 0 ||
       ::setsockopt(socket.fd(), IPPROTO_IPV6, IPV6_MULTICAST_IF, &interface, sizeof(interface)) < 0 ||
       ::bind(socket.fd(), reinterpret_cast<const sockaddr*>(&from), sizeof(from)) < 0 ||
       ::sendto(socket.fd(), packet.data(), packet.size(), MSG_DONTWAIT, reinterpret_cast<const sockaddr*>(&to),
                sizeof(to)) < 0) {
-    return failed(errno, link, ip);
+    return errno;
   }
-  return {};
+  return 0;
 }
+
+bool has_neighbors(const Link& link) { return !link.loopback && link.arp && !link.mac.empty(); }
 
 }  // namespace
 
 Status announce(const Link& link, const Address& ip) {
-  if (link.loopback || !link.arp || link.mac.empty()) return {};
-  return ip.family == Address::Family::v6 ? announce_v6(link, ip) : announce_v4(link, ip);
+  if (!has_neighbors(link)) return {};
+  const int error = ip.family == Address::Family::v6
+                        ? send_discovery(link, ip, all_nodes, advertisement(link, ip))
+                        : send_arp(link, {arp_packet(link, ip, ip, ARPOP_REQUEST), arp_packet(link, ip, ip, ARPOP_REPLY)});
+  return outcome_of_send(error, msg::net::announce_failed, link, ip);
+}
+
+Status solicit(const Link& link, const Address& source, const Address& target) {
+  if (!has_neighbors(link)) return {};
+  const int error = target.family == Address::Family::v6
+                        ? send_discovery(link, source, solicited_node_group(target), solicitation(link, target))
+                        : send_arp(link, {arp_packet(link, source, target, ARPOP_REQUEST)});
+  return outcome_of_send(error, msg::net::solicit_failed, link, target);
 }
 
 }  // namespace relevo::net

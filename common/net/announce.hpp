@@ -12,4 +12,7 @@ namespace relevo::net {
 /// Errors: permission (a raw socket needs CAP_NET_RAW) and others, naming the interface.
 Status announce(const Link& link, const Address& ip);
 
+/// Sends one ARP request or neighbor solicitation for `target`, from the local address `source`. Fails like announce().
+Status solicit(const Link& link, const Address& source, const Address& target);
+
 }  // namespace relevo::net

@@ -12,6 +12,8 @@ namespace relevo::membership {
 namespace {
 
 constexpr Duration token_retry = 10s;
+/// The arbiter's address is resolved again while an answer has been missing for a time between these two.
+constexpr Duration resolve_after = 200ms, resolve_until = 60s;
 
 Result<arbiter::Token> read_token(const std::string& path) {
   struct stat status {};
@@ -28,8 +30,9 @@ Result<arbiter::Token> read_token(const std::string& path) {
 
 }  // namespace
 
-ArbiterLink::ArbiterLink(io::Loop& loop, std::string token_path, std::function<void(const stack::Input&)> step)
-    : loop_(loop), token_path_(std::move(token_path)), step_(std::move(step)), retry_(loop) {}
+ArbiterLink::ArbiterLink(io::Loop& loop, NeighborResolver& neighbors, std::string token_path,
+                         std::function<void(const stack::Input&)> step)
+    : loop_(loop), neighbors_(neighbors), token_path_(std::move(token_path)), step_(std::move(step)), retry_(loop), resolve_timer_(loop) {}
 
 ArbiterLink::~ArbiterLink() = default;
 
@@ -73,6 +76,17 @@ void ArbiterLink::perform(const std::vector<stack::ArbiterAction>& actions) {
       disconnect();
     }
   }
+  if (actions.empty()) return;
+  if (!unanswered_since_) unanswered_since_ = loop_.now();
+  if (!is_resolving_) resolve_while_silent();
+}
+
+void ArbiterLink::resolve_while_silent() {
+  const auto silence = unanswered_since_ ? loop_.now() - *unanswered_since_ : Duration{};
+  is_resolving_ = device_.configured && address_.family != Address::Family::none && silence > resolve_after && silence < resolve_until;
+  if (!is_resolving_) return;
+  neighbors_.resolve({{}, address_});
+  resolve_timer_.after(NeighborResolver::interval, [this] { resolve_while_silent(); });
 }
 
 void ArbiterLink::connect() {
@@ -88,9 +102,14 @@ void ArbiterLink::connect() {
   io::TlsConnection::Handlers handlers;
   handlers.on_ready = [this](const io::TlsBinding& binding) {
     trouble_ = {};
+    address_ = connection_->peer();
+    unanswered_since_.reset();
     step_(stack::ArbiterConnected{binding});
   };
-  handlers.on_frame = [this](BytesView bytes) { step_(stack::ArbiterFrame{bytes}); };
+  handlers.on_frame = [this](BytesView bytes) {
+    unanswered_since_.reset();
+    step_(stack::ArbiterFrame{bytes});
+  };
   handlers.on_closed = [this](const UserMessage& reason) { lose(reason); };
   connection_->start(std::move(handlers));
 }

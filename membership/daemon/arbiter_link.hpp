@@ -9,6 +9,7 @@
 
 #include "common/config/cluster_config.hpp"
 #include "common/io/tls.hpp"
+#include "membership/daemon/neighbor_resolver.hpp"
 #include "membership/stack/stack.hpp"
 
 namespace relevo::membership {
@@ -16,7 +17,7 @@ namespace relevo::membership {
 class ArbiterLink {
  public:
   /// `step` steps the core and performs its output; it is called on turns of the loop of its own.
-  ArbiterLink(io::Loop& loop, std::string token_path, std::function<void(const stack::Input&)> step);
+  ArbiterLink(io::Loop& loop, NeighborResolver& neighbors, std::string token_path, std::function<void(const stack::Input&)> step);
   ~ArbiterLink();
 
   /// The device section that is in force. When there is one, its token is read and the core told, on a later turn.
@@ -30,10 +31,12 @@ class ArbiterLink {
   void connect();
   void disconnect();
   void lose(const UserMessage& why);
+  void resolve_while_silent();
   /// After `wait`, and again and again until it can be read; until then the one that was read last must do.
   void give_token(Duration wait);
 
   io::Loop& loop_;
+  NeighborResolver& neighbors_;
   std::string token_path_;
   std::function<void(const stack::Input&)> step_;
   config::DeviceConfig device_;
@@ -42,6 +45,10 @@ class ArbiterLink {
   UserMessage trouble_;
   std::shared_ptr<io::TlsConnection> connection_;
   io::Timer retry_;
+  Address address_;            ///< of the arbiter, at the last connection
+  std::optional<Instant> unanswered_since_;  ///< the first action since the arbiter was last heard
+  bool is_resolving_ = false;  ///< resolve_timer_ is running
+  io::Timer resolve_timer_;
 };
 
 }  // namespace relevo::membership

@@ -18,7 +18,8 @@ Daemon::Daemon(io::Loop& loop, Setup setup)
     : loop_(loop),
       setup_(std::move(setup)),
       store_(loop, setup_.root.state_dir(), setup_.self),
-      arbiter_(loop, setup_.root.config_dir() + "/arbiter.token",
+      neighbors_(loop),
+      arbiter_(loop, neighbors_, setup_.root.config_dir() + "/arbiter.token",
                [this](const stack::Input& input) {
                  step(input);
                  after_steps();
@@ -122,6 +123,7 @@ std::optional<Error> Daemon::step(const stack::Input& input) {
   for (auto& packet : output.watchdog_packets) watchdog_packets_.push_back(std::move(packet));
   // A node is lost just when a ring number is written, and a slow disk must not hide that it is still running.
   for (const auto& sign : output.signs) sessions_->deliver(sign, now);
+  for (const auto& path : output.silent_paths) neighbors_.resolve({path.local, path.remote});
   perform(std::move(output));
   if (started_) store_.expect(stack_->greatest_ring_seq());
   return refused;

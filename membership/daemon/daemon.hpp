@@ -16,6 +16,7 @@
 #include "membership/daemon/cmap.hpp"
 #include "membership/daemon/meeting_file.hpp"
 #include "membership/daemon/misses.hpp"
+#include "membership/daemon/neighbor_resolver.hpp"
 #include "membership/daemon/outbox.hpp"
 #include "membership/daemon/reload.hpp"
 #include "membership/daemon/report.hpp"
@@ -169,6 +170,7 @@ class Daemon {
   bool send_posted_ = false;
   bool still_ = false;        ///< standing still for local programs that read too slowly
   std::unique_ptr<Sessions> sessions_;
+  NeighborResolver neighbors_;
   ArbiterLink arbiter_;
   std::unique_ptr<watchdog::Service> watchdog_;
   std::vector<std::pair<NodeId, Bytes>> watchdog_packets_;  ///< received in this turn

@@ -12,6 +12,8 @@ constexpr int good_needed = 2;
 /// Of the first HELLO's repetition. Each further one waits twice as long, up to the usual pace.
 constexpr Duration first_repeat = 20ms;
 constexpr std::size_t most_doublings = 16;
+/// After a longer outage, one more second matters less than the broadcasts for a host that may be gone for good.
+constexpr Duration resolve_time = 60s;
 }  // namespace
 
 /// Under `key` when the peer has shown that it has that; else under one usable key after the other.
@@ -110,6 +112,7 @@ void Links::Impl::path_down(Peer& peer, Path& path, Instant now, bool damped) {
   // loss proves nothing after it.
   path.last_echo_ns = clock_ns(now);
   path.next_hello = now;
+  path.resolve_until = now + resolve_time;
   path.mtu.stop();
   path.host.lost(now);
   if (damped) path.damping.lost(now);

@@ -30,6 +30,7 @@ void Links::Impl::send_heartbeat(Peer& peer, Path& path, Instant now, bool wants
   out.beat |= h.regular;
   h.keys = keys().tags();
   if (path.pressing) ask_host(path, now);
+  if (path.pressing) out.silent.push_back({path.local, path.remote});
   path.next_heartbeat = h.asks ? now + asking_pace(path) : path.regular_due;
   ++counters.heartbeats_sent;
   emit(path, sealer.seal(seal::Kind::heartbeat, path.link, peer.session->incarnation, encode(h), key_for(*peer.session)));
@@ -131,6 +132,7 @@ void Links::Impl::tick_path(Peer& peer, Path& path, Instant now) {
     // To a peer that may still hear this node: it is to know that nothing comes back.
     if (path.hellos < times_told) send_heartbeat(peer, path, now);
     send_hello(path, now);
+    if (now < path.resolve_until) out.silent.push_back({path.local, path.remote});
     return;
   }
   if (!path.shaky && shaky_at(path) <= now) set_shaky(path, true);

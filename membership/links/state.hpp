@@ -52,6 +52,7 @@ struct Path {
   Instant last_hello{}, next_hello{};
   std::size_t hellos = 0;  ///< sent since the path was last up; they try one usable key after the other
   Instant last_answer{};
+  Instant resolve_until{};  ///< until then, the path is reported as silent while it is down
   Instant next_heartbeat{};
   bool pressing = false;           ///< in doubt: heartbeats go at four times the pace
   Instant regular_due{};           ///< a heartbeat before that is out of turn

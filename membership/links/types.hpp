@@ -55,6 +55,11 @@ struct AskHost {
   Address to;
 };
 
+/// A path on which the peer has recently fallen silent. The kernel may be waiting for the peer's link-layer address.
+struct SilentPath {
+  Address local, remote;
+};
+
 /// The peer is reachable both ways over at least one path.
 struct PeerUp {
   NodeId node;
@@ -85,6 +90,7 @@ struct Heard {
 struct Output {
   std::vector<Send> sends;
   std::vector<AskHost> hosts;
+  std::vector<SilentPath> silent;
   std::vector<Event> events;
   Notes notes;
   bool beat = false;  ///< regular heartbeats are among the sends

@@ -17,6 +17,7 @@ void append(Notes& to, Notes& from) {
 void Stack::Impl::take(links::Output output, Instant now) {
   std::move(output.sends.begin(), output.sends.end(), std::back_inserter(out.sends));
   std::move(output.hosts.begin(), output.hosts.end(), std::back_inserter(out.hosts));
+  std::move(output.silent.begin(), output.silent.end(), std::back_inserter(out.silent_paths));
   append(out.notes, output.notes);
   if (const auto& heard = output.heard) life.on_frame(heard->node, heard->incarnation, heard->heartbeat, now);
   for (auto& event : output.events) {

@@ -178,6 +178,8 @@ struct Output {
   std::vector<std::pair<NodeId, Bytes>> watchdog_packets{};
   /// The new signs of life of the watched nodes. Like `hosts`, they do not wait for the disk.
   std::vector<SignOfLife> signs{};
+  /// The paths whose next hop may have to be resolved again. They do not wait for the disk.
+  std::vector<links::SilentPath> silent_paths{};
 };
 
 // ---- status -------------------------------------------------------------------------------------------------

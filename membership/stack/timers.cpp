@@ -14,7 +14,7 @@ namespace relevo::stack {
 namespace {
 
 /// A silence counts from the last heartbeat, which can precede the failure by one interval. After a loss of the
-/// carrier, it lasts until the kernel repeats its ARP request, which it does only once a second.
+/// carrier, it lasts until the peer's address has been resolved again. An earlier release leaves that to the kernel.
 Duration tolerated_silence(const config::TotemConfig& totem, Duration heartbeat) {
   const auto grace = totem.failure_grace.total;
   return grace + std::max(heartbeat, totem.heartbeat) + std::min<Duration>(grace / 6, 500ms);

@@ -25,6 +25,8 @@ add_test(NAME system.names COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/names.py 
 set_tests_properties(system.names PROPERTIES TIMEOUT 120 SKIP_RETURN_CODE 77)
 add_test(NAME system.signs_of_life COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/signs_of_life.py ${CMAKE_BINARY_DIR})
 set_tests_properties(system.signs_of_life PROPERTIES TIMEOUT 120 SKIP_RETURN_CODE 77)
+add_test(NAME system.carrier COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/carrier.py ${CMAKE_BINARY_DIR})
+set_tests_properties(system.carrier PROPERTIES TIMEOUT 120 SKIP_RETURN_CODE 77)
 
 # tests/support/netkit.py runs the probe.
 get_property(tests DIRECTORY PROPERTY TESTS)

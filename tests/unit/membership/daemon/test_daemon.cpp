@@ -197,7 +197,8 @@ TEST_CASE("names: what does not resolve is where it was last, everything else is
 TEST_CASE("arbiter link: why there is no connection is kept for the report", "[daemon]") {
   const Scratch dir;
   io::Loop loop;
-  ArbiterLink link(loop, dir / "arbiter.token", [](const stack::Input&) {});
+  NeighborResolver neighbors(loop);
+  ArbiterLink link(loop, neighbors, dir / "arbiter.token", [](const stack::Input&) {});
   config::DeviceConfig device;
   device.configured = true;
   device.host = "127.0.0.1";
