@@ -128,7 +128,7 @@ void Links::Impl::path_down(Peer& peer, Path& path, Instant now, bool damped) {
     if (other.up) return open_path(peer, other);
   peer.up = false;
   reassembly.forget(peer.node);
-  out.events.push_back(PeerDown{peer.node});
+  out.events.push_back(PeerDown{peer.node, peer.takeover});
 }
 
 }  // namespace relevo::links

@@ -118,6 +118,16 @@ bool Links::Impl::is_lost(const Path& path, Instant now) const {
   return path.hearing.deadline() <= now || path.confirmed.deadline() <= now || (dead && *dead <= now);
 }
 
+/// Returns the latest time at which the peer notices the loss of a silent path, minus the lag that the guard time covers.
+Instant Links::Impl::earliest_takeover(const Path& path, Duration peer_ceiling) const {
+  // The peer may have received one more heartbeat than this node, and may have learned more jitter.
+  const auto noticed = host_deadline(path).value_or(last_sign(path) + peer_ceiling) + path.pace.interval;
+  // ICMP probing is for a LAN, where a split hardly ever falls between two heartbeats that are in step. To wait for
+  // that case and the worst jitter together would delay every failover after a daemon hangs.
+  const auto in_step = options.ask_hosts && !host_deadline(path) ? tolerated_lag : Duration{};
+  return noticed - tolerated_lag - in_step;
+}
+
 void Links::Impl::set_shaky(Path& path, bool shaky) {
   if (shaky) path.shaky_ns = clock_ns(last_step);
   if (path.shaky == shaky) return;
@@ -126,7 +136,13 @@ void Links::Impl::set_shaky(Path& path, bool shaky) {
 }
 
 void Links::Impl::tick_path(Peer& peer, Path& path, Instant now) {
-  if (path.up && is_lost(path, now)) path_down(peer, path, now, true);
+  if (path.up && is_lost(path, now)) {
+    auto& [earliest, with_earlier_release] = peer.takeover;
+    earliest = std::max(earliest, earliest_takeover(path, path.pace.ceiling));
+    with_earlier_release = std::max({with_earlier_release, earliest,
+                                     earliest_takeover(path, ceiling_of(path.pace.floor, earlier_release_jitter))});
+    path_down(peer, path, now, true);
+  }
   if (!path.up) {
     if (path.next_hello > now) return;
     // To a peer that may still hear this node: it is to know that nothing comes back.

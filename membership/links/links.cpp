@@ -182,7 +182,7 @@ Duration Links::patience() const {
   for (std::uint8_t link = 0; link < links; ++link) {
     const auto pace = impl_->pace_of(LinkId{link});
     // The first one has missed a heartbeat and waited half an interval more.
-    longest = std::max(longest, pace.ceiling + pace.interval / 2);
+    longest = std::max(longest, std::max(pace.ceiling, ceiling_of(pace.floor, earlier_release_jitter)) + pace.interval / 2);
   }
   return longest;
 }

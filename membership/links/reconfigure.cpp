@@ -5,11 +5,6 @@
 
 namespace relevo::links {
 
-namespace {
-/// Each end of a path measures the jitter by itself. A long timeout must not let them notice a split far apart.
-constexpr Duration most_for_jitter = 400ms;
-}  // namespace
-
 Pace Links::Impl::pace_of(LinkId link) const {
   const LinkOptions own = link.value < options.links.size() ? options.links[link.value] : LinkOptions{};
   Pace pace;
@@ -17,7 +12,7 @@ Pace Links::Impl::pace_of(LinkId link) const {
   pace.floor = std::max(own.timeout > Duration{} ? own.timeout : options.link_timeout, pace.interval * 2);
   const bool common = own.timeout == Duration{} && options.link_timeout_max > Duration{};
   pace.ceiling = std::max(
-      common ? options.link_timeout_max : pace.floor + std::min<Duration>(pace.floor, most_for_jitter), pace.floor);
+      common ? options.link_timeout_max : ceiling_of(pace.floor, tolerated_lag), pace.floor);
   return pace;
 }
 

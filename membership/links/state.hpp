@@ -26,6 +26,17 @@ constexpr LinkId any_link{0xff};
 /// An unanswered challenge is kept so long, so that answers slower than the HELLO pace still count.
 constexpr Duration challenge_life = 2s;
 
+/// How much later than one end of a path the other end may notice a split. The rest of the default guard time of 300 ms
+/// is left for the stop of an address. Each end measures the jitter by itself, so this also limits the room for jitter.
+constexpr Duration tolerated_lag = 200ms;
+/// The room for jitter in earlier releases.
+constexpr Duration earlier_release_jitter = 400ms;
+
+/// Returns the longest timeout of a path whose shortest is `floor`.
+[[nodiscard]] inline Duration ceiling_of(Duration floor, Duration room_for_jitter) {
+  return floor + std::min(floor, room_for_jitter);
+}
+
 /// When heartbeats cross, every second one may echo nothing new: an echo has an interval to spare.
 [[nodiscard]] inline Pace echo_pace(const Pace& pace) {
   return {pace.interval, pace.floor + pace.interval, pace.ceiling + pace.interval};
@@ -105,6 +116,7 @@ struct Peer {
   std::optional<Instant> strange_key_since;  ///< its frames bear a key that this node does not have
   Incarnation hello_incarnation;             ///< of the newest HELLO
   std::uint64_t hello_sequence = 0;          ///< of the newest HELLO
+  TakeoverTime takeover;                     ///< the latest of the paths that have timed out
 };
 
 /// The body of an authentic frame, and the key that opened it.
@@ -178,6 +190,7 @@ struct Links::Impl {
   void ask_host(Path& path, Instant now);
   [[nodiscard]] std::optional<Instant> host_deadline(const Path& path) const;
   [[nodiscard]] bool is_lost(const Path& path, Instant now) const;
+  [[nodiscard]] Instant earliest_takeover(const Path& path, Duration peer_ceiling) const;
 
   // probes.cpp: path MTU
   void probe(Peer& peer, Path& path, Instant now);

@@ -31,7 +31,7 @@ struct Options {
   std::map<NodeId, std::vector<Address>> addresses;
   Duration heartbeat = 50ms;      ///< interval of heartbeats on a path
   Duration link_timeout = 200ms;  ///< floor of the silence after which a path is down; at least two heartbeats
-  Duration link_timeout_max{};    ///< its ceiling; 0 = twice the floor, at most 0.4 s above it
+  Duration link_timeout_max{};    ///< its ceiling; 0 = twice the floor, at most 0.2 s above it
   bool ask_hosts = false;         ///< where the peer's host is silent, too, less than link_timeout is a verdict
   bool trusts_hints = true;       ///< errors that the network or the kernel reports may shorten link_timeout
   bool eases_timeouts = true;     ///< a shorter link_timeout takes effect gradually
@@ -64,9 +64,15 @@ struct SilentPath {
 struct PeerUp {
   NodeId node;
 };
+/// When the guard time for a silent peer may begin. Before that, the peer may be too far from noticing the split.
+struct TakeoverTime {
+  Instant earliest{};
+  Instant with_earlier_release{};  ///< applies if the peer may have the larger room for jitter of those releases
+};
 /// No path is left, or the peer was restarted (then PeerUp follows when the new one is reachable).
 struct PeerDown {
   NodeId node;
+  TakeoverTime takeover{};
 };
 /// Authentic, fresh ring traffic of a peer that is up.
 struct Received {

@@ -59,6 +59,8 @@ struct Stack::Impl {
   bool is_grace_refused = false;             ///< a program uses libcpg, but such a member prevents those timers
   bool has_lost_members = false;             ///< in the last transitional configuration
   std::optional<Instant> sync_held_until{};  ///< until then, nothing is submitted to the ring
+  bool all_have_short_jitter = true;         ///< no member of the last sync allows the jitter of earlier releases
+  Instant earliest_takeover{};               ///< from the peers that have fallen silent
 
   // stack.cpp: one for each input
   void on(const Start& input, Instant now);
@@ -95,6 +97,8 @@ struct Stack::Impl {
   void compare_timers(const groups::Synced& synced);
   void drive_timers(Instant now);
   void hold_sync_after_early_detection();
+  void record_takeover_time(const links::TakeoverTime& time);
+  void hold_sync_until_takeover();
   // level.cpp
   void compute_level(const groups::Synced& synced);
   void leave_as_too_old(NodeId newer);

@@ -25,6 +25,7 @@ void Stack::Impl::take(links::Output output, Instant now) {
     if (const auto* up = std::get_if<links::PeerUp>(&event)) {
       take(ring.step(totem::PeerUp{up->node}, now));
     } else if (const auto* down = std::get_if<links::PeerDown>(&event)) {
+      record_takeover_time(down->takeover);
       take(ring.step(totem::PeerDown{down->node}, now));
     } else if (const auto* switched = std::get_if<links::PathSwitched>(&event)) {
       take(ring.step(totem::PathSwitched{switched->node}, now));
@@ -70,6 +71,7 @@ void Stack::Impl::on_ring_event(totem::Event event) {
     // node says of itself in the next one.
     take(groups.end_of_ring());
     hold_sync_after_early_detection();
+    hold_sync_until_takeover();
     take(groups.on_configuration(configuration, sync_note()));
     breaking_up = false;
     return;

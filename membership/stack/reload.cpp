@@ -89,6 +89,7 @@ Bytes Stack::Impl::sync_note() const {
   note.configuration = reload::Standpoint{agreement.in_force(), backing};
   note.level = own_level;
   note.can_wait_for_grace = true;
+  note.has_short_jitter = true;
   return encode(note);
 }
 

@@ -3,6 +3,11 @@
 
 namespace relevo::stack {
 
+namespace {
+/// The bits of the byte after the level.
+constexpr unsigned can_wait_for_grace_bit = 1, has_short_jitter_bit = 2;
+}  // namespace
+
 Bytes encode(const SyncNote& note) {
   Writer out;
   out.bytes(note.quorum);
@@ -11,7 +16,8 @@ Bytes encode(const SyncNote& note) {
   out.u64(its.in_force.digest);
   out.u8(its.backing);
   if (note.level != 0) out.u8(note.level);
-  if (note.level != 0 && note.can_wait_for_grace) out.u8(1);
+  const unsigned flags = (note.can_wait_for_grace ? can_wait_for_grace_bit : 0U) | (note.has_short_jitter ? has_short_jitter_bit : 0U);
+  if (note.level != 0 && flags != 0) out.u8(static_cast<std::uint8_t>(flags));
   return out.take();
 }
 
@@ -27,7 +33,9 @@ SyncNote decode_sync_note(BytesView bytes) {
   if (in.ok()) note.configuration = its;
   const auto level = in.u8();
   if (in.ok()) note.level = level;
-  note.can_wait_for_grace = (in.u8() & 1U) != 0;
+  const unsigned flags = in.u8();
+  note.can_wait_for_grace = (flags & can_wait_for_grace_bit) != 0;
+  note.has_short_jitter = (flags & has_short_jitter_bit) != 0;
   return note;
 }
 

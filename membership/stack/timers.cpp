@@ -54,6 +54,8 @@ void Stack::Impl::apply_timers(bool must_gather, Instant now) {
 void Stack::Impl::compare_timers(const groups::Synced& synced) {
   all_can_wait = std::ranges::all_of(synced.notes,
                                      [](const auto& note) { return decode_sync_note(note.second).can_wait_for_grace; });
+  all_have_short_jitter =
+      std::ranges::all_of(synced.notes, [](const auto& note) { return decode_sync_note(note.second).has_short_jitter; });
 }
 
 void Stack::Impl::drive_timers(Instant now) {
@@ -78,6 +80,16 @@ void Stack::Impl::drive_timers(Instant now) {
 void Stack::Impl::hold_sync_after_early_detection() {
   if (waits_for_grace || !has_lost_members || !groups.members().contains(groups::libcpg_group)) return;
   sync_held_until = step_time + tolerated_silence(configured_totem, {});
+}
+
+void Stack::Impl::record_takeover_time(const links::TakeoverTime& time) {
+  earliest_takeover = std::max(earliest_takeover, all_have_short_jitter ? time.earliest : time.with_earlier_release);
+}
+
+// The guard time begins when the sync completes. Without fencing, a node that notices the split later than the guard
+// time allows would still have its resources when the others start them.
+void Stack::Impl::hold_sync_until_takeover() {
+  if (has_lost_members && earliest_takeover > sync_held_until.value_or(step_time)) sync_held_until = earliest_takeover;
 }
 
 }  // namespace relevo::stack

@@ -91,3 +91,23 @@ TEST_CASE("link failure detection: both nodes detect a two-way failure within on
     CHECK(seen.widest <= 200ms);
   }
 }
+
+TEST_CASE("link failure detection: the takeover waits for a peer with the jitter of this or an earlier release",
+          "[links]") {
+  test::Net net(2);
+  net.base.heartbeat = 300ms;
+  net.base.link_timeout = 3s;
+  net.start(1);
+  net.start(2);
+  net.run(5s);
+  net.stop(2);
+  for (;;) {
+    net.now = net.node(1).next_deadline().value();
+    const auto output = net.node(1).tick(net.now);
+    if (output.events.empty()) continue;
+    const auto takeover = std::get<links::PeerDown>(output.events.front()).takeover;
+    CHECK(to_ms(takeover.earliest - net.now) == Approx(300).margin(10));
+    CHECK(takeover.with_earlier_release - takeover.earliest == 200ms);
+    break;
+  }
+}

@@ -130,3 +130,30 @@ TEST_CASE("after a pause that only one node has seen, both sides still notice a 
   cluster.time_to_detect();
   CHECK(to_ms(cluster.changed.at(3) - cluster.changed.at(1)) < 300);
 }
+
+// The guard time of 300 ms begins with the sync, and the isolated node needs some of it to stop an address.
+TEST_CASE("after repeated pauses of the majority, the isolated node notices a split within 200 ms of their sync") {
+  const auto [totem, pause] = GENERATE(table<std::string, Duration>({{"profile: wan\n", 2s},
+                                                                     {"token: 10000\n", 5s},
+                                                                     {"link_timeout: 1000\n", 700ms},
+                                                                     {"link_timeout: 8000\nheartbeat_interval: 2000\ntoken: 30000\n", 4s}}));
+  const bool has_extra_heartbeat = GENERATE(false, true);
+  Cluster cluster(3, totem);
+  auto& world = cluster.world;
+  const auto heartbeat = world.config(1).totem.heartbeat;
+  for (int i = 0; i < 6; ++i) {
+    for (const auto node : {1U, 2U}) world.pause(node, true);
+    world.run(pause);
+    for (const auto node : {1U, 2U}) world.pause(node, false);
+    world.run(heartbeat * 2);
+  }
+  if (has_extra_heartbeat) {
+    for (const auto node : {1U, 2U}) world.cut(3, node);
+    world.run(heartbeat);
+  }
+  REQUIRE(cluster.changed.empty());
+  cluster.time_to_detect();
+  REQUIRE(world.run_until([&] { return cluster.synced.contains(1); }, 10s));
+  CAPTURE(totem, has_extra_heartbeat);
+  CHECK(to_ms(cluster.changed.at(3) - cluster.synced.at(1)) <= 210);
+}
