@@ -121,8 +121,8 @@ struct Rejected {
   std::uint64_t tag = 0;
   Error error;
 };
-/// The typed reason of the quorum view in the next frame. It has its own frame because clients of release 6fc7e33
-/// reject a longer quorum frame, but every release ignores an unknown frame type.
+/// The typed reason of the quorum view in the next frame. The clients of earlier releases expect it in this
+/// separate frame.
 struct QuorumReason {
   std::string encoded;  ///< the result of encode_message()
   bool operator==(const QuorumReason&) const = default;

@@ -61,6 +61,7 @@ struct Stack::Impl {
   std::optional<Instant> sync_held_until{};  ///< until then, nothing is submitted to the ring
   bool all_have_short_jitter = true;         ///< no member of the last sync allows the jitter of earlier releases
   Instant earliest_takeover{};               ///< from the peers that have fallen silent
+  bool has_had_quorum = false;               ///< at any time since this daemon started
 
   // stack.cpp: one for each input
   void on(const Start& input, Instant now);
@@ -101,6 +102,7 @@ struct Stack::Impl {
   void hold_sync_until_takeover();
   // level.cpp
   void compute_level(const groups::Synced& synced);
+  [[nodiscard]] bool stay_out_of_old_cluster(const groups::Synced& synced);
   void leave_as_too_old(NodeId newer);
   // remote.cpp: what one node asks of another
   void on(const AskToLeave& input, Instant now);

@@ -89,6 +89,8 @@ void Stack::Impl::take(std::vector<groups::Event> events) {
       tell_all(std::move(*configuration));
     } else if (const auto* synced = std::get_if<groups::Synced>(&event)) {
       compute_level(*synced);
+      // Without this sync the node gets no quorum, so it starts nothing and fences no node before it has left.
+      if (stay_out_of_old_cluster(*synced)) continue;
       compare_timers(*synced);
       on_synced(*synced);
       settle_configuration(*synced);
@@ -130,6 +132,9 @@ void Stack::Impl::submit_outgoing(Instant now) {
   }
 }
 
-void Stack::Impl::tell_all(EventBody body) { out.events.push_back(ClientEvent{true, {}, std::move(body)}); }
+void Stack::Impl::tell_all(EventBody body) {
+  if (const auto* view = std::get_if<QuorumView>(&body)) has_had_quorum = has_had_quorum || view->quorate;
+  out.events.push_back(ClientEvent{true, {}, std::move(body)});
+}
 
 }  // namespace relevo::stack

@@ -90,6 +90,7 @@ Bytes Stack::Impl::sync_note() const {
   note.level = own_level;
   note.can_wait_for_grace = true;
   note.has_short_jitter = true;
+  note.has_had_quorum = has_had_quorum;
   return encode(note);
 }
 

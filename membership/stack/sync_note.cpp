@@ -5,7 +5,7 @@ namespace relevo::stack {
 
 namespace {
 /// The bits of the byte after the level.
-constexpr unsigned can_wait_for_grace_bit = 1, has_short_jitter_bit = 2;
+constexpr unsigned can_wait_for_grace_bit = 1, has_short_jitter_bit = 2, has_had_quorum_bit = 4;
 }  // namespace
 
 Bytes encode(const SyncNote& note) {
@@ -15,9 +15,10 @@ Bytes encode(const SyncNote& note) {
   out.u64(its.in_force.version);
   out.u64(its.in_force.digest);
   out.u8(its.backing);
-  if (note.level != 0) out.u8(note.level);
-  const unsigned flags = (note.can_wait_for_grace ? can_wait_for_grace_bit : 0U) | (note.has_short_jitter ? has_short_jitter_bit : 0U);
-  if (note.level != 0 && flags != 0) out.u8(static_cast<std::uint8_t>(flags));
+  out.u8(note.level);
+  out.u8(static_cast<std::uint8_t>((note.can_wait_for_grace ? can_wait_for_grace_bit : 0U) |
+                                   (note.has_short_jitter ? has_short_jitter_bit : 0U) |
+                                   (note.has_had_quorum ? has_had_quorum_bit : 0U)));
   return out.take();
 }
 
@@ -36,6 +37,7 @@ SyncNote decode_sync_note(BytesView bytes) {
   const unsigned flags = in.u8();
   note.can_wait_for_grace = (flags & can_wait_for_grace_bit) != 0;
   note.has_short_jitter = (flags & has_short_jitter_bit) != 0;
+  note.has_had_quorum = (flags & has_had_quorum_bit) != 0;
   return note;
 }
 

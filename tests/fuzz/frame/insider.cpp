@@ -98,7 +98,10 @@ void Insider::on_delivery(const totem::Delivery& delivery, Instant now) {
   const auto payload = groups::decode(delivery.payload);
   if (!payload || !std::holds_alternative<groups::JoinList>(*payload)) return;
   const auto& list = std::get<groups::JoinList>(*payload);
-  submit(groups::encode(groups::JoinList{list.ring, list.note, {{"g", 7, 1}}}), groups::Guarantee::agreed, now);
+  auto note = list.note;
+  constexpr std::size_t level_and_flags = 2;
+  if (omits_level) note.resize(note.size() - level_and_flags);
+  submit(groups::encode(groups::JoinList{list.ring, note, {{"g", 7, 1}}}), groups::Guarantee::agreed, now);
 }
 
 }  // namespace relevo::fuzz

@@ -51,6 +51,7 @@ class Insider {
 
   std::vector<Frame> frames;    ///< to be taken by who drives it
   std::vector<Gossip> gossip;
+  bool omits_level = false;  ///< its sync notes end before the protocol level, like those of the first release
 
  private:
   void take(totem::Output output, Instant now);

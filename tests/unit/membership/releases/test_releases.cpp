@@ -8,6 +8,7 @@
 #include <map>
 
 #include "common/ipc/membership.hpp"
+#include "common/message/codes/membership.hpp"
 #include "membership/arbiter/messages.hpp"
 #include "membership/groups/payload.hpp"
 #include "membership/keys/messages.hpp"
@@ -236,8 +237,9 @@ TEST_CASE("releases: messages of release 6fc7e33 are decoded, and this build enc
     REQUIRE(all.count(name) == 1);
     const auto read = all.at(name).read(bytes);
     REQUIRE(read);
-    CHECK(hex(*read) == hex(bytes));
-    CHECK(hex(all.at(name).written) == hex(bytes));
+    const auto expected = hex(bytes) + (name == "sync note" ? "0000" : "");  // it has gained the level and the flags
+    CHECK(hex(*read) == expected);
+    CHECK(hex(all.at(name).written) == expected);
   }
 }
 
@@ -255,12 +257,25 @@ TEST_CASE("releases: fields that a newer release appends to a message are ignore
   }
 }
 
-TEST_CASE("releases: the sync note carries the protocol level, including level 0 of the first release", "[releases]") {
-  stack::SyncNote note;
-  note.level = 3;
-  CHECK(stack::decode_sync_note(encode(note)).level == 3);
-  note.level = 0;
-  CHECK(stack::decode_sync_note(encode(note)).level == 0);
+TEST_CASE("releases: a node that meets a member of level 0 gets no quorum, leaves and names that member", "[releases]") {
+  fuzz::World world(7);
+  world.insider(1).omits_level = true;
+  world.run(2s);
+  REQUIRE(world.status().members.size() == 3);
+  CHECK_FALSE(world.status().quorum.quorate);
+  CHECK(world.leaves_because == msg::membership::unsupported_release("3").text());
+}
+
+TEST_CASE("releases: a member of level 0 does not make an established cluster leave", "[releases]") {
+  fuzz::World world(3);
+  world.run(2s);
+  REQUIRE(world.status().quorum.quorate);
+  world.insider(1).omits_level = true;
+  world.insider(1).restart();
+  world.run(10s);
+  REQUIRE(world.status().level == 0);
+  CHECK(world.status().quorum.quorate);
+  CHECK(world.leaves_because.empty());
 }
 
 TEST_CASE("releases: a node that cannot decode an ordered message leaves and reports the newer node", "[releases]") {
