@@ -54,8 +54,8 @@ void Stack::Impl::apply_timers(bool must_gather, Instant now) {
 void Stack::Impl::compare_timers(const groups::Synced& synced) {
   all_can_wait = std::ranges::all_of(synced.notes,
                                      [](const auto& note) { return decode_sync_note(note.second).can_wait_for_grace; });
-  all_have_short_jitter =
-      std::ranges::all_of(synced.notes, [](const auto& note) { return decode_sync_note(note.second).has_short_jitter; });
+  all_have_short_jitter = std::ranges::all_of(
+      synced.notes, [](const auto& note) { return decode_sync_note(note.second).has_short_jitter; });
 }
 
 void Stack::Impl::drive_timers(Instant now) {

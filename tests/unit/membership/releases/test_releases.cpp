@@ -257,7 +257,8 @@ TEST_CASE("releases: fields that a newer release appends to a message are ignore
   }
 }
 
-TEST_CASE("releases: a node that meets a member of level 0 gets no quorum, leaves and names that member", "[releases]") {
+TEST_CASE("releases: a node that meets a member of level 0 gets no quorum, leaves and names that member",
+          "[releases]") {
   fuzz::World world(7);
   world.insider(1).omits_level = true;
   world.run(2s);

@@ -133,10 +133,11 @@ TEST_CASE("after a pause that only one node has seen, both sides still notice a 
 
 // The guard time of 300 ms begins with the sync, and the isolated node needs some of it to stop an address.
 TEST_CASE("after repeated pauses of the majority, the isolated node notices a split within 200 ms of their sync") {
-  const auto [totem, pause] = GENERATE(table<std::string, Duration>({{"profile: wan\n", 2s},
-                                                                     {"token: 10000\n", 5s},
-                                                                     {"link_timeout: 1000\n", 700ms},
-                                                                     {"link_timeout: 8000\nheartbeat_interval: 2000\ntoken: 30000\n", 4s}}));
+  const auto [totem, pause] =
+      GENERATE(table<std::string, Duration>({{"profile: wan\n", 2s},
+                                             {"token: 10000\n", 5s},
+                                             {"link_timeout: 1000\n", 700ms},
+                                             {"link_timeout: 8000\nheartbeat_interval: 2000\ntoken: 30000\n", 4s}}));
   const bool has_extra_heartbeat = GENERATE(false, true);
   Cluster cluster(3, totem);
   auto& world = cluster.world;
