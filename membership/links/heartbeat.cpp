@@ -12,6 +12,7 @@ constexpr Duration host_patience = 6ms;
 /// Of the last 128 heartbeats one may have been lost. On a worse path a few lost packets would look like a dead host.
 constexpr std::uint32_t host_loss_permille = 8;
 constexpr std::size_t times_told = 3;
+constexpr Duration two_default_heartbeats = 400ms;
 }  // namespace
 
 /// At the pace, or out of turn: because the peer asks, or because a sign is missing.
@@ -120,12 +121,14 @@ bool Links::Impl::is_lost(const Path& path, Instant now) const {
 
 /// Returns the latest time at which the peer notices the loss of a silent path, minus the lag that the guard time covers.
 Instant Links::Impl::earliest_takeover(const Path& path, Duration peer_ceiling) const {
-  // The peer may have received one more heartbeat than this node, and may have learned more jitter.
-  const auto noticed = host_deadline(path).value_or(last_sign(path) + peer_ceiling) + path.pace.interval;
+  // The peer may have received one more heartbeat than this node.
+  if (const auto dead = host_deadline(path)) return *dead + path.pace.interval - tolerated_lag;
+  // It may also have learned more jitter. If its direction failed first, only its echo detector counts from that
+  // heartbeat, and allows one interval more.
+  const auto noticed = last_sign(path) + peer_ceiling + path.pace.interval * 2;
   // ICMP probing is for a LAN, where a split hardly ever falls between two heartbeats that are in step. To wait for
   // that case and the worst jitter together would delay every failover after a daemon hangs.
-  const auto in_step = options.ask_hosts && !host_deadline(path) ? tolerated_lag : Duration{};
-  return noticed - tolerated_lag - in_step;
+  return noticed - tolerated_lag - (options.ask_hosts ? two_default_heartbeats : Duration{});
 }
 
 void Links::Impl::set_shaky(Path& path, bool shaky) {

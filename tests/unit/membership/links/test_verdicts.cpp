@@ -106,7 +106,7 @@ TEST_CASE("link failure detection: the takeover waits for a peer with the jitter
     const auto output = net.node(1).tick(net.now);
     if (output.events.empty()) continue;
     const auto takeover = std::get<links::PeerDown>(output.events.front()).takeover;
-    CHECK(to_ms(takeover.earliest - net.now) == Approx(300).margin(10));
+    CHECK(to_ms(takeover.earliest - net.now) == Approx(600).margin(10));
     CHECK(takeover.with_earlier_release - takeover.earliest == 200ms);
     break;
   }
