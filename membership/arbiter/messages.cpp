@@ -59,6 +59,7 @@ struct Encoder {
     out.boolean(v.quorate);
     out.boolean(v.holds);
     out.u32(static_cast<std::uint32_t>(to_ms(v.patience)));
+    if (v.lacks_carrier) out.boolean(true);
   }
   void operator()(const Vote& v) {
     type(Type::vote);
@@ -148,6 +149,7 @@ std::optional<Message> read_report(Reader& in) {
   v.quorate = in.boolean();
   v.holds = in.boolean();
   v.patience = std::chrono::milliseconds(in.u32());
+  v.lacks_carrier = in.left() > 0 && in.u8() == 1;
   return v;
 }
 

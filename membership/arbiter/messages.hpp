@@ -84,6 +84,7 @@ struct Report {
   bool quorate = false;
   bool holds = false;  ///< acts on a vote for this ring, perhaps of an earlier connection, or runs on with that for the last one
   Duration patience{};  ///< the members of its ring notice within that time that one of them is gone
+  bool lacks_carrier = false;  ///< none of the node's cluster links has a carrier
   bool operator==(const Report&) const = default;
 };
 /// The arbiter's word about the ring that the node reported. A refusal must be acknowledged once it is in force.

@@ -124,6 +124,8 @@ std::optional<Error> Daemon::step(const stack::Input& input) {
   // A node is lost just when a ring number is written, and a slow disk must not hide that it is still running.
   for (const auto& sign : output.signs) sessions_->deliver(sign, now);
   for (const auto& path : output.silent_paths) neighbors_.resolve({path.local, path.remote});
+  // Only an arbiter uses the answer.
+  if (!output.silent_paths.empty() && setup_.config.quorum.device.configured) carrier_.start(setup_.addresses.at(setup_.self));
   perform(std::move(output));
   if (started_) store_.expect(stack_->greatest_ring_seq());
   return refused;

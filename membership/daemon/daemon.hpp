@@ -13,6 +13,7 @@
 #include "common/io/readable.hpp"
 #include "common/io/udp.hpp"
 #include "membership/daemon/arbiter_link.hpp"
+#include "membership/daemon/carrier_check.hpp"
 #include "membership/daemon/cmap.hpp"
 #include "membership/daemon/meeting_file.hpp"
 #include "membership/daemon/misses.hpp"
@@ -172,6 +173,10 @@ class Daemon {
   std::unique_ptr<Sessions> sessions_;
   NeighborResolver neighbors_;
   ArbiterLink arbiter_;
+  CarrierCheck carrier_{loop_, [this](bool is_up) {
+                          step(stack::Carrier{is_up});
+                          after_steps();
+                        }};
   std::unique_ptr<watchdog::Service> watchdog_;
   std::vector<std::pair<NodeId, Bytes>> watchdog_packets_;  ///< received in this turn
   io::Timer breath_;

@@ -65,7 +65,9 @@ void Stack::Impl::drive_arbiter(Instant now) {
   take(arbiter->on_tick(now));
   if (regular && !breaking_up) {
     const arbiter::Nodes members(regular->members.begin(), regular->members.end());
-    take(arbiter->report({regular->ring, members, configured_nodes, configured_version, quorum.view().quorate, false, links.patience()}, now));
+    take(arbiter->report({regular->ring, members, configured_nodes, configured_version, quorum.view().quorate, false,
+                          links.patience(), lacks_carrier && members.size() == 1},
+                         now));
   }
   const auto& ring_now = quorum.view().ring;
   const bool keeps_vote = arbiter->keeps_vote() && arbiter_id == quorum::device_id(device);

@@ -61,6 +61,7 @@ struct Stack::Impl {
   std::optional<Instant> sync_held_until{};  ///< until then, nothing is submitted to the ring
   bool all_have_short_jitter = true;         ///< no member of the last sync allows the jitter of earlier releases
   Instant earliest_takeover{};               ///< from the peers that have fallen silent
+  bool lacks_carrier = false;                ///< see Carrier
   bool has_had_quorum = false;               ///< at any time since this daemon started
 
   // stack.cpp: one for each input
@@ -118,6 +119,7 @@ struct Stack::Impl {
   void on(const ArbiterConnected& input, Instant now);
   void on(const ArbiterFrame& input, Instant now);
   void on(const ArbiterLost& input, Instant now);
+  void on(const Carrier& input, Instant) { lacks_carrier = !input.is_up; }
   void take(arbiter::ClientOutput output);
   void configure_arbiter(const config::ClusterConfig& config);
   void drive_arbiter(Instant now);

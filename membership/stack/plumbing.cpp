@@ -23,6 +23,7 @@ void Stack::Impl::take(links::Output output, Instant now) {
   for (auto& event : output.events) {
     stirred = stirred || !std::holds_alternative<links::Received>(event);
     if (const auto* up = std::get_if<links::PeerUp>(&event)) {
+      lacks_carrier = false;
       take(ring.step(totem::PeerUp{up->node}, now));
     } else if (const auto* down = std::get_if<links::PeerDown>(&event)) {
       record_takeover_time(down->takeover);

@@ -70,6 +70,10 @@ struct PortClosed {
   LinkId link;
   Address peer;
 };
+/// Whether any cluster link of this node has a carrier. The shell checks that while a path is silent.
+struct Carrier {
+  bool is_up = true;
+};
 /// Replaces the nodes whose signs of life are reported in Output::signs.
 struct WatchNodes {
   std::set<NodeId> nodes;
@@ -135,7 +139,7 @@ using Input = std::variant<Start, Datagram, Unreachable, HostAnswered, SendFaile
                            ClientGone, ClientJoin, ClientLeave, ClientMulticast, SetExpectedVotes, CancelWaitForAll,
                            Leave, Tick, AskToLeave, Propose, ProposalChecked, TakenOver, HostsMoved, RotateKey,
                            RetireKey, KeyringStored, ArbiterToken, ArbiterConnected, ArbiterFrame, ArbiterLost, PingArbiter,
-                           PortClosed, WatchNodes>;
+                           PortClosed, WatchNodes, Carrier>;
 
 // ---- outputs ------------------------------------------------------------------------------------------------
 

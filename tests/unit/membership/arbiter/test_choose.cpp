@@ -113,3 +113,15 @@ TEST_CASE("arbiter: nothing is decided while the reports do not fit together", "
   CHECK_FALSE(choose(absent, std::nullopt).stable);
   CHECK_FALSE(choose({}, std::nullopt).winner);
 }
+
+TEST_CASE("arbiter: a node without a carrier loses a tie, and still gets the vote if it is the only one", "[arbiter]") {
+  auto split = seats({nodes({1}), nodes({2})}, 2);
+  auto& first = split.at(NodeId{1}).report;
+  first.lacks_carrier = true;
+  CHECK(std::get<Report>(decode(encode(first)).value()).lacks_carrier);
+  CHECK(choose(split, {}).winner->members == nodes({2}));
+  split.at(NodeId{2}).report.lacks_carrier = true;
+  CHECK(choose(split, {}).winner->members == nodes({1}));
+  split.erase(NodeId{2});
+  CHECK(choose(split, {}).winner->members == nodes({1}));
+}
