@@ -21,8 +21,12 @@ void Sessions::step_watched_nodes() {
 
 void Sessions::deliver(const SignOfLife& sign, Instant now) {
   const auto frame = ipc::encode_sign_of_life(sign, now);
-  for (const auto& [id, session] : sessions_)
-    if (session->watched_nodes.contains(sign.node)) send(id, ipc::MembershipFrame::sign_of_life, frame);
+  for (const auto& [id, session] : sessions_) {
+    if (!session->watched_nodes.contains(sign.node)) continue;
+    // The heartbeat check follows in the same turn. It would always find this sign unread, and take the client for hung.
+    if (session->silence && session->connection->is_read()) session->silence->on_heartbeat();
+    send(id, ipc::MembershipFrame::sign_of_life, frame);
+  }
 }
 
 }  // namespace relevo::membership
