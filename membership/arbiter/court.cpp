@@ -12,8 +12,7 @@ Court::Court(Duration lease, std::optional<Record> record, bool readable, Instan
     : lease_(lease), record_(record.value_or(Record{})), readable_(readable) {
   const auto longest = std::max(lease, record_.lease);
   quarantine_ends_ = now + longest + margin_of(longest);
-  // The last record may not be the first of its tenure. A node then finds another tenure, and merely loses its proof.
-  stored_ = tenure_ = record_.number;
+  stored_ = record_.number;
   lease_changed_ = std::exchange(record_.lease, lease) != lease;
 }
 
@@ -152,11 +151,11 @@ void Court::give(const Granted& winner, std::uint64_t version, CourtOutput& out)
   const bool moves = record_.granted != winner;
   if (moves)
     out.notes.push_back({Level::notice, msg::arbiter::vote_granted(winner.ring, winner.members.size(), state())});
-  if (moves || record_.version != version || lease_changed_) {
+  if (moves || record_.version != version || lease_changed_ || record_.tenure == 0) {
     lease_changed_ = false;
     // A node that is missing from one grant can get the vote again only in a new tenure.
-    if (!record_.granted || !std::ranges::includes(record_.granted->members, winner.members))
-      tenure_ = record_.number + 1;
+    if (record_.tenure == 0 || !record_.granted || !std::ranges::includes(record_.granted->members, winner.members))
+      record_.tenure = record_.number + 1;
     record_.granted = winner;
     record_.version = version;
     ++record_.number;
@@ -173,7 +172,7 @@ void Court::tell(NodeId node, const RingId& ring, bool yes, CourtOutput& out) {
   if (told.number != 0 && told.ring == ring && told.yes == yes) return;
   told = {ring, yes, ++votes_sent_, false};
   if (yes) holds_[node] = Hold{ring};
-  out.sends.push_back({node, Vote{told.number, ring, yes, yes ? tenure_ : 0}});
+  out.sends.push_back({node, Vote{told.number, ring, yes, yes ? record_.tenure : 0}});
 }
 
 std::optional<Instant> Court::next_deadline() const {

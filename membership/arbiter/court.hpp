@@ -28,6 +28,7 @@ struct Record {
   Duration lease{};          ///< of that time
   std::uint64_t version = 0; ///< of the configuration by which it was granted
   std::optional<Granted> granted;
+  std::uint64_t tenure = 0;  ///< see Vote::tenure: the number of its first record, or 0 in the record of an older release
   bool operator==(const Record&) const = default;
 };
 [[nodiscard]] Bytes encode(const Record& record);
@@ -104,7 +105,6 @@ class Court {
   Instant quarantine_ends_;
   std::uint64_t stored_ = 0;  ///< greatest number that is durable
   std::uint64_t votes_sent_ = 0;
-  std::uint64_t tenure_ = 0;  ///< see Vote::tenure; it is the number of the tenure's first record
   Seats seats_;                        ///< connected and reported
   std::map<NodeId, Instant> pinged_;   ///< connected: when last
   std::map<NodeId, Hold> holds_;

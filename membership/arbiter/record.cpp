@@ -32,6 +32,7 @@ Bytes encode(const Record& record) {
     out.u16(static_cast<std::uint16_t>(record.granted->members.size()));
     for (const auto node : record.granted->members) out.u32(node.value);
   }
+  if (record.tenure != 0) out.u64(record.tenure);
   append_checksum(out);
   return out.take();
 }
@@ -56,6 +57,7 @@ std::optional<Record> decode_record(BytesView bytes) {
     for (std::size_t i = 0; i < n; ++i) granted.members.insert(NodeId{in.u32()});
     record.granted = std::move(granted);
   }
+  if (in.left() > 0) record.tenure = in.u64();
   return in.done() ? std::optional<Record>(std::move(record)) : std::nullopt;
 }
 

@@ -358,6 +358,7 @@ TEST_CASE("arbiter: a node gets the same tenure again only if it has shared ever
   const auto shared = b.sent.back().vote.tenure;
   CHECK(shared != 0);
   CHECK(alone(1, 8) == shared);
+  b.court = Court(lease, decode_record(encode(b.stored.value())), true, b.now);
   CHECK(alone(1, 12) == shared);
   const bool restarts = GENERATE(false, true);
   CHECK(alone(2, 16) != shared);
