@@ -299,9 +299,9 @@ Result<std::string> Daemon::control_now(const std::string& command) {
     return decide(stack::AskToLeave{NodeId(static_cast<std::uint32_t>(*id))});
   }
   if (parts == std::vector<std::string>{"cancel-wait-for-all"}) return decide(stack::CancelWaitForAll{});
-  if (parts == std::vector<std::string>{"expect-renewal"}) {
+  if (parts.size() == 1 && (parts[0] == "check-renewal" || parts[0] == "expect-renewal")) {
     if (stack_->tenure(meeting_.number()) == 0) return fail(ErrorKind::unsupported, msg::membership::no_tenure());
-    meeting_.expect_renewal(loop_.now());
+    if (parts[0] == "expect-renewal") meeting_.expect_renewal(loop_.now());
     return "";
   }
   if (parts == std::vector<std::string>{"shutdown"}) {

@@ -59,10 +59,20 @@ Status restart_resmgrd(const io::Root& root) {
   return fail(ErrorKind::timeout, msg::hosts::resmgr_restart_timeout());
 }
 
-Status restart_daemons(const io::Root& root) {
+/// Tells the membership daemon that the next stop belongs to a renewal, so that it keeps its tenure.
+Status announce_renewal(const io::Root& root) {
+  const auto daemon = RingDaemon::connect(root.prefix);
+  const auto done = daemon ? (*daemon)->command("expect-renewal") : pass(daemon.error());
+  return done ? Status{} : pass(done.error());
+}
+
+Status restart_daemons(const io::Root& root, bool keeps_tenure) {
   const auto ring = supervisor::ask_ring_summary(root, 5s);
   const auto members = ring ? ring->members : Args{};
   if (auto restart_status = restart_resmgrd(root); !restart_status) return restart_status;
+  // Any earlier, a failed renewal would leave the announcement to an administrator's stop.
+  if (keeps_tenure)
+    if (auto announced = announce_renewal(root); !announced) return announced;
   // Nothing stops in maintenance mode, and this node is back at once.
   if (const auto stopped = run_relevo({"cluster", "stop", "--force"}); !stopped) return pass(stopped.error());
   if (const auto started = run_relevo({"cluster", "start"}); !started) return pass(started.error());
@@ -74,14 +84,14 @@ Status restart_daemons(const io::Root& root) {
 }
 
 /// Restarts the local daemons in maintenance mode, and then restores the previous value of that property.
-Status restart_in_maintenance_mode(const io::Root& root) {
+Status restart_in_maintenance_mode(const io::Root& root, bool keeps_tenure) {
   const auto before = run_relevo({"crm_attribute", "--name", maintenance_property, "--query", "--quiet"});
   const auto value = before ? std::string(trim(*before)) : std::string();
   const bool is_on = parse_bool(value).value_or(false);
   if (!is_on)
     if (const auto set = run_relevo({"crm_attribute", "--name", maintenance_property, "--update", "true"}); !set)
       return pass(set.error());
-  if (auto restart_status = restart_daemons(root); !restart_status)
+  if (auto restart_status = restart_daemons(root, keeps_tenure); !restart_status)
     return fail(restart_status.error().kind,
                 msg::hosts::maintenance_mode_left_on(restart_status.error().reason, maintenance_property));
   if (is_on) return {};
@@ -93,18 +103,19 @@ Status restart_in_maintenance_mode(const io::Root& root) {
 
 /// Checks that a node without another member will still know after the restart that the absent nodes are stopped.
 /// It would otherwise wait for them or fence them, and could not end maintenance mode.
-Status prepare_lone_node(const io::Root& root) {
+/// Returns whether the node must keep its tenure for that.
+Result<bool> check_lone_node(const io::Root& root) {
   const auto report = supervisor::ask_ring(root, 5s);
-  if (!report) return {};
+  if (!report) return false;
   const auto ring = supervisor::summarize(*report);
-  if (ring.members.size() != 1 || ring.missing.empty()) return {};
+  if (ring.members.size() != 1 || ring.missing.empty()) return false;
   const auto session = session::Session::open_for_tool(root.prefix, "");
   if (!session) return pass(session.error());
   const auto& document = session->document();
   const auto quorum = report->value("quorum", nlohmann::json::object());
   if (!quorum.value("wait_for_all", false) && !quorum.value("device_configured", false) &&
       !cib::bool_option(document, "stonith-enabled"))
-    return {};
+    return false;
   const auto refuse = [](const UserMessage& why) { return fail(ErrorKind::no_quorum, msg::hosts::renew_alone(why)); };
   for (const auto& name : ring.missing) {
     const auto state = document.section("status").find_child_by_attribute("node_state", "uname", name.c_str());
@@ -113,16 +124,18 @@ Status prepare_lone_node(const io::Root& root) {
   }
   const auto daemon = RingDaemon::connect(root.prefix);
   if (!daemon) return pass(daemon.error());
-  return (*daemon)->command("expect-renewal") ? Status{} : refuse(msg::hosts::renew_forgets_peer());
+  if (!(*daemon)->command("check-renewal")) return refuse(msg::hosts::renew_forgets_peer());
+  return true;
 }
 
 /// Pauses watchdog fencing for the restart, because the node keeps its resources while no daemon feeds its watchdog.
 Status renew_local_node(const io::Root& root) {
   if (!supervisor::any_daemon(supervisor::what_runs(root)))
     return fail(ErrorKind::not_connected, msg::hosts::renew_not_running());
-  if (auto prepared = prepare_lone_node(root); !prepared) return prepared;
+  const auto keeps_tenure = check_lone_node(root);
+  if (!keeps_tenure) return pass(keeps_tenure.error());
   if (auto unused = cluster_admin::check_no_lockspaces(root); !unused) return unused;
-  return sbd_admin::with_fencing_paused(root, [&root] { return restart_in_maintenance_mode(root); });
+  return sbd_admin::with_fencing_paused(root, [&] { return restart_in_maintenance_mode(root, *keeps_tenure); });
 }
 
 }  // namespace
