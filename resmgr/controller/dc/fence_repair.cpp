@@ -29,6 +29,19 @@ std::optional<FenceRequest> planned_fence(const cib::Document& document, const s
   return std::nullopt;
 }
 
+/// Returns a new request for the fence of `peer` that has failed in the current Totem ring, if there is one.
+std::optional<FenceRequest> failed_fence(const Replica& replica, const std::string& self, const std::string& peer,
+                                         WallTime wall) {
+  const auto* last = replica.fences().newest(peer);
+  if (last == nullptr || last->record.state != model::FenceState::failed || last->record.action == "on" ||
+      last->number / model::fence_numbers_per_ring < replica.ring().ring.seq)
+    return std::nullopt;
+  return FenceRequest{.order = {.node = peer, .action = last->record.action, .client = last->record.client},
+                      .origin = self,
+                      .at = wall,
+                      .reason = last->record.reason};
+}
+
 /// Returns a text that differs if a fence of `peer` would call other devices, or call them in another way.
 std::string fence_settings(const cib::Document& document, const std::string& self, const std::string& peer,
                            WallTime wall) {
@@ -39,6 +52,10 @@ std::string fence_settings(const cib::Document& document, const std::string& sel
     for (const auto& device : level) text += ' ' + device.id + ' ' + device.digest;
   }
   return text;
+}
+
+bool has_device(const cib::Document& document, const std::string& self, const std::string& peer, WallTime wall) {
+  return !fencer::fencing_levels_for(document, {peer, false, {self}}, wall).levels.empty();
 }
 
 }  // namespace
@@ -55,10 +72,13 @@ void FenceRepair::evaluate(const Replica& replica, const std::string& peer,
   if (!replica.check_unclean_nodes_kept(copy, /*has_status=*/true)) return;
   const auto self = replica.name_of(replica.ring().members.front());
   auto request = planned_fence(copy, self, peer, wall, utc_offset);
+  const bool causes_fence = request && !planned_fence(replica.cib(), self, peer, wall, utc_offset);
+  if (!causes_fence && fence_settings(copy, self, peer, wall) == fence_settings(replica.cib(), self, peer, wall)) return;
+  // Maintenance mode plans no fence. If an attempt to end it has failed, the corrected device repeats that attempt.
+  if (!request && cib::bool_option(copy, "stonith-enabled") && has_device(copy, self, peer, wall))
+    request = failed_fence(replica, self, peer, wall);
   // A change that disables fencing or removes the device takes effect only when it has been ordered.
   if (!request) return;
-  const bool causes_fence = !planned_fence(replica.cib(), self, peer, wall, utc_offset);
-  if (!causes_fence && fence_settings(copy, self, peer, wall) == fence_settings(replica.cib(), self, peer, wall)) return;
   state_ = State::running;
   copy_ = std::move(copy);
   request_ = std::move(request);

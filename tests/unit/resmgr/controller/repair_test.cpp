@@ -118,6 +118,19 @@ TEST_CASE_METHOD(FailingFence, "ending maintenance fences a lost peer first") {
   CHECK(holders("S2") == "n1");
 }
 
+TEST_CASE_METHOD(FailingFence, "in maintenance mode, a corrected device repeats only a fence that has failed") {
+  submit(1, property("maintenance-mode", "true"));
+  lose_peer();
+  const bool has_failed = GENERATE(true, false);
+  if (has_failed) submit(1, property("maintenance-mode", "false"));
+  run(40s);
+  nodes[1].replies.clear();
+  submit(1, device_address("192.0.2.2"));
+  run(6s, "192.0.2.2");
+  CHECK(is_acknowledged(1) == has_failed);
+  CHECK((count("reboot") > 0) == has_failed);
+}
+
 TEST_CASE_METHOD(FailingFence, "a waiting change is applied when the peer rejoins some time after its host") {
   lose_peer();
   submit(1, device_address("192.0.2.2"));
