@@ -11,7 +11,8 @@ namespace relevo {
 
 /// One source has heard a node.
 struct SignOfLife {
-  enum class Source : std::uint8_t { ping, link, arbiter, disk };
+  /// `probe` is no sign. It reports that the node was probed, so that a silence of one `period` has been observed.
+  enum class Source : std::uint8_t { ping, link, arbiter, probe };
   NodeId node;
   Source source = Source::ping;
   Duration age{};       ///< how long ago the source heard the node

@@ -47,7 +47,7 @@ std::optional<SignOfLife> decode_sign_of_life(BytesView bytes, Instant now) {
   sign.age = std::max(now - Instant(duration()), Duration{});
   sign.unbroken = duration();
   sign.period = duration();
-  if (!in.ok() || sign.source > SignOfLife::Source::disk) return std::nullopt;
+  if (!in.ok() || sign.source > SignOfLife::Source::probe) return std::nullopt;
   return sign;
 }
 

@@ -46,11 +46,13 @@ void Stack::Impl::on(const PortClosed& input, Instant now) {
 
 void Stack::Impl::drive_life_watch(Instant now) {
   if (phase != Phase::running || !life.next_deadline()) return;
-  for (const auto node : life.take_probes(now)) {
+  const auto probed = life.take_probes(now);
+  out.signs = life.take_signs(now);
+  for (const auto node : probed) {
+    out.signs.push_back({.node = node, .source = SignOfLife::Source::probe, .period = links::LifeWatch::probe_interval});
     for (const auto& host : hosts_of(node)) out.hosts.push_back(host);
     if (arbiter && node != self) take(arbiter->ask_last_heard(node, now));
   }
-  out.signs = life.take_signs(now);
 }
 
 }  // namespace relevo::stack

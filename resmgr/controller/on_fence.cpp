@@ -86,15 +86,14 @@ void Controller::Impl::on(SignOfLife&& sign, Turn& turn) {
 }
 
 void Controller::Impl::examine_boot(NodeId node, const std::string& boot, Turn& turn) {
-  DeviceVerdicts message;
-  for (auto& use : target_watch.on_return(node, boot))
-    message.verdicts.push_back(replica.device_trust().next(std::move(use), false, replica.ring().ring.seq));
-  if (!message.verdicts.empty()) send(message, turn);
+  auto verdicts = replica.device_trust().refute(replica.name_of(node), boot, replica.ring().ring.seq);
+  if (!verdicts.empty()) send(DeviceVerdicts{std::move(verdicts)}, turn);
 }
 
 void Controller::Impl::heard(const groups::Member&, DeviceVerdicts&& m, Turn& turn) {
   for (const auto& verdict : m.verdicts) {
     if (!replica.apply(verdict)) continue;
+    leader.on_change();
     const auto& use = verdict.use;
     if (verdict.is_trusted)
       turn.say(Level::notice, msg::event::device_trusted_again(use.device, use.target));
@@ -102,9 +101,7 @@ void Controller::Impl::heard(const groups::Member&, DeviceVerdicts&& m, Turn& tu
       turn.say(Level::error, msg::fencing::distrust_warning(use.device, use.target));
   }
   // The end of a sync stores the verdicts too.
-  if (!sync.is_synced()) return;
-  leader.on_change();
-  configuration_changed();
+  if (sync.is_synced()) configuration_changed();
 }
 
 void Controller::Impl::advance_repair(Turn& turn) {

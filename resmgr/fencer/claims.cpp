@@ -78,8 +78,7 @@ std::vector<Call> Job::examine_claim(Instant now) {
   if (judgment.kind == holds && is_verified) {
     RELEVO_ASSERT(request_.tests_devices || !has_distrusted_device(level), "rule P10: a distrusted device has fenced {}",
                   request_.target);
-    if (has_distrusted_device(level))
-      for (const auto& use : devices) findings_.push_back({use, true});
+    for (const auto& use : devices) findings_.push_back({use, true});
     return accept_level(now);
   }
   for (const auto& use : devices) {

@@ -183,7 +183,7 @@ std::vector<Call> Job::leave_level(Instant now) {
 std::vector<Call> Job::ask_other_devices(Instant now) {
   RELEVO_ASSERT(done_by_.size() == levels_.front().size(), "rule P1: only {} of {} devices have reported off",
                 done_by_.size(), levels_.front().size());
-  proof_ = Outcome{true, join(done_by_, ","), last_node_, join_messages(reasons_, "; "), false, power_devices()};
+  proof_ = Outcome{true, join(done_by_, ","), last_node_, join_messages(reasons_, "; ")};
   std::vector<std::string> asked = done_by_;
   for (auto& level : std::exchange(levels_, {}))
     for (auto& device : level) {
@@ -456,7 +456,6 @@ std::optional<Instant> Job::next_deadline() const {
 void Job::finish(bool success) {
   outcome_ = Outcome{success, join(done_by_, ","), last_node_, join_messages(reasons_, "; "),
                      success && std::ranges::all_of(levels_.front(), &Device::self_fencing)};
-  if (success && level_called_at_) outcome_->power_devices = power_devices();
 }
 
 }  // namespace relevo::fencer

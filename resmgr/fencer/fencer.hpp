@@ -57,7 +57,7 @@ struct JobRequest {
 /// What a job has learned about a device.
 struct Finding {
   DeviceUse use;
-  bool is_trusted = false;  ///< true if a distrusted device has worked, false if the target has contradicted a device
+  bool is_trusted = false;  ///< true if the device has ended the target's boot, false if the target contradicts that
 };
 
 /// One run of a fence agent.
@@ -74,7 +74,6 @@ struct Outcome {
   std::string node;          ///< the node that ran the last successful device
   UserMessage reason;        ///< why the job failed; after a success, the errors that occurred before it
   bool self_fenced = false;  ///< the job succeeded, and its last level used only watchdog fencing
-  std::vector<DeviceUse> power_devices{};  ///< those of `devices` that claim to have ended the target's boot
 };
 
 /// Tries the fencing levels of one target in order, until all devices of one level have succeeded.

@@ -10,19 +10,30 @@ namespace {
 constexpr Duration longest_power_cut = std::chrono::seconds(5);
 /// A shorter silence of a running node counts as packet loss, which is likely at the time of a fence.
 constexpr Duration shortest_outage = std::chrono::seconds(1);
+/// The silence that clears a device whose target was still heard after the answer.
+constexpr Duration outage_after_late_sign = std::chrono::seconds(3);
 
 }  // namespace
 
 void SignsOfLife::add(const SignOfLife& sign, Instant now) {
   const auto last = now - sign.age;
-  auto first = last - sign.unbroken;
-  if (const auto known = sources_.find(sign.source); known != sources_.end()) {
-    if (known->second.last > last) return;
-    // The other sources begin a series with a new process or connection, which a reboot may have caused.
-    if (sign.source == SignOfLife::Source::ping && first < known->second.last + shortest_outage)
-      first = std::min(first, known->second.first);
+  if (!first_report_) first_report_ = now;
+  if (sign.source == SignOfLife::Source::probe) {
+    for (auto& [source, series] : sources_) series.unanswered += sign.period;
+    return;
   }
-  sources_[sign.source] = {first, last, sign.period};
+  Series series{.first = last - sign.unbroken, .last = last, .period = sign.period};
+  if (const auto known = sources_.find(sign.source); known != sources_.end()) {
+    const auto& earlier = known->second;
+    if (earlier.last > last) return;
+    // The other sources begin a series with a new process or connection, which a reboot may have caused.
+    if (sign.source == SignOfLife::Source::ping) {
+      const bool continues = series.first < earlier.last + shortest_outage;
+      if (continues) series.first = std::min(series.first, earlier.first);
+      series.follows_pause = continues ? earlier.follows_pause : earlier.unanswered < shortest_outage;
+    }
+  }
+  sources_[sign.source] = series;
 }
 
 bool SignsOfLife::was_heard_since(Instant time) const {
@@ -34,14 +45,19 @@ Judgment SignsOfLife::judge(const PowerClaim& claim, Instant now) const {
   Judgment judgment;
   bool is_superseded = false;
   for (const auto& [source, series] : sources_) {
-    // After a real power loss the node was silent before the call, so that failover never waits this long.
-    const auto patience = series.last > claim.called_at ? std::max(series.period, shortest_outage) : series.period;
-    const auto silent_at = series.last + patience;
+    // A node that loses power is last heard before its watch begins, so that failover never waits for an outage.
+    const bool ended_before_watch = series.last <= first_report_.value_or(now);
+    const bool is_power_loss =
+        claim.kind == PowerClaim::Kind::is_off && ended_before_watch && series.last <= claim.called_at;
+    const auto outage = series.last > claim.answered_at + series.period ? outage_after_late_sign : shortest_outage;
+    const auto patience = is_power_loss ? series.period : std::max(series.period, outage);
+    // Only probing counts as silence, because nothing is heard while this node or its membership daemon stalls.
+    const auto silent_at = ended_before_watch ? series.last + patience : now + patience - series.unanswered;
     if (now >= silent_at) continue;
     // No host boots within one period, so a series that began by then belongs to the boot that the call was aimed at.
     const bool is_same_boot = series.first <= claim.called_at + series.period;
     // After a reboot, the new boot is expected to answer.
-    if (!is_same_boot && claim.kind == PowerClaim::Kind::rebooted) continue;
+    if (!is_same_boot && claim.kind == PowerClaim::Kind::rebooted && !series.follows_pause) continue;
     // A sign that was on its way when the power went must not count against a correct device.
     const auto margin = claim.kind == PowerClaim::Kind::is_off ? series.period : longest_power_cut;
     if (series.last > claim.answered_at + margin) {

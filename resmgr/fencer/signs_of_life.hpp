@@ -46,8 +46,11 @@ class SignsOfLife {
   struct Series {
     Instant first, last;  ///< the node was heard without a gap between these
     Duration period;
+    Duration unanswered{};       ///< how long the node has been probed since `last`
+    bool follows_pause = false;  ///< the gap before `first` may be a pause of this node, and no outage of that one
   };
   std::map<SignOfLife::Source, Series> sources_;
+  std::optional<Instant> first_report_;  ///< a watch begins by reporting the signs from before it
 };
 
 }  // namespace relevo::fencer

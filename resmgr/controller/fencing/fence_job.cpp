@@ -27,6 +27,7 @@ FenceJob::FenceJob(const Replica& replica, const JobContext& context, fencer::Jo
                    const std::string& key, std::uint64_t seed, Instant now)
     : key_(key),
       target_(replica.node_of(job_request.target).value_or(NodeId{})),
+      is_test_(job_request.tests_devices),
       job_(context.configuration, with_signs(std::move(job_request), context.watch.signs_of(target_)),
            member_names(replica), key, seed) {
   queue(job_.start(now));
@@ -63,10 +64,15 @@ void FenceJob::on_departure(const std::string& node, Instant now) {
   queue(job_.on_node_lost(node, now));
 }
 
-void FenceJob::send_verdicts(const Replica& replica, std::vector<Message>& messages) {
+void FenceJob::send_verdicts(const Replica& replica, const std::string& boot, std::vector<Message>& messages) {
   DeviceVerdicts message;
-  for (auto& [use, is_trusted] : job_.take_findings())
-    message.verdicts.push_back(replica.device_trust().next(std::move(use), is_trusted, replica.ring().ring.seq));
+  for (auto& [use, is_trusted] : job_.take_findings()) {
+    // While a member of the previous release is in sync, the CIB does not show the distrust to the job.
+    if (is_trusted && !is_test_ && std::ranges::count(replica.device_trust().distrusted(), use) > 0) continue;
+    auto& verdict =
+        message.verdicts.emplace_back(replica.device_trust().next(std::move(use), is_trusted, replica.ring().ring.seq));
+    if (is_trusted) verdict.ended_boot = boot;
+  }
   if (!message.verdicts.empty()) messages.emplace_back(std::move(message));
 }
 

@@ -27,8 +27,8 @@ class FenceJob {
   }
   /// See fencer::Job::on_target_rebooted().
   void on_target_rebooted(Instant now) { queue(job_.on_target_rebooted(now)); }
-  /// Appends what the job has learned about its devices since the last call.
-  void send_verdicts(const Replica& replica, std::vector<Message>& messages);
+  /// Appends what the job has learned about its devices since the last call. `boot` is the one that it fences.
+  void send_verdicts(const Replica& replica, const std::string& boot, std::vector<Message>& messages);
   /// Records that a call was ordered and accepted. Its node executes it, so it is never sent again.
   void on_request(const OpRequest& request);
   /// Processes the result of a call. Ignores the results of other jobs.
@@ -64,6 +64,7 @@ class FenceJob {
 
   std::string key_;
   NodeId target_;
+  bool is_test_ = false;  ///< see fencer::JobRequest::tests_devices
   fencer::Job job_;
   std::vector<QueuedCall> calls_;  ///< the calls that have not been ordered yet
   bool has_fenced_ = false, has_failed_call_ = false;

@@ -70,13 +70,10 @@ std::vector<Message> Fencing::perform(const Replica& replica, const JobContext& 
       continue;
     }
     auto& task = known == tasks_.end() ? begin(replica, context, entry, now, wall) : known->second;
-    const bool was_reported = task.reported;
     const auto target = replica.node_of(entry.record.target);
     if (target && replica.has_rebooted(entry, *target)) task.job.on_target_rebooted(now);
     advance(task, entry, now, wall, messages);
-    task.job.send_verdicts(replica, messages);
-    if (target && !was_reported && task.job.outcome())
-      context.watch.on_success(*target, entry.fenced_incarnation.boot, *task.job.outcome());
+    task.job.send_verdicts(replica, entry.fenced_incarnation.boot, messages);
   }
   return messages;
 }

@@ -75,11 +75,10 @@ std::vector<Message> PowerChecks::perform(const Replica& replica, const JobConte
   for (auto& [node, check] : checks_) {
     check.job.on_time(now);
     check.job.send(messages, wall);
-    check.job.send_verdicts(replica, messages);
     const auto& outcome = check.job.outcome();
-    if (!outcome || !outcome->success || std::exchange(check.reported, true)) continue;
-    context.watch.on_success(node, replica.boot_of(node), *outcome);
-    messages.emplace_back(proof_of(replica, node, check, wall));
+    if (outcome && outcome->success && !std::exchange(check.reported, true))
+      messages.emplace_back(proof_of(replica, node, check, wall));
+    check.job.send_verdicts(replica, replica.boot_of(node), messages);
   }
   for (auto& [node, job] : restores_) {
     job.on_time(now);

@@ -1,7 +1,5 @@
-// Starts and ends the watch of each node, and compares boot IDs.
+// Starts and ends the watch of each node.
 #include "resmgr/controller/fencing/target_watch.hpp"
-
-#include <utility>
 
 namespace relevo::controller {
 
@@ -31,15 +29,6 @@ void TargetWatch::on_sign(const SignOfLife& sign, Instant now) {
 fencer::SignsOfLife TargetWatch::signs_of(NodeId node) const {
   const auto known = signs_.find(node);
   return known != signs_.end() ? known->second : fencer::SignsOfLife{};
-}
-
-void TargetWatch::on_success(NodeId node, std::string boot, const fencer::Outcome& outcome) {
-  if (!boot.empty() && !outcome.power_devices.empty()) ended_[node] = {std::move(boot), outcome.power_devices};
-}
-
-std::vector<fencer::DeviceUse> TargetWatch::on_return(NodeId node, const std::string& boot) {
-  auto ended = ended_.extract(node);
-  return ended && ended.mapped().boot == boot ? std::move(ended.mapped().devices) : std::vector<fencer::DeviceUse>{};
 }
 
 }  // namespace relevo::controller

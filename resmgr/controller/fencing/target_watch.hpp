@@ -3,15 +3,14 @@
 #pragma once
 
 #include <map>
-#include <string>
 #include <vector>
 
 #include "resmgr/controller/replica/replica.hpp"
-#include "resmgr/fencer/fencer.hpp"
+#include "resmgr/fencer/signs_of_life.hpp"
 
 namespace relevo::controller {
 
-/// Watches the nodes that this node may have to fence, and remembers which boots the devices claim to have ended.
+/// Watches the nodes that this node may have to fence.
 class TargetWatch {
  public:
   /// Selects the nodes to watch. `self` must be in sync.
@@ -23,24 +22,14 @@ class TargetWatch {
   /// Returns the signs of the node since its watch began.
   [[nodiscard]] fencer::SignsOfLife signs_of(NodeId node) const;
 
-  /// Records that the devices of a successful job have ended this boot of the node.
-  void on_success(NodeId node, std::string boot, const fencer::Outcome& outcome);
-  /// Examines the boot ID of a node that joins. Returns the devices that have claimed to end that very boot.
-  [[nodiscard]] std::vector<fencer::DeviceUse> on_return(NodeId node, const std::string& boot);
-
  private:
-  struct EndedBoot {
-    std::string boot;
-    std::vector<fencer::DeviceUse> devices;
-  };
   std::map<NodeId, fencer::SignsOfLife> signs_;
-  std::map<NodeId, EndedBoot> ended_;
 };
 
 /// What a new job needs besides the replicated state.
 struct JobContext {
   const cib::Document& configuration;  ///< has the fence devices; see FenceRepair
-  TargetWatch& watch;
+  const TargetWatch& watch;
   bool has_carrier = true;  ///< on any cluster link of this node
 };
 

@@ -10,33 +10,35 @@
 namespace relevo::controller {
 namespace {
 
-/// Three empty texts, the flag and the number.
-constexpr std::size_t least_verdict_bytes = 21;
+/// Four empty texts, the flag and the number.
+constexpr std::size_t least_verdict_bytes = 25;
 
 /// The halves of a split cluster can choose the same number. Distrust then wins, because it is the safe mistake.
 auto rank_of(const DeviceVerdict& verdict) {
-  return std::tuple(verdict.number, !verdict.is_trusted, verdict.use.digest);
+  return std::tuple(verdict.number, !verdict.is_trusted, verdict.use.digest, verdict.ended_boot);
 }
 
 }  // namespace
 
 void put_verdicts(Writer& out, const std::vector<DeviceVerdict>& verdicts) {
   out.u32(static_cast<std::uint32_t>(verdicts.size()));
-  for (const auto& [use, is_trusted, number] : verdicts) {
+  for (const auto& [use, is_trusted, number, ended_boot] : verdicts) {
     for (const auto* text : {&use.device, &use.target, &use.digest}) out.text(*text);
     out.boolean(is_trusted);
     out.u64(number);
+    out.text(ended_boot);
   }
 }
 
 std::vector<DeviceVerdict> get_verdicts(Reader& in) {
   std::vector<DeviceVerdict> verdicts(in.count(in.u32(), least_verdict_bytes));
-  for (auto& [use, is_trusted, number] : verdicts) {
+  for (auto& [use, is_trusted, number, ended_boot] : verdicts) {
     // The texts enter the CIB, which a control character would make unreadable.
     for (auto* text : {&use.device, &use.target, &use.digest})
       *text = model::replace_invalid_bytes(in.text(model::max_name_bytes));
     is_trusted = in.boolean();
     number = in.u64();
+    ended_boot = in.text(model::max_name_bytes);
   }
   return verdicts;
 }
@@ -67,6 +69,15 @@ std::vector<fencer::DeviceUse> DeviceTrust::distrusted() const {
   for (const auto& [key, verdict] : verdicts_)
     if (!verdict.is_trusted) uses.push_back(verdict.use);
   return uses;
+}
+
+std::vector<DeviceVerdict> DeviceTrust::refute(const std::string& node, const std::string& boot,
+                                               std::uint64_t ring) const {
+  std::vector<DeviceVerdict> refuted;
+  for (const auto& [key, verdict] : verdicts_)
+    if (verdict.use.target == node && !boot.empty() && verdict.ended_boot == boot)
+      refuted.push_back(next(verdict.use, false, ring));
+  return refuted;
 }
 
 std::string DeviceTrust::stored_form() const {

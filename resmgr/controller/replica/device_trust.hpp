@@ -12,11 +12,12 @@
 
 namespace relevo::controller {
 
-/// A device has reported a running node as off, or has since passed a test.
+/// A device has ended a boot of a node, or has reported the running node as off.
 struct DeviceVerdict {
   fencer::DeviceUse use;
   bool is_trusted = false;
   std::uint64_t number = 0;  ///< a later verdict on the same device and target has a greater number
+  std::string ended_boot{};  ///< of a trusted device: the target's boot ID at its success, if that is known
   bool operator==(const DeviceVerdict&) const = default;
 };
 
@@ -38,6 +39,9 @@ class DeviceTrust {
   [[nodiscard]] DeviceVerdict next(fencer::DeviceUse use, bool is_trusted, std::uint64_t ring) const;
   [[nodiscard]] std::vector<DeviceVerdict> verdicts() const;
   [[nodiscard]] std::vector<fencer::DeviceUse> distrusted() const;
+  /// Returns the verdicts that distrust each device which has claimed to end this boot of the node.
+  [[nodiscard]] std::vector<DeviceVerdict> refute(const std::string& node, const std::string& boot,
+                                                  std::uint64_t ring) const;
 
   /// Returns the verdicts for the disk. The text is empty if there are none.
   [[nodiscard]] std::string stored_form() const;

@@ -51,7 +51,11 @@ bool publish_distrust(cib::Document& document, std::string_view dc_uuid, const s
   entries.reserve(devices.size());
   for (const auto& [device, target, digest] : devices) entries.push_back(fmt::format("{} {} {}", digest, device, target));
   bool changed = false;
-  for (auto state : document.section("status").children("node_state")) {
+  auto status = document.section("status");
+  // An administrator can delete the state of a member.
+  if (!entries.empty() && !xml::child(status, "node_state", dc_uuid))
+    xml::set_attribute(status.append_child("node_state"), "id", dc_uuid);
+  for (auto state : status.children("node_state")) {
     const bool holds_list = !entries.empty() && xml::attribute_or(state, "id") == dc_uuid;
     changed |= holds_list ? xml::set_attribute(state, distrust_attribute, join(entries, ";"))
                           : state.remove_attribute(distrust_attribute);

@@ -78,7 +78,8 @@ class Probe {
     };
     h.on_rejected = [](const std::string& group, const Error& e) { say("rejected {} {}", group, e.message); };
     h.on_sign_of_life = [this](const SignOfLife& sign) {
-      constexpr std::array sources{"ping", "link", "arbiter", "disk"};
+      if (sign.source == SignOfLife::Source::probe) return;
+      constexpr std::array sources{"ping", "link", "arbiter"};
       say("sign {} {} at {} unbroken {} period {}", sign.node, sources.at(static_cast<std::size_t>(sign.source)),
           to_ms((loop_.now() - sign.age).time_since_epoch()), to_ms(sign.unbroken), to_ms(sign.period));
     };

@@ -110,6 +110,7 @@ TEST_CASE_METHOD(WrongDevice, "a return without a reboot distrusts the device th
   connect({{1}});
   pass(1s);
   REQUIRE(count("start S2 on n1") == 1);
+  if (GENERATE(false, true)) restart_process(1);
   nodes[2].powered = true;
   nodes[2].view.clear();
   if (reboots) boot(2);

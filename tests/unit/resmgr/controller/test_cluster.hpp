@@ -265,6 +265,7 @@ class TestCluster {
       for (const auto target : std::vector(node.watched)) report_ping(id, target);
   }
   void report_ping(std::uint32_t id, NodeId target) {
+    local_.emplace_back(id, SignOfLife{target, SignOfLife::Source::probe, {}, {}, std::chrono::milliseconds(100)});
     if (!answers_ping.contains(target.value)) return;
     local_.emplace_front(
         id, SignOfLife{target, SignOfLife::Source::ping, {}, std::chrono::minutes(10), std::chrono::milliseconds(250)});
