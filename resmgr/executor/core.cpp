@@ -153,6 +153,11 @@ void Core::on(const Execute& in, Turn& turn) {
   // Each new plan repeats a pending operation. A queue of those repetitions would make the next operation time out.
   if (!resource.queue.empty() && is_repeat(resource.queue.back().operation, job.operation))
     return repeats_[resource.queue.back().call_id].push_back(std::move(job));
+  // A new DC also repeats a start or promote that is still running. A second run would act on an active resource.
+  const bool activates = job.operation.task == "start" || job.operation.task == "promote";
+  if (activates && resource.queue.empty() && resource.run && !resource.run->killed &&
+      is_repeat(resource.run->job.operation, job.operation))
+    return repeats_[resource.run->job.call_id].push_back(std::move(job));
   enqueue(resource.queue, std::move(job), turn);
 }
 

@@ -59,14 +59,14 @@ TEST_CASE("an urgent stop drops a start that waits for a slot") {
   CHECK(s.done(0) == "b stop rc=0 status=0");
 }
 
-TEST_CASE("repetitions of a running operation share one further run") {
+TEST_CASE("repetitions of a running stop share one further run") {
   Script s;
-  for (int i = 0; i < 4; ++i) s.execute(operation("a", "start"));
-  s.execute(operation("a", "stop"));
+  for (int i = 0; i < 4; ++i) s.execute(operation("a", "stop"));
   s.execute(operation("a", "start"));
-  CHECK(s.done(0) == "a start rc=0 status=0 | run a start");
-  CHECK(s.done(1) == "a start rc=1 status=0 | a start rc=1 status=0 | a start rc=1 status=0 | run a stop");
-  CHECK(s.done(0) == "a stop rc=0 status=0 | run a start");
+  s.execute(operation("a", "stop"));
+  CHECK(s.done(0) == "a stop rc=0 status=0 | run a stop");
+  CHECK(s.done(1) == "a stop rc=1 status=0 | a stop rc=1 status=0 | a stop rc=1 status=0 | run a start");
+  CHECK(s.done(0) == "a start rc=0 status=0 | run a stop");
 }
 
 TEST_CASE("an aborted migration fails, whether it was queued or running") {

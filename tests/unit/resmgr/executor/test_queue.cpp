@@ -124,3 +124,23 @@ TEST_CASE("executor: a stop asks the agent that was started with what it was tol
   s.done(0);
   CHECK(s.results.back().operation.parameters.at("ip") == "10.0.0.2");
 }
+
+TEST_CASE("executor: a start or promote that is repeated during its run shares that run", "[executor]") {
+  const std::string task = GENERATE("start", "promote");
+  Script s;
+  s.execute(operation("a", task));
+  auto repeat = operation("a", task);
+  repeat.transition_key = "5:6:0:x";
+  CHECK(s.execute(repeat) == "");
+  s.done(0);
+  CHECK(s.spawned.size() == 1);
+  REQUIRE(s.results.size() == 2);
+  CHECK(s.results.back().operation.transition_key == "5:6:0:x");
+}
+
+TEST_CASE("executor: a start that follows a queued stop gets a run of its own", "[executor]") {
+  Script s;
+  for (const char* task : {"start", "stop", "start"}) s.execute(operation("a", task));
+  CHECK(s.done(0) == "a start rc=0 status=0 | run a stop");
+  CHECK(s.done(0) == "a stop rc=0 status=0 | run a start");
+}
