@@ -9,6 +9,7 @@
 #include "common/base/text.hpp"
 #include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/fence_parameters.hpp"
+#include "resmgr/model/storage_agents.hpp"
 #include "resmgr/model/unit_name.hpp"
 #include "resmgr/takeover/dependencies.hpp"
 #include "resmgr/takeover/dlm_resources.hpp"
@@ -19,10 +20,7 @@ namespace {
 using namespace scheduler;
 
 bool is_storage(const Resource& resource) {
-  constexpr std::array<std::string_view, 9> agents{"Filesystem", "LVM",  "LVM-activate", "Raid1", "ZFS",
-                                                   "crypt",      "drbd", "iscsi",        "mdraid"};
-  return takeover::is_service(resource) &&
-         (std::ranges::count(agents, resource.type) != 0 || resource.type.ends_with(".mount"));
+  return takeover::is_service(resource) && model::storage_layer(resource.type) != model::StorageLayer::none;
 }
 
 std::string parameter_of(const ClusterState& cluster, const Resource& resource, NodeIndex node, std::string_view name) {

@@ -177,10 +177,15 @@ std::vector<ActionId> TopologicalSort::run() {
 
 // ---- agent parameters
 
+/// The stop timeout of an orphan was deleted with its definition. The default would kill many services during their
+/// stop, and get the node fenced. This value covers the timeouts that `relevo service add` configures.
+constexpr std::chrono::minutes orphan_stop_timeout{2};
+
 /// Fills in the parameters, timeouts and routing of actions. Actions with the same parameters share one attribute set.
 class Parameters {
  public:
-  Parameters(const ClusterState& cluster, Plan& plan) : cluster_(cluster), plan_(plan) {}
+  Parameters(const ClusterState& cluster, const PlanOptions& options, Plan& plan)
+      : cluster_(cluster), reproduces_pacemaker_(!options.holds), plan_(plan) {}
   /// Sets the parameters, the operation's meta attributes, the timeout and the start delay.
   void fill(Action& action);
   /// For an action on a remote, guest or bundle node, sets the hosts of the connection and the container.
@@ -197,6 +202,7 @@ class Parameters {
   CacheEntry look_up(const Action& action, std::optional<OperationIndex> operation);
 
   const ClusterState& cluster_;
+  bool reproduces_pacemaker_;
   Plan& plan_;
   /// The cache, by instance, node and operation. The node is `no_entry` if the parameters do not depend on it.
   std::map<std::tuple<std::uint32_t, std::uint32_t, std::uint32_t>, CacheEntry> cache_;
@@ -283,6 +289,8 @@ Parameters::CacheEntry Parameters::look_up(const Action& action, std::optional<O
     plan_.attributes.push_back(std::move(meta));
   }
   known.timeout = action.task == Task::probe && !operation ? probe_timeout(resource, effective) : effective.timeout;
+  if (action.task == Task::stop && cluster_.resources[resource].orphan && !reproduces_pacemaker_)
+    known.timeout = std::max<Milliseconds>(known.timeout, orphan_stop_timeout);
   known.start_delay = delay_of(effective);
   return known;
 }
@@ -485,7 +493,7 @@ Plan make_plan(const SchedulingContext& ctx, ActionGraph graph) {
   std::vector<ActionId> place(order.size());
   for (ActionId at = 0; at < order.size(); ++at) place[order[at]] = at;
   plan.actions.reserve(order.size());
-  Parameters parameters(ctx.cluster, plan);
+  Parameters parameters(ctx.cluster, ctx.options, plan);
   for (const ActionId old : order) {
     plan.actions.push_back(std::move(graph.actions[old]));
     parameters.fill(plan.actions.back());

@@ -5,6 +5,7 @@
 
 #include "resmgr/scheduler/actions/actions.hpp"
 #include "resmgr/scheduler/input/attribute_sets.hpp"
+#include "resmgr/scheduler/ordering/orphan_order.hpp"
 #include "resmgr/scheduler/ordering/unfencing_order.hpp"
 
 namespace relevo::scheduler {
@@ -569,6 +570,7 @@ void OrderingBuilder::run() {
   order_after_probes();
   order_after_fencing();
   order_before_unfencing(ctx_, graph_);
+  order_orphan_stops(ctx_, graph_);
   order_within_collectives();
   order_clone_instances();
   serialize();

@@ -614,3 +614,25 @@ TEST_CASE("plan: the details of a summary line exist as fixed text and as a mess
   CHECK(word(Verdict::repromote) == "Re-promote");
   CHECK(verdict_message(Verdict::repromote).is(codes::verdict_repromote));
 }
+
+TEST_CASE("plan: deleted resources stop in the reverse order of their starts on each node") {
+  Cluster c{.options = no_fencing};
+  for (const char* id : {"M", "Z", "A"}) c.runs(id, "n1");
+  c.runs("B", "n2");
+  const Plan plan = c.plan({});
+  CHECK(waits(plan, "Z stop n1", "A stop n1"));
+  CHECK(waits(plan, "M stop n1", "Z stop n1"));
+  CHECK_FALSE(waits(plan, "A stop n1", "B stop n2"));
+  for (const Action& action : plan.actions)
+    if (action.task == Task::stop) CHECK(action.timeout == std::chrono::minutes(2));
+  CHECK_FALSE(waits(c.plan(), "Z stop n1", "A stop n1"));
+}
+
+TEST_CASE("plan: a deleted file system stops last if a probe has replaced its start in the history") {
+  Cluster c{.options = no_fencing};
+  c.result("A", "n1", "start", 0, 0);
+  c.result("disk", "n1", "monitor", 0, 7);
+  auto& history = c.histories["n1"];
+  history.replace(history.rfind("Dummy"), std::string_view("Dummy").size(), "Filesystem");
+  CHECK(waits(c.plan({}), "disk stop n1", "A stop n1"));
+}
