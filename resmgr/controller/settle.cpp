@@ -32,6 +32,7 @@ void Controller::Impl::settle(Turn& turn) {
   advance_watchdog(turn);
   update_local_state(turn);
   watchdog_guard.publish(watchdog_daemon, node_view(), own_attributes);
+  unmanaged.publish(node_view(), own_attributes);
   if (!shutdown.is_finished()) membership.join_when_ready(local.is_quiet(), turn);
   watch_round(turn);
   clean_up_link_failures(turn);

@@ -1,8 +1,11 @@
 // Updates the list of unmanaged resources and reports it to the daemon.
 #include "resmgr/controller/node/unmanaged_resources.hpp"
 
+#include <fmt/format.h>
+
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/controller/sync/disks.hpp"
+#include "resmgr/model/unmanaged_attribute.hpp"
 
 namespace relevo::controller {
 
@@ -47,6 +50,18 @@ void UnmanagedResources::update(const ActiveChanges& changes, const NodeView& no
     }
   }
   if (node.sync.is_synced() && !std::exchange(is_reported_, true)) turn.out.unmanaged = names_;
+}
+
+// The write is sent in the step that applies the change of the configuration. It thus precedes this node's confirmation
+// of that change, and the cluster has the list when the administrator's command returns.
+void UnmanagedResources::publish(const NodeView& node, OwnAttributes& own_attributes) const {
+  if (!node.sync.is_synced()) return;
+  const std::string attribute(model::unmanaged_resources_attribute);
+  std::optional<std::string> list;
+  // With fencing, the resources of a lost node wait for its fence, whether they are managed or not.
+  if (!names_.empty() && !node.replica.is_fencing_enabled() && node.replica.level() >= recovery_level)
+    list = fmt::format("{}", fmt::join(names_, " "));
+  if (own_attributes.value(attribute) != list) own_attributes.write(attribute, list);
 }
 
 }  // namespace relevo::controller

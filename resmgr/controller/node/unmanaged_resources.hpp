@@ -7,6 +7,7 @@
 #include <string>
 #include <utility>
 
+#include "resmgr/controller/local/own_attributes.hpp"
 #include "resmgr/controller/node/node_view.hpp"
 
 namespace relevo::controller {
@@ -23,6 +24,8 @@ class UnmanagedResources {
   void invalidate() { searched_in_.reset(); }
   /// Repeats the search if necessary. While this node is in sync, it passes a changed list to the daemon.
   void update(const ActiveChanges& changes, const NodeView& node, Turn& turn);
+  /// Tells the other nodes which resources this node would keep running if it were cut off.
+  void publish(const NodeView& node, OwnAttributes& own_attributes) const;
   /// Returns the IDs of the resources.
   [[nodiscard]] const std::set<std::string>& names() const { return names_; }
   /// Returns whether names() equals the result of a new search.

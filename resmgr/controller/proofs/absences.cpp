@@ -9,6 +9,7 @@
 #include "resmgr/controller/replica/node_table.hpp"
 #include "resmgr/history/resource_state.hpp"
 #include "resmgr/model/unfencing_attributes.hpp"
+#include "resmgr/model/unmanaged_attribute.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -76,9 +77,13 @@ void NodeTable::mark_absent(SharedCib& cib, NodeId node, Standing standing) cons
   if (standing != Standing::lost) return;
   // Rule P8. Without fencing, only this list shows what a node in maintenance mode may keep running.
   const auto erased = attributes::transient(document, uuid, model::erased_history_attribute);
+  // The node keeps these resources running, even if they are managed again later.
+  const auto unmanaged = attributes::transient(document, uuid, model::unmanaged_resources_attribute);
   // Rule P5. A node that has rebooted knows of a migration to it only from its arrival records.
   clear_transient_except_arrivals(document, uuid);
   if (erased) attributes::set_transient(document, uuid, model::erased_history_attribute, *erased);
+  if (unmanaged && level() >= recovery_level)
+    attributes::set_transient(document, uuid, model::unmanaged_resources_attribute, *unmanaged);
 }
 
 void NodeTable::mark_stopped(SharedCib& cib, NodeId node, Evidence evidence) const {

@@ -14,8 +14,11 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/node_membership.hpp"
+#include "resmgr/cib/properties.hpp"
 #include "resmgr/history/resource_state.hpp"
+#include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/unfencing_attributes.hpp"
+#include "resmgr/model/unmanaged_attribute.hpp"
 #include "resmgr/rules/attribute_reader.hpp"
 #include "resmgr/scheduler/holds/held_actions.hpp"
 
@@ -24,10 +27,21 @@ namespace {
 
 /// The absent node on which a resource may still be active.
 struct AbsentCopy {
+  /// Why nothing has stopped the resource there.
+  enum class Cause : std::uint8_t { node_left, node_in_maintenance, unmanaged };
+
   std::string node;
+  Cause cause = Cause::node_left;
   bool promoted = false;
-  bool in_maintenance = false;
+  bool is_fence_device = false;
+
+  [[nodiscard]] UserMessage reason() const {
+    if (cause == Cause::node_left) return msg::controller::blocked_by_departed_node(node);
+    return cause == Cause::unmanaged ? msg::planner::unmanaged_on_lost_node(node)
+                                     : msg::controller::blocked_by_maintenance(node);
+  }
 };
+using AbsentCopies = std::multimap<std::string, AbsentCopy>;
 
 /// Returns whether the node is in maintenance mode. Its resources are then not stopped, even if it leaves or is cut
 /// off.
@@ -39,28 +53,60 @@ bool is_node_in_maintenance(const cib::Document& cib, std::string_view id) {
                              [](const auto& setting) { return parse_bool(setting.value).value_or(false); });
 }
 
+/// Returns the resources that a lost node does not stop, as it reported them before it was lost.
+std::set<std::string> unmanaged_on_lost_node(const cib::Document& cib, std::string_view id) {
+  const auto list = attributes::transient(cib, id, model::unmanaged_resources_attribute);
+  // If fencing has been enabled since, the starts wait for the fence.
+  if (!list || cib::bool_option(cib, "stonith-enabled")) return {};
+  const auto names = words(*list);
+  return {names.begin(), names.end()};
+}
+
 /// Returns the resources that may be active on absent nodes, by their IDs in the history.
 ///
-/// A lost node is included only in maintenance mode. Otherwise fencing or the guard time covers its resources.
-std::multimap<std::string, AbsentCopy> copies_on_absent_nodes(const cib::Document& cib) {
-  std::multimap<std::string, AbsentCopy> all;
+/// Of a lost node, only the resources that it does not stop are included. Fencing or the guard time covers the others.
+AbsentCopies copies_on_absent_nodes(const cib::Document& cib) {
+  using Cause = AbsentCopy::Cause;
+  AbsentCopies all;
   for (const auto& state : cib.section("status").children("node_state")) {
     const auto uuid = xml::attribute_or(state, "id");
     const auto membership = cib::read_membership(state);
-    const bool is_member = membership.is_member && membership.has_controller;
+    if (membership.is_member && membership.has_controller) continue;
     const bool has_left = !membership.is_member && !membership.is_expected;
-    const bool is_unmanaged = !is_member && is_node_in_maintenance(cib, uuid);
-    if (!has_left && !is_unmanaged) continue;
+    const auto cause = is_node_in_maintenance(cib, uuid) ? Cause::node_in_maintenance
+                       : has_left                        ? Cause::node_left
+                                                         : Cause::unmanaged;
+    const auto unmanaged = unmanaged_on_lost_node(cib, uuid);
+    if (cause == Cause::unmanaged && unmanaged.empty()) continue;
+    const auto add = [&](const std::string& id, bool promoted, bool is_fence_device) {
+      if (cause != Cause::unmanaged || (unmanaged.contains(id) && !is_fence_device))
+        all.emplace(id, AbsentCopy{std::string(xml::attribute_or(state, "uname")), cause, promoted, is_fence_device});
+    };
     for (const auto resource : op_history::NodeHistory(state).resources())
       if (op_history::may_be_active(resource))
-        all.emplace(resource.id(), AbsentCopy{std::string(xml::attribute_or(state, "uname")),
-                                              op_history::may_be_promoted(resource), is_unmanaged});
+        add(std::string(resource.id()), op_history::may_be_promoted(resource),
+            model::is_fence_class(xml::attribute_or(resource.element(), "class")));
     // A cleanup has erased these histories, and the node was lost before their probes ended.
-    for (auto& id : words(attributes::transient(cib, uuid, model::erased_history_attribute).value_or("")))
-      if (!op_history::has_known_state(op_history::NodeHistory(state).find(id)))
-        all.emplace(std::move(id), AbsentCopy{std::string(xml::attribute_or(state, "uname")), true, is_unmanaged});
+    for (const auto& id : words(attributes::transient(cib, uuid, model::erased_history_attribute).value_or("")))
+      if (!op_history::has_known_state(op_history::NodeHistory(state).find(id))) add(id, true, false);
   }
   return all;
+}
+
+void warn_about_copy(const std::string& resource, const AbsentCopy& copy, Plan& plan) {
+  auto warning = msg::event::active_on_absent_node(resource, copy.reason(), copy.node);
+  if (std::ranges::count(plan.warnings, warning) == 0) plan.warnings.push_back(std::move(warning));
+}
+
+/// A resource that is still unmanaged has no start to withhold. Without a warning, the status would show it as stopped,
+/// and the administrator might start it by hand.
+void warn_about_unmanaged_copies(const AbsentCopies& copies, Plan& plan) {
+  for (const PlannedResource& resource : plan.resources) {
+    const bool is_anonymous = resource.instance != resource.name;
+    for (auto [copy, end] = copies.equal_range(resource.name); copy != end; ++copy)
+      if (copy->second.cause == AbsentCopy::Cause::unmanaged && (!is_anonymous || copy->second.promoted))
+        warn_about_copy(resource.name, copy->second, plan);
+  }
 }
 
 }  // namespace
@@ -81,12 +127,18 @@ void hold_if_active_on_absent_node(const cib::Document& document, const std::set
       return conflicts_with_instance(plan, action, copy.second.node, copy.second.promoted);
     });
     if (found == end) continue;
-    const auto& node = found->second.node;
-    const auto why = found->second.in_maintenance ? msg::controller::blocked_by_maintenance(node)
-                                                  : msg::controller::blocked_by_departed_node(node);
-    withhold_activation(plan, action, why, msg::planner::confirm_stop_advice(resource, node));
-    plan.warnings.push_back(msg::event::active_on_absent_node(resource, why, node));
+    const AbsentCopy& copy = found->second;
+    withhold_activation(plan, action, copy.reason(), msg::planner::confirm_stop_advice(resource, copy.node));
+    warn_about_copy(resource, copy, plan);
   }
+  warn_about_unmanaged_copies(all, plan);
+}
+
+std::vector<std::string> resources_on_absent_node(const cib::Document& document, const std::string& node) {
+  std::vector<std::string> resources;
+  for (const auto& [resource, copy] : copies_on_absent_nodes(document))
+    if (copy.node == node && !copy.is_fence_device) resources.push_back(resource);
+  return resources;
 }
 
 }  // namespace relevo::scheduler

@@ -3,6 +3,7 @@
 
 #include <set>
 #include <string>
+#include <vector>
 
 #include "resmgr/cib/document.hpp"
 #include "resmgr/scheduler/plan.hpp"
@@ -11,14 +12,18 @@ namespace relevo::scheduler {
 
 /// Withholds the start or promotion of a resource that an absent node's history still shows as active.
 ///
-/// This applies to a node that left cleanly and to an absent node in maintenance mode. The earlier stages assume that
-/// such a node runs nothing, so they would start a second instance. The hold lasts until the node returns, or until an
-/// administrator confirms the stop by clearing its history. Each withheld action adds a warning to the plan.
+/// This applies to a node that left cleanly, to an absent node in maintenance mode, and to the resources that were
+/// unmanaged on a node when it was lost. The earlier stages assume that such a node runs nothing, so they would start a
+/// second instance. The hold lasts until the node returns, or until an administrator confirms the stop by clearing its
+/// history. Each withheld action adds a warning to the plan, and so does a resource that is still unmanaged.
 /// The histories of `ignored_nodes` are not read.
 void hold_if_active_on_absent_node(const cib::Document& document, const std::set<std::string>& ignored_nodes,
                                    Plan& plan);
 
 /// Returns whether the CIB has a history that can cause this hold. This is much faster than computing a plan.
 [[nodiscard]] bool has_resources_on_absent_nodes(const cib::Document& document);
+
+/// Returns the resources, except fence devices, that the history of this absent node keeps from starting.
+[[nodiscard]] std::vector<std::string> resources_on_absent_node(const cib::Document& document, const std::string& node);
 
 }  // namespace relevo::scheduler

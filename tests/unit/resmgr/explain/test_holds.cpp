@@ -2,10 +2,13 @@
 #include <catch2/catch.hpp>
 
 #include "common/message/codes/controller.hpp"
+#include "common/message/codes/event.hpp"
 #include "common/message/codes/explain.hpp"
 #include "common/message/codes/planner.hpp"
 #include "common/message/codes/scheduler.hpp"
+#include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/explain/explain.hpp"
+#include "resmgr/model/unmanaged_attribute.hpp"
 #include "resmgr/scheduler/holds/absent_nodes.hpp"
 #include "resmgr/scheduler/scheduler.hpp"
 #include "tests/unit/resmgr/explain/small_cib.hpp"
@@ -71,6 +74,27 @@ TEST_CASE("holds: a resource of a lost node in maintenance mode stays stopped") 
   pair.append_attribute("name") = "maintenance";
   pair.append_attribute("value") = "true";
   CHECK(stays_stopped_because(explained(document), msg::controller::blocked_by_maintenance));
+}
+
+TEST_CASE("holds: a resource that was unmanaged on a lost node stays stopped after it is managed again") {
+  auto document = small_cib(dummy("web"), "", web_on_offline_node("member"));
+  attributes::set_transient(document, "2", model::unmanaged_resources_attribute, "mail");
+  CHECK(explained(document).verdict.is(msg::explain::starts));
+  attributes::set_transient(document, "2", model::unmanaged_resources_attribute, "mail web");
+  CHECK(stays_stopped_because(explained(document), msg::planner::unmanaged_on_lost_node));
+  CHECK(scheduler::resources_on_absent_node(document, "n2") == std::vector<std::string>{"web"});
+  // `resource refresh` erases the history.
+  document.section("status").last_child().remove_child("lrm");
+  CHECK(explained(document).verdict.is(msg::explain::starts));
+}
+
+TEST_CASE("holds: the plan warns about a copy on a lost node while the resource is still unmanaged") {
+  auto document = small_cib(dummy("web"), "", web_on_offline_node("member"),
+                            R"(<nvpair id="m" name="maintenance-mode" value="true"/>)");
+  CHECK(scheduler::plan(document, now)->warnings.empty());
+  attributes::set_transient(document, "2", model::unmanaged_resources_attribute, "web");
+  CHECK(scheduler::plan(document, now)->warnings ==
+        std::vector{msg::event::active_on_absent_node("web", msg::planner::unmanaged_on_lost_node("n2"), "n2")});
 }
 
 TEST_CASE("holds: the set with the higher score decides whether a lost node is in maintenance mode") {
