@@ -90,6 +90,7 @@ TEST_CASE("quorum: wait_for_all is once after a start, not again after a loss of
   c.form({1, 2});
   CHECK_FALSE(c.view(1).quorate);
   CHECK(c.view(1).reason.starts_with("not quorate: waiting for all nodes (wait_for_all), 2 of 3 votes have been seen since startup; "));
+  CHECK(c.view(1).reason.ends_with("run 'relevo quorum unblock'"));
   c.form({1, 2, 3});
   CHECK(c.view(1).quorate);
   CHECK(c.transitional(1, {1}));
