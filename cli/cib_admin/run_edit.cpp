@@ -5,6 +5,7 @@
 
 #include "cli/cib_admin/change_summary.hpp"
 #include "cli/session/address_conflicts.hpp"
+#include "cli/session/conflict_retry.hpp"
 #include "cli/session/resource_location.hpp"
 #include "common/message/codes/pcs.hpp"
 #include "common/message/codes/session.hpp"
@@ -59,14 +60,12 @@ Status run_edit(const EditOptions& options, const EditFunction& verb) {
 }
 
 Status run_edit(session::Session& session, const EditOptions& options, const EditFunction& verb) {
-  constexpr int tries = 20;
-  Status done;
-  // After try_again the session has already read the CIB again, so the next attempt sees the concurrent change.
-  for (int i = 0; i < tries; ++i) {
-    done = run_edit_once(session, options, verb, i == 0);
-    if (done || done.error().kind != ErrorKind::try_again) break;
+  session::ConflictRetry retry;
+  for (bool is_first = true;; is_first = false) {
+    auto done = run_edit_once(session, options, verb, is_first);
+    if (done || !session::is_concurrent_change(done.error())) return done;
+    if (auto prepared = retry.prepare_next_attempt(session); !prepared) return prepared;
   }
-  return done;
 }
 
 Status run_edit(const EditOptions& options, const EditFunction& verb, const std::vector<std::string>& resources,

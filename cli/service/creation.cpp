@@ -8,6 +8,7 @@
 #include "common/message/codes/service.hpp"
 #include "common/message/codes/vip_command.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/properties.hpp"
 #include "resmgr/edit/constraint_checks.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/vip/checks.hpp"
@@ -74,8 +75,14 @@ class ServiceWriter {
     // An address that may run without quorum would be useless if its service could not. That must never apply to a
     // service with a file system.
     if (wanted.file_system) return;
-    for (const auto& name : {std::string(model::start_alone_attribute), std::string("requires")})
-      if (auto value = edit::vip::meta_of(address, name); !value.empty()) quorum_.emplace_back(name, std::move(value));
+    const std::string start_alone(model::start_alone_attribute);
+    if (const auto need = edit::vip::meta_of(address, "requires"); need.empty()) {
+      if (auto value = edit::vip::meta_of(address, start_alone); !value.empty())
+        quorum_.emplace_back(start_alone, std::move(value));
+    } else if (need == "nothing" && !cib::bool_option(draft.document(), "stonith-enabled")) {
+      // The exemption ends when fencing is enabled; see cib::is_service_member().
+      quorum_.emplace_back("requires", need);
+    }
   }
 
   void write() {

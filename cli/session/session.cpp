@@ -7,12 +7,13 @@
 #include <fmt/format.h>
 
 #include "cli/session/cib_input.hpp"
+#include "cli/session/conflict_retry.hpp"
 #include "cli/session/file_access.hpp"
 #include "cli/session/partial_view.hpp"
 #include "cli/session/plan_footer.hpp"
 #include "cli/session/user_file.hpp"
+#include "cli/support/output.hpp"
 #include "cli/support/process.hpp"
-#include "common/base/rng.hpp"
 #include "common/io/file.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
@@ -21,15 +22,12 @@
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/limits.hpp"
 #include "resmgr/cib/offline/file_change.hpp"
+#include "resmgr/explain/fencing_exemptions.hpp"
 #include "resmgr/status/conditions.hpp"
 #include "resmgr/status/plan_text.hpp"
 
 namespace relevo::cli::session {
 namespace {
-
-/// How long update() retries. The limit is a time and not a count, because only one of N concurrent callers succeeds
-/// in each round, so the last one can need N attempts.
-constexpr auto conflict_retry_limit = std::chrono::seconds(60);
 
 /// A change can wait for the detection of a lost node and for its fence. The resource manager limits that time itself.
 constexpr auto longest_fence_wait = std::chrono::minutes(10);
@@ -47,11 +45,13 @@ void keep_last_change(const cib::Document& before, const cib::Document& after) {
   }
 }
 
-/// Sleeps for a random time that grows with the number of conflicts, so that concurrent callers stop colliding.
-void pause_after_conflict(int conflicts) {
-  constexpr int step_ms = 10, longest_ms = 200;
-  Rng random(static_cast<std::uint64_t>(std::chrono::steady_clock::now().time_since_epoch().count()));
-  pause_for(std::chrono::milliseconds(random.between(0, std::min(conflicts * step_ms, longest_ms))));
+/// Warns if the change, which the cluster has accepted, takes the protection of fencing from a resource.
+void warn_about_exemptions(const cib::Document& before, std::string_view text_before, const cib::Change& change) {
+  // Most clusters have no requires=nothing, and their changes are not applied a second time.
+  const auto has_value = [](std::string_view xml) { return xml.find("nothing") != std::string_view::npos; };
+  if (!has_value(text_before) && std::ranges::none_of(change.operations, has_value, &cib::Operation::xml)) return;
+  if (const auto after = cib::apply(before, change))
+    for (const auto& warning : relevo::explain::new_exemption_warnings(before, after->document)) print_warning(warning);
 }
 
 Status write_cib_file(const std::string& file, const std::string& text) {
@@ -123,8 +123,7 @@ Status Session::commit(std::vector<cib::Operation> operations, const CommitOptio
 }
 
 Status Session::update(const std::string& client, const EditBuilder& build) {
-  const auto deadline = std::chrono::steady_clock::now() + conflict_retry_limit;
-  for (int conflicts = 0;; ++conflicts) {
+  for (ConflictRetry retry;;) {
     auto edit = build();
     if (!edit) return pass(edit.error());
     if (edit->operations.empty()) return {};
@@ -133,12 +132,7 @@ Status Session::update(const std::string& client, const EditBuilder& build) {
     if (done) return {};
     // Only a conflict is retried. After a timeout, for example, the change may have been applied.
     if (!is_conflict(change, done.error())) return pass(change.error_without_guard(document_, done.error()));
-    if (std::chrono::steady_clock::now() >= deadline)
-      return fail(ErrorKind::try_again, msg::session::concurrent_change());
-    // is_conflict() has just read the CIB, so the first retry starts at once.
-    if (conflicts == 0) continue;
-    pause_after_conflict(conflicts);
-    if (auto read = refresh(); !read) return read;
+    if (auto prepared = retry.prepare_next_attempt(*this); !prepared) return prepared;
   }
 }
 
@@ -161,6 +155,7 @@ Status Session::write(const cib::Change& change) {
   const auto version = client_->apply(change, has_timeout_ ? std::chrono::minutes(0) : longest_fence_wait);
   if (!version) return pass(version.error());
   steps_.record(document_.version(), *version);
+  warn_about_exemptions(document_, snapshot_.cib, change);
   return {};
 }
 

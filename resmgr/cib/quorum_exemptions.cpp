@@ -8,6 +8,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/model/agent_class.hpp"
+#include "resmgr/model/service_attribute.hpp"
 #include "resmgr/model/start_alone.hpp"
 #include "resmgr/rules/attribute_reader.hpp"
 
@@ -28,9 +29,10 @@ void collect_primitives(const pugi::xml_node& parent, std::vector<pugi::xml_node
 template <class Visit>
 void visit_exemptions(const Document& document, bool two_node, const Visit& visit) {
   const auto nodes = document.section("nodes").children("node");
+  const bool has_fencing = bool_option(document, "stonith-enabled");
   const bool may_start_alone =
-      two_node && model::start_alone_applies(static_cast<std::size_t>(std::distance(nodes.begin(), nodes.end())),
-                                             bool_option(document, "stonith-enabled"));
+      two_node &&
+      model::start_alone_applies(static_cast<std::size_t>(std::distance(nodes.begin(), nodes.end())), has_fencing);
   const auto resources = document.section("resources");
   rules::AttributeReader reader(resources);
   std::vector<pugi::xml_node> primitives;
@@ -40,7 +42,7 @@ void visit_exemptions(const Document& document, bool two_node, const Visit& visi
     const auto base = template_id ? xml::child(resources, "template", template_id) : primitive;
     if (model::is_fence_class(xml::attribute_or(base, "class"))) continue;
     auto meta = reader.inherited_meta(primitive, "requires").value_or(rules::Setting());
-    bool is_exempt = meta.value == "nothing";
+    bool is_exempt = meta.value == "nothing" && !(has_fencing && is_service_member(primitive));
     if (meta.value.empty() && may_start_alone) {
       meta = reader.inherited_meta(primitive, model::start_alone_attribute).value_or(rules::Setting());
       is_exempt = parse_bool(meta.value).value_or(false);
@@ -50,6 +52,28 @@ void visit_exemptions(const Document& document, bool two_node, const Visit& visi
 }
 
 }  // namespace
+
+bool is_service_member(const pugi::xml_node& primitive) {
+  if (std::string_view(primitive.name()) != "primitive" || xml::attribute_or(primitive, "type").starts_with("IPaddr"))
+    return false;
+  // Only the primitive's own mark counts. A resource that an administrator adds to the group would inherit one.
+  for (const auto& set : primitive.children("meta_attributes"))
+    if (set.find_child_by_attribute("nvpair", "name", model::service_attribute)) return true;
+  return false;
+}
+
+std::set<std::string> resources_with_ignored_exemption(const Document& document) {
+  std::set<std::string> ids;
+  if (!bool_option(document, "stonith-enabled")) return ids;
+  rules::AttributeReader reader(document.section("resources"));
+  std::vector<pugi::xml_node> primitives;
+  collect_primitives(document.section("resources"), primitives);
+  for (const auto& primitive : primitives)
+    if (is_service_member(primitive) &&
+        reader.inherited_meta(primitive, "requires").value_or(rules::Setting()).value == "nothing")
+      ids.emplace(xml::attribute_or(primitive, "id"));
+  return ids;
+}
 
 std::set<std::string> resources_exempt_from_quorum(const Document& document, bool two_node) {
   std::set<std::string> ids;

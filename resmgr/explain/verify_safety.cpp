@@ -9,6 +9,7 @@
 #include "common/message/codes/verify.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/properties.hpp"
+#include "resmgr/explain/fencing_exemptions.hpp"
 #include "resmgr/explain/verify_watchdog.hpp"
 #include "resmgr/model/cluster_options.hpp"
 #include "resmgr/model/vip_score.hpp"
@@ -83,6 +84,8 @@ std::vector<UserMessage> safety_warnings(const cib::Document& document,
   if (membership && membership->failure_grace < default_failure_grace && cib::bool_option(document, "stonith-enabled"))
     warnings.push_back(
         msg::verify::fencing_with_fast_timers(to_ms(membership->failure_grace), to_ms(default_failure_grace)));
+  if (const auto exempt = fencing_exemptions(document).others; !exempt.empty())
+    warnings.push_back(exemption_warning(exempt));
   for (const auto& name : controller_properties_with_rule(document))
     warnings.push_back(msg::verify::property_with_rule(name));
   for (const auto& warning : watchdog_warnings(document, membership.has_value())) warnings.push_back(warning);

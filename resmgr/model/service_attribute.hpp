@@ -4,7 +4,7 @@
 namespace relevo::model {
 
 /// Each resource that `relevo service add` has created has this meta attribute. Its value is the name of the service.
-/// The scheduler ignores it.
+/// It affects the scheduler only through cib::is_service_member().
 inline constexpr const char* service_attribute = "relevo-service";
 
 }  // namespace relevo::model

@@ -7,6 +7,7 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/scheduler.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/quorum_exemptions.hpp"
 #include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/meta_attributes.hpp"
 #include "resmgr/model/start_alone.hpp"
@@ -46,7 +47,8 @@ std::size_t count_cluster_nodes(const ReadContext& in) {
 Requires read_requires(ReadContext& in, const Resource& resource, const std::vector<Attribute>& meta) {
   const bool fencing = in.cluster.options.fencing;
   const auto text = value_of(meta, "requires").value_or("");
-  if (text == "nothing") return Requires::nothing;
+  if (text == "nothing")
+    return fencing && cib::is_service_member(resource.element) ? Requires::fencing : Requires::nothing;
   const bool starts_alone = parse_bool(value_of(meta, model::start_alone_attribute).value_or("")).value_or(false);
   if (text.empty() && starts_alone && model::start_alone_applies(count_cluster_nodes(in), fencing))
     return Requires::nothing;

@@ -8,8 +8,11 @@
 #include "cli/service/removal.hpp"
 #include "common/message/codes/service.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/edit.hpp"
+#include "resmgr/cib/quorum_exemptions.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/vip/elements.hpp"
+#include "resmgr/scheduler/input/cluster_state.hpp"
 
 namespace relevo::cli::service {
 namespace {
@@ -164,6 +167,28 @@ TEST_CASE("A shared file system needs fencing, and the same disk on all nodes") 
   CHECK(compare_nodes(wanted, {{"n1", {.file_system_uuid = "a"}}, {"n2", {.file_system_uuid = "a"}}}).empty());
   const auto problems = compare_nodes(wanted, {{"n1", {.file_system_uuid = "a"}}, {"n2", {.file_system_uuid = "b"}}});
   CHECK(!join_messages(problems, "\n").find(msg::service::file_system_differs).empty());
+}
+
+TEST_CASE("a service on an address without quorum needs fencing from the moment that fencing is enabled") {
+  const bool is_fencing_first = GENERATE(true, false);
+  auto document = cluster_with_address();
+  const auto enable_fencing = [&] {
+    apply_to(document, cib::edit::set_cluster_property(document, "stonith-enabled", "true"));
+  };
+  apply_to(document, cib::edit::set_meta_attribute(document, "vip", "requires", "nothing"));
+  if (is_fencing_first) enable_fencing();
+  add_to(document, {.unit = "app", .vip = "192.0.2.20"});
+  if (!is_fencing_first) {
+    CHECK(cib::resources_exempt_from_quorum(document, false) == std::set<std::string>{"app", "vip"});
+    enable_fencing();
+  }
+  CHECK(cib::resources_exempt_from_quorum(document, false) == std::set<std::string>{"vip"});
+  const auto cluster = scheduler::read_cluster_state(document, test_time.at);
+  const auto need_of = [&](const char* id) {
+    return cluster.resources[scheduler::find_resource(cluster, id).value()].options.requires_;
+  };
+  CHECK(need_of("app") == scheduler::Requires::fencing);
+  CHECK(need_of("vip") == scheduler::Requires::nothing);
 }
 
 }  // namespace relevo::cli::service

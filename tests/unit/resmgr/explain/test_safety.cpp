@@ -1,5 +1,7 @@
 // The warnings about unsafe combinations of settings.
+#include "common/message/codes/verify.hpp"
 #include "resmgr/cib/edit.hpp"
+#include "resmgr/explain/fencing_exemptions.hpp"
 #include "resmgr/explain/verify.hpp"
 #include "tests/unit/resmgr/cib/sample.hpp"
 
@@ -11,6 +13,18 @@ namespace {
 cib::Document with_property(const char* name, const char* value) {
   const auto document = cib::sample::document();
   return cib::sample::after(document, cib::edit::set_cluster_property(document, name, value));
+}
+
+/// Returns a CIB in which the group `g` has requires=nothing, and an address, a database and a service as members.
+cib::Document with_exempt_group(const char* fencing) {
+  const auto document = cib::sample::document(cib::sample::wrap(cib::sample::configuration(R"(<group id="g">
+      <meta_attributes id="g-m"><nvpair id="g-r" name="requires" value="nothing"/></meta_attributes>
+      <primitive id="vip" class="ocf" provider="heartbeat" type="IPaddr2"/>
+      <primitive id="db" class="ocf" provider="heartbeat" type="pgsql"/>
+      <primitive id="app" class="systemd" type="app"><meta_attributes id="app-m">
+        <nvpair id="app-s" name="relevo-service" value="app"/></meta_attributes></primitive></group>)"),
+                                                                ""));
+  return cib::sample::after(document, cib::edit::set_cluster_property(document, "stonith-enabled", fencing));
 }
 
 }  // namespace
@@ -54,4 +68,19 @@ TEST_CASE("safety: a quorum or fencing property under a rule is reported", "[adv
   const auto warnings = explain::safety_warnings(document.value(), std::nullopt);
   REQUIRE(warnings.size() == 1);
   CHECK_THAT(warnings[0].text(), Catch::StartsWith("fencing-enabled is in a property set that has a rule"));
+}
+
+TEST_CASE("safety: with fencing, requires=nothing is reported unless the resource is an address", "[advice]") {
+  const auto without = with_exempt_group("false"), with = with_exempt_group("true");
+  const std::vector warning{msg::verify::not_protected_by_fencing("db", "db")};
+  CHECK(explain::safety_warnings(without, std::nullopt).empty());
+  CHECK(explain::safety_warnings(with, std::nullopt) == warning);
+  CHECK(explain::new_exemption_warnings(without, with) == warning);
+  CHECK(explain::new_exemption_warnings(with, with).empty());
+}
+
+TEST_CASE("safety: a change that sets requires=nothing for a service says that it has no effect", "[advice]") {
+  const auto exempt = with_exempt_group("true");
+  const auto before = cib::sample::after(exempt, cib::edit::set_meta_attribute(exempt, "app", "requires", "fencing"));
+  CHECK(explain::new_exemption_warnings(before, exempt) == std::vector{msg::verify::service_exemption_ignored("app")});
 }
