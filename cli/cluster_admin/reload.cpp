@@ -4,6 +4,7 @@
 #include <chrono>
 #include <nlohmann/json.hpp>
 
+#include "cli/session/node_removal.hpp"
 #include "cli/supervisor/membership_query.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/output.hpp"
@@ -19,6 +20,8 @@ int reload_config(const std::string& root, bool as_json) {
     print_json({{"reloaded", true}, {"text", *done}});
   else
     print_line(done->empty() ? "The configuration has been applied to the cluster" : *done);
+  // The new file may have removed the third node or the arbiter.
+  session::warn_about_fence_race(root);
   return exit_ok;
 }
 

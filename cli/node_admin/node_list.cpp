@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "cli/session/node_removal.hpp"
 #include "cli/support/pacemaker_exit.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
@@ -17,12 +18,13 @@ bool is_member(const cib::Document& document, std::string_view id) {
 }
 
 /// Returns the edit that removes a node from the configuration and from the status section.
-/// Errors: not_found; invalid if the node is still a member.
+/// Errors: not_found; invalid if the node is still a member; failed if it may be running resources.
 Result<cib::Edit> node_removal(const session::Session& session, const std::string& name) {
   const auto nodes = cluster_nodes(session);
   const auto found = std::find_if(nodes.begin(), nodes.end(), [&](const Node& node) { return node.name == name; });
   if (found == nodes.end()) return fail(ErrorKind::not_found, msg::pacemaker_tool::node_not_in_cib(name));
   if (found->member) return fail(ErrorKind::invalid, msg::pacemaker_tool::node_still_member(name));
+  if (auto safe = session::check_node_can_be_removed(session, name); !safe) return pass(safe.error());
   cib::Edit removal;
   for (const auto* element : {"node", "node_state"}) {
     const auto section = std::string_view(element) == "node" ? "nodes" : "status";
@@ -66,7 +68,9 @@ int remove_node(const RemoveNodeRequest& request) {
   if (!request.force)
     return pacemaker::report_usage_error("crm_node", msg::pacemaker_tool::node_removal_needs_force(request.name));
   const auto done = session->update("crm_node", [&] { return node_removal(*session, request.name); });
-  return done ? pacemaker::exit_ok : pacemaker::report("crm_node", done.error());
+  if (!done) return pacemaker::report("crm_node", done.error());
+  if (session->live() && request.checks_fence_delay) session::warn_about_fence_race(request.root);
+  return pacemaker::exit_ok;
 }
 
 }  // namespace relevo::cli::node_admin

@@ -25,9 +25,12 @@ struct RemoveNodeRequest {
   std::string name{};
   bool force = false;  ///< confirms the removal, which is refused without it
   std::string root{};  ///< the value of --root
+  /// Warn if the two remaining nodes have no fence delay.
+  bool checks_fence_delay = true;
 };
 
-/// Removes a node from the configuration and from the status section. Refuses a node that is still a member.
+/// Removes a node from the configuration and from the status section. Refuses a node that is still a member, or
+/// that may be running resources.
 int remove_node(const RemoveNodeRequest& request);
 
 }  // namespace relevo::cli::node_admin

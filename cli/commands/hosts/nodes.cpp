@@ -6,16 +6,19 @@
 
 #include <nlohmann/json.hpp>
 
+#include "cli/cib_admin/run_edit.hpp"
 #include "cli/cluster_admin/host_names.hpp"
 #include "cli/cluster_admin/membership_check.hpp"
 #include "cli/cluster_admin/stop_check.hpp"
 #include "cli/commands/hosts/default_address.hpp"
 #include "cli/commands/hosts/quorum_loss.hpp"
+#include "cli/fencing_plan/edits.hpp"
 #include "cli/hostd/client/client.hpp"
 #include "cli/node_admin/node_list.hpp"
 #include "cli/sbd_admin/new_nodes.hpp"
 #include "cli/session/config_change.hpp"
 #include "cli/session/fencing_layout.hpp"
+#include "cli/session/node_removal.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/supervisor/ring.hpp"
 #include "cli/support/commands.hpp"
@@ -26,6 +29,7 @@
 #include "common/config/cluster_config.hpp"
 #include "common/config/edit/node_list.hpp"
 #include "common/config/link_numbers.hpp"
+#include "common/io/local_time.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/hosts.hpp"
 #include "common/message/codes/sbd_command.hpp"
@@ -68,6 +72,32 @@ Status check_dlm_can_stop(const io::Root& root, const std::string& name) {
   const auto state = states->value(name, nlohmann::json::object());
   const auto error = resmgr::text_of(state.value("answer", nlohmann::json::object()), "dlm_error");
   return error.empty() ? Status{} : fail(msg::general::context(name, error));
+}
+
+/// Fails if the node may be running resources that the cluster would start a second time after the removal.
+Status check_nothing_is_forgotten(const std::string& prefix, const std::string& name) {
+  if (const auto left = cluster_admin::resources_left_on(prefix, name); !left.empty())
+    return fail(msg::hosts::removal_leaves_resources(name, join(left, ", ")));
+  // A cluster can consist of the membership daemons alone.
+  const auto session = session::Session::open_for_tool(prefix, "");
+  return session ? session::check_node_can_be_removed(*session, name) : Status{};
+}
+
+/// Lets the busier of two remaining nodes win a fence race, as `relevo fencing setup` does. Warns if that fails.
+void set_fence_delay_if_needed(const std::string& prefix) {
+  auto session = session::Session::open_for_tool(prefix, "");
+  if (!session || !session::has_undecided_fence_race(*session)) return;
+  const auto now = io::local_now().at;
+  const fencing_plan::DeviceChange change{.preferred_node = fencing_plan::busiest_node(session->document(), now)};
+  cib_admin::EditOptions target;
+  target.client = "relevo";
+  target.json = true;  // The summary of a change would offer an undo.
+  const auto delayed = cib_admin::run_edit(
+      *session, target, [&](const auto& context) { return fencing_plan::add_devices(context, change, now); });
+  if (delayed && session->refresh() && !session::has_undecided_fence_race(*session))
+    say("A fence delay was set. If the two remaining nodes lose contact, {} continues.", change.preferred_node);
+  else
+    session::warn_about_fence_race(prefix);
 }
 
 /// Returns whether the host replaces a configured node that is offline and has the same name and addresses, as after a
@@ -179,9 +209,7 @@ int remove(const Args& args) {
   if (const auto runs = check_membership_running(root); !runs) return hostd::client::print_errors(runs.error());
   for (auto& name : names) {
     name = full_name(name, *configured);
-    // The cluster forgets a removed node, and would start a second instance of whatever still runs there.
-    if (const auto left = cluster_admin::resources_left_on(prefix, name); !left.empty())
-      return print_error(Error(msg::hosts::removal_leaves_resources(name, join(left, ", "))));
+    if (const auto safe = check_nothing_is_forgotten(prefix, name); !safe) return print_error(safe.error());
     if (resmgr::flag_of(known->value(name, nlohmann::json::object()), "is_this") && configured->size() > 1) {
       if (const auto left = remove_local_node(root, name, *configured); !left)
         return hostd::client::print_errors(left.error());
@@ -210,8 +238,9 @@ int remove(const Args& args) {
     }
     if (const auto done = session::change_everywhere(prefix, *file, *text); !done)
       return hostd::client::print_errors(done.error());
-    (void)node_admin::remove_node({.name = name, .force = true, .root = prefix});
+    (void)node_admin::remove_node({.name = name, .force = true, .root = prefix, .checks_fence_delay = false});
     say("{}: removed from the cluster", name);
+    set_fence_delay_if_needed(prefix);
   }
   return exit_ok;
 }

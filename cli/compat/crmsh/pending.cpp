@@ -11,6 +11,7 @@
 #include "cli/compat/crmsh/preferences.hpp"
 #include "cli/compat/crmsh/report.hpp"
 #include "cli/session/cib_source.hpp"
+#include "cli/session/node_removal.hpp"
 #include "common/message/codes/cib.hpp"
 #include "common/message/codes/crm.hpp"
 #include "common/xml/parse.hpp"
@@ -25,6 +26,15 @@ IdSet changed_keys(const cib::Document& before, const cib::Document& after) {
   for (const auto& objects : {select_objects(before, after, {"changed"}), select_objects(after, before, {"changed"})})
     for (const auto object : *objects) keys.insert(key_of(object));
   return keys;
+}
+
+/// Fails if the change deletes a node that may be running resources. --force does not override this.
+Status check_deleted_nodes(const session::Session& session, const cib::Document& before, const cib::Document& after) {
+  for (const auto node : before.section("nodes").children("node"))
+    if (const std::string name(xml::attribute_or(node, "uname"));
+        !after.section("nodes").find_child_by_attribute("node", "uname", name.c_str()))
+      if (auto safe = session::check_node_can_be_removed(session, name); !safe) return safe;
+  return {};
 }
 
 }  // namespace
@@ -98,6 +108,7 @@ Status PendingCib::commit(bool force) {
   if (force || !session_->live())
     if (auto read = session_->refresh(); !read) return read;
   if (auto unchanged = check_concurrent_changes(); !unchanged && !force) return unchanged;
+  if (auto safe = check_deleted_nodes(*session_, committed_, document_); !safe) return safe;
   session::CommitOptions options;
   options.client = "crm";
   if (auto done = session_->commit(operations(), options); !done) return done;

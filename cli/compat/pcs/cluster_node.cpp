@@ -8,6 +8,7 @@
 #include "cli/compat/pcs/node.hpp"
 #include "cli/compat/pcs/resource_arguments.hpp"
 #include "cli/node_admin/node_list.hpp"
+#include "cli/session/node_removal.hpp"
 #include "common/config/edit/link_list.hpp"
 #include "common/message/codes/edit.hpp"
 #include "common/message/codes/pcs_cluster.hpp"
@@ -30,6 +31,7 @@ Status clear_node(const Arguments& arguments) {
   const auto file = cluster_admin::read_config({.root = arguments.root});
   const auto configured = file ? config::links_in(file->text) : pass(file.error());
   if (!configured) return pass(configured.error());
+  if (auto safe = session::check_node_can_be_removed(*session, name); !safe) return safe;
   // A configured node that is offline may still be running resources.
   if (std::ranges::count(configured->nodes, name) != 0 && !arguments.force)
     return fail(msg::edit::forceable(msg::pcs_cluster::node_still_configured(name)));
