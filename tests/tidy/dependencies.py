@@ -151,7 +151,7 @@ MAY_INCLUDE: dict[str, list[str]] = {
     # A status query proves something only if it is built like the executor's fence calls.
     "cli/doctor": [*SERVICES, "cli/support", "cli/supervisor", "cli/session", "cli/hostd/protocol", "cli/hostd/client",
                    "resmgr/executor/fence_agent.hpp", "resmgr/executor/outcome.hpp"],
-    "cli/fencing_plan": [*SCHEDULER, "resmgr/edit", "resmgr/doctor"],
+    "cli/fencing_plan": [*SCHEDULER, "resmgr/edit", "resmgr/doctor", "resmgr/forecast"],
     "cli/service": [*SCHEDULER, "resmgr/edit", "resmgr/edit/vip", "resmgr/forecast", "resmgr/procedure", "resmgr/takeover",
                     "cli/hostd/protocol"],
     "cli/cluster_report/content": MODEL,

@@ -6,6 +6,7 @@
 
 #include "cli/commands/fencing/setup_requests.hpp"
 #include "cli/fencing_plan/edits.hpp"
+#include "cli/fencing_plan/reboot_check.hpp"
 #include "cli/sbd_admin/pause.hpp"
 #include "cli/session/session.hpp"
 #include "cli/support/interrupt.hpp"
@@ -17,7 +18,6 @@
 #include "common/message/codes/sbd_command.hpp"
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/doctor/work.hpp"
-#include "resmgr/forecast/forecast.hpp"
 
 namespace relevo::cli::fencing {
 namespace {
@@ -29,17 +29,6 @@ bool is_online(session::Session& session, const std::string& name) {
   if (!session.refresh()) return false;
   const auto cluster = scheduler::read_cluster_state(session.document(), io::local_now().at);
   return std::ranges::any_of(cluster.nodes, [&](const auto& node) { return node.name == name && node.online; });
-}
-
-/// A test must not take a service down, as it would if no other node can run that service.
-Status check_resources_can_move(const session::Session& session, const std::string& node) {
-  const auto after =
-      forecast::predict(session.document(), session.conditions(), {{forecast::EventKind::standby, node}});
-  if (!after) return pass(after.error());
-  for (const auto& resource : fencing_plan::resources_on(session.document(), node, io::local_now().at))
-    if (const auto found = after->running.find(resource); found == after->running.end() || found->second.active.empty())
-      return fail(msg::fencing_setup::resource_would_stop(node, resource));
-  return {};
 }
 
 /// The attribute is transient, so the fence ends the standby.
@@ -103,13 +92,18 @@ Status test_by_reboot(const io::Root& root, const std::string& node) {
   if (levels.empty()) return fail(msg::fencing_setup::node_without_device(node));
   if (std::ranges::all_of(levels.front(), &fencer::Device::unfences))
     return fail(msg::fencing_setup::storage_only(node));
-  if (auto movable = check_resources_can_move(*session, node); !movable) return movable;
+  const auto check_services = [&] {
+    return fencing_plan::check_reboot_keeps_services(session->document(), session->conditions(), node);
+  };
+  if (auto safe = check_services(); !safe) return safe;
 
   print_on_interrupt(msg::fencing_setup::test_interrupted(node));
   // The watchdog would hide the failure of a device, because the fence succeeds with either.
   const bool tests_device = !levels.front().front().self_fencing;
   const auto reboot = [&] { return fence_and_wait(root, *session, node, *boot_id, tests_device); };
   auto done = move_resources_off(*session, node);
+  // The move can take minutes, in which the cluster may have lost its arbiter or another node.
+  if (done) done = check_services();
   if (done) done = tests_device ? sbd_admin::with_fencing_paused(root, reboot) : reboot();
   if (!done) {
     (void)session->set_transient(node, "standby", std::nullopt);
