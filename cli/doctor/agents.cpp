@@ -5,12 +5,14 @@
 
 #include <filesystem>
 
+#include "cli/doctor/redfish.hpp"
 #include "cli/doctor/service_host.hpp"
 #include "common/base/text.hpp"
 #include "common/io/child.hpp"
 #include "common/io/file.hpp"
 #include "common/io/installation.hpp"
 #include "common/message/codes/doctor.hpp"
+#include "common/message/codes/fencing_setup.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/net/find_interface.hpp"
 #include "common/systemd/client.hpp"
@@ -26,6 +28,7 @@
 #include "resmgr/model/fence_agent_traits.hpp"
 #include "resmgr/model/fence_agents.hpp"
 #include "resmgr/model/fence_parameters.hpp"
+#include "resmgr/model/redfish.hpp"
 #include "resmgr/model/secret.hpp"
 #include "resmgr/model/unit_name.hpp"
 #include "resmgr/secrets/store/key_files.hpp"
@@ -191,9 +194,16 @@ Result<io::ChildSpec> fence_call(executor::Operation& op, const executor::FenceA
   return spec;
 }
 
-/// Returns the output of the agent.
-Result<std::string> call_fence_device(const io::Root& root, const FenceQuery& query, const char* action,
-                                      Clock::time_point deadline) {
+/// A call of a fence agent, and what is needed to report its failure.
+struct PreparedCall {
+  io::ChildSpec spec;
+  executor::Operation operation;
+  std::string metadata;
+  secrets::Substitution decrypted;
+};
+
+Result<PreparedCall> prepare_fence_call(const io::Root& root, const FenceQuery& query, const char* action,
+                                        Clock::time_point deadline) {
   const auto text = metadata::parse_agent("stonith:" + query.type).and_then(metadata::metadata);
   if (!text) return pass(text.error());
   const auto agent =
@@ -212,8 +222,16 @@ Result<std::string> call_fence_device(const io::Root& root, const FenceQuery& qu
   metadata::add_agent_variables(spec->environment, root.prefix);
   spec->output_limit = executor::fence_output_limit;
   spec->timeout = program_timeout(deadline);
+  return PreparedCall{std::move(*spec), std::move(op), *text, decrypted};
+}
 
-  const auto result = io::run_and_wait(*spec, spec->input);
+/// Returns the output of the agent.
+Result<std::string> call_fence_device(const io::Root& root, const FenceQuery& query, const char* action,
+                                      Clock::time_point deadline) {
+  const auto call = prepare_fence_call(root, query, action, deadline);
+  if (!call) return pass(call.error());
+  const auto& op = call->operation;
+  const auto result = io::run_and_wait(call->spec, call->spec.input);
   if (!result.started) return fail(result.error);
   if (result.timed_out) return fail(msg::doctor::no_answer());
   if (result.exit_code == 0) return result.out;
@@ -224,9 +242,9 @@ Result<std::string> call_fence_device(const io::Root& root, const FenceQuery& qu
   }
   executor::ChildDone done{};
   done.exit_code = result.exit_code;
-  done.err = secrets::redact(result.err, decrypted.values);
+  done.err = secrets::redact(result.err, call->decrypted.values);
   return fail(agent_failure(op.task, result.exit_code, executor::fence_to_ocf_result(std::move(done), op).err,
-                            op.parameters, edit::parse_metadata(*text)));
+                            op.parameters, edit::parse_metadata(call->metadata)));
 }
 
 }  // namespace
@@ -256,7 +274,19 @@ std::map<std::string, ResourceFacts> check_resources(const io::Root& root, const
 
 Status query_fence_device(const io::Root& root, const FenceQuery& query, Clock::time_point deadline) {
   const auto output = call_fence_device(root, query, "status", deadline);
+  // With several systems, both "on" and "off" may be the state of another machine.
+  if (output || output.error().reason.is(msg::doctor::device_reports_off))
+    if (const auto systems = candidate_redfish_systems(root, query, deadline); systems.size() > 1)
+      return fail(msg::fencing_setup::several_redfish_systems(join(systems, ", ")));
   return output ? Status() : pass(output.error());
+}
+
+std::vector<std::string> candidate_redfish_systems(const io::Root& root, const FenceQuery& query,
+                                                   Clock::time_point deadline) {
+  if (query.type != model::redfish_agent) return {};
+  auto call = prepare_fence_call(root, query, "status", deadline);
+  if (!call || executor::parameter_of(call->operation, model::redfish_system_parameter)) return {};
+  return read_redfish_systems(std::move(call->spec));
 }
 
 Result<std::string> list_fence_targets(const io::Root& root, const FenceQuery& query, Clock::time_point deadline) {

@@ -10,6 +10,7 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/fencing_setup.hpp"
 #include "resmgr/edit/resource_settings.hpp"
+#include "resmgr/model/redfish.hpp"
 #include "resmgr/model/secret.hpp"
 
 namespace relevo::cli::fencing_plan {
@@ -67,6 +68,7 @@ edit::Pairs device_parameters(const Devices& devices, const Access& access) {
   edit::Pairs own{{"ip", access.address},        {"username", access.user},
                   {"password", access.password}, {"identity_file", access.ssh_key},
                   {"plug", access.machine},      {"pcmk_host_list", access.node}};
+  own.emplace_back(model::redfish_system_parameter, access.system);
   if (type.uses_tls) own.emplace_back(devices.is_insecure ? "ssl_insecure" : "ssl_secure", "1");
   return edit::merged_pairs(edit::merged_pairs(type.parameters, own), devices.options);
 }

@@ -36,6 +36,7 @@ struct Access {
   std::string node;
   std::string address{}, user{}, password{}, ssh_key{};
   std::string machine{};  ///< the hypervisor's name, number or UUID for the node
+  std::string system{};   ///< the URI of the only system of a Redfish BMC, if it is known
 };
 
 /// The power devices of a cluster. Each node has its own, because each can run on another hypervisor.

@@ -8,6 +8,7 @@
 #include "resmgr/model/fence_agent_traits.hpp"
 #include "resmgr/model/fence_parameters.hpp"
 #include "resmgr/model/ocf.hpp"
+#include "resmgr/model/redfish.hpp"
 
 namespace relevo::executor {
 namespace {
@@ -40,6 +41,8 @@ Status check_reports_power(const Operation& op, const FenceAgent& agent) {
     return fail(msg::fencing::unreliable_status(op.type));
   for (const auto* name : {"missing_as_off", "network_fencing"})
     if (is_flag_set(op, agent, name)) return fail(msg::fencing::unreliable_status_with_parameter(name, op.type));
+  if (op.type == model::redfish_agent && parameter_of(op, model::redfish_system_parameter).value_or("").empty())
+    return fail(msg::fencing::unreliable_status_without_parameter(model::redfish_system_parameter, op.type));
   // An inverted relay is configured with pcmk_off_action=on. Its "off" means that the node has power.
   for (const auto* task : {"status", "off", "on"})
     if (model::agent_action(op.parameters, task) != task) return fail(msg::fencing::action_replaced(task));

@@ -9,6 +9,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/explain/verify_parts.hpp"
 #include "resmgr/model/agent_class.hpp"
+#include "resmgr/model/fence_agent_traits.hpp"
 #include "resmgr/scheduler/input/attribute_sets.hpp"
 #include "resmgr/secrets/parameters.hpp"
 
@@ -92,7 +93,7 @@ class OptionCheck {
 void check_unfencing(const ClusterState& cluster, scheduler::ResourceIndex index, Findings& findings) {
   const auto& resource = cluster.resources[index];
   if (resource.orphan || !resource.is_fence_device()) return;
-  if (resource.type != "fence_scsi" && resource.type != "fence_mpath") return;
+  if (!model::unfences_on_target(resource.type)) return;
   if (scheduler::value_of(scheduler::meta_attributes(cluster, index), "provides") == "unfencing") return;
   findings.push_back({Level::warning, FindingCode::unsafe, std::string(resource.id),
                       msg::verify::unfencing_not_set(resource.id, resource.type)});

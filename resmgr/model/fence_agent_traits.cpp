@@ -30,7 +30,10 @@ bool has_unreliable_status(std::string_view type) {
   const bool guesses_off =
       is_one_of(type, {"fence_apc_snmp", "fence_cisco_ucs", "fence_gce", "fence_ilo_ssh", "fence_kubevirt",
                        "fence_rhevm", "fence_skalar", "fence_virsh", "fence_vmware", "fence_zvmip"});
-  return reads_no_power_state || guesses_off;
+  // fence-agents installs fence_apc_snmp and fence_ilo_ssh under these names too.
+  const bool is_other_name =
+      is_one_of(type, {"fence_tripplite_snmp", "fence_ilo3_ssh", "fence_ilo4_ssh", "fence_ilo5_ssh"});
+  return reads_no_power_state || guesses_off || is_other_name;
 }
 
 bool is_glue_plugin(std::string_view type) {

@@ -48,6 +48,7 @@ class Hypervisor:
         self.lab = lab
         self.machines = [Machine(101 + i, node, node) for i, node in enumerate(lab.nodes())] + [Machine(200, "mail")]
         self.can_power_on = True
+        self.redfish_systems = 1  # how many systems each BMC lists
         self._lock = threading.Lock()
         self._cleanup = contextlib.ExitStack()
 
@@ -211,6 +212,7 @@ class Hypervisor:
         system = "/redfish/v1/Systems/1"
         if body:
             threading.Thread(target=self.switch, args=(machine, json.loads(body)["ResetType"] == "On")).start()
-        return 200, {"Systems": {"@odata.id": "/redfish/v1/Systems"}, "Members": [{"@odata.id": system}],
+        members = [{"@odata.id": f"/redfish/v1/Systems/{i + 1}"} for i in range(self.redfish_systems)]
+        return 200, {"Systems": {"@odata.id": "/redfish/v1/Systems"}, "Members": members,
                      "PowerState": "On" if machine.is_on else "Off", "@odata.id": path,
                      "Actions": {"#ComputerSystem.Reset": {"target": f"{system}/Actions/ComputerSystem.Reset"}}}

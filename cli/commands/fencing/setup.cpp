@@ -30,7 +30,9 @@
 #include "resmgr/doctor/fence_race.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/resource_settings.hpp"
+#include "resmgr/explain/fencing_exemptions.hpp"
 #include "resmgr/metadata/resource_agents.hpp"
+#include "resmgr/model/redfish.hpp"
 
 namespace relevo::cli::fencing {
 namespace {
@@ -98,9 +100,13 @@ class Setup {
     const auto device = edit::find_resource(before_, id);
     if (!device || edit::agent_of(*device).type != plan_.devices.type->agent) return false;
     const auto password = session::read_secret(root_, before_, id, "password").value_or("");
-    return std::ranges::is_permutation(fencing_plan::device_parameters(plan_.devices, access),
-                                       edit::merged_pairs(edit::configured_pairs(*device, "instance_attributes"),
-                                                          {{"password", password}, {"pcmk_delay_base", ""}}));
+    const auto configured = edit::configured_pairs(*device, "instance_attributes");
+    // An earlier setup has asked the BMC for this value.
+    auto wanted = access;
+    wanted.system = edit::value_or(configured, model::redfish_system_parameter);
+    return std::ranges::is_permutation(
+        fencing_plan::device_parameters(plan_.devices, wanted),
+        edit::merged_pairs(configured, {{"password", password}, {"pcmk_delay_base", ""}}));
   }
 
   /// Removes from the plan what the cluster already has, so that the same command can run again.
@@ -137,7 +143,13 @@ class Setup {
     const auto preview =
         fencing_plan::add_devices({before_}, {plan_.devices, metadata_, placeholder}, io::local_now().at);
     if (!preview.errors.empty()) return fail(ErrorKind::invalid, join_messages(preview.errors, "\n"));
-    for (const auto& access : plan_.devices.nodes) {
+    for (auto& access : plan_.devices.nodes) {
+      // The cluster trusts the power status of a Redfish device only if the device names its system.
+      const auto systems =
+          doctor::candidate_redfish_systems(root_, query_of(plan_.devices, access), doctor::Clock::now() + 15s);
+      if (systems.size() > 1)
+        return in_context(Error(msg::fencing_setup::several_redfish_systems(join(systems, ", "))), access.address);
+      if (!systems.empty()) access.system = systems.front();
       // A host often cannot reach its own BMC or hypervisor. Another node queries that device later.
       if (access.node == cluster_.live->local_node) continue;
       if (auto answered =
@@ -304,6 +316,9 @@ class Setup {
         if (!warning.is(msg::sbd_command::best_effort) ||
             (situation_.devices.empty() && plan_.arrangement.device == nullptr))
           print_warning(warning);
+    // The change that enabled fencing has named the other exempt resources.
+    if (const auto exempt = relevo::explain::fencing_exemptions(session_.document()).addresses; !exempt.empty())
+      print_warning(relevo::explain::exemption_warning(exempt));
     if (!untested_.empty() && plan_.devices.type != nullptr && plan_.devices.type->name == "vmware")
       print_warning(msg::fencing_setup::name_unverified());
     for (const auto& node : untested_)

@@ -135,10 +135,24 @@ def redfish() -> None:
     with quick_start() as lab, Hypervisor(lab) as hypervisor:
         for address in ("172.31.0.51", "172.31.0.52"):
             run("ip", "-n", f"{lab.name}-client", "address", "add", f"{address}/16", "dev", "eth0")
-        succeeds(lab, "setup --device redfish --address nodo1=172.31.0.51 --address nodo2=172.31.0.52 --user admin "
-                      f"--password-file {PASSWORD_FILE} --insecure --test --yes", "nodo2.example.com was fenced, has rebooted")
+        line = ("setup --device redfish --address nodo1=172.31.0.51 --address nodo2=172.31.0.52 --user admin "
+                f"--password-file {PASSWORD_FILE} --insecure --yes")
+        hypervisor.redfish_systems = 2
+        changes_nothing(lab, line, "several systems", "/redfish/v1/Systems/2")
+        hypervisor.redfish_systems = 1
+        succeeds(lab, f"{line} --test", "nodo2.example.com was fenced, has rebooted")
         expect([one.power_offs for one in hypervisor.machines] == [0, 1, 0], "the test has powered off only nodo2")
         check_result(lab, "device")
+        changes_nothing(lab, line, code=0)
+
+        def doctor_reports_systems() -> bool:
+            return "several systems" in lab.sh("nodo1", "relevo", "doctor", check=False)
+
+        hypervisor.redfish_systems = 2
+        expect(not doctor_reports_systems(), "the devices of the setup name their system")
+        lab.sh("nodo1", "relevo", "stonith", "update", "fence-nodo2", "systems_uri=")
+        lab.sh("nodo1", "relevo", "status", "wait", "60")
+        expect(doctor_reports_systems(), "doctor reports a device that does not name its system")
 
 
 def libvirt() -> None:

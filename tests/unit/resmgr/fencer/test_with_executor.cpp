@@ -170,6 +170,16 @@ TEST_CASE("a power check rejects a device that may report a running node as off"
   CHECK_FALSE(nodes.outcome.success);
 }
 
+TEST_CASE("a power check rejects the other names of an agent whose status is unreliable") {
+  for (const auto* id : {"ilo3_ssh", "ilo4_ssh", "ilo5_ssh", "tripplite_snmp"})
+    CHECK_FALSE(proves(id, for_n2, power_switch));
+}
+
+TEST_CASE("a power check accepts a Redfish device only if it names its system") {
+  CHECK_FALSE(proves("redfish", "ip=bmc2 " + for_n2, management_board));
+  CHECK(proves("redfish", "ip=bmc2 systems_uri=/redfish/v1/Systems/1 " + for_n2, management_board));
+}
+
 TEST_CASE("a power check rejects a device that may report the state of another machine") {
   CHECK(proves("a", "ip=bmc2 " + for_n2, management_board));
   CHECK(proves("a", "pcmk_host_map=n1:bmc1;n2:bmc2", management_board));
