@@ -90,6 +90,7 @@ struct Child::Impl : std::enable_shared_from_this<Child::Impl> {
 
   void finish() {
     result.run_time = loop.now() - started;
+    result.was_killed = told_to_end;
     if (const auto done = std::exchange(on_done, nullptr)) done(std::move(result));
   }
 

@@ -37,6 +37,8 @@ struct ChildResult {
   std::string out, err;
   UserMessage error;
   Duration run_time{0};
+  /// It timed out or was terminated. Its group got SIGKILL, but a member in uninterruptible I/O may still exist.
+  bool was_killed = false;
 };
 
 /// A running child (posix_spawn or vfork speed: no page tables are copied). Its group is killed when destroyed.

@@ -37,6 +37,11 @@ std::string folder_of(const std::string& path) {
   return slash == 0 ? "/" : path.substr(0, slash);
 }
 
+bool is_existing_directory(const std::string& path) {
+  struct stat status {};
+  return ::stat(path.c_str(), &status) == 0 && S_ISDIR(status.st_mode);
+}
+
 int write_all(int fd, std::string_view content) {
   while (!content.empty()) {
     const auto n = ::write(fd, content.data(), content.size());
@@ -141,10 +146,10 @@ Status make_directories(const std::string& path, mode_t mode) {
   for (std::size_t at = 1; at <= path.size(); ++at) {
     if (at != path.size() && path[at] != '/') continue;
     const std::string part = path.substr(0, at);
-    if (::mkdir(part.c_str(), mode) == 0) continue;
+    // On a frozen file system, mkdir() blocks even if the directory exists.
+    if (is_existing_directory(part) || ::mkdir(part.c_str(), mode) == 0) continue;
     const int error = errno;
-    struct stat status {};
-    if (::stat(part.c_str(), &status) == 0 && S_ISDIR(status.st_mode)) continue;
+    if (is_existing_directory(part)) continue;
     return path_error(part, msg::io::create_directory_failed, error);
   }
   return {};

@@ -11,83 +11,15 @@
 #include <boost/asio/post.hpp>
 #include <boost/asio/signal_set.hpp>
 #include <boost/asio/steady_timer.hpp>
-#include <condition_variable>
-#include <deque>
 #include <exception>
-#include <mutex>
-#include <thread>
 #include <utility>
+
+#include "common/io/worker.hpp"
 
 namespace relevo::io {
 namespace asio = boost::asio;
 
 namespace {
-
-/// A helper thread. Started at the first use; finishes what was handed to it before it ends.
-class Helper {
- public:
-  enum class AtEnd { wait, leave };  ///< leave: what it is busy with may take for ever, and nobody needs it any more
-  Helper(asio::io_context& context, AtEnd at_end) : state_(std::make_shared<State>(context)), at_end_(at_end) {}
-  ~Helper() {
-    {
-      const std::lock_guard lock(state_->mutex);
-      state_->is_ending = true;
-      if (at_end_ == AtEnd::leave) state_->queue.clear();
-    }
-    state_->wake.notify_one();
-    if (!thread_.joinable()) return;
-    if (at_end_ == AtEnd::wait) thread_.join();
-    else thread_.detach();
-  }
-
-  void add(std::function<void()> work, std::function<void()> done) {
-    {
-      const std::lock_guard lock(state_->mutex);
-      state_->queue.emplace_back(std::move(work), std::move(done));
-    }
-    if (!thread_.joinable()) start();
-    state_->wake.notify_one();
-  }
-
- private:
-  /// Shared with the thread, which may outlive the loop.
-  struct State {
-    explicit State(asio::io_context& c) : context(&c) {}
-    asio::io_context* context;  ///< used only before the end
-    std::mutex mutex;
-    std::condition_variable wake;
-    std::deque<std::pair<std::function<void()>, std::function<void()>>> queue;
-    bool is_ending = false;
-  };
-
-  void start() {
-    // Signals belong to the loop's thread: the helper blocks them all, also so that a slow fsync never delays one.
-    sigset_t all;
-    sigset_t old;
-    sigfillset(&all);
-    pthread_sigmask(SIG_SETMASK, &all, &old);
-    thread_ = std::thread([state = state_] { run(*state); });
-    pthread_sigmask(SIG_SETMASK, &old, nullptr);
-  }
-
-  static void run(State& state) {
-    std::unique_lock lock(state.mutex);
-    for (;;) {
-      state.wake.wait(lock, [&] { return state.is_ending || !state.queue.empty(); });
-      if (state.queue.empty()) return;
-      auto [work, done] = std::move(state.queue.front());
-      state.queue.pop_front();
-      lock.unlock();
-      work();
-      lock.lock();
-      if (!state.is_ending) asio::post(*state.context, std::move(done));
-    }
-  }
-
-  std::shared_ptr<State> state_;
-  AtEnd at_end_;
-  std::thread thread_;
-};
 
 void wait_for_signal(asio::signal_set& set, const std::shared_ptr<std::function<void(int)>>& handler) {
   set.async_wait([&set, handler](const boost::system::error_code& error, int signal) {
@@ -104,7 +36,7 @@ struct Loop::Impl {
   asio::executor_work_guard<asio::io_context::executor_type> guard = asio::make_work_guard(context);
   std::vector<std::unique_ptr<asio::signal_set>> signals;
   std::vector<Steady*> steady;
-  std::array<Helper, 3> helpers{{{context, Helper::AtEnd::wait}, {context, Helper::AtEnd::leave}, {context, Helper::AtEnd::leave}}};
+  std::array<Worker, 3> helpers{{{context, Worker::AtEnd::wait}, {context, Worker::AtEnd::leave}, {context, Worker::AtEnd::leave}}};
 };
 
 Loop::Loop() : impl_(std::make_unique<Impl>()) {}

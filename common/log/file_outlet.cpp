@@ -52,8 +52,7 @@ struct FileOutlet::State {
   bool is_writing = false, is_over = false;
   bool has_given_up = false;  ///< the file cannot be opened, and `on_late_failure` has returned
 
-  void run(const std::string& path) {
-    const auto fd = open_to_append(path);
+  void run(const Result<int>& fd) {
     std::unique_lock lock(mutex);
     opened = fd ? Status{} : Status(pass(fd.error()));
     news.notify_all();
@@ -90,12 +89,16 @@ struct FileOutlet::State {
   }
 };
 
-FileOutlet::FileOutlet(const std::string& path) : state_(std::make_shared<State>()) {
+FileOutlet::FileOutlet(const std::string& path) : FileOutlet([path] { return open_to_append(path); }) {}
+
+FileOutlet::FileOutlet(int descriptor) : FileOutlet([descriptor] { return Result<int>(descriptor); }) {}
+
+FileOutlet::FileOutlet(std::function<Result<int>()> open) : state_(std::make_shared<State>()) {
   // Signals belong to the loop's thread.
   sigset_t all, old;
   sigfillset(&all);
   pthread_sigmask(SIG_SETMASK, &all, &old);
-  std::thread([state = state_, path] { state->run(path); }).detach();
+  std::thread([state = state_, open = std::move(open)] { state->run(open()); }).detach();
   pthread_sigmask(SIG_SETMASK, &old, nullptr);
 }
 

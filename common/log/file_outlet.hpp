@@ -18,6 +18,8 @@ class FileOutlet {
 
   /// Starts to open the file for appending, and creates it and its directories if they are missing. Never waits.
   explicit FileOutlet(const std::string& path);
+  /// Writes to a file that is already open, and takes ownership of the descriptor.
+  explicit FileOutlet(int descriptor);
   /// What was written before still reaches the file, unless the process ends first.
   ~FileOutlet();
   FileOutlet(const FileOutlet&) = delete;
@@ -32,6 +34,8 @@ class FileOutlet {
   bool settle(Duration limit);
 
  private:
+  explicit FileOutlet(std::function<Result<int>()> open);
+
   struct State;
   std::shared_ptr<State> state_;  ///< shared with the thread, which may outlive this
 };

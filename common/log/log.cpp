@@ -1,6 +1,8 @@
 // The outputs of the log, and the black box.
 #include "common/log/log.hpp"
 
+#include <fcntl.h>
+#include <sys/stat.h>
 #include <syslog.h>
 #include <unistd.h>
 
@@ -12,6 +14,7 @@
 
 #include "common/base/assert.hpp"
 #include "common/base/text.hpp"
+#include "common/log/background.hpp"
 #include "common/log/escape_line.hpp"
 #include "common/log/fields.hpp"
 #include "common/log/file_outlet.hpp"
@@ -59,6 +62,7 @@ struct State {
   std::optional<StderrOutlet> terminal;
   std::optional<SyslogOutlet> syslog;
   std::shared_ptr<FileOutlet> file;
+  std::shared_ptr<FileOutlet> stderr_file;  ///< if set, it gets the lines of `terminal`
   bool to_journal = false, is_json = false;
   StderrOutlet journal_stream;           ///< for entries without fields
   std::optional<JournalSender> journal;  ///< for entries with fields; opened by the first one
@@ -70,6 +74,7 @@ struct State {
 /// Flushes the outputs when the process exits. It does not destroy the state, because a log file's thread may still report a failure.
 struct FlushAtExit {
   ~FlushAtExit() {
+    if (s.stderr_file) s.stderr_file->settle(last_words);
     if (s.file) s.file->settle(last_words);
     if (s.journal) s.journal->flush(std::chrono::milliseconds(100));
   }
@@ -149,12 +154,27 @@ Status init(const LogConfig& config) {
   return file->wait_until_open(open_wait, [](const Error& error) { write(Level::warning, error.reason); });
 }
 
-void finish() {
+void write_stderr_in_background() {
+  // poll() always reports a regular file as writable, so StderrOutlet would block on a frozen file system.
+  struct stat info{};
+  if (::fstat(STDERR_FILENO, &info) != 0 || !S_ISREG(info.st_mode)) return;
+  const int descriptor = ::fcntl(STDERR_FILENO, F_DUPFD_CLOEXEC, STDERR_FILENO + 1);
+  auto& s = state();
+  const std::lock_guard lock(s.mutex);
+  if (descriptor >= 0) s.stderr_file = std::make_shared<FileOutlet>(descriptor);
+}
+
+void finish() { flush(last_words); }
+
+void flush(Duration limit) {
   auto& s = state();
   std::unique_lock lock(s.mutex, std::try_to_lock);  // an assert may come from inside write()
-  const auto file = lock ? s.file : nullptr;
-  if (lock) lock.unlock();
-  if (file) file->settle(last_words);
+  if (!lock) return;
+  const std::array files{s.stderr_file, s.file};
+  lock.unlock();
+  const auto end = std::chrono::steady_clock::now() + limit;
+  for (const auto& file : files)
+    if (file) file->settle(end - std::chrono::steady_clock::now());
 }
 
 void use_json_format(bool is_json) {
@@ -180,7 +200,7 @@ void write(Level level, const UserMessage& message, const Fields& fields) {
     const auto payload = s.is_json ? json_line_of(record, entry.when) : record.message;
     const auto line = s.is_json ? payload + "\n"
                                 : fmt::format("{} {}[{}] {}\n", time_text(entry.when), *s.name, ::getpid(), payload);
-    if (s.terminal) s.terminal->write(line);
+    if (s.terminal) s.stderr_file ? s.stderr_file->write(line) : s.terminal->write(line);
     if (s.syslog) s.syslog->write(record.priority, payload);
     if (s.file) s.file->write(line);
   } else {
