@@ -16,6 +16,7 @@ namespace relevo::arbiterd {
 struct Arbiter::Peer {
   std::unique_ptr<io::TlsConnection> connection;
   std::unique_ptr<io::Timer> patience;
+  bool is_awaiting_files = false;  ///< its hello names a cluster whose token is being looked up
 };
 
 Arbiter::Arbiter(io::Loop& loop, Settings settings)
@@ -34,7 +35,7 @@ Result<std::unique_ptr<Arbiter>> Arbiter::create(io::Loop& loop, Settings settin
   auto local = io::UnixServer::listen(loop, paths.socket(), 0600, [a](auto connection) { a->on_local(std::move(connection)); });
   if (!local) return pass(local.error());
   a->local_ = std::move(*local);
-  a->reload();
+  a->set_clusters(read_clusters(paths));
   auto server = io::TlsServer::listen(loop, a->settings_.listen, {.max_frame = arbiter::max_frame_before}, a->settings_.max_connections,
                                       [a](auto connection) { a->on_client(std::move(connection)); });
   if (!server) return pass(server.error());
@@ -42,18 +43,28 @@ Result<std::unique_ptr<Arbiter>> Arbiter::create(io::Loop& loop, Settings settin
   // Programs of the first release look there. Where this user may not write, the service's unit does it.
   ::unlink(paths.former_socket().c_str());
   (void)!::symlink("arbiter/arbiter.sock", paths.former_socket().c_str());
-  a->arm();
   return made;
 }
 
+Arbiter::Clusters Arbiter::read_clusters(const Paths& paths) {
+  Clusters clusters;
+  for (const auto& name : list_clusters(paths)) clusters.emplace(name, load_cluster(paths, name));
+  return clusters;
+}
+
 void Arbiter::reload() {
+  // The disk thread also writes the records, so none is read while a newer one is waiting to be written.
+  const auto clusters = std::make_shared<Clusters>();
+  loop_.offload([clusters, paths = settings_.paths] { *clusters = read_clusters(paths); },
+                [this, clusters] { set_clusters(std::move(*clusters)); });
+}
+
+void Arbiter::set_clusters(Clusters clusters) {
   const auto now = loop_.now();
-  const auto names = list_clusters(settings_.paths);
   arbiter::ServerOutput out;
   for (const auto& status : core_.status())
-    if (!std::binary_search(names.begin(), names.end(), status.name)) core_.remove_cluster(status.name, now, out);
-  for (const auto& name : names) {
-    auto files = load_cluster(settings_.paths, name);
+    if (!clusters.contains(status.name)) core_.remove_cluster(status.name, now, out);
+  for (auto& [name, files] : clusters) {
     if (!files) {
       log::write(Level::error, files.error().reason);
       continue;
@@ -62,6 +73,7 @@ void Arbiter::reload() {
     core_.add_cluster(name, std::move(*files), now);
   }
   perform(std::move(out));
+  arm();
 }
 
 void Arbiter::on_client(std::unique_ptr<io::TlsConnection> connection) {
@@ -94,14 +106,33 @@ void Arbiter::make_room() {
 }
 
 void Arbiter::on_frame(arbiter::ConnectionId id, BytesView frame) {
-  const bool before = core_.is_proven(id);
+  const auto peer = peers_.find(id);
+  if (peer == peers_.end()) return;
+  if (peer->second->is_awaiting_files) return on_closed(id, msg::arbiter::hello_timeout());  // A node awaits the answer.
+  const auto message = core_.is_proven(id) ? std::nullopt : arbiter::decode(frame);
+  const auto* hello = message ? std::get_if<arbiter::Hello>(&*message) : nullptr;
+  if (hello == nullptr || core_.knows(hello->cluster)) return pass_frame(id, frame);
   // A cluster may have got its token since the start. Only then are the files read again: a stranger who makes up names
   // must not keep the disk busy.
-  if (!before) {
-    const auto message = arbiter::decode(frame);
-    const auto* hello = message ? std::get_if<arbiter::Hello>(&*message) : nullptr;
-    if (hello != nullptr && !core_.knows(hello->cluster) && io::file_exists(settings_.paths.token(hello->cluster))) reload();
-  }
+  if (lookups_ >= settings_.max_strangers) return pass_frame(id, frame);
+  ++lookups_;
+  peer->second->is_awaiting_files = true;
+  const auto clusters = std::make_shared<std::optional<Clusters>>();
+  loop_.offload(
+      [clusters, paths = settings_.paths, name = hello->cluster] {
+        if (io::file_exists(paths.token(name))) *clusters = read_clusters(paths);
+      },
+      [this, id, clusters, bytes = Bytes(frame.begin(), frame.end())] {
+        --lookups_;
+        if (*clusters) set_clusters(std::move(**clusters));
+        if (!peers_.contains(id)) return;
+        peers_.at(id)->is_awaiting_files = false;
+        pass_frame(id, bytes);
+      });
+}
+
+void Arbiter::pass_frame(arbiter::ConnectionId id, BytesView frame) {
+  const bool before = core_.is_proven(id);
   auto output = core_.on_frame(id, frame, loop_.now());
   if (const auto peer = peers_.find(id); !before && peer != peers_.end() && core_.is_proven(id)) {
     peer->second->patience->cancel();

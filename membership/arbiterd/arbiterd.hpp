@@ -36,9 +36,13 @@ class Arbiter {
  private:
   Arbiter(io::Loop& loop, Settings settings);
   struct Peer;
+  using Clusters = std::map<std::string, Result<arbiter::ClusterFiles>>;
+  [[nodiscard]] static Clusters read_clusters(const Paths& paths);
+  void set_clusters(Clusters clusters);
   void on_client(std::unique_ptr<io::TlsConnection> connection);
   void on_local(std::unique_ptr<io::Connection> connection);
   void on_frame(arbiter::ConnectionId id, BytesView frame);
+  void pass_frame(arbiter::ConnectionId id, BytesView frame);
   void on_closed(arbiter::ConnectionId id, const UserMessage& reason);
   void drop(arbiter::ConnectionId id);
   void make_room();
@@ -54,6 +58,7 @@ class Arbiter {
   std::map<arbiter::ConnectionId, std::unique_ptr<Peer>> peers_;
   std::map<std::uint64_t, std::unique_ptr<io::Connection>> locals_;
   std::uint64_t last_id_ = 0;
+  std::size_t lookups_ = 0;  ///< of tokens, on the disk thread
   io::Timer timer_;
 };
 

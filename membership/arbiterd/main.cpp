@@ -7,6 +7,7 @@
 #include "common/args/daemon_options.hpp"
 #include "common/io/file.hpp"
 #include "common/io/notify.hpp"
+#include "common/log/background.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/arbiter.hpp"
 #include "common/message/codes/membership.hpp"
@@ -26,6 +27,7 @@ int run(arbiterd::Settings settings, bool debug) {
   log::LogConfig config;
   config.name = "relevo-arbiter";
   config.level = debug ? Level::debug : Level::info;
+  log::write_stderr_in_background();
   (void)log::init(config);
   std::signal(SIGPIPE, SIG_IGN);
   io::Loop loop;

@@ -89,8 +89,10 @@ UserMessage Access::group_refusal(uid_t uid, std::string_view group) {
   return group == "resmgr" && uid != 0 && uid != ::geteuid() ? msg::acl::reserved_group(group) : UserMessage();
 }
 
+bool Access::is_exempt(uid_t uid) const { return uid == 0 || uid == ::geteuid() || uid == hacluster_; }
+
 UserMessage Access::command_refusal(uid_t uid) const {
-  if (uid == 0 || uid == ::geteuid() || uid == hacluster_ || !io::file_exists(acl_marker_)) return {};
+  if (is_exempt(uid) || !io::file_exists(acl_marker_)) return {};
   return msg::acl::needs_exempt_user();
 }
 

@@ -27,7 +27,10 @@ class Access {
   [[nodiscard]] UserMessage refusal(const io::PeerCredentials& peer, std::size_t open) const;
   /// Returns why the user may not join a process group or send to it. The result is empty if the user may.
   [[nodiscard]] static UserMessage group_refusal(uid_t uid, std::string_view group);
+  /// Returns whether the user may send commands even if ACLs are enabled.
+  [[nodiscard]] bool is_exempt(uid_t uid) const;
   /// Returns why the user may not send a command, such as `shutdown`. The result is empty if the user may.
+  /// For a user who is not exempt, this looks into the state directory and can block.
   [[nodiscard]] UserMessage command_refusal(uid_t uid) const;
   /// The mode of the socket file: others may open it only where somebody is named.
   [[nodiscard]] mode_t socket_mode() const { return users_.empty() && groups_.empty() ? 0660 : 0666; }

@@ -11,7 +11,7 @@
 namespace relevo::membership {
 namespace {
 
-constexpr Duration token_retry = 10s;
+constexpr Duration token_retry = 10s, slow_token_read = 250ms;
 /// The arbiter's address is resolved again while an answer has been missing for a time between these two.
 constexpr Duration resolve_after = 200ms, resolve_until = 60s;
 
@@ -52,18 +52,29 @@ void ArbiterLink::configure(const config::DeviceConfig& device) {
 
 void ArbiterLink::give_token(Duration wait) {
   retry_.after(wait, [this, wait] {
-    const auto token = read_token(token_path_);
-    if (token) {
-      token_ = *token;
-      trouble_ = {};
-      return step_(stack::ArbiterToken{*token});
-    }
-    trouble_ = token.error().reason;
-    log::write(Level::error, trouble_);
-    give_token(token_retry);
-    // With other settings than the rest of the cluster this node would keep the arbiter from deciding anything.
-    if (token_ && wait == Duration{}) step_(stack::ArbiterToken{*token_});
+    const auto token = std::make_shared<Result<arbiter::Token>>();
+    loop_.offload([token, path = token_path_] { *token = read_token(path); },
+                  [this, token, wait, settings = told_] {
+                    if (settings == told_) on_token_read(*token, wait == Duration{});
+                  },
+                  io::Loop::Helping::configuration);
+    // New settings must not wait for a stalled disk, for the same reason as in on_token_read().
+    if (token_ && wait == Duration{}) retry_.after(slow_token_read, [this] { step_(stack::ArbiterToken{*token_}); });
   });
+}
+
+void ArbiterLink::on_token_read(const Result<arbiter::Token>& token, bool is_first_attempt) {
+  retry_.cancel();
+  if (token) {
+    token_ = *token;
+    trouble_ = {};
+    return step_(stack::ArbiterToken{*token});
+  }
+  trouble_ = token.error().reason;
+  log::write(Level::error, trouble_);
+  give_token(token_retry);
+  // With other settings than the rest of the cluster this node would keep the arbiter from deciding anything.
+  if (token_ && is_first_attempt) step_(stack::ArbiterToken{*token_});
 }
 
 void ArbiterLink::perform(const std::vector<stack::ArbiterAction>& actions) {

@@ -34,6 +34,7 @@ class ArbiterLink {
   void resolve_while_silent();
   /// After `wait`, and again and again until it can be read; until then the one that was read last must do.
   void give_token(Duration wait);
+  void on_token_read(const Result<arbiter::Token>& token, bool is_first_attempt);
 
   io::Loop& loop_;
   NeighborResolver& neighbors_;

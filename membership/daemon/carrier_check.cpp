@@ -10,12 +10,11 @@ namespace relevo::membership {
 void CarrierCheck::start(const std::vector<Address>& local) {
   if (std::exchange(is_running_, true)) return;
   const auto has_carrier = std::make_shared<bool>();
-  loop_.offload([has_carrier, local] { *has_carrier = net::has_carrier(local).value_or(true); },
-                [this, has_carrier] {
-                  is_running_ = false;
-                  report_(*has_carrier);
-                },
-                io::Loop::Helping::configuration);
+  worker_.add([has_carrier, local] { *has_carrier = net::has_carrier(local).value_or(true); },
+              [this, has_carrier] {
+                is_running_ = false;
+                report_(*has_carrier);
+              });
 }
 
 }  // namespace relevo::membership

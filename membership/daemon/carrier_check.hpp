@@ -7,6 +7,7 @@
 
 #include "common/base/address.hpp"
 #include "common/io/loop.hpp"
+#include "common/io/worker.hpp"
 
 namespace relevo::membership {
 
@@ -14,13 +15,14 @@ namespace relevo::membership {
 class CarrierCheck {
  public:
   /// `report` receives whether any cluster link has a carrier.
-  CarrierCheck(io::Loop& loop, std::function<void(bool)> report) : loop_(loop), report_(std::move(report)) {}
+  CarrierCheck(io::Loop& loop, std::function<void(bool)> report)
+      : worker_(loop.context(), io::Worker::AtEnd::leave), report_(std::move(report)) {}
 
   /// Starts a check of this node's link addresses, unless one is running.
   void start(const std::vector<Address>& local);
 
  private:
-  io::Loop& loop_;
+  io::Worker worker_;  ///< the loop's shared threads may be waiting for a stalled disk
   std::function<void(bool)> report_;
   bool is_running_ = false;
 };

@@ -17,7 +17,7 @@ namespace relevo::membership {
 Daemon::Daemon(io::Loop& loop, Setup setup)
     : loop_(loop),
       setup_(std::move(setup)),
-      store_(loop, setup_.root.state_dir(), setup_.self),
+      store_(loop, setup_.root.state_dir(), setup_.self, setup_.root.run_dir()),
       neighbors_(loop),
       arbiter_(loop, neighbors_, setup_.root.config_dir() + "/arbiter.token",
                [this](const stack::Input& input) {
@@ -27,7 +27,9 @@ Daemon::Daemon(io::Loop& loop, Setup setup)
       breath_(loop),
       disk_limit_(loop),
       names_timer_(loop),
-      alarm_(loop, [this] { on_alarm(); }) {}
+      alarm_(loop, [this] { on_alarm(); }) {
+  store_.on_reservation([this] { after_steps(); });
+}
 
 Daemon::~Daemon() {
   if (watchdog_) watchdog_->stop();
@@ -57,7 +59,9 @@ Result<std::unique_ptr<Daemon>> Daemon::create(io::Loop& loop, Setup setup, stac
     return shortest_link_timeout(d->setup_.config.totem) + std::chrono::milliseconds(100);
   };
   daemon->sessions_ = std::make_unique<Sessions>(daemon->welcome(), std::move(hooks));
-  daemon->load_access();
+  Notes notes;
+  daemon->sessions_->set_access(Access::load(s.config.access, s.root, notes));
+  log::write(notes);
   // The socket first: its lock keeps a second daemon of the same root from touching anything else.
   if (auto up = daemon->sessions_->listen(loop, s.root.membership_socket()); !up) return pass(up.error());
   if (auto open = daemon->open_sockets(); !open) return pass(open.error());
@@ -165,6 +169,7 @@ void Daemon::act(stack::Output output) {
 
 void Daemon::after_steps() {
   in_turn_ = true;
+  report_reservation();
   sessions_->retry();
   sessions_->send_heartbeats_early();
   // What became due by the steps of this turn, a heartbeat that answers one above all, leaves with them: arming the
@@ -276,6 +281,8 @@ void Daemon::control(const std::string& command, const Reply& reply) {
   if (refuse_aside(command, reply)) return;
   if (trim(command) == "reload") return reload(reply);
   if (control_votes(command, reply) || control_keys(command, reply)) return;
+  if (const auto parts = words(command); parts.size() == 3 && (parts[0] == "admit" || parts[0] == "dismiss"))
+    return set_access(parts[0] == "admit", parts[1], parts[2], reply);
   reply(control_now(command));
 }
 
@@ -289,7 +296,6 @@ Result<std::string> Daemon::control_now(const std::string& command) {
   if (parts == std::vector<std::string>{"reopen-logs"}) return reopen_logs();
   if (parts.size() == 2 && parts[0] == "clear-statistics") return clear_statistics(parts[1]);
   if (parts.size() == 2 && parts[0] == "debug") return set_debug(parts[1]);
-  if (parts.size() == 3 && (parts[0] == "admit" || parts[0] == "dismiss")) return set_access(parts[0] == "admit", parts[1], parts[2]);
   if (parts.size() >= 2 && parts[0] == "leave-node") {
     const auto id = parse_uint(parts[1]);
     if (!id || *id == 0 || *id > UINT32_MAX)

@@ -70,6 +70,8 @@ class Daemon {
   [[nodiscard]] bool must_wait(stack::Output& output);
   void on_durable(const Status& written);
   void give_up(const Error& error);
+  /// Tells the stack if the reserved ring numbers have changed.
+  void report_reservation();
   void after_steps();
   void send_later();
   void breathe();
@@ -86,7 +88,8 @@ class Daemon {
   bool has_ring() const;
   void watch_path(LinkId link, io::UdpSocket& socket);
   [[nodiscard]] std::unique_ptr<io::UdpSocket> listen_on(LinkId link, std::unique_ptr<io::UdpSocket> socket);
-  void load_access();
+  /// Reads who may use the local socket, on the disk thread. `done` is called when the result is in force.
+  void load_access(std::function<void()> done);
   // reload.cpp
   [[nodiscard]] stack::SettingsPtr settings() const;
   /// A file as it would be, with what it changes of what is in force.
@@ -96,6 +99,8 @@ class Daemon {
     std::vector<UserMessage> changed;
   };
   [[nodiscard]] Result<Candidate> compared(std::string text) const;
+  /// Reads the configuration file on the disk thread, and passes its text to `next`, unless it refuses the request.
+  void read_config_file(const Reply& reply, std::function<void(Result<std::string>)> next);
   void propose(Candidate wanted, Reply reply);
   void look_for_moved_hosts(Candidate same, Reply reply);
   void nothing_to_change(const Reply& reply);
@@ -139,7 +144,7 @@ class Daemon {
   Result<std::string> reopen_logs();
   Result<std::string> clear_statistics(const std::string& which);
   Result<std::string> set_debug(const std::string& word);
-  Result<std::string> set_access(bool admit, const std::string& kind, const std::string& number);
+  void set_access(bool admit, const std::string& kind, const std::string& number, const Reply& reply);
   void control(const std::string& command, const Reply& reply);
   [[nodiscard]] bool refuse_aside(const std::string& command, const Reply& reply) const;
   Result<std::string> control_now(const std::string& command);
@@ -150,6 +155,7 @@ class Daemon {
   Setup setup_;
   MeetingFile meeting_{setup_.root.run_dir()};
   RingStore store_;
+  std::uint64_t reported_reservation_ = 0;
   stack::DiskGate gate_;
   std::unique_ptr<stack::Stack> stack_;
   Sockets sockets_;

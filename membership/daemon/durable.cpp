@@ -22,12 +22,18 @@ bool Daemon::must_wait(stack::Output& output) {
   }
   gate_.close();
   sessions_->stand_still(true);
+  // Joining nodes wait for their numbers, so this is rare; see membership/totem/ring_numbers.cpp.
   // The others go on without this node after `token`, and local programs would not hear of it in time.
   const auto limit = setup_.config.totem.token * 3 / 4;
   disk_limit_.after(limit,
                     [this, limit] { give_up({msg::membership::write_timeout(to_ms(limit)), ErrorKind::timeout}); });
   store_.store_later(*seq, [this](const Status& written) { on_durable(written); });
   return true;
+}
+
+void Daemon::report_reservation() {
+  const auto limit = store_.admission_limit();
+  if (started_ && std::exchange(reported_reservation_, limit) != limit) step(stack::RingNumbersReserved{limit});
 }
 
 void Daemon::on_durable(const Status& written) {

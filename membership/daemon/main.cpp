@@ -12,6 +12,7 @@
 #include "common/config/log_format.hpp"
 #include "common/io/loop.hpp"
 #include "common/io/notify.hpp"
+#include "common/log/background.hpp"
 #include "common/log/fields.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/membership.hpp"
@@ -45,6 +46,7 @@ int log_failure(const Error& error) {
 
 /// A log file that cannot be opened is no reason not to run: the cluster matters more.
 void start_log(const membership::Setup& setup) {
+  log::write_stderr_in_background();
   log::use_json_format(config::logs_as_json(setup.config));
   if (auto opened = log::init(membership::log_config(setup)); !opened)
     log::write(Level::warning, opened.error().reason);

@@ -3,7 +3,6 @@
 
 #include <malloc.h>
 #include <sched.h>
-#include <sys/mman.h>
 #include <sys/resource.h>
 #include <unistd.h>
 
@@ -11,6 +10,7 @@
 #include <cerrno>
 
 #include "common/io/fd.hpp"
+#include "common/io/memory_lock.hpp"
 #include "common/message/codes/membership.hpp"
 
 namespace relevo::membership {
@@ -29,12 +29,10 @@ Notes raise_priority(const config::SystemConfig& wanted) {
 }
 
 Notes lock_memory() {
-  rlimit limit{};
-  const bool unbounded = ::geteuid() == 0 || (::getrlimit(RLIMIT_MEMLOCK, &limit) == 0 && limit.rlim_cur == RLIM_INFINITY);
-  // With a bound, memory asked for later would be refused: worse than a page that comes back from disk.
-  if (!unbounded) return {Note{Level::info, msg::membership::memory_lock_limited()}};
-  if (::mlockall(MCL_CURRENT | MCL_FUTURE | MCL_ONFAULT) == 0) return {};
-  return {Note{Level::info, msg::membership::memory_lock_failed(io::errno_text(errno))}};
+  if (!io::may_lock_all_memory()) return {Note{Level::info, msg::membership::memory_lock_limited()}};
+  const int error = io::lock_memory();
+  if (error == 0) return {};
+  return {Note{Level::info, msg::membership::memory_lock_failed(io::errno_text(error))}};
 }
 
 void keep_freed_memory() {

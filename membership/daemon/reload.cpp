@@ -47,14 +47,26 @@ Result<Daemon::Candidate> Daemon::compared(std::string written) const {
 void Daemon::reload(Reply reply) {
   reply = remembered(std::move(reply));
   if (!aside_.empty()) return refuse({msg::membership::restart_needed(aside_), ErrorKind::not_connected}, reply);
+  read_config_file(reply, [this, reply](Result<std::string> text) {
+    // What a full disk left there is nobody's wish: asking for it would take back on all nodes what came into force since.
+    if (text && !file_trouble_.empty() && *text == left_in_file_) return mend_file(reply);
+    auto wanted = text ? compared(std::move(*text)) : Result<Candidate>(pass(text.error()));
+    if (!wanted) return refuse(wanted.error(), reply);
+    if (!wanted->changed.empty()) return propose(std::move(*wanted), reply);
+    look_for_moved_hosts(std::move(*wanted), reply);
+  });
+}
+
+void Daemon::read_config_file(const Reply& reply, std::function<void(Result<std::string>)> next) {
   if (writing_ != 0) return refuse(being_written(), reply);
-  auto text = io::read_file(setup_.config_path, config::max_config_size);
-  // What a full disk left there is nobody's wish: asking for it would take back on all nodes what came into force since.
-  if (text && !file_trouble_.empty() && *text == left_in_file_) return mend_file(reply);
-  auto wanted = text ? compared(std::move(*text)) : Result<Candidate>(pass(text.error()));
-  if (!wanted) return refuse(wanted.error(), reply);
-  if (!wanted->changed.empty()) return propose(std::move(*wanted), std::move(reply));
-  look_for_moved_hosts(std::move(*wanted), std::move(reply));
+  const auto text = std::make_shared<Result<std::string>>();
+  loop_.offload([text, path = setup_.config_path] { *text = io::read_file(path, config::max_config_size); },
+                [this, text, reply, next = std::move(next)] {
+                  if (!aside_.empty()) return refuse({msg::membership::restart_needed(aside_), ErrorKind::not_connected}, reply);
+                  // A change has come into force during the read, and the old text would take it back.
+                  if (writing_ != 0) return refuse(being_written(), reply);
+                  next(std::move(*text));
+                });
 }
 
 /// The same names may stand for other addresses by now. Every node looks them up when it is asked for its vote.
@@ -74,31 +86,31 @@ void Daemon::look_for_moved_hosts(Candidate same, Reply reply) {
 }
 
 void Daemon::nothing_to_change(const Reply& reply) {
-  load_access();  // Each node has its own uidgid.d directories.
-  watchdog_->configure(setup_.config);
+  watchdog_->reconfigure(setup_.config);
   log_with("");
   file_trouble_ = {};  // The file matches the active configuration again.
   const auto words = msg::reload::file_matches(setup_.config_path);
   log::write(Level::notice, msg::reload::log_entry(words));
-  reply(msg::reload::nothing_to_change(words).text());
+  // Each node has its own uidgid.d directories.
+  load_access([reply, words] { reply(msg::reload::nothing_to_change(words).text()); });
 }
 
 /// What an operator has written into the file and not asked for yet must not come into force beside the votes.
 void Daemon::change_votes(NodeId node, std::uint32_t votes, Reply reply) {
   reply = remembered(std::move(reply));
-  if (writing_ != 0) return refuse(being_written(), reply);
-  auto text = io::read_file(setup_.config_path, config::max_config_size);
-  auto now = text ? compared(std::move(*text)) : Result<Candidate>(pass(text.error()));
-  if (!now) return refuse(now.error(), reply);
-  if (!now->changed.empty() && !file_trouble_.empty())
-    return refuse(Error(msg::reload::rewrite_file_first(file_trouble_)), reply);
-  if (!now->changed.empty())
-    return refuse(Error(msg::reload::unapplied_changes(setup_.config_path, now->changed.front())), reply);
-  auto edited = config::set_node_votes(now->text, node, votes);
-  auto wanted = edited ? compared(std::move(*edited)) : Result<Candidate>(pass(edited.error()));
-  if (!wanted) return refuse(wanted.error(), reply);
-  if (wanted->changed.empty()) return reply(msg::reload::votes_unchanged(node, votes).text());
-  propose(std::move(*wanted), std::move(reply));
+  read_config_file(reply, [this, node, votes, reply](Result<std::string> text) {
+    auto now = text ? compared(std::move(*text)) : Result<Candidate>(pass(text.error()));
+    if (!now) return refuse(now.error(), reply);
+    if (!now->changed.empty() && !file_trouble_.empty())
+      return refuse(Error(msg::reload::rewrite_file_first(file_trouble_)), reply);
+    if (!now->changed.empty())
+      return refuse(Error(msg::reload::unapplied_changes(setup_.config_path, now->changed.front())), reply);
+    auto edited = config::set_node_votes(now->text, node, votes);
+    auto wanted = edited ? compared(std::move(*edited)) : Result<Candidate>(pass(edited.error()));
+    if (!wanted) return refuse(wanted.error(), reply);
+    if (wanted->changed.empty()) return reply(msg::reload::votes_unchanged(node, votes).text());
+    propose(std::move(*wanted), reply);
+  });
 }
 
 /// `node-votes ID VOTES`. Whether the command was this one.
@@ -118,13 +130,21 @@ void Daemon::refuse(const Error& error, const Reply& reply) {
   reply(pass(error));
 }
 
-void Daemon::load_access() {
-  Notes notes;
+void Daemon::load_access(std::function<void()> done) {
   auto named = setup_.config.access;
   named.users.insert(named.users.end(), admitted_.users.begin(), admitted_.users.end());
   named.groups.insert(named.groups.end(), admitted_.groups.begin(), admitted_.groups.end());
-  sessions_->set_access(Access::load(named, setup_.root, notes));
-  log::write(notes);
+  const auto access = std::make_shared<Access>();
+  loop_.offload(
+      [access, named = std::move(named), root = setup_.root] {
+        Notes notes;
+        *access = Access::load(named, root, notes);
+        log::write(notes);
+      },
+      [this, access, done = std::move(done)] {
+        sessions_->set_access(std::move(*access));
+        done();
+      });
 }
 
 /// A change has a version of its own, so that a node that was away knows which file is the newer one.
@@ -233,8 +253,8 @@ void Daemon::on_applied(const stack::Applied& applied) {
   log_with("");
   log::write(setup_.config.notes);
   sessions_->set_nodes(welcome());
-  loop_.post([this] { watchdog_->configure(setup_.config); });  // after the clients have received the events of this step
-  load_access();
+  watchdog_->reconfigure(setup_.config);
+  load_access([] {});
   if (!restart_.empty()) restart_needed_ = true;
   const auto words =
       restart_.empty() ? msg::reload::applied() : msg::reload::applied_restart_needed(join(restart_, ", "));

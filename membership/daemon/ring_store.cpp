@@ -1,15 +1,20 @@
 // The ring number on disk. A ring id must never come back, not even after a restart.
 #include "membership/daemon/ring_store.hpp"
 
+#include <fcntl.h>
+#include <unistd.h>
+
 #include <algorithm>
 #include <array>
 #include <mutex>
 #include <utility>
 
 #include "common/base/text.hpp"
+#include "common/io/boot_id.hpp"
 #include "common/io/file.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/membership.hpp"
+#include "membership/totem/ring.hpp"
 
 namespace relevo::membership {
 namespace {
@@ -90,8 +95,9 @@ struct RingStore::Disk {
   }
 };
 
-RingStore::RingStore(io::Loop& loop, const std::string& state_dir, NodeId node)
-    : loop_(loop), disk_(std::make_shared<Disk>()), again_(loop) {
+RingStore::RingStore(io::Loop& loop, const std::string& state_dir, NodeId node, std::string run_dir)
+    : loop_(loop), disk_(std::make_shared<Disk>()), again_(loop), slow_write_(loop), run_dir_(std::move(run_dir)),
+      boot_id_(io::boot_id()) {
   disk_->copies[0].path = fmt::format("{}/ringid_{}", state_dir, node);
   disk_->copies[1].path = disk_->copies[0].path + ".bak";
   disk_->node = node;
@@ -115,17 +121,49 @@ std::uint64_t RingStore::load(Notes& notes) {
   }
   const auto greatest = disk_->durable = std::max(found[0], found[1]);
   for (std::size_t i = 0; i < found.size(); ++i) disk_->copies.at(i).is_good = greatest != 0 && found.at(i) == greatest;
+  if (const auto used = open_last_used(greatest); used && found[0] == found[1]) {
+    reserved_ = greatest;
+    // Every start writes the files, so that a disk that has failed is reported at once. Nothing waits for this write.
+    reserve_ahead(greatest + 1);
+    return used_ = *used;
+  }
   // One copy may be a block behind the other, which was lost.
   return greatest == 0 ? 0 : greatest + (damaged ? ring_block : 0);
 }
 
+std::optional<std::uint64_t> RingStore::open_last_used(std::uint64_t reserved) {
+  if (run_dir_.empty()) return std::nullopt;
+  const auto path = fmt::format("{}/ringid_{}.used", run_dir_, disk_->node);
+  last_used_file_.reset(::open(path.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0600));
+  // A process that cannot update the file must not trust it, or its successor would use the same numbers again.
+  if (!last_used_file_.valid()) return std::nullopt;
+  const auto fields = words(io::read_file(path, 4096).value_or(""));
+  // A process that ignores this file, such as one of an older release, always changes the reservation.
+  if (fields.size() != 3 || fields[0] != boot_id_ || parse_uint(fields[1]) != reserved) return std::nullopt;
+  const auto used = parse_uint(fields[2]);
+  return used && *used > 0 && *used <= reserved ? used : std::nullopt;
+}
+
+void RingStore::save_last_used() {
+  if (!last_used_file_.valid()) return;
+  const auto text = fmt::format("{} {:020} {:020}\n", boot_id_, reserved_, used_);
+  if (std::cmp_equal(::pwrite(last_used_file_.get(), text.data(), text.size(), 0), text.size())) return;
+  std::ignore = ::ftruncate(last_used_file_.get(), 0);  // An outdated number must not stay there.
+}
+
+void RingStore::raise_reserved(std::uint64_t upto) {
+  reserved_ = std::max(reserved_, upto);
+  save_last_used();
+}
+
 void RingStore::expect(std::uint64_t seq) {
-  constexpr std::uint64_t a_few_rings = 64;
-  if (trouble_.empty() && seq + a_few_rings > reserved_) reserve_ahead(seq + ring_block);
+  static_assert(ring_block / 2 > totem::ring_seq_headroom, "a joining node would wait for a write that never starts");
+  if (trouble_.empty() && seq + ring_block / 2 > reserved_) reserve_ahead(seq + ring_block);
 }
 
 bool RingStore::has(std::uint64_t seq) {
   used_ = std::max(used_, seq);
+  save_last_used();
   if (seq > reserved_) return false;
   if (reserved_ - seq < ring_block / 2) reserve_ahead(reserved_ + ring_block);
   return true;
@@ -135,7 +173,7 @@ Status RingStore::store(std::uint64_t seq) {
   if (has(seq)) return {};
   std::uint64_t upto = 0;
   auto stored = disk_->ensure(seq, upto);
-  if (stored) reserved_ = std::max(reserved_, upto);
+  if (stored) raise_reserved(upto);
   return stored;
 }
 
@@ -144,7 +182,7 @@ void RingStore::store_later(std::uint64_t seq, std::function<void(const Status&)
   auto upto = std::make_shared<std::uint64_t>(0);
   loop_.offload([result, upto, seq, disk = disk_] { *result = disk->ensure(seq, *upto); },
                 [this, result, upto, done = std::move(done)] {
-                  if (*result) reserved_ = std::max(reserved_, *upto);
+                  if (*result) raise_reserved(*upto);
                   done(*result);
                 });
 }
@@ -152,16 +190,22 @@ void RingStore::store_later(std::uint64_t seq, std::function<void(const Status&)
 void RingStore::reserve_ahead(std::uint64_t upto) {
   if (reserving_) return;
   reserving_ = true;
+  constexpr Duration slow = 2s;
+  slow_write_.after(slow, [slow] { log::write(Level::warning, msg::membership::ring_store_slow(to_ms(slow))); });
   auto result = std::make_shared<Status>();
   loop_.offload([result, upto, disk = disk_] { *result = disk->write(upto); },
-                [this, result, upto] { on_reserved(upto, *result); });
+                [this, result, upto] {
+                  on_reserved(upto, *result);
+                  on_reservation_();
+                });
 }
 
 void RingStore::on_reserved(std::uint64_t upto, const Status& written) {
   constexpr Duration retry = 10s;
   reserving_ = false;
+  slow_write_.cancel();
   if (written) {
-    reserved_ = std::max(reserved_, upto);
+    raise_reserved(upto);
     if (!trouble_.empty()) log::write(Level::notice, msg::membership::ring_store_recovered());
     trouble_ = {};
     return;

@@ -145,24 +145,39 @@ Status Sessions::take(Id id, const io::Frame& frame) {
         on_flush(id, v->number);
       } else if (static_cast<Type>(frame.type) == Type::report) {
         on_report(id, *v);
-      } else if (const auto why = access_.command_refusal(uid); !why.empty()) {
-        send(id, Type::answer, ipc::encode(ipc::Answer{v->number, fail(ErrorKind::permission, why)}));
-      } else if (auto nodes = ipc::parse_watch_nodes_command(v->text)) {
-        on_watch_nodes(id, std::move(*nodes));
-        send(id, Type::answer, ipc::encode(ipc::Answer{v->number, std::string()}));
       } else {
-        const std::weak_ptr<bool> alive = alive_;
-        hooks_.control(v->text, [this, alive, id, number = v->number](Result<std::string> answer) {
-          if (alive.expired()) return;
-          publish_cmap();
-          send(id, Type::answer, ipc::encode(ipc::Answer{number, std::move(answer)}));
-        });
+        on_control(id, uid, *v);
       }
       return {};
     }
     default:
       return fail(ErrorKind::invalid, msg::membership::unknown_frame_type(frame.type));
   }
+}
+
+void Sessions::on_control(Id id, uid_t uid, const ipc::NumberedRequest& request) {
+  if (access_.is_exempt(uid)) return run_command(id, request);
+  const auto refusal = std::make_shared<UserMessage>();
+  loop_->offload([refusal, access = access_, uid] { *refusal = access.command_refusal(uid); },
+                 [this, alive = std::weak_ptr(alive_), id, refusal, request] {
+                   if (alive.expired()) return;
+                   if (refusal->empty()) return run_command(id, request);
+                   send(id, Type::answer, ipc::encode(ipc::Answer{request.number, fail(ErrorKind::permission, *refusal)}));
+                 },
+                 io::Loop::Helping::configuration);
+}
+
+void Sessions::run_command(Id id, const ipc::NumberedRequest& request) {
+  if (auto nodes = ipc::parse_watch_nodes_command(request.text)) {
+    if (sessions_.contains(id)) on_watch_nodes(id, std::move(*nodes));
+    return send(id, Type::answer, ipc::encode(ipc::Answer{request.number, std::string()}));
+  }
+  const std::weak_ptr<bool> alive = alive_;
+  hooks_.control(request.text, [this, alive, id, number = request.number](Result<std::string> answer) {
+    if (alive.expired()) return;
+    publish_cmap();
+    send(id, Type::answer, ipc::encode(ipc::Answer{number, std::move(answer)}));
+  });
 }
 
 void Sessions::on_report(Id id, const ipc::NumberedRequest& request) {

@@ -117,6 +117,8 @@ class Sessions {
   [[nodiscard]] bool may_linger(const Session& session);
   void end_slow();
   void on_ping(Id id, std::uint32_t number);
+  void on_control(Id id, uid_t uid, const ipc::NumberedRequest& request);
+  void run_command(Id id, const ipc::NumberedRequest& request);
   void on_report(Id id, const ipc::NumberedRequest& request);
   // sessions_watch.cpp
   void on_watch_nodes(Id id, std::set<NodeId> nodes);

@@ -63,6 +63,10 @@ Result<Setup> prepare(const CommandLine& line) {
   auto key = load_key_file(setup.key_path);
   if (!key) return pass(key.error());
   setup.key = std::move(*key);
+  // pcs writes one of these paths into every configuration, but only Corosync's packages create the directories.
+  for (const std::string directory : {"/var/log/corosync", "/var/log/cluster"})
+    if (!io::file_exists(setup.root.prefix + directory))
+      setup.redirected_logs.push_back(setup.root.prefix + directory + "/corosync.log");
   return setup;
 }
 
@@ -73,10 +77,8 @@ log::LogConfig log_config(const Setup& setup) {
   out.to_stderr = logging.to_stderr;
   out.to_syslog = logging.to_syslog;
   if (logging.to_logfile && !logging.logfile.empty()) out.logfile = setup.root.prefix + logging.logfile;
-  // pcs writes one of these paths into every configuration, but only Corosync's packages create the directories.
-  for (const std::string directory : {"/var/log/corosync", "/var/log/cluster"})
-    if (out.logfile == setup.root.prefix + directory + "/corosync.log" && !io::file_exists(setup.root.prefix + directory))
-      out.logfile = setup.root.log_dir() + "/corosync.log";
+  if (std::ranges::find(setup.redirected_logs, out.logfile) != setup.redirected_logs.end())
+    out.logfile = setup.root.log_dir() + "/corosync.log";
   out.level = setup.debug ? std::min(logging.level, Level::debug) : logging.level;
   return out;
 }

@@ -29,6 +29,8 @@ struct Setup {
   std::string key_path;
   seal::Keyring key;
   bool debug = false;  ///< log everything, whatever the logging section says
+  /// Corosync's log files whose directories did not exist at the start. The daemon's own log directory is used instead.
+  std::vector<std::string> redirected_logs{};
 };
 
 /// All of it. Errors: every one names its file and, where there is one, the command that mends it.

@@ -60,18 +60,17 @@ Result<std::string> Daemon::set_debug(const std::string& word) {
   return "";
 }
 
-Result<std::string> Daemon::set_access(bool admit, const std::string& kind, const std::string& number) {
+void Daemon::set_access(bool admit, const std::string& kind, const std::string& number, const Reply& reply) {
   const auto id = parse_uint(number);
   if ((kind != "uid" && kind != "gid") || !id || *id >= UINT32_MAX)
-    return fail(ErrorKind::invalid, msg::membership::invalid_uidgid(kind, number));
+    return reply(fail(ErrorKind::invalid, msg::membership::invalid_uidgid(kind, number)));
   auto& names = kind == "uid" ? admitted_.users : admitted_.groups;
   const bool known = std::erase(names, std::to_string(*id)) != 0;
-  if (!admit && !known) return fail(ErrorKind::not_found, msg::membership::no_runtime_access(kind, number));
+  if (!admit && !known) return reply(fail(ErrorKind::not_found, msg::membership::no_runtime_access(kind, number)));
   if (admit) names.push_back(std::to_string(*id));
-  load_access();
   log::write(Level::notice,
              admit ? msg::membership::access_granted(kind, number) : msg::membership::access_revoked(kind, number));
-  return "";
+  load_access([reply] { reply(""); });
 }
 
 Result<std::string> Daemon::clear_statistics(const std::string& which) {

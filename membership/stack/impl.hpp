@@ -66,6 +66,7 @@ struct Stack::Impl {
 
   // stack.cpp: one for each input
   void on(const Start& input, Instant now);
+  void on(const RingNumbersReserved& input, Instant now);
   void on(const Datagram& input, Instant now);
   // paths.cpp: the links' side
   void on(const Unreachable& input, Instant now);

@@ -80,6 +80,8 @@ void Stack::Impl::on(const Start& input, Instant now) {
   take(links.start(now), now);
 }
 
+void Stack::Impl::on(const RingNumbersReserved& input, Instant now) { take(ring.step(totem::Reserved{input.limit}, now)); }
+
 void Stack::Impl::on(const Datagram& input, Instant now) { take(links.datagram(input.link, input.from, input.bytes, now), now); }
 
 void Stack::Impl::on(const Tick&, Instant now) {

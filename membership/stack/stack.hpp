@@ -48,6 +48,10 @@ struct Start {
   /// Used when nothing is stored: a number that grows across starts (wall time in ms), see totem::Start.
   std::uint64_t floor = 0;
 };
+/// Ring numbers up to `limit` are durable already. Joining nodes wait for theirs; see totem::Reserved.
+struct RingNumbersReserved {
+  std::uint64_t limit = 0;
+};
 /// A packet that came in on the socket of `link`. The bytes need to live only during the step.
 struct Datagram {
   LinkId link;
@@ -135,7 +139,7 @@ struct AskToLeave {
   NodeId node;
 };
 
-using Input = std::variant<Start, Datagram, Unreachable, HostAnswered, SendFailed, PacketTooBig, ClientConnected,
+using Input = std::variant<Start, RingNumbersReserved, Datagram, Unreachable, HostAnswered, SendFailed, PacketTooBig, ClientConnected,
                            ClientGone, ClientJoin, ClientLeave, ClientMulticast, SetExpectedVotes, CancelWaitForAll,
                            Leave, Tick, AskToLeave, Propose, ProposalChecked, TakenOver, HostsMoved, RotateKey,
                            RetireKey, KeyringStored, ArbiterToken, ArbiterConnected, ArbiterFrame, ArbiterLost, PingArbiter,
@@ -259,7 +263,7 @@ class Stack {
   [[nodiscard]] bool has_ring() const;
   /// Returns whether any node is watched for signs of life.
   [[nodiscard]] bool is_watching() const;
-  /// The greatest ring number that this node knows of: the next ring will have to store a greater one.
+  /// The greatest ring number that this node knows of. A ring with all nodes will have to store a greater one.
   [[nodiscard]] std::uint64_t greatest_ring_seq() const;
   /// Returns quorum::tenure() for this node. `meeting` changes whenever another node has been in its ring.
   [[nodiscard]] std::uint64_t tenure(std::uint64_t meeting) const;

@@ -36,6 +36,7 @@ struct Ring::Core {
   void on(const Reconfigure& input);
   void on(const FrameRoom& input);
   void on(const PathSwitched& input);
+  void on(const Reserved& input);
   void on(const Leave& input);
   void on(const Beat&);
   void on(const Tick&) {}
@@ -72,6 +73,11 @@ struct Ring::Core {
   void settle_backoff(const std::vector<NodeId>& before, const std::vector<NodeId>& after);
   void on_packet(NodeId from, const wire::MergeDetect& packet);
   [[nodiscard]] bool has_gone_on(NodeId from, const RingId& its_ring) const;
+
+  // ring_numbers.cpp: which number the next ring gets, and who must wait for the disk
+  void note_ring_of(NodeId peer, const RingId& its_ring, std::uint64_t seq);
+  void adopt_ring_numbers(const std::vector<NodeId>& members);
+  [[nodiscard]] bool waits_for_disk(NodeId peer) const;
 
   // gather.cpp
   void enter_gather(GatherReason reason, const UserMessage& cause, Gather gather = {});
@@ -168,7 +174,9 @@ struct Ring::Core {
   std::vector<Send> rest;  ///< frames of the last visit that follow the token, in the next step
   /// After a greater one there is no number left for a ring.
   static constexpr std::uint64_t last_ring_seq = wire::max_ring_seq - 4;
-  std::uint64_t known_ring_seq = 0;      ///< the greatest ring number seen anywhere
+  std::uint64_t known_ring_seq = 0;      ///< the greatest ring number of the nodes that this one has agreed with
+  std::uint64_t seen_ring_seq = 0;       ///< the greatest that any peer has reported
+  std::uint64_t reserved_ring_seq = UINT64_MAX;  ///< see Reserved
   std::uint64_t committed_ring_seq = 0;  ///< the greatest this node took part in: on disk
   Installed installed;
   SendQueue queue;
@@ -184,6 +192,7 @@ struct Ring::Core {
   std::set<NodeId> mute;  ///< the links call them up, but nothing came from them when it should have
   std::set<NodeId> tried;  ///< strangers waited for since the last installed ring
   std::map<NodeId, Heard> heard;
+  std::map<NodeId, PeerRing> peer_rings;
   std::map<NodeId, Backoff> backoff;
   Timers timers;
   Counters counters;

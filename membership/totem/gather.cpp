@@ -182,6 +182,7 @@ bool Ring::Core::is_agreed(Gather& gather, const std::vector<NodeId>& hears) con
 void Ring::Core::on_agreement() {
   const auto& proposal = std::get<Gather>(state).proposal;
   timers.stop(TimerId::consensus);
+  adopt_ring_numbers(proposal);
   if (proposal.front() == self) return create_commit();
   timers.arm(TimerId::token_loss, now + options.token);
 }

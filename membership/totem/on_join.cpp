@@ -8,7 +8,7 @@ namespace relevo::totem {
 
 void Ring::Core::on_packet(NodeId from, const wire::Join& packet) {
   ++counters.joins_received;
-  known_ring_seq = std::max(known_ring_seq, packet.ring_seq);
+  note_ring_of(from, packet.old_ring, packet.ring_seq);
   if (packet.leave) return on_leave_of(from);
   left.erase(from);
   learn(from, {packet.hears, {}, {}, {packet.votes, packet.quorate}});

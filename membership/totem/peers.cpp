@@ -56,7 +56,7 @@ bool Ring::Core::is_fresh(const Heard& said) const { return now - said.at < std:
 std::vector<NodeId> Ring::Core::workable() const {
   std::vector<NodeId> nodes;
   for (const auto peer : up)
-    if (!left.contains(peer) && !mute.contains(peer) && !is_quarantined(peer)) nodes.push_back(peer);
+    if (!left.contains(peer) && !mute.contains(peer) && !is_quarantined(peer) && !waits_for_disk(peer)) nodes.push_back(peer);
   return nodes;
 }
 
@@ -66,7 +66,7 @@ bool Ring::Core::has_strangers() const {
 
 /// Every member hears the stranger and the stranger hears every member: with it the ring would be whole.
 bool Ring::Core::is_admissible(NodeId stranger, const std::vector<NodeId>& its_hears) const {
-  if (!is_up(stranger) || left.contains(stranger) || is_quarantined(stranger)) return false;
+  if (!is_up(stranger) || left.contains(stranger) || is_quarantined(stranger) || waits_for_disk(stranger)) return false;
   return std::ranges::all_of(installed.members, [&](NodeId member) {
     if (!has_node(its_hears, member)) return false;
     if (member == self) return true;
@@ -124,7 +124,7 @@ bool Ring::Core::is_worth_asking(NodeId peer, Instant since, const std::map<Node
 
 void Ring::Core::on_packet(NodeId from, const wire::MergeDetect& packet) {
   ++counters.merge_detects_received;
-  known_ring_seq = std::max(known_ring_seq, packet.ring.seq);
+  note_ring_of(from, packet.ring, packet.ring.seq);
   if (has_node(packet.members, from)) {
     left.erase(from);
     learn(from, {packet.hears, packet.members, {}, {packet.votes, packet.quorate}, packet.ring});

@@ -116,6 +116,7 @@ void Ring::Core::on(const PeerUp& input) {
 void Ring::Core::on(const PeerDown& input) {
   up.erase(input.node);
   heard.erase(input.node);
+  peer_rings.erase(input.node);
   mute.erase(input.node);
   if (const auto known = backoff.find(input.node); known != backoff.end()) known->second.quarantined_until = {};
   if (auto* gather = std::get_if<Gather>(&state)) {

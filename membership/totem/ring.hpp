@@ -24,6 +24,9 @@ namespace relevo::totem {
 /// Largest message Submit takes: 1 MiB of a local program's bytes, and room for the header of the groups.
 constexpr std::size_t max_message = (std::size_t{1} << 20) + 1024;
 
+/// The reserved ring numbers that are kept for the loss of members. Each ring takes four.
+constexpr std::uint64_t ring_seq_headroom = 256;
+
 /// The first input, once. The node installs a ring of its own in the same step. Refused when the stored number leaves
 /// none for another ring: ring ids never come back.
 struct Start {
@@ -71,6 +74,11 @@ struct FrameRoom {
 struct PathSwitched {
   NodeId node;
 };
+/// Ring numbers up to `limit` can be used without waiting for the disk. Until this input, all numbers can.
+/// A node outside the ring is not admitted while that would leave fewer than `ring_seq_headroom` of them.
+struct Reserved {
+  std::uint64_t limit = 0;
+};
 /// Clean shutdown: tells the others; after it the ring does nothing any more.
 struct Leave {};
 /// The links send their heartbeats now: a token that is held, and nearly long enough, goes with them, so that an idle
@@ -80,7 +88,7 @@ struct Beat {};
 struct Tick {};
 
 using Input = std::variant<Start, Receive, PeerUp, PeerDown, Submit, Standing, Reconfigure, FrameRoom, PathSwitched,
-                           Leave, Beat, Tick>;
+                           Reserved, Leave, Beat, Tick>;
 
 /// A message in its place of the total order. Several may share `ring` and `seq`: then the order given is theirs.
 struct Delivery {
@@ -197,7 +205,7 @@ class Ring {
   [[nodiscard]] View view() const;
   /// The ring stands; cheaper than view().
   [[nodiscard]] bool is_operational() const;
-  /// The greatest ring number that this node knows of; the next ring has a greater one.
+  /// The greatest ring number that this node knows of, including those of nodes that are not admitted yet.
   [[nodiscard]] std::uint64_t greatest_seq() const;
   /// The expensive invariants: what is broken, if anything. For tests and simulation; the cheap ones run in step.
   [[nodiscard]] std::optional<std::string> broken_invariant() const;

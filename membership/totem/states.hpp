@@ -117,6 +117,12 @@ struct Heard {
   RingId ring{};  ///< that it is on; 0.0 when it gathers
 };
 
+/// Where a peer stands in the sequence of rings.
+struct PeerRing {
+  RingId installed;                ///< its last ring
+  std::uint64_t greatest_seq = 0;  ///< a ring with this peer needs a greater number
+};
+
 /// How eagerly a peer is let in again: each quick failure doubles the wait.
 struct Backoff {
   unsigned level = 0;

@@ -7,7 +7,7 @@ namespace relevo::totem {
 
 View Ring::view() const { return core_->view(); }
 bool Ring::is_operational() const { return std::holds_alternative<Operational>(core_->state); }
-std::uint64_t Ring::greatest_seq() const { return core_->known_ring_seq; }
+std::uint64_t Ring::greatest_seq() const { return std::max(core_->known_ring_seq, core_->seen_ring_seq); }
 
 View Ring::Core::view() const {
   View view;

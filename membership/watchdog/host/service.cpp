@@ -12,6 +12,7 @@
 #include "common/io/boot_id.hpp"
 #include "common/io/dlm.hpp"
 #include "common/io/file.hpp"
+#include "common/log/background.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/watchdog.hpp"
 #include "common/sbd/io/config_file.hpp"
@@ -61,6 +62,7 @@ Service::Service(io::Loop& loop, const io::Root& root, NodeId self, Incarnation 
       pause_timer_(loop),
       disk_cleanup_(loop),
       lockspace_timer_(loop),
+      slow_read_(loop),
       holdings_(!io::dlm_lockspaces().empty()) {
   if (device_.was_idle()) holdings_.set_resources(Holdings::nothing);
   // The core has no output before it knows the membership.
@@ -68,13 +70,29 @@ Service::Service(io::Loop& loop, const io::Root& root, NodeId self, Incarnation 
   update_lockspaces();
 }
 
-void Service::configure(const config::ClusterConfig& config) {
+void Service::configure(const config::ClusterConfig& config) { apply_config(config, read_settings(root_, config)); }
+
+void Service::reconfigure(const config::ClusterConfig& config) {
+  const auto file = std::make_shared<Result<sbd::Config>>();
+  loop_.offload([file, root = root_, config] { *file = read_settings(root, config); },
+                [this, file, config, number = ++last_reconfiguration_] {
+                  if (number != last_reconfiguration_) return;
+                  slow_read_.cancel();
+                  apply_config(config, *file);
+                });
+  // The other nodes use the new timers at once, so a stalled disk must not keep the old ones in force here.
+  if (!settings_.enabled) return;
+  slow_read_.after(100ms, [this, config] {
+    apply_config(config, settings_.problem.empty() ? Result<sbd::Config>(settings_.sbd) : fail(settings_.problem));
+  });
+}
+
+void Service::apply_config(const config::ClusterConfig& config, const Result<sbd::Config>& file) {
   for (const auto& node : config.nodes) names_[node.id] = node.name;
   const auto fencing = config::fencing_of(config);
   pause_.configure(fencing.watchdog ? fencing.paused_until : std::nullopt);
   settings_.enabled = fencing.watchdog;
   settings_.timers = timers_of(config.totem);
-  const auto file = read_settings(root_, config);
   settings_.problem = file ? UserMessage{} : file.error().reason;
   if (file && *file != settings_.sbd) {
     settings_.sbd = *file;
@@ -258,7 +276,8 @@ void Service::fence_host(const SelfFence& fence) {
   resets_.expect(fence.reason);
   // A lab host shares its file systems with the machine, so it has nothing to flush.
   if (settings_.sbd.flush && !is_simulated_) std::thread(::sync).detach();
-  resets_.wait_until_saved(200ms);
+  log::flush(20ms);
+  resets_.wait_until_saved(180ms);
   // A driver that hangs must not keep an armed host from resetting itself.
   const bool is_driver_busy = armed_ && !is_simulated_ && !worker_.wait_until_idle(20ms);
   if (!is_driver_busy) worker_.wait_until_idle();

@@ -38,8 +38,10 @@ class Service {
 
   Service(io::Loop& loop, const io::Root& root, NodeId self, Incarnation incarnation, ServiceHooks hooks);
 
-  /// Applies cluster.conf, and rereads the SBD configuration file. It must be the first call.
+  /// Applies cluster.conf, and reads the SBD configuration file. It must be the first call.
   void configure(const config::ClusterConfig& config);
+  /// Does the same on a later turn of the loop, and reads the file on the disk thread.
+  void reconfigure(const config::ClusterConfig& config);
   /// Passes a changed membership to the core. It costs nothing while the watchdog is disabled.
   void check_membership();
   void receive(const Packet& packet) { step(packet); }
@@ -53,6 +55,7 @@ class Service {
 
  private:
   [[nodiscard]] std::string promises_path() const { return root_.state_dir() + "/watchdog-promises"; }
+  void apply_config(const config::ClusterConfig& config, const Result<sbd::Config>& file);
   void apply_settings();
   void watch_pause();
   void update_membership();
@@ -83,7 +86,8 @@ class Service {
   ResetHistory resets_;
   Core core_;
   io::Alarm alarm_;
-  io::Timer pause_timer_, disk_cleanup_, lockspace_timer_;
+  io::Timer pause_timer_, disk_cleanup_, lockspace_timer_, slow_read_;
+  std::uint64_t last_reconfiguration_ = 0;
   NodeHoldings holdings_;
   Settings settings_;
   std::optional<WallTime> paused_until_;  ///< set during a pause

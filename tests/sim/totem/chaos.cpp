@@ -69,6 +69,7 @@ class Chaos {
     if (rng_.chance(1, 2)) options.straggle_permille = rng_.below(30);
     if (rng_.chance(1, 4)) options.detect_down.high = 1500ms;  // links that judge late
     if (rng_.chance(1, 4)) options.detect_up.high = 500ms;
+    if (rng_.chance(1, 2)) options.reservation_time = Range{1ms, rng_.chance(1, 2) ? 20ms : 3000ms};
     return options;
   }
 

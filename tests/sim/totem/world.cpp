@@ -31,7 +31,8 @@ void World::boot(NodeId id, bool with_disk) {
   if (node.ring) return;
   if (!with_disk || plant_.kind() == Plant::forget_disk) node.disk = 0;
   ++node.boot;
-  node.paused = node.doomed = false;
+  node.paused = node.doomed = node.is_reserving = false;
+  node.reserved = 0;
   node.backlog.clear();
   node.ring.emplace(options_.ring);
   checker_.on_boot(process(id), now_);
@@ -114,13 +115,36 @@ void World::step(NodeId id, const totem::Input& input) {
   auto output = node.ring->step(input, now_);
   if (auto wrong = node.ring->broken_invariant(); wrong && !broken_) broken_ = fmt::format("invariant: node {}: {}", id, *wrong);
   perform(id, std::move(output));
+  reserve_ring_numbers(id);
+}
+
+/// Writes ahead as the daemon's RingStore does, so that a node that has rebooted must wait for the others' disks.
+void World::reserve_ring_numbers(NodeId id) {
+  constexpr std::uint64_t block = 4 * totem::ring_seq_headroom;
+  auto& node = nodes_.at(id);
+  if (!options_.reservation_time || !node.ring || node.is_reserving) return;
+  if (node.ring->greatest_seq() + block / 2 <= node.reserved) return;
+  node.is_reserving = true;
+  const auto upto = node.ring->greatest_seq() + block;
+  at(pick(*options_.reservation_time), [this, id, upto, boot = node.boot] {
+    auto& here = nodes_.at(id);
+    if (!here.ring || here.boot != boot) return;
+    here.disk = std::max(here.disk, upto);
+    const auto report = [this, id, upto] {
+      nodes_.at(id).is_reserving = false;
+      nodes_.at(id).reserved = upto;
+      tell("n{} has reserved ring numbers up to {}", id, upto);
+      step(id, totem::Reserved{upto});
+    };
+    here.paused ? here.backlog.push_back(report) : report();
+  });
 }
 
 /// As a shell does it: disk, packets, events, from top to bottom.
 void World::perform(NodeId id, totem::Output output) {
   auto& node = nodes_.at(id);
   was_refused_ = output.refused.has_value();
-  if (output.store) node.disk = *output.store;
+  if (output.store) node.disk = std::max(node.disk, *output.store);
   const auto keep = node.doomed && !output.sends.empty() ? rng_.below(output.sends.size()) : output.sends.size();
   for (std::size_t i = 0; i < keep; ++i) {
     auto& send = output.sends[i];

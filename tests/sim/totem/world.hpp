@@ -34,6 +34,7 @@ struct WorldOptions {
   std::uint64_t loss_permille = 0;
   std::uint64_t duplicate_permille = 0;
   std::uint64_t straggle_permille = 0;  ///< packets that come much later than those sent after them
+  std::optional<Range> reservation_time{};  ///< of each write that reserves ring numbers; none: nothing is reserved
 };
 
 class World {
@@ -85,6 +86,8 @@ class World {
     std::optional<totem::Ring> ring;
     unsigned boot = 0;
     std::uint64_t disk = 0;
+    std::uint64_t reserved = 0;  // what the ring was told last
+    bool is_reserving = false;
     bool paused = false;
     bool doomed = false;
     std::uint64_t wake = 0;  // the version of the deadline that counts
@@ -107,6 +110,7 @@ class World {
 
   void step(NodeId id, const totem::Input& input);
   void perform(NodeId id, totem::Output output);
+  void reserve_ring_numbers(NodeId id);
   void transmit(NodeId from, NodeId to, std::shared_ptr<const wire::Packet> packet);
   void arrive(NodeId from, NodeId to, unsigned boot, const wire::Packet& packet);
   void schedule_wake(NodeId id);

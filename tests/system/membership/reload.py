@@ -160,6 +160,7 @@ def test_debug(node):
     def is_debugging():
         before = node.said().count(" debug: ")
         node.status()  # that a program connects is such a line
+        time.sleep(0.5)  # a thread writes the log
         return node.said().count(" debug: ") > before
 
     node.change(node.file().replace("to_syslog: no", "to_syslog: no\n  to_logfile: yes\n  logfile: /etc/relevo/authkey/log"))

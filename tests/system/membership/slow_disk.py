@@ -35,6 +35,7 @@ def story(net):
     nodes[2].end(signal.SIGKILL)
     wait_for("the third dies", lambda: all(p.members() == "1,2" for p in probes[:2]))
     seen = [len(p.lines) for p in probes[:2]]
+    os.unlink(f"{nodes[2].root}/run/relevo/ringid_3.used")  # as after a reboot
     nodes[2].start()
     wait_for("it comes back", lambda: all(p.members() == "1,2,3" for p in probes[:2]))
     for probe, start in zip(probes, seen):

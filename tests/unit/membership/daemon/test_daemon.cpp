@@ -59,6 +59,29 @@ TEST_CASE("ring store: a number far ahead, as other nodes may bring it, is durab
   CHECK(load(dir) >= 100'000);
 }
 
+TEST_CASE("ring store: a restart during the same boot continues after the last used number", "[daemon]") {
+  const Scratch dir;
+  io::Loop loop;
+  Notes notes;
+  RingStore first(loop, dir.path(), self, dir.path());
+  REQUIRE(first.load(notes) == 0);
+  REQUIRE(first.store(4));
+  REQUIRE(first.store(8));
+  RingStore second(loop, dir.path(), self, dir.path());
+  SECTION("and needs no write") {
+    CHECK(second.load(notes) == 8);
+    CHECK(second.has(13));
+  }
+  SECTION("unless the host has rebooted") {
+    spoil(dir / "ringid_2.used", fmt::format("another-boot {} 8\n", 4 + ring_block));
+    CHECK(second.load(notes) == 4 + ring_block);
+  }
+  SECTION("unless a release that ignores the file has run in between") {
+    REQUIRE(RingStore(loop, dir.path(), self).store(2000));
+    CHECK(second.load(notes) == 2000 + ring_block);
+  }
+}
+
 TEST_CASE("ring store: either copy alone is enough, and a lost one costs a block", "[daemon]") {
   for (const std::string damaged : {"ringid_2", "ringid_2.bak"}) {
     for (const std::string content : {"", "relevo ring number 1\nnode 2\nreserved 1\nchecksum 0000000000000000\n", "\xff\xfe"}) {

@@ -28,6 +28,19 @@ class Pump {
   std::function<void(NodeId, const totem::Event&)> on_event;
 
   void put(NodeId id, const totem::Input& input) { perform(id, rings_.at(id).step(input, now_)); }
+  /// The node loses its state and its links. It then runs alone, beyond the ring number `stored`, until connect().
+  void restart(NodeId id, std::uint64_t stored) {
+    for (const auto& [other, ring] : rings_)
+      if (other != id) put(other, totem::PeerDown{id});
+    rings_.at(id) = totem::Ring(totem::Options{});
+    auto output = rings_.at(id).step(totem::Start{id, stored, 1000}, now_);
+    output.sends.clear();
+    perform(id, std::move(output));
+  }
+  void connect(NodeId a, NodeId b) {
+    put(a, totem::PeerUp{b});
+    put(b, totem::PeerUp{a});
+  }
   bool submit(NodeId id, std::size_t size, groups::Guarantee guarantee = groups::Guarantee::agreed) {
     auto output = rings_.at(id).submit(Bytes(size, 7), guarantee, now_);
     const bool taken = !output.refused;
