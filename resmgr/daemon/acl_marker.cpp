@@ -1,4 +1,4 @@
-// The file is not synced, because that would block the loop. The daemon restores it from the CIB at each start.
+// The file is not synced. The daemon restores it from the CIB at each start.
 #include "resmgr/daemon/acl_marker.hpp"
 
 #include <fcntl.h>
@@ -14,11 +14,11 @@
 #include "resmgr/cib/properties.hpp"
 
 namespace relevo::resmgr {
+namespace {
 
-void update_acl_marker(const io::Root& root, const cib::Document& document) {
+void write_acl_marker(const io::Root& root, bool is_enabled) {
   namespace fs = std::filesystem;
   const auto path = io::acl_marker_path(root);
-  const bool is_enabled = cib::bool_option(document, "enable-acl");
   if (io::file_exists(path) == is_enabled) return;
   std::error_code error;
   if (is_enabled) {
@@ -26,10 +26,19 @@ void update_acl_marker(const io::Root& root, const cib::Document& document) {
     fs::permissions(root.state_dir(), fs::perms::others_exec, fs::perm_options::add, error);
     if (!io::Fd(::open(path.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0644)).valid())
       error.assign(errno, std::generic_category());
-  } else if (document.version().epoch != 0) {  // The empty CIB that replaces a damaged one does not disable ACLs.
+  } else {
     fs::remove(path, error);
   }
   if (error) log::write(Level::error, msg::acl::marker_failed(error.message()));
+}
+
+}  // namespace
+
+void update_acl_marker(io::Loop& loop, const io::Root& root, const cib::Document& document) {
+  const bool is_enabled = cib::bool_option(document, "enable-acl");
+  // The empty CIB that replaces a damaged one does not disable ACLs.
+  if (!is_enabled && document.version().epoch == 0) return;
+  loop.offload([root, is_enabled] { write_acl_marker(root, is_enabled); }, [] {});
 }
 
 }  // namespace relevo::resmgr

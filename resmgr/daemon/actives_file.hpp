@@ -1,5 +1,5 @@
 // The list of resources that may be running here, for the next start of this process on the same boot.
-// Not durable: after a power cut nothing runs anyway.
+// Only additions are synced. The file may be damaged after a power cut, but then nothing runs anyway.
 #pragma once
 
 #include <string>

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/io/file.hpp"
 #include "resmgr/controller/replica/digest.hpp"
 
 namespace relevo::resmgr {
@@ -54,16 +55,25 @@ Status ActivesJournal::merge() {
   base_digest_.clear();
   journal_.reset();
   const auto content = encode(all);
-  if (auto saved = replace_private_file(path_, as_text(content)); !saved) {
-    // Rule P6 in docs/internals/safety.md. An empty file needs no space, and the next process rejects it as damaged.
-    if (!spare_path_.empty() && !replace_private_file(spare_path_, as_text(content))) create_empty_file(spare_path_);
-    return saved;
-  }
-  ::unlink(spare_path_.c_str());
+  if (auto saved = replace_private_file(path_, as_text(content)); !saved) return saved;
   ::unlink(actives_journal_path(path_).c_str());
   base_digest_ = controller::text_digest(as_text(content));
   needs_merge_ = false;
   return {};
+}
+
+Status ActivesJournal::sync() const {
+  if (journal_.valid())
+    if (auto synced = io::make_durable(actives_journal_path(path_)); !synced) return synced;
+  return io::make_durable(path_);
+}
+
+void ActivesJournal::remove_files() {
+  base_digest_.clear();
+  journal_.reset();
+  // The journal goes last, because the main file without it would be an outdated list.
+  ::unlink(path_.c_str());
+  ::unlink(actives_journal_path(path_).c_str());
 }
 
 void replay_actives_journal(BytesView journal, std::string_view base, Actives& actives) {

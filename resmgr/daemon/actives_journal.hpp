@@ -18,9 +18,7 @@ namespace relevo::resmgr {
 class ActivesJournal {
  public:
   /// Starts with an empty list. The first save() replaces the file at `path`.
-  /// While that file cannot be written, the list is saved at `spare_path`, which should be on another file system.
-  explicit ActivesJournal(std::string path, std::string spare_path = {})
-      : path_(std::move(path)), spare_path_(std::move(spare_path)) {}
+  explicit ActivesJournal(std::string path) : path_(std::move(path)) {}
 
   /// Saves the changes, so that they survive a crash of this process. Errors: I/O; the next call saves them again.
   Status save(const std::string& node, const controller::ActiveChanges& changes);
@@ -28,13 +26,17 @@ class ActivesJournal {
   [[nodiscard]] bool needs_merge() const { return needs_merge_; }
   /// Rewrites the main file if it lacks any changes, and removes the journal. Errors: I/O.
   Status merge();
+  /// Waits until the last successful save() or merge() is on the disk. Errors: I/O.
+  Status sync() const;
+  /// Removes the files and keeps the list. The next save() writes all of it again.
+  void remove_files();
   /// Returns the IDs of the resources, sorted.
   [[nodiscard]] const std::vector<std::string>& resources() const { return resources_; }
 
  private:
   [[nodiscard]] bool append(const controller::ActiveChanges& changes);
 
-  std::string path_, spare_path_, node_;
+  std::string path_, node_;
   std::map<std::string, executor::Operation> operations_;
   std::vector<std::string> resources_;  ///< the sorted keys of `operations_`, which are needed after each change
   std::string base_digest_;             ///< of the main file; empty if nothing may be appended

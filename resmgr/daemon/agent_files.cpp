@@ -28,6 +28,17 @@ bool is_plain_name(const std::string& name) {
          name.find('\0') == std::string::npos;
 }
 
+/// Returns the program that the first line of a script names, or an empty string.
+std::string read_interpreter(const std::string& path) {
+  const io::Fd fd(::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK));
+  std::array<char, 4096> head{};
+  const auto size = fd.valid() ? ::read(fd.get(), head.data(), head.size()) : -1;
+  const std::string_view text(head.data(), size > 0 ? static_cast<std::size_t>(size) : 0);
+  if (!text.starts_with("#!")) return {};
+  const auto line = words(text.substr(0, text.find('\n')).substr(2));
+  return line.empty() ? std::string() : line[0];
+}
+
 }  // namespace
 
 std::vector<std::string> default_ocf_folders() {
@@ -35,16 +46,13 @@ std::vector<std::string> default_ocf_folders() {
           io::installation().agents + "/fallback/resource.d"};
 }
 
+void preload_program(const std::string& path) {
+  if (const auto interpreter = read_interpreter(path); is_file(interpreter)) read_interpreter(interpreter);
+}
+
 UserMessage why_not_executed(const std::string& path, const UserMessage& system_words) {
-  const io::Fd fd(::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK));
-  std::array<char, 256> head{};
-  const auto size = fd.valid() ? ::read(fd.get(), head.data(), head.size()) : -1;
-  const std::string_view text(head.data(), size > 0 ? static_cast<std::size_t>(size) : 0);
-  if (!text.starts_with("#!")) return system_words;
-  const auto line =
-      words(text.substr(2, text.find('\n') == std::string_view::npos ? std::string_view::npos : text.find('\n') - 2));
-  if (line.empty() || is_file(line[0])) return system_words;
-  return msg::resmgrd::interpreter_missing(line[0]);
+  const auto interpreter = read_interpreter(path);
+  return interpreter.empty() || is_file(interpreter) ? system_words : msg::resmgrd::interpreter_missing(interpreter);
 }
 
 AgentFile program_at(const std::string& path) {

@@ -26,6 +26,8 @@ struct AgentFile {
 
 /// The program of that path.
 [[nodiscard]] AgentFile program_at(const std::string& path);
+/// Reads the start of a program and of its interpreter, so that the kernel can execute them without waiting for a disk.
+void preload_program(const std::string& path);
 /// Why an agent that is there was not executed: names the interpreter that its first line asks for when that is what is
 /// missing.
 [[nodiscard]] UserMessage why_not_executed(const std::string& path, const UserMessage& system_words);

@@ -48,16 +48,18 @@ std::optional<AgentRecord> parse_agent_record(std::string_view text) {
   return record;
 }
 
-AgentRecords::AgentRecords(std::string directory) : directory_(std::move(directory)), last_tag_(first_tag()) {}
+AgentRecords::AgentRecords(std::string directory, OnKilled on_killed)
+    : directory_(std::move(directory)), on_killed_(std::move(on_killed)), last_tag_(first_tag()) {}
 
 std::unique_ptr<io::Child> AgentRecords::run(io::Loop& loop, io::ChildSpec spec,
                                              std::function<void(io::ChildResult)> on_done) {
   const auto tag = ++last_tag_;
   const auto path = fmt::format("{}/{}", directory_, tag);
   const auto resource = spec.environment.find("OCF_RESOURCE_INSTANCE");
+  const auto record = std::make_shared<AgentRecord>(
+      AgentRecord{tag, ::getsid(0), resource == spec.environment.end() ? "" : resource->second});
   const io::Fd file(::open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600));
-  const bool is_recorded = append(
-      file, fmt::format("{} {} {}\n", tag, ::getsid(0), resource == spec.environment.end() ? "" : resource->second));
+  const bool is_recorded = append(file, fmt::format("{} {} {}\n", tag, record->session, record->resource));
   // The agent runs even without a record: a full /run must not make every stop fail.
   if (!is_recorded && !is_failing_)
     log::write(Level::error, msg::resmgrd::agent_record_failed(path, io::errno_text(errno)));
@@ -70,14 +72,21 @@ std::unique_ptr<io::Child> AgentRecords::run(io::Loop& loop, io::ChildSpec spec,
   ::getrlimit(RLIMIT_LOCKS, &original);
   const rlimit tagged{tag, original.rlim_max};
   ::setrlimit(RLIMIT_LOCKS, &tagged);
-  auto child = io::Child::run(loop, std::move(spec), [path, on_done = std::move(on_done)](io::ChildResult result) {
-    ::unlink(path.c_str());
-    on_done(std::move(result));
-  });
+  auto child =
+      io::Child::run(loop, std::move(spec), [this, path, record, on_done = std::move(on_done)](io::ChildResult result) {
+        // An agent that exited by itself may have left its service in the group.
+        if (result.was_killed)
+          on_killed_(path, *record);
+        else
+          ::unlink(path.c_str());
+        on_done(std::move(result));
+      });
   ::setrlimit(RLIMIT_LOCKS, &original);
 
   // The agent's limit is restored only after its pid is in the record, so it can be identified at every moment.
   const auto process = child->pid() > 0 ? read_process(child->pid()) : std::nullopt;
+  record->pid = child->pid();
+  record->start = process ? process->start : 0;
   if (process && append(file, fmt::format("{} {}\n", process->pid, process->start)))
     ::prlimit(process->pid, RLIMIT_LOCKS, &original, nullptr);
   return child;

@@ -26,16 +26,20 @@ struct AgentRecord {
 /// Parses the content of a record. Returns nothing if the first line is incomplete, in which case no agent was started.
 [[nodiscard]] std::optional<AgentRecord> parse_agent_record(std::string_view text);
 
-/// Starts agent processes and records each one in a directory. OrphanedAgents reads that directory after a restart.
+/// Starts agent processes and records each one in a directory. KilledAgents reads that directory after a restart.
 class AgentRecords {
  public:
-  explicit AgentRecords(std::string directory);
+  /// Takes over the record of a killed agent, whose process group may not be empty yet.
+  using OnKilled = std::function<void(std::string path, AgentRecord record)>;
 
-  /// Does what io::Child::run() does, and keeps a record until the process has exited.
+  AgentRecords(std::string directory, OnKilled on_killed);
+
+  /// Does what io::Child::run() does, and keeps a record until the process has exited or `on_killed` has it.
   std::unique_ptr<io::Child> run(io::Loop& loop, io::ChildSpec spec, std::function<void(io::ChildResult)> on_done);
 
  private:
   std::string directory_;
+  OnKilled on_killed_;
   std::uint64_t last_tag_;
   bool is_failing_ = false;  ///< the last record could not be written, and that was logged
 };

@@ -1,6 +1,7 @@
 // See agent_runner.hpp.
 #include "resmgr/daemon/agent_runner.hpp"
 
+#include <csignal>
 #include <map>
 #include <utility>
 
@@ -10,10 +11,12 @@
 #include "common/io/installation.hpp"
 #include "common/message/codes/resmgrd.hpp"
 #include "common/message/codes/self_fencing.hpp"
+#include "resmgr/daemon/agent_loader.hpp"
 #include "resmgr/daemon/agent_process.hpp"
 #include "resmgr/daemon/descriptor_budget.hpp"
 #include "resmgr/daemon/service_watcher.hpp"
 #include "resmgr/daemon/unit_runner.hpp"
+#include "resmgr/daemon/waiting_runs.hpp"
 #include "resmgr/executor/agent_output.hpp"
 #include "resmgr/executor/core.hpp"
 #include "resmgr/executor/fence_agent.hpp"
@@ -70,7 +73,11 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
         state_folder(options.root.prefix + "/run/resource-agents"),
         core(core_options(options, state_folder)),
         alarm(l, [this] { step(executor::Tick{}); }),
-        environment(options.root, [this](Note note) { say(std::move(note)); }),
+        environment(l, options.root, [this](Note note) { say(std::move(note)); }),
+        loader(l),
+        waiting(
+            l, options.conditions, [this](const executor::Spawn& spawn) { prepare(spawn); },
+            [this](const ChildDone& done) { step(done); }),
         services(std::make_shared<ServiceWatcher>(
             l, ServiceWatcher::Options{options.root.prefix + "/run", options.watch_directory,
                                        [this](const executor::TriggerMonitor& trigger) { step(trigger); },
@@ -90,9 +97,12 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
   executor::AgentOutputFilter words;
   io::Alarm alarm;
   AgentEnvironment environment;
+  AgentLoader loader;
+  WaitingRuns waiting;
   std::shared_ptr<ServiceWatcher> services;
   UnitRunner units;
   std::map<RunToken, std::unique_ptr<io::Child>> children;
+  std::set<RunToken> missing_units;  ///< runs of the class `service` that need the init script
   OnResult on_result;
   std::function<void(const Note&)> on_note;
   std::function<void()> on_actives_changed;
@@ -125,16 +135,37 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
     });
   }
 
-  void perform(executor::Spawn& spawn) {
-    if (!model::agent_class(spawn.klass).uses_systemd) return run_program(spawn);
-    units.run(spawn, [this, spawn](ChildDone done, bool is_unit_missing) mutable {
+  void perform(executor::Spawn& spawn) { waiting.add(std::move(spawn)); }
+
+  void prepare(const executor::Spawn& spawn) {
+    if (!model::agent_class(spawn.klass).uses_systemd || missing_units.erase(spawn.token) > 0) return load_agent(spawn);
+    const auto ready = waiting.take(spawn.token);
+    if (!ready) return;
+    units.run(*ready, [this, ready = *ready](ChildDone done, bool is_unit_missing) mutable {
+      if (!is_unit_missing || !model::agent_class(ready.klass).uses_init_script) return step(std::move(done));
       // The class `service` means the unit if there is one, and otherwise the init script.
-      if (is_unit_missing && model::agent_class(spawn.klass).uses_init_script) return run_program(spawn);
-      step(std::move(done));
+      missing_units.insert(ready.token);
+      waiting.add(std::move(ready));
     });
   }
 
-  void run_program(executor::Spawn& spawn) {
+  void load_agent(const executor::Spawn& spawn) {
+    const bool is_fence_agent = model::is_fence_class(spawn.klass);
+    auto find = [is_fence_agent, folders = is_fence_agent ? options.fence_folders : options.ocf_folders,
+                 program = spawn.program, provider = spawn.provider, type = spawn.type] {
+      return !program.empty() ? program_at(program)
+             : is_fence_agent ? find_fence_agent(folders, type)
+                              : find_agent(folders, provider, type);
+    };
+    auto name = fmt::format("{}:{}:{}:{}", spawn.klass, spawn.provider, spawn.type, spawn.program);
+    environment.refresh([this, token = spawn.token, name = std::move(name), find = std::move(find)] {
+      loader.load(name, find, [this, token](const AgentFile& agent) {
+        if (auto ready = waiting.take(token)) run_program(*ready, agent);
+      });
+    });
+  }
+
+  void run_program(executor::Spawn& spawn, const AgentFile& agent) {
     const bool is_fence_agent = model::is_fence_class(spawn.klass);
     // With watchdog fencing, these calls go to the membership daemon. Without it, the agent would report a success
     // although no process reads its message. The exception is a cluster that runs the daemon of the sbd package.
@@ -146,9 +177,6 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
       done.error = msg::self_fencing::device_needs_watchdog(spawn.resource);
       return deliver([done](Impl& self) { self.step(done); });
     }
-    const auto agent = !spawn.program.empty() ? program_at(spawn.program)
-                       : is_fence_agent       ? find_fence_agent(options.fence_folders, spawn.type)
-                                              : find_agent(options.ocf_folders, spawn.provider, spawn.type);
     if (!agent.executable) {
       ChildDone done;
       done.token = spawn.token;
@@ -165,9 +193,9 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
     environment.add_to(spec.environment);
     spec.input = std::move(spawn.input);
     spec.timeout = spawn.timeout;
-    // A monitor that is stuck in I/O on a hung disk must still fail. Any other action could change the resource later,
-    // so the next operation waits for it, and the DC reports its timeout.
-    spec.reports_unkillable = executor::is_monitor(spawn.task);
+    // An agent that is stuck in I/O on a hung disk must still fail. The next operation on its resource waits for the
+    // process. Nothing waits for a fence agent, so only its status query may end early.
+    spec.reports_unkillable = !is_fence_agent || executor::is_monitor(spawn.task);
     if (spawn.output_limit > 0) spec.output_limit = spawn.output_limit;
     const auto token = spawn.token;
     const ScopedDefaultOomScore oom_score;
@@ -185,6 +213,12 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
   }
 
   void perform(executor::Kill& kill) {
+    if (waiting.drop(kill.token)) {
+      ChildDone done;
+      done.token = kill.token;
+      done.signal = SIGTERM;
+      return deliver([done](Impl& self) { self.step(done); });
+    }
     const auto it = children.find(kill.token);
     if (it != children.end()) it->second->terminate();
     units.cancel(kill.token);
@@ -213,8 +247,17 @@ void AgentRunner::on_note(std::function<void(const Note&)> handler) { impl_->on_
 void AgentRunner::on_actives_changed(std::function<void()> handler) { impl_->on_actives_changed = std::move(handler); }
 
 int AgentRunner::execute(executor::Operation operation, bool urgent) {
+  // The stop would wait behind that start, and the start would run although nobody wants it any more.
+  if (operation.task == "stop" && impl_->waiting.is_start_blocked(operation.resource))
+    cancel(operation.resource, "start", {});
   impl_->step(executor::Execute{std::move(operation), urgent});
   return impl_->core.last_call_id();
+}
+
+void AgentRunner::check_conditions() { impl_->waiting.check_conditions(); }
+
+void AgentRunner::cancel_waiting_starts() {
+  for (const auto& resource : impl_->waiting.starting_resources()) cancel(resource, "start", {});
 }
 
 void AgentRunner::cancel(const std::string& resource, const std::string& task, std::chrono::milliseconds interval) {

@@ -15,6 +15,7 @@
 #include "common/io/loop.hpp"
 #include "common/io/root.hpp"
 #include "resmgr/daemon/agent_files.hpp"
+#include "resmgr/daemon/run_conditions.hpp"
 #include "resmgr/executor/operation.hpp"
 
 namespace relevo::resmgr {
@@ -37,6 +38,8 @@ struct AgentRunnerOptions {
   std::string watch_directory{};
   /// Called after each run of a resource agent, including monitors whose result is unchanged.
   std::function<void(const executor::Operation&, Instant started)> on_run_ended{};
+  /// What an operation waits for before its agent is started.
+  RunConditions conditions{};
 };
 
 /// The local executor. All callbacks run on the loop, never from inside a call into this object.
@@ -58,6 +61,10 @@ class AgentRunner {
   /// `meta["operation"]` (default: monitor) and `interval` name; its result is always 0.
   /// `urgent`: nothing of the same resource holds it up, see executor::Execute.
   int execute(executor::Operation operation, bool urgent = false);
+  /// Starts the agents whose AgentRunnerOptions::conditions are met by now.
+  void check_conditions();
+  /// Cancels the starts whose agents have not been started yet.
+  void cancel_waiting_starts();
   /// Ends a recurring operation without a result.
   void cancel(const std::string& resource, const std::string& task, std::chrono::milliseconds interval);
   /// Drops the fence calls of one job that have not reached their device. An empty key selects all jobs.

@@ -8,6 +8,7 @@
 #include "common/log/log.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/resmgrd.hpp"
+#include "resmgr/daemon/agent_files.hpp"
 #include "resmgr/events/alerts/run/child.hpp"
 #include "resmgr/model/secret.hpp"
 #include "resmgr/secrets/output_mask.hpp"
@@ -45,10 +46,11 @@ void log_alert_result(const UserMessage& name, Duration limit, const io::ChildRe
 AlertRunner::AlertRunner(io::Loop& loop, io::Root root)
     : loop_(loop),
       root_(std::move(root)),
-      environment_(root_, [](const Note& note) { log::write(note); }),
+      environment_(loop, root_, [](const Note& note) { log::write(note); }),
       file_(root_.run_dir() + "/alerts"),
       recheck_timer_(loop),
-      exit_timer_(loop) {}
+      exit_timer_(loop),
+      file_checker_(loop.context(), io::Worker::AtEnd::leave) {}
 
 bool AlertRunner::restore_sequence() {
   const auto saved = io::read_file(file_);
@@ -73,10 +75,21 @@ void AlertRunner::set_agents(std::map<std::string, std::string> programs) {
 }
 
 void AlertRunner::check_agents() {
-  std::vector<UserMessage> missing;
-  for (const auto& [alert, program] : programs_)
-    if (const auto why = alerts::why_unusable(program); !why.empty())
-      missing.push_back(msg::resmgrd::alert_error(alert, why));
+  if (programs_.empty() && errors_.empty() && checks_ == 0) return recheck_timer_.cancel();
+  ++checks_;
+  const auto missing = std::make_shared<std::vector<UserMessage>>();
+  file_checker_.add(
+      [missing, programs = programs_] {
+        for (const auto& [alert, program] : programs)
+          if (const auto why = alerts::why_unusable(program); !why.empty())
+            missing->push_back(msg::resmgrd::alert_error(alert, why));
+      },
+      [this, missing] {
+        if (--checks_ == 0) on_agents_checked(*missing);
+      });
+}
+
+void AlertRunner::on_agents_checked(const std::vector<UserMessage>& missing) {
   for (const auto& one : missing) log_once(one);
   if (missing.empty())
     recheck_timer_.cancel();
@@ -94,15 +107,28 @@ void AlertRunner::run(std::vector<alerts::Call> calls) {
     const auto recipient = model::without_embedded_secrets(std::string_view(call.recipient));
     const auto name =
         recipient.empty() ? msg::resmgrd::alert_name(alert) : msg::resmgrd::alert_name_with_recipient(alert, recipient);
-    auto spec = alerts::make_child_spec(std::move(call), ++sequence_, at, root_);
-    if (spec) {
-      queues_[name].waiting.push_back(std::move(*spec));
-      start(name);
-    } else {
-      log_once(msg::resmgrd::alert_error(alert, spec.error().reason));
-    }
+    ++preparing_;
+    const auto spec = std::make_shared<Result<io::ChildSpec>>();
+    file_checker_.add(
+        [spec, call = std::move(call), sequence = ++sequence_, at, root = root_]() mutable {
+          *spec = alerts::make_child_spec(std::move(call), sequence, at, root);
+          if (*spec) preload_program((*spec)->program);
+        },
+        [this, name, alert, spec] {
+          environment_.refresh([this, name, alert, spec] { enqueue(name, alert, std::move(*spec)); });
+        });
   }
   save_sequence();
+}
+
+void AlertRunner::enqueue(const UserMessage& name, const std::string& alert, Result<io::ChildSpec> spec) {
+  --preparing_;
+  if (!spec) {
+    log_once(msg::resmgrd::alert_error(alert, spec.error().reason));
+    return notify_if_idle();
+  }
+  queues_[name].waiting.push_back(std::move(*spec));
+  start(name);
 }
 
 void AlertRunner::start(const UserMessage& name) {
@@ -130,12 +156,16 @@ void AlertRunner::on_end(const UserMessage& name, std::uint64_t number) {
   queue.running.erase(number);
   start(name);
   if (queue.running.empty()) queues_.erase(name);
-  if (queues_.empty() && on_idle_) std::exchange(on_idle_, nullptr)();
+  notify_if_idle();
+}
+
+void AlertRunner::notify_if_idle() {
+  if (queues_.empty() && preparing_ == 0 && on_idle_) std::exchange(on_idle_, nullptr)();
 }
 
 void AlertRunner::finish(std::function<void()> done) {
   ::unlink(file_.c_str());
-  if (queues_.empty()) return done();
+  if (queues_.empty() && preparing_ == 0) return done();
   on_idle_ = std::move(done);
   exit_timer_.after(alert_exit_timeout, [this] {
     if (on_idle_) std::exchange(on_idle_, nullptr)();

@@ -48,6 +48,9 @@ class AlertRunner {
 
   /// Checks the agent paths, and schedules another check while any is unusable.
   void check_agents();
+  void on_agents_checked(const std::vector<UserMessage>& missing);
+  void enqueue(const UserMessage& name, const std::string& alert, Result<io::ChildSpec> spec);
+  void notify_if_idle();
   void log_once(const UserMessage& error);
   void start(const UserMessage& queue);
   void on_end(const UserMessage& queue, std::uint64_t number);
@@ -65,6 +68,9 @@ class AlertRunner {
   std::function<void(const UserMessage&)> on_errors_changed_ = [](const UserMessage&) {};
   std::function<void()> on_idle_;
   io::Timer recheck_timer_, exit_timer_;
+  std::size_t preparing_ = 0;  ///< calls that are not in `queues_` yet
+  std::size_t checks_ = 0;     ///< unfinished checks of the agent paths
+  io::Worker file_checker_;    ///< alert agents are often installed below /var/lib, which may be stalled
 };
 
 }  // namespace relevo::resmgr

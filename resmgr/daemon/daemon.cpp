@@ -13,8 +13,10 @@
 #include "common/io/file.hpp"
 #include "common/io/installation.hpp"
 #include "common/io/local_time.hpp"
+#include "common/log/background.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/resmgrd.hpp"
+#include "resmgr/cib/properties.hpp"
 #include "resmgr/daemon/acl_marker.hpp"
 #include "resmgr/daemon/actives_file.hpp"
 #include "resmgr/model/ocf.hpp"
@@ -89,6 +91,7 @@ void Daemon::start() {
     started.secret_keys = std::move(*keys);
   else
     log::write(Level::error, keys.error().reason);
+  load_reported_reset();
   take_over(started);
   feed(std::move(started));
   alerts_.on_errors_changed([this](const UserMessage& errors) { feed(controller::AlertTrouble{errors}); });
@@ -105,9 +108,7 @@ void Daemon::take_over(controller::Started& started) {
   const bool has_no_files = restart_files_.is_first_of_boot();
   started.goes_on = restart_files_.open(alerts_.restore_sequence());
   started.is_first_of_boot = has_no_files && !started.goes_on;  // old releases do not create those files
-  orphans_ = std::make_unique<OrphanedAgents>(
-      loop_, restart_files_.agents_directory(), [this](const controller::ExecutorCommand& c) { carry_out(c); },
-      [this](const executor::OperationResult& result) { feed(result); });
+  killed_agents_ = std::make_unique<KilledAgents>(loop_, restart_files_.agents_directory());
   crashes_ = std::make_unique<CrashRecorder>(restart_files_.crashes_path(), controller_);
   started.crash_loop = crashes_->crash_loop();
   if (auto previous = restart_files_.load())
@@ -199,8 +200,12 @@ void Daemon::tick() { feed(controller::Tick{io::utc_offset(loop_.wall())}); }
 void Daemon::perform(controller::Output& output) {
   write_down(output);
   // fence-reaction=panic. Nothing is synced, because a fenced node must not write to shared storage any more.
+  if (output.panic) log::flush(std::chrono::milliseconds(20));
   if (output.panic && ::reboot(RB_AUTOBOOT) != 0)
     log::write(Level::error, msg::resmgrd::panic_failed(io::errno_text(errno)));
+  // The marker is written first, so that it is in place when the change is acknowledged.
+  if (std::exchange(acl_marker_change_, output.change_number) != output.change_number)
+    update_acl_marker(loop_, root_, controller_.document());
   if (output.persist) persist(std::move(*output.persist));
   if (!output.remember.empty()) remember(output.remember);
   if (output.restart_state)
@@ -219,14 +224,14 @@ void Daemon::perform(controller::Output& output) {
   for (auto& multicast : output.multicasts) waiting_.push_back(std::move(multicast));
   send_waiting();
   if (output.drop_addresses && leases_) leases_->drop_addresses();
+  update_waiting_starts(output);
   for (const auto& command : output.commands) perform(command);
   if (claims_)
     for (const auto& claim : output.claims) claims_->announce_claim(claim);
   if (output.alert_programs) alerts_.set_agents(std::move(*output.alert_programs));
   alerts_.run(std::move(output.alerts));
-  if (std::exchange(acl_marker_change_, output.change_number) != output.change_number)
-    update_acl_marker(root_, controller_.document());
   rollback_.observe(output);
+  stall_cleanup_.observe(output);
   for (auto& reply : output.replies) clients_.answer(std::move(reply));
   clients_.push(output.pushes);
   if (output.unmanaged && runner_) runner_->set_unmanaged(*output.unmanaged);
@@ -259,7 +264,6 @@ void Daemon::carry_out_held() {
 
 void Daemon::carry_out(const controller::ExecutorCommand& command) {
   if (!runner_) return;  // only a node that never met the cluster has none, and it is asked for nothing
-  if (orphans_->hold(command)) return;
   if (const auto* execute = std::get_if<controller::Execute>(&command)) {
     runner_->execute(execute->operation, execute->urgent);
   } else if (const auto* cancel = std::get_if<controller::CancelRecurring>(&command)) {
@@ -282,7 +286,9 @@ void Daemon::make_executor(const std::string& node_name, const std::string& node
   options.run_child = [this](io::Loop& loop, io::ChildSpec spec, std::function<void(io::ChildResult)> on_done) {
     return agent_records_.run(loop, std::move(spec), std::move(on_done));
   };
+  options.conditions = run_conditions();
   runner_ = std::make_unique<AgentRunner>(loop_, options);
+  killed_agents_->on_gone([this] { runner_->check_conditions(); });
   runner_->on_result([this](const executor::OperationResult& result) { feed(result); });
   runner_->on_note([](const Note& n) { log::write(n); });
   claims_ = std::make_unique<AddressAnnouncer>(loop_, runner_->state_folder());
@@ -346,15 +352,35 @@ void Daemon::write_down(const controller::Output& output) {
   event_log_.release_events();
 }
 
-void Daemon::merge_actives() {
-  if (auto merged = actives_.merge(); !merged) log::write(Level::error, merged.error().reason);
+void Daemon::on_actives_written() {
+  if (ending_) return;
+  stall_cleanup_.on_disk_answered(node_name_);
+  // The controller steps first. After a pause of this process, it must get the chance to cancel the waiting starts.
+  tick();
+  if (runner_ && !ending_) runner_->check_conditions();
+}
+
+RunConditions Daemon::run_conditions() {
+  return {
+      .has_killed_processes = [this](const std::string& resource) { return killed_agents_->has_processes(resource); },
+      .is_being_recorded = [this](const std::string& resource) { return actives_.is_being_added(resource); },
+      // The DC gives up on an operation after its timeout plus cluster-delay, and a start must have ended by then.
+      .longest_record_wait = [this] { return cib::duration_option(controller_.document(), "cluster-delay") / 2; },
+      .on_record_timeout = [this](const std::string& resource) { stall_cleanup_.add(resource); }};
+}
+
+/// A start was planned for a node with quorum. If it ran after that has changed, the resource could be active twice.
+void Daemon::update_waiting_starts(const controller::Output& output) {
+  const auto* quorum = membership_ && membership_->quorum() ? &*membership_->quorum() : nullptr;
+  // With no-quorum-policy=freeze, leases are renewed without quorum, but nothing may start.
+  const bool has_quorum = quorum != nullptr && (quorum->quorate || quorum->in_doubt);
+  const bool has_lost_quorum = std::exchange(had_quorum_, has_quorum) && !has_quorum;
+  const bool has_lost_leases = std::exchange(could_renew_leases_, output.may_renew_leases) && !output.may_renew_leases;
+  if (runner_ && (has_lost_quorum || has_lost_leases || output.exit)) runner_->cancel_waiting_starts();
 }
 
 void Daemon::remember(const controller::ActiveChanges& changes) {
-  constexpr auto merge_delay = std::chrono::milliseconds(500);
-  const bool is_merge_scheduled = actives_.needs_merge();
-  if (auto saved = actives_.save(node_name_, changes); !saved) log::write(Level::error, saved.error().reason);
-  if (!is_merge_scheduled && actives_.needs_merge()) merge_timer_.after(merge_delay, [this] { merge_actives(); });
+  actives_.save(node_name_, changes);
   if (!leases_) return;
   const auto& resources = actives_.resources();
   lease_backup_->set_resources(resources);
@@ -366,7 +392,6 @@ void Daemon::remember(const controller::ActiveChanges& changes) {
 void Daemon::finish() {
   ending_ = true;
   event_log_.release_events(UINT64_MAX);
-  merge_actives();
   restart_files_.clear();
   clients_.close();
   constexpr auto departure_limit = std::chrono::seconds(2);

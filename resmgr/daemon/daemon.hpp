@@ -14,7 +14,7 @@
 #include "common/io/root.hpp"
 #include "membership/client/client.hpp"
 #include "resmgr/controller/controller.hpp"
-#include "resmgr/daemon/actives_journal.hpp"
+#include "resmgr/daemon/actives_store.hpp"
 #include "resmgr/daemon/address_announcer.hpp"
 #include "resmgr/daemon/agent_records.hpp"
 #include "resmgr/daemon/agent_runner.hpp"
@@ -24,15 +24,16 @@
 #include "resmgr/daemon/crash_recorder.hpp"
 #include "resmgr/daemon/event_log_queue.hpp"
 #include "resmgr/daemon/health_requests.hpp"
+#include "resmgr/daemon/killed_agents.hpp"
 #include "resmgr/daemon/lease_backup.hpp"
 #include "resmgr/daemon/lease_guard.hpp"
 #include "resmgr/daemon/lease_keeper.hpp"
 #include "resmgr/daemon/link_watch.hpp"
 #include "resmgr/daemon/operation_statistics.hpp"
-#include "resmgr/daemon/orphaned_agents.hpp"
 #include "resmgr/daemon/restart_files.hpp"
 #include "resmgr/daemon/rollback_runner.hpp"
 #include "resmgr/daemon/route_watch.hpp"
+#include "resmgr/daemon/stall_cleanup.hpp"
 
 namespace relevo::resmgr {
 
@@ -79,12 +80,15 @@ class Daemon {
   void perform_requests(const controller::Output& output);
   /// Tells the controller whether any cluster link has a carrier.
   void report_carrier();
+  void load_reported_reset();
   void on_watchdog(BytesView payload);
   void perform_watchdog(const controller::Output& output);
   void persist(controller::Persist what);
   void write_down(const controller::Output& output);
   void remember(const controller::ActiveChanges& changes);
-  void merge_actives();
+  void on_actives_written();
+  [[nodiscard]] RunConditions run_conditions();
+  void update_waiting_starts(const controller::Output& output);
   void make_executor(const std::string& node_name, const std::string& node_id);
   /// Asks for proof that every node has received this process's departure from the group.
   void confirm_departure();
@@ -104,11 +108,16 @@ class Daemon {
   OperationStatistics statistics_;
   std::optional<std::uint64_t> acl_marker_change_;  ///< the Output::change_number that the ACL marker reflects
   std::unique_ptr<membership::Client> membership_;
-  ActivesJournal actives_{actives_path(root_), RestartFiles(root_).spare_actives_path()};
-  io::Timer merge_timer_{loop_};
+  ActivesStore actives_{loop_, actives_path(root_), RestartFiles(root_).spare_actives_path(),
+                        [this] { on_actives_written(); }};
+  StallCleanup stall_cleanup_{loop_, [this](controller::Input input) { feed(std::move(input)); }};
+  bool had_quorum_ = false, could_renew_leases_ = false;  ///< at the previous step
+  bool is_reset_reported_ = false;                        ///< the self-reset that ended the previous boot
   RestartFiles restart_files_{root_};
-  AgentRecords agent_records_{restart_files_.agents_directory()};
-  std::unique_ptr<OrphanedAgents> orphans_;
+  AgentRecords agent_records_{restart_files_.agents_directory(), [this](std::string path, AgentRecord record) {
+                                killed_agents_->add(std::move(path), std::move(record));
+                              }};
+  std::unique_ptr<KilledAgents> killed_agents_;
   std::unique_ptr<CrashRecorder> crashes_;
   std::unique_ptr<AgentRunner> runner_;
   AlertRunner alerts_;

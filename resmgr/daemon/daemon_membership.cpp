@@ -154,15 +154,20 @@ void Daemon::report_carrier() {
   })});
 }
 
+void Daemon::load_reported_reset() {
+  is_reset_reported_ = io::read_file(reported_reset_path(root_)).value_or("") == io::boot_id();
+}
+
 void Daemon::on_watchdog(BytesView payload) {
   auto state = watchdog::decode_state(payload);
   if (!state) return log::write(Level::error, state.error().reason);
   // A restart of the cluster services must not repeat the event, or undo an administrator's `unstandby`.
-  if (state->last_reset && io::read_file(reported_reset_path(root_)).value_or("") == io::boot_id()) state->last_reset.reset();
+  if (is_reset_reported_) state->last_reset.reset();
   feed(std::move(*state));
 }
 
 void Daemon::perform_watchdog(const controller::Output& output) {
+  if (output.handled_self_reset) is_reset_reported_ = true;
   if (output.handled_self_reset)
     loop_.offload(
         [path = reported_reset_path(root_)] {

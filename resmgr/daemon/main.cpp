@@ -1,10 +1,15 @@
 // The program relevo-resmgrd: reads its options and runs the daemon in the foreground.
+#include <malloc.h>
+
 #include <csignal>
 #include <cstdio>
 
 #include "common/args/daemon_options.hpp"
+#include "common/io/fd.hpp"
 #include "common/io/loop.hpp"
+#include "common/io/memory_lock.hpp"
 #include "common/io/notify.hpp"
+#include "common/log/background.hpp"
 #include "common/log/fields.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/resmgrd.hpp"
@@ -15,10 +20,23 @@
 
 namespace {
 
+/// The main loop renews the leases, so a page fault anywhere in it can let an address expire while a disk is stalled.
+void keep_in_memory() {
+  using namespace relevo;
+  if (!io::may_lock_all_memory()) return log::write(Level::info, msg::resmgrd::memory_lock_limited());
+  int error = io::lock_memory();
+  if (error == 0) error = io::lock_program_code();
+  if (error != 0) log::write(Level::warning, msg::resmgrd::memory_lock_failed(io::errno_text(error)));
+}
+
 int run(const std::string& root, const relevo::log::LogConfig& config) {
   using namespace relevo;
+  // The heap of a thread cannot shrink once it is locked, so it would stay as large as the largest CIB has made it.
+  ::mallopt(M_ARENA_MAX, 1);
+  log::write_stderr_in_background();
   log::use_json_format(resmgr::is_json_log_configured(io::find_root(root)));
   if (auto opened = log::init(config); !opened) log::write(Level::warning, opened.error().reason);
+  keep_in_memory();
   io::Loop loop;
   resmgr::Daemon daemon(loop, io::find_root(root));
   io::ServiceNotifier manager(loop);

@@ -49,7 +49,7 @@ class RestartFiles {
 
   [[nodiscard]] std::string agents_directory() const { return directory_ + "/agents"; }
   [[nodiscard]] std::string services_directory() const { return directory_ + "/services"; }
-  /// While this file exists, it replaces `executor-state`, which could not be written.
+  /// While this file exists, it replaces `executor-state`, which lacks the latest changes.
   [[nodiscard]] std::string spare_actives_path() const { return directory_ + "/executor-state"; }
   /// Returns the file that has the current list of active resources.
   [[nodiscard]] std::string current_actives_path(const io::Root& root) const;

@@ -179,7 +179,16 @@ void Core::refuse(const Job& job, Turn& turn) {
 }
 
 void Core::on(const Cancel& in, Turn& turn) {
-  end_recurring(touch(in.resource), Key{in.task, in.interval}, {}, turn);
+  auto& resource = touch(in.resource);
+  if (in.interval.count() > 0) return end_recurring(resource, Key{in.task, in.interval}, {}, turn);
+  if (!resource.run || resource.run->killed || resource.run->job.operation.task != in.task) return;
+  resource.run->killed = true;
+  turn.out.effects.emplace_back(Kill{resource.run->token});
+  // The queued operations repeat this one or rely on it. A stop is always safe.
+  const auto is_dropped = [](const Job& job) { return !job.recurring && job.operation.task != "stop"; };
+  for (const auto& job : resource.queue)
+    if (is_dropped(job)) answer(job, model::ocf_unknown, model::OpStatus::cancelled, {}, turn);
+  std::erase_if(resource.queue, is_dropped);
 }
 
 void Core::on(const Restore& in, Turn& turn) {

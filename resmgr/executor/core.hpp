@@ -35,7 +35,7 @@ struct Execute {
   /// same task waits or runs already, that one is done now and its result is the only one.
   bool urgent = false;
 };
-/// Ends a recurring operation without a result of its own.
+/// Ends a recurring operation without a result. With interval 0, cancels the running task and the queue, except stops.
 struct Cancel {
   std::string resource, task;
   milliseconds interval{0};

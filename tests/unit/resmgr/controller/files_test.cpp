@@ -209,23 +209,3 @@ TEST_CASE("actives: the list comes back, no file is an empty list, garbage is an
   write(path, "garbage");
   CHECK_FALSE(load_actives(path).has_value());
 }
-
-TEST_CASE("actives: a list that cannot be written is saved in the spare file until the main file is current") {
-  const Folder folder;
-  const auto directory = folder.path / "missing";
-  const auto path = (directory / "executor-state").string(), spare = (folder.path / "spare").string();
-  executor::Operation start;
-  start.resource = "db";
-  start.task = "start";
-  ActivesJournal journal(path, spare);
-  REQUIRE_FALSE(journal.save("nodo1", {{"db", start}}).has_value());
-  CHECK(load_actives(spare).value().operations.size() == 1);
-
-  std::filesystem::create_directory(spare + ".new");  // Now the spare file cannot be replaced either.
-  REQUIRE_FALSE(journal.merge().has_value());
-  CHECK_FALSE(load_actives(spare).has_value());
-
-  std::filesystem::create_directory(directory);
-  REQUIRE(journal.merge().has_value());
-  CHECK_FALSE(std::filesystem::exists(spare));
-}

@@ -15,7 +15,7 @@
 #include "common/io/file.hpp"
 #include "resmgr/daemon/crash_count.hpp"
 #include "resmgr/daemon/crash_recorder.hpp"
-#include "resmgr/daemon/orphaned_agents.hpp"
+#include "resmgr/daemon/killed_agents.hpp"
 #include "resmgr/daemon/restart_files.hpp"
 
 using namespace relevo;
@@ -66,6 +66,8 @@ io::ChildSpec shell(const std::string& script) {
   return spec;
 }
 
+void ignore_killed(const std::string&, const AgentRecord&) {}
+
 controller::Execute stop_of(const std::string& resource) {
   controller::Execute stop;
   stop.operation.resource = resource;
@@ -85,7 +87,7 @@ TEST_CASE("restart: an orphaned agent and its descendants are gone before the ne
   const Directory directory;
   in_process([&] {
     io::Loop loop;
-    AgentRecords records(directory.agents);
+    AgentRecords records(directory.agents, ignore_killed);
     const auto script = fmt::format(
         "cd {}; sleep 60 & echo $! >member; setsid sh -c 'echo $$ >escaped; exec sleep 60' & echo $$ >agent; "
         "exec env -i /bin/sleep 60",
@@ -99,17 +101,13 @@ TEST_CASE("restart: an orphaned agent and its descendants are gone before the ne
   CHECK(read_lock_limit(pids[0]) == read_lock_limit(::getpid()));
 
   io::Loop loop;
-  bool was_released = false;
-  const auto release = [&](const controller::ExecutorCommand&) {
-    was_released = true;
-    CHECK(std::ranges::none_of(pids, is_running));
-    loop.stop();
-  };
-  OrphanedAgents orphans(loop, directory.agents, release, [&](const executor::OperationResult&) { loop.stop(); });
-  CHECK_FALSE(orphans.hold(stop_of("web")));
-  REQUIRE(orphans.hold(stop_of("db")));
+  KilledAgents orphans(loop, directory.agents);
+  orphans.on_gone([&] { loop.stop(); });
+  CHECK_FALSE(orphans.has_processes("web"));
+  REQUIRE(orphans.has_processes("db"));
   loop.run();
-  CHECK(was_released);
+  CHECK_FALSE(orphans.has_processes("db"));
+  CHECK(std::ranges::none_of(pids, is_running));
   CHECK(fs::is_empty(directory.agents));
 }
 
@@ -122,7 +120,7 @@ TEST_CASE("restart: an agent is found although its pid was never recorded", "[re
     ::setrlimit(RLIMIT_FSIZE, &size);
     (void)std::signal(SIGXFSZ, SIG_DFL);
     io::Loop loop;
-    AgentRecords records(directory.agents);
+    AgentRecords records(directory.agents, ignore_killed);
     const auto script = fmt::format("echo $$ >{}/agent; exec env -i /bin/sleep 60", directory.path);
     const auto child = records.run(loop, shell(script), [](const io::ChildResult&) {});
   });
@@ -132,8 +130,9 @@ TEST_CASE("restart: an agent is found although its pid was never recorded", "[re
   REQUIRE(record.value().pid == 0);
 
   io::Loop loop;
-  OrphanedAgents orphans(loop, directory.agents, [&](const auto&) { loop.stop(); }, [&](const auto&) { loop.stop(); });
-  REQUIRE(orphans.hold(stop_of("db")));
+  KilledAgents orphans(loop, directory.agents);
+  orphans.on_gone([&] { loop.stop(); });
+  REQUIRE(orphans.has_processes("db"));
   loop.run();
   CHECK_FALSE(is_running(agent));
 }
@@ -141,10 +140,34 @@ TEST_CASE("restart: an agent is found although its pid was never recorded", "[re
 TEST_CASE("restart: an agent that has exited leaves no record, so its service is not killed later", "[restart]") {
   const Directory directory;
   io::Loop loop;
-  AgentRecords records(directory.agents);
+  AgentRecords records(directory.agents, ignore_killed);
   const auto child = records.run(loop, shell("true"), [&](const io::ChildResult&) { loop.stop(); });
   CHECK_FALSE(fs::is_empty(directory.agents));
   loop.run();
+  CHECK(fs::is_empty(directory.agents));
+}
+
+TEST_CASE("restart: the record of a killed agent stays until its process group is empty", "[restart]") {
+  const Directory directory;
+  io::Loop loop;
+  KilledAgents killed(loop, directory.agents);
+  AgentRecords records(directory.agents,
+                       [&](std::string path, AgentRecord record) { killed.add(std::move(path), std::move(record)); });
+  auto spec = shell("exec sleep 60");
+  spec.timeout = std::chrono::milliseconds(1);
+  const auto child = records.run(loop, spec, [&](const io::ChildResult&) { loop.stop(); });
+  // This member of the group stays there after SIGKILL, until the test reaps it.
+  const auto member = ::fork();
+  if (member == 0) ::_exit(::pause());
+  REQUIRE(::setpgid(member, child->pid()) == 0);
+  loop.run();
+  CHECK(killed.has_processes("db"));
+  CHECK_FALSE(fs::is_empty(directory.agents));
+  ::waitpid(member, nullptr, 0);
+  REQUIRE(killed.has_processes("db"));
+  killed.on_gone([&] { loop.stop(); });
+  loop.run();
+  CHECK_FALSE(killed.has_processes("db"));
   CHECK(fs::is_empty(directory.agents));
 }
 

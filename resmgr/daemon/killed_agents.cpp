@@ -1,9 +1,10 @@
 // Finds the processes of recorded agents in /proc, kills them, and polls until they are gone.
-#include "resmgr/daemon/orphaned_agents.hpp"
+#include "resmgr/daemon/killed_agents.hpp"
 
 #include <unistd.h>
 
 #include <algorithm>
+#include <cerrno>
 #include <csignal>
 #include <filesystem>
 #include <set>
@@ -12,30 +13,12 @@
 #include "common/io/file.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/resmgrd.hpp"
-#include "resmgr/executor/outcome.hpp"
-#include "resmgr/model/ocf.hpp"
 
 namespace relevo::resmgr {
 namespace {
 
+constexpr Duration first_poll_interval = std::chrono::milliseconds(2);
 constexpr Duration longest_poll_interval = std::chrono::milliseconds(500);
-
-std::string resource_of(const controller::ExecutorCommand& command) {
-  if (const auto* execute = std::get_if<controller::Execute>(&command)) return execute->operation.resource;
-  if (const auto* migration = std::get_if<controller::AbortMigration>(&command)) return migration->resource;
-  const auto* cancel = std::get_if<controller::CancelRecurring>(&command);
-  return cancel != nullptr ? cancel->resource : std::string();
-}
-
-executor::OperationResult timeout_of(const executor::Operation& operation, WallTime now) {
-  executor::OperationResult result;
-  result.operation = operation;
-  result.rc = model::ocf_error;
-  result.status = model::OpStatus::timeout;
-  result.exit_reason = msg::resmgrd::orphan_unkillable();
-  result.last_run = result.last_rc_change = now;
-  return result;
-}
 
 }  // namespace
 
@@ -71,74 +54,64 @@ std::vector<ProcessInfo> AgentProcesses::find(const std::vector<ProcessInfo>& pr
   return found;
 }
 
-OrphanedAgents::OrphanedAgents(io::Loop& loop, const std::string& directory, Release release, Fail fail)
-    : loop_(loop), release_(std::move(release)), fail_(std::move(fail)), timer_(loop) {
+KilledAgents::KilledAgents(io::Loop& loop, const std::string& directory)
+    : timer_(loop), poll_interval_(first_poll_interval) {
   std::error_code error;
   for (std::filesystem::directory_iterator entry(directory, error), end; !error && entry != end;
        entry.increment(error)) {
     const auto path = entry->path().string();
     const auto text = io::read_file(path);
     if (auto record = text ? parse_agent_record(*text) : std::nullopt)
-      orphans_.push_back({path, AgentProcesses(std::move(*record))});
+      agents_.push_back({path, AgentProcesses(std::move(*record)), true});
     else
       ::unlink(path.c_str());
   }
-  if (!orphans_.empty()) kill_remaining();
+  if (!agents_.empty()) kill_remaining();
 }
 
-void OrphanedAgents::kill_remaining() {
+void KilledAgents::add(std::string path, AgentRecord record) {
+  if (::kill(-record.pid, 0) != 0 && errno == ESRCH) {
+    ::unlink(path.c_str());
+    return;
+  }
+  agents_.push_back({std::move(path), AgentProcesses(std::move(record))});
+  poll_interval_ = first_poll_interval;
+  poll_later();
+}
+
+void KilledAgents::kill_remaining() {
   const auto processes = read_processes();
-  std::vector<Orphan> remaining;
-  for (auto& orphan : orphans_) {
-    const auto found = orphan.processes.find(processes);
+  std::vector<Agent> remaining;
+  for (auto& agent : agents_) {
+    const auto found = agent.processes.find(processes);
     // The record is removed only when all processes are gone, in case this resource manager dies too.
     if (found.empty()) {
-      ::unlink(orphan.path.c_str());
+      ::unlink(agent.path.c_str());
       continue;
     }
-    const auto& resource = orphan.processes.resource();
-    if (!std::exchange(orphan.was_logged, true))
+    const auto& resource = agent.processes.resource();
+    if (std::exchange(agent.needs_log_entry, false))
       log::write(Level::warning, resource.empty() ? msg::resmgrd::killing_fence_agent(found.front().pid)
                                                   : msg::resmgrd::killing_resource_agent(found.front().pid, resource));
     // A signal to a whole group also reaches a process that was forked after the scan.
     for (const auto& process : found) ::kill(process.group == process.pid ? -process.pid : process.pid, SIGKILL);
-    remaining.push_back(std::move(orphan));
+    remaining.push_back(std::move(agent));
   }
-  orphans_ = std::move(remaining);
-  if (orphans_.empty()) return;
-  timer_.after(poll_interval_, [this] {
-    kill_remaining();
-    release_held();
-  });
+  const bool is_any_gone = remaining.size() < agents_.size();
+  agents_ = std::move(remaining);
+  if (!agents_.empty()) poll_later();
+  if (is_any_gone) on_gone_();
+}
+
+void KilledAgents::poll_later() {
+  timer_.after(poll_interval_, [this] { kill_remaining(); });
   poll_interval_ = std::min(2 * poll_interval_, longest_poll_interval);
 }
 
-bool OrphanedAgents::is_blocked(const controller::ExecutorCommand& command) const {
-  const auto resource = resource_of(command);
-  // A fence agent that was sent SIGKILL cannot talk to its device any more, so nothing waits for it.
+bool KilledAgents::has_processes(const std::string& resource) const {
+  // The record of a fence agent names no resource. After SIGKILL it cannot talk to its device, so nothing waits for it.
   return !resource.empty() &&
-         std::ranges::any_of(orphans_, [&](const Orphan& orphan) { return orphan.processes.resource() == resource; });
-}
-
-bool OrphanedAgents::hold(const controller::ExecutorCommand& command) {
-  if (!is_blocked(command)) return false;
-  held_.push_back({command, loop_.now()});
-  return true;
-}
-
-void OrphanedAgents::release_held() {
-  std::vector<executor::OperationResult> timeouts;
-  for (auto& held : std::exchange(held_, {})) {
-    const auto* execute = std::get_if<controller::Execute>(&held.command);
-    if (!is_blocked(held.command))
-      release_(held.command);
-    else if (execute != nullptr && loop_.now() >= held.since + execute->operation.timeout)
-      timeouts.push_back(timeout_of(execute->operation, loop_.wall()));
-    else
-      held_.push_back(std::move(held));
-  }
-  // Last, because a failure may cause new commands, which must queue behind the held ones.
-  for (const auto& timeout : timeouts) fail_(timeout);
+         std::ranges::any_of(agents_, [&](const Agent& agent) { return agent.processes.resource() == resource; });
 }
 
 }  // namespace relevo::resmgr

@@ -1,0 +1,23 @@
+// What the daemon knows about whether an agent may be started. WaitingRuns applies it.
+#pragma once
+
+#include <functional>
+#include <string>
+
+#include "common/base/time.hpp"
+
+namespace relevo::resmgr {
+
+/// The defaults delay nothing.
+struct RunConditions {
+  /// Returns whether a process of a killed agent of the resource may still exist.
+  std::function<bool(const std::string& resource)> has_killed_processes = [](const std::string&) { return false; };
+  /// Returns whether the write that adds the resource to the list of active resources is unfinished.
+  std::function<bool(const std::string& resource)> is_being_recorded = [](const std::string&) { return false; };
+  /// Returns how long a start may wait for that write, even if its timeout is longer.
+  std::function<Duration()> longest_record_wait = [] { return Duration(std::chrono::seconds(30)); };
+  /// Called when a start has timed out during that wait.
+  std::function<void(const std::string& resource)> on_record_timeout = [](const std::string&) {};
+};
+
+}  // namespace relevo::resmgr
