@@ -4,7 +4,9 @@ import os
 import pty
 import select
 import signal
+import subprocess
 import time
+from collections.abc import Callable
 
 from labkit import expect
 
@@ -30,3 +32,20 @@ def on_terminal(command: list[str], dialog: list[tuple[str, str]], limit: float 
     print(output)
     expect(status == 0 and not remaining, "the command asks the expected questions and succeeds")
     return output
+
+
+def answering(command: list[str], answer: Callable[[str], str], limit: float) -> subprocess.CompletedProcess[str]:
+    """Runs a command on a terminal, and types answer(question) at each prompt. The command is killed after `limit` seconds."""
+    terminal, other_end = pty.openpty()
+    seen, end = b"", time.monotonic() + limit
+    with subprocess.Popen(command, stdin=other_end, stdout=other_end, stderr=other_end, start_new_session=True) as child:
+        os.close(other_end)
+        with contextlib.suppress(OSError):  # The terminal closes when the command exits.
+            while time.monotonic() < end:
+                if select.select([terminal], [], [], 0.3)[0]:
+                    seen += os.read(terminal, 65536)
+                elif seen.endswith((b": ", b"] ")):
+                    os.write(terminal, f"{answer(seen.decode().splitlines()[-1])}\n".encode())
+            child.kill()
+    os.close(terminal)
+    return subprocess.CompletedProcess(command, child.returncode, seen.decode().replace("\r\n", "\n"), "")

@@ -27,7 +27,7 @@ def prepare(cluster: FencedCluster) -> None:
     hypervisor.start()
     cluster.cleanup.callback(hypervisor.join)
     cluster.cleanup.callback(stopped.set)
-    if cluster.lab.watchdog or cluster.storage:
+    if not cluster.has_power_device:
         return
     cluster.install_fence_agent("fence_fallback", "fallback")
     cluster.pcs("stonith", "create", "fallback", "fence_fallback", "pcmk_host_list=" + " ".join(map(full_name, cluster.nodes)))

@@ -2,6 +2,7 @@
 
 A cluster is named by its number of nodes and these letters: a for an arbiter, f for power fencing, s for storage
 fencing, w for watchdog fencing, and one d for each SBD disk. The rounds are divided among the clusters.
+The nodes run systemd with the packaged units.
 """
 import argparse
 import contextlib
@@ -21,14 +22,19 @@ from functools import partial
 import administrator
 import fencing_faults
 from cluster import SERVICES, THINGS, Cluster
-from faults import CAN_MEET, FAULTS, SUPERVISOR
+from faults import CAN_MEET, FAULTS, SUPERVISOR, UNDER_SYSTEMD
 from fenced_cluster import FencedCluster
 from lab_hosts import now
 from labkit import main
+from outages import outages_for
+from stalled_disk import StallableDisk, need_stallable_disk
+from testhosts import need_systemd
 from watchdog_cluster import WatchdogCluster
 
+LONG_OUTAGES = 8  # the device is away in few rounds, so --slow counts this many times for the length of its outages
 GRACE = 5  # seconds after a fault within which a host that could not act has let go of what it had
-WITHOUT_FENCING, WITH_FENCING, WITH_WATCHDOG = "3,2a,5,2", "3f,2f,5f,2af,3s", "3w,2wd,2aw,5w,3wddd"
+# A cluster that is listed twice gets twice as many rounds. Half of all rounds have two nodes with fencing.
+WITHOUT_FENCING, WITH_FENCING, WITH_WATCHDOG = "3,2a,5,2", "2f,3f,2af,5f,2f,3s,2af,2f,2af", "2wd,3w,2aw,5w,2wd,3wddd,2aw"
 
 
 class Round:
@@ -152,12 +158,16 @@ class Round:
                      f"umount {place} || umount --lazy {place}; cp -a /run/kept/. {place}; rm -r /run/kept")
 
 
+def unfenced_faults(options):
+    return FAULTS if options.supervisor else UNDER_SYSTEMD
+
+
 def choose(rng, options):
     """The fault of a round; one time in five two at once."""
     if options.only:
         name = rng.choice(options.only.split(","))
-        return [fault for fault in FAULTS if fault.__name__ == name]
-    return rng.sample(CAN_MEET, 2) if rng.random() < 0.2 else [rng.choice(FAULTS)]
+        return [fault for fault in unfenced_faults(options) if fault.__name__ == name]
+    return rng.sample(CAN_MEET, 2) if rng.random() < 0.2 else [rng.choice(unfenced_faults(options))]
 
 
 def doubles(cluster, faults, begin, end):
@@ -195,40 +205,45 @@ def has_fencing(kind: str) -> bool:
 
 def make_cluster(kind: str, options: argparse.Namespace) -> Cluster | FencedCluster:
     nodes, arbiter = int(kind.rstrip("afswd")), "a" in kind
-    if "w" in kind:
-        return WatchdogCluster(nodes, arbiter, disks=kind.count("d"), timeout=options.slowest + 20)
-    if has_fencing(kind):
-        return FencedCluster(nodes, arbiter, storage=kind.endswith("s"), timeout=options.slowest + 20)
-    return Cluster(nodes, arbiter)
+    systemd, timeout = not options.supervisor, options.slowest + 20
+    if not has_fencing(kind):
+        return Cluster(nodes, arbiter, systemd)
+    cluster = (WatchdogCluster(nodes, arbiter, kind.count("d"), timeout, systemd) if "w" in kind
+               else FencedCluster(nodes, arbiter, kind.endswith("s"), timeout, systemd))
+    cluster.long_outages = min(1, LONG_OUTAGES * options.slow / 100)
+    if options.stalls:
+        cluster.disk = StallableDisk(cluster.lab, cluster.nodes[0])
+    return cluster
 
 
 def run_round(cluster: Cluster | FencedCluster, kind: str, number: int, options: argparse.Namespace) -> Counter[str]:
     """Runs and reports one round. Returns what it adds to the totals."""
     totals = Counter({"rounds": 1})
-    changes_before = cluster.changes.count
+    changes_before, began = cluster.changes.count, now()
     if isinstance(cluster, FencedCluster):
-        calls_before, began = len(cluster.device.calls), now()
+        calls_before = len(cluster.device.calls)
         name, story, problems, settled = fencing_faults.run_round(
             cluster, random.Random(f"{options.seed}/{number}"), options.only.split(",") if options.only else [],
             fencing_faults.Slowness(options.slow, options.slowest))
         calls = cluster.device.calls[calls_before:]
         counted, needless = ("watchdog resets", "resets of healthy nodes") if "w" in kind else ("fence calls", "needless fences")
         totals.update({"live migrations": len(cluster.trace(began, "migrate_from")), counted: len(calls), needless: sum(bool(call.problem) for call in calls),
+                       "decisions of a person": sum(line.endswith("as the status says") for line in story),
                        "second copies": sum(problem.startswith("ACTIVE TWICE") for problem in problems)})
     else:
         name, story, problems, settled = strike(cluster, number, options)
     totals.update({"acknowledged changes": cluster.changes.count - changes_before, "failed rounds": int(bool(problems)),
                    "lost changes": sum(problem.startswith("LOST") for problem in problems)})
-    lines = [f"{'FAIL' if problems else 'ok  '} cluster {kind:3} round {number}: {name}, settled after {settled:.1f} s"]
+    lines = [f"{'FAIL' if problems else 'ok  '} cluster {kind:3} round {number}: {name}, took {now() - began:.0f} s, settled after {settled:.1f} s"]
     if problems:
         folder = f"{options.keep}/{kind}-{number}"
         cluster.save(folder)
         with open(f"{folder}/story.txt", "w") as file:
             file.write("\n".join([name, *story, "", *problems, ""]))
-        only = f" --only {options.only}" if options.only else ""
+        only = (f" --only {options.only}" if options.only else "") + " --supervisor" * options.supervisor + " --no-stalls" * (not options.stalls)
         lines += [*problems[:10], f"logs: {folder}",
                   f"to repeat: chaos.py --seed {options.seed} --clusters {kind} --first {number} --rounds 1{only}"]
-    print("\n     ".join(lines), flush=True)
+    print("\n     ".join(lines) + "\n", end="", flush=True)  # one write, because other labs print too
     return totals
 
 
@@ -281,7 +296,10 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument("--fencing", dest="clusters", action="store_const", const=WITH_FENCING, help="use only the clusters with a fence device")
     parser.add_argument("--watchdog", dest="clusters", action="store_const", const=WITH_WATCHDOG,
                         help="use only the clusters with watchdog fencing")
-    parser.add_argument("--jobs", type=int, default=1, help="run this many labs at a time")
+    parser.add_argument("--supervisor", action="store_true", help="run the daemons under the built-in supervisor instead of systemd")
+    parser.add_argument("--no-stalls", dest="stalls", action="store_false", help="never stall a state directory, which needs loop devices")
+    parser.add_argument("--jobs", type=int, default=min(8, 2 * len(os.sched_getaffinity(0))),
+                        help="run this many labs at a time (default: %(default)s)")
     parser.add_argument("--slow", type=float, default=2, metavar="PERCENT",
                         help="make an agent, the fence device or a boot very slow in this share of the rounds (default: %(default)s)")
     parser.add_argument("--slowest", type=float, default=100, metavar="SECONDS", help="limit those slow times (default: %(default)s)")
@@ -294,16 +312,21 @@ def parse_options() -> argparse.Namespace:
     if options.only:
         def knows_faults(kind: str) -> bool:
             disk_faults = fencing_faults.DISK_FAULTS if "d" in kind else []
-            faults = fencing_faults.FAULTS + administrator.COMMANDS + disk_faults if has_fencing(kind) else FAULTS
+            outages = outages_for(int(kind.rstrip("afswd")), kind.endswith("f"), options.stalls)
+            faults = fencing_faults.FAULTS + administrator.COMMANDS + disk_faults + outages if has_fencing(kind) else unfenced_faults(options)
             return set(options.only.split(",")) <= {fault.__name__ for fault in faults}
         options.kinds = list(filter(knows_faults, options.kinds))
         if not options.kinds:
-            parser.error(f"none of the clusters has the faults '{options.only}': see faults.py, fencing_faults.py and administrator.py")
+            parser.error(f"none of the clusters has the faults '{options.only}': see faults.py, fencing_faults.py, outages.py and administrator.py")
     return options
 
 
 def test() -> None:
     options = parse_options()
+    if not options.supervisor:
+        need_systemd()
+    if options.stalls and any(map(has_fencing, options.kinds)):
+        need_stallable_disk()
     options.keep = options.keep or tempfile.mkdtemp(prefix="relevo-chaos-")
     print(f"seed {options.seed}", flush=True)
     labs = max(len(options.kinds), options.jobs)

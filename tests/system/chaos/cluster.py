@@ -7,6 +7,7 @@ import xml.etree.ElementTree as ET
 
 from audit import cib_problems, ring_problems
 from changes import Changes
+from host_logs import HostLogs
 from labkit import RELEVO, VIP, Lab, wait_until
 from truth import Truth
 
@@ -26,9 +27,11 @@ TOGETHER = [("VIP", "near"), ("VIP2", "site")]
 SERVICES = ["VIP", "web", "free1", "free2"]  # what can be moved by itself
 AT_REST = ["relevo-init", "relevo-super", "relevo-standin", "relevo-membersh", "relevo-resmgrd",  # as /proc/PID/comm has them
            "relevo-keeper", "relevo-hostd", "relevo-hostd"]
+SUPERVISORS = ("relevo-init", "relevo-super", "relevo-standin", "relevo-keeper")  # not on a host that runs systemd
+OF_SYSTEMD = ("systemd", "dbus-daemon")
 
 # Lines that no fault excuses. Of the errors some say what the fault is: a daemon killed, a disk that takes nothing.
-BAD = re.compile(r" (error|critical): |assert|terminate called|Sanitizer|did not stop in time")
+BAD = re.compile(r" (error|critical): |assert|status=\d+/(ILL|ABRT|BUS|FPE|SEGV)|terminate called|Sanitizer|did not stop in time")
 EXCUSED = re.compile(r"No space left|Read-only file system|Input/output error|lost the connection to the membership daemon")
 # Mounting a file system over the state directory hides a temporary file that a daemon is about to rename.
 HIDDEN_BY_MOUNT = re.compile(r"(/var/lib/relevo/\S+: cannot [a-z ]+|cannot back up the previous version to /var/lib/relevo/\S+): No such file or directory")
@@ -38,11 +41,11 @@ CRASHED = re.compile(r"signal (4|6|7|8|11)\b|exited with status [1-9]")
 class Cluster:
     """`with Cluster(3) as cluster:` a lab with all services running."""
 
-    def __init__(self, nodes, arbiter=False):
+    def __init__(self, nodes, arbiter=False, systemd=False):
         self.arbiter = arbiter
-        self.lab = Lab(nodes=nodes, vip=f"{VIP}/16")
+        self.lab = Lab(nodes=nodes, vip=f"{VIP}/16", systemd=systemd)
         self.nodes = self.lab.nodes()
-        self.changes, self.marks, self.program = Changes(self.attempt), {}, None
+        self.changes, self.logs, self.program = Changes(self.attempt), HostLogs(self.lab), None
         self.remounted = set()  # the nodes whose state directory was remounted since the last call of scars()
 
     def __enter__(self):
@@ -107,12 +110,13 @@ class Cluster:
         return self.changes.lost(ET.fromstring(text)) if text else [f"{self.nodes[0]} has no CIB to show"]
 
     def process_problems(self):
-        """One supervisor and its two daemons on each host; what an agent or a fault has started is gone."""
+        """Each host runs its daemons once, and nothing that an agent or a fault has started."""
         wrong = []
+        expected = [name for name in AT_REST if not self.lab.systemd or name not in SUPERVISORS]
         for host in self.lab.status()["nodes"]:
-            names = sorted(name for name in map(command_of, host["pids"]) if name)
+            names = sorted(name for name in map(command_of, host["pids"]) if name and not name.startswith(OF_SYSTEMD))
             # A host with an address also runs the lease guard.
-            if names not in (sorted(AT_REST), sorted([*AT_REST, "IPaddr2"])):
+            if names not in (sorted(expected), sorted([*expected, "IPaddr2"])):
                 wrong.append(f"{host['name']} runs {names}")
         return wrong
 
@@ -135,36 +139,26 @@ class Cluster:
         """Crashes and bad lines in the logs since the last call."""
         wrong = []
         for node in self.nodes:
-            root = f"/proc/{self.truth.pid(node)}/root"
-            for name in ("membershipd", "resmgrd", "supervisor"):
-                wrong += [f"{node}: {line}" for line in self.news(f"{root}/var/log/relevo/{name}.log", (node, name))
-                          if BAD.search(line) and not EXCUSED.search(line)
-                          and not (node in self.remounted and HIDDEN_BY_MOUNT.search(line))]
-            with open(f"{root}/run/relevo/supervisor.json") as f:
+            wrong += [f"{node}: {line}" for line in self.logs.new_lines(node)
+                      if BAD.search(line) and not EXCUSED.search(line)
+                      and not (node in self.remounted and HIDDEN_BY_MOUNT.search(line))]
+            if self.lab.systemd:  # it has logged how each daemon ended
+                continue
+            with open(f"/proc/{self.truth.pid(node)}/root/run/relevo/supervisor.json") as f:
                 ends = {name: record["last_end"] for name, record in json.load(f).items() if isinstance(record, dict) and "last_end" in record}
             wrong += [f"{node}: {name} {end}" for name, end in ends.items() if CRASHED.search(end)]
         self.remounted.clear()
         return wrong
-
-    def news(self, path, key):
-        """The lines that a log has got since they were asked for last."""
-        if not os.path.exists(path):
-            return []
-        with open(path, errors="replace") as f:
-            f.seek(self.marks.get(key, 0))
-            text = f.read()
-            self.marks[key] = f.tell()
-        return text.splitlines()
 
     def save(self, folder):
         """What somebody needs who looks for the cause."""
         os.makedirs(folder, exist_ok=True)
         for node in self.nodes:
             with open(f"{folder}/{node}.txt", "w") as f:
-                for words in (["relevo", "cluster", "status"], ["crm_mon", "-1rf"], ["cibadmin", "-Q"],
-                              ["sh", "-c", "tail -n 2000 /var/log/relevo/membershipd.log /var/log/relevo/resmgrd.log /var/log/relevo/supervisor.log"]):
+                for words in (["relevo", "cluster", "status"], ["crm_mon", "-1rf"], ["cibadmin", "-Q"]):
                     done = self.attempt(node, *words, limit=20)
                     f.write(f"---- {' '.join(words)}\n{done.stdout}{done.stderr}\n")
+                f.writelines(f"---- {name}\n{text[-400_000:]}\n" for name, text in self.logs.texts(node).items())
 
 
 def command_of(pid):

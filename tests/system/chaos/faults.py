@@ -98,6 +98,16 @@ def packets_get_lost(c):
     c.lab("heal")
 
 
+@splits
+def a_carrier_is_lost(c):
+    node = c.rng.choice(c.nodes)
+    for _ in range(c.rng.randint(1, 3)):
+        c.lab("link-down", node)
+        c.wait(0, c.rng.choice([1.5, 4]))
+        c.lab("link-up", node)
+        c.wait(0, 1)
+
+
 # ---- time and processes
 
 @fault
@@ -232,3 +242,4 @@ def a_disk_is_replaced(c):
 
 # Those that may strike while another lasts: disks and administration need a host that answers.
 CAN_MEET = FAULTS[:FAULTS.index(a_supervisor_is_killed)]
+UNDER_SYSTEMD = [a_carrier_is_lost if one is a_supervisor_is_killed else one for one in FAULTS]

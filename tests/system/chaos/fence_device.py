@@ -8,7 +8,7 @@ import select
 import signal
 import socket
 import threading
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 
 from lab_hosts import Hosts, now
@@ -46,6 +46,12 @@ class FenceDevice:
         self.fenced_by_call_at: dict[str, float] = {}
         self.key_removed_at: dict[str, float] = {}
         self.active: list[str] = []  # the targets of the calls in progress
+        self.durations: list[tuple[float, float]] = []  # the beginning and the end of each finished call
+        self.is_away = False
+        self.address = "-"  # the first level answers only an agent that has this parameter
+        self.miswired_node = ""  # for this node, the first level controls an unused machine that is off
+        self.has_fallback = True
+        self.verifies_power_on = False  # "on" and "reboot" fail if the host stays off
         self.closed = False
         for node in hosts.nodes if storage else []:
             open(self.no_key_file(node), "w").close()
@@ -59,6 +65,42 @@ class FenceDevice:
             self.closed = True
         self.listener.shutdown(socket.SHUT_RDWR)
         self.listener.close()
+
+    def note_fault(self, text: str) -> None:
+        self.last_fault_at = now()
+        self.history.append((now(), f"FAULT {text}"))
+
+    @contextlib.contextmanager
+    def away(self) -> Iterator[None]:
+        """Makes every call fail until the block ends or come_back() is called."""
+        self.note_fault("the fence devices are away")
+        self.is_away = True
+        try:
+            yield
+        finally:
+            self.come_back()
+            self.has_fallback = True
+
+    def come_back(self) -> None:
+        """Ends the outage of the first level. The second level stays away until the end of the block."""
+        if self.is_away:
+            self.note_fault("the fence device is back")
+            self.has_fallback, self.is_away = False, False
+
+    @contextlib.contextmanager
+    def miswired(self, node: str, has_fallback: bool) -> Iterator[None]:
+        """Lets the first level report the node as off, and accept every action on it without an effect."""
+        self.note_fault(f"the device of {node} controls an unused machine, and the second level {'works' if has_fallback else 'is away'}")
+        self.miswired_node, self.has_fallback = node, has_fallback
+        try:
+            yield
+        finally:
+            self.note_fault(f"the device of {node} is repaired")
+            self.miswired_node, self.has_fallback = "", True
+
+    def busy_time(self, since: float) -> float:
+        """Returns for how many seconds the device has worked on calls that ended after a time."""
+        return sum(end - max(begin, since) for begin, end in self.durations if end > since)
 
     def no_key_file(self, node: str) -> str:
         return f"{self.shared}/no-key.{node}"
@@ -74,14 +116,34 @@ class FenceDevice:
     def serve(self, agent: socket.socket) -> None:
         with agent, contextlib.suppress(OSError):  # the agent may be killed at any time
             words = [word.partition(".")[0] for word in agent.recv(256).decode().split()]
-            if len(words) != 3:
+            if len(words) != 5:
                 return
-            caller, action, target = words
+            caller, action, target, kind, address = words
+            if (result := self.answer_without_acting(action, target, kind, address)) is not None:
+                if action != "monitor":
+                    self.history.append((now(), f"{caller} calls the {kind} device in vain: {action} {target}: exit code {result}"))
+                agent.sendall(b"%d" % result)
+                return
+            began = now()
             self.active.append(target)
             try:
-                agent.sendall(b"%d" % (EXIT_OK if action == "monitor" else self.call(agent, caller, action, target)))
+                agent.sendall(b"%d" % self.call(agent, caller, action, target))
             finally:
+                self.durations.append((began, now()))
                 self.active.remove(target)
+
+    def answer_without_acting(self, action: str, target: str, kind: str, address: str) -> int | None:
+        """Returns the exit code of a call that does not reach the target's power supply."""
+        # A failed monitor would expire and cause a new transition, which hides that a fence is no longer retried.
+        if action == "monitor":
+            return EXIT_OK
+        is_fallback = kind == "fallback"
+        if self.is_away or (not self.has_fallback if is_fallback else address != self.address):
+            return EXIT_FAILED
+        if target == self.miswired_node and not is_fallback:
+            return EXIT_STATUS_OFF if action == "status" else EXIT_OK
+        # The cluster must not ask the second level while it trusts the first one, so a wrong status there shows that it did.
+        return EXIT_STATUS_OFF if is_fallback and action == "status" and not self.miswired_node else None
 
     def call(self, agent: socket.socket, caller: str, action: str, target: str) -> int:
         def agent_survives(seconds: float) -> bool:
@@ -125,6 +187,8 @@ class FenceDevice:
             self.hosts.power_off(target)
         if action in ("on", "reboot"):
             self.hosts.power_on(target)
+            if self.verifies_power_on and not self.hosts.has_power(target):
+                return EXIT_FAILED
         return EXIT_OK
 
     def operate_storage(self, caller: str, action: str, target: str) -> int:

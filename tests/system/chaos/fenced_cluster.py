@@ -11,14 +11,17 @@ from typing import Any, NamedTuple
 
 from changes import Changes
 from fence_device import FenceDevice
+from host_logs import HostLogs
 from lab_hosts import Hosts, full_name, now, read_text
 from labkit import RELEVO, Lab, undisturbed
+from stalled_disk import StallableDisk
 
 AGENTS = os.path.join(os.path.dirname(os.path.abspath(__file__)), "agents")
 DATABASE = "db"  # the primitive of the promotable clone
 GUEST = "guest"  # the service that migrates live
-LOGS = ("membershipd", "resmgrd", "supervisor")
-BAD_LOG_LINE = re.compile(r"\bbug\b|assert|terminate called|Sanitizer|signal (4|6|7|8|11)\b|state differs between this node")
+RECOVERY_LIMIT = 60.0  # seconds after the last fault within which every service must run; fence retries take up to 30 s of it
+COMMAND_LIMIT = 600.0  # seconds for a command that waits for nodes or resources
+BAD_LOG_LINE = re.compile(r"\bbug\b|assert|terminate called|Sanitizer|signal (4|6|7|8|11)\b|status=\d+/(ILL|ABRT|BUS|FPE|SEGV)|state differs between this node")
 
 
 class TraceEntry(NamedTuple):
@@ -48,8 +51,11 @@ class SocketChanges(Changes):
 class FencedCluster:
     """Use as `with FencedCluster(3) as cluster:`. Each node prefers one service, and all run a promotable clone."""
 
-    def __init__(self, nodes: int, arbiter: bool = False, storage: bool = False, timeout: float = 120) -> None:
-        self.lab = Lab(nodes=nodes)
+    def __init__(self, nodes: int, arbiter: bool = False, storage: bool = False, timeout: float = 120, systemd: bool = False) -> None:
+        self.lab = Lab(nodes=nodes, systemd=systemd)
+        self.logs = HostLogs(self.lab)
+        self.disk: StallableDisk | None = None  # set it before the cluster is entered
+        self.long_outages = 0.0  # the share of the fence device's outages that last for minutes
         self.nodes: list[str] = self.lab.nodes()
         self.arbiter, self.storage, self.timeout = arbiter, storage, f"{timeout:.0f}s"
         self.services = [f"s{number}" for number in range(1, min(nodes, 3) + 1)]
@@ -57,7 +63,6 @@ class FencedCluster:
         self.provider = f"/usr/lib/ocf/resource.d/{self.lab.name}"
         self.shared = f"{self.provider}/.shared"
         self.cleanup = contextlib.ExitStack()
-        self.log_offsets: dict[str, int] = {}
         self.min_nodes = 2
         self.restarted: list[str] = []  # the nodes that this round has stopped cleanly
         self.undo: list[Callable[[], bool]] = []  # each ends a temporary setting of this round, and says if that worked
@@ -74,12 +79,18 @@ class FencedCluster:
         with undisturbed():
             self.cleanup.close()
 
+    @property
+    def has_power_device(self) -> bool:
+        return not self.lab.watchdog and not self.storage
+
     def set_up(self) -> None:
         os.makedirs(self.shared)
         self.cleanup.callback(shutil.rmtree, self.provider, ignore_errors=True)
         shutil.copy(f"{AGENTS}/Lock", self.provider)
         self.set_timing()
         self.cleanup.enter_context(self.lab)
+        if self.disk:
+            self.cleanup.enter_context(self.disk)
         self.hosts = self.make_hosts()
         self.cleanup.callback(self.hosts.close)
         self.device = FenceDevice(self.hosts, self.shared, self.storage, self.has_failed_stop)
@@ -143,9 +154,9 @@ class FencedCluster:
         """Runs a command that may fail."""
         command = [RELEVO, "lab", "exec", "--name", self.lab.name, node, "--", *words]
         try:
-            return subprocess.run(command, text=True, capture_output=True, timeout=600)
+            return subprocess.run(command, text=True, capture_output=True, timeout=COMMAND_LIMIT)
         except subprocess.TimeoutExpired:
-            return subprocess.CompletedProcess(command, 124, "", f"{words[0]} did not end within 600 s")
+            return subprocess.CompletedProcess(command, 124, "", f"{words[0]} did not end within {COMMAND_LIMIT:.0f} s")
 
     def set_timing(self, start: float = 0, promote: float = 0, stop: float = 0) -> None:
         with open(f"{self.shared}/timing.new", "w") as file:
@@ -212,7 +223,7 @@ class FencedCluster:
                 self.hosts.power_off(node)
             self.hosts.power_on(node)
 
-    def settle(self, limit: float = 60) -> list[str]:
+    def settle(self, limit: float = RECOVERY_LIMIT) -> list[str]:
         """Waits until the cluster is idle and everything runs once. Returns the problems, including lost changes."""
         end = now() + limit
         while now() < end:
@@ -232,15 +243,7 @@ class FencedCluster:
                     for entry in self.trace(since, "double")]
         problems += [f"NEEDLESS FENCE: {call.caller} fenced {call.target} although {call.problem}"
                      for call in self.device.calls if call.at >= since and call.problem]
-        for node in self.nodes:
-            for name in LOGS:
-                path = f"{self.hosts.var(node)}/log/relevo/{name}.log"
-                text = read_text(path)
-                offset = self.log_offsets.get(path, 0)
-                new_lines = text[offset if offset <= len(text) else 0:].splitlines()  # the log may have been rotated
-                problems += [f"{node}: {line}" for line in new_lines if BAD_LOG_LINE.search(line)]
-                self.log_offsets[path] = len(text)
-        return problems
+        return problems + [f"{node}: {line}" for node in self.nodes for line in self.logs.new_lines(node) if BAD_LOG_LINE.search(line)]
 
     def disruptions(self, since: float) -> list[str]:
         """Returns every stop, demote and fence since a time."""
@@ -259,7 +262,7 @@ class FencedCluster:
         """Copies the logs and the CIBs."""
         os.makedirs(folder, exist_ok=True)
         for node in self.nodes:
-            texts = {f"{name}.log": read_text(f"{self.hosts.var(node)}/log/relevo/{name}.log")[-400_000:] for name in LOGS}
+            texts = {name: text[-400_000:] for name, text in self.logs.texts(node).items()}
             for name, text in {**texts, "cib.xml": self.hosts.snapshot(node).get("cib", "")}.items():
                 with open(f"{folder}/{node}-{name}", "w") as file:
                     file.write(text)

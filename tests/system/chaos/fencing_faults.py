@@ -17,11 +17,11 @@ from dataclasses import dataclass
 from administrator import COMMANDS, undo_commands
 from disturbances import DISTURBANCES, pause_host, switch_outage
 from fence_device import Behavior
-from fenced_cluster import DATABASE, FencedCluster
-from fencing_round import Fault, Round
+from fenced_cluster import DATABASE, RECOVERY_LIMIT, FencedCluster
+from fencing_round import MANAGER, MEMBERSHIP, Fault, Round
 from lab_hosts import full_name, now
-
-MEMBERSHIP, MANAGER = "relevo-membershipd", "relevo-resmgrd"
+from outages import OUTAGES, outages_for
+from recovery import distrusted_devices
 
 
 @dataclass
@@ -73,6 +73,17 @@ def switch_failure(r: Round) -> None:
     r.record(f"switch outage of {seconds:.1f} s")
     switch_outage(r.cluster, "", seconds)
     r.record("the network is repaired")
+
+
+def carrier_loss(r: Round) -> None:
+    node = r.node()
+    # Of two nodes, the one without a carrier can still win if the device fails for the other one.
+    with r.hosts.silent(r.nodes if len(r.nodes) == 2 else [node]):
+        r.record(f"{node} loses its carrier")
+        r.cluster.lab.lab("link-down", node)
+        time.sleep(r.outage_time())
+        r.record("the network is repaired")
+        r.cluster.lab.lab("link-up", node)
 
 
 def host_pause(r: Round) -> None:
@@ -246,7 +257,7 @@ def disk_loss_and_partition(r: Round) -> None:
 
 
 # Only one fault at a time may use the network, because `relevo lab heal` ends all network faults.
-NETWORK_FAULTS: list[Fault] = [partition, switch_failure, host_pause]
+NETWORK_FAULTS: list[Fault] = [partition, switch_failure, carrier_loss, host_pause]
 HOST_FAULTS: list[Fault] = [power_loss, power_loss_of_all_nodes, kernel_crash, daemon_hang, daemon_kill,
                             daemon_kill_during_fence, manual_fence, standby, read_only_disk]
 # These need a cluster in which nothing else goes wrong.
@@ -256,9 +267,12 @@ FAULTS = NETWORK_FAULTS + HOST_FAULTS + EXCLUSIVE_FAULTS
 DISK_FAULTS: list[Fault] = [disk_loss, disk_loss_and_partition]
 
 
-def choose_faults(rng: random.Random, only: list[str], has_disks: bool) -> list[Fault]:
+def choose_faults(rng: random.Random, only: list[str], cluster: FencedCluster) -> list[Fault]:
+    has_disks, outages = cluster.lab.disks > 0, outages_for(len(cluster.nodes), cluster.has_power_device, cluster.disk is not None)
     if only:
-        return [rng.choice([fault for fault in FAULTS + DISK_FAULTS + COMMANDS if fault.__name__ in only])]
+        return [rng.choice([fault for fault in FAULTS + DISK_FAULTS + COMMANDS + outages if fault.__name__ in only])]
+    if rng.random() < (0.5 if len(cluster.nodes) == 2 else 0.3):
+        return [rng.choice(outages)]
     if rng.random() < 0.4:
         mixed = [*rng.sample(COMMANDS, rng.randint(1, 2)), rng.choice(NETWORK_FAULTS + HOST_FAULTS)]
         return rng.sample(mixed, len(mixed))
@@ -269,9 +283,10 @@ def choose_faults(rng: random.Random, only: list[str], has_disks: bool) -> list[
     return [rng.choice(FAULTS + NETWORK_FAULTS)]
 
 
-def draw_timing(cluster: FencedCluster, rng: random.Random, slowness: Slowness) -> float:
+def draw_timing(cluster: FencedCluster, rng: random.Random, slowness: Slowness, failure_rate: float) -> float:
     """Sets how long agents, the device and boots take in this round. Returns the longest of these times."""
     slow_part = rng.choice(["agent", "device", "boot"]) if rng.uniform(0, 100) < slowness.percent else ""
+    cluster.device.verifies_power_on = rng.random() < 0.5
     slow_time = math.exp(rng.uniform(math.log(5), math.log(slowness.longest)))
     agent_times = [rng.choice([0, 0, rng.uniform(0, 1)]) for _ in range(3)]
     if slow_part == "agent":
@@ -283,7 +298,7 @@ def draw_timing(cluster: FencedCluster, rng: random.Random, slowness: Slowness) 
     def next_behavior() -> Behavior:
         total = slow_time if slow_part == "device" else device_rng.choice([0, 0.3, device_rng.uniform(0, 4)])
         until_action = round(device_rng.uniform(0, total), 2)
-        failure = device_rng.choice(["before", "after", "hang"]) if device_rng.random() < 0.15 else ""
+        failure = device_rng.choice(["before", "after", "hang"]) if device_rng.random() < failure_rate else ""
         return Behavior(until_action, round(total - until_action, 2), failure)
 
     cluster.device.next_behavior = next_behavior
@@ -292,10 +307,13 @@ def draw_timing(cluster: FencedCluster, rng: random.Random, slowness: Slowness) 
 
 def run_round(cluster: FencedCluster, rng: random.Random, only: list[str], slowness: Slowness) -> tuple[str, list[str], list[str], float]:
     """Runs one round. Returns the names of its faults, its timeline, its problems, and the time that it took to settle."""
-    faults, began, problems = choose_faults(rng, only, cluster.lab.disks > 0), now(), []
+    faults, began, problems = choose_faults(rng, only, cluster), now(), []
     cluster.set_fence_delay(rng.choice(["0s", "0s", "0s", "2s"]))
     problems += cluster.settle()
-    slow_time = draw_timing(cluster, rng, slowness)
+    if faults[0] in OUTAGES:
+        slow_time = draw_timing(cluster, rng, Slowness(0, slowness.longest), failure_rate=0)
+    else:
+        slow_time = draw_timing(cluster, rng, slowness, failure_rate=0.15)
     with cluster.changes.going_on(cluster.nodes), ThreadPoolExecutor(len(faults)) as pool:
         running = []
         for fault in faults:
@@ -309,14 +327,16 @@ def run_round(cluster: FencedCluster, rng: random.Random, only: list[str], slown
     ended = now()
     cluster.device.history.append((ended, "all faults end"))
     cluster.device.next_behavior = Behavior
+    cluster.hosts.kept_off.clear()
     cluster.set_timing()
     for node in cluster.nodes:
         cluster.set_stop_fails(node, False)
     if standby in faults or stop_failure in faults:
         cluster.undo.append(lambda: not cluster.cluster_problem()
                             and cluster.attempt(cluster.nodes[0], "pcs", "node", "unstandby", "--all").returncode == 0)
-    problems += undo_commands(cluster, 60 + 5 * slow_time)
-    problems += cluster.settle(60 + 5 * slow_time) + cluster.safety_problems(began)
+    problems += undo_commands(cluster, RECOVERY_LIMIT + 5 * slow_time)
+    problems += cluster.settle(RECOVERY_LIMIT + 5 * slow_time) + cluster.safety_problems(began)
+    problems += [f"NEEDLESS DISTRUST: the device works, but the status names '{command}'" for command in distrusted_devices(cluster)]
     cluster.device.requested.clear()
     cluster.restarted = []
     return "+".join(fault.__name__ for fault in faults), cluster.timeline(began), problems, now() - ended

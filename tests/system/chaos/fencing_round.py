@@ -4,8 +4,13 @@ import signal
 import time
 from collections.abc import Callable
 
-from fenced_cluster import FencedCluster
-from lab_hosts import now
+from fenced_cluster import COMMAND_LIMIT, FencedCluster
+from lab_hosts import GRACE, now
+
+MEMBERSHIP, MANAGER = "relevo-membershipd", "relevo-resmgrd"
+CHANGE_LIMIT = 30 + GRACE  # seconds after which a change fails, not counting a running fence: docs/guide/two-nodes.md
+OVERHEAD = 15.0  # seconds that a command may lose on a loaded machine or a paused host
+WAITS_FOR_NODES = {"cluster", "stonith", "apply", "fencing", "--wait=500"}  # such commands have the limit of FencedCluster.attempt()
 
 
 class Round:
@@ -15,8 +20,7 @@ class Round:
         self.cluster, self.hosts, self.nodes, self.rng = cluster, cluster.hosts, cluster.nodes, rng
 
     def record(self, text: str) -> None:
-        self.cluster.device.last_fault_at = now()
-        self.cluster.device.history.append((now(), f"FAULT {text}"))
+        self.cluster.device.note_fault(text)
 
     def outage_time(self) -> float:
         """Returns a time well below the grace time, near it, or long enough for a fence to begin."""
@@ -29,8 +33,14 @@ class Round:
         return self.rng.choice(self.nodes)
 
     def run(self, node: str, *words: str, check: bool = True) -> None:
+        """Runs a command. Even one that may fail must end within its limit."""
         self.record(f"{node}: {' '.join(words)}")
+        began = now()
         done = self.cluster.attempt(node, *words)
+        waited = now() - began - self.cluster.device.busy_time(began)
+        waits_for_nodes = WAITS_FOR_NODES.intersection(" ".join(words).split()) and "update" not in words
+        if waited >= (COMMAND_LIMIT if waits_for_nodes else CHANGE_LIMIT + OVERHEAD) and not self.cluster.device.active:
+            raise AssertionError(f"SLOW COMMAND: {node}: {' '.join(words)}: exit {done.returncode} after {now() - began:.0f} s")
         if check and done.returncode != 0:
             raise AssertionError(f"{node}: {' '.join(words)}: exit {done.returncode}: {done.stdout}{done.stderr}")
 
@@ -38,14 +48,18 @@ class Round:
         self.record(f"power loss of {node}")
         self.hosts.power_off(node)
 
+    def crash(self, node: str, *programs: str) -> None:
+        """Kills daemons and waits until they have been restarted. That alone does not justify a fence."""
+        self.record(f"kill {' and '.join(programs)} on {node}")
+        for program in programs:
+            self.hosts.send_signal(node, program, signal.SIGKILL)
+        time.sleep(0.1)
+        self.wait_for(lambda: not self.hosts.is_up(node) or self.hosts.snapshot(node).get("synced"), 15)
+
     def kill(self, node: str, *programs: str) -> None:
-        """Kills daemons and waits until the supervisor has restarted them."""
+        """Crashes daemons amid other faults, which can keep the node from rejoining in time."""
         with self.hosts.silent([node]):
-            self.record(f"kill {' and '.join(programs)} on {node}")
-            for program in programs:
-                self.hosts.send_signal(node, program, signal.SIGKILL)
-            time.sleep(0.1)
-            self.wait_for(lambda: not self.hosts.is_up(node) or self.hosts.snapshot(node).get("synced"), 15)
+            self.crash(node, *programs)
 
     @staticmethod
     def wait_for(condition: Callable[[], object], limit: float) -> None:

@@ -54,6 +54,7 @@ class Hosts:
         self.silences: dict[str, list[Silence]] = {node: [] for node in self.nodes}
         self.outages: dict[str, Silence] = {}  # of the hosts that are off or booting
         self.boots: dict[str, threading.Timer] = {}
+        self.kept_off: set[str] = set()  # these hosts ignore every request to power them on
         self.power_lock = threading.RLock()
         self.init_pids = {host["name"]: host["pid"] for host in lab.status()["nodes"]}
 
@@ -86,13 +87,18 @@ class Hosts:
                 self.silences[node].append(self.outages[node])
                 self.cut_power(node)
 
+    def keep_off(self, node: str) -> None:
+        with self.power_lock:
+            self.kept_off.add(node)
+            self.power_off(node)
+
     def cut_power(self, node: str) -> None:
         self.lab.lab("power-off", node, check=os.path.exists(f"{self.root(node)}/run"))
 
     def power_on(self, node: str) -> None:
         """Begins to boot the host. It is up after boot_time."""
         with self.power_lock:
-            if self.has_power(node):
+            if self.has_power(node) or node in self.kept_off:
                 return
             self.power_off(node)  # in case it has halted by itself
             self.boots[node] = threading.Timer(self.boot_time, self.finish_boot, [node])

@@ -36,8 +36,8 @@ class WatchdogCluster(FencedCluster):
 
     hosts: SelfResettingHosts
 
-    def __init__(self, nodes: int, arbiter: bool, disks: int, timeout: float) -> None:
-        super().__init__(nodes, arbiter, timeout=timeout)
+    def __init__(self, nodes: int, arbiter: bool, disks: int, timeout: float, systemd: bool = False) -> None:
+        super().__init__(nodes, arbiter, timeout=timeout, systemd=systemd)
         if disks:
             need_disks()
         self.lab.watchdog, self.lab.disks = 1, disks
