@@ -1,5 +1,6 @@
 """Earlier releases of Relevo, and hosts on which programs are installed and replaced, as copied files or as packages.
 
+Only the newest release can run in one cluster with this build, but the stored state of every release must open.
 RELEVO_RELEASE names the release under test; the default is the newest. Its programs and the state of three of its nodes are in
 ../shared/release/NAME, or below the directory that RELEVO_RELEASES names.
 """
@@ -14,7 +15,7 @@ from skips import need_shared, skip
 from testhosts import Bed
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-LEVELS = {"6fc7e33": 0, "00b17e40": 1, "d7ada0de": 1}  # the membership protocol level of each release, oldest first
+LEVELS = {"6fc7e33": 0, "00b17e40": 1, "d7ada0de": 1, "698a7f79": 1}  # the membership protocol level of each release, oldest first
 RELEASE = os.environ.get("RELEVO_RELEASE", list(LEVELS)[-1])
 PLACE = "/var/opt/relevo"  # the one tree of a lab's host that is its own and survives a power cycle
 PROGRAMS = ("relevo", "relevo-membershipd", "relevo-resmgrd", "relevo-arbiter")
@@ -122,7 +123,6 @@ class Hosts(Configured, Lab):
             done
             cp -a --remove-destination {tree}/bin/compat/. {PLACE}/bin/compat/
             for agent in heartbeat/IPaddr2 heartbeat/Dummy pacemaker/Dummy relevo/tracker; do
-              [ $agent != relevo/tracker ] || [ -e {tree}/ocf/resource.d/$agent ] || continue  # release 6fc7e33 has none
               mkdir -p {PLACE}/ocf/resource.d/$(dirname $agent)
               cp {tree}/ocf/resource.d/$agent {PLACE}/ocf/new && mv {PLACE}/ocf/new {PLACE}/ocf/resource.d/$agent
             done""")
@@ -152,7 +152,7 @@ override_dh_auto_install:
 	cp -r {tree}/bin debian/relevo/usr/sbin && mv debian/relevo/usr/sbin/compat debian/relevo/usr/lib/relevo/
 	for link in debian/relevo/usr/lib/relevo/compat/*; do ln -sfn ../../../sbin/relevo $$link; done
 	cp -r {tree}/ocf debian/relevo/usr/lib/relevo/
-	for unit in membershipd resmgrd; do sed 's:@SBINDIR@:/usr/sbin:; s:=notify:=exec:; /Watchdog/d; /@DOCDIR@/d; /@BINDIR@/d' {packaging}/systemd/relevo-$$unit.service.in \\
+	for unit in membershipd stop-propagation resmgrd; do sed 's:@SBINDIR@:/usr/sbin:; s:=notify:=exec:; /Watchdog/d; /@DOCDIR@/d; /@BINDIR@/d' {packaging}/systemd/relevo-$$unit.service.in \\
 	  > debian/relevo/lib/systemd/system/relevo-$$unit.service; done
 	install -D -m 644 {packaging}/systemd/relevo.sysusers debian/relevo/usr/lib/sysusers.d/relevo.conf
 override_dh_dwz override_dh_strip:

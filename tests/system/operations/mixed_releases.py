@@ -1,4 +1,4 @@
-"""Uses ACLs, apply, doctor, drill, tokens, metrics and reports while the DC runs a release without them, and after its upgrade."""
+"""Uses ACLs, apply, doctor, drill, tokens, metrics and reports while the DC runs the previous release, and after its upgrade."""
 import json
 import os
 
@@ -52,7 +52,7 @@ def check_apply(lab: OperationsLab) -> None:
     before = lab.script("nodo1", "crm_resource --wait; relevo export")
     expect('batch-limit: "7"' in before, "the previous release does not write a property into the records of 'relevo apply'")
     status, output = lab.attempt("nodo1", "relevo apply - --force --yes --rollback-after 1s", BROKEN)
-    expect(status == 1 and "rolled back" in output, "another node performs the rollback that the DC cannot perform")
+    expect(status == 1 and "rolled back" in output, "a failed change is rolled back")
     expect(lab.script("nodo1", "relevo export") == before, "the rollback restores the configuration")
     wait_until("the previous release has the restored configuration", lambda: "broken" not in lab.script(OLD, "pcs resource config"))
     wait_until("the rollback has cleared the failures", lambda: not lab.has_failures())
@@ -64,7 +64,8 @@ def check_acls(lab: OperationsLab) -> None:
     lab.script(OLD, """pcs acl role create operator read xpath /cib write id web deny xpath "//nvpair[@name='fake']"
                        pcs acl user create alice operator; pcs acl enable""")
     lab.script("nodo1", "crm_resource --wait")
-    expect_enforced_acls(lab, "nodo1")
+    for node in ("nodo1", OLD):
+        expect_enforced_acls(lab, node)
     lab.script("nodo1", f"{AS_ALICE} pcs resource meta web priority=2")
     wait_until("the previous release applies the change of an ACL user", lambda: "priority=2" in lab.script(OLD, "pcs resource config web"))
     expect(len({lab.script(node, "crm_resource --wait; cibadmin -Q -o configuration") for node in lab.nodes()}) == 1, "all nodes have the same configuration")
@@ -77,30 +78,21 @@ def expect_enforced_acls(lab: OperationsLab, node: str) -> None:
 
 
 def check_doctor_and_drill(lab: OperationsLab) -> None:
-    status, output = lab.attempt("nodo1", "relevo doctor --json")
-    findings = json.loads(output)["findings"]
-    failures = [(one["id"], one["host"], "earlier release" in one["evidence"]) for one in findings if one["status"] == "FAIL"]
-    expect(status == 2 and failures == [("hosts.reachable", OLD_NAME, True)], f"doctor fails only because of the previous release: {failures}")
-    expect({one["status"] for one in findings if one["id"].startswith("takeover.")} == {"WARN"}, "no takeover check passes without that host")
-    before = lab.script("nodo1", "relevo export")
-    status, output = lab.attempt("nodo1", "relevo drill web --yes")
-    expect(status == 1 and "hosts.reachable" in output, "a drill is refused, and names the failed check")
-    expect(lab.script("nodo1", "relevo export") == before and lab.has_file(OLD, "/run/web.active"), "the refused drill changes nothing")
+    findings = json.loads(lab.attempt("nodo1", "relevo doctor --json")[1])["findings"]
+    failures = [(one["id"], one["host"]) for one in findings if one["status"] == "FAIL"]
+    expect(not failures, f"doctor finds no failure on a host of either release {failures or ''}")
+    expect("The drill passed" in lab.script("nodo1", "crm_resource --wait; relevo drill web --yes"), "a drill passes")
 
 
 def check_report(lab: OperationsLab) -> None:
-    output = lab.script("nodo1", "relevo report mixed")
-    expect(f"{OLD_NAME} is missing" in output and "earlier release" in output, "the report warns about the previous release")
-    expect(f"hosts/{full_name('nodo2')}/cib.xml" in lab.script("nodo1", "tar -tf mixed.tar.bz2"), "the report has the other upgraded host")
-    advice = output.split("'")[-2]
-    expect(lab.attempt(OLD, advice)[0] == 0, f"the previous release has the command that the warning recommends: {advice}")
+    files = lab.script("nodo1", "relevo report mixed; tar -tf mixed.tar.bz2")
+    expect(all(f"hosts/{full_name(node)}/cib.xml" in files for node in ("nodo2", OLD)), "the report has the other hosts of both releases")
 
 
 def check_tokens_and_metrics(lab: OperationsLab, token: str) -> None:
-    expect([lab.api_status(node, "state", token) for node in lab.nodes()] == [200, 200, 401], "only the upgraded hosts accept a token")
-    output = lab.script("nodo1", "relevo metrics enable --token")
-    expect(f"{OLD_NAME} did not confirm" in output and "earlier release" in output, "enabling the metrics warns about the previous release")
-    expect([lab.metrics_status(node, token=token) for node in lab.nodes()] == [200, 200, 0], "only the upgraded hosts serve metrics")
+    expect([lab.api_status(node, "state", token) for node in lab.nodes()] == [200] * 3, "all hosts accept a token")
+    lab.script("nodo1", "relevo metrics enable --token")
+    expect([lab.metrics_status(node, token=token) for node in lab.nodes()] == [200] * 3, "all hosts serve metrics")
     lab.script("nodo1", f"pcs resource meta web relevo-drain=100ms; pcs resource move-with-constraint web {full_name('nodo2')} --wait=60")
     wait_until("the health check passes after a move from the previous release", lambda: lab.metrics_status("nodo2", "/health/resource/web") == 200)
     lab.script("nodo1", "pcs resource clear web --wait=60")
@@ -119,7 +111,7 @@ def check_upgrade(lab: OperationsLab, kept: str, revoked: str) -> None:
 
 
 def test() -> None:
-    with Programs("00b17e40") as previous, OperationsLab(3) as lab:
+    with Programs() as previous, OperationsLab(3) as lab:
         set_up(lab, f"{previous.top}/bin")
         check_apply(lab)
         check_doctor_and_drill(lab)
