@@ -3,6 +3,6 @@ add_test(NAME system.chaos COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/chaos.py 
 set_tests_properties(system.chaos PROPERTIES TIMEOUT 1800 RUN_SERIAL TRUE SKIP_RETURN_CODE 77 LABELS system
   ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")
 add_test(NAME system.chaos.fencing
-  COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/chaos.py --clusters 2f,3f,2af,5f,3s --jobs 5 --rounds 10 --slow 0 --no-stalls --seed 1)
+  COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/chaos.py --clusters 2f,3f,2af,5f,3s --jobs 5 --rounds 10 --slow 0 --no-stalls --seed 5)
 set_tests_properties(system.chaos.fencing PROPERTIES TIMEOUT 900 RUN_SERIAL TRUE SKIP_RETURN_CODE 77 LABELS system
   ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")
