@@ -150,13 +150,13 @@ class FencedCluster:
         self.pcs("resource", "create", DATABASE, agent, "promotable=true", "op", "monitor", "interval=5s", "role=Promoted",
                  "op", "monitor", "interval=6s", "role=Unpromoted", *timeouts, "promotable")
 
-    def attempt(self, node: str, *words: str) -> subprocess.CompletedProcess[str]:
+    def attempt(self, node: str, *words: str, limit: float = COMMAND_LIMIT) -> subprocess.CompletedProcess[str]:
         """Runs a command that may fail."""
         command = [RELEVO, "lab", "exec", "--name", self.lab.name, node, "--", *words]
         try:
-            return subprocess.run(command, text=True, capture_output=True, timeout=COMMAND_LIMIT)
+            return subprocess.run(command, text=True, capture_output=True, timeout=limit)
         except subprocess.TimeoutExpired:
-            return subprocess.CompletedProcess(command, 124, "", f"{words[0]} did not end within {COMMAND_LIMIT:.0f} s")
+            return subprocess.CompletedProcess(command, 124, "", f"{words[0]} did not end within {limit:.0f} s")
 
     def set_timing(self, start: float = 0, promote: float = 0, stop: float = 0) -> None:
         with open(f"{self.shared}/timing.new", "w") as file:

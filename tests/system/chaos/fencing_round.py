@@ -10,7 +10,8 @@ from lab_hosts import GRACE, now
 MEMBERSHIP, MANAGER = "relevo-membershipd", "relevo-resmgrd"
 CHANGE_LIMIT = 30 + GRACE  # seconds after which a change fails, not counting a running fence: docs/guide/two-nodes.md
 OVERHEAD = 15.0  # seconds that a command may lose on a loaded machine or a paused host
-WAITS_FOR_NODES = {"cluster", "stonith", "apply", "fencing", "--wait=500"}  # such commands have the limit of FencedCluster.attempt()
+WAITS_FOR_NODES = {"cluster", "stonith", "apply", "fencing", "--wait=500"}  # such commands have COMMAND_LIMIT
+LONGEST_FENCE = 250.0  # seconds in which the calls of both fencing levels time out
 
 
 class Round:
@@ -35,11 +36,11 @@ class Round:
     def run(self, node: str, *words: str, check: bool = True) -> None:
         """Runs a command. Even one that may fail must end within its limit."""
         self.record(f"{node}: {' '.join(words)}")
-        began = now()
-        done = self.cluster.attempt(node, *words)
-        waited = now() - began - self.cluster.device.busy_time(began)
+        began, device = now(), self.cluster.device
         waits_for_nodes = WAITS_FOR_NODES.intersection(" ".join(words).split()) and "update" not in words
-        if waited >= (COMMAND_LIMIT if waits_for_nodes else CHANGE_LIMIT + OVERHEAD) and not self.cluster.device.active:
+        limit = COMMAND_LIMIT if waits_for_nodes else CHANGE_LIMIT + OVERHEAD
+        done = self.cluster.attempt(node, *words, limit=limit + LONGEST_FENCE)
+        if now() - began - device.busy_time(began) >= limit and not device.active:
             raise AssertionError(f"SLOW COMMAND: {node}: {' '.join(words)}: exit {done.returncode} after {now() - began:.0f} s")
         if check and done.returncode != 0:
             raise AssertionError(f"{node}: {' '.join(words)}: exit {done.returncode}: {done.stdout}{done.stderr}")
