@@ -39,6 +39,9 @@ def check(cluster_tree: str, last_tree: str, reporter: str, older_nodes: tuple[s
         hosts.begin(cluster_tree, {"address": VIP}, ["steady1", "steady2"])
         wait_until("three members", lambda: "OFFLINE" not in hosts.sh(LAST, "crm_mon", "-1"))
         hosts.sh(LAST, "sh", "-ec", "pcs stonith create power fence_relevo_lab; pcs property set stonith-enabled=true; crm_resource --wait")
+        if reporter == LAST:
+            # The older DC sees the new node for a moment, and would otherwise begin to move a service there.
+            hosts.sh(LAST, "pcs", "resource", "defaults", "update", "resource-stickiness=1")
         with Truth(hosts, [VIP, "steady1", "steady2"]) as truth:
             replace_last_node(hosts, truth, last_tree, reporter, older_nodes)
 

@@ -109,7 +109,7 @@ def failed_start_ends_the_shutdown_lock_of_the_whole_group(r: Round) -> None:
     expect(nodes_of("first") == nodes_of("second") == [PEER], f"the group runs on {PEER}")
     with stopped(r, PEER):
         expect(not nodes_of("first"), "the lock keeps the group stopped")
-        r.run(PEER, "rmdir", "/run/first")  # the next start fails
+        r.run(PEER, "sh", "-c", "rmdir /run/first; touch /run/first")  # the next start cannot create its state file
     wait_until(f"the whole group runs on {NODE}", lambda: nodes_of("first") == nodes_of("second") == [NODE], QUICK, every=0.3)
     r.run(NODE, "sh", "-ec", "pcs property set shutdown-lock=false; pcs resource delete pair; pcs resource cleanup")
 
@@ -184,6 +184,8 @@ def lone_node_keeps_quorum_after_a_fence_until_it_reboots(r: Round) -> None:
 def stopped_peer_stays_clean_after_a_loss_of_the_arbiter(r: Round) -> None:
     began = now()
     with stopped(r, PEER):
+        wait_until(f"{NODE} alone has the arbiter's vote", lambda: r.cluster.lab.votes(NODE) == 2)
+        await_services(r.cluster, [PEER], began, limit=QUICK)
         r.cluster.lab.lab("partition", f"{NODE}:client")
         wait_until(f"{NODE} has lost the arbiter's vote", lambda: r.cluster.lab.votes(NODE) == 1)
         time.sleep(2)
@@ -267,6 +269,7 @@ def test() -> None:
     need_systemd()
     # With two nodes, the deletion would wait for the fence like any other change.
     with FencedCluster(3 if options.group == "three_nodes" else 2, arbiter=options.group == "arbiter", systemd=True) as cluster:
+        cluster.hosts.boot_time = 2
         for case in cases:
             run_case(cluster, case)
 
