@@ -199,6 +199,7 @@ def stopped_peer_stays_clean_after_a_loss_of_the_arbiter(r: Round) -> None:
 def renewal_of_a_lone_node_ends_maintenance_mode(r: Round) -> None:
     began = now()
     with stopped(r, PEER):
+        await_services(r.cluster, [PEER], began, limit=QUICK)
         r.run(NODE, "timeout", "60", "relevo", "cluster", "renew")
         mode = r.cluster.attempt(NODE, "crm_attribute", "--name", "maintenance-mode", "--query", "--quiet").stdout
         expect("true" not in mode, "maintenance mode is off")
