@@ -158,6 +158,9 @@ class FencedCluster:
         except subprocess.TimeoutExpired:
             return subprocess.CompletedProcess(command, 124, "", f"{words[0]} did not end within {limit:.0f} s")
 
+    def is_in_maintenance(self, node: str) -> bool:
+        return "true" in self.attempt(node, "crm_attribute", "--name", "maintenance-mode", "--query", "--quiet").stdout
+
     def set_timing(self, start: float = 0, promote: float = 0, stop: float = 0) -> None:
         with open(f"{self.shared}/timing.new", "w") as file:
             file.write(" ".join(f"{round(seconds, 2):g}" for seconds in (start, promote, stop)) + "\n")

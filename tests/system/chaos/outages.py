@@ -141,7 +141,8 @@ def perhaps_in_maintenance(r: Round, node: str, chance: float) -> Iterator[None]
         return
     r.run(node, "relevo", "property", "set", "maintenance-mode=true")
     yield
-    r.wait(0, GRACE + 2)
+    r.wait(1, GRACE + 2)
+    r.wait_for(lambda: r.hosts.snapshot(node).get("quorate"), 10)  # the arbiter may not have voted yet
     r.run(node, "relevo", "property", "set", "maintenance-mode=false")
 
 
@@ -236,7 +237,9 @@ def lone_hang(r: Round, node: str) -> None:
 
 
 def lone_renewal(r: Round, node: str) -> None:
-    r.run(node, "relevo", "cluster", "renew")
+    """A node that is not a majority refuses to disarm its watchdog for the renewal."""
+    r.run(node, "relevo", "cluster", "renew", check=not r.cluster.lab.watchdog)
+    assert not r.cluster.is_in_maintenance(node), f"the renewal of {node} has left maintenance mode on"
 
 
 def lone_node(r: Round) -> None:

@@ -201,8 +201,7 @@ def renewal_of_a_lone_node_ends_maintenance_mode(r: Round) -> None:
     with stopped(r, PEER):
         await_services(r.cluster, [PEER], began, limit=QUICK)
         r.run(NODE, "timeout", "60", "relevo", "cluster", "renew")
-        mode = r.cluster.attempt(NODE, "crm_attribute", "--name", "maintenance-mode", "--query", "--quiet").stdout
-        expect("true" not in mode, "maintenance mode is off")
+        expect(not r.cluster.is_in_maintenance(NODE), "maintenance mode is off")
         expect_undisturbed(r, now())
         expect(not fenced_nodes(r, began), f"{PEER} was not fenced")
 
