@@ -123,12 +123,23 @@ void World::end_temporary_settings(const std::string& cib) {
   if (contains(cib::safe_mode_notice)) configure({set_property("sim-repairs", std::to_string(++last_id_))});
 }
 
-std::string World::leftover() {
+bool World::has_current_device_parameters(const std::string& cib) const {
+  return device_revision_ == 0 ||
+         cib.find(fmt::format(R"(name="revision" value="{}")", device_revision_)) != std::string::npos;
+}
+
+std::string World::remaining_setting(const std::string& cib) const {
   if (wall() <= latest_window_ends_) return "a maintenance window is open";
-  const auto cib = nodes_.front()->process->controller.snapshot().cib;
+  if (!has_current_device_parameters(cib)) return "the fence devices still have wrong parameters";
   for (const auto part : std::array<std::string_view, 4>{R"(id="admin-)", R"(name="maintenance")",
                                                          R"(name="standby" value="on")", cib::safe_mode_notice})
     if (cib.find(part) != std::string::npos) return fmt::format("the CIB still has {}", part);
+  return {};
+}
+
+std::string World::leftover() {
+  const auto cib = nodes_.front()->process->controller.snapshot().cib;
+  if (auto setting = remaining_setting(cib); !setting.empty()) return setting;
   return failure_injected_ && cib.find(R"(name="fail-count-)") != std::string::npos ? "a failure has not expired" : "";
 }
 

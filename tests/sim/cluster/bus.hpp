@@ -88,6 +88,8 @@ class Bus {
   void lose_arbiter(NodeId id);
   /// Ends the lease of the vote of a lone node that still cannot reach the arbiter.
   void expire_vote(NodeId id);
+  /// As `relevo quorum unblock`.
+  void cancel_wait_for_all(NodeId id);
   /// Changes the node list on all running daemons.
   void add_node(NodeId id);
   void remove_node(NodeId id);

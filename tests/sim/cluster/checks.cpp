@@ -43,7 +43,8 @@ void World::check_limits(const std::string& resource) {
     expire_leases(*host);
     const auto found = host->services.find(resource);
     if (found == host->services.end() || !has_storage_access(*host)) continue;
-    if (!scenario_.has_fencing() && (now_ < host->unprotected_until || host->unmanaged.contains(resource))) continue;
+    const bool is_excused = host->unmanaged.contains(resource) && !counts_unmanaged_addresses_;
+    if (!scenario_.has_fencing() && (now_ < host->unprotected_until || is_excused)) continue;
     if (found->second.active) ++active, active_on += " " + host->name;
     if (found->second.primary) ++primary, primary_on += " " + host->name;
   }
@@ -156,7 +157,7 @@ void World::check_changes_kept(const std::string& cib) {
     };
     const auto has_file = [&](const Host* host) { return std::ranges::any_of(host->disk.saved_aside, holds_change); };
     const bool halves_may_act = !scenario_.has_fencing() && (nodes_.size() == 2 || scenario_.arbiter);
-    if (!halves_may_act || std::ranges::none_of(nodes_, has_file))
+    if (!may_discard_changes_ && (!halves_may_act || std::ranges::none_of(nodes_, has_file)))
       violation(Check::lost_change, fmt::format("change {} of {} was acknowledged, but the CIB has only change {}",
                                                 client.acknowledged_value, client.name, value));
     client.acknowledged_value = value;  // report each loss once
@@ -171,6 +172,29 @@ void World::check_no_false_failure() {
   violation(Check::false_failure,
             "no operation failed, but the status has " + cib.substr(found, cib.find('/', found) - found));
   failure_injected_ = true;  // report it once
+}
+
+/// A change may wait for a running fence, and for ten seconds after it. The first fence may follow a canceled one.
+void World::check_answer_time(Host& host, std::uint64_t id, Duration limit, int fences) {
+  static constexpr Duration time_after_fence = 10s, tolerance = 2s;
+  on_process(host, limit + tolerance, [this, &host, id, fences] {
+    if (!host.process->clients.contains(id)) return;
+    if (now_ < host.process->resumed_at + 1min) return check_answer_time(host, id, 1min, fences);
+    const auto history = host.process->controller.snapshot().fences;
+    const auto running = std::ranges::find(history, model::FenceState::pending, &model::Fence::state);
+    const auto is_recent = [&](const model::Fence& fence) {
+      return fence.at.seconds + (time_after_fence + tolerance) / 1s >= wall().seconds;
+    };
+    auto& awaited = host.process->awaited_fences[id];
+    const bool is_same = running != history.end() && running->number == awaited;
+    const bool may_wait = running != history.end() ? is_same || fences > 0
+                                                   : (awaited != 0 || fences > 0) && std::ranges::any_of(history, is_recent);
+    if (!may_wait)
+      return violation(Check::late_answer, fmt::format("request {} on {} has no answer at its limit", id, host.name));
+    const bool is_new = running != history.end() && !is_same;
+    if (is_new) awaited = running->number;
+    check_answer_time(host, id, time_after_fence, is_new ? fences - 1 : fences);
+  });
 }
 
 std::string World::cluster_obstacle() {

@@ -8,6 +8,8 @@ namespace relevo::sim {
 namespace {
 
 constexpr controller::ConnectionId client_connection{1};
+/// docs/guide/two-nodes.md documents this limit.
+constexpr Duration command_limit = 30s + failure_grace;
 
 }  // namespace
 
@@ -81,6 +83,7 @@ void World::perform(Host& host, controller::Output& output) {
   }
   for (const auto& reply : output.replies)
     if (const auto client = process.clients.extract(reply.id)) client.mapped()(reply.answer);
+  if (output.was_fenced) host.has_exited_after_fence = true;
   if (output.panic)
     on_process(host, 0s, [this, &host] { crash_kernel(host); });
   else if (output.exit)
@@ -106,8 +109,15 @@ void World::set_unmanaged(Host& host, std::set<std::string> resources) {
   }
 }
 
+void World::on_disk(Host& host, Duration delay, void (World::*schedule)(Host&, Duration, Event), const Event& write) {
+  (this->*schedule)(host, delay, [=, this, &host] {
+    if (host.disk.is_stalled) return on_disk(host, 200ms, schedule, write);
+    write();
+  });
+}
+
 void World::store(Host& host, controller::Persist persist) {
-  on_process(host, between(1ms, 15ms), [this, &host, persist = std::move(persist)] {
+  on_disk(host, between(1ms, 15ms), &World::on_process, [this, &host, persist = std::move(persist)] {
     if (host.disk.full) return feed(host, controller::Stored{persist.ticket, verbatim("No space left on device")});
     if (persist.apart) host.disk.saved_aside.push_back(persist.apart->text);
     if (!planted(PlantedBug::disk_drops_writes)) host.disk.stored = persist;
@@ -147,6 +157,8 @@ void World::exit_process(Host& host, const std::vector<std::string>& left_runnin
       on_host(host, between(10ms, 100ms), [this, &host] {
         if (host.stays_stopped) stop_membership(host);
       });
+    } else if (is_recovering_) {
+      log("{}: nobody reboots the host", host.name);
     } else if (scenario_.has_fencing() && rng_.chance(1, 2)) {
       crash_host(host);
       in_episode(between(500ms, 4s), [this, &host] { begin_boot(host); });
@@ -186,7 +198,11 @@ void World::feed_executor(Host& host, const executor::Input& input) {
 void World::request(Host& host, controller::Request request, OnAnswer on_answer) {
   if (!host.process) return;
   const auto id = ++last_id_;
-  if (on_answer) host.process->clients[id] = std::move(on_answer);
+  host.process->clients[id] = on_answer ? std::move(on_answer) : [](const controller::Answer&) {};
+  // A stop and a fence take as long as their agents do.
+  const auto* fence = std::get_if<controller::FenceRequest>(&request);
+  if (fence != nullptr ? fence->order.confirm : !std::holds_alternative<controller::StopRequest>(request))
+    check_answer_time(host, id, command_limit, std::holds_alternative<controller::ApplyRequest>(request) ? 2 : 0);
   on_process(host, 0s, [this, &host, id, request = std::move(request)]() mutable {
     feed(host, controller::ClientRequest{client_connection, id, std::move(request)});
   });

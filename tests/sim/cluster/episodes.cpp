@@ -65,6 +65,7 @@ std::vector<World::Action> World::episode_actions(Host& host, const Step& step) 
 }
 
 void World::run_episode() {
+  if (scenario_.checks_recovery && rng_.chance(1, 3)) return recovery_episode();
   if (scenario_.administrator && rng_.chance(1, 2)) {
     const auto choice = rng_.below(10);
     if (choice < 2)
@@ -81,7 +82,7 @@ void World::run_episode() {
   if (scenario_.has_watchdog() && rng_.chance(1, 2)) {
     run_step({"long isolation", random_host().id.value});
     run_step({.action = "wait", .time = between(5s, 40s)});
-    return run_step({"settle"});
+    return end_with_recovery();
   }
   const auto choice = rng_.below(100);
   if (choice < 10)
@@ -115,7 +116,7 @@ void World::fault_episode(std::uint64_t faults) {
   if (!dense) run_step({.action = "send changes", .time = rest, .count = 2});
   run_step({.action = "wait", .time = rest});
   run_step({"reset agent times"});
-  run_step({"settle"});
+  end_with_recovery();
 }
 
 void World::short_disturbance_episode() {
@@ -144,7 +145,7 @@ void World::administration_episode() {
   }
   run_step({.action = "wait", .time = outage_time() + between(0s, 60s)});
   run_step({"reset agent times"});
-  run_step({"settle"});
+  end_with_recovery();
 }
 
 void World::planned_work_episode() {
@@ -167,7 +168,7 @@ void World::recurring_fault_episode() {
     run_step({.action = "wait", .time = between(10s, 150s)});
   }
   run_step({"reset agent times"});
-  run_step({"settle"});
+  end_with_recovery();
 }
 
 /// The two nodes cannot reach each other, and only one at a time reaches the arbiter.
@@ -178,7 +179,7 @@ void World::arbiter_episode() {
     run_step({"loss of the arbiter", random_host().id.value});
   }
   run_step({.action = "wait", .time = 20s});
-  run_step({"settle"});
+  end_with_recovery();
 }
 
 /// One host dies, often in the middle of an operation, and stays down. The others must take over without waiting for
@@ -250,10 +251,7 @@ void World::remove_node(Host& host) {
   std::erase(nodes_, &host);
   bus_.remove_node(host.id);
   advance(between(10ms, 500ms));
-  const auto remove = [&](const char* section, const char* element) {
-    return cib::Operation{cib::Verb::remove, section, fmt::format(R"(<{} id="{}"/>)", element, host.id), false, true};
-  };
-  configure({remove("nodes", "node"), remove("status", "node_state")});
+  configure(remove_node_entries(host.id.value));
   advance(30s);
 }
 
@@ -297,20 +295,26 @@ void World::send_changes(std::uint64_t changes, Duration within) {
 }
 
 void World::configure(std::vector<cib::Operation> operations) {
-  const auto found = std::ranges::find_if(nodes_, [this](const Host* host) {
-    return host->process && host->process->controller.is_synced() && bus_.at(host->id).quorum.quorate;
-  });
-  if (found == nodes_.end()) return;
-  request(**found, controller::ApplyRequest{change_of(std::move(operations))},
-          [this](const controller::Answer& answer) {
-            if (const auto* error = std::get_if<Error>(&answer)) log("the change was refused: {}", error->message);
+  auto* host = quorate_host();
+  if (host == nullptr) return;
+  ++host->process->open_changes;
+  request(*host, controller::ApplyRequest{change_of(std::move(operations))},
+          [this, host](const controller::Answer& answer) {
+            --host->process->open_changes;
+            const auto* error = std::get_if<Error>(&answer);
+            refusal_ = error != nullptr ? error->reason : UserMessage();
+            if (error != nullptr) log("the change was refused: {}", error->message);
           });
 }
 
 void World::repair_hosts() {
   for (auto* host : nodes_) {
     host->disk.full = host->disk.run_full = host->board_dead = host->broken = false;
-    host->stays_stopped = host->has_crash_loop = false;
+    host->stays_stopped = host->has_crash_loop = host->has_lost_power = false;
+    if (host->is_hung) {
+      record_fault("reset of a hung host", host);
+      crash_host(*host);
+    }
     // A node that a fence call has powered off must stay off until the call has ended.
     const auto is_being_fenced = [host](const auto& caller) {
       return std::ranges::any_of(caller.second.agents,
@@ -338,34 +342,42 @@ void World::repair_hosts() {
   }
 }
 
-/// Creates the configuration if it is missing, and undoes standby and disable.
+/// Creates the configuration if it is missing, corrects the fence devices, and undoes standby and disable.
 void World::repair_configuration() {
-  for (const auto* host : nodes_) {
-    if (!host->process || !host->process->controller.is_synced() || !bus_.at(host->id).quorum.quorate) continue;
-    const auto cib = host->process->controller.snapshot().cib;
-    const auto contains = [&](const std::string& text) { return cib.find(text) != std::string::npos; };
-    if (!contains(R"(id="r0")")) return configure(initial_configuration(scenario_));
-    if (scenario_.administrator) end_temporary_settings(cib);
-    std::vector<cib::Operation> operations;
-    for (const auto* node : nodes_)
-      if (contains(fmt::format(R"(id="nodes-{}-standby" name="standby" value="on")", node->id)))
-        operations.push_back(set_standby(node->id.value, false));
-    if (contains(R"(value="Stopped")")) operations.push_back(set_clone_enabled(true));
-    if (!operations.empty()) configure(std::move(operations));
-    return;
+  const auto* host = quorate_host();
+  if (host == nullptr) return;
+  const auto cib = host->process->controller.snapshot().cib;
+  const auto contains = [&](const std::string& text) { return cib.find(text) != std::string::npos; };
+  if (!contains(R"(id="r0")")) {
+    configure(initial_configuration(scenario_));
+    // That change may wait for a fence, which in turn needs one of the changes below.
+    if (!is_recovering_) return;
   }
+  if (!has_current_device_parameters(cib)) configure(update_power_devices(scenario_, device_revision_));
+  if (scenario_.administrator) end_temporary_settings(cib);
+  std::vector<cib::Operation> operations;
+  for (const auto* node : nodes_)
+    if (contains(fmt::format(R"(id="nodes-{}-standby" name="standby" value="on")", node->id)))
+      operations.push_back(set_standby(node->id.value, false));
+  if (contains(R"(value="Stopped")")) operations.push_back(set_clone_enabled(true));
+  if (!operations.empty()) configure(std::move(operations));
+}
+
+void World::end_faults() {
+  ++episode_;
+  procedures_ = 0;
+  agents_may_fail_ = fallback_devices_lie_ = are_power_devices_away_ = is_calm_ = false;
+  race_loser_ = {};
+  for (auto* host : nodes_) host->disk.is_stalled = false;
+  reach_arbiter();
+  heal_network();
+  repair_watchdogs();
 }
 
 void World::settle() {
   if (failed()) return;
   log("all faults end");
-  ++episode_;
-  procedures_ = 0;
-  agents_may_fail_ = fallback_devices_lie_ = false;
-  for (auto* host : nodes_)
-    if (!std::exchange(bus_.at(host->id).reaches_arbiter, true)) bus_.note_change();
-  heal_network();
-  repair_watchdogs();
+  end_faults();
   repair_hosts();
   repair_configuration();
   advance(1s);
@@ -395,6 +407,7 @@ void World::settle() {
     host->evidence.requested = host->evidence.left_resources = host->watchdog.fence_ordered = false;
     host->agent_time.reset();
   }
+  may_discard_changes_ = counts_unmanaged_addresses_ = false;
   digests_.clear();
 }
 

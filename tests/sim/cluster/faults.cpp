@@ -23,6 +23,8 @@ std::vector<World::Fault> World::faults_of(Host& host) {
   const std::uint64_t with_fencing = scenario_.has_fencing() ? 1 : 0;
   const std::uint64_t with_watchdog = scenario_.has_watchdog() ? 1 : 0;
   const std::uint64_t with_administrator = scenario_.administrator ? 1 : 0;
+  const std::uint64_t with_recovery = scenario_.checks_recovery ? 1 : 0;
+  const std::uint64_t with_power_device = scenario_.has_power_device() ? with_recovery : 0;
   const bool has_fallback = scenario_.fencing == Fencing::power_levels || scenario_.fencing == Fencing::storage_levels;
   const bool has_tie_breaker = scenario_.arbiter && nodes_.size() == 2;
   return {
@@ -74,6 +76,26 @@ std::vector<World::Fault> World::faults_of(Host& host) {
          isolate(host, choose("down", outage_time()));
        }},
       {"loss of the arbiter", has_tie_breaker ? 10 * with_administrator : 0, [&] { lose_arbiter(host); }},
+      {"host hang", 4 * with_recovery * with_fencing, [&] { hang_host(host); }},
+      {"long power loss", 3 * with_recovery, [&] { cut_power(host); }},
+      {"power loss with a direct cable", nodes_.size() == 2 ? with_recovery : 0,
+       [&] {
+         cut_power(host);
+         for (auto* node : nodes_) set_carrier(*node, false);
+       }},
+      {"long carrier loss", 2 * with_recovery, [&] { lose_carrier(host); }},
+      {"carrier loss", 4 * with_recovery,
+       [&] {
+         lose_carrier(host);
+         in_episode(choose("down", outage_time()), [this] { heal_network(); });
+       }},
+      {"stalled disk", 4 * with_recovery, [&] { stall_disk(host, choose("stall", outage_time())); }},
+      {"fence device outage", 5 * with_power_device,
+       [&] {
+         are_power_devices_away_ = true;
+         in_episode(choose("down", between(40s, 5min)), [this] { are_power_devices_away_ = false; });
+       }},
+      {"wrong fence password", 4 * with_power_device, [&] { misconfigure_devices(nullptr); }},
   };
 }
 
@@ -101,6 +123,12 @@ std::vector<World::Action> World::short_disturbances_of(Host& host, Duration tim
        [this, time] {
          for (auto* node : nodes_) restart_process(*node, choose("down", between(time / 2, time)));
        }},
+      {"a restart of relevo-membershipd",
+       [this, &host, time] {
+         kill_membership(host);
+         in_episode(time * 3 / 4, [this, &host] { start_membership(host); });
+       }},
+      {"a disk stall of ten times the length", [this, &host, time] { stall_disk(host, 10 * time); }},
   };
 }
 
@@ -113,11 +141,24 @@ void World::inject_short_disturbance() {
 
 void World::lose_power(Host& host) {
   set_switch(host, host.switched_on, false);
+  host.has_lost_power = true;
   host.board_dead = scenario_.has_fencing() && rng_.chance(1, 4);
   in_episode(choose("down", outage_time()), [this, &host] {
-    host.board_dead = false;
+    host.board_dead = host.has_lost_power = false;
     set_switch(host, host.switched_on, true);
   });
+}
+
+/// Unlike after lose_power(), the host does not boot when a fence device switches it on.
+void World::cut_power(Host& host) {
+  set_switch(host, host.switched_on, false);
+  host.has_lost_power = host.broken = true;
+  host.board_dead = scenario_.has_fencing() && rng_.chance(1, 2);
+}
+
+void World::stall_disk(Host& host, Duration time) {
+  host.disk.is_stalled = true;
+  in_episode(time, [&host] { host.disk.is_stalled = false; });
 }
 
 /// The host keeps its power, so the fence device reports it as on.

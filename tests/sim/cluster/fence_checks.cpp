@@ -66,6 +66,8 @@ void World::check_fence_call(const Host& caller, const AgentRun& run) {
       !ignores_quorum_)
     violation(Check::fence_without_quorum, call + " without quorum");
   if (target.evidence.requested) return;
+  if (&caller == race_loser_.first && caller.evidence.fence_attempts == race_loser_.second)
+    violation(Check::healthy_node_fenced, call + " first, although only that node has a carrier");
   if (target.evidence.fenced_at_fault == faults_)
     violation(Check::double_fence, call + ", which was fenced successfully and has not rejoined");
   if (const auto cause = harmless_fault_ + planned_work_; !cause.empty())

@@ -1,8 +1,8 @@
 // Fence agents and their devices: power switches, management boards, PDUs and shared storage.
 //
 // A call takes some time until the device acts and some more until the agent exits. It can fail before or after the
-// device has acted, or hang. A device never reports success falsely, unless a bug is planted. A device of the second
-// fencing level can report "off" falsely.
+// device has acted, or hang. A device of the second fencing level can report "off" falsely. A device with a wrong port
+// also reports success falsely.
 #include "common/base/text.hpp"
 #include "tests/sim/cluster/world.hpp"
 
@@ -40,6 +40,7 @@ void World::begin_fence_agent(Host& host, RunId id, const executor::Spawn& spawn
                     [this, &host, id, metadata] { exit_agent(host, id, exit_ok, metadata); });
   }
   run.action = parameter(spawn.input, "action");
+  run.has_wrong_parameters = parse_uint(parameter(spawn.input, "revision")).value_or(0) < device_revision_;
   const auto port = parameter(spawn.input, "port");
   for (const auto& [node, target] : hosts_)
     if (target.name == port) run.target = node;
@@ -71,11 +72,13 @@ void World::call_device(Host& host, RunId id) {
     host.agents.at(id).device_acted = true;
     // A copy, because a node that fences itself loses its agents.
     const auto call = host.agents.at(id);
+    const bool lies = is_miswired(call);
     const int result = operate_device(host, call);
     on_agent(host, id, until_exit, [=, this, &host] {
       if (is_recorded) failure_injected_ = true;
       if (failure == Failure::after_action) return exit_agent(host, id, exit_failed);
-      if (is_fence && result == exit_ok && call.generation == host.generation) {
+      if (lies && call.action != "on") record_wrong_off(host, hosts_.at(*call.target));
+      if (is_fence && !lies && result == exit_ok && call.generation == host.generation) {
         record_fence(host, call, faults_at_call);
         if (planted(PlantedBug::repeated_call)) return call_device(host, id);
       }
@@ -87,8 +90,18 @@ void World::call_device(Host& host, RunId id) {
   });
 }
 
+bool World::is_miswired(const AgentRun& run) const {
+  return run.has_wrong_parameters && miswired_node_ != nullptr && run.target == miswired_node_->id &&
+         !run.resource.starts_with("pdu");
+}
+
 int World::operate_device(Host& caller, const AgentRun& run) {
   if (dead_devices_.contains(run.resource)) return exit_failed;
+  if (is_miswired(run)) return run.action == "status" ? exit_status_off : exit_ok;
+  if (run.resource != "storage" && (are_power_devices_away_ || (run.has_wrong_parameters && miswired_node_ == nullptr))) {
+    failure_injected_ = true;
+    return exit_failed;
+  }
   if (run.action == "monitor" || run.action == "list") return exit_ok;
   if (!run.target) return exit_failed;
   auto& target = hosts_.at(*run.target);

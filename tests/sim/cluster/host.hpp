@@ -36,6 +36,9 @@ struct Process {
   std::map<std::uint64_t, std::function<void(const controller::Answer&)>> clients;  ///< by request id
   bool change_pending = false;                                                      ///< of this host's test client
   int fence_requests = 0;                                                           ///< not answered yet
+  std::map<std::uint64_t, std::uint64_t> awaited_fences;                            ///< their numbers, by request id
+  int open_changes = 0;                                                             ///< of the administrator
+  [[nodiscard]] bool has_open_change() const { return open_changes > 0; }
 };
 
 struct Disk {
@@ -44,6 +47,7 @@ struct Disk {
   watchdog::Promises promises;
   bool full = false;
   bool run_full = false;  ///< /run has no space either
+  bool is_stalled = false;  ///< writes wait
 };
 
 /// The true state of one resource on one host.
@@ -67,6 +71,7 @@ struct AgentRun {
   Instant started;
   std::optional<NodeId> target;  ///< of a fence agent
   bool device_acted = false;
+  bool has_wrong_parameters = false;  ///< of a fence agent
   std::optional<NodeId> migration_target;
 };
 
@@ -104,6 +109,7 @@ struct Host {
   bool switched_on = false;
   bool outlet_a = true, outlet_b = true;
   bool board_dead = false;  ///< the management board lost power with the host
+  bool has_lost_power = false;  ///< a fault has cut the power, and not a fence
   bool broken = false;      ///< the host neither boots nor starts its daemons until it is repaired
   bool has_storage_key = false;
   bool key_removed_since_boot = false;
@@ -113,8 +119,11 @@ struct Host {
   bool up = false;
   std::uint64_t boot = 0;  ///< changes whenever the host goes down or begins to boot
   bool paused = false;     ///< the whole virtual machine
+  bool is_hung = false;    ///< it is paused until it is reset
   std::vector<Event> backlog;
   int side = 0;  ///< hosts on the same side of the network reach each other
+  bool has_carrier = true;
+  bool is_only_filtered = false;  ///< ping crosses between its side and the others
 
   std::unique_ptr<Process> process;
   std::uint64_t generation = 0;  ///< changes whenever the process starts or ends
@@ -128,6 +137,7 @@ struct Host {
   bool lost_attributes = false;                             ///< likewise for `restart_state` or `kept_attributes`
   bool may_run_anything = false;                            ///< see controller::Started
   bool stays_stopped = false;                               ///< an administrator has stopped the cluster here
+  bool has_exited_after_fence = false;                      ///< systemd does not restart the resource manager
   bool has_crash_loop = false;                              ///< the resource manager crashes unless it is in safe mode
   std::set<std::string> unmanaged;      ///< as the resource manager last reported them. Their addresses have no lease
   std::optional<NodeId> incoming_from;  ///< the hypervisor waits for a guest from that host

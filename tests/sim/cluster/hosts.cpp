@@ -28,7 +28,7 @@ void World::crash_host(Host& host) {
   log("{} goes down", host.name);
   host.agents.clear();
   host.services.clear();
-  host.paused = false;
+  host.paused = host.is_hung = host.has_exited_after_fence = false;
   kill_process(host);
   kill_membership(host);
   host.up = host.booting = false;
@@ -66,6 +66,12 @@ void World::pause_host(Host& host, Duration time) {
   });
 }
 
+void World::hang_host(Host& host) {
+  if (!host.up || host.paused) return;
+  pause_host(host, 24h);
+  host.is_hung = true;
+}
+
 void World::start_membership(Host& host) {
   if (!host.up || host.paused || !host.in_node_list || host.stays_stopped || bus_.at(host.id).up) return;
   bus_.start(host.id);
@@ -96,7 +102,7 @@ void World::start_process(Host& host) {
   log("{}: relevo-resmgrd starts", host.name);
   host.process = std::make_unique<Process>(executor::CoreOptions{host.name, std::to_string(host.id.value), {}});
   ++host.generation;
-  host.evidence.just_added = false;
+  host.evidence.just_added = host.has_exited_after_fence = false;
   controller::Started started;
   if (const auto& stored = host.disk.stored; !stored.cib.empty()) {
     auto parsed = cib::Document::parse(stored.cib);

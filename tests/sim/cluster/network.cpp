@@ -50,7 +50,28 @@ void World::form_ring(const std::vector<NodeId>& members, Duration delay) {
   });
 }
 
+void World::lose_carrier(Host& host) {
+  host.side = 10 + static_cast<int>(host.id.value);
+  network_changed();
+  set_carrier(host, false);
+}
+
+void World::set_carrier(Host& host, bool is_up) { host.has_carrier = is_up; }
+
+bool World::answers_ping(const Host& target, const Host& observer) {
+  return target.up && !target.paused && (target.side == observer.side || target.is_only_filtered || observer.is_only_filtered);
+}
+
+void World::reach_arbiter() {
+  for (auto* host : nodes_)
+    if (!std::exchange(bus_.at(host->id).reaches_arbiter, true)) bus_.note_change();
+}
+
 void World::heal_network() {
+  for (auto* host : nodes_) {
+    host->is_only_filtered = false;
+    set_carrier(*host, !is_direct_cable_dead_);
+  }
   if (std::ranges::all_of(nodes_, [](const Host* host) { return host->side == 0; })) return;
   log("the network is repaired");
   for (auto& [id, host] : hosts_) host.side = 0;

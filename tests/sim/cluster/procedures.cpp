@@ -65,7 +65,8 @@ void World::renew(const std::vector<Host*>& hosts) {
              host->process->controller.document().section("crm_config").find_child_by_attribute("id", "admin-renew");
     };
     const auto is_idle = [this, host] {
-      if (!host->process || bus_.at(host->id).group.size() != nodes_.size()) return false;
+      const auto expected = std::ranges::count(nodes_, false, &Host::broken);
+      if (!host->process || std::ssize(bus_.at(host->id).group) < expected) return false;
       const auto snapshot = host->process->controller.snapshot();
       return snapshot.quorate && snapshot.idle;
     };

@@ -37,16 +37,18 @@ enum class Check {
   needless_standby,
   dc_in_safe_mode,
   forecast_differs,
+  no_recovery,
+  late_answer,
 };
 
 /// The names on the command line and in the output, in the order of `Check`.
-inline constexpr std::array<std::string_view, 21> check_names{
+inline constexpr std::array<std::string_view, 23> check_names{
     "active-twice",       "two-primaries",        "healthy-node-fenced", "double-fence",
     "fence-loop",         "fence-without-quorum", "start-during-fence",  "start-before-unfencing",
     "needless-stop",      "false-failure",        "lost-change",         "not-settled",
     "states-differ",      "controller-bug",       "unsafe-plan",         "explain-differs",
     "healthy-node-reset", "stale-cache",          "needless-standby",    "dc-in-safe-mode",
-    "forecast-differs"};
+    "forecast-differs",   "no-recovery",          "late-answer"};
 
 [[nodiscard]] inline std::string_view name_of(Check check) { return check_names.at(static_cast<std::size_t>(check)); }
 

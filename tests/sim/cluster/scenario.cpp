@@ -127,7 +127,7 @@ std::string attribute_set(const std::string& element, const std::string& id, con
   return xml + fmt::format("</{}>", element);
 }
 
-Scenario draw_scenario(std::uint64_t seed, bool fencing, bool long_run) {
+Scenario draw_scenario(std::uint64_t seed, bool fencing, bool long_run, Workload workload) {
   Scenario scenario;
   scenario.seed = seed;
   auto rng = Rng(seed).fork(2);
@@ -146,11 +146,20 @@ Scenario draw_scenario(std::uint64_t seed, bool fencing, bool long_run) {
   if (long_run) scenario.duration = 1h;
   scenario.administrator = Rng(seed).fork(4).chance(4, 5);
   scenario.miswired_fallback = Rng(seed).fork(5).chance(1, 2);
+  scenario.workload = workload;
+  if (workload != Workload::faults) return scenario;
+  scenario.checks_recovery = scenario.administrator;
+  // A third of the clusters with fencing, and a quarter of the others, have two nodes already.
+  if (auto size = Rng(seed).fork(7); scenario.nodes > 2 && size.chance(1, fencing ? 4 : 3)) {
+    scenario.nodes = 2;
+    scenario.clone_max = 0;
+    scenario.arbiter = size.chance(1, 3);
+  }
   return scenario;
 }
 
-Scenario watchdog_scenario(std::uint64_t seed, bool long_run) {
-  auto scenario = draw_scenario(seed, true, long_run);
+Scenario watchdog_scenario(std::uint64_t seed, bool long_run, Workload workload) {
+  auto scenario = draw_scenario(seed, true, long_run, workload);
   auto rng = Rng(seed).fork(3);
   const bool needs_disk = scenario.nodes == 2 && !scenario.arbiter;
   if (needs_disk || rng.chance(1, 4)) scenario.sbd_disks = 1 + rng.below(3);
@@ -175,12 +184,12 @@ Scenario promotion_scenario(std::uint64_t seed, std::uint64_t count) {
 
 Scenario forecast_scenario(std::uint64_t seed) {
   const auto kind = Rng(seed).fork(6).below(4);
-  auto scenario = kind == 0 ? watchdog_scenario(seed, false) : draw_scenario(seed, kind != 1, false);
+  auto scenario = kind == 0 ? watchdog_scenario(seed, false, Workload::forecasts)
+                            : draw_scenario(seed, kind != 1, false, Workload::forecasts);
   // Whether a watchdog expires during a slow stop depends on the duration, which no forecast knows.
   scenario.agents = {.slow = scenario.has_watchdog() ? 0 : scenario.agents.slow,
                      .device_slow = scenario.agents.device_slow};
   scenario.miswired_fallback = false;
-  scenario.workload = Workload::forecasts;
   scenario.forecasts = 8;
   return scenario;
 }
@@ -246,6 +255,28 @@ cib::Operation set_maintenance_mode(const std::string& id) {
 
 cib::Operation remove_element(const std::string& id) {
   return {cib::Verb::remove, fmt::format("/cib/configuration//*[@id='{}']", id), "", false, true, true};
+}
+
+std::vector<cib::Operation> remove_node_entries(std::uint32_t node) {
+  const auto remove = [node](const char* section, const char* element) {
+    return cib::Operation{cib::Verb::remove, section, fmt::format(R"(<{} id="{}"/>)", element, node), false, true};
+  };
+  return {remove("nodes", "node"), remove("status", "node_state")};
+}
+
+std::vector<cib::Operation> update_power_devices(const Scenario& scenario, std::uint64_t revision) {
+  std::vector<std::string> devices{"power"};
+  if (scenario.fencing == Fencing::power_levels) devices = {"power", "pdu-a", "pdu-b"};
+  if (scenario.fencing == Fencing::device_per_node) {
+    devices.clear();
+    for (std::size_t i = 1; i <= scenario.nodes + 1; ++i) devices.push_back(fmt::format("board{}", i));
+  }
+  std::vector<cib::Operation> operations;
+  for (const auto& id : devices) {
+    const auto set = attribute_set("instance_attributes", id + "-parameters", {{"revision", std::to_string(revision)}});
+    operations.push_back(modify("resources", fmt::format(R"(<primitive id="{}">{}</primitive>)", id, set)));
+  }
+  return operations;
 }
 
 cib::Operation set_standby(std::uint32_t node, bool standby) {

@@ -80,6 +80,8 @@ struct Scenario {
   /// An administrator uses every changing command, and cleans up no failures. They expire through failure-timeout.
   bool administrator = false;
   bool miswired_fallback = false;  ///< the devices of the second fencing level always report every node as off
+  /// Episodes end with a check that the cluster recovers without a repair. It needs an administrator, and adds faults.
+  bool checks_recovery = false;
   AgentBehavior agents;
   Duration longest_boot = 120s;
   Duration duration = 10min;  ///< no new fault episode begins after this time
@@ -94,6 +96,9 @@ struct Scenario {
 
   [[nodiscard]] bool has_fencing() const { return fencing != Fencing::disabled; }
   [[nodiscard]] bool has_watchdog() const { return fencing >= Fencing::watchdog; }
+  [[nodiscard]] bool has_power_device() const {
+    return has_fencing() && fencing != Fencing::storage && (!has_watchdog() || fencing == Fencing::watchdog_levels);
+  }
   [[nodiscard]] bool has_guest() const { return administrator && has_fencing(); }
   [[nodiscard]] bool has_storage() const { return fencing == Fencing::storage || fencing == Fencing::storage_levels; }
 };
@@ -107,10 +112,11 @@ inline constexpr const char* guest = "vm";
 /// How long a node may be silent before the cluster may fence it.
 inline constexpr Duration failure_grace = 3s;
 
-/// Draws a cluster from the seed. A long run lasts an hour.
-[[nodiscard]] Scenario draw_scenario(std::uint64_t seed, bool fencing, bool long_run);
+/// Draws a cluster from the seed. A long run lasts an hour. Half of the clusters for random faults have two nodes.
+[[nodiscard]] Scenario draw_scenario(std::uint64_t seed, bool fencing, bool long_run,
+                                     Workload workload = Workload::faults);
 /// Draws a cluster with watchdog fencing, with or without SBD disks.
-[[nodiscard]] Scenario watchdog_scenario(std::uint64_t seed, bool long_run);
+[[nodiscard]] Scenario watchdog_scenario(std::uint64_t seed, bool long_run, Workload workload = Workload::faults);
 /// A three-node cluster that starts its promotable clone `count` times.
 [[nodiscard]] Scenario promotion_scenario(std::uint64_t seed, std::uint64_t count);
 /// Draws a cluster of any kind for the comparison of forecasts. Its agents and devices fail only where planted.
@@ -130,6 +136,10 @@ inline constexpr Duration failure_grace = 3s;
 [[nodiscard]] cib::Operation set_maintenance_mode(const std::string& id);
 /// Removes the element with this ID from the configuration, if it exists.
 [[nodiscard]] cib::Operation remove_element(const std::string& id);
+/// Removes the `node` and the `node_state` of a node.
+[[nodiscard]] std::vector<cib::Operation> remove_node_entries(std::uint32_t node);
+/// Sets the parameter `revision` of every power device; see World::device_revision_.
+[[nodiscard]] std::vector<cib::Operation> update_power_devices(const Scenario& scenario, std::uint64_t revision);
 [[nodiscard]] cib::Operation set_standby(std::uint32_t node, bool standby);
 [[nodiscard]] cib::Operation set_clone_enabled(bool enabled);
 

@@ -19,6 +19,7 @@ QuorumView Bus::count(const BusDaemon& daemon, const std::vector<NodeId>& member
   view.members = members;
   view.votes.assign(members.size(), 1);
   view.quorate = view.total_votes >= view.quorum && (!two_node || daemon.saw_all);
+  view.waiting_for_all = two_node && !daemon.saw_all;
   view.ring = daemon.ring->id;
   view.reason = view.quorate ? "enough votes" : "too few votes";
   return view;
@@ -35,6 +36,13 @@ void Bus::set_quorum(BusDaemon& daemon, const std::vector<NodeId>& members, bool
   daemon.quorum = view;
   ++changes_;
   hand(daemon, view);
+}
+
+void Bus::cancel_wait_for_all(NodeId id) {
+  auto& daemon = at(id);
+  if (!daemon.up || !daemon.quorum.waiting_for_all) return;
+  daemon.saw_all = true;
+  set_quorum(daemon, daemon.ring->members, false);
 }
 
 std::vector<NodeId> Bus::undecided() const {

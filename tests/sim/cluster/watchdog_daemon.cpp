@@ -129,7 +129,7 @@ void World::send_watchdog_packet(Host& from, watchdog::Packet packet) {
 }
 
 void World::store_promises(Host& host, const watchdog::Promises& promises) {
-  on_watchdog(host, between(1ms, 15ms), [this, &host, promises] {
+  on_disk(host, between(1ms, 15ms), &World::on_watchdog, [this, &host, promises] {
     if (!host.disk.full) host.disk.promises = promises;
     feed_watchdog(host, watchdog::Stored{host.disk.full ? verbatim("No space left on device") : UserMessage()});
   });

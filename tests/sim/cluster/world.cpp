@@ -43,6 +43,7 @@ void World::generate_steps() {
   } else if (scenario_.duration == 0s) {
     fault_episode(16);
     if (!failed()) failover_episode();
+    if (!failed() && scenario_.checks_recovery) recovery_episode();
   } else {
     const auto end = now_ + scenario_.duration;
     while (now_ < end && !failed()) run_episode();
@@ -63,7 +64,11 @@ Event World::find_action(const Step& step) {
   auto& host = hosts_.at(NodeId(std::max(1U, static_cast<std::uint32_t>(step.node))));
   for (const auto& action : episode_actions(host, step))
     if (action.name == step.action) return action.run;
-  for (const auto& fault : faults_of(host))
+  for (const auto& action : recovery_actions(host, step))
+    if (action.name == step.action) return action.run;
+  auto faults = faults_of(host);
+  std::ranges::move(lone_faults_of(host, step.time), std::back_inserter(faults));
+  for (const auto& fault : faults)
     if (fault.name == step.action)
       return [this, &host, fault] {
         record_fault(fault.name, &host);
@@ -143,6 +148,7 @@ Duration World::between(Duration low, Duration high) {
 
 Duration World::draw_duration(std::uint64_t slow_percent, Duration longest) {
   if (!rng_.chance(slow_percent, 100)) return between(0ms, 20ms);
+  if (is_calm_) longest = std::min<Duration>(longest, 1s);
   const auto range = rng_.below(10);
   return between(20ms, std::min<Duration>(longest, range < 6 ? 3s : range < 9 ? 20s : 100s));
 }

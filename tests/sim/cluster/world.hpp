@@ -95,6 +95,7 @@ class World {
   void begin_boot(Host& host);
   void crash_host(Host& host);
   void pause_host(Host& host, Duration time);
+  void hang_host(Host& host);
   void start_membership(Host& host);
   void kill_membership(Host& host);
   void stop_membership(Host& host);
@@ -112,6 +113,8 @@ class World {
   void save_for_restart(Host& host, controller::Output& output);
   void set_unmanaged(Host& host, std::set<std::string> resources);
   void store(Host& host, controller::Persist persist);
+  /// Runs `write` as soon as the disk of the host is not stalled. `schedule` is on_process or on_watchdog.
+  void on_disk(Host& host, Duration delay, void (World::*schedule)(Host&, Duration, Event), const Event& write);
   void send_to_membership(Host& host, controller::Output& output);
   void exit_process(Host& host, const std::vector<std::string>& left_running);
   void feed_executor(Host& host, const executor::Input& input);
@@ -123,6 +126,11 @@ class World {
   void network_changed();
   void form_ring(const std::vector<NodeId>& members, Duration delay);
   void heal_network();
+  /// Cuts the host off from all others, until the network is healed.
+  void lose_carrier(Host& host);
+  void set_carrier(Host& host, bool is_up);
+  [[nodiscard]] static bool answers_ping(const Host& target, const Host& observer);
+  void reach_arbiter();
   /// Cuts one of two nodes off from the arbiter, and ends the same fault of the other node.
   void lose_arbiter(Host& host);
   void run_bus();
@@ -155,6 +163,8 @@ class World {
   void call_device(Host& host, RunId id);
   /// Carries out the agent's action and returns its exit code.
   [[nodiscard]] int operate_device(Host& caller, const AgentRun& run);
+  /// Whether the device of the call controls another machine, which is off.
+  [[nodiscard]] bool is_miswired(const AgentRun& run) const;
   void set_switch(Host& host, bool& power_switch, bool on);
 
   // ---- the watchdog core in relevo-membershipd (watchdog_daemon.cpp)
@@ -203,6 +213,8 @@ class World {
   void record_fault(std::string_view name, const Host* host = nullptr);
   [[nodiscard]] Duration outage_time();
   void lose_power(Host& host);
+  void cut_power(Host& host);
+  void stall_disk(Host& host, Duration time);
   void crash_kernel(Host& host);
   void partition_network();
   void switch_outage(Duration time);
@@ -235,7 +247,10 @@ class World {
   void apply_manifest();
   /// Undoes what the administrator has set for a while. `cib` is the current CIB.
   void end_temporary_settings(const std::string& cib);
-  /// Returns a temporary setting or a real failure that the CIB still has, or an empty string.
+  /// Returns a temporary setting or a wrong device parameter that this CIB still has, or an empty string.
+  [[nodiscard]] std::string remaining_setting(const std::string& cib) const;
+  [[nodiscard]] bool has_current_device_parameters(const std::string& cib) const;
+  /// Like remaining_setting(), but a real failure counts too.
   [[nodiscard]] std::string leftover();
 
   // ---- commands that take several steps (procedures.cpp)
@@ -271,10 +286,53 @@ class World {
   void configure(std::vector<cib::Operation> operations);
   void repair_hosts();
   void repair_configuration();
-  /// Ends all faults and waits until the cluster is healthy and idle.
+  /// Ends the faults of the network, the agents and the devices.
+  void end_faults();
+  /// Ends all faults, repairs the hosts, and waits until the cluster is healthy and idle.
   void settle();
   /// Advances time until `obstacle` returns an empty string. Reports the last obstacle if that takes too long.
   void wait_for(const std::function<std::string()>& obstacle);
+
+  // ---- the check of recovery (recovery.cpp)
+  /// Ends an episode: checks the recovery if the scenario asks for it, and then repairs the cluster.
+  void end_with_recovery();
+  /// Ends all faults, and requires that every service runs again. If `stays_down` is down, it does not return.
+  void recover(Host* stays_down);
+  [[nodiscard]] bool may_stay_down(const Host& host) const;
+  void end_outage(Host& host, bool stays_down);
+  void restart_crashed_daemons();
+  /// Returns the node on which the administrator runs commands, or null.
+  [[nodiscard]] Host* quorate_host();
+  void undo_settings();
+  /// Why the cluster has not recovered; empty if it has.
+  [[nodiscard]] std::string recovery_obstacle();
+  /// Returns the warnings of the status, and the last refusal of a change.
+  [[nodiscard]] std::vector<UserMessage> advice();
+  /// These three return whether the administrator has done something.
+  bool follow_advice();
+  bool restore_quorum();
+  bool run_named_command(Host& host, const std::vector<std::string>& command, const UserMessage& source);
+  void power_off_by_hand(Host& host);
+  [[nodiscard]] bool has_working_power_device(const Host& target) const;
+
+  // ---- the episodes around that check (recovery_episodes.cpp)
+  [[nodiscard]] std::vector<Action> recovery_actions(Host& host, const Step& step);
+  [[nodiscard]] std::vector<Fault> lone_faults_of(Host& host, Duration time);
+  void recovery_episode();
+  void lasting_failure_episode();
+  void lone_node_episode();
+  void carrier_episode();
+  void wrong_off_episode();
+  void stop_during_outage_episode();
+  void stop_during_outage(Host& host, Duration time);
+  void shutdown_lock_episode();
+  void unmanaged_episode();
+  /// Why the cluster may still be fencing; empty if it is idle.
+  [[nodiscard]] std::string fence_obstacle();
+  void delete_unclean_nodes();
+  /// Makes the configured parameters wrong. The devices then refuse every call, or the first one of `miswired` lies.
+  void misconfigure_devices(const Host* miswired);
+  void record_wrong_off(Host& caller, const Host& target);
 
   // ---- checks of resources and the CIB (checks.cpp)
   void check_limits(const std::string& resource);
@@ -287,6 +345,8 @@ class World {
   void check_changes_after_sync(const Host& host);
   void check_changes_kept(const std::string& cib);
   void check_no_false_failure();
+  /// Requires an answer to the request within `limit`. It may wait for as many fences as `fences` says.
+  void check_answer_time(Host& host, std::uint64_t id, Duration limit, int fences);
   /// Why the cluster is not settled; empty if it is.
   [[nodiscard]] std::string unsettled_reason();
   [[nodiscard]] std::string cluster_obstacle();
@@ -340,6 +400,19 @@ class World {
   bool watchdogs_paused_ = false;
   bool fallback_devices_lie_ = false;  ///< the devices of the second fencing level report every node as off
   std::set<std::string> dead_devices_;  ///< fence devices that fail every call
+  bool are_power_devices_away_ = false;
+  /// A power device needs this value, or a greater one, in its parameter `revision`. Any other stands for a mistake.
+  std::uint64_t device_revision_ = 0;
+  const Host* miswired_node_ = nullptr;  ///< the mistake is the port of this node; if null, it is the password
+  bool is_device_disproved_ = false;     ///< the cluster has heard that node after its device reported it off
+  /// The only one of two nodes without a carrier, and its FenceEvidence::fence_attempts when it lost the carrier.
+  std::pair<const Host*, int> race_loser_{};
+  bool is_calm_ = false;  ///< agents and devices need at most a second
+  bool is_recovering_ = false;
+  bool is_direct_cable_dead_ = false;  ///< the node at one end stays down, so the other has no carrier either
+  bool counts_unmanaged_addresses_ = false;
+  bool may_discard_changes_ = false;  ///< the administrator has continued without a node that may have the newer CIB
+  UserMessage refusal_;               ///< of the administrator's last change
   bool ignores_quorum_ = false;  ///< no-quorum-policy is `ignore`
   bool bus_sleeps_ = true;
   bool agents_may_fail_ = false;
