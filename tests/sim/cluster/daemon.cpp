@@ -105,7 +105,7 @@ void World::set_unmanaged(Host& host, std::set<std::string> resources) {
     if (host.unmanaged.contains(resource)) continue;
     host.services[resource].lease_ends = now_ + address_lease;
     // The other nodes may have ended the maintenance first, and without fencing they cannot wait for this node.
-    host.unprotected_until = std::max(host.unprotected_until, now_ + address_lease);
+    if (!counts_unmanaged_addresses_) host.unprotected_until = std::max(host.unprotected_until, now_ + address_lease);
   }
 }
 

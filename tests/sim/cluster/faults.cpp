@@ -153,7 +153,7 @@ void World::lose_power(Host& host) {
 void World::cut_power(Host& host) {
   set_switch(host, host.switched_on, false);
   host.has_lost_power = host.broken = true;
-  host.board_dead = scenario_.has_fencing() && rng_.chance(1, 2);
+  host.board_dead = scenario_.has_fencing() && choose("dead-board", rng_.below(2)) == 1;
 }
 
 void World::stall_disk(Host& host, Duration time) {

@@ -76,6 +76,7 @@ void World::recover(Host* stays_down) {
     advance(std::clamp<Duration>((now_ - unaided_since) / 8, 500ms, 5s));
   }
   is_recovering_ = is_calm_ = is_direct_cable_dead_ = false;
+  if (failed()) return;
   count(commands > 0          ? "recoveries with a command"
         : now_ < began + 1min ? "recoveries within 1 min"
         : now_ < began + 4min ? "recoveries within 4 min"
@@ -95,7 +96,7 @@ void World::end_outage(Host& host, bool stays_down) {
   host.agent_time.reset();
   if (stays_down) {
     host.broken = true;
-    host.board_dead = host.board_dead && choose("dead-board", rng_.below(3)) == 0;
+    host.board_dead = host.board_dead && choose("dead-board", rng_.below(3)) == 1;
     log("{} stays down{}", host.name, host.board_dead ? ", and so does its management board" : "");
     count("recoveries without one node");
     return;
