@@ -1,7 +1,7 @@
 relevo_test_program(relevo_sim_cluster SOURCES main.cpp scenario.cpp scenario_file.cpp world.cpp hosts.cpp daemon.cpp network.cpp bus.cpp votes.cpp agents.cpp
   fence_devices.cpp faults.cpp episodes.cpp checks.cpp explain_check.cpp fence_checks.cpp watchdog_daemon.cpp
   watchdog_devices.cpp administrator.cpp procedures.cpp hypervisor.cpp forecasts.cpp recovery.cpp
-  recovery_episodes.cpp
+  recovery_episodes.cpp signs_of_life.cpp
   DEPS relevo_resmgr_controller relevo_resmgr_explain relevo_resmgr_forecast relevo_resmgr_status relevo_plan_check
   relevo_membership_watchdog Threads::Threads)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")

@@ -21,8 +21,10 @@ void Bus::kill(NodeId id) {
   ++holds_;
   ++changes_;
   const bool client_paused = daemon.client_paused, reaches_arbiter = daemon.reaches_arbiter;
+  const auto solitude = daemon.solitude;
   daemon = {};
   daemon.id = id;
+  daemon.solitude = solitude;
   daemon.client_paused = client_paused;
   daemon.reaches_arbiter = reaches_arbiter;
 }
@@ -124,6 +126,7 @@ void Bus::deliver_entry(BusDaemon& daemon, const Entry& entry, std::size_t place
   } else if (const auto* vote = std::get_if<Vote>(&entry)) {
     if (daemon.parting != 0) return;  // it was for a ring that is no more
     ++changes_;
+    daemon.vote_tenure = vote->tenure;
     take_vote(daemon, vote->yes);
     hand(daemon, daemon.quorum);
   } else if (daemon.client && daemon.group.contains(*daemon.client)) {
@@ -213,6 +216,7 @@ void Bus::reform(const std::vector<NodeId>& members) {
     daemon.ring = ring;
     daemon.delivered = 0;
     daemon.parting = 0;
+    daemon.solitude = members.size() > 1 ? 0 : daemon.solitude != 0 ? daemon.solitude : ring->id.seq;
     hand(daemon, Configuration{Configuration::Kind::regular, ring->id, members});
     std::vector<groups::Departure> left;
     for (const auto& m : daemon.group)

@@ -28,6 +28,7 @@ struct Leave {
 /// The arbiter's word, which all members of a ring hear at the same place.
 struct Vote {
   bool yes = false;
+  std::uint64_t tenure = 0;  ///< changes when the vote goes to other nodes
 };
 using Entry = std::variant<groups::GroupMessage, Join, Leave, Vote>;
 
@@ -62,6 +63,8 @@ struct BusDaemon {
   QuorumView quorum;
   bool saw_all = false;  ///< since it started
   bool reaches_arbiter = true;
+  std::uint64_t solitude = 0;     ///< names the time since another node was in its ring. It survives a crash
+  std::uint64_t vote_tenure = 0;  ///< of the last vote
   std::optional<RingId> lost_quorum_in;  ///< the last ring in which it had quorum and then lost it
   std::uint64_t parting = 0;
   std::optional<Member> client;  ///< the connected local process
@@ -88,6 +91,10 @@ class Bus {
   void lose_arbiter(NodeId id);
   /// Ends the lease of the vote of a lone node that still cannot reach the arbiter.
   void expire_vote(NodeId id);
+  /// Returns what the daemon answers when its resource manager asks for the tenure.
+  [[nodiscard]] std::uint64_t tenure(NodeId id) const;
+  /// For a reboot or a clean stop.
+  void end_tenure(NodeId id) { at(id).solitude = 0; }
   /// As `relevo quorum unblock`.
   void cancel_wait_for_all(NodeId id);
   /// Changes the node list on all running daemons.
@@ -135,6 +142,8 @@ class Bus {
   Rng rng_;
   std::uint64_t last_seq_ = 0, last_parting_ = 0, changes_ = 0;
   std::uint32_t last_client_ = 0;
+  std::vector<NodeId> vote_holders_;  ///< the last ones
+  std::uint64_t vote_tenure_ = 0;
   int holds_ = 0;
 };
 

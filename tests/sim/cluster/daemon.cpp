@@ -17,12 +17,14 @@ void World::feed(Host& host, controller::Input input) {
   if (!host.process || failed()) return;
   auto& process = *host.process;
   const bool is_tick = std::holds_alternative<controller::Tick>(input);
+  const bool is_sign_of_life = std::holds_alternative<SignOfLife>(input);
   auto output = process.controller.step(std::move(input), now_, wall());
   if (!output.multicasts.empty() && process.controller.is_leader()) check_plan(host);
   if (output.planned) check_explanations(host, *output.planned);
   // Most steps of a long run are ticks of an idle cluster. A stale cache stays stale, so a sample of those finds it.
-  const bool is_idle_tick = is_tick && !output.persist && output.multicasts.empty() && output.commands.empty();
-  if (!is_idle_tick || scenario_.duration < 1h || ++process.idle_ticks % 16 == 0) check_caches(host, output);
+  const bool is_idle = !output.persist && output.multicasts.empty() && output.commands.empty();
+  const bool is_sampled = is_idle && (is_sign_of_life || (is_tick && scenario_.duration >= 1h));
+  if (!is_sampled || ++process.idle_ticks % 16 == 0) check_caches(host, output);
   perform(host, output);
   const bool synced = process.controller.is_synced();
   if (synced && !process.was_synced) {
@@ -69,6 +71,7 @@ void World::perform(Host& host, controller::Output& output) {
     on_process(host, 100ms, [this, &host] {
       if (host.has_crash_loop) restart_process(host, 50ms);
     });
+  watch_nodes(host, output.watched_nodes);
   send_to_membership(host, output);
   for (auto& command : output.commands) {
     if (const auto* call = std::get_if<controller::Execute>(&command)) record_fence_order(call->operation);
@@ -95,6 +98,7 @@ void World::save_for_restart(Host& host, controller::Output& output) {
   if (!output.remember.empty()) host.lost_remembered = host.disk.run_full;
   if (output.found_all_resources) host.may_run_anything = false;
   if (output.restart_state || output.kept_attributes) host.lost_attributes = host.disk.run_full;
+  if (output.lone_record) host.lone_record = host.disk.run_full ? controller::LoneRecord{} : *output.lone_record;
   if (host.disk.run_full) return;
   if (output.restart_state) host.restart_state = std::move(output.restart_state);
   if (output.kept_attributes) host.kept_attributes = std::move(output.kept_attributes);
@@ -130,6 +134,7 @@ void World::send_to_membership(Host& host, controller::Output& output) {
   if (!daemon.up || !daemon.client) return;
   const auto client = *daemon.client;
   send_watchdog_commands(host, output.watchdog_commands);
+  if (output.cancel_wait_for_all) on_host(host, 1ms, [this, &host] { bus_.cancel_wait_for_all(host.id); });
   if (output.ping)
     on_process(host, between(1ms, 5ms), [this, &host] {
       if (bus_.at(host.id).up) feed(host, controller::PingAnswered{});

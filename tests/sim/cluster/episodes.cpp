@@ -348,7 +348,8 @@ void World::repair_configuration() {
   if (host == nullptr) return;
   const auto cib = host->process->controller.snapshot().cib;
   const auto contains = [&](const std::string& text) { return cib.find(text) != std::string::npos; };
-  if (!contains(R"(id="r0")")) {
+  // The history of a node that stays down keeps the ID of a deleted resource.
+  if (!contains(is_recovering_ ? R"(<primitive id="r0")" : R"(id="r0")")) {
     configure(initial_configuration(scenario_));
     // That change may wait for a fence, which in turn needs one of the changes below.
     if (!is_recovering_) return;

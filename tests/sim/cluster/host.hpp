@@ -38,6 +38,8 @@ struct Process {
   int fence_requests = 0;                                                           ///< not answered yet
   std::map<std::uint64_t, std::uint64_t> awaited_fences;                            ///< their numbers, by request id
   int open_changes = 0;                                                             ///< of the administrator
+  std::map<NodeId, std::optional<Instant>> watches;  ///< since when each watched node has answered every ping
+  bool is_pinging = false;
   [[nodiscard]] bool has_open_change() const { return open_changes > 0; }
 };
 
@@ -133,6 +135,8 @@ struct Host {
   /// What a process that dies leaves for the next one. A boot or a clean exit removes it.
   std::optional<controller::RestartState> restart_state;
   std::optional<controller::AttributeMap> kept_attributes;  ///< for the next process of this boot
+  controller::LoneRecord lone_record;                       ///< only a boot removes it
+  bool is_renewing = false;                                 ///< the next stop keeps the tenure
   bool lost_remembered = false;                             ///< the last write of `remembered` has failed
   bool lost_attributes = false;                             ///< likewise for `restart_state` or `kept_attributes`
   bool may_run_anything = false;                            ///< see controller::Started

@@ -38,6 +38,9 @@ void World::crash_host(Host& host) {
   host.remembered.clear();
   host.restart_state.reset();
   host.kept_attributes.reset();
+  host.lone_record = {};
+  host.is_renewing = false;
+  if (host.in_node_list) bus_.end_tenure(host.id);
   host.incoming_from.reset();
   host.unmanaged.clear();
   host.lost_remembered = host.may_run_anything = host.stays_stopped = host.has_crash_loop = false;
@@ -95,6 +98,7 @@ void World::kill_membership(Host& host) {
 void World::stop_membership(Host& host) {
   if (const auto& daemon = host.watchdog.daemon; daemon && daemon->core.holds_nothing()) host.watchdog.armed.reset();
   kill_membership(host);
+  if (!std::exchange(host.is_renewing, false)) bus_.end_tenure(host.id);
 }
 
 void World::start_process(Host& host) {
@@ -112,6 +116,7 @@ void World::start_process(Host& host) {
     started.trail = stored.trail;
     started.proven = stored.proven;
     started.unranked_epochs = stored.unranked_epochs;
+    started.device_trust = stored.device_trust;
   }
   started.instance = rng_.next();
   if (host.has_crash_loop) {
@@ -121,6 +126,7 @@ void World::start_process(Host& host) {
   take_over(host, started);
   started.boot_id = std::to_string(host.boot);
   feed(host, std::move(started));
+  if (!host.has_carrier) feed(host, controller::ClusterCarrier{false});
   if (planted(PlantedBug::no_grace)) feed(host, FailureGrace{0s, 0s, false});
   if (bus_.at(host.id).up) connect_to_membership(host);
 }
@@ -131,6 +137,7 @@ void World::take_over(Host& host, controller::Started& started) {
   started.goes_on = host.restart_state.has_value();
   if (!started.goes_on) host.restart_state.emplace();
   started.previous = *host.restart_state;
+  started.lone_record = host.lone_record;
   if (auto kept = std::exchange(host.kept_attributes, {}); kept && !started.previous.attributes)
     started.previous.attributes = std::move(kept);
   // Only the agent can restore a promotion score that could not be stored.

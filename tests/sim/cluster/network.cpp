@@ -56,10 +56,9 @@ void World::lose_carrier(Host& host) {
   set_carrier(host, false);
 }
 
-void World::set_carrier(Host& host, bool is_up) { host.has_carrier = is_up; }
-
-bool World::answers_ping(const Host& target, const Host& observer) {
-  return target.up && !target.paused && (target.side == observer.side || target.is_only_filtered || observer.is_only_filtered);
+void World::set_carrier(Host& host, bool is_up) {
+  if (std::exchange(host.has_carrier, is_up) == is_up) return;
+  on_process(host, 0s, [this, &host] { feed(host, controller::ClusterCarrier{host.has_carrier}); });
 }
 
 void World::reach_arbiter() {
@@ -106,6 +105,9 @@ void World::deliver_inbox(Host& host) {
   for (auto n = rng_.below(8); n > 0 && !inbox.empty() && !failed(); --n) {
     auto handed = std::move(inbox.front());
     inbox.pop_front();
+    // The resource manager asks for the tenure, so the answer follows the events that are already queued.
+    if (const auto* quorum = std::get_if<QuorumView>(&handed.input); quorum != nullptr && quorum->members.size() == 1)
+      bus_.tell_client(host.id, controller::Tenure{bus_.tenure(host.id)});
     feed(host, std::exchange(handed.input, controller::Tick{}));
     if (handed.is_message) check_digest(host, handed);
   }

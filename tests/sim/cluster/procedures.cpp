@@ -72,7 +72,11 @@ void World::renew(const std::vector<Host*>& hosts) {
     };
     stages.insert(
         stages.end(),
-        {{[this] { set_watchdogs_paused(true); }, [=, this] { return std::ranges::none_of(nodes_, is_armed); }},
+        {{[this, host] {
+            host->is_renewing = bus_.tenure(host->id) != 0;
+            set_watchdogs_paused(true);
+          },
+          [=, this] { return std::ranges::none_of(nodes_, is_armed); }},
          {[this] { configure({set_maintenance_mode("admin-renew")}); }, is_in_maintenance},
          delay_stage(30ms),
          {[this, host] { restart_process(*host, 50ms); }, [host] { return static_cast<bool>(host->process); }},

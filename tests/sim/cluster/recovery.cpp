@@ -86,7 +86,8 @@ void World::recover(Host* stays_down) {
 bool World::may_stay_down(const Host& host) const {
   // No cluster can continue from disks that have never had the configuration.
   const auto has_configuration = [](const Host* node) { return node->disk.stored.proven; };
-  return (!host.up || host.is_hung || host.stays_stopped) && std::ranges::all_of(nodes_, has_configuration);
+  const bool is_down = (!host.up && !host.booting) || host.is_hung || host.stays_stopped;
+  return is_down && std::ranges::all_of(nodes_, has_configuration);
 }
 
 /// Does what the fault itself would have done later. A node that a fence has powered off stays off, and a hung one

@@ -16,7 +16,7 @@ using Choice = std::pair<std::string, std::variant<std::uint64_t, Duration>>;
 
 /// The generator draws steps from a seed, and a scenario file stores them. Each step begins when the previous one ends.
 struct Step {
-  std::string action;       ///< a name from the tables in faults.cpp, administrator.cpp and episodes.cpp
+  std::string action;       ///< a name from the tables in faults.cpp, administrator.cpp and *episodes.cpp
   std::uint64_t node = 0;   ///< 0 if the action takes no node
   Duration time{0};         ///< for actions that take a duration
   std::uint64_t count = 0;  ///< for actions that take a number

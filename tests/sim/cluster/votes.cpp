@@ -38,6 +38,13 @@ void Bus::set_quorum(BusDaemon& daemon, const std::vector<NodeId>& members, bool
   hand(daemon, view);
 }
 
+std::uint64_t Bus::tenure(NodeId id) const {
+  const auto& daemon = daemons_.at(id);
+  if (!daemon.up || daemon.solitude == 0 || daemons_.size() != 2) return 0;
+  if (!arbiter_) return daemon.solitude;
+  return daemon.quorum.device_vote ? daemon.solitude << 32U | daemon.vote_tenure : 0;
+}
+
 void Bus::cancel_wait_for_all(NodeId id) {
   auto& daemon = at(id);
   if (!daemon.up || !daemon.quorum.waiting_for_all) return;
@@ -64,8 +71,9 @@ std::vector<NodeId> Bus::undecided() const {
 void Bus::arbitrate() {
   const auto waiting = undecided();
   if (waiting.empty()) return;
-  const auto say = [](Ring& ring, bool yes) {
-    ring.log.emplace_back(Vote{yes});
+  const auto say = [this](Ring& ring, bool yes) {
+    if (yes && std::exchange(vote_holders_, ring.members) != ring.members) ++vote_tenure_;
+    ring.log.emplace_back(Vote{yes, vote_tenure_});
     ring.voted = ring.log.size();
   };
   const auto in_doubt = std::find_if(waiting.begin(), waiting.end(), [&](NodeId id) { return at(id).quorum.in_doubt; });

@@ -129,13 +129,17 @@ class World {
   /// Cuts the host off from all others, until the network is healed.
   void lose_carrier(Host& host);
   void set_carrier(Host& host, bool is_up);
-  [[nodiscard]] static bool answers_ping(const Host& target, const Host& observer);
   void reach_arbiter();
   /// Cuts one of two nodes off from the arbiter, and ends the same fault of the other node.
   void lose_arbiter(Host& host);
   void run_bus();
   void wake_bus();
   void deliver_inbox(Host& host);
+
+  // ---- signs of life (signs_of_life.cpp)
+  [[nodiscard]] static bool answers_ping(const Host& target, const Host& observer);
+  void watch_nodes(Host& host, const std::vector<NodeId>& nodes);
+  void ping_watched_nodes(Host& host);
 
   // ---- agent processes and resource agents (agents.cpp)
   void spawn_agent(Host& host, const executor::Spawn& spawn);
