@@ -176,7 +176,7 @@ bool Bus::is_quiet() const {
     if (!daemon.up || daemon.ring->frozen) continue;
     if (!daemon.outbox.empty() || daemon.delivered < daemon.ring->log.size()) return false;
   }
-  return !arbiter_ || undecided().empty();
+  return !arbiter_ || (undecided().empty() && majority_with_wrong_vote() == nullptr);
 }
 
 void Bus::leave_ring(const std::vector<NodeId>& together, const Ring& old) {

@@ -38,6 +38,7 @@ struct Ring {
   std::vector<Entry> log;
   std::map<NodeId, std::size_t> received;
   std::size_t voted = 0;  ///< the places up to the last Vote
+  bool has_vote = false;  ///< by the last Vote
   bool frozen = false;  ///< a member is unreachable and the others have not noticed yet
 };
 
@@ -75,6 +76,10 @@ class Bus {
  public:
   /// Two nodes without an arbiter use `two_node`: one of them has quorum, once it has seen the other.
   Bus(std::size_t nodes, bool arbiter, Rng rng);
+
+  /// Adds two traits of the real arbiter that older scenarios were stored without. It votes for a majority too, so one
+  /// of two resource managers can act while the other is down. It also gives the vote back to its last holder at once.
+  void make_arbiter_realistic() { is_realistic_ = true; }
 
   BusDaemon& at(NodeId id) { return daemons_.at(id); }
   [[nodiscard]] const std::map<NodeId, BusDaemon>& daemons() const { return daemons_; }
@@ -132,6 +137,8 @@ class Bus {
   [[nodiscard]] QuorumView count(const BusDaemon& daemon, const std::vector<NodeId>& members) const;
   /// The half that waits for the arbiter's word, and whom it would be refused to before that.
   [[nodiscard]] std::vector<NodeId> undecided() const;
+  /// Returns the ring of a majority that is about to get or lose the arbiter's vote, or null.
+  [[nodiscard]] Ring* majority_with_wrong_vote() const;
   void arbitrate();
   static void take_vote(BusDaemon& daemon, bool yes);
   void leave_ring(const std::vector<NodeId>& together, const Ring& old);
@@ -139,6 +146,7 @@ class Bus {
 
   std::map<NodeId, BusDaemon> daemons_;
   bool arbiter_;
+  bool is_realistic_ = false;
   Rng rng_;
   std::uint64_t last_seq_ = 0, last_parting_ = 0, changes_ = 0;
   std::uint32_t last_client_ = 0;

@@ -54,28 +54,42 @@ void Bus::cancel_wait_for_all(NodeId id) {
 
 std::vector<NodeId> Bus::undecided() const {
   std::vector<NodeId> waiting;
-  if (holds_ > 0) return waiting;
+  if (holds_ > 0 && !is_realistic_) return waiting;
   for (const auto& [id, daemon] : daemons_) {
     if (!daemon.up || daemon.paused) continue;
     // The arbiter waits until every daemon has detected the membership change and has received the previous vote.
     if (daemon.ring->frozen || daemon.delivered < daemon.ring->voted) return {};
     const bool is_half = 2 * daemon.ring->members.size() == daemons_.size();
     if (daemon.quorum.quorate && daemon.quorum.device_vote) return {};
+    // The lease of a silent node delays only a vote for the others.
+    if (holds_ > 0 && daemon.ring->members != vote_holders_) continue;
     if (is_half && !daemon.quorum.quorate && daemon.reaches_arbiter) waiting.push_back(id);
   }
   return waiting;
 }
 
+Ring* Bus::majority_with_wrong_vote() const {
+  if (!is_realistic_ || holds_ > 0) return nullptr;
+  const auto reaches_arbiter = [this](NodeId id) { return daemons_.at(id).reaches_arbiter; };
+  for (const auto& [id, daemon] : daemons_) {
+    if (!daemon.up || daemon.ring->frozen || 2 * daemon.ring->members.size() <= daemons_.size()) continue;
+    if (daemon.ring->has_vote != std::ranges::all_of(daemon.ring->members, reaches_arbiter)) return daemon.ring.get();
+  }
+  return nullptr;
+}
+
 /// Sends one decision of the arbiter. The losing half is notified first. The winning half gets the vote only after no
 /// other half is in doubt.
 void Bus::arbitrate() {
-  const auto waiting = undecided();
-  if (waiting.empty()) return;
   const auto say = [this](Ring& ring, bool yes) {
     if (yes && std::exchange(vote_holders_, ring.members) != ring.members) ++vote_tenure_;
     ring.log.emplace_back(Vote{yes, vote_tenure_});
     ring.voted = ring.log.size();
+    ring.has_vote = yes;
   };
+  if (auto* majority = majority_with_wrong_vote()) return say(*majority, !majority->has_vote);
+  const auto waiting = undecided();
+  if (waiting.empty()) return;
   const auto in_doubt = std::find_if(waiting.begin(), waiting.end(), [&](NodeId id) { return at(id).quorum.in_doubt; });
   const auto winner = at(in_doubt == waiting.end() ? waiting.front() : *in_doubt).ring;
   for (const auto id : waiting) {
@@ -94,7 +108,7 @@ void Bus::lose_arbiter(NodeId id) {
 void Bus::expire_vote(NodeId id) {
   auto& daemon = at(id);
   if (!daemon.up || daemon.reaches_arbiter || (!daemon.quorum.device_vote && !daemon.quorum.in_doubt)) return;
-  if (daemon.quorum.device_vote) daemon.quorum.total_votes -= daemon.quorum.device_votes;
+  if (2 * daemon.quorum.members.size() > daemons_.size()) return;  // its members lose the vote together
   take_vote(daemon, false);
   ++changes_;
   hand(daemon, daemon.quorum);
@@ -102,12 +116,14 @@ void Bus::expire_vote(NodeId id) {
 
 void Bus::take_vote(BusDaemon& daemon, bool yes) {
   auto& view = daemon.quorum;
-  if (!yes && (view.quorate || view.in_doubt)) daemon.lost_quorum_in = daemon.ring->id;
+  const bool had_quorum = view.quorate || view.in_doubt;
+  if (view.device_vote) view.total_votes -= view.device_votes;
   view.in_doubt = false;
   view.device_vote = yes;
   if (yes) view.total_votes += view.device_votes;
   view.quorate = view.total_votes >= view.quorum;
-  view.reason = yes ? "enough votes with the arbiter's" : "the arbiter has chosen the others";
+  if (had_quorum && !view.quorate) daemon.lost_quorum_in = daemon.ring->id;
+  view.reason = view.quorate ? "enough votes" : "the arbiter has chosen the others";
 }
 
 }  // namespace relevo::sim
