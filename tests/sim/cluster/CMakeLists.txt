@@ -30,7 +30,8 @@ add_test(NAME "sim_cluster: a seed always gives the same trace" COMMAND relevo_s
 add_test(NAME "sim_cluster: the checks detect the planted bug no-guard-time"
   COMMAND relevo_sim_cluster --plant no-guard-time 1 100)
 foreach(bug no-grace device-does-nothing status-always-off wrong-port repeated-call endless-calls late-call
-    unfencing-does-nothing promoted-max-two disk-drops-writes monitor-misreports results-dropped)
+    unfencing-does-nothing promoted-max-two disk-drops-writes monitor-misreports results-dropped updates-ignored
+    refusals-dropped no-signs-of-life)
   add_test(NAME "sim_cluster: the checks detect the planted bug ${bug}"
     COMMAND relevo_sim_cluster --fencing --plant ${bug} 1 200)
 endforeach()

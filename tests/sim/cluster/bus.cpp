@@ -126,7 +126,7 @@ void Bus::deliver_entry(BusDaemon& daemon, const Entry& entry, std::size_t place
   } else if (const auto* vote = std::get_if<Vote>(&entry)) {
     if (daemon.parting != 0) return;  // it was for a ring that is no more
     ++changes_;
-    daemon.vote_tenure = vote->tenure;
+    if (vote->yes) daemon.vote_tenure = vote->tenure;
     take_vote(daemon, vote->yes);
     hand(daemon, daemon.quorum);
   } else if (daemon.client && daemon.group.contains(*daemon.client)) {

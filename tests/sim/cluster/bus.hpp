@@ -28,7 +28,7 @@ struct Leave {
 /// The arbiter's word, which all members of a ring hear at the same place.
 struct Vote {
   bool yes = false;
-  std::uint64_t tenure = 0;  ///< changes when the vote goes to other nodes
+  std::uint64_t tenure = 0;  ///< changes when the vote goes to a node that did not share the previous one
 };
 using Entry = std::variant<groups::GroupMessage, Join, Leave, Vote>;
 
@@ -39,7 +39,7 @@ struct Ring {
   std::map<NodeId, std::size_t> received;
   std::size_t voted = 0;  ///< the places up to the last Vote
   bool has_vote = false;  ///< by the last Vote
-  bool frozen = false;  ///< a member is unreachable and the others have not noticed yet
+  bool frozen = false;    ///< a member is unreachable and the others have not noticed yet
 };
 
 /// What a daemon hands to its local client, in order. `place` names a message's place in the total order.
@@ -64,8 +64,8 @@ struct BusDaemon {
   QuorumView quorum;
   bool saw_all = false;  ///< since it started
   bool reaches_arbiter = true;
-  std::uint64_t solitude = 0;     ///< names the time since another node was in its ring. It survives a crash
-  std::uint64_t vote_tenure = 0;  ///< of the last vote
+  std::uint64_t solitude = 0;            ///< names the time since another node was in its ring. It survives a crash
+  std::uint64_t vote_tenure = 0;         ///< of the last vote
   std::optional<RingId> lost_quorum_in;  ///< the last ring in which it had quorum and then lost it
   std::uint64_t parting = 0;
   std::optional<Member> client;  ///< the connected local process

@@ -75,7 +75,8 @@ void World::check_note(const Host& host, const Note& note) {
     violation(Check::controller_bug, host.name + ": " + note.message.text());
   // A migration that overlaps the fence of its target makes a second fence necessary.
   for (auto* target : nodes_)
-    if (note.message.is(msg::event::fenced_during_migration) && note.message == msg::event::fenced_during_migration(target->name)) {
+    if (note.message.is(msg::event::fenced_during_migration) &&
+        note.message == msg::event::fenced_during_migration(target->name)) {
       target->evidence.fenced_at_fault.reset();
       count("notices of a fence during a migration");
     }
@@ -187,8 +188,9 @@ void World::check_answer_time(Host& host, std::uint64_t id, Duration limit, int 
     };
     auto& awaited = host.process->awaited_fences[id];
     const bool is_same = running != history.end() && running->number == awaited;
-    const bool may_wait = running != history.end() ? is_same || fences > 0
-                                                   : (awaited != 0 || fences > 0) && std::ranges::any_of(history, is_recent);
+    const bool may_wait = running != history.end()
+                              ? is_same || fences > 0
+                              : (awaited != 0 || fences > 0) && std::ranges::any_of(history, is_recent);
     if (!may_wait)
       return violation(Check::late_answer, fmt::format("request {} on {} has no answer at its limit", id, host.name));
     const bool is_new = running != history.end() && !is_same;

@@ -84,6 +84,8 @@ void World::perform(Host& host, controller::Output& output) {
     else if (const auto* migration = std::get_if<controller::AbortMigration>(&command))
       feed_executor(host, executor::AbortMigration{migration->resource});
   }
+  if (planted(PlantedBug::refusals_dropped))
+    std::erase_if(output.replies, [](const auto& reply) { return std::holds_alternative<Error>(reply.answer); });
   for (const auto& reply : output.replies)
     if (const auto client = process.clients.extract(reply.id)) client.mapped()(reply.answer);
   if (output.was_fenced) host.has_exited_after_fence = true;

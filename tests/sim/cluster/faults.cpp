@@ -33,7 +33,8 @@ std::vector<World::Fault> World::faults_of(Host& host) {
       {"power loss of all nodes", 3, [&] { std::ranges::for_each(nodes_, [this](Host* one) { lose_power(*one); }); }},
       {"network partition", 16, [&] { partition_network(); }},
       {"switch outage", 5, [&] { switch_outage(choose("down", outage_time())); }},
-      {"host pause", 8 * with_fencing, [&] { pause_host(host, choose("pause", std::min<Duration>(outage_time(), 40s))); }},
+      {"host pause", 8 * with_fencing,
+       [&] { pause_host(host, choose("pause", std::min<Duration>(outage_time(), 40s))); }},
       {"relevo-resmgrd pause", 4, [&] { pause_process(host, choose("pause", between(300ms, 4s))); }},
       {"relevo-resmgrd kill", 12,
        [&] { restart_process(host, choose("down", rng_.chance(1, 4) ? between(2500ms, 6s) : between(20ms, 500ms))); }},
@@ -52,7 +53,8 @@ std::vector<World::Fault> World::faults_of(Host& host) {
       {"new disk", 3, [&] { replace_disk(host); }},
       {"manual fence", 4 * with_fencing, [&] { request_fence(host); }},
       {"SBD disk fault", 12 * scenario_.sbd_disks, [&] { break_sbd_disk(host); }},
-      {"fencing pause", 4 * with_watchdog, [&] {
+      {"fencing pause", 4 * with_watchdog,
+       [&] {
          if (set_watchdogs_paused(true)) in_episode(outage_time(), [this] { set_watchdogs_paused(false); });
        }},
       {"reboot with a busy watchdog", 4 * with_watchdog,

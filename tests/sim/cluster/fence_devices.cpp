@@ -40,7 +40,8 @@ void World::begin_fence_agent(Host& host, RunId id, const executor::Spawn& spawn
                     [this, &host, id, metadata] { exit_agent(host, id, exit_ok, metadata); });
   }
   run.action = parameter(spawn.input, "action");
-  run.has_wrong_parameters = parse_uint(parameter(spawn.input, "revision")).value_or(0) < device_revision_;
+  const auto revision = planted(PlantedBug::updates_ignored) ? "" : parameter(spawn.input, "revision");
+  run.has_wrong_parameters = parse_uint(revision).value_or(0) < device_revision_;
   const auto port = parameter(spawn.input, "port");
   for (const auto& [node, target] : hosts_)
     if (target.name == port) run.target = node;
@@ -98,7 +99,8 @@ bool World::is_miswired(const AgentRun& run) const {
 int World::operate_device(Host& caller, const AgentRun& run) {
   if (dead_devices_.contains(run.resource)) return exit_failed;
   if (is_miswired(run)) return run.action == "status" ? exit_status_off : exit_ok;
-  if (run.resource != "storage" && (are_power_devices_away_ || (run.has_wrong_parameters && miswired_node_ == nullptr))) {
+  if (run.resource != "storage" &&
+      (are_power_devices_away_ || (run.has_wrong_parameters && miswired_node_ == nullptr))) {
     failure_injected_ = true;
     return exit_failed;
   }

@@ -40,7 +40,6 @@ struct Process {
   int open_changes = 0;                                                             ///< of the administrator
   std::map<NodeId, std::optional<Instant>> watches;  ///< since when each watched node has answered every ping
   bool is_pinging = false;
-  [[nodiscard]] bool has_open_change() const { return open_changes > 0; }
 };
 
 struct Disk {
@@ -48,7 +47,7 @@ struct Disk {
   std::vector<std::string> saved_aside;  ///< the cib.xml.apart-* files
   watchdog::Promises promises;
   bool full = false;
-  bool run_full = false;  ///< /run has no space either
+  bool run_full = false;    ///< /run has no space either
   bool is_stalled = false;  ///< writes wait
 };
 
@@ -110,9 +109,9 @@ struct Host {
   // The host has power when its main switch and at least one of its two PDU outlets are on.
   bool switched_on = false;
   bool outlet_a = true, outlet_b = true;
-  bool board_dead = false;  ///< the management board lost power with the host
+  bool board_dead = false;      ///< the management board lost power with the host
   bool has_lost_power = false;  ///< a fault has cut the power, and not a fence
-  bool broken = false;      ///< the host neither boots nor starts its daemons until it is repaired
+  bool broken = false;          ///< the host neither boots nor starts its daemons until it is repaired
   bool has_storage_key = false;
   bool key_removed_since_boot = false;
   [[nodiscard]] bool has_power() const { return switched_on && (outlet_a || outlet_b); }

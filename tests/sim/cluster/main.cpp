@@ -63,6 +63,9 @@ constexpr std::array plants{
     Plant{"results-dropped", PlantedBug::results_dropped, Check::not_settled},
     Plant{"holdings-ignored", PlantedBug::holdings_ignored, Check::active_twice},
     Plant{"early-watchdog", PlantedBug::early_watchdog, Check::healthy_node_reset},
+    Plant{"updates-ignored", PlantedBug::updates_ignored, Check::no_recovery},
+    Plant{"refusals-dropped", PlantedBug::refusals_dropped, Check::late_answer},
+    Plant{"no-signs-of-life", PlantedBug::no_signs_of_life, Check::active_twice},
 };
 
 struct Options {
@@ -86,12 +89,9 @@ bool parse_checks(const std::string& names, std::set<Check>& checks) {
 
 std::optional<Options> parse_options(const std::vector<std::string>& args) {
   Options options;
-  const std::map<std::string, bool*> flags{{"--fencing", &options.fencing},
-{"--watchdog", &options.watchdog},
-                                           {"--long", &options.long_run},
-{"--forecasts", &options.forecasts},
-                                           {"--trace", &options.trace},
-                                           {"--first", &options.stops_early},
+  const std::map<std::string, bool*> flags{{"--fencing", &options.fencing}, {"--watchdog", &options.watchdog},
+                                           {"--long", &options.long_run},   {"--forecasts", &options.forecasts},
+                                           {"--trace", &options.trace},     {"--first", &options.stops_early},
                                            {"--twice", &options.twice}};
   const std::map<std::string, std::uint64_t*> numbers{
       {"--hours", &options.hours}, {"--promotions", &options.promotions}, {"--jobs", &options.jobs}};
@@ -118,9 +118,11 @@ std::optional<Options> parse_options(const std::vector<std::string>& args) {
     }
   }
   const bool runs_many = seeds.size() > 1 || options.hours > 0;
-  if (!options.store_file.empty() && (runs_many || options.forecasts || options.twice || options.plant != nullptr)) return std::nullopt;
+  if (!options.store_file.empty() && (runs_many || options.forecasts || options.twice || options.plant != nullptr))
+    return std::nullopt;
   if (!options.scenario_file.empty()) {
-    const bool draws = !seeds.empty() || options.forecasts || options.fencing || options.watchdog || options.long_run || options.hours > 0 || options.promotions > 0;
+    const bool draws = !seeds.empty() || options.forecasts || options.fencing || options.watchdog || options.long_run ||
+                       options.hours > 0 || options.promotions > 0;
     return draws ? std::nullopt : std::optional(options);
   }
   if (seeds.empty() || seeds.size() > 2 || seeds.front() > seeds.back()) return std::nullopt;
@@ -143,8 +145,10 @@ Result<Scenario> load_scenario(const std::string& path) {
 }
 
 Scenario scenario_of(const Options& options, std::uint64_t seed) {
-  auto scenario = options.stored ? *options.stored : options.promotions > 0 ? promotion_scenario(seed, options.promotions)
-                                         : options.watchdog ? watchdog_scenario(seed, options.long_run) : draw_scenario(seed, options.fencing, options.long_run);
+  auto scenario = options.stored           ? *options.stored
+                  : options.promotions > 0 ? promotion_scenario(seed, options.promotions)
+                  : options.watchdog       ? watchdog_scenario(seed, options.long_run)
+                                           : draw_scenario(seed, options.fencing, options.long_run);
   if (options.forecasts) scenario = forecast_scenario(seed);
   scenario.trace = options.trace ? Trace::print : options.twice ? Trace::digest : Trace::off;
   scenario.ignored = options.ignored;
@@ -216,15 +220,17 @@ int run_seeds(const Options& options) {
     fmt::print("To replay the first failed seed, run: {}\n", replay_command(options, *totals.first_failed_seed));
     return exit_violation;
   }
-  if (totals.counters.contains(unforeseen_ties) && totals.counters[unforeseen_ties] > 1 + totals.counters["forecasts"] / 400) {
+  if (totals.counters.contains(unforeseen_ties) &&
+      totals.counters[unforeseen_ties] > 1 + totals.counters["forecasts"] / 400) {
     fmt::print("More than one in 400 {}.\n", unforeseen_ties);
     return exit_violation;
   }
   if (totals.violations.empty()) fmt::print("No violations.\n");
   // A range of seeds in which nothing happens proves nothing.
-  const auto* essential = options.forecasts ? "forecasts" : options.promotions > 0 ? "promotions"
-                          : options.fencing      ? "successful fences"
-                                                 : "acknowledged changes";
+  const auto* essential = options.forecasts        ? "forecasts"
+                          : options.promotions > 0 ? "promotions"
+                          : options.fencing        ? "successful fences"
+                                                   : "acknowledged changes";
   if (totals.clusters < 10 || totals.counters[essential] >= totals.clusters / 2) return 0;
   fmt::print("The run had too few {} to be meaningful.\n", essential);
   return exit_nothing_proven;

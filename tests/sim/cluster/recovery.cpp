@@ -60,9 +60,10 @@ void World::recover(Host* stays_down) {
     if (obstacle.empty()) {
       if (!test_change) test_change = std::to_string(++last_id_);
       const auto* host = quorate_host();
-      if (host->process->controller.snapshot().cib.find(R"(name="sim-test" value=")" + *test_change) != std::string::npos)
+      if (host->process->controller.snapshot().cib.find(R"(name="sim-test" value=")" + *test_change) !=
+          std::string::npos)
         break;
-      if (!host->process->has_open_change()) configure({set_property("sim-test", *test_change)});
+      if (host->process->open_changes == 0) configure({set_property("sim-test", *test_change)});
       obstacle = "the cluster accepts no change";
     }
     if (now_ > unaided_since + patience && harmless_fault_.empty() && planned_work_.empty() && follow_advice()) {
@@ -124,7 +125,7 @@ Host* World::quorate_host() {
 }
 
 void World::undo_settings() {
-  if (const auto* host = quorate_host(); host != nullptr && !host->process->has_open_change()) repair_configuration();
+  if (const auto* host = quorate_host(); host != nullptr && host->process->open_changes == 0) repair_configuration();
 }
 
 std::string World::recovery_obstacle() {

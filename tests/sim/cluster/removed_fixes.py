@@ -59,7 +59,7 @@ CASES = [
     Case("a node without a carrier can win the race", "--fencing", "controller/fencing/fencing.cpp",
          {"entry.planned && !context.has_carrier": "false && !context.has_carrier"}),
     Case("a loss of the arbiter makes a stopped peer unclean", "--fencing", "controller/node/lone_tenure.cpp",
-         {"if (!quorum.quorate && !cancels_wait)": "if (quorum.device_configured || (!quorum.quorate && !cancels_wait))"}),
+         {"if (!quorum.quorate && !quorum.in_doubt && !cancels_wait)": "if (!quorum.two_node || (!quorum.quorate && !cancels_wait))"}),
     Case("a lone node waits for its peer after a crash", "--fencing", "controller/node/lone_tenure.cpp",
          {"turn.out.cancel_wait_for_all = true;": ""}),
     Case("a change that allows a fence waits for that fence", "--fencing", "controller/dc/fence_repair.cpp",

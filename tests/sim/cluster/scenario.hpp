@@ -42,6 +42,9 @@ enum class PlantedBug {
   results_dropped,     ///< the results of start operations never reach the controller
   holdings_ignored,    ///< the membership daemon always believes that its node holds nothing
   early_watchdog,      ///< the watchdog expires before its timeout
+  updates_ignored,     ///< fence devices refuse their corrected parameters too
+  refusals_dropped,    ///< clients receive no errors
+  no_signs_of_life,    ///< the controller never learns that a lost node answers ping
 };
 
 enum class Workload {

@@ -38,6 +38,7 @@ void World::ping_watched_nodes(Host& host) {
     signs.push_back({.node = node, .unbroken = now_ - *heard_since, .period = ping_interval});
   }
   on_process(host, ping_interval, [this, &host] { ping_watched_nodes(host); });
+  if (planted(PlantedBug::no_signs_of_life)) return;
   for (const auto& sign : signs) feed(host, sign);
 }
 

@@ -42,7 +42,8 @@ std::uint64_t Bus::tenure(NodeId id) const {
   const auto& daemon = daemons_.at(id);
   if (!daemon.up || daemon.solitude == 0 || daemons_.size() != 2) return 0;
   if (!arbiter_) return daemon.solitude;
-  return daemon.quorum.device_vote ? daemon.solitude << 32U | daemon.vote_tenure : 0;
+  const bool keeps_vote = daemon.vote_tenure != 0 && (daemon.quorum.device_vote || daemon.quorum.in_doubt);
+  return keeps_vote ? daemon.solitude << 32U | daemon.vote_tenure : 0;
 }
 
 void Bus::cancel_wait_for_all(NodeId id) {
@@ -82,7 +83,7 @@ Ring* Bus::majority_with_wrong_vote() const {
 /// other half is in doubt.
 void Bus::arbitrate() {
   const auto say = [this](Ring& ring, bool yes) {
-    if (yes && std::exchange(vote_holders_, ring.members) != ring.members) ++vote_tenure_;
+    if (yes && !std::ranges::includes(std::exchange(vote_holders_, ring.members), ring.members)) ++vote_tenure_;
     ring.log.emplace_back(Vote{yes, vote_tenure_});
     ring.voted = ring.log.size();
     ring.has_vote = yes;

@@ -400,9 +400,9 @@ class World {
   std::uint64_t last_id_ = 0;  ///< of requests and agent runs
   std::map<std::tuple<RingId, std::size_t, std::uint64_t>, std::string> digests_;
   WallTime latest_window_ends_;
-  int procedures_ = 0;         ///< those that have not ended
+  int procedures_ = 0;  ///< those that have not ended
   bool watchdogs_paused_ = false;
-  bool fallback_devices_lie_ = false;  ///< the devices of the second fencing level report every node as off
+  bool fallback_devices_lie_ = false;   ///< the devices of the second fencing level report every node as off
   std::set<std::string> dead_devices_;  ///< fence devices that fail every call
   bool are_power_devices_away_ = false;
   /// A power device needs this value, or a greater one, in its parameter `revision`. Any other stands for a mistake.
@@ -417,7 +417,7 @@ class World {
   bool counts_unmanaged_addresses_ = false;
   bool may_discard_changes_ = false;  ///< the administrator has continued without a node that may have the newer CIB
   UserMessage refusal_;               ///< of the administrator's last change
-  bool ignores_quorum_ = false;  ///< no-quorum-policy is `ignore`
+  bool ignores_quorum_ = false;       ///< no-quorum-policy is `ignore`
   bool bus_sleeps_ = true;
   bool agents_may_fail_ = false;
   bool failure_injected_ = false;  ///< an operation really failed or was interrupted since the last cleanup
