@@ -90,11 +90,11 @@ Status check_age(const Version& now, const Version& before) {
 
 }  // namespace
 
-Result<Applied> apply(const Document& document, const Change& change, std::string_view feature_set) {
-  return apply_to_copy(document.clone(), change, feature_set);
+Result<Applied> apply(const Document& document, const Change& change) {
+  return apply_to_copy(document.clone(), change);
 }
 
-Result<Applied> apply_to_copy(Document copy, const Change& change, std::string_view feature_set) {
+Result<Applied> apply_to_copy(Document copy, const Change& change) {
   if (auto ok = check_names(change); !ok) return pass(ok.error());
   Applied result{std::move(copy)};
   const auto before = result.document.version();
@@ -105,7 +105,7 @@ Result<Applied> apply_to_copy(Document copy, const Change& change, std::string_v
   result.changed = work.changed;
   result.configuration_changed = work.configuration_changed;
   if (!result.changed) return result;
-  complete(work.root, feature_set);
+  complete(work.root);
   if (auto ok = check_age(result.document.version(), before); !ok) return pass(ok.error());
   const auto ok = result.configuration_changed ? check_document(work.root) : check_root_attributes(work.root);
   if (!ok) return tl::unexpected<Error>(to_error(ok.error()));

@@ -6,7 +6,6 @@
 
 #include "common/base/bytes.hpp"
 #include "resmgr/cib/document.hpp"
-#include "resmgr/model/feature_set.hpp"
 
 namespace relevo::cib {
 
@@ -46,9 +45,8 @@ struct Applied {
 
 /// Applies all operations to a copy, bumps the version, validates, and gives the new document; or an error that names
 /// the operation, the element's path and what is allowed, and then nothing has changed.
-/// `feature_set` is given to a document that says none. Errors: invalid, not_found, exists.
-Result<Applied> apply(const Document& document, const Change& change,
-                      std::string_view feature_set = model::feature_set);
+/// Errors: invalid, not_found, exists.
+Result<Applied> apply(const Document& document, const Change& change);
 
 [[nodiscard]] Bytes encode(const Change& change);
 Result<Change> decode_change(BytesView bytes);

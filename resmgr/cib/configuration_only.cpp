@@ -58,8 +58,8 @@ Document without_status(const Document& document) {
   return copy;
 }
 
-Result<Applied> try_change(const Document& document, const Change& change, std::string_view feature_set) {
-  return apply_to_copy(ignores_status(change) ? without_status(document) : document.clone(), change, feature_set);
+Result<Applied> try_change(const Document& document, const Change& change) {
+  return apply_to_copy(ignores_status(change) ? without_status(document) : document.clone(), change);
 }
 
 void commit_in_place(Document& document, const Change& change, const Applied& tried) {

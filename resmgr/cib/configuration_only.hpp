@@ -15,8 +15,7 @@ namespace relevo::cib {
 [[nodiscard]] Document without_status(const Document& document);
 
 /// Like apply(), but the status section of the result is empty if ignores_status() is true.
-Result<Applied> try_change(const Document& document, const Change& change,
-                           std::string_view feature_set = model::feature_set);
+Result<Applied> try_change(const Document& document, const Change& change);
 
 /// Makes `document` equal to the result of apply(). Handles to its status elements remain valid.
 /// The change must ignore the status, and `tried` must be the result of try_change() for this document.

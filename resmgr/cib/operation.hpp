@@ -16,7 +16,7 @@ struct Work {
 };
 
 /// Implements apply() on a copy that the caller has made.
-Result<Applied> apply_to_copy(Document copy, const Change& change, std::string_view feature_set);
+Result<Applied> apply_to_copy(Document copy, const Change& change);
 
 /// Errors: invalid, not_found, exists; the copy is then of no use any more.
 Status perform(Work& work, const Operation& operation);

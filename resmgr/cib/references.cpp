@@ -35,9 +35,9 @@ Verdict IdTable::add(const pugi::xml_node& node, std::string_view id) {
   return tl::unexpected<Fault>(Fault{node, msg::cib::duplicate_id(id, xml::path_of(at->second))});
 }
 
-Verdict IdTable::resolve(bool with_tags) const {
+Verdict IdTable::resolve() const {
   for (const auto& [node, rule] : references_) {
-    if (!with_tags && std::string_view(node.name()) == "obj_ref") continue;
+    if (std::string_view(node.name()) == "obj_ref") continue;
     const auto id = xml::attribute_or(node, rule->name);
     const auto found = ids_.find(id);
     if (found != ids_.end() && fits(rule->kind, found->second.name())) continue;

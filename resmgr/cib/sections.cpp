@@ -7,6 +7,7 @@
 
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/schema.hpp"
+#include "resmgr/model/feature_set.hpp"
 
 namespace relevo::cib {
 namespace {
@@ -42,8 +43,8 @@ pugi::xml_node ensure_section(pugi::xml_node root, std::string_view name) {
   return configuration.append_child(label.c_str());
 }
 
-void complete(pugi::xml_node root, std::string_view feature_set) {
-  const std::array<std::pair<std::string_view, std::string_view>, 5> defaults{{{"crm_feature_set", feature_set},
+void complete(pugi::xml_node root) {
+  const std::array<std::pair<std::string_view, std::string_view>, 5> defaults{{{"crm_feature_set", model::feature_set},
                                                                                {"validate-with", "pacemaker-3.9"},
                                                                                {"epoch", "0"},
                                                                                {"num_updates", "0"},

@@ -5,8 +5,6 @@
 
 #include <pugixml.hpp>
 
-#include "resmgr/model/feature_set.hpp"
-
 namespace relevo::cib {
 
 /// `crm_config`, `nodes`, ... of the configuration, in the order in which they are written; not `status`.
@@ -18,8 +16,8 @@ namespace relevo::cib {
 [[nodiscard]] pugi::xml_node find_section(const pugi::xml_node& root, std::string_view name);
 /// The same, added at its place when absent. The name must be a section's.
 pugi::xml_node ensure_section(pugi::xml_node root, std::string_view name);
-/// Adds what every CIB has: version attributes, `feature_set` among them, and the required sections.
-void complete(pugi::xml_node root, std::string_view feature_set = model::feature_set);
+/// Adds what every CIB has: version attributes and the required sections.
+void complete(pugi::xml_node root);
 
 /// The section whose direct child such an element is (`primitive` -> `resources`), a section's own name for itself,
 /// or an empty text.

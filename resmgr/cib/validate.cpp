@@ -10,7 +10,6 @@
 #include "common/xml/chars.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/document.hpp"
-#include "resmgr/cib/tag_references.hpp"
 #include "resmgr/model/score.hpp"
 
 namespace relevo::cib {
@@ -144,7 +143,7 @@ Verdict check_element(const pugi::xml_node& node, const ElementType& type, IdTab
 
 Verdict check_root_attributes(const pugi::xml_node& root) { return check_attributes(root, type_named("cib"), nullptr); }
 
-Verdict check_document(const pugi::xml_node& root, bool with_tags) {
+Verdict check_document(const pugi::xml_node& root) {
   if (std::string_view(root.name()) != "cib") return fault(root, msg::cib::root_not_cib());
   const auto& type = type_named("cib");
   if (auto ok = check_root_attributes(root); !ok) return ok;
@@ -160,7 +159,7 @@ Verdict check_document(const pugi::xml_node& root, bool with_tags) {
     if (auto ok = check_element(child, *rule->rules, table); !ok) return ok;
   }
   if (auto ok = check_counts(root, type, seen); !ok) return ok;
-  return ids.resolve(with_tags);
+  return ids.resolve();
 }
 
 const ElementType* type_at(const pugi::xml_node& node) {
@@ -170,11 +169,6 @@ const ElementType* type_at(const pugi::xml_node& node) {
   const auto* parent = type_at(node.parent());
   const auto* rule = parent == nullptr ? nullptr : parent->child(node.name());
   return rule == nullptr ? nullptr : &type_named(rule->type);
-}
-
-Status check_tag_references(const Document& document) {
-  if (auto ok = check_document(document.root(), /*with_tags=*/true); !ok) return pass(to_error(ok.error()));
-  return {};
 }
 
 Status validate(const Document& document) {

@@ -33,7 +33,7 @@ class IdTable {
   Verdict add(const pugi::xml_node& node, std::string_view id);
   void refer(const pugi::xml_node& node, const AttributeRule& rule) { references_.emplace_back(node, &rule); }
   /// Every reference points at an element of the right kind.
-  [[nodiscard]] Verdict resolve(bool with_tags) const;
+  [[nodiscard]] Verdict resolve() const;
 
  private:
   bool known_words_;
@@ -50,8 +50,8 @@ Verdict check_element(const pugi::xml_node& node, const ElementType& type, IdTab
 /// Only the attributes of `<cib>`.
 Verdict check_root_attributes(const pugi::xml_node& root);
 
-/// The whole document: configuration with its references, and status. `with_tags` also checks the members of tags.
-Verdict check_document(const pugi::xml_node& root, bool with_tags = false);
+/// The whole document: configuration with its references, and status.
+Verdict check_document(const pugi::xml_node& root);
 
 /// The type of an element at its place below `<cib>`; null where no such element may stand.
 [[nodiscard]] const ElementType* type_at(const pugi::xml_node& node);

@@ -1,5 +1,4 @@
 // Tests that a CIB that Pacemaker reads is read.
-#include "resmgr/cib/tag_references.hpp"
 #include "resmgr/cib/verify.hpp"
 #include "tests/unit/resmgr/cib/sample.hpp"
 
@@ -47,7 +46,6 @@ TEST_CASE("unknown elements in the status section are skipped", "[cib]") {
 TEST_CASE("a tag may name a node, and an unknown member is reported", "[cib]") {
   const std::string tag = "<tags><tag id='t'><obj_ref id='1'/></tag></tags>";
   const auto document = cib_with("<nodes><node id='1' uname='n1' type='normal'/></nodes>" + tag);
-  CHECK_FALSE(check_tag_references(document));
   CHECK_FALSE(verify_reports(document, relevo::msg::cib::unknown_tag_member));
   CHECK(verify_reports(cib_with(tag), relevo::msg::cib::unknown_tag_member));
 }
