@@ -29,6 +29,8 @@ void World::ping_watched_nodes(Host& host) {
   if (!process.is_pinging) return;
   std::vector<SignOfLife> signs;
   for (auto& [node, heard_since] : process.watches) {
+    if (bus_.at(host.id).client)
+      signs.push_back({.node = node, .source = SignOfLife::Source::probe, .period = ping_interval});
     if (!bus_.at(host.id).client || !answers_ping(hosts_.at(node), host)) {
       heard_since.reset();
       continue;
