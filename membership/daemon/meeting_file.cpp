@@ -30,7 +30,8 @@ void MeetingFile::on_configuration(const Configuration& configuration) {
   if (number_ != 0) return;
   ::randombytes_buf(&number_, sizeof number_);
   // Without the file, the next process only waits for the other node.
-  if (const auto written = io::write_file_durably(path_, fmt::format("{} {}\n", io::boot_id(), number_), 0600); !written)
+  if (const auto written = io::write_file_durably(path_, fmt::format("{} {}\n", io::boot_id(), number_), 0600);
+      !written)
     log::write(Level::warning, written.error().reason);
 }
 

@@ -23,7 +23,8 @@ void Sessions::deliver(const SignOfLife& sign, Instant now) {
   const auto frame = ipc::encode_sign_of_life(sign, now);
   for (const auto& [id, session] : sessions_) {
     if (!session->watched_nodes.contains(sign.node)) continue;
-    // The heartbeat check follows in the same turn. It would always find this sign unread, and take the client for hung.
+    // The heartbeat check follows in the same turn. It would always find this sign unread, and take the client for
+    // hung.
     if (session->silence && session->connection->is_read()) session->silence->on_heartbeat();
     send(id, ipc::MembershipFrame::sign_of_life, frame);
   }

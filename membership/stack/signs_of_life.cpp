@@ -49,7 +49,8 @@ void Stack::Impl::drive_life_watch(Instant now) {
   const auto probed = life.take_probes(now);
   out.signs = life.take_signs(now);
   for (const auto node : probed) {
-    out.signs.push_back({.node = node, .source = SignOfLife::Source::probe, .period = links::LifeWatch::probe_interval});
+    out.signs.push_back(
+        {.node = node, .source = SignOfLife::Source::probe, .period = links::LifeWatch::probe_interval});
     for (const auto& host : hosts_of(node)) out.hosts.push_back(host);
     if (arbiter && node != self) take(arbiter->ask_last_heard(node, now));
   }

@@ -107,7 +107,8 @@ void Controller::Impl::heard(const groups::Member&, DeviceVerdicts&& m, Turn& tu
 void Controller::Impl::advance_repair(Turn& turn) {
   const auto waiting = commands.waiting_changes();
   // Safe mode forbids planning.
-  const auto peer = !waiting.empty() && is_dc() && !safe_mode.is_active() ? replica.peer_to_fence_first() : std::nullopt;
+  const auto peer =
+      !waiting.empty() && is_dc() && !safe_mode.is_active() ? replica.peer_to_fence_first() : std::nullopt;
   if (!peer) return repair.reset();
   const auto holds = leader.holds(replica, /*is_dc=*/false, turn.now);
   if (auto request = repair.advance(replica, *peer, waiting, holds, turn.wall, leader.utc_offset()))
@@ -183,7 +184,8 @@ void Controller::Impl::advance_fencing(Turn& turn) {
     }
     // Only the DC queries the power status, because only its wait is shortened by the answer.
     const auto awaited_nodes = is_dc() ? leader.suspects(replica, turn.now) : std::map<NodeId, Instant>{};
-    for (const auto& message : power_checks.perform(replica, job_context(), is_dc(), awaited_nodes, turn.now, turn.wall))
+    for (const auto& message :
+         power_checks.perform(replica, job_context(), is_dc(), awaited_nodes, turn.now, turn.wall))
       send(message, turn);
   }
   commands.answer_fence_requests(node_view(), turn);

@@ -76,8 +76,8 @@ std::vector<Call> Job::examine_claim(Instant now) {
   // The silence of a node that was never heard says nothing about a device that has been wrong before.
   const bool is_verified = !has_distrusted_device(level) || request_.signs.was_heard_since(*level_called_at_);
   if (judgment.kind == holds && is_verified) {
-    RELEVO_ASSERT(request_.tests_devices || !has_distrusted_device(level), "rule P10: a distrusted device has fenced {}",
-                  request_.target);
+    RELEVO_ASSERT(request_.tests_devices || !has_distrusted_device(level),
+                  "rule P10: a distrusted device has fenced {}", request_.target);
     for (const auto& use : devices) findings_.push_back({use, true});
     return accept_level(now);
   }

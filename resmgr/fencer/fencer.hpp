@@ -193,7 +193,7 @@ class Job {
   std::optional<PowerClaim> claim_;         ///< of the current level, while it is compared with the signs of life
   std::optional<Instant> claim_due_;        ///< when it is examined again
   bool has_target_rebooted_ = false;
-  bool is_confirming_silence_ = false;      ///< see examine_claim()
+  bool is_confirming_silence_ = false;  ///< see examine_claim()
   std::vector<Finding> findings_;
   std::optional<Outcome> outcome_;
   std::optional<Outcome> proof_;  ///< the result of a power check, unless one of the remaining devices reports "on"

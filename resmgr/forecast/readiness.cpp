@@ -39,7 +39,10 @@ Serving serving_nodes(const scheduler::ClusterState& cluster, const scheduler::R
 class Assessment {
  public:
   Assessment(const cib::Document& document, const scheduler::ClusterState& cluster)
-      : cluster_(cluster), dependencies_(cluster), checks_(cluster), distrusted_(fencer::distrusted_devices(document)) {}
+      : cluster_(cluster),
+        dependencies_(cluster),
+        checks_(cluster),
+        distrusted_(fencer::distrusted_devices(document)) {}
 
   [[nodiscard]] Answers answers_for(NodeIndex lost, const Forecast& outcome,
                                     const std::map<ResourceIndex, Serving>& resources) const {

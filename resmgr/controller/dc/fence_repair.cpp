@@ -73,7 +73,8 @@ void FenceRepair::evaluate(const Replica& replica, const std::string& peer,
   const auto self = replica.name_of(replica.ring().members.front());
   auto request = planned_fence(copy, self, peer, wall, utc_offset);
   const bool causes_fence = request && !planned_fence(replica.cib(), self, peer, wall, utc_offset);
-  if (!causes_fence && fence_settings(copy, self, peer, wall) == fence_settings(replica.cib(), self, peer, wall)) return;
+  if (!causes_fence && fence_settings(copy, self, peer, wall) == fence_settings(replica.cib(), self, peer, wall))
+    return;
   // Maintenance mode plans no fence. If an attempt to end it has failed, the corrected device repeats that attempt.
   if (!request && cib::bool_option(copy, "stonith-enabled") && has_device(copy, self, peer, wall))
     request = failed_fence(replica, self, peer, wall);

@@ -91,7 +91,8 @@ void Leader::on_fenced(const Replica& replica, const FenceEntry& entry, FenceEff
 }
 
 void Leader::shorten_fence_pauses(Instant now) {
-  for (auto& [target, failing] : failing_) failing.again = std::min(failing.again, std::max(now, failing.at + first_pause));
+  for (auto& [target, failing] : failing_)
+    failing.again = std::min(failing.again, std::max(now, failing.at + first_pause));
 }
 
 void Leader::on_fence_dropped(const std::string& target) {

@@ -39,7 +39,8 @@ Fencing::Task& Fencing::begin(const Replica& replica, const JobContext& context,
   if (entry.planned && !context.has_carrier && replica.quorum().two_node)
     job_request.extra_delay =
         fencer::delay_without_carrier(context.configuration, replica.name_of(self_.node), entry.record.target, wall);
-  FenceJob job(replica, context, std::move(job_request), fence_key(entry.number, instance_), instance_ ^ entry.number, now);
+  FenceJob job(replica, context, std::move(job_request), fence_key(entry.number, instance_), instance_ ^ entry.number,
+               now);
   return tasks_.emplace(entry.number, Task{std::move(job), entry.record.target, entry.record.action}).first->second;
 }
 

@@ -37,7 +37,8 @@ class Fencing {
   }
 
   /// Starts and advances the jobs. Returns the messages to send: OpRequest for a call, and Fenced for an outcome.
-  [[nodiscard]] std::vector<Message> perform(const Replica& replica, const JobContext& context, Instant now, WallTime wall);
+  [[nodiscard]] std::vector<Message> perform(const Replica& replica, const JobContext& context, Instant now,
+                                             WallTime wall);
   /// Records that a call was ordered and accepted.
   void on_request(const OpRequest& request, const Replica& replica);
   /// Passes the result of a fence agent call to the jobs.

@@ -50,7 +50,9 @@ class CommandQueue {
   /// nodes.
   void expire(const Replica& replica, Turn& turn);
   /// Returns the changes that wait for the right to change the CIB.
-  [[nodiscard]] std::vector<const PendingCommands::Pending*> waiting_changes() const { return pending_.waiting_changes(); }
+  [[nodiscard]] std::vector<const PendingCommands::Pending*> waiting_changes() const {
+    return pending_.waiting_changes();
+  }
   /// Keeps those changes waiting for the fence of `peer` that uses them, or refuses them.
   void follow_repair(FenceRepair::State state, NodeId peer, const Replica& replica, Turn& turn);
   /// Queues the ticket revocations that were made without quorum and then lost in a merge. The node must be in sync.

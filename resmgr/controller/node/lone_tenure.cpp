@@ -52,7 +52,8 @@ void LoneTenure::update(const Replica& replica, NodeId peer, Turn& turn) {
   LoneRecord record{tenure_, peer, is_stopped ? replica.node_state_text(peer) : std::string()};
   // Later changes are acknowledged only after this node has stored them, so the first version is enough.
   if (is_newest)
-    record.newest_since = is_same_tenure && record_.newest_since ? record_.newest_since : on_disk(replica.cib().version());
+    record.newest_since =
+        is_same_tenure && record_.newest_since ? record_.newest_since : on_disk(replica.cib().version());
   if (record != record_) turn.out.lone_record = record_ = std::move(record);
 }
 

@@ -46,7 +46,8 @@ void Shutdown::advance(Conditions conditions, const NodeView& node, ResourceStop
   const bool has_resources = node.has_to_stop();
   // A date rule ends a maintenance window without any message, so the cluster still counts as idle. A local stop would
   // run beside the DC's next plan, and every operation would run twice.
-  if (node.unmanaged.size() < std::exchange(unmanaged_count_, node.unmanaged.size())) replan_ends_ = turn.now + replan_time;
+  if (node.unmanaged.size() < std::exchange(unmanaged_count_, node.unmanaged.size()))
+    replan_ends_ = turn.now + replan_time;
   // If the DC is idle while a resource is still active here, the stop has failed.
   const bool is_dc_finished = (replica.is_idle() && turn.now >= replan_ends_) || waits_for_quorum(replica);
   const bool dc_stop_failed = is_announced && is_dc_finished;

@@ -145,7 +145,8 @@ void Replica::restore_departures(const Departures& saved, bool has_kept_quorum) 
   // which no process ran, and only the membership daemon knows about that time.
   if (saved.ring != ring().ring || (saved.end_with_quorum && !has_kept_quorum)) return;
   for (const auto node : saved.nodes)
-    if (names().contains(node) && !has_standing(cib(), uuid_of(node))) nodes_.mark_stopped(cib_, node, Evidence::saved_departure);
+    if (names().contains(node) && !has_standing(cib(), uuid_of(node)))
+      nodes_.mark_stopped(cib_, node, Evidence::saved_departure);
 }
 
 std::optional<NodeId> Replica::absent_peer() const {

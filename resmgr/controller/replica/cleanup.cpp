@@ -21,7 +21,8 @@ namespace {
 /// Returns whether a node has been unfenced, or a fence device may provide unfencing. It evaluates no rule.
 bool uses_unfencing(const cib::Document& cib) {
   const auto provides = [](const pugi::xml_node& element) {
-    return xml::attribute_or(element, "name") == "provides" || model::unfences_automatically(xml::attribute_or(element, "type"));
+    return xml::attribute_or(element, "name") == "provides" ||
+           model::unfences_automatically(xml::attribute_or(element, "type"));
   };
   return attributes::any_node_has(cib, model::unfenced_attribute) || cib.section("resources").find_node(provides);
 }
@@ -45,14 +46,18 @@ bool is_bundle_part(std::string_view recorded, std::string_view bundle) {
 class NamedResource {
  public:
   NamedResource(const cib::Document& cib, const std::string& name) : name_(name) {
-    const auto element = cib.section("resources").find_node([&](const pugi::xml_node& node) { return xml::attribute_or(node, "id") == name; });
+    const auto element = cib.section("resources").find_node([&](const pugi::xml_node& node) {
+      return xml::attribute_or(node, "id") == name;
+    });
     is_bundle_ = std::string_view(element.name()) == "bundle";
-    for (const auto& found : element.select_nodes(".//primitive")) primitives_.emplace(xml::attribute_or(found.node(), "id"));
+    for (const auto& found : element.select_nodes(".//primitive"))
+      primitives_.emplace(xml::attribute_or(found.node(), "id"));
   }
   /// Results are recorded by primitive and instance.
   [[nodiscard]] bool has(std::string_view recorded) const {
     const auto primitive = model::primitive_id(recorded);
-    return name_.empty() || recorded == name_ || primitive == name_ || primitives_.contains(primitive) || (is_bundle_ && is_bundle_part(recorded, name_));
+    return name_.empty() || recorded == name_ || primitive == name_ || primitives_.contains(primitive) ||
+           (is_bundle_ && is_bundle_part(recorded, name_));
   }
 
  private:
@@ -96,8 +101,9 @@ void clean_node(NodeId node, const NamedResource& named, bool refresh, SharedCib
     cleaned.items.push_back({resource, nodes.name_of(node)});
   }
   erased.store(document, uuid);
-  RELEVO_ASSERT(!is_member || !has_erased_active || attributes::transient(document, uuid, model::erased_history_attribute),
-                "rule P8: a cleanup has left no record of an active resource on node {}", node);
+  RELEVO_ASSERT(
+      !is_member || !has_erased_active || attributes::transient(document, uuid, model::erased_history_attribute),
+      "rule P8: a cleanup has left no record of an active resource on node {}", node);
 }
 
 }  // namespace

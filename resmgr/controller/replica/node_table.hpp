@@ -94,7 +94,8 @@ class NodeTable {
   [[nodiscard]] bool has_unclean_node(const SharedCib& cib) const;
   /// Fails if `after`, the result of a change, lacks something that `cib` knows about an unclean node.
   /// `has_status` is false if `after` was made without the status section, which the change does not touch.
-  [[nodiscard]] Status check_unclean_nodes_kept(const SharedCib& cib, const cib::Document& after, bool has_status) const;
+  [[nodiscard]] Status check_unclean_nodes_kept(const SharedCib& cib, const cib::Document& after,
+                                                bool has_status) const;
 
  private:
   /// What a member has reported in the last sync.

@@ -39,9 +39,7 @@ bool can_answer(const FenceEntry& entry, const model::FenceOrder& order) {
 
 }  // namespace
 
-bool Replica::is_unclean_and_silent(NodeId node) const {
-  return !is_in_ring(node) && is_unclean(node);
-}
+bool Replica::is_unclean_and_silent(NodeId node) const { return !is_in_ring(node) && is_unclean(node); }
 
 bool Replica::is_being_fenced(const std::string& node) const {
   const auto* entry = fences_.newest(node);
@@ -144,8 +142,7 @@ bool Replica::begin_fence_call(const executor::Operation& call) {
   // The target of a fence that was canceled or has ended may be running resources again.
   if (entry == nullptr || entry->record.state != model::FenceState::pending) return false;
   if (has_other_target(call, *entry)) return false;
-  if (!executor::is_off_or_reboot(call) || std::exchange(entry->dispatched, true))
-    return true;
+  if (!executor::is_off_or_reboot(call) || std::exchange(entry->dispatched, true)) return true;
   // This is the dispatch: the first `off` or `reboot`. From now on `returned` means that the target joined after the
   // call. The victim lets complete_fence() determine whether the target has rebooted since.
   entry->returned = false;
@@ -158,8 +155,7 @@ bool Replica::begin_fence_call(const executor::Operation& call) {
 std::optional<std::uint64_t> Replica::apply(const PoweredOff& proof) {
   // The answer is proof only in the ring in which the devices were asked. A node that has booted since cannot start
   // resources in this partition without joining, and joining changes the ring.
-  if (!may_fence() || proof.ring != ring().ring || !is_unclean_and_silent(proof.node))
-    return std::nullopt;
+  if (!may_fence() || proof.ring != ring().ring || !is_unclean_and_silent(proof.node)) return std::nullopt;
   // Rule P5. The node would be powered on while the migration still runs. A fence request aborts the migration first.
   if (nodes_.has_running_arrival(cib_, proof.node)) return std::nullopt;
   const auto target = name_of(proof.node);
@@ -289,10 +285,13 @@ FenceEffect Replica::complete_fence(FenceEntry& entry, NodeId node, bool self_fe
     //   acted, so it stays a member.
     // - It has another or an unknown boot ID, and did not acknowledge the outcome. The device may have acted after it
     //   booted and joined, so it is down.
-    // The outcome is a safe message. Delivery in a regular configuration (`partition_.together` is empty) proves that every node
-    // acknowledged it. In a transitional configuration, it proves that only for the nodes in `partition_.together`.
+    // The outcome is a safe message. Delivery in a regular configuration (`partition_.together` is empty) proves that
+    // every node acknowledged it. In a transitional configuration, it proves that only for the nodes in
+    // `partition_.together`.
     const bool is_same_boot = !entry.fenced_incarnation.boot.empty() && !has_rebooted(entry, node);
-    const bool is_alive = partition_.together.empty() || std::find(partition_.together.begin(), partition_.together.end(), node) != partition_.together.end();
+    const bool is_alive =
+        partition_.together.empty() ||
+        std::find(partition_.together.begin(), partition_.together.end(), node) != partition_.together.end();
     if (!is_same_boot && is_alive) {
       entry.fenced_incarnation = {};
       return FenceEffect::outdated;
@@ -312,8 +311,7 @@ FenceEffect Replica::complete_fence(FenceEntry& entry, NodeId node, bool self_fe
 }
 
 bool Replica::can_still_fence(NodeId peer, const Fenced& fenced) const {
-  if (!quorum().two_node || quorum().members.size() != 1 || is_in_ring(peer))
-    return false;
+  if (!quorum().two_node || quorum().members.size() != 1 || is_in_ring(peer)) return false;
   const auto own_name = name_of(quorum().members.front()), peer_name = name_of(peer);
   const auto used = split(fenced.devices, ',');
   const auto controls_power = [](const fencer::Device& device) { return !device.unfences; };

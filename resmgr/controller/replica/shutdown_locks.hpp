@@ -23,7 +23,6 @@ void update_shutdown_locks(HistoryView history, std::string_view uuid, const exe
 void restore_shutdown_locks(HistoryView history, std::string_view uuid,
                             const std::map<std::string, std::string>& locks);
 
-
 /// Removes one lock. Returns whether it existed.
 bool remove_shutdown_lock(HistoryView history, std::string_view uuid, std::string_view resource);
 

@@ -49,7 +49,8 @@ std::vector<DeviceUse> distrusted_devices(const cib::Document& document) {
 bool publish_distrust(cib::Document& document, std::string_view dc_uuid, const std::vector<DeviceUse>& devices) {
   std::vector<std::string> entries;
   entries.reserve(devices.size());
-  for (const auto& [device, target, digest] : devices) entries.push_back(fmt::format("{} {} {}", digest, device, target));
+  for (const auto& [device, target, digest] : devices)
+    entries.push_back(fmt::format("{} {} {}", digest, device, target));
   bool changed = false;
   auto status = document.section("status");
   // An administrator can delete the state of a member.

@@ -60,7 +60,8 @@ TEST_CASE_METHOD(WrongDevice, "a reboot fails if the node keeps answering ping, 
   CHECK(count("start S2 on n1") == 1);
 }
 
-TEST_CASE_METHOD(WrongDevice, "a device that cuts the power just after its answer succeeds when the node falls silent") {
+TEST_CASE_METHOD(WrongDevice,
+                 "a device that cuts the power just after its answer succeeds when the node falls silent") {
   answers_ping = {2};
   lose_peer();
   pass(4s);
@@ -121,7 +122,8 @@ TEST_CASE_METHOD(WrongDevice, "a return without a reboot distrusts the device th
 
 TEST_CASE_METHOD(WrongDevice, "distrust outlasts a restart of the cluster and an edit of the status") {
   stall_and_return();
-  submit(1, edit(cib::Verb::replace, "status", R"(<node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"/>)"));
+  submit(1, edit(cib::Verb::replace, "status",
+                 R"(<node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"/>)"));
   REQUIRE(is_acknowledged(1));
   CHECK(is_distrusted());
   power_off(2);
@@ -166,8 +168,7 @@ TEST_CASE("no edit erases an unclean node until it has been confirmed as off") {
   cluster.connect({{1, 2}});
   cluster.pass(4s);
   const std::vector<Request> edits{
-      CleanupRequest{"", "n3", true},
-      RecoveryCluster::edit(cib::Verb::remove, "status", R"(<node_state id="3"/>)"),
+      CleanupRequest{"", "n3", true}, RecoveryCluster::edit(cib::Verb::remove, "status", R"(<node_state id="3"/>)"),
       RecoveryCluster::edit(cib::Verb::modify, "nodes", R"(<node id="3" uname="n3" type="ping"/>)"),
       RecoveryCluster::edit(cib::Verb::remove, "nodes", R"(<node id="3"/>)")};
   const auto is_refused = [&](const Request& request) {

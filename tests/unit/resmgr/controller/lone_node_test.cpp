@@ -107,7 +107,9 @@ TEST_CASE_METHOD(LoneNode, "a restarted process accepts no change if its disk la
   CHECK_FALSE(accepts_change(1));
 }
 
-TEST_CASE_METHOD(LoneNode, "a resource that the stopped peer has left running is not started after a crash until the peer is fenced") {
+TEST_CASE_METHOD(
+    LoneNode,
+    "a resource that the stopped peer has left running is not started after a crash until the peer is fenced") {
   submit(1, property("maintenance-mode", "true"));
   stop_peer();
   if (GENERATE(false, true)) crash(true);

@@ -51,9 +51,10 @@ class RecoveryCluster : public TestCluster {
   }
   /// Returns a change that sets the parameter `ip` of the device.
   static ApplyRequest device_address(const std::string& address) {
-    return edit(cib::Verb::modify, "resources",
-                fmt::format(R"(<instance_attributes id="p"><nvpair id="ip" name="ip" value="{}"/></instance_attributes>)",
-                            address));
+    return edit(
+        cib::Verb::modify, "resources",
+        fmt::format(R"(<instance_attributes id="p"><nvpair id="ip" name="ip" value="{}"/></instance_attributes>)",
+                    address));
   }
   static FenceRequest confirmation(const std::string& node) { return {{.node = node, .confirm = true}}; }
 

@@ -15,7 +15,8 @@ class FailingFence : public RecoveryCluster {
  public:
   using RecoveryCluster::RecoveryCluster;
 
-  /// Lets every fence call fail for that long, unless its device has the address `working`. Returns when each call came.
+  /// Lets every fence call fail for that long, unless its device has the address `working`. Returns when each call
+  /// came.
   std::vector<Instant> run(Duration time, const std::string& working = "none") {
     std::vector<Instant> calls;
     for (const auto end = now + time; now < end; pass(100ms))
@@ -101,8 +102,10 @@ TEST_CASE_METHOD(FailingFence, "a change of the device that does not help is ref
 TEST_CASE_METHOD(FailingFence, "ending maintenance fences a lost peer first") {
   const auto maintenance = [whole_cluster = GENERATE(true, false)](const std::string& value) {
     if (whole_cluster) return property("maintenance-mode", value);
-    return edit(cib::Verb::modify, "nodes", fmt::format(R"(<node id="2"><instance_attributes id="m">
-        <nvpair id="m1" name="maintenance" value="{}"/></instance_attributes></node>)", value));
+    return edit(cib::Verb::modify, "nodes",
+                fmt::format(R"(<node id="2"><instance_attributes id="m">
+        <nvpair id="m1" name="maintenance" value="{}"/></instance_attributes></node>)",
+                            value));
   };
   submit(1, maintenance("true"));
   lose_peer();
@@ -152,7 +155,8 @@ TEST_CASE_METHOD(FailingFence, "another change causes no fence in maintenance mo
   CHECK(error_of(1).find("Run 'relevo stonith fence n2'") != std::string::npos);
 }
 
-TEST_CASE_METHOD(FailingFence, "a node that may lack its peer's changes uses a corrected device, but stores no change") {
+TEST_CASE_METHOD(FailingFence,
+                 "a node that may lack its peer's changes uses a corrected device, but stores no change") {
   disconnect(1);
   REQUIRE(accepts_change(2));
   lose_peer();

@@ -306,7 +306,8 @@ class TestCluster {
       feed(id, Configuration{Configuration::Kind::regular, ring, quorum.members});
       feed(id, quorum);
       if (has_kept_quorum) feed(id, QuorumKept{});
-      if (partition.size() == 1) feed(id, Tenure{arbiter_votes_for == 0 || quorum.device_vote || quorum.in_doubt ? nodes[id].tenure : 0});
+      if (partition.size() == 1)
+        feed(id, Tenure{arbiter_votes_for == 0 || quorum.device_vote || quorum.in_doubt ? nodes[id].tenure : 0});
     }
     change_view(partition, groups::Reason::node_down);
   }
