@@ -83,8 +83,11 @@ void PendingCommands::hold_back(Pending& refused) {
 }
 
 void PendingCommands::extend_changes(Instant deadline) {
+  // The tools give up after ten minutes, and a change must not be applied after that.
+  constexpr auto longest_wait = std::chrono::minutes(9);
   for (auto& pending : pending_)
-    if (is_change(pending.command)) pending.deadline = std::max(pending.deadline, deadline);
+    if (is_change(pending.command))
+      pending.deadline = std::max(pending.deadline, std::min(deadline, pending.submitted + longest_wait));
 }
 
 std::optional<Instant> PendingCommands::oldest_attribute_write(const std::string& node, ConnectionId except) const {
