@@ -47,8 +47,23 @@ PoweredOff PowerChecks::proof_of(const Replica& replica, NodeId node, const Chec
   return {node, check.ring, replica.name_of(self_), outcome.node, outcome.devices, wall};
 }
 
+void PowerChecks::advance(const Replica& replica, NodeId node, Check& check, Instant now, WallTime wall,
+                          std::vector<Message>& messages) const {
+  check.job.on_time(now);
+  check.job.send(messages, wall);
+  const auto& outcome = check.job.outcome();
+  if (outcome && outcome->success && !std::exchange(check.reported, true)) {
+    messages.emplace_back(proof_of(replica, node, check, wall));
+    check.began = now;  // no new query while the proof is being ordered
+  }
+  check.job.send_verdicts(replica, replica.boot_of(node), messages);
+}
+
 std::vector<Message> PowerChecks::perform(const Replica& replica, const JobContext& context, bool is_dc,
                                           const std::map<NodeId, Instant>& suspects, Instant now, WallTime wall) {
+  std::vector<Message> messages;
+  // The evidence against a device outlasts the check that has found it.
+  for (auto& [node, check] : checks_) check.job.send_verdicts(replica, replica.boot_of(node), messages);
   // After a membership change the node may have booted and joined, so an earlier "off" is no longer proof.
   std::erase_if(checks_, [&](const auto& entry) {
     return entry.second.ring != replica.ring().ring || !replica.is_unclean_and_silent(entry.first);
@@ -58,8 +73,9 @@ std::vector<Message> PowerChecks::perform(const Replica& replica, const JobConte
     return entry.second.outcome() || replica.is_in_ring(entry.first) ||
            replica.fences().is_pending(replica.name_of(entry.first));
   });
-  std::vector<Message> messages;
   if (!replica.may_fence()) return messages;
+  // A slow check is due again when it ends, so it must report before it is replaced.
+  for (auto& [node, check] : checks_) advance(replica, node, check, now, wall, messages);
   for (const auto& [node, name] : replica.names()) {
     // A pending fence has its own outcome, and needs the device.
     if (!is_dc || !replica.is_unclean_and_silent(node) || replica.fences().is_pending(name)) continue;
@@ -69,16 +85,8 @@ std::vector<Message> PowerChecks::perform(const Replica& replica, const JobConte
     const auto timeout = is_early ? check_timeout : std::chrono::milliseconds::zero();
     fencer::JobRequest job_request{name, "off", {}, timeout, wall, fencer::Purpose::check_power};
     checks_.erase(node);
-    checks_.emplace(node,
-                    Check{make_job(replica, context, std::move(job_request), now), replica.ring().ring, now, is_early});
-  }
-  for (auto& [node, check] : checks_) {
-    check.job.on_time(now);
-    check.job.send(messages, wall);
-    const auto& outcome = check.job.outcome();
-    if (outcome && outcome->success && !std::exchange(check.reported, true))
-      messages.emplace_back(proof_of(replica, node, check, wall));
-    check.job.send_verdicts(replica, replica.boot_of(node), messages);
+    Check check{make_job(replica, context, std::move(job_request), now), replica.ring().ring, now, is_early};
+    advance(replica, node, checks_.emplace(node, std::move(check)).first->second, now, wall, messages);
   }
   for (auto& [node, job] : restores_) {
     job.on_time(now);

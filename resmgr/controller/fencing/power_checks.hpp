@@ -55,6 +55,9 @@ class PowerChecks {
   /// Returns whether a new query for the node is due. `wait_ends` is set during its grace period.
   [[nodiscard]] bool is_due(NodeId node, std::optional<Instant> wait_ends, Instant now) const;
   [[nodiscard]] PoweredOff proof_of(const Replica& replica, NodeId node, const Check& check, WallTime wall) const;
+  /// Runs the timers of the check, and appends its calls, its proof and its verdicts.
+  void advance(const Replica& replica, NodeId node, Check& check, Instant now, WallTime wall,
+               std::vector<Message>& messages) const;
 
   NodeId self_;
   std::uint64_t instance_ = 0, jobs_made_ = 0;
