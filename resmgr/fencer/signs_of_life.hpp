@@ -43,11 +43,16 @@ class SignsOfLife {
   [[nodiscard]] bool was_heard_since(Instant time) const;
 
  private:
+  /// A time without echo replies.
+  struct Gap {
+    Instant began;
+    Duration probed;  ///< less than its length if this node has paused
+  };
   struct Series {
     Instant first, last;  ///< the node was heard without a gap between these
     Duration period;
-    Duration unanswered{};       ///< how long the node has been probed since `last`
-    bool follows_pause = false;  ///< the gap before `first` may be a pause of this node, and no outage of that one
+    Duration unanswered{};     ///< how long the node has been probed since `last`
+    std::optional<Gap> gap{};  ///< the one that ended at `first`
   };
   std::map<SignOfLife::Source, Series> sources_;
   std::optional<Instant> first_report_;  ///< a watch begins by reporting the signs from before it

@@ -84,3 +84,10 @@ TEST_CASE_METHOD(PingedNode, "a node that was heard after the answer must stay s
   is_silent(last_reply + 1s, last_reply + 3s);
   CHECK(judge(PowerClaim::Kind::rebooted, last_reply + 3s) == Judgment::Kind::holds);
 }
+
+TEST_CASE_METHOD(PingedNode, "a short outage of a node that was heard after the answer confirms no reboot") {
+  answers(0s, 15s);
+  is_silent(15s, 16500ms);
+  answers(16500ms, 20s);
+  CHECK(judge(PowerClaim::Kind::rebooted, 20s) == Judgment::Kind::superseded);
+}
