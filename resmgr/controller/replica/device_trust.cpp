@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <tuple>
+#include <utility>
 
 #include "resmgr/model/fence.hpp"
 #include "resmgr/model/text_validation.hpp"
@@ -12,6 +13,12 @@ namespace {
 
 /// Four empty texts, the flag and the number.
 constexpr std::size_t least_verdict_bytes = 25;
+/// The number of parameter sets whose verdicts are kept for one device and target.
+constexpr std::size_t remembered_parameter_sets = 8;
+
+bool has_device_and_target(const DeviceVerdict& verdict, const fencer::DeviceUse& use) {
+  return verdict.use.device == use.device && verdict.use.target == use.target;
+}
 
 /// The halves of a split cluster can choose the same number. Distrust then wins, because it is the safe mistake.
 auto rank_of(const DeviceVerdict& verdict) {
@@ -44,16 +51,28 @@ std::vector<DeviceVerdict> get_verdicts(Reader& in) {
 }
 
 bool DeviceTrust::merge(const DeviceVerdict& verdict) {
-  const auto [known, is_first] = verdicts_.try_emplace({verdict.use.device, verdict.use.target}, verdict);
-  if (is_first) return !verdict.is_trusted;
+  const auto key = std::tuple(verdict.use.device, verdict.use.target, verdict.use.digest);
+  const auto [known, is_first] = verdicts_.try_emplace(key, verdict);
+  if (is_first) {
+    forget_oldest_parameters(verdict.use);
+    return !verdict.is_trusted && verdicts_.contains(key);
+  }
   if (rank_of(verdict) <= rank_of(known->second)) return false;
-  const auto before = std::exchange(known->second, verdict);
-  return before.is_trusted != verdict.is_trusted || (!verdict.is_trusted && before.use != verdict.use);
+  return std::exchange(known->second, verdict).is_trusted != verdict.is_trusted;
+}
+
+void DeviceTrust::forget_oldest_parameters(const fencer::DeviceUse& use) {
+  std::vector<decltype(verdicts_)::iterator> sets;
+  for (auto entry = verdicts_.begin(); entry != verdicts_.end(); ++entry)
+    if (has_device_and_target(entry->second, use)) sets.push_back(entry);
+  if (sets.size() > remembered_parameter_sets)
+    verdicts_.erase(std::ranges::min(sets, {}, [](const auto& entry) { return rank_of(entry->second); }));
 }
 
 DeviceVerdict DeviceTrust::next(fencer::DeviceUse use, bool is_trusted, std::uint64_t ring) const {
-  const auto known = verdicts_.find({use.device, use.target});
-  const auto last = known != verdicts_.end() ? known->second.number : 0;
+  std::uint64_t last = 0;
+  for (const auto& [key, verdict] : verdicts_)
+    if (has_device_and_target(verdict, use)) last = std::max(last, verdict.number);
   return {std::move(use), is_trusted, std::max(last + 1, ring * model::fence_numbers_per_ring)};
 }
 

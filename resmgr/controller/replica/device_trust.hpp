@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <map>
 #include <string>
-#include <utility>
+#include <tuple>
 #include <vector>
 
 #include "common/base/bytes.hpp"
@@ -26,7 +26,7 @@ void put_verdicts(Writer& out, const std::vector<DeviceVerdict>& verdicts);
 /// Reads what put_verdicts() has written.
 [[nodiscard]] std::vector<DeviceVerdict> get_verdicts(Reader& in);
 
-/// The latest verdict on each device and target.
+/// The latest verdict on each device, target and set of parameters.
 ///
 /// A sync merges the verdicts of all members, whichever CIB wins. The node that has seen the evidence may have the
 /// older CIB, and a node that was away must not bring back a distrust that a test has ended.
@@ -49,7 +49,10 @@ class DeviceTrust {
   bool merge_stored(const std::string& stored);
 
  private:
-  std::map<std::pair<std::string, std::string>, DeviceVerdict> verdicts_;  ///< by device and target
+  void forget_oldest_parameters(const fencer::DeviceUse& use);
+
+  /// The key is the device, the target and the digest. An undo can bring earlier parameters back.
+  std::map<std::tuple<std::string, std::string, std::string>, DeviceVerdict> verdicts_;
 };
 
 }  // namespace relevo::controller

@@ -134,6 +134,23 @@ TEST_CASE_METHOD(WrongDevice, "distrust outlasts a restart of the cluster and an
   CHECK(count("reboot n2") + count("on n2") == 0);
 }
 
+TEST_CASE_METHOD(WrongDevice, "distrust outlasts the deletion of all node states") {
+  stall_and_return();
+  submit(1, edit(cib::Verb::replace, "status", "<status/>"));
+  REQUIRE(is_acknowledged(1));
+  CHECK(is_distrusted());
+}
+
+TEST_CASE("a verdict on other parameters does not end the distrust of a device") {
+  DeviceTrust trust;
+  const fencer::DeviceUse wrong{"power", "n2", "wrong"};
+  trust.merge(trust.next(wrong, false, 1));
+  trust.merge(trust.next({"power", "n2", "other"}, true, 1));
+  CHECK(trust.distrusted() == std::vector{wrong});
+  for (int i = 0; i < 20; ++i) trust.merge(trust.next({"power", "n2", std::to_string(i)}, true, 1));
+  CHECK(trust.verdicts().size() == 8);
+}
+
 TEST_CASE_METHOD(WrongDevice, "distrust ends when the parameters change or a test passes") {
   stall_and_return();
   SECTION("the parameters change") { submit(1, device_address("192.0.2.2")); }
