@@ -7,6 +7,7 @@
 #include "cli/supervisor/membership_query.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "common/config/cluster_config.hpp"
+#include "common/config/edit/config_version.hpp"
 #include "common/config/normalize_text.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/session.hpp"
@@ -26,6 +27,15 @@ Status write(const std::string& path, const std::string& text) {
 Status check(const ConfigFile& file, const std::string& text) {
   const auto parsed = config::parse_cluster_config(text, file.path);
   return parsed ? check_fencing_change(file, text) : Status(pass(parsed.error()));
+}
+
+/// Returns `text` with a higher config_version than the file has, if the two differ. If this node lost power before the
+/// reload, it would otherwise return with other settings under the same version, and one node would have to leave.
+Result<std::string> with_next_version(const ConfigFile& file, const std::string& text) {
+  const auto before = config::parse_cluster_config(file.text, file.path);
+  const auto after = config::parse_cluster_config(text, file.path);
+  if (text == file.text || !before || !after || after->totem.config_version > before->totem.config_version) return text;
+  return config::set_config_version(text, before->totem.config_version + 1);
 }
 
 /// Restores the previous text after the cluster has rejected `text`, unless another process has changed the file.
@@ -54,13 +64,15 @@ Result<std::string> change_everywhere(const std::string& root, const ConfigFile&
   if (!daemon && daemon.error().kind == ErrorKind::not_connected)
     return fail(ErrorKind::not_connected, msg::session::change_needs_running_cluster(daemon.error().reason));
   if (!daemon) return pass(daemon.error());
-  if (auto written = write(file.path, text); !written) return pass(written.error());
+  const auto newer = with_next_version(file, text);
+  if (!newer) return pass(newer.error());
+  if (auto written = write(file.path, *newer); !written) return pass(written.error());
   auto done = (*daemon)->command("reload");
   if (done) return done;
   const auto& error = done.error();
   if (error.kind == ErrorKind::timeout || error.kind == ErrorKind::not_connected)
     return fail(ErrorKind::timeout, msg::session::change_unconfirmed(error.reason, file.path));
-  return fail(error.kind, restore_file(file, text, error.reason));
+  return fail(error.kind, restore_file(file, *newer, error.reason));
 }
 
 Status change_here(const ConfigFile& file, const std::string& text) {
