@@ -6,6 +6,7 @@
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/executor/core.hpp"
 #include "resmgr/history/entry_id.hpp"
+#include "resmgr/model/address_agent.hpp"
 #include "resmgr/model/ocf.hpp"
 
 namespace relevo::controller {
@@ -153,7 +154,10 @@ void LocalHistory::write(const executor::OperationResult& result) {
 void LocalHistory::learn(const executor::OperationResult& result) {
   const auto& op = result.operation;
   const bool stopped = op.task == "stop" && result.rc == model::ocf_ok && result.status == model::OpStatus::done;
-  const bool seen_down = op.task == "monitor" && result.rc == model::ocf_not_running;
+  // An address whose interface has no carrier is reported as not running, but is still configured until its stop.
+  const bool may_lack_carrier =
+      is_recurring(op) && is_failure(result) && model::is_address_agent(op.klass, op.provider, op.type);
+  const bool seen_down = op.task == "monitor" && result.rc == model::ocf_not_running && !may_lack_carrier;
   if (shows_activity(result)) {
     assume_active(op);
     // After a refresh, the DC takes the parameters of the probe for those of the running resource. The probe after a

@@ -2,7 +2,7 @@
 #include "resmgr/controller/local/local_stop.hpp"
 
 #include "resmgr/controller/action_requests.hpp"
-#include "resmgr/model/agent_class.hpp"
+#include "resmgr/model/address_agent.hpp"
 #include "resmgr/model/ocf.hpp"
 #include "resmgr/scheduler/plan_lookup.hpp"
 
@@ -12,8 +12,7 @@ namespace {
 /// Returns whether the action stops a virtual IP. An address must never be on two nodes, and it can be removed quickly.
 bool is_address_stop(const transition::ActionRef& action) {
   const auto& agent = action.resource();
-  return action->task == scheduler::Task::stop && model::agent_class(agent.standard).id == model::AgentClass::ocf &&
-         agent.provider == "heartbeat" && agent.type.starts_with("IPaddr");
+  return action->task == scheduler::Task::stop && model::is_address_agent(agent.standard, agent.provider, agent.type);
 }
 
 }  // namespace

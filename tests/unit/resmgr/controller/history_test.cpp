@@ -70,6 +70,18 @@ TEST_CASE("a cleanup names the recurring operations that have to be cancelled wi
   }
 }
 
+TEST_CASE("an address whose monitor reports it as not running stays active until its stop") {
+  auto monitor = operation("monitor", 10000);
+  monitor.klass = "ocf";
+  monitor.provider = "heartbeat";
+  monitor.type = GENERATE("IPaddr2", "Dummy");
+  LocalHistory local;
+  local.assume_active(monitor);
+  local.began(monitor, {});
+  local.ended(ended(monitor, 7));
+  CHECK(local.has_actives() == (monitor.type == "IPaddr2"));
+}
+
 TEST_CASE("a resource that was restored as promoted is not remembered as promoted after its demotion") {
   executor::OperationResult result;
   result.operation.resource = "db";
