@@ -100,7 +100,8 @@ def keeps_running():
 def is_shut_in():
     """What meets the network may do little, and enough."""
     # Watchdog fencing needs access to devices and to SysRq, and the right to reboot, so the membership daemon has a higher limit.
-    for unit, limit in (("relevo-membershipd", 3.5), ("relevo-hostd", 3.0)):
+    # Its ARP requests after a loss of the carrier need a packet socket, which adds 0.2.
+    for unit, limit in (("relevo-membershipd", 3.7), ("relevo-hostd", 3.0)):
         said = sh(ONE, f"systemd-analyze security {unit} --no-pager | tail -n 1")
         expect(float(re.search(r": ([0-9.]+)", said)[1]) <= limit, f"the unit is sandboxed {said.strip()}")
     rights = sh(ONE, "cat /proc/$(systemctl show -P MainPID relevo-hostd)/status; stat -c '%a %U' /run/relevo/hostd-helper.sock")
