@@ -17,7 +17,7 @@ namespace {
 
 using forecast::EventKind;
 
-/// Longer than the interval of the monitors, and than all retries of a failing fence.
+/// Longer than the interval of the monitors, and than the pause between the retries of a failing fence.
 constexpr Duration quiet_time = 70s;
 /// The interval of a monitor plus the time of a slow agent.
 constexpr Duration longest_detection = 140s;
@@ -237,6 +237,13 @@ bool has_first_fence(const std::vector<model::Fence>& fences) {
   });
 }
 
+/// Returns whether the last fence of the node that has ended was a failure. The history has the newest entry first.
+bool has_failing_fence(const std::vector<model::Fence>& fences, const std::string& node) {
+  const auto last = std::ranges::find_if(
+      fences, [&](const model::Fence& one) { return one.target == node && one.state != model::FenceState::pending; });
+  return last != fences.end() && last->state == model::FenceState::failed;
+}
+
 }  // namespace
 
 void World::wait_until_quiet() {
@@ -244,8 +251,15 @@ void World::wait_until_quiet() {
   auto since = now_;
   wait_for([&]() -> std::string {
     const auto snapshot = witness() != nullptr ? witness()->process->controller.snapshot() : controller::Snapshot();
-    // An action of the DC can wait for a slow monitor.
-    const auto is_work = [&](const auto& run) { return !run.second.recurring || !snapshot.idle; };
+    const bool is_fencing = std::ranges::count(snapshot.fences, model::FenceState::pending, &model::Fence::state) > 0;
+    const auto is_work = [&](const auto& entry) {
+      const AgentRun& run = entry.second;
+      // The power checks and the retries of a failing fence never end.
+      if (run.action == "list" || run.action == "status") return false;
+      if (run.target) return !has_failing_fence(snapshot.fences, hosts_.at(*run.target).name);
+      // An action of the DC can wait for a slow monitor.
+      return !run.recurring || (!snapshot.idle && !is_fencing);
+    };
     const bool is_busy =
         has_first_fence(snapshot.fences) || std::ranges::any_of(nodes_, [&](const Host* host) {
           return std::ranges::any_of(host->agents, is_work) || (host->process && host->process->stops_cluster);

@@ -20,7 +20,7 @@ EXIT_VIOLATION = 3
 
 class Case(NamedTuple):
     name: str
-    kind: str  # the simulator's option for the kind of cluster
+    kind: str  # the simulator's option for the kind of cluster; empty for one without fencing
     file: str  # below resmgr
     edits: dict[str, str]  # each key occurs exactly once in the file
 
@@ -68,6 +68,8 @@ CASES = [
          {"failing.times < max_fence_attempts(replica.cib())": "failing.times < 3"}),
     Case("a shutdown lock outlasts the node's return", "--fencing", "controller/replica/replica_apply.cpp",
          {"if (level() < recovery_level || is_shutting_down(member.node))": "if (true)"}),
+    Case("a lost node's unmanaged resources are forgotten", "", "scheduler/holds/absent_nodes.cpp",
+         {"cause == Cause::unmanaged && unmanaged.empty()": "cause == Cause::unmanaged"}),
     Case("a node leaves during a short outage", "--fencing", "controller/node/shutdown.cpp",
          {" && !conditions.awaits_lost_node": ""}),
 ]
@@ -103,13 +105,13 @@ def build_simulator(case: Case, build: Path, work: Path) -> Path:
 def is_found(case: Case, options: argparse.Namespace) -> bool:
     with tempfile.TemporaryDirectory() as work:
         program = build_simulator(case, options.build.resolve(), Path(work))
-        done = subprocess.run([program, case.kind, "--first", "--hours", str(options.hours), "1"], capture_output=True, text=True, check=False)
+        done = subprocess.run([program, *case.kind.split(), "--first", "--hours", str(options.hours), "1"], capture_output=True, text=True, check=False)
         lines = (done.stdout or done.stderr).splitlines() or [f"exit status {done.returncode}"]
         found = done.returncode == EXIT_VIOLATION
         if found:
             # A seed that also fails with the fix proves nothing.
             seed = lines[0].split()[1]
-            found = subprocess.run([options.build / SIMULATOR, case.kind, "--long", seed], capture_output=True, check=False).returncode == 0
+            found = subprocess.run([options.build / SIMULATOR, *case.kind.split(), "--long", seed], capture_output=True, check=False).returncode == 0
     print(f"{'found ' if found else 'MISSED'} {case.name}\n       {lines[0]}", flush=True)
     return found
 
