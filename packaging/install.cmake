@@ -71,8 +71,8 @@ file(RELATIVE_PATH to_prefix /${libdir}/pkgconfig /)
 configure_file(packaging/relevo-client.pc.in relevo-client.pc @ONLY)
 install(TARGETS relevo-client ARCHIVE DESTINATION ${libdir} COMPONENT dev)
 install(FILES ${CMAKE_BINARY_DIR}/relevo-client.pc DESTINATION ${libdir}/pkgconfig COMPONENT dev)
-foreach(header common/base/bytes common/base/ids common/base/result common/base/text common/base/time common/base/view common/io/loop
-    common/message/message membership/groups/types membership/client/client)
+foreach(header common/base/bytes common/base/ids common/base/result common/base/sign_of_life common/base/text common/base/time
+    common/base/view common/io/loop common/message/message membership/groups/types membership/client/client)
   cmake_path(GET header PARENT_PATH folder)
   install(FILES ${CMAKE_SOURCE_DIR}/${header}.hpp DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/relevo/${folder} COMPONENT dev)
 endforeach()
