@@ -8,6 +8,9 @@
 #include "resmgr/cib/configuration_only.hpp"
 #include "resmgr/controller/replica/migrations.hpp"
 #include "resmgr/controller/replica/replica.hpp"
+#include "resmgr/history/resource_state.hpp"
+#include "resmgr/model/agent_class.hpp"
+#include "resmgr/model/unfencing_attributes.hpp"
 
 namespace relevo::controller {
 
@@ -107,7 +110,19 @@ void Replica::accept_departure_during_sync(const groups::Member& member) {
   nodes_.mark_stopped(cib_, node, Evidence::left_cleanly);
 }
 
+// A node learns of its own fence only when it rejoins. Without a new unfencing, all its starts would fail for good.
+void Replica::doubt_storage_access(NodeId peer) {
+  if (!quorum().device_configured || !partition_.is_alone() || peer_that_may_be_ahead() != peer) return;
+  const auto self = uuid_of(quorum().members.front());
+  // A copy that has outlasted the peer's own copy has stale data, and must not get the storage back.
+  for (const auto resource : history().node(self).resources())
+    if (op_history::may_be_active(resource) && !model::is_fence_class(xml::attribute_or(resource.element(), "class")))
+      return;
+  attributes::remove_transient(cib_.document(), self, model::unfenced_attribute);
+}
+
 void Replica::mark_fenced(NodeId node, Evidence evidence) {
+  doubt_storage_access(node);
   if (two_nodes_.wins_by_fencing(view(), node)) cib_.raise_lineage(ring().ring.seq);
   // The scheduler recovers the node's resources once the node is cleanly down and has no operation history.
   nodes_.mark_stopped(cib_, node, evidence);

@@ -279,6 +279,8 @@ class Replica {
   void mark(NodeId node, Standing standing);
   /// Nothing runs on the node, and it is not expected back.
   void mark_fenced(NodeId node, Evidence evidence = Evidence::fenced);
+  /// Makes a lone node unfence itself again if `peer`, which is now down, may have cut it off from the storage.
+  void doubt_storage_access(NodeId peer);
   /// Sets FenceEntry::overlaps_migration where it applies now.
   void flag_fences_during_migration();
   /// Returns what a successful fence proves, and sets its flag `overlaps_migration` accordingly.

@@ -123,6 +123,7 @@ Result<std::uint64_t> Replica::confirm_fence(const FenceRequest& request, NodeId
                             msg::controller::fence_confirmed_manually()};
   // A pending entry is completed, which also answers the clients that wait for it.
   auto& entry = pending != nullptr ? *pending : fences_.add({}, ring().ring.seq);
+  doubt_storage_access(node);
   two_nodes_.on_peer_confirmed(view(), node);
   entry.record = record;
   // No incarnation is barred from rejoining.
