@@ -1,6 +1,8 @@
 // Runs one forecast for each step of the test, and compares its end with the present.
 #include "cli/fencing_plan/reboot_check.hpp"
 
+#include "cli/fencing_plan/edits.hpp"
+#include "common/base/text.hpp"
 #include "common/message/codes/fencing_setup.hpp"
 #include "resmgr/forecast/forecast.hpp"
 
@@ -31,6 +33,8 @@ Status check_reboot_keeps_services(const cib::Document& document, const forecast
     if (!after) return pass(after.error());
     if (after->costs_quorum())
       return fail(after->needs_arbiter ? text::reboot_needs_arbiter(node) : text::reboot_costs_quorum(node));
+    if (const auto kept = resources_on(after->document, node, conditions.now.at); !kept.empty())
+      return fail(text::resources_remain(node, join(kept, ", ")));
     // The resources on the other nodes count too, because they can depend on an instance on this one.
     for (const auto& [resource, locations] : before) {
       const auto found = after->running.find(resource);

@@ -14,6 +14,7 @@
 #include "cli/support/process.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
+#include "common/message/codes/fencing.hpp"
 #include "common/message/codes/fencing_setup.hpp"
 #include "common/message/codes/sbd_command.hpp"
 #include "resmgr/cib/properties.hpp"
@@ -49,7 +50,9 @@ Status fence_and_wait(const io::Root& root, session::Session& session, const std
   const auto start = std::chrono::steady_clock::now();
   // A negative delay skips the delay that decides a fence race.
   if (const auto fenced = session.client().fence({.node = node, .delay = -1ms, .client = "relevo"}); !fenced)
-    return fail(text::fence_failed(node, fenced.error().reason));
+    return fail(fenced.error().reason.find(msg::fencing::target_still_heard).empty()
+                    ? text::fence_failed(node, fenced.error().reason)
+                    : text::still_running(node));
   const std::chrono::duration<double> took = std::chrono::steady_clock::now() - start;
   say("Fencing reported success after {:.1f} s. Waiting until {} has booted.", took.count(), node);
   // A node that holds nothing counts as fenced even before it has reset itself.

@@ -204,9 +204,7 @@ def vmware() -> None:
         hypervisor.machine("Web server B").name = "nodo2.example.com"
         changes_nothing(lab, f"{line} --user {READ_ONLY_USER}", "could not fence", "previous fencing configuration")
         changes_nothing(lab, f"{line} --user admin --vm nodo2=mail", "is still running", "previous fencing configuration")
-        wait_until("the cluster has stopped on nodo2", lambda: not lab.pid_of("nodo2", "relevo-membershipd") and not lab.supervisors("nodo2"), 90, 0.5)
-        lab.sh("nodo2", "relevo", "cluster", "start")
-        wait_until("nodo2 has rejoined", lambda: fencing(lab, f"{line} --user admin --plan").returncode == 0, 90, 2)
+        expect(fencing(lab, f"{line} --user admin --plan").returncode == 0, "nodo2 has stayed in the cluster")
         changes_nothing(lab, f"{line} --user admin --vm nodo1=nodo2 --vm nodo2=nodo1", "would power off")
         lab.sh("nodo1", "relevo", "stonith", "level", "add", "1", "nodo1", "gone", "--force")
         changes_nothing(lab, f"{line} --user admin", "relevo stonith level clear")
