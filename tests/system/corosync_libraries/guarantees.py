@@ -115,6 +115,8 @@ def quick_restart(cluster: Relevo) -> None:
         cluster.start(3)
         end = observer.wait_for(r"^nodes .* members=\[1 2 3\]")
         changes = [line.partition("] ")[2] for line in observer.lines[:end] if line.startswith("nodes")]
+        # An attempt to admit the node can fail, and then ends in a new ring of the same members.
+        changes = [change for change in changes if change != "left=[] joined=[]"]
         assert changes in (["left=[3] joined=[3]"], ["left=[3] joined=[]", "left=[] joined=[3]"]), observer.lines
         cluster.wait_for_ring(1, 2, 3)
         return len(changes) == 1

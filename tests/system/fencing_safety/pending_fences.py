@@ -168,9 +168,10 @@ def test() -> None:
     with Lab(nodes=3) as lab:
         for node in lab.nodes():
             lab.sh(node, "sh", "-ec", 'printf %s "$1" > /etc/ipmitool; chmod +x /etc/ipmitool', "-", IPMITOOL)
-        # No timeout may end a call that the test holds.
+        # No timeout may end a call that the test holds. The board leaves the target running, as a network fence does.
         pcs(lab, "stonith", "create", "ipmi", "fence_ipmilan", "ip=127.0.0.1", "ipmitool_path=/etc/ipmitool", "power_wait=0",
-            "stonith_status_sleep=0", "disable_timeout=true", "pcmk_reboot_timeout=300s", f"pcmk_host_list={full_name(TARGET)}")
+            "stonith_status_sleep=0", "disable_timeout=true", "pcmk_reboot_timeout=300s", f"pcmk_host_list={full_name(TARGET)}",
+            "network_fencing=true", "--force")
         pcs(lab, "constraint", "location", "ipmi", "avoids", full_name(TARGET))
         pcs(lab, "property", "set", "stonith-enabled=true")
         for case in CASES:

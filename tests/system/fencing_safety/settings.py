@@ -66,7 +66,9 @@ def installed_plugin(lab: Lab, _client: Client) -> None:
         # Each lab host has its own mount namespace.
         lab.sh(node, "sh", "-ec", 'mkdir /etc/plugins; printf %s "$1" > /etc/plugins/vm; chmod +x /etc/plugins/vm; '
                "mount --bind /etc/plugins /usr/lib/stonith/plugins/external", "-", PLUGIN)
-    shell(lab, "crm configure primitive power stonith:external/vm params tag=blue; pcs property set stonith-enabled=true")
+    # The plugin leaves the target running, as a network fence does.
+    shell(lab, "crm --force configure primitive power stonith:external/vm params tag=blue network_fencing=true")
+    shell(lab, "pcs property set stonith-enabled=true")
     shell(lab, f"pcs stonith fence {full_name(TARGET)}")
     calls = "".join(lab.sh(node, "cat", "/run/plugin.calls", check=False) for node in lab.nodes())
     expect(calls == f"reset {full_name(TARGET)} blue\n", f"the plugin resets the node and gets its parameter: {calls!r}")

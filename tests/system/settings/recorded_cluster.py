@@ -111,7 +111,9 @@ class Cluster:
 
     def add_fence_device(self, options: str = "pcmk_host_check=none") -> None:
         """Creates the device `fence`, which only the first node may run, and enables fencing."""
-        self.apply(f"stonith create fence fence_recorder {options}", f"constraint location fence avoids {' '.join(self.nodes[1:])}",
+        # The device leaves its target running. Without network_fencing, the cluster would take that for a wrong answer.
+        self.apply(f"stonith create fence fence_recorder network_fencing=true {options}",
+                   f"constraint location fence avoids {' '.join(self.nodes[1:])}",
                    "property set stonith-enabled=true")
 
     def request_fencing(self, node: str) -> None:

@@ -21,7 +21,8 @@ STATUS_ELEMENTS = {
     "read_nodes.cpp": {"in.root": "cib", "state": "node_state", "c.state": "node_state", "resource.element()": "lrm_resource"},
     "read_histories.cpp": {"element": "lrm_resource"},
     "read_constraints.cpp": {"state": "ticket_state"},
-    "absent_nodes.cpp": {"state": "node_state"},
+    "absent_nodes.cpp": {"state": "node_state", "resource.element()": "lrm_resource"},
+    "distrust.cpp": {"state": "node_state"},
     "start_backoff.cpp": {"state": "node_state"},
     "holds.cpp": {"state": "node_state"},
     "node_membership.cpp": {"node_state": "node_state"},
@@ -30,6 +31,7 @@ STATUS_ELEMENTS = {
 CONFIGURATION_ELEMENTS = {
     "read_nodes.cpp": {"node", "c.element"},
     "absent_nodes.cpp": {"pair"},
+    "distrust.cpp": {"element", "pair", "primitive"},
     "levels.cpp": {"level", "node"},
     "build_plan.cpp": {"e", "shortest->element"},
     **{name: {"*"} for name in ("read_constraints.cpp", "read_resources.cpp", "attribute_sets.cpp", "bundle_parameters.cpp")},

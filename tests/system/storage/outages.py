@@ -66,10 +66,13 @@ def hung_disk() -> None:
             pcs constraint location store prefers {NODE1}=50; pcs resource enable store --wait=60""")
         lab.lab("disk-hang", "nodo1", "1")
         try:
-            wait_until("the failover", lambda: actions(lab, "nodo2"), 60)
-            expect(actions(lab, "nodo1") == ["start", "stop"], "the hung monitor fails, and the service stops before it moves")
+            wait_until("the hung monitor fails", lambda: "fail-count-store" in shell(lab, "nodo1", "cibadmin --query"), 60)
+            time.sleep(2)
+            expect(actions(lab, "nodo1") + actions(lab, "nodo2") == ["start"], "the stop waits for the killed monitor")
         finally:
             lab.lab("disk-repair", "nodo1", "1")
+        wait_until("the failover", lambda: actions(lab, "nodo2"), 60)
+        expect(actions(lab, "nodo1") == ["start", "stop"], "the service stops before it moves")
 
 
 def unresponsive_peer() -> None:

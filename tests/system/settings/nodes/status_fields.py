@@ -26,6 +26,15 @@ def the_node_state_follows_the_membership(cluster: Cluster) -> None:
     cluster.wait("the CIB names the new DC", lambda: cluster.cib(N2).get("dc-uuid") == "2")
 
 
+@checks("node attribute", "#unmanaged-resources")
+def a_node_lists_its_unmanaged_resources(cluster: Cluster) -> None:
+    cluster.create("web", on=N2)
+    cluster.apply("resource meta web is-managed=false")
+    cluster.wait("the node lists the resource", lambda: cluster.attribute(N2, "#unmanaged-resources") == "web")
+    cluster.apply("resource meta web is-managed=true")
+    cluster.wait("the list is removed", lambda: cluster.attribute(N2, "#unmanaged-resources") is None)
+
+
 @checks("lrm_rsc_op", "id", "operation", "interval", "call-id", "rc-code", "op-status", "last-rc-change", "exec-time", "queue-time",
         "transition-key", "transition-magic", "op-digest")
 @checks("node attribute", "fail-count-", "last-failure-")
