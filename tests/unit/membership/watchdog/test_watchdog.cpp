@@ -126,7 +126,7 @@ TEST_CASE("without that report, the silence of the arbiter counts from its vote"
   std::ignore = client.start(start);
   std::ignore = client.on_connected({}, start);
   std::ignore = client.report({{one, 2}, {one}, {one, two}}, start);
-  const auto messages = messages_after_loss(2);
+  const auto messages = messages_after_loss(arbiter::protocol);
   for (const auto& message : std::span(messages).first(messages.size() - 1))
     std::ignore = client.on_frame(arbiter::encode(message), voted);
   REQUIRE(client.has_vote({one, 2}));

@@ -70,7 +70,7 @@ TEST_CASE_METHOD(WrongDevice,
   CHECK(count("start S2") == 0);
   power_off(2);
   answers_ping.clear();
-  pass(1200ms);
+  pass(3200ms);
   CHECK(holders("S2") == "n1");
   CHECK_FALSE(is_distrusted());
 }

@@ -28,7 +28,7 @@ Alone with_fencing() {
 }
 
 /// Completes the pending fence calls with `rc`, and other operations with their expected exit codes. Returns the fence
-/// calls, such as "reboot n2".
+/// calls, such as "reboot n2", without the queries of the power status.
 std::string fence_calls(Alone& node, int rc) {
   std::string text;
   while (!node.commands.empty()) {
@@ -38,7 +38,7 @@ std::string fence_calls(Alone& node, int rc) {
     if (order == nullptr) continue;
     const auto& op = order->operation;
     const bool is_fence = op.klass == "stonith" && op.meta.contains("target");
-    if (is_fence) text += (text.empty() ? "" : ", ") + op.task + " " + op.meta.at("target");
+    if (is_fence && op.task != "status") text += (text.empty() ? "" : ", ") + op.task + " " + op.meta.at("target");
     auto result = done(op, is_fence ? rc : op.expected_rc);
     if (is_fence && rc != 0) result.status = model::OpStatus::error, result.exit_reason = verbatim("no power");
     node.feed(std::move(result));

@@ -16,7 +16,7 @@ const groups::Member here{NodeId(1), 1};
 Replica with_absent_failure() {
   cib::Document cib;
   set_standing(cib, "1", "n1", Standing::member);
-  set_standing(cib, "2", "n2", Standing::member);
+  set_standing(cib, "2", "n2", Standing::left);
   executor::OperationResult failure;
   failure.operation.resource = "d";
   failure.operation.klass = "ocf";
