@@ -102,6 +102,7 @@ class Daemon {
   /// Reads the configuration file on the disk thread, and passes its text to `next`, unless it refuses the request.
   void read_config_file(const Reply& reply, std::function<void(Result<std::string>)> next);
   void propose(Candidate wanted, Reply reply);
+  void propose_after_sync(Candidate wanted, Reply reply);
   void look_for_moved_hosts(Candidate same, Reply reply);
   void nothing_to_change(const Reply& reply);
   void change_votes(NodeId node, std::uint32_t votes, Reply reply);
@@ -188,6 +189,8 @@ class Daemon {
   io::Timer breath_;
   io::Timer disk_limit_;  ///< for a ring number that is being written
   io::Timer names_timer_;
+  io::Timer sync_wait_{loop_};
+  bool is_proposal_waiting_ = false;  ///< for `sync_wait_`
   io::Alarm alarm_;  ///< rings when the core is due
   std::optional<Instant> armed_;
   Cmap cleared_;  ///< the statistics when they were cleared last

@@ -163,7 +163,22 @@ void Daemon::propose(Candidate wanted, Reply reply) {
   const auto refused = output.refused;
   perform(std::move(output));
   arm_timer(next_tick());
-  if (refused) refuse(*refused, reply);
+  if (!refused) return;
+  if (refused->reason.find(msg::reload::membership_changing).empty() || is_proposal_waiting_) return refuse(*refused, reply);
+  propose_after_sync(std::move(wanted), std::move(reply));
+}
+
+/// After the loss of a member, the sync waits for up to 600 ms. A reload at that moment gets a second attempt.
+void Daemon::propose_after_sync(Candidate wanted, Reply reply) {
+  is_proposal_waiting_ = true;
+  sync_wait_.after(1s, [this, wanted = std::move(wanted), reply = std::move(reply), text = setup_.config_text] {
+    // The proposal would take back a change that has come into force meanwhile.
+    if (writing_ != 0 || setup_.config_text != text || !aside_.empty())
+      refuse(being_written(), reply);
+    else
+      propose(wanted, reply);
+    is_proposal_waiting_ = false;
+  });
 }
 
 void Daemon::on_reload_event(const stack::ReloadEvent& event) {

@@ -105,8 +105,7 @@ def test_disk(net, nodes):
     must(all(n.status()["quorum"]["total_votes"] == 3 for n in nodes), "and nothing has changed")
     net.ip("n1", "link", "set", "eth0", "down")
     wait_for("two nodes go on", lambda: members(nodes[1]) == [2, 3])
-    # With a long token, the sync waits a moment for the lost node, and a change is refused until it has ended.
-    wait_for("they need not ask who is away", lambda: nodes[1].ask(CONTROL, "node-votes 2 3", timeout=15)[0])
+    must(nodes[1].ask(CONTROL, "node-votes 2 3", timeout=15)[0], "they need not ask who is away")
     net.ip("n1", "link", "set", "eth0", "up")
     wait_for("who comes back takes it over all the same", lambda: trouble in " ".join(nodes[0].status()["troubles"]))
     yes, words = nodes[0].ask(CONTROL, "node-votes 2 1", timeout=15)
