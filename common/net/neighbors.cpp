@@ -2,6 +2,7 @@
 #include "common/net/neighbors.hpp"
 
 #include <linux/neighbour.h>
+#include <sys/socket.h>
 
 #include <algorithm>
 #include <iterator>

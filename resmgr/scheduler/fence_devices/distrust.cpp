@@ -33,7 +33,7 @@ std::string device_digest(const cib::Document& document, std::string_view device
   // A device inherits parameters from its group or clone, and from its template.
   for (auto element = primitive; element != resources; element = element.parent()) collect_settings(element, settings);
   if (const auto name = xml::attribute(primitive, "template"))
-    collect_settings(xml::child(resources, "template", *name), settings);
+    collect_settings(xml::child(resources, "template", name), settings);
   return model::md5_hex(fmt::format("{}", fmt::join(settings, "\n")));
 }
 

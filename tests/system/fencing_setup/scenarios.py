@@ -272,6 +272,7 @@ def watchdog() -> None:
                                     "relevo resource disable stuck --wait", check=False)
         changes_nothing(lab, "setup --yes", "at once")
         lab.sh("nodo1", "sh", "-ec", "relevo resource update stuck op stop timeout=20s; relevo resource cleanup; relevo resource delete stuck")
+        lab.sh("nodo1", "crm_resource", "--wait")
         lab.sh("nodo3", "relevo", "cluster", "stop")
         changes_nothing(lab, "setup --yes", "nodo3.example.com is offline")
         lab.sh("nodo3", "relevo", "cluster", "start", "--wait")

@@ -71,7 +71,7 @@ def test_two_nodes() -> None:
 def test_lone_renewal() -> None:
     with Lab(nodes=2) as lab:
         lab.lab("power-off", "nodo2")
-        wait_until("nodo2 is lost", lambda: "UNCLEAN" in lab.sh("nodo1", "crm_mon", "-1"))
+        wait_until("nodo2 is lost", lambda: "OFFLINE" in lab.sh("nodo1", "crm_mon", "-1"))
         refusal = lab.sh("nodo1", "sh", "-c", "! relevo cluster renew 2>&1")
         expect("not known to be stopped" in refusal and "maintenance" not in lab.sh("nodo1", "cibadmin", "--query"),
                f"a renewal that would end without quorum is refused, and changes nothing: {refusal!r}")
