@@ -102,7 +102,8 @@ class Daemon {
   /// Reads the configuration file on the disk thread, and passes its text to `next`, unless it refuses the request.
   void read_config_file(const Reply& reply, std::function<void(Result<std::string>)> next);
   void propose(Candidate wanted, Reply reply);
-  void propose_after_sync(Candidate wanted, Reply reply);
+  /// Passes the proposal to the stack. While a sync is running, it tries again until `deadline`.
+  void submit(const Candidate& wanted, const Reply& reply, Instant deadline);
   void look_for_moved_hosts(Candidate same, Reply reply);
   void nothing_to_change(const Reply& reply);
   void change_votes(NodeId node, std::uint32_t votes, Reply reply);

@@ -158,26 +158,26 @@ void Daemon::propose(Candidate wanted, Reply reply) {
     wanted = std::move(*newer);
   }
   for (const auto& line : wanted.changed) log::write(Level::notice, msg::reload::log_entry(line));
+  // After the loss of a member, the sync waits until that node can have noticed it too.
+  submit(wanted, reply, loop_.now() + setup_.config.totem.token + 1s);
+}
+
+void Daemon::submit(const Candidate& wanted, const Reply& reply, Instant deadline) {
   auto output = stack_->step(stack::Propose{reload::in_force_of(wanted.config), wanted.text}, loop_.now());
   if (output.proposed) replies_[*output.proposed] = reply;
   const auto refused = output.refused;
   perform(std::move(output));
   arm_timer(next_tick());
   if (!refused) return;
-  if (refused->reason.find(msg::reload::membership_changing).empty() || is_proposal_waiting_) return refuse(*refused, reply);
-  propose_after_sync(std::move(wanted), std::move(reply));
-}
-
-/// After the loss of a member, the sync waits for up to 600 ms. A reload at that moment gets a second attempt.
-void Daemon::propose_after_sync(Candidate wanted, Reply reply) {
+  if (refused->reason.find(msg::reload::membership_changing).empty() || is_proposal_waiting_ || loop_.now() >= deadline)
+    return refuse(*refused, reply);
   is_proposal_waiting_ = true;
-  sync_wait_.after(1s, [this, wanted = std::move(wanted), reply = std::move(reply), text = setup_.config_text] {
-    // The proposal would take back a change that has come into force meanwhile.
-    if (writing_ != 0 || setup_.config_text != text || !aside_.empty())
-      refuse(being_written(), reply);
-    else
-      propose(wanted, reply);
+  sync_wait_.after(100ms, [this, wanted, reply, deadline, text = setup_.config_text] {
     is_proposal_waiting_ = false;
+    if (failed_ || stopping_) return reply(fail(ErrorKind::not_connected, msg::reload::daemon_stopping()));
+    // The proposal would take back a change that has come into force meanwhile.
+    if (writing_ != 0 || setup_.config_text != text || !aside_.empty()) return refuse(being_written(), reply);
+    submit(wanted, reply, deadline);
   });
 }
 
