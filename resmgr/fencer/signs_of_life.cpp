@@ -49,17 +49,17 @@ Judgment SignsOfLife::judge(const PowerClaim& claim, Instant now) const {
     const bool ended_before_watch = series.last <= first_report_.value_or(now);
     const bool is_power_loss =
         claim.kind == PowerClaim::Kind::is_off && ended_before_watch && series.last <= claim.called_at;
-    const auto outage_after = [&claim, period = series.period](Instant last_sign) {
-      return last_sign > claim.answered_at + period ? outage_after_late_sign : shortest_outage;
+    const auto silence_after = [&claim, period = series.period](Instant last_sign) {
+      return std::max(period, last_sign > claim.answered_at + period ? outage_after_late_sign : shortest_outage);
     };
-    const auto patience = is_power_loss ? series.period : std::max(series.period, outage_after(series.last));
+    const auto patience = is_power_loss ? series.period : silence_after(series.last);
     // Only probing counts as silence, because nothing is heard while this node or its membership daemon stalls.
     const auto silent_at = ended_before_watch ? series.last + patience : now + patience - series.unanswered;
     if (now >= silent_at) continue;
     // No host boots within one period, so a series that began by then belongs to the boot that the call was aimed at.
     const bool is_same_boot = series.first <= claim.called_at + series.period;
     // After a reboot, the new boot is expected to answer.
-    const bool follows_outage = !series.gap || series.gap->probed >= outage_after(series.gap->began);
+    const bool follows_outage = !series.gap || series.gap->probed >= silence_after(series.gap->began);
     if (!is_same_boot && claim.kind == PowerClaim::Kind::rebooted && follows_outage) continue;
     // A sign that was on its way when the power went must not count against a correct device.
     const auto margin = claim.kind == PowerClaim::Kind::is_off ? series.period : longest_power_cut;

@@ -26,6 +26,13 @@ class PingedNode {
     for (auto time = from; time < until; time += 50ms)
       signs_.add({relevo::NodeId(2), SignOfLife::Source::probe, {}, {}, 50ms}, Instant{} + time);
   }
+  /// Reports a "port unreachable" error once per second, as a host does that filters echo requests.
+  void reports_closed_port(Duration until) {
+    for (Duration time{}; time <= until; time += 1s) {
+      signs_.add({relevo::NodeId(2), SignOfLife::Source::ping, {}, {}, 1250ms}, Instant{} + time);
+      is_silent(time, time + 1s);
+    }
+  }
   /// Reports a sign from before the watch, which begins at `now`.
   void was_last_heard(Duration time, Duration now) {
     signs_.add({relevo::NodeId(2), SignOfLife::Source::ping, now - time, time, 250ms}, Instant{} + now);
@@ -90,4 +97,9 @@ TEST_CASE_METHOD(PingedNode, "a short outage of a node that was heard after the 
   is_silent(15s, 16500ms);
   answers(16500ms, 20s);
   CHECK(judge(PowerClaim::Kind::rebooted, 20s) == Judgment::Kind::superseded);
+}
+
+TEST_CASE_METHOD(PingedNode, "the normal spacing of the errors of a closed port confirms no reboot") {
+  reports_closed_port(14s);
+  CHECK(judge(PowerClaim::Kind::rebooted, 15s) == Judgment::Kind::undecided);
 }
