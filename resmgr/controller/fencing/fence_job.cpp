@@ -69,6 +69,8 @@ void FenceJob::send_verdicts(const Replica& replica, const std::string& boot, st
   for (auto& [use, is_trusted] : job_.take_findings()) {
     // While a member of the previous release is in sync, the CIB does not show the distrust to the job.
     if (is_trusted && !is_test_ && std::ranges::count(replica.device_trust().distrusted(), use) > 0) continue;
+    // Without a boot ID, this success would only erase the one by which an earlier success can be refuted.
+    if (is_trusted && !is_test_ && boot.empty()) continue;
     auto& verdict =
         message.verdicts.emplace_back(replica.device_trust().next(std::move(use), is_trusted, replica.ring().ring.seq));
     if (is_trusted) verdict.ended_boot = boot;
