@@ -3,6 +3,8 @@
 
 #include <sys/stat.h>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/session/fencing_layout.hpp"
 #include "cli/supervisor/membership_query.hpp"
 #include "cli/supervisor/preflight.hpp"
@@ -38,6 +40,14 @@ Result<std::string> with_next_version(const ConfigFile& file, const std::string&
   return config::set_config_version(text, before->totem.config_version + 1);
 }
 
+/// Returns whether the daemon reports a lower config_version than `text` has.
+bool is_ahead_of_daemon(RingDaemon& daemon, const ConfigFile& file, const std::string& text) {
+  const auto status = daemon.report("status");
+  const auto parsed = config::parse_cluster_config(text, file.path);
+  return status && parsed &&
+         status->value("/configuration/version"_json_pointer, UINT64_MAX) < parsed->totem.config_version;
+}
+
 /// Restores the previous text after the cluster has rejected `text`, unless another process has changed the file.
 /// Returns `cause`, with an explanation if the file was not restored.
 UserMessage restore_file(const ConfigFile& file, const std::string& text, const UserMessage& cause) {
@@ -68,6 +78,9 @@ Result<std::string> change_everywhere(const std::string& root, const ConfigFile&
   if (!newer) return pass(newer.error());
   if (auto written = write(file.path, *newer); !written) return pass(written.error());
   auto done = (*daemon)->command("reload");
+  // The edit has changed no setting. A version that was never in force would conflict with the cluster's next change.
+  if (done && *newer != text && is_ahead_of_daemon(**daemon, file, *newer))
+    if (auto written = write(file.path, text); !written) return pass(written.error());
   if (done) return done;
   const auto& error = done.error();
   if (error.kind == ErrorKind::timeout || error.kind == ErrorKind::not_connected)
