@@ -50,7 +50,9 @@ bool stays_stopped_because(const Explanation& explanation, MessageId reason) {
 }
 
 /// Returns the state of the first resource after all simulated transitions.
-std::string final_state(const cib::Document& document) { return positions(at_rest(document), here).front().state; }
+std::string final_state(const cib::Document& document) {
+  return relevo::forecast::positions(at_rest(document), here).front().state;
+}
 
 }  // namespace
 
