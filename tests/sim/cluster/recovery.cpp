@@ -161,9 +161,12 @@ bool World::follow_advice() {
   auto* host = quorate_host();
   if (host == nullptr || host->process->controller.snapshot().cib.find(R"(have-quorum="1")") == std::string::npos)
     return restore_quorum();
-  for (const auto& message : advice())
+  for (const auto& message : advice()) {
     for (const auto& command : quoted_commands(message))
       if (run_named_command(*host, command, message)) return true;
+    // This refusal asks for the start of the offline node, which may have the only copy of a change.
+    if (!message.find(msg::controller::absent_node_may_be_newer).empty() && restore_quorum()) return true;
+  }
   return false;
 }
 
