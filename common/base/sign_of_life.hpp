@@ -9,9 +9,9 @@
 
 namespace relevo {
 
-/// One source has heard a node.
+/// Reports that one source has received a response or a packet from a node.
 struct SignOfLife {
-  /// `probe` is no sign. It reports that the node was probed, so that a silence of one `period` has been observed.
+  /// `probe` reports only that a probe was sent. Clients count these reports to measure how long a node is silent.
   enum class Source : std::uint8_t { ping, link, arbiter, probe };
   NodeId node;
   Source source = Source::ping;

@@ -50,8 +50,8 @@ void put_big_endian(Bytes& out, std::uint16_t v) {
   out.push_back(static_cast<std::uint8_t>(v & 0xff));
 }
 
-/// If sender and target are the same address, the packet is gratuitous. The target's hardware address is nobody's
-/// in a request and the sender's own in a reply: else some hosts, Linux among them, do not take it for an announcement.
+/// Builds an ARP packet, which is gratuitous if `sender` equals `target`. The target hardware address names no host in
+/// a request, and equals the sender's in a reply. Otherwise Linux and some other systems ignore the announcement.
 Bytes arp_packet(const Link& link, const Address& sender, const Address& target, std::uint16_t operation) {
   Bytes out;
   put_big_endian(out, link.hardware);

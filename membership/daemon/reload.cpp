@@ -48,7 +48,7 @@ void Daemon::reload(Reply reply) {
   reply = remembered(std::move(reply));
   if (!aside_.empty()) return refuse({msg::membership::restart_needed(aside_), ErrorKind::not_connected}, reply);
   read_config_file(reply, [this, reply](Result<std::string> text) {
-    // What a full disk left there is nobody's wish: asking for it would take back on all nodes what came into force since.
+    // The file is outdated because a write failed. Proposing its text would revert the later changes on all nodes.
     if (text && !file_trouble_.empty() && *text == left_in_file_) return mend_file(reply);
     auto wanted = text ? compared(std::move(*text)) : Result<Candidate>(pass(text.error()));
     if (!wanted) return refuse(wanted.error(), reply);

@@ -69,7 +69,8 @@ void Links::Impl::on_hello(Peer& peer, Path& path, const seal::Header& header, B
   if (!opened) return on_bad_tag(path, frame.size(), now);
   const auto challenge = decode_challenge(opened->body);
   if (!challenge) return drop(seal::Drop::bad_content);
-  // A peer that cannot hear this node sends nothing but HELLOs. A repeated one is no sign of life.
+  // A peer that receives nothing from this node sends only HELLOs. A new HELLO proves that the peer is running.
+  // A duplicate does not, because it may be a replay.
   if (header.incarnation != peer.hello_incarnation || header.sequence > peer.hello_sequence) {
     peer.hello_incarnation = header.incarnation;
     peer.hello_sequence = header.sequence;

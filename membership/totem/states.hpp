@@ -117,10 +117,10 @@ struct Heard {
   RingId ring{};  ///< that it is on; 0.0 when it gathers
 };
 
-/// Where a peer stands in the sequence of rings.
+/// The ring ID and the highest ring number that a peer has reported.
 struct PeerRing {
-  RingId installed;                ///< its last ring
-  std::uint64_t greatest_seq = 0;  ///< a ring with this peer needs a greater number
+  RingId installed;                ///< the last ring that the peer installed
+  std::uint64_t greatest_seq = 0;  ///< a new ring that includes the peer must have a higher number
 };
 
 /// How eagerly a peer is let in again: each quick failure doubles the wait.

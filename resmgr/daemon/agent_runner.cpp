@@ -247,7 +247,7 @@ void AgentRunner::on_note(std::function<void(const Note&)> handler) { impl_->on_
 void AgentRunner::on_actives_changed(std::function<void()> handler) { impl_->on_actives_changed = std::move(handler); }
 
 int AgentRunner::execute(executor::Operation operation, bool urgent) {
-  // The stop would wait behind that start, and the start would run although nobody wants it any more.
+  // A stop cancels a blocked start. Otherwise the stop would be delayed, and the obsolete start would still run.
   if (operation.task == "stop" && impl_->waiting.is_start_blocked(operation.resource))
     cancel(operation.resource, "start", {});
   impl_->step(executor::Execute{std::move(operation), urgent});

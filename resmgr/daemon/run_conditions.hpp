@@ -1,4 +1,4 @@
-// What the daemon knows about whether an agent may be started. WaitingRuns applies it.
+// The conditions that delay the start of an agent. WaitingRuns checks them.
 #pragma once
 
 #include <functional>

@@ -91,7 +91,7 @@ Job::Job(const cib::Document& document, JobRequest request, const std::vector<st
   auto selection = fencing_levels_for(document, fence_target, request_.at);
   levels_ = std::move(selection.levels);
   reasons_ = std::move(selection.reasons);
-  // The devices of the other nodes are no explanation if the target's own device fails.
+  // If the target has a device, the error message omits the devices that serve only other nodes.
   if (!levels_.empty())
     std::erase_if(reasons_, [](const UserMessage& reason) { return reason.is(msg::fencing::target_not_in_host_list); });
   if (request_.action != "on") apply_distrust();

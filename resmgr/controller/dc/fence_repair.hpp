@@ -13,7 +13,7 @@ namespace relevo::controller {
 
 /// Applies the waiting changes to a private copy of the CIB, and fences the peer as that copy requires.
 ///
-/// The copy is used for nothing but that fence. The changes are ordered as usual once the fence has succeeded or the
+/// The copy is used only for that fence. The changes are ordered as usual once the fence has succeeded or the
 /// peer has rejoined, so none is acknowledged that the peer could discard.
 class FenceRepair {
  public:

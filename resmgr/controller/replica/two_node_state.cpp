@@ -136,7 +136,7 @@ void TwoNodeState::resume(const Partition& partition, NodeId peer, bool is_newes
     // The lineage is not raised again, because the earlier right to change may have come from a confirmation.
     if (currency_ == Currency::unknown) currency_ = Currency::confirmed;
   } else if (partition.quorum.two_node && !still_fencing_peer_) {
-    // The canceled wait is no decision of an administrator, so it must not end rule P7.
+    // The daemon canceled wait_for_all automatically. Rule P7 still applies, because the peer may have a newer CIB.
     unseen_peer_ = peer;
   }
 }

@@ -165,7 +165,7 @@ void World::exit_process(Host& host, const std::vector<std::string>& left_runnin
         if (host.stays_stopped) stop_membership(host);
       });
     } else if (is_recovering_) {
-      log("{}: nobody reboots the host", host.name);
+      log("{}: the host is not rebooted during the recovery check", host.name);
     } else if (scenario_.has_fencing() && rng_.chance(1, 2)) {
       crash_host(host);
       in_episode(between(500ms, 4s), [this, &host] { begin_boot(host); });

@@ -86,7 +86,7 @@ class World {
     std::optional<totem::Ring> ring;
     unsigned boot = 0;
     std::uint64_t disk = 0;
-    std::uint64_t reserved = 0;  // what the ring was told last
+    std::uint64_t reserved = 0;  // the limit in the last totem::Reserved input
     bool is_reserving = false;
     bool paused = false;
     bool doomed = false;

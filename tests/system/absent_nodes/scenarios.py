@@ -9,7 +9,7 @@ import sys
 from labkit import RELEVO, Lab, expect, main, run, wait_until
 
 NODE1, NODE2, NODE3 = (f"nodo{n}.example.com" for n in (1, 2, 3))
-# The command that begins each form of maintenance, and the one that ends it. `db` is the member of the group `g`.
+# Each pair has the commands that enable and disable one form of maintenance. The group `g` contains the resource `db`.
 MAINTENANCE = [
     ("resource unmanage db", "resource manage db"),
     ("resource meta g maintenance=true", "resource meta g maintenance="),

@@ -1,4 +1,4 @@
-// When a lone node has a tenure, and what ends it.
+// Tests the conditions that start and end the tenure of a lone node.
 #include <catch2/catch.hpp>
 
 #include "membership/quorum/tenure.hpp"

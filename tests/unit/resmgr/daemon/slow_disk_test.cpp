@@ -1,4 +1,4 @@
-// What waits for a stalled disk or for a killed agent, and what does not. A FIFO stands in for a file that blocks.
+// Tests which operations wait for a stalled disk or a killed agent. A FIFO simulates a file whose I/O blocks.
 #include <catch2/catch.hpp>
 
 #include <fcntl.h>

@@ -1,4 +1,4 @@
-// Which signs of life contradict the answer of a power device.
+// Tests which signs of life contradict the answer of a power device.
 #include <catch2/catch.hpp>
 
 #include "resmgr/fencer/signs_of_life.hpp"
