@@ -8,6 +8,10 @@ namespace relevo::model {
 /// Holds the time at which the node was last unfenced.
 inline constexpr std::string_view unfenced_attribute = "#node-unfenced";
 
+/// Marks a node whose peer may have cut it off from the storage without notice. Its resources must stop before it is
+/// unfenced again (rule P13 in docs/internals/safety.md).
+inline constexpr std::string_view storage_doubt_attribute = "#storage-in-doubt";
+
 /// Marks a node that may run resources which its history does not show. It is probed before it is unfenced (rules P6
 /// and P8 in docs/internals/safety.md).
 inline constexpr std::string_view unknown_resources_attribute = "#unknown-resources";

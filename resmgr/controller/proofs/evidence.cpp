@@ -6,11 +6,9 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/configuration_only.hpp"
+#include "resmgr/controller/proofs/storage_doubt.hpp"
 #include "resmgr/controller/replica/migrations.hpp"
 #include "resmgr/controller/replica/replica.hpp"
-#include "resmgr/history/resource_state.hpp"
-#include "resmgr/model/agent_class.hpp"
-#include "resmgr/model/unfencing_attributes.hpp"
 
 namespace relevo::controller {
 
@@ -44,6 +42,10 @@ void Replica::mark(NodeId node, Standing standing) {
   nodes_.mark_absent(cib_, node, standing);
   flag_fences_during_migration();
   if (standing == Standing::lost) cancel_unfencing_of_others(node);
+}
+
+void Replica::review_storage_access() {
+  doubt_storage_access(cib_, nodes_, partition_, quorum().two_node || peer_that_may_be_ahead().has_value());
 }
 
 // Rule P9. Both of two nodes keep quorum, so the lost node may fence this one and take over. The next plan decides
@@ -110,19 +112,7 @@ void Replica::accept_departure_during_sync(const groups::Member& member) {
   nodes_.mark_stopped(cib_, node, Evidence::left_cleanly);
 }
 
-// A node learns of its own fence only when it rejoins. Without a new unfencing, all its starts would fail for good.
-void Replica::doubt_storage_access(NodeId peer) {
-  if (!quorum().device_configured || !partition_.is_alone() || peer_that_may_be_ahead() != peer) return;
-  const auto self = uuid_of(quorum().members.front());
-  // A copy that has outlasted the peer's own copy has stale data, and must not get the storage back.
-  for (const auto resource : history().node(self).resources())
-    if (op_history::may_be_active(resource) && !model::is_fence_class(xml::attribute_or(resource.element(), "class")))
-      return;
-  attributes::remove_transient(cib_.document(), self, model::unfenced_attribute);
-}
-
 void Replica::mark_fenced(NodeId node, Evidence evidence) {
-  doubt_storage_access(node);
   if (two_nodes_.wins_by_fencing(view(), node)) cib_.raise_lineage(ring().ring.seq);
   // The scheduler recovers the node's resources once the node is cleanly down and has no operation history.
   nodes_.mark_stopped(cib_, node, evidence);

@@ -279,8 +279,8 @@ class Replica {
   void mark(NodeId node, Standing standing);
   /// Nothing runs on the node, and it is not expected back.
   void mark_fenced(NodeId node, Evidence evidence = Evidence::fenced);
-  /// Makes a lone node unfence itself again if `peer`, which is now down, may have cut it off from the storage.
-  void doubt_storage_access(NodeId peer);
+  /// Records whether the peer of a lone node may cut it off from the storage (rule P13).
+  void review_storage_access();
   /// Sets FenceEntry::overlaps_migration where it applies now.
   void flag_fences_during_migration();
   /// Returns what a successful fence proves, and sets its flag `overlaps_migration` accordingly.
@@ -292,7 +292,7 @@ class Replica {
   // ---- commands and operations (replica_apply.cpp)
   Answer run(const cib::Change& change, bool& configuration_changed);
   Answer run(const AttributeRequest& attribute);
-  /// What an accepted request leaves in the CIB.
+  /// Records an accepted request in the CIB.
   void write_down(const OpRequest& request, const std::string& uuid);
   [[nodiscard]] bool is_repeated_last_stop(const OpRequest& request, const std::string& uuid);
   /// Returns whether the node may be the target of a live migration.
@@ -302,8 +302,12 @@ class Replica {
   void run(const FenceRequest& request, CommandOutcome& outcome);
   Answer run(const FenceCleanupRequest& cleanup);
   Result<std::uint64_t> confirm_fence(const FenceRequest& request, NodeId node, FenceEntry* pending);
-  /// Returns whether the other of two nodes can still win the fence race after these devices have fenced it.
-  [[nodiscard]] bool can_still_fence(NodeId peer, const Fenced& fenced) const;
+  /// Returns whether the other of two nodes keeps running with quorum, because no power device took part in its fence.
+  [[nodiscard]] bool survives_fence(NodeId peer, const Fenced& fenced) const;
+  /// Returns whether the other of two nodes can fence this one without access to the storage.
+  [[nodiscard]] bool can_power_off_this_node(NodeId peer, WallTime at) const;
+  /// Applies a successful fence to the rules for two nodes.
+  void on_peer_fenced(NodeId peer, const Fenced& fenced);
   /// What a successful fence means for its target.
   FenceEffect complete_fence(FenceEntry& entry, NodeId node, bool self_fenced);
   /// Cancels pending fences that are no longer justified, and marks members that a dispatched fence may still hit.

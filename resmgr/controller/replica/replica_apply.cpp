@@ -8,6 +8,7 @@
 #include "resmgr/cib/attributes/private.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/configuration_only.hpp"
+#include "resmgr/controller/proofs/storage_doubt.hpp"
 #include "resmgr/controller/replica/attribute_changes.hpp"
 #include "resmgr/controller/replica/cleanup.hpp"
 #include "resmgr/controller/replica/erased_history.hpp"
@@ -187,6 +188,7 @@ bool Replica::apply(const OpResult& message) {
   const auto arrival = arrival_attribute(op.resource);
   if (attributes::transient(cib(), uuid, arrival) && settles_arrival(history(), message.result))
     attributes::remove_transient(cib_.document(), uuid, arrival);
+  act_on_storage_doubt(cib_, nodes_, *node, message.result);
   const bool counted = count_failure(cib_.document(), uuid, message.result);
   cib_.touch();
   return counted || is_failure(message.result);

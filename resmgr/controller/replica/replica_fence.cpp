@@ -8,6 +8,7 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/controller.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
+#include "resmgr/controller/proofs/storage_doubt.hpp"
 #include "resmgr/controller/replica/fence_rules.hpp"
 #include "resmgr/controller/replica/replica.hpp"
 #include "resmgr/executor/fence_agent.hpp"
@@ -36,6 +37,8 @@ bool can_answer(const FenceEntry& entry, const model::FenceOrder& order) {
   return entry.record.target == order.node && entry.record.action != "on" &&
          entry.number / model::fence_numbers_per_ring >= order.since_ring;
 }
+
+bool controls_power(const fencer::Device& device) { return !device.unfences; }
 
 }  // namespace
 
@@ -123,7 +126,6 @@ Result<std::uint64_t> Replica::confirm_fence(const FenceRequest& request, NodeId
                             msg::controller::fence_confirmed_manually()};
   // A pending entry is completed, which also answers the clients that wait for it.
   auto& entry = pending != nullptr ? *pending : fences_.add({}, ring().ring.seq);
-  doubt_storage_access(node);
   two_nodes_.on_peer_confirmed(view(), node);
   entry.record = record;
   // No incarnation is barred from rejoining.
@@ -255,7 +257,7 @@ FenceEffect Replica::apply(const Fenced& fenced) {
   const auto node = node_of(record.target);
   if (node && entry->returned && may_have_cut_storage(*entry))
     attributes::remove_transient(cib_.document(), uuid_of(*node), model::unfenced_attribute);
-  if (fenced.success && node && record.action != "on") two_nodes_.on_peer_fenced(*node, can_still_fence(*node, fenced));
+  if (fenced.success && node && record.action != "on") on_peer_fenced(*node, fenced);
   const auto effect = fenced.success && node ? complete_fence(*entry, *node, fenced.self_fenced) : FenceEffect::failed;
   review_fences();
   return effect;
@@ -264,9 +266,11 @@ FenceEffect Replica::apply(const Fenced& fenced) {
 FenceEffect Replica::complete_fence(FenceEntry& entry, NodeId node, bool self_fenced) {
   const bool was_member = is_member(node);
   if (entry.record.action == "on") {
-    if (was_member)
+    if (was_member) {
       attributes::set_transient(cib_.document(), uuid_of(node), model::unfenced_attribute,
                                 fmt::format("{}", entry.record.at.seconds));
+      end_storage_doubt(cib_, nodes_, node);
+    }
     return FenceEffect::let_in;
   }
   // Without a dispatch, no boot ID is recorded. It is then unknown whether the target joined before or after the device
@@ -311,20 +315,29 @@ FenceEffect Replica::complete_fence(FenceEntry& entry, NodeId node, bool self_fe
   return FenceEffect::down;
 }
 
-bool Replica::can_still_fence(NodeId peer, const Fenced& fenced) const {
+void Replica::on_peer_fenced(NodeId peer, const Fenced& fenced) {
+  const bool survives = survives_fence(peer, fenced);
+  two_nodes_.on_peer_fenced(peer, survives && can_power_off_this_node(peer, fenced.at));
+  // Rule P13. If each node has cut the other one off, both would unfence themselves and run the resources.
+  if (survives && !fenced.self_fenced) end_storage_doubt(cib_, nodes_, quorum().members.front());
+}
+
+bool Replica::survives_fence(NodeId peer, const Fenced& fenced) const {
   if (!quorum().two_node || quorum().members.size() != 1 || is_in_ring(peer)) return false;
-  const auto own_name = name_of(quorum().members.front()), peer_name = name_of(peer);
+  const auto own_name = name_of(quorum().members.front());
   const auto used = split(fenced.devices, ',');
-  const auto controls_power = [](const fencer::Device& device) { return !device.unfences; };
-  // If a power device took part in the fence, the peer is off and cannot fence this node.
-  for (const auto& devices : fencer::fencing_levels_for(cib(), {peer_name, false, {own_name}}, fenced.at).levels)
+  for (const auto& devices : fencer::fencing_levels_for(cib(), {name_of(peer), false, {own_name}}, fenced.at).levels)
     for (const auto& device : devices)
       if (controls_power(device) && std::ranges::find(used, device.id) != used.end()) return false;
-  // The peer keeps running, has quorum, and does not know that it was fenced. Only its storage devices will fail, so it
-  // can still fence this node if one level consists of power devices alone.
+  return true;
+}
+
+// The peer does not know that it was fenced. Only its storage devices will fail, so it can still fence this node if one
+// level consists of power devices alone.
+bool Replica::can_power_off_this_node(NodeId peer, WallTime at) const {
   return std::ranges::any_of(
-      fencer::fencing_levels_for(cib(), {own_name, false, {peer_name}}, fenced.at).levels,
-      [&](const fencer::Level& devices) { return std::ranges::all_of(devices, controls_power); });
+      fencer::fencing_levels_for(cib(), {name_of(quorum().members.front()), false, {name_of(peer)}}, at).levels,
+      [](const fencer::Level& devices) { return std::ranges::all_of(devices, controls_power); });
 }
 
 Answer Replica::run(const FenceCleanupRequest& cleanup) {

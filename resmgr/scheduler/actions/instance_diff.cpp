@@ -285,6 +285,22 @@ void restart_for_unfencing(const ClusterState& cluster, const PlacementResult& p
   }
 }
 
+/// Stops the copies that may have stale data, so that their node can be unfenced. They must not migrate either.
+void restart_stale_copies(const ClusterState& cluster, const PlacementResult& placement, InstanceDiffs& diffs) {
+  for (const ResourceHistory& copy : cluster.histories) {
+    if (!copy.instance || !may_run(copy) || !may_run_stale_copies(cluster.nodes[copy.node])) continue;
+    const Resource& resource = cluster.resources[copy.resource];
+    const Assignment& assignment = placement.assignments[*copy.instance];
+    if (resource.is_fence_device() || resource.options.requires_ < Requires::fencing) continue;
+    if (!assignment.assigned || assignment.is_held()) continue;
+    InstanceDiff& diff = diffs[*copy.instance];
+    if (!diff.failed) diff.because = {Why::storage_in_doubt, Task::start, copy.node.value, no_entry};
+    diff.running = RestartNeed::required;
+    diff.can_migrate = diff.stop_extra = false;
+    diff.detour.reset();
+  }
+}
+
 }  // namespace
 
 std::vector<ResourceIndex> unfencing_devices(const ClusterState& cluster) {
@@ -304,9 +320,11 @@ InstanceDiffs diff_instances(const ClusterState& cluster, const PlacementResult&
   const InstanceComparer comparer(cluster, placement, options);
   for (const InstanceIndex i : diffs.indexes()) diffs[i] = comparer.diff(i);
   find_lost_guests(cluster, placement, diffs);
-  for (const ResourceIndex device : unfencing_devices(cluster))
+  const std::vector<ResourceIndex> devices = unfencing_devices(cluster);
+  for (const ResourceIndex device : devices)
     for (const InstanceIndex i : cluster.resources[device].instances)
       restart_for_unfencing(cluster, placement, i, diffs);
+  if (!devices.empty()) restart_stale_copies(cluster, placement, diffs);
   // Apply on-fail=restart-container.
   for (const ResourceHistory& history : cluster.histories) {
     if (!history.failed() || history.response != OnFail::restart_container || !history.instance) continue;

@@ -43,6 +43,10 @@ bool provides_unfencing(const ClusterState& cluster, ResourceIndex resource) {
 
 bool is_unfenced(const Node& node) { return value_of(node.attributes, model::unfenced_attribute).value_or("0") != "0"; }
 
+bool may_run_stale_copies(const Node& node) {
+  return !is_unfenced(node) && value_of(node.attributes, model::storage_doubt_attribute).has_value();
+}
+
 bool has_unknown_resources(const Node& node) {
   return value_of(node.attributes, model::unknown_resources_attribute).has_value();
 }

@@ -14,6 +14,10 @@ namespace relevo::scheduler {
 /// Returns whether the node has been unfenced since it joined or was last fenced.
 [[nodiscard]] bool is_unfenced(const Node& node);
 
+/// Returns whether the node waits for an unfencing that must not reach its current copies. Another node may have cut it
+/// off from the storage and written there, so their data may be stale.
+[[nodiscard]] bool may_run_stale_copies(const Node& node);
+
 /// Returns whether the node has lost its record of which resources it runs.
 [[nodiscard]] bool has_unknown_resources(const Node& node);
 
