@@ -535,7 +535,8 @@ void apply_histories_to_nodes(ClusterState& cluster) {
                      history.instance || instances.empty() ? history.instance : std::optional(instances[0]));
     }
     // A node that is offline must be fenced if its history shows a managed resource as active.
-    if (!may_run(history) || !history.instance || !options.managed || node.maintenance) continue;
+    // A copy on another node in maintenance mode makes the resource unmanaged, so this node has left without a stop.
+    if (!may_run(history) || !history.instance || !is_managed(cluster, *history.instance) || node.maintenance) continue;
     if (is_host && !node.online && !node.pending && !node.unclean && fencing) {
       // A remote node is not unclean yet: it can be probed after reconnecting, unless a connection attempt has failed.
       const auto has_failed = [&](InstanceIndex connection) {
