@@ -5,14 +5,27 @@
 
 #include "common/message/codes/cib.hpp"
 #include "resmgr/cib/attributes/private.hpp"
+#include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/notices.hpp"
 #include "resmgr/controller/replica/history.hpp"
+#include "resmgr/controller/replica/migrations.hpp"
 #include "resmgr/model/text_validation.hpp"
 
 namespace relevo::controller {
 namespace {
 /// How long a plan waits after a private write that had to be stored in the CIB. Notifications take less time.
 constexpr auto private_write_delay = std::chrono::seconds(30);
+
+/// Restores the private attributes that affect the plan, so that `relevo explain` agrees with the DC.
+void show_interrupted_migrations(const Replica& replica, cib::Document& cib) {
+  for (const auto& member : replica.seniority()) {
+    const auto uuid = replica.uuid_of(member.node);
+    for (const auto& [resource, source] : recorded_arrivals(replica.cib(), uuid))
+      if (const auto node = replica.node_of(source); node && !replica.is_member(*node))
+        attributes::set_transient(cib, uuid, arrival_attribute(resource), source);
+  }
+}
+
 }  // namespace
 
 void reconcile_attributes(const Image& image, const NodeView& node, OwnAttributes& own_attributes) {
@@ -65,6 +78,7 @@ void add_cib(Snapshot& snapshot, const NodeView& node, const OwnAttributes& own_
     }
   }
   snapshot.private_attributes = attributes::take_private(cib);
+  show_interrupted_migrations(replica, cib);
   snapshot.cib = cib.text();
 }
 
