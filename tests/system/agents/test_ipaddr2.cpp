@@ -110,10 +110,13 @@ TEST_CASE("IPaddr2: an interface that is down is brought up, one without a carri
   const auto watched = run_agent(agent, "monitor", state, vip, recurring);
   CHECK(watched.exit_code == 7);
   CHECK(watched.err == "ocf-exit-reason:the link of va is down, so 10.9.0.100 is unreachable\n");
+  // The address is still configured, so a probe must not report it as stopped.
+  CHECK(run_agent(agent, "monitor", state, vip).exit_code == 1);
   auto careless = vip;
   careless["check_link_status"] = "false";
   CHECK(run_agent(agent, "monitor", state, careless).exit_code == 0);
   CHECK(run_agent(agent, "stop", state, vip).exit_code == 0);
+  CHECK(run_agent(agent, "monitor", state, vip).exit_code == 7);
   CHECK(run_agent(agent, "start", state, vip).exit_code == 5);
   CHECK_FALSE(has(hosts.here("ip -o addr show va"), "10.9.0.100"));
 }

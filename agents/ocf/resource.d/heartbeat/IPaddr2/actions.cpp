@@ -70,7 +70,9 @@ Answer monitor(const Call& call) {
     case Condition::absent:
       return not_running(call, msg::agent::address_missing(ip));
     case Condition::link_down:
-      return not_running(call, msg::agent::address_unreachable(msg::agent::link_down(presence->link.name), ip));
+      // The address returns with the carrier. After a probe with "not running", the cluster would never remove it.
+      return {call.is_probe() ? model::ocf_error : model::ocf_not_running,
+              msg::agent::address_unreachable(msg::agent::link_down(presence->link.name), ip)};
     case Condition::duplicate:
       return {model::ocf_error, msg::agent::address_in_use(presence->link.name, ip)};
     case Condition::unlabelled:

@@ -64,7 +64,7 @@ std::vector<ParameterInfo> parameters() {
        "The network namespace in which to create the address, as listed by 'ip netns'. An address in a namespace is "
        "not removed automatically if the cluster daemons fail."},
       {"check_link_status", "boolean", "true", "Check the link status",
-       "If true, the resource is reported as stopped while its interface has no carrier."},
+       "If true, the monitor fails while the interface has no carrier."},
   };
 }
 
