@@ -75,6 +75,12 @@ class OccupancyBuilder {
     period.begins = id;
     // A step that repeats a pending operation, or completes a migration, adds nothing to what may be active.
     std::vector<Period>& periods = step.task == "promote" ? result_.promoted : result_.active;
+    // A probe on the target proves nothing if the resource can arrive after it.
+    const auto is_inconclusive = [&](StepId end) {
+      return graph_.steps()[end].task == "probe" && !graph_.precedes(end, id);
+    };
+    for (Period& other : periods)
+      if (leaves && other.name == period.name && other.node == period.node) std::erase_if(other.ends, is_inconclusive);
     const bool continues = std::any_of(periods.begin(), periods.end(), [&](const Period& other) {
       // The resource may leave the target again after the migration has been completed.
       const auto is_later = [&](StepId end) { return (leaves || arrives) && graph_.precedes(id, end); };

@@ -299,11 +299,16 @@ void World::configure(std::vector<cib::Operation> operations) {
   if (host == nullptr) return;
   ++host->process->open_changes;
   request(*host, controller::ApplyRequest{change_of(std::move(operations))},
-          [this, host](const controller::Answer& answer) {
+          [this, host, sent = now_](const controller::Answer& answer) {
             --host->process->open_changes;
-            const auto* error = std::get_if<Error>(&answer);
-            refusal_ = error != nullptr ? error->reason : UserMessage();
-            if (error != nullptr) log("the change was refused: {}", error->message);
+            if (const auto* error = std::get_if<Error>(&answer)) {
+              refusal_ = error->reason;
+              refused_at_ = now_;
+              log("the change was refused: {}", error->message);
+            } else if (sent > refused_at_) {
+              // The success of one change does not answer the refusal of another one that was sent with it.
+              refusal_ = {};
+            }
           });
 }
 

@@ -68,7 +68,8 @@ void World::check_fence_call(const Host& caller, const AgentRun& run) {
   if (target.evidence.requested) return;
   if (&caller == race_loser_.first && caller.evidence.fence_attempts == race_loser_.second)
     violation(Check::healthy_node_fenced, call + " first, although only that node has a carrier");
-  if (target.evidence.fenced_at_fault == faults_)
+  // A node that fences itself after a failed stop cannot know that another partition has cut it off from the storage.
+  if (target.evidence.fenced_at_fault == faults_ && &caller != &target)
     violation(Check::double_fence, call + ", which was fenced successfully and has not rejoined");
   if (const auto cause = harmless_fault_ + planned_work_; !cause.empty())
     violation(Check::healthy_node_fenced, fmt::format("{} after {}", call, cause));

@@ -417,6 +417,7 @@ class World {
   bool counts_unmanaged_addresses_ = false;
   bool may_discard_changes_ = false;  ///< the administrator has continued without a node that may have the newer CIB
   UserMessage refusal_;               ///< of the administrator's last change
+  Instant refused_at_;
   bool ignores_quorum_ = false;       ///< no-quorum-policy is `ignore`
   bool bus_sleeps_ = true;
   bool agents_may_fail_ = false;
