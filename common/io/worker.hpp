@@ -13,7 +13,7 @@ namespace relevo::io {
 /// Runs jobs one after another. The thread starts with the first job.
 class Worker {
  public:
-  /// What the destructor does about unfinished jobs. Their `done` functions are never called.
+  /// Selects how the destructor treats unfinished jobs. Their `done` functions are never called.
   enum class AtEnd : std::uint8_t {
     wait,   ///< finish them all
     leave,  ///< drop those that wait, and do not wait for the running one, which must own everything that it uses

@@ -48,7 +48,7 @@ class LifeWatch {
   [[nodiscard]] std::optional<Instant> next_deadline() const;
 
  private:
-  /// What one source has heard of one node.
+  /// The signs of life that one source has seen from one node.
   struct Track {
     Instant first{};  ///< the start of the unbroken series
     Instant last{};

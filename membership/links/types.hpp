@@ -64,7 +64,7 @@ struct SilentPath {
 struct PeerUp {
   NodeId node;
 };
-/// When the guard time for a silent peer may begin. Before that, the peer may be too far from noticing the split.
+/// The earliest start of the guard time for a silent peer. An earlier one could end before the peer notices the split.
 struct TakeoverTime {
   Instant earliest{};
   Instant with_earlier_release{};  ///< applies if the peer may have the larger room for jitter of those releases

@@ -47,7 +47,7 @@ struct Departures {
   bool operator==(const Departures&) const = default;
 };
 
-/// What one of two nodes knew about its absent peer during one tenure. It does not survive a reboot.
+/// The record that one of two nodes keeps of its absent peer during one tenure. It does not survive a reboot.
 struct LoneRecord {
   std::uint64_t tenure = 0;  ///< 0 means that there is no record
   NodeId peer{};

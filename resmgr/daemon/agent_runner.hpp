@@ -38,7 +38,7 @@ struct AgentRunnerOptions {
   std::string watch_directory{};
   /// Called after each run of a resource agent, including monitors whose result is unchanged.
   std::function<void(const executor::Operation&, Instant started)> on_run_ended{};
-  /// What an operation waits for before its agent is started.
+  /// The conditions that an operation waits for before its agent is started.
   RunConditions conditions{};
 };
 

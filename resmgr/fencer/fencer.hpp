@@ -54,7 +54,7 @@ struct JobRequest {
   bool tests_devices = false;
 };
 
-/// What a job has learned about a device.
+/// A job's finding about a device.
 struct Finding {
   DeviceUse use;
   bool is_trusted = false;  ///< true if the device has ended the target's boot, false if the target contradicts that

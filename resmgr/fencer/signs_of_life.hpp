@@ -9,7 +9,7 @@
 
 namespace relevo::fencer {
 
-/// What the power devices of one level have claimed.
+/// The answer of the power devices of one level.
 struct PowerClaim {
   enum class Kind : std::uint8_t {
     is_off,        ///< the answer to `status`

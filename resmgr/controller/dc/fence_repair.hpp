@@ -17,7 +17,7 @@ namespace relevo::controller {
 /// peer has rejoined, so none is acknowledged that the peer could discard.
 class FenceRepair {
  public:
-  /// What the waiting changes mean for the fence.
+  /// The effect of the waiting changes on the fence.
   enum class State : std::uint8_t {
     unrelated,  ///< they neither cause the fence nor alter its devices
     running,    ///< a fence that uses them is due or pending

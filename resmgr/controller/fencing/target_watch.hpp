@@ -26,7 +26,7 @@ class TargetWatch {
   std::map<NodeId, fencer::SignsOfLife> signs_;
 };
 
-/// What a new job needs besides the replicated state.
+/// The inputs of a new job that are not in the replicated state.
 struct JobContext {
   const cib::Document& configuration;  ///< has the fence devices; see FenceRepair
   const TargetWatch& watch;

@@ -1,4 +1,4 @@
-// Which fence devices are distrusted for which nodes (rule P10 in docs/internals/safety.md).
+// Records the fence devices that are distrusted for each node (rule P10 in docs/internals/safety.md).
 #pragma once
 
 #include <cstdint>

@@ -187,7 +187,7 @@ struct NodeAnswer {
 /// Makes the members of an older release drop out, because they cannot decode it. Other members ignore it.
 struct RefuseOlderMembers {};
 
-/// What a node has learned about fence devices.
+/// A node's new verdicts on fence devices.
 struct DeviceVerdicts {
   std::vector<DeviceVerdict> verdicts;
 };

@@ -98,7 +98,7 @@ class NodeTable {
                                                 bool has_status) const;
 
  private:
-  /// What a member has reported in the last sync.
+  /// A member's report from the last sync.
   struct Report {
     std::uint8_t level = own_level;
     bool is_proven = false;

@@ -1,4 +1,4 @@
-// What one of two nodes knows about the changes that its peer may have acknowledged without it.
+// Tracks whether the peer of one of two nodes may have acknowledged changes without it.
 // docs/internals/fencing.md, "Two nodes", describes the rules.
 #pragma once
 
@@ -58,7 +58,7 @@ class TwoNodeState {
   [[nodiscard]] std::uint64_t unranked_epochs() const { return unranked_epochs_; }
 
  private:
-  /// What this node knows about its CIB when it is alone with the arbiter.
+  /// Tells whether this node's CIB is current when the node is alone with the arbiter.
   enum class Currency : std::uint8_t {
     unknown,    ///< the peer may have continued alone
     shared,     ///< in sync with the peer, and no other node can have had the arbiter's vote since
