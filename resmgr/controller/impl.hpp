@@ -16,6 +16,7 @@
 #include "resmgr/controller/local/local.hpp"
 #include "resmgr/controller/local/own_attributes.hpp"
 #include "resmgr/controller/node/alerting.hpp"
+#include "resmgr/controller/proofs/absent_copies.hpp"
 #include "resmgr/controller/proofs/arrivals.hpp"
 #include "resmgr/controller/node/command_queue.hpp"
 #include "resmgr/controller/node/cut_off_policy.hpp"
@@ -197,6 +198,7 @@ struct Controller::Impl {
   std::string boot_id;
   PauseDetector pause{settings.pause_limit};
   SafeMode safe_mode;
+  AbsentCopies absent_copies;
   Departures departures;  ///< as in the restart state
   bool was_idle = false;  ///< at the last call of update_departures()
 

@@ -22,6 +22,7 @@ void Controller::Impl::on(Started&& input, Turn& turn) {
   if (!input.damage.empty()) sync.on_cib_unusable(msg::controller::stored_cib_unusable(input.damage));
   auto trail = ConfigAncestry::parse(input.trail);
   if (!trail) turn.say(Level::warning, msg::event::ancestry_unreadable(trail.error().reason));
+  absent_copies.restore(std::move(input.absent_copies), input.cib);
   replica.start(std::move(input.cib), input.lineage, trail.value_or(ConfigAncestry{}), input.unranked_epochs);
   if (!replica.restore_device_trust(input.device_trust)) turn.say(Level::error, msg::event::device_trust_unreadable());
   // Rule P11 in docs/internals/safety.md. The arbiter may need a moment to return its vote to a new membership daemon.
@@ -71,6 +72,7 @@ void Controller::Impl::configuration_changed() {
   write.lineage = replica.lineage();
   write.unranked_epochs = replica.unranked_epochs();
   write.device_trust = replica.device_trust().stored_form();
+  write.absent_copies = absent_copies.text();
   write.trail = replica.trail().text();
   write.proven = disk_health.is_proven(node_view());
   disks.changed(replica.cib().version(), std::move(write));

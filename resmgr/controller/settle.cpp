@@ -52,6 +52,7 @@ void Controller::Impl::settle(Turn& turn) {
   CommandQueue::drop_internal_replies(turn);
   watchers.answer_if_idle(node_view(), turn);
   check_alerts(turn);
+  if (sync.is_synced() && absent_copies.update(replica)) configuration_changed();
   turn.out.persist = disks.take_write(turn.now);
   if (turn.out.persist) turn.out.persist->secret_keys = secret_keys;
   turn.out.change_number = disks.change_number();

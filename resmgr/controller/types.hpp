@@ -116,6 +116,7 @@ struct Started {
   bool is_first_of_boot = false;          ///< `remembered` is from before a reboot, which has stopped those resources
   LoneRecord lone_record{};               ///< the last Output::lone_record of this boot
   std::string device_trust{};             ///< the last Persist::device_trust
+  std::string absent_copies{};            ///< the last Persist::absent_copies
 };
 /// The membership daemon answered (again).
 struct Connected {
@@ -250,6 +251,7 @@ struct Persist {
   std::set<std::string> secret_keys{};      ///< must be on disk before the CIB
   std::uint64_t unranked_epochs = 0;        ///< see Replica::unranked_epochs()
   std::string device_trust{};               ///< see DeviceTrust::stored_form()
+  std::string absent_copies{};              ///< see AbsentCopies
 };
 struct Multicast {
   groups::Guarantee guarantee = groups::Guarantee::agreed;

@@ -93,6 +93,7 @@ Result<StoredCib> CibStore::read_generation(const std::string& file) const {
 StoredCib CibStore::load() const {
   auto stored = load_cib();
   stored.device_trust = io::read_file(device_trust_path()).value_or("");
+  stored.absent_copies = io::read_file(absent_copies_path()).value_or("");
   return stored;
 }
 
@@ -144,6 +145,8 @@ Status CibStore::save(const controller::Persist& what) const {
       return written;
   if (!what.device_trust.empty() && io::read_file(device_trust_path()).value_or("") != what.device_trust)
     if (auto written = io::write_file_durably(device_trust_path(), what.device_trust, file_mode); !written) return written;
+  if (io::read_file(absent_copies_path()).value_or("") != what.absent_copies)
+    if (auto written = io::write_file_durably(absent_copies_path(), what.absent_copies, file_mode); !written) return written;
   auto signature =
       fmt::format("{}\ndigest {}\nlineage {}\n", first_line, controller::text_digest(what.cib), what.lineage);
   if (!what.proven) signature += fmt::format("{}\n", unproven_line);

@@ -22,6 +22,7 @@ struct StoredCib {
   UserMessage damage;
   Notes notes;
   std::string device_trust{};  ///< see controller::Persist
+  std::string absent_copies{};  ///< see controller::Persist
 };
 
 class CibStore {
@@ -40,6 +41,7 @@ class CibStore {
   [[nodiscard]] std::string signature_path(const std::string& file) const { return file + ".sig"; }
   [[nodiscard]] std::string backup_path() const { return path_ + ".1"; }
   [[nodiscard]] std::string device_trust_path() const { return path_ + ".fence-devices"; }
+  [[nodiscard]] std::string absent_copies_path() const { return path_ + ".absent-copies"; }
   StoredCib load_cib() const;
   Result<StoredCib> read_generation(const std::string& file) const;
   Status keep_generation() const;

@@ -83,6 +83,7 @@ void Daemon::start() {
   started.proven = stored.proven;
   started.unranked_epochs = stored.unranked_epochs;
   started.device_trust = std::move(stored.device_trust);
+  started.absent_copies = std::move(stored.absent_copies);
   started.damage = std::move(stored.damage);
   started.instance = random_number();
   started.utc_offset = io::utc_offset(loop_.wall());

@@ -117,6 +117,7 @@ void World::start_process(Host& host) {
     started.proven = stored.proven;
     started.unranked_epochs = stored.unranked_epochs;
     started.device_trust = stored.device_trust;
+    started.absent_copies = stored.absent_copies;
   }
   started.instance = rng_.next();
   if (host.has_crash_loop) {

@@ -79,6 +79,17 @@ TEST_CASE("cib store: the verdicts on fence devices outlast a damaged CIB", "[da
   CHECK(CibStore(folder.cib()).load().device_trust == "verdicts");
 }
 
+TEST_CASE("cib store: the record of copies on absent nodes is stored and cleared", "[daemon]") {
+  const Folder folder;
+  controller::Persist what;
+  what.cib = text_with_epoch("5");
+  for (const auto* record : {"2 db\n", ""}) {
+    what.absent_copies = record;
+    REQUIRE(CibStore(folder.cib()).save(what));
+    CHECK(CibStore(folder.cib()).load().absent_copies == record);
+  }
+}
+
 TEST_CASE("cib store: a torn file falls back to the older generation, loudly", "[daemon]") {
   const Folder folder;
   const CibStore store(folder.cib());

@@ -177,3 +177,35 @@ TEST_CASE("a node that is stopped during a short outage leaves cleanly") {
   cluster.pass(10s);
   CHECK(cluster.count("reboot") == 0);
 }
+
+TEST_CASE("without fencing, a reboot does not forget the resources that the absent peer has kept running") {
+  LoneNode cluster(std::map<std::string, std::string>{{"stonith-enabled", "false"}});
+  cluster.submit(1, property("maintenance-mode", "true"));
+  const bool has_left_cleanly = GENERATE(true, false);
+  if (has_left_cleanly)
+    cluster.stop_peer();
+  else
+    cluster.lose_peer();
+  cluster.pass(100ms);
+  cluster.boot(1);
+  cluster.connect({{1}});
+  cluster.pass(30s);
+  cluster.submit(1, property("maintenance-mode", "false"));
+  cluster.pass(30s);
+  CHECK(cluster.holders("S1") == "n1");
+  CHECK(cluster.holders("S2") == "n2");
+
+  SECTION("until an administrator confirms the stop") {
+    cluster.power_off(2);
+    cluster.submit(1, CleanupRequest{"S2", "n2", true});
+    cluster.pass(5s);
+    CHECK(cluster.holders("S2") == "n1");
+  }
+  SECTION("until the peer returns") {
+    cluster.boot(2);
+    cluster.connect({{1, 2}});
+    cluster.pass(5s);
+    CHECK(cluster.count("start S2 on n2") == 1);
+  }
+  CHECK(cluster.nodes[1].disk.absent_copies.empty());
+}

@@ -112,6 +112,7 @@ class TestCluster {
       started.proven = node.disk.proven;
       started.unranked_epochs = node.disk.unranked_epochs;
       started.device_trust = node.disk.device_trust;
+      started.absent_copies = node.disk.absent_copies;
     }
     started.lone_record = node.lone_record;
     started.instance = std::uint64_t{id * 100 + ++node.process} << 32U;
