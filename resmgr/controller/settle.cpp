@@ -129,6 +129,10 @@ void Controller::Impl::stop_if_cut_off(Turn& turn) {
 }
 
 bool Controller::Impl::awaits_lost_node(Instant now) const {
+  // A new ring and its quorum are reported before its departures. Until then, no node counts as lost.
+  const auto is_outside = [this](const groups::Member& member) { return !replica.is_in_ring(member.node); };
+  if (sync.is_synced() && (!replica.is_quorum_current() || std::ranges::any_of(replica.seniority(), is_outside)))
+    return true;
   // A majority keeps the record of a departure, and brings it to the nodes that return.
   if (node_view().has_lost_cluster() || (replica.may_act() && replica.is_majority())) return false;
   return std::ranges::any_of(leader.suspects(replica, now), [this](const auto& suspect) {

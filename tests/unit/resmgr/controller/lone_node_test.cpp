@@ -167,7 +167,12 @@ TEST_CASE("a node that is stopped during a short outage leaves cleanly") {
   cluster.ask(1, RecoveryCluster::edit(cib::Verb::create, "constraints", R"(
       <rsc_location id="away" rsc-pattern=".*" node="n1" score="-INFINITY"/>)"));
   cluster.pass(1s);
+  // The request can also come before the outage has been detected. Its announcement is then still undelivered.
+  const bool is_undetected = GENERATE(false, true);
+  cluster.delays_messages = is_undetected;
+  if (is_undetected) cluster.input(1, ShutdownRequested{});
   cluster.connect({{1}, {all.begin() + 1, all.end()}});
+  cluster.delays_messages = false;
   cluster.input(1, ShutdownRequested{});
   cluster.pass(1500ms);
   cluster.connect({all});
