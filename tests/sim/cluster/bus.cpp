@@ -12,6 +12,7 @@ Bus::Bus(std::size_t nodes, bool arbiter, Rng rng) : arbiter_(arbiter), rng_(rng
 
 void Bus::start(NodeId id) {
   at(id).up = true;
+  at(id).paused = false;  // the host may have been reset during a pause in which no daemon ran
   reform({id});
 }
 

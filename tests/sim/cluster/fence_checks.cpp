@@ -69,12 +69,14 @@ void World::check_fence_call(const Host& caller, const AgentRun& run) {
   if (&caller == race_loser_.first && caller.evidence.fence_attempts == race_loser_.second)
     violation(Check::healthy_node_fenced, call + " first, although only that node has a carrier");
   // A node that fences itself after a failed stop cannot know that another partition has cut it off from the storage.
-  if (target.evidence.fenced_at_fault == faults_ && &caller != &target)
+  const bool cannot_know = &caller == &target && target.key_removed_since_boot;
+  if (target.evidence.fenced_at_fault == faults_ && !cannot_know)
     violation(Check::double_fence, call + ", which was fenced successfully and has not rejoined");
   if (const auto cause = harmless_fault_ + planned_work_; !cause.empty())
     violation(Check::healthy_node_fenced, fmt::format("{} after {}", call, cause));
   else if (const auto reason = why_healthy(caller, target); !reason.empty())
     violation(Check::healthy_node_fenced, fmt::format("{}, {}", call, reason));
+  if (failed() && caller.process) log("the CIB of the caller:\n{}", caller.process->controller.snapshot().cib);
 }
 
 std::string World::why_healthy(const Host& caller, const Host& target) {
