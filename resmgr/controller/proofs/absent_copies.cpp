@@ -1,13 +1,13 @@
-// Converts between the stored text and the attributes that the scheduler's hold reads.
+// Copies the histories that the scheduler's hold reads, between the status section and the stored text.
 #include "resmgr/controller/proofs/absent_copies.hpp"
 
 #include <utility>
 
 #include "common/base/text.hpp"
+#include "common/xml/parse.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/model/text_validation.hpp"
-#include "resmgr/model/unfencing_attributes.hpp"
 #include "resmgr/model/unmanaged_attribute.hpp"
 #include "resmgr/scheduler/holds/absent_nodes.hpp"
 
@@ -15,18 +15,17 @@ namespace relevo::controller {
 
 void AbsentCopies::restore(std::string text, cib::Document& cib) {
   text_ = std::move(text);
-  if (cib::bool_option(cib, "stonith-enabled")) return;
-  for (const auto& line : split(text_, '\n')) {
-    auto ids = words(model::replace_invalid_bytes(line));
-    if (ids.size() < 2) continue;
-    const auto uuid = ids.front();
-    const auto node = xml::child(cib.section("nodes"), "node", uuid);
-    if (!node) continue;
-    ids.erase(ids.begin());
-    set_standing(cib, uuid, xml::attribute_or(node, "uname"), Standing::lost);
-    // As after a cleanup, the list replaces the history. A refresh that names the node removes a resource from it.
-    attributes::set_transient(cib, uuid, model::erased_history_attribute, join(ids, " "));
-    attributes::set_transient(cib, uuid, model::unmanaged_resources_attribute, join(ids, " "));
+  const auto saved = xml::parse("<status>" + model::replace_invalid_bytes(text_) + "</status>");
+  if (!saved || cib::bool_option(cib, "stonith-enabled")) return;
+  for (const auto& state : (*saved)->document_element().children("node_state")) {
+    const auto uuid = xml::attribute_or(state, "id");
+    const std::string name(xml::attribute_or(xml::child(cib.section("nodes"), "node", uuid), "uname"));
+    if (name.empty() || has_standing(cib, uuid)) continue;
+    cib.section("status").append_copy(state);
+    const auto resources = join(scheduler::resources_on_absent_node(cib, name), " ");
+    // A node that had left cleanly may have started again since, so it must be fenced if fencing is enabled later.
+    set_standing(cib, uuid, name, Standing::lost);
+    attributes::set_transient(cib, uuid, model::unmanaged_resources_attribute, resources);
   }
 }
 
@@ -38,8 +37,7 @@ bool AbsentCopies::update(const Replica& replica) {
   std::string text;
   for (const auto& [node, name] : replica.names()) {
     if (replica.is_fencing_enabled() || replica.is_member(node)) continue;
-    if (const auto resources = scheduler::resources_on_absent_node(replica.cib(), name); !resources.empty())
-      text += replica.uuid_of(node) + ' ' + join(resources, " ") + '\n';
+    if (!scheduler::resources_on_absent_node(replica.cib(), name).empty()) text += replica.node_state_text(node);
   }
   return std::exchange(text_, text) != text;
 }

@@ -11,7 +11,7 @@
 
 namespace relevo::controller {
 
-/// Follows the replicated state. Each line of the text has a node's ID in the CIB, and then the IDs of its resources.
+/// Follows the replicated state. The text has the `node_state` element of each such node.
 class AbsentCopies {
  public:
   /// Takes the text from the disk, and adds its nodes to the status section of `cib` as lost.

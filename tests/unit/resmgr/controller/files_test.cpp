@@ -83,7 +83,7 @@ TEST_CASE("cib store: the record of copies on absent nodes is stored and cleared
   const Folder folder;
   controller::Persist what;
   what.cib = text_with_epoch("5");
-  for (const auto* record : {"2 db\n", ""}) {
+  for (const auto* record : {R"(<node_state id="2"/>)", ""}) {
     what.absent_copies = record;
     REQUIRE(CibStore(folder.cib()).save(what));
     CHECK(CibStore(folder.cib()).load().absent_copies == record);

@@ -183,7 +183,7 @@ TEST_CASE("a node that is stopped during a short outage leaves cleanly") {
   CHECK(cluster.count("reboot") == 0);
 }
 
-TEST_CASE("without fencing, a reboot does not forget the resources that the absent peer has kept running") {
+TEST_CASE("without fencing, a restart does not forget the resources that the absent peer has kept running") {
   LoneNode cluster(std::map<std::string, std::string>{{"stonith-enabled", "false"}});
   cluster.submit(1, property("maintenance-mode", "true"));
   const bool has_left_cleanly = GENERATE(true, false);
@@ -192,7 +192,10 @@ TEST_CASE("without fencing, a reboot does not forget the resources that the abse
   else
     cluster.lose_peer();
   cluster.pass(100ms);
-  cluster.boot(1);
+  if (GENERATE(true, false))
+    cluster.boot(1);
+  else
+    cluster.restart_process(1);
   cluster.connect({{1}});
   cluster.pass(30s);
   cluster.submit(1, property("maintenance-mode", "false"));
