@@ -8,6 +8,7 @@
 #include "common/base/result.hpp"
 #include "resmgr/cib/document.hpp"
 #include "resmgr/controller/types.hpp"
+#include "resmgr/model/fence_devices_file.hpp"
 
 namespace relevo::resmgr {
 
@@ -40,7 +41,7 @@ class CibStore {
  private:
   [[nodiscard]] std::string signature_path(const std::string& file) const { return file + ".sig"; }
   [[nodiscard]] std::string backup_path() const { return path_ + ".1"; }
-  [[nodiscard]] std::string device_trust_path() const { return path_ + ".fence-devices"; }
+  [[nodiscard]] std::string device_trust_path() const { return path_ + std::string(model::fence_devices_suffix); }
   [[nodiscard]] std::string absent_copies_path() const { return path_ + ".absent-copies"; }
   StoredCib load_cib() const;
   Result<StoredCib> read_generation(const std::string& file) const;

@@ -15,6 +15,7 @@
 #include "common/io/file.hpp"
 #include "common/message/codes/pcs.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/model/fence_devices_file.hpp"
 #include "resmgr/secrets/store/key_files.hpp"
 
 namespace relevo::cli::pcs {
@@ -30,6 +31,9 @@ struct BackupFile {
   mode_t mode;
 };
 
+/// Returns the file that records which fence devices are distrusted.
+std::string fence_devices_file() { return io::Root{""}.cib_file() + std::string(model::fence_devices_suffix); }
+
 std::vector<BackupFile> backup_files() {
   const io::Root top{""};
   return {{top.cluster_conf(), 0644},
@@ -40,7 +44,8 @@ std::vector<BackupFile> backup_files() {
           {"/etc/sysconfig/sbd", 0644},
           {"/etc/modules-load.d/relevo-softdog.conf", 0644},
           {"/etc/relevo/arbiter.token", 0600},
-          {top.cib_file(), 0640}};
+          {top.cib_file(), 0640},
+          {fence_devices_file(), 0640}};
 }
 
 Status write_with_parents(const std::string& path, const std::string& content, mode_t mode) {
@@ -111,6 +116,8 @@ Status restore_files(const Arguments& arguments, const std::string& dir) {
   int count = 0;
   for (const auto& [path, mode] : backup_files()) {
     if (!io::file_exists(dir + path)) continue;
+    // This node's own verdicts are newer, and may distrust a device that the backup still trusts.
+    if (path == fence_devices_file() && io::file_exists(root.prefix + path)) continue;
     const auto content = io::read_file(dir + path);
     if (!content) return pass(content.error());
     if (arguments.plan)
