@@ -8,7 +8,6 @@
 #include "resmgr/cib/attributes/private.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/configuration_only.hpp"
-#include "resmgr/controller/proofs/storage_doubt.hpp"
 #include "resmgr/controller/replica/attribute_changes.hpp"
 #include "resmgr/controller/replica/cleanup.hpp"
 #include "resmgr/controller/replica/erased_history.hpp"
@@ -177,6 +176,11 @@ bool Replica::apply(const OpResult& message) {
   record(history(), uuid, message.node, message.result);
   update_shutdown_locks(history(), uuid, message.result);
   const auto& op = message.result.operation;
+  // The entry of the canceled start had replaced that of the stop. Without either, an earlier failure would show the
+  // resource as active, and get a node fenced that is leaving.
+  if (level() >= recovery_level && op.task == "start" && message.result.status == model::OpStatus::cancelled &&
+      !history().find(uuid, op.resource).last())
+    forget_last_failure(history(), uuid, op.resource);
   if (op_history::is_migration_step(op.task) && message.result.status == model::OpStatus::cancelled) {
     auto entries = history().find(uuid, op.resource);
     entries.remove(entries.find(op_history::operation_key(op.resource, op.task, {})));
@@ -188,7 +192,6 @@ bool Replica::apply(const OpResult& message) {
   const auto arrival = arrival_attribute(op.resource);
   if (attributes::transient(cib(), uuid, arrival) && settles_arrival(history(), message.result))
     attributes::remove_transient(cib_.document(), uuid, arrival);
-  act_on_storage_doubt(cib_, nodes_, *node, message.result);
   const bool counted = count_failure(cib_.document(), uuid, message.result);
   cib_.touch();
   return counted || is_failure(message.result);
