@@ -24,6 +24,7 @@ std::vector<UserMessage> notices(const Document& cib) {
       if (name == alert_notice) all.push_back(msg::cib::cannot_send_alerts(node, value));
       if (name == safe_mode_notice) all.push_back(msg::cib::safe_mode(node, value));
       if (name == repeating_plan_notice) all.push_back(msg::cib::repeating_plan(value));
+      if (name == storage_lost_notice) all.push_back(msg::cib::storage_lost(node, value));
       if (name == discarded_configuration_notice)
         all.push_back(msg::cib::configuration_discarded(node, value, discarded_configuration_notice));
     }

@@ -12,6 +12,7 @@
 #include "resmgr/controller/fencing/fencing.hpp"
 #include "resmgr/controller/fencing/local_fence_calls.hpp"
 #include "resmgr/controller/fencing/power_checks.hpp"
+#include "resmgr/controller/fencing/storage_access.hpp"
 #include "resmgr/controller/local/grace_period.hpp"
 #include "resmgr/controller/local/local.hpp"
 #include "resmgr/controller/local/own_attributes.hpp"
@@ -233,6 +234,7 @@ struct Controller::Impl {
   PendingNodes pending_nodes;
   Fencing fencing;
   PowerChecks power_checks;
+  StorageAccess storage_access;
   LocalFenceCalls local_fence_calls;
   TargetWatch target_watch;
   FenceRepair repair;

@@ -91,6 +91,7 @@ void Controller::Impl::heard(const groups::Member& from, Image&& m, Turn& turn) 
                         turn);
   if (!replica.is_member(membership.me().node)) return react_to_own_fence(turn);
   disk_health.on_state_loaded();
+  storage_access.on_synced(sync.round().hellos().size() > 1, own_attributes);
   for (const auto& [member, hello] : sync.round().hellos()) {
     arrivals.on_hello(hello, node_view());
     leader.on_hello(hello, turn.now);

@@ -4,7 +4,6 @@
 #include "common/message/codes/event.hpp"
 #include "common/message/codes/fencing.hpp"
 #include "resmgr/controller/impl.hpp"
-#include "resmgr/controller/proofs/storage_doubt.hpp"
 #include "resmgr/model/watchdog_agents.hpp"
 
 namespace relevo::controller {
@@ -46,8 +45,8 @@ void Controller::Impl::heard(const groups::Member& from, FencePlanned&& m, Turn&
 
 void Controller::Impl::heard(const groups::Member&, Fenced&& m, Turn& turn) {
   if (!sync.is_synced()) return;  // the sender repeats the outcome after the sync
-  const bool had_doubt = has_storage_doubt(replica.cib(), node_view().uuid());
-  const auto effect = replica.apply(m);
+  const auto& devices = repair.configuration(replica);
+  const auto effect = replica.apply(m, &devices);
   if (effect == FenceEffect::none || effect == FenceEffect::cancelled) return;
   const auto entry = *replica.fences().find(m.number);
   const auto& record = entry.record;
@@ -60,11 +59,12 @@ void Controller::Impl::heard(const groups::Member&, Fenced&& m, Turn& turn) {
   send_alert(alerts::fencing_event(record), node_view(), turn);
   leader.on_fenced(replica, entry, effect, turn.now);
   if (effect == FenceEffect::down && record.target == membership.name()) return react_to_own_fence(turn);
-  // Rule P13. The starts that failed without storage access would ban their resources from this node.
-  if (effect == FenceEffect::let_in && had_doubt && record.target == membership.name()) {
-    turn.say(Level::notice, msg::event::storage_failures_cleared());
+  if (const auto node = replica.node_of(record.target);
+      effect == FenceEffect::down && node && replica.survives_fence(*node, m, devices))
+    storage_access.on_peer_cut_off(m.number, own_attributes);
+  // Rule P13. The operations that failed without storage access would ban their resources from this node.
+  if (effect == FenceEffect::let_in && record.target == membership.name() && storage_access.on_unfenced(own_attributes))
     commands.submit_internal(CleanupRequest{"", record.target, false}, turn.now);
-  }
   // In a two-node cluster, the acknowledgment of a change may have been waiting for this fence.
   acknowledge_stored(turn);
 }

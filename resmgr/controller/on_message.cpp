@@ -142,6 +142,7 @@ void Controller::Impl::heard(const groups::Member& from, OpResult&& m, Turn& tur
   // A fence agent's answer changes no shared state, so it need not wait for a sync, in which it could be lost.
   if (executor::is_fence_call(m.result.operation)) {
     fencing.on_result(m, turn.now);
+    storage_access.on_result(m, turn.now);
     return power_checks.on_result(m, turn.now);
   }
   if (!sync.is_synced()) return sync.defer(from, std::move(m));

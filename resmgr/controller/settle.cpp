@@ -33,6 +33,7 @@ void Controller::Impl::settle(Turn& turn) {
   update_local_state(turn);
   watchdog_guard.publish(watchdog_daemon, node_view(), own_attributes);
   unmanaged.publish(node_view(), own_attributes);
+  storage_access.advance(node_view(), job_context(), instance, own_attributes, turn);
   if (!shutdown.is_finished()) membership.join_when_ready(local.is_quiet(), turn);
   watch_round(turn);
   clean_up_link_failures(turn);

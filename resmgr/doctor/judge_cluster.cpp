@@ -160,7 +160,7 @@ void judge_cluster(const Input& input, const ClusterState& cluster, Findings& ou
   for (const auto& warning : input.status_warnings) {
     if (std::ranges::count(out, warning, &Finding::evidence) != 0) continue;
     const bool is_fault = warning.is_any_of({msg::cib::cannot_save_configuration, msg::cib::cannot_send_alerts,
-                                             msg::cib::safe_mode, msg::cib::repeating_plan});
+                                             msg::cib::safe_mode, msg::cib::repeating_plan, msg::cib::storage_lost});
     out.push_back(
         {"cluster.warnings", is_fault ? Grade::fail : Grade::warn, "", "", warning, msg::doctor::fix_see_status()});
   }

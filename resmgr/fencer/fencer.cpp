@@ -82,10 +82,9 @@ void remove_runner(Device& device, const std::string& node) {
 Job::Job(const cib::Document& document, JobRequest request, const std::vector<std::string>& online, std::string key,
          std::uint64_t seed)
     : request_(std::move(request)), key_(std::move(key)), rng_(seed) {
-  const bool is_fence = request_.purpose == Purpose::fence;
-  FenceTarget fence_target{request_.target, is_fence && request_.action == "on", online};
+  FenceTarget fence_target{request_.target, !is_about_power() && request_.action == "on", online};
   // The target of a power check or of a power-on is unreachable, so it cannot run the agent.
-  if (!is_fence)
+  if (is_about_power())
     std::erase_if(fence_target.online,
                   [&](const std::string& node) { return equals_ignoring_case(node, request_.target); });
   auto selection = fencing_levels_for(document, fence_target, request_.at);
@@ -95,8 +94,16 @@ Job::Job(const cib::Document& document, JobRequest request, const std::vector<st
   if (!levels_.empty())
     std::erase_if(reasons_, [](const UserMessage& reason) { return reason.is(msg::fencing::target_not_in_host_list); });
   if (request_.action != "on") apply_distrust();
+  // Without an unfencing device, the selection has the devices that would power the target on. There is nothing to ask.
+  if (request_.purpose == Purpose::check_access && !levels_.empty() &&
+      !std::ranges::all_of(levels_.front(), &Device::unfences))
+    levels_ = {Level{}};
   if (request_.timeout.count() <= 0)
     request_.timeout = std::chrono::duration_cast<milliseconds>(cib::duration_option(document, "stonith-timeout"));
+}
+
+bool Job::is_about_power() const {
+  return request_.purpose == Purpose::check_power || request_.purpose == Purpose::restore_power;
 }
 
 std::vector<Call> Job::start(Instant now) {
@@ -133,7 +140,7 @@ void Job::plan_power_steps(const Level& level) {
   for (std::size_t d = 0; d < level.size(); ++d) {
     // Some agents report an unknown plug as off, so a device that names no nodes must first list the target.
     if (level[d].host_check == Device::HostCheck::dynamic_list) steps_.push_back({d, "list"});
-    if (request_.purpose == Purpose::check_power)
+    if (request_.purpose != Purpose::restore_power)
       steps_.push_back({d, "status"});
     else if (!stays_off(level[d]))
       steps_.push_back({d, "on", true});
@@ -145,7 +152,7 @@ std::vector<Call> Job::enter_level(Instant now) {
   done_by_.clear();
   level_called_at_.reset();
   list_failed_ = level_failed_ = false;
-  while (request_.purpose != Purpose::fence && !levels_.empty()) {
+  while (is_about_power() && !levels_.empty()) {
     // A storage or fabric device says nothing about power, so a level that contains one cannot prove a power loss.
     // Such a level is not used to restore power either: its `on` would give the node its storage back.
     const auto& level = levels_.front();
@@ -290,7 +297,7 @@ std::vector<Call> Job::call(Instant now) {
   operation.meta = {{"target", request_.target}, {"port", device.port}, {"call", run_->number}};
   if (const auto purpose = purpose_of(request_, step.task); !purpose.empty()) operation.meta["purpose"] = purpose;
   // The executor accepts the power status of a shared device only if the call selects the target by its plug.
-  if (request_.purpose != Purpose::fence && device.shared) operation.meta["shared"] = "true";
+  if (is_about_power() && device.shared) operation.meta["shared"] = "true";
   if (device.self_fencing)
     operation.meta[model::self_fencing_mark] =
         delay_decides_race(request_, runner.parameters) ? model::self_fencing_delayed : "true";
@@ -300,14 +307,27 @@ std::vector<Call> Job::call(Instant now) {
   return {{runner.node, std::move(operation)}};
 }
 
+bool Job::is_for_current_step(const std::string& node, const executor::Operation& operation) const {
+  if (outcome_ || steps_.empty() || operation.transition_key != key_) return false;
+  const auto& device = levels_.front()[steps_.front().device];
+  return operation.resource == device.id && operation.task == steps_.front().task &&
+         std::ranges::any_of(device.runners, [&](const Runner& runner) {
+           return runner.node == node && runner.parameters == operation.parameters;
+         });
+}
+
 std::vector<Call> Job::on_result(const std::string& node, const OperationResult& result, Instant now) {
-  // The call number rejects a late result of a call that the job has given up on. That result would otherwise be taken
-  // for the result of the current call, which may be for another device or another action.
+  // A job that replaces a dropped one has the same key and numbers, and the old call may still be running. Its result
+  // counts only if it is for the same action. Otherwise it could be taken for the success of another device.
+  if (!is_for_current_step(node, result.operation)) return {};
+  // The call number rejects a late result of a call that the job has given up on.
   const auto& meta = result.operation.meta;
   const auto number = meta.find("call");
-  if (!run_ || node != run_->node || result.operation.transition_key != key_ || number == meta.end() ||
-      number->second != run_->number)
-    return {};
+  const bool is_awaited = run_ && node == run_->node && number != meta.end() && number->second == run_->number;
+  // After the failure of such an old call, the job's own call can succeed before the retry. That would fence twice.
+  const bool replaces_retry = !run_ && failures_ > 0 && is_fencing_task(result.operation.task) &&
+                              result.status == OpStatus::done && result.rc == model::ocf_ok;
+  if (!is_awaited && !replaces_retry) return {};
   run_.reset();
   step_ends_ += result.queue_time;  // waiting behind pcmk_action_limit does not use up the timeout
   const auto step = steps_.front();
@@ -324,6 +344,12 @@ std::vector<Call> Job::on_result(const std::string& node, const OperationResult&
   const bool ended = result.status == OpStatus::done;
   if (ended && request_.purpose == Purpose::check_power && step.task == "status")
     return on_power_status(node, result, now);
+  if (ended && request_.purpose == Purpose::check_access && result.rc == model::ocf_not_running) {
+    outcome_ = Outcome{};
+    outcome_->reason = msg::general::context(device.id, msg::fencing::target_cut_off());
+    outcome_->is_cut_off = true;
+    return {};
+  }
   // "Not running" means that `list` does not contain the target, or that `status` reports it off.
   // During a fence, `status` only tests whether the device knows the target. Both "on" and "off" show that it does.
   if (ended && (result.rc == model::ocf_ok || (step.task == "status" && result.rc == model::ocf_not_running))) {

@@ -29,6 +29,8 @@ enum class Purpose {
   check_power,
   /// Switches the target on again after a successful power check.
   restore_power,
+  /// Succeeds only if every device that unfences the target, which is a member, reports it on. Changes nothing.
+  check_access,
 };
 
 /// An unfencing that has failed, and whose agent may still run.
@@ -74,6 +76,7 @@ struct Outcome {
   std::string node;          ///< the node that ran the last successful device
   UserMessage reason;        ///< why the job failed; after a success, the errors that occurred before it
   bool self_fenced = false;  ///< the job succeeded, and its last level used only watchdog fencing
+  bool is_cut_off = false;   ///< Purpose::check_access has failed, because a device reports the target off
 };
 
 /// Tries the fencing levels of one target in order, until all devices of one level have succeeded.
@@ -133,9 +136,13 @@ class Job {
 
   /// Removes the levels with a distrusted device, or moves them to the front for a test.
   void apply_distrust();
+  /// Returns whether the job is about the power of a lost node.
+  [[nodiscard]] bool is_about_power() const;
+  /// Returns whether the result is for the current step's device and action.
+  [[nodiscard]] bool is_for_current_step(const std::string& node, const executor::Operation& operation) const;
   /// Fills `steps_` for Purpose::fence.
   void plan_fence(const Level& level);
-  /// Fills `steps_` for Purpose::check_power and Purpose::restore_power.
+  /// Fills `steps_` for all other purposes.
   void plan_power_steps(const Level& level);
   std::vector<Call> enter_level(Instant now);
   std::vector<Call> leave_level(Instant now);

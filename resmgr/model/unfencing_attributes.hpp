@@ -8,9 +8,14 @@ namespace relevo::model {
 /// Holds the time at which the node was last unfenced.
 inline constexpr std::string_view unfenced_attribute = "#node-unfenced";
 
-/// Marks a node whose peer may have cut it off from the storage without notice. Its resources must stop before it is
-/// unfenced again (rule P13 in docs/internals/safety.md).
+/// Marks a node that must ask the storage devices whether it still has access (rule P13 in docs/internals/safety.md).
 inline constexpr std::string_view storage_doubt_attribute = "#storage-in-doubt";
+/// The value of that attribute while the other of two nodes, which this one has fenced, may still be running.
+inline constexpr const char* contested_storage = "contested";
+
+/// Holds the value of `unfenced_attribute` for an unfencing that a fence has undone without notice. The node's
+/// resources must stop before it is unfenced again.
+inline constexpr std::string_view revoked_unfencing_attribute = "#revoked-unfencing";
 
 /// Marks a node that may run resources which its history does not show. It is probed before it is unfenced (rules P6
 /// and P8 in docs/internals/safety.md).

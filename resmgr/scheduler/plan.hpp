@@ -96,7 +96,7 @@ enum class Why : std::uint8_t {
   guest_unclean,    ///< fenced by restarting the container `subject`
   unfencing,        ///< required by the fence device `subject`
   loop,             ///< dropped: it would wait for itself
-  storage_in_doubt,  ///< its node is unfenced again, because it may have been fenced without notice
+  storage_lost,     ///< node `subject` is unfenced again, because it was fenced without notice
 };
 
 /// What made the chosen node better than the second best. They are asked in this order.

@@ -126,8 +126,8 @@ typename Output::Text describe_reason(const Plan& plan, const Because& because) 
       return Output::make(msg::scheduler::other_node_preferred, "another node being preferred");
     case Why::definition_changed:
       return Output::make(msg::scheduler::definition_changed, "resource definition change");
-    case Why::storage_in_doubt:
-      return Output::make(msg::scheduler::storage_in_doubt, "possible loss of storage access");
+    case Why::storage_lost:
+      return Output::make(msg::scheduler::storage_lost, "loss of storage access");
     case Why::device_changed:
       return Output::make(msg::scheduler::device_parameters_changed, "Device parameters changed");
     case Why::failed:

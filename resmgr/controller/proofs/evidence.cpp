@@ -6,7 +6,6 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/configuration_only.hpp"
-#include "resmgr/controller/proofs/storage_doubt.hpp"
 #include "resmgr/controller/replica/migrations.hpp"
 #include "resmgr/controller/replica/replica.hpp"
 
@@ -42,10 +41,6 @@ void Replica::mark(NodeId node, Standing standing) {
   nodes_.mark_absent(cib_, node, standing);
   flag_fences_during_migration();
   if (standing == Standing::lost) cancel_unfencing_of_others(node);
-}
-
-void Replica::review_storage_access() {
-  doubt_storage_access(cib_, nodes_, partition_, quorum().two_node || peer_that_may_be_ahead().has_value());
 }
 
 // Rule P9. Both of two nodes keep quorum, so the lost node may fence this one and take over. The next plan decides

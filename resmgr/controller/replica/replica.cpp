@@ -138,7 +138,6 @@ bool Replica::refresh_rights() {
       cib_.touch();
     }
     two_nodes_.track_unseen_peer(view());
-    review_storage_access();
     refresh_attributes();
   }
   return before != may_act();

@@ -88,7 +88,8 @@ class Replica {
   Result<std::uint64_t> begin_fence(const FenceRequest& request, bool planned = false);
   /// A call of a fence agent. False: it must not run, because its fence has ended or the partition may not fence.
   bool begin_fence_call(const executor::Operation& call);
-  FenceEffect apply(const Fenced& fenced);
+  /// `devices` is the configuration that the fence has used, if that differs from the CIB; see FenceRepair.
+  FenceEffect apply(const Fenced& fenced, const cib::Document* devices = nullptr);
   /// Gives the number of the entry that records it, or nothing if the proof is no longer valid.
   std::optional<std::uint64_t> apply(const PoweredOff& proof);
   /// The fences that ordered events have cancelled since the last call.
@@ -245,6 +246,8 @@ class Replica {
   [[nodiscard]] bool is_being_fenced(const std::string& node) const;
   /// Returns whether the node has joined with another boot ID since the fence was dispatched.
   [[nodiscard]] bool has_rebooted(const FenceEntry& entry, NodeId node) const;
+  /// Returns whether the other of two nodes may still run with quorum, because no device has cut its power.
+  [[nodiscard]] bool survives_fence(NodeId peer, const Fenced& fenced, const cib::Document& devices) const;
   /// Who has that node fenced.
   [[nodiscard]] std::optional<groups::Member> fencer_of(const std::string& target) const;
 
@@ -279,8 +282,6 @@ class Replica {
   void mark(NodeId node, Standing standing);
   /// Nothing runs on the node, and it is not expected back.
   void mark_fenced(NodeId node, Evidence evidence = Evidence::fenced);
-  /// Records whether the peer of a lone node may cut it off from the storage (rule P13).
-  void review_storage_access();
   /// Sets FenceEntry::overlaps_migration where it applies now.
   void flag_fences_during_migration();
   /// Returns what a successful fence proves, and sets its flag `overlaps_migration` accordingly.
@@ -302,12 +303,8 @@ class Replica {
   void run(const FenceRequest& request, CommandOutcome& outcome);
   Answer run(const FenceCleanupRequest& cleanup);
   Result<std::uint64_t> confirm_fence(const FenceRequest& request, NodeId node, FenceEntry* pending);
-  /// Returns whether the other of two nodes keeps running with quorum, because no power device took part in its fence.
-  [[nodiscard]] bool survives_fence(NodeId peer, const Fenced& fenced) const;
-  /// Returns whether the other of two nodes can fence this one without access to the storage.
-  [[nodiscard]] bool can_power_off_this_node(NodeId peer, WallTime at) const;
-  /// Applies a successful fence to the rules for two nodes.
-  void on_peer_fenced(NodeId peer, const Fenced& fenced);
+  /// Returns whether the other of two nodes can still win the fence race after these devices have fenced it.
+  [[nodiscard]] bool can_still_fence(NodeId peer, const Fenced& fenced, const cib::Document& devices) const;
   /// What a successful fence means for its target.
   FenceEffect complete_fence(FenceEntry& entry, NodeId node, bool self_fenced);
   /// Cancels pending fences that are no longer justified, and marks members that a dispatched fence may still hit.

@@ -8,7 +8,6 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/controller.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
-#include "resmgr/controller/proofs/storage_doubt.hpp"
 #include "resmgr/controller/replica/fence_rules.hpp"
 #include "resmgr/controller/replica/replica.hpp"
 #include "resmgr/executor/fence_agent.hpp"
@@ -38,7 +37,16 @@ bool can_answer(const FenceEntry& entry, const model::FenceOrder& order) {
          entry.number / model::fence_numbers_per_ring >= order.since_ring;
 }
 
-bool controls_power(const fencer::Device& device) { return !device.unfences; }
+/// Returns the devices that have succeeded in the fence.
+fencer::Level used_devices(const cib::Document& configuration, const fencer::FenceTarget& target,
+                           const Fenced& fenced) {
+  const auto ids = split(fenced.devices, ',');
+  fencer::Level used;
+  for (auto& level : fencer::fencing_levels_for(configuration, target, fenced.at).levels)
+    for (auto& device : level)
+      if (std::ranges::find(ids, device.id) != ids.end()) used.push_back(std::move(device));
+  return used;
+}
 
 }  // namespace
 
@@ -235,7 +243,7 @@ void Replica::review_fences() {
   if (changed) cib_.touch();
 }
 
-FenceEffect Replica::apply(const Fenced& fenced) {
+FenceEffect Replica::apply(const Fenced& fenced, const cib::Document* devices) {
   auto* entry = fences_.find(fenced.number);
   // An outcome can be sent again after a sync, or arrive after a confirmation. Only the first one counts.
   if (entry == nullptr || entry->record.state != model::FenceState::pending) return FenceEffect::none;
@@ -257,7 +265,8 @@ FenceEffect Replica::apply(const Fenced& fenced) {
   const auto node = node_of(record.target);
   if (node && entry->returned && may_have_cut_storage(*entry))
     attributes::remove_transient(cib_.document(), uuid_of(*node), model::unfenced_attribute);
-  if (fenced.success && node && record.action != "on") on_peer_fenced(*node, fenced);
+  if (fenced.success && node && record.action != "on")
+    two_nodes_.on_peer_fenced(*node, can_still_fence(*node, fenced, devices != nullptr ? *devices : cib()));
   const auto effect = fenced.success && node ? complete_fence(*entry, *node, fenced.self_fenced) : FenceEffect::failed;
   review_fences();
   return effect;
@@ -266,11 +275,9 @@ FenceEffect Replica::apply(const Fenced& fenced) {
 FenceEffect Replica::complete_fence(FenceEntry& entry, NodeId node, bool self_fenced) {
   const bool was_member = is_member(node);
   if (entry.record.action == "on") {
-    if (was_member) {
+    if (was_member)
       attributes::set_transient(cib_.document(), uuid_of(node), model::unfenced_attribute,
                                 fmt::format("{}", entry.record.at.seconds));
-      end_storage_doubt(cib_, nodes_, node);
-    }
     return FenceEffect::let_in;
   }
   // Without a dispatch, no boot ID is recorded. It is then unknown whether the target joined before or after the device
@@ -315,29 +322,24 @@ FenceEffect Replica::complete_fence(FenceEntry& entry, NodeId node, bool self_fe
   return FenceEffect::down;
 }
 
-void Replica::on_peer_fenced(NodeId peer, const Fenced& fenced) {
-  const bool survives = survives_fence(peer, fenced);
-  two_nodes_.on_peer_fenced(peer, survives && can_power_off_this_node(peer, fenced.at));
-  // Rule P13. If each node has cut the other one off, both would unfence themselves and run the resources.
-  if (survives && !fenced.self_fenced) end_storage_doubt(cib_, nodes_, quorum().members.front());
-}
-
-bool Replica::survives_fence(NodeId peer, const Fenced& fenced) const {
+bool Replica::survives_fence(NodeId peer, const Fenced& fenced, const cib::Document& devices) const {
   if (!quorum().two_node || quorum().members.size() != 1 || is_in_ring(peer)) return false;
-  const auto own_name = name_of(quorum().members.front());
-  const auto used = split(fenced.devices, ',');
-  for (const auto& devices : fencer::fencing_levels_for(cib(), {name_of(peer), false, {own_name}}, fenced.at).levels)
-    for (const auto& device : devices)
-      if (controls_power(device) && std::ranges::find(used, device.id) != used.end()) return false;
-  return true;
+  return std::ranges::none_of(
+      used_devices(devices, {name_of(peer), false, {name_of(quorum().members.front())}}, fenced),
+      [](const fencer::Device& device) { return fencer::cuts_power(device) || device.self_fencing; });
 }
 
-// The peer does not know that it was fenced. Only its storage devices will fail, so it can still fence this node if one
-// level consists of power devices alone.
-bool Replica::can_power_off_this_node(NodeId peer, WallTime at) const {
+bool Replica::can_still_fence(NodeId peer, const Fenced& fenced, const cib::Document& devices) const {
+  if (!survives_fence(peer, fenced, devices)) return false;
+  const auto own_name = name_of(quorum().members.front()), peer_name = name_of(peer);
+  // Any other kind of device has isolated the peer, for example by cutting its network.
+  if (std::ranges::none_of(used_devices(devices, {peer_name, false, {own_name}}, fenced), &fencer::Device::unfences))
+    return false;
+  // The peer keeps running, has quorum, and does not know that it was fenced. Only its storage devices will fail, so it
+  // can still fence this node if one level has none of them.
   return std::ranges::any_of(
-      fencer::fencing_levels_for(cib(), {name_of(quorum().members.front()), false, {name_of(peer)}}, at).levels,
-      [](const fencer::Level& devices) { return std::ranges::all_of(devices, controls_power); });
+      fencer::fencing_levels_for(cib(), {own_name, false, {peer_name}}, fenced.at).levels,
+      [](const fencer::Level& level) { return std::ranges::none_of(level, &fencer::Device::unfences); });
 }
 
 Answer Replica::run(const FenceCleanupRequest& cleanup) {

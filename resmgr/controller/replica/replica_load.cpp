@@ -8,7 +8,6 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/notices.hpp"
-#include "resmgr/controller/proofs/storage_doubt.hpp"
 #include "resmgr/controller/replica/fence_rules.hpp"
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/controller/replica/migrations.hpp"
@@ -61,8 +60,6 @@ Status Replica::load(const Image& image, const groups::Member& chosen, const std
   }
   nodes_.rank_safe_mode_last(cib_);
   refresh_absent();
-  resolve_storage_doubts(cib_, nodes_);
-  review_storage_access();
   review_fences();
   refresh_attributes();
   cib_.touch();

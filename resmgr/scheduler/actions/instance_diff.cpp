@@ -287,18 +287,24 @@ void restart_for_unfencing(const ClusterState& cluster, const PlacementResult& p
 
 /// Stops the copies that may have stale data, so that their node can be unfenced. They must not migrate either.
 void restart_stale_copies(const ClusterState& cluster, const PlacementResult& placement, InstanceDiffs& diffs) {
-  for (const ResourceHistory& copy : cluster.histories) {
-    if (!copy.instance || !may_run(copy) || !may_run_stale_copies(cluster.nodes[copy.node])) continue;
-    const Resource& resource = cluster.resources[copy.resource];
-    const Assignment& assignment = placement.assignments[*copy.instance];
-    if (resource.is_fence_device() || resource.options.requires_ < Requires::fencing) continue;
-    if (!assignment.assigned || assignment.is_held()) continue;
-    InstanceDiff& diff = diffs[*copy.instance];
-    if (!diff.failed) diff.because = {Why::storage_in_doubt, Task::start, copy.node.value, no_entry};
-    diff.running = RestartNeed::required;
+  const auto forbid_migration = [](InstanceDiff& diff) {
     diff.can_migrate = diff.stop_extra = false;
     diff.detour.reset();
+  };
+  for (const ResourceHistory& copy : cluster.histories) {
+    if (!is_stale_copy(cluster, copy)) continue;
+    const Assignment& assignment = placement.assignments[*copy.instance];
+    if (!assignment.assigned || assignment.is_held()) continue;
+    InstanceDiff& diff = diffs[*copy.instance];
+    if (!diff.failed) diff.because = {Why::storage_lost, Task::start, copy.node.value, no_entry};
+    diff.running = RestartNeed::required;
+    forbid_migration(diff);
   }
+  // A migration to that node would wait for the unfencing, and the stops before the unfencing for the migration.
+  for (const InstanceIndex i : diffs.indexes())
+    if (const auto node = placement.assignments[i].assigned;
+        node && diffs[i].can_migrate && has_lost_storage(cluster.nodes[*node]))
+      forbid_migration(diffs[i]);
 }
 
 }  // namespace

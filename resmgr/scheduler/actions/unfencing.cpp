@@ -41,10 +41,23 @@ bool provides_unfencing(const ClusterState& cluster, ResourceIndex resource) {
   return model::unfences_automatically(device.type) || has_reported_automatic_unfencing(cluster, resource);
 }
 
-bool is_unfenced(const Node& node) { return value_of(node.attributes, model::unfenced_attribute).value_or("0") != "0"; }
+bool is_unfenced(const Node& node) {
+  return value_of(node.attributes, model::unfenced_attribute).value_or("0") != "0" && !has_lost_storage(node);
+}
 
-bool may_run_stale_copies(const Node& node) {
-  return !is_unfenced(node) && value_of(node.attributes, model::storage_doubt_attribute).has_value();
+bool has_lost_storage(const Node& node) {
+  const auto revoked = value_of(node.attributes, model::revoked_unfencing_attribute);
+  return revoked && revoked == value_of(node.attributes, model::unfenced_attribute).value_or(*revoked);
+}
+
+bool is_storage_contested(const Node& node) {
+  return value_of(node.attributes, model::storage_doubt_attribute) == model::contested_storage;
+}
+
+bool is_stale_copy(const ClusterState& cluster, const ResourceHistory& copy) {
+  const Resource& resource = cluster.resources[copy.resource];
+  return copy.instance && may_run(copy) && !resource.is_fence_device() &&
+         resource.options.requires_ >= Requires::fencing && has_lost_storage(cluster.nodes[copy.node]);
 }
 
 bool has_unknown_resources(const Node& node) {
@@ -61,7 +74,7 @@ bool may_run_unknown_copy(const ClusterState& cluster, NodeIndex node) {
     return history.node == node && history.role == Role::unknown && !history.entries.empty() &&
            !cluster.resources[history.resource].is_fence_device();
   };
-  return has_unknown_resources(cluster.nodes[node]) ||
+  return has_unknown_resources(cluster.nodes[node]) || has_lost_storage(cluster.nodes[node]) ||
          value_of(cluster.nodes[node].attributes, model::erased_history_attribute) ||
          std::any_of(cluster.histories.begin(), cluster.histories.end(), is_inconclusive);
 }

@@ -14,9 +14,15 @@ namespace relevo::scheduler {
 /// Returns whether the node has been unfenced since it joined or was last fenced.
 [[nodiscard]] bool is_unfenced(const Node& node);
 
-/// Returns whether the node waits for an unfencing that must not reach its current copies. Another node may have cut it
-/// off from the storage and written there, so their data may be stale.
-[[nodiscard]] bool may_run_stale_copies(const Node& node);
+/// Returns whether the node was cut off from the storage without notice, and has not been unfenced since.
+[[nodiscard]] bool has_lost_storage(const Node& node);
+
+/// Returns whether the node has fenced the other of two nodes, which may be running and may have done the same.
+[[nodiscard]] bool is_storage_contested(const Node& node);
+
+/// Returns whether the copy must stop before its node gets the storage back. Another node may have written there, so
+/// the copy's data may be stale.
+[[nodiscard]] bool is_stale_copy(const ClusterState& cluster, const ResourceHistory& copy);
 
 /// Returns whether the node has lost its record of which resources it runs.
 [[nodiscard]] bool has_unknown_resources(const Node& node);

@@ -8,6 +8,7 @@
 
 #include "common/base/text.hpp"
 #include "common/message/codes/scheduler.hpp"
+#include "resmgr/scheduler/actions/unfencing.hpp"
 #include "resmgr/scheduler/input/attribute_sets.hpp"
 #include "resmgr/scheduler/input/history_queries.hpp"
 #include "resmgr/scheduler/ordering/build_plan.hpp"
@@ -470,6 +471,10 @@ void add_warnings(const SchedulingContext& ctx, Plan& plan) {
     plan.warnings.push_back(msg::scheduler::starts_need_fence_device());
   if (!ctx.cluster.quorum && ctx.cluster.options.no_quorum != QuorumPolicy::ignore)
     plan.warnings.push_back(msg::scheduler::starts_need_quorum());
+  for (const ResourceHistory& copy : ctx.cluster.histories)
+    if (copy.instance && ctx.placement.assignments[*copy.instance].is_held() && is_stale_copy(ctx.cluster, copy))
+      plan.warnings.push_back(msg::scheduler::stale_copy_blocks_unfencing(ctx.cluster.nodes[copy.node].name,
+                                                                          ctx.cluster.resources[copy.resource].id));
   for (const InstanceIndex i : ctx.cluster.instances.indexes()) {
     const Instance& instance = ctx.cluster.instances[i];
     if (ctx.diffs[i].because.why != Why::active_twice &&

@@ -114,7 +114,7 @@ void order_before_unfencing(const SchedulingContext& ctx, ActionGraph& graph) {
     bool is_safe = !has_unknown_role(cluster, copy) || wait_for_stop(copy, unfence, graph);
     for (const Limit& limit : limits_of(cluster, copy)) is_safe &= wait_for_limit(cluster, copy, limit, unfence, graph);
     if (resource.options.requires_ < Requires::fencing) continue;
-    if (may_run_stale_copies(cluster.nodes[copy.node])) is_safe &= wait_for_stop(copy, unfence, graph);
+    if (is_stale_copy(cluster, copy)) is_safe &= wait_for_stop(copy, unfence, graph);
     if (!is_unfenced(cluster.nodes[copy.node])) wait_for_probes(cluster, resource, unfence, graph);
     // This also applies to a node that counts as unfenced, because another partition may have fenced it since.
     if (!wait_for_unclean_nodes(cluster, copy, unfence, graph) || !is_safe) graph.actions[unfence].runnable = false;

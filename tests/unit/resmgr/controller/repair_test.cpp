@@ -203,3 +203,16 @@ TEST_CASE("the shutdown locks of a node end when a resource fails to start after
   cluster.pass(5s);
   CHECK(cluster.holders("db") + cluster.holders("web") == "n1n1");
 }
+
+TEST_CASE("a power device that is created for the fence of the peer is acknowledged after that fence") {
+  RecoveryCluster cluster({}, {{"pcmk_host_list", "n1"}});
+  cluster.lose_peer();
+  cluster.pass(5s);
+  cluster.submit(1, RecoveryCluster::edit(cib::Verb::create, "resources", R"(
+      <primitive id="spare" class="stonith" type="fence_x"><instance_attributes id="s">
+      <nvpair id="s1" name="pcmk_host_list" value="n2"/></instance_attributes></primitive>)"));
+  cluster.pass(1s);
+  cluster.answer_fence_of("n2");
+  cluster.pass(2s);
+  CHECK(cluster.is_acknowledged(1));
+}

@@ -222,6 +222,7 @@ class TestCluster {
   bool starts_from_disk = false;               ///< a new process reads Node::disk instead of the first configuration
   bool has_kept_quorum = false;                ///< the membership daemons report QuorumKept
   std::set<std::uint32_t> answers_ping;        ///< these hosts answer the nodes that watch them
+  std::set<std::string> without_storage;       ///< the device reports these nodes as off until they are unfenced
   bool is_arbiter_undecided = false;           ///< a partition without the vote is in doubt
   bool status_says_off = false;                ///< the device reports every node as off
   bool status_works = true;                    ///< else the device cannot tell whether a node is off
@@ -376,9 +377,12 @@ class TestCluster {
       events.push_back(fmt::format("{} {} by n{}", task, target, id));
       if (task == "off" || task == "reboot") return fence_calls.push_back({id, operation});
       if (task == "on" && id == unfencing_hangs_on) return;
+      if (task == "on") without_storage.erase(target);
       const auto found = nodes.find(static_cast<std::uint32_t>(target.back() - '0'));
       if (task == "status" && !status_works) {
         result.rc = 1;
+      } else if (task == "status" && without_storage.contains(target)) {
+        result.rc = 7;
       } else if (task == "status" && found != nodes.end() && (status_says_off || !found->second.powered)) {
         result.rc = 7;
         executor::mark_power_off(result);

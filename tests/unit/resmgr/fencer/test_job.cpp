@@ -103,6 +103,24 @@ TEST_CASE("job: ignores a late result of an earlier call") {
   CHECK(it.job.outcome()->success);
 }
 
+TEST_CASE("job: does not take the result of a dropped job's call for that of another device") {
+  Carrier dropped(cluster(device("a", "pcmk_host_check=none")), reboot());
+  Carrier it(cluster(device("b", "pcmk_host_check=none")), reboot());
+  const auto old_call = dropped.job.start(dropped.now).front();
+  REQUIRE(it.job.start(it.now).size() == 1);
+  CHECK(it.give(old_call, works).empty());
+  CHECK_FALSE(it.job.outcome());
+}
+
+TEST_CASE("job: does not retry if its own call succeeds after that of a dropped job has failed") {
+  Carrier it(cluster(device("a", "pcmk_host_check=none")), reboot());
+  const auto call = it.job.start(it.now).front();
+  CHECK(it.give(call, fails).empty());
+  CHECK(it.give(call, works).empty());
+  REQUIRE(it.job.outcome());
+  CHECK(it.job.outcome()->success);
+}
+
 TEST_CASE("job: fails at the deadline if the executing node does not respond") {
   Carrier it(cluster(device("a", "pcmk_host_check=none")), reboot());
   REQUIRE(it.job.start(it.now).size() == 1);

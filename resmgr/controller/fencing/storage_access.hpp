@@ -1,0 +1,44 @@
+// Restores the storage access of a node that was fenced without notice (rule P13 in docs/internals/safety.md).
+//
+// A node learns of its own fence only from the nodes that ran it. If they have failed or forgotten, the node still
+// counts as unfenced, and all its starts fail. After each loss of contact, it therefore asks the storage devices.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "resmgr/controller/fencing/fence_job.hpp"
+#include "resmgr/controller/local/own_attributes.hpp"
+#include "resmgr/controller/node/node_view.hpp"
+
+namespace relevo::controller {
+
+/// Keeps the doubt about this node's access in a transient attribute, so that it outlasts a restart of the process.
+class StorageAccess {
+ public:
+  /// Records a new doubt, runs the query when it is due, and requests an unfencing if the access is lost.
+  /// `instance` identifies this process.
+  void advance(const NodeView& node, const JobContext& context, std::uint64_t instance, OwnAttributes& own_attributes,
+               Turn& turn);
+  /// Passes the result of a fence agent call to the query.
+  void on_result(const OpResult& result, Instant now);
+  /// Records that the fence with this number has left the other of two nodes running with quorum.
+  void on_peer_cut_off(std::uint64_t fence, OwnAttributes& own_attributes);
+  /// Records a sync, which discards unordered calls. `has_met_peer` means that another node took part in it.
+  void on_synced(bool has_met_peer, OwnAttributes& own_attributes);
+  /// Ends the doubt, because this node has been unfenced. Returns whether it had lost its access.
+  [[nodiscard]] bool on_unfenced(OwnAttributes& own_attributes);
+
+ private:
+  /// Returns whether the peer was cut off by this node, and has not been confirmed as off or powered off since.
+  [[nodiscard]] bool is_contested(const NodeView& node, const OwnAttributes& own_attributes) const;
+  void conclude(const fencer::Outcome& outcome, const NodeView& node, OwnAttributes& own_attributes, Turn& turn);
+
+  std::optional<FenceJob> query_;
+  Instant next_query_;
+  std::uint64_t queries_ = 0;
+  std::uint64_t contested_fence_ = 0;  ///< see on_peer_cut_off()
+};
+
+}  // namespace relevo::controller

@@ -1,0 +1,151 @@
+// A node that was cut off from the storage without notice. See rule P13 in docs/internals/safety.md.
+#include <catch2/catch.hpp>
+
+#include "tests/unit/resmgr/controller/recovery_cluster.hpp"
+
+using namespace relevo;
+using namespace relevo::controller;
+using namespace relevo::controller::testing;
+using namespace std::chrono_literals;
+
+namespace {
+
+/// The device `power` fences the storage.
+class StorageCluster : public RecoveryCluster {
+ public:
+  StorageCluster() {
+    set_meta("power", "provides", "unfencing");
+    pass(1s);
+    events.clear();
+  }
+
+  void set_meta(const std::string& resource, const std::string& name, const std::string& value) {
+    submit(1, edit(cib::Verb::modify, "resources",
+                   fmt::format(R"(<primitive id="{0}"><meta_attributes id="{0}-meta">
+                       <nvpair id="{0}-{1}" name="{1}" value="{2}"/></meta_attributes></primitive>)",
+                               resource, name, value)));
+    REQUIRE(is_acknowledged(1));
+  }
+  /// Makes the starts of services fail on n1, for as long as it has no storage access.
+  void cut_off_first_node() {
+    without_storage.insert("n1");
+    adjust_result = [this](std::uint32_t id, executor::OperationResult& result) {
+      const auto& operation = result.operation;
+      if (id == 1 && operation.task == "start" && operation.resource != "power" && without_storage.contains("n1"))
+        result.rc = 1;
+    };
+  }
+  /// Splits the cluster, and lets both fences succeed.
+  void fence_each_other() {
+    connect({{1}, {2}});
+    pass(40s);
+    REQUIRE(fence_calls.size() == 2);
+    cut_off_first_node();
+    without_storage.insert("n2");
+    answer_fence(true);
+    answer_fence(true);
+    pass(5s);
+  }
+  void lose_peer_and_confirm() {
+    power_off(2);
+    connect({{1}});
+    submit(1, confirmation("n2"));
+    pass(5s);
+  }
+  [[nodiscard]] bool happened_before(const std::string& first, const std::string& second) const {
+    return std::ranges::find(events, first) < std::ranges::find(events, second);
+  }
+};
+
+}  // namespace
+
+TEST_CASE_METHOD(StorageCluster, "a node that has lost its storage stops its copies and is unfenced again") {
+  status_works = GENERATE(true, false);
+  cut_off_first_node();
+  lose_peer_and_confirm();
+  pass(40s);
+  CHECK(count("on n1") == 1);
+  CHECK(happened_before("stop S1 on n1", "on n1 by n1"));
+  CHECK(holders("S1") == "n1");
+  CHECK(holders("S2") == "n1");
+  CHECK_FALSE(shows(1, "#revoked-unfencing"));
+}
+
+TEST_CASE_METHOD(StorageCluster, "a node that has kept its storage is not disturbed") {
+  status_works = GENERATE(true, false);
+  lose_peer_and_confirm();
+  pass(2min);
+  CHECK(count("on n1") == 0);
+  CHECK(count("stop S1") == 0);
+  CHECK(holders("S2") == "n1");
+}
+
+TEST_CASE_METHOD(StorageCluster, "a start that fails for another reason restarts no other service") {
+  adjust_result = [](std::uint32_t, executor::OperationResult& result) {
+    if (result.operation.task == "start" && result.operation.resource == "S2") result.rc = 1;
+  };
+  lose_peer_and_confirm();
+  pass(2min);
+  CHECK(count("status n1") == 1);
+  CHECK(count("stop S1") == 0);
+}
+
+TEST_CASE_METHOD(StorageCluster, "a node is not unfenced again while its peer is unclean") {
+  cut_off_first_node();
+  connect({{1}, {2}});
+  pass(2min);
+  CHECK(count("on n1") == 0);
+}
+
+TEST_CASE_METHOD(StorageCluster, "a copy that the cluster may not stop keeps its node from getting the storage back") {
+  set_meta("S1", "is-managed", "false");
+  cut_off_first_node();
+  lose_peer_and_confirm();
+  CHECK(count("on n1") == 0);
+  CHECK_THAT(nodes[1].log, Catch::Contains("relevo resource refresh S1"));
+
+  nodes[1].running.erase("S1");
+  submit(1, CleanupRequest{"S1", "", true});
+  pass(5s);
+  CHECK(count("on n1") == 1);
+  CHECK(holders("S2") == "n1");
+}
+
+TEST_CASE_METHOD(StorageCluster,
+                 "a node gets the storage back although its peer has rebooted and forgotten the fence") {
+  cut_off_first_node();
+  power_off(2);
+  connect({{1}});
+  boot(2);
+  connect({{1, 2}});
+  pass(5s);
+  CHECK(count("on n1") == 1);
+  CHECK(holders("S1") == "n1");
+}
+
+TEST_CASE_METHOD(StorageCluster, "two nodes that have cut each other off do not unfence themselves") {
+  fence_each_other();
+  if (GENERATE(false, true)) {
+    restart_process(1);
+    restart_process(2);
+  }
+  pass(2min);
+  CHECK(without_storage.size() == 2);
+}
+
+TEST_CASE_METHOD(StorageCluster, "after a mutual fence, the named confirmation brings the services back") {
+  fence_each_other();
+  CHECK(shows(1, R"(name="relevo-storage-lost" value="n2")"));
+  lose_peer_and_confirm();
+  CHECK(holders("S2") == "n1");
+  CHECK_FALSE(without_storage.contains("n1"));
+  CHECK_FALSE(shows(1, "relevo-storage-lost"));
+}
+
+TEST_CASE_METHOD(StorageCluster, "after a mutual fence, the winner of the next sync gets the storage back") {
+  fence_each_other();
+  connect({{1, 2}});
+  pass(10s);
+  REQUIRE(nodes[1].exited != nodes[2].exited);
+  CHECK(without_storage == std::set<std::string>{nodes[1].exited ? "n1" : "n2"});
+}
