@@ -71,6 +71,11 @@ bool may_be_active(ResourceEntries resource) {
   return arrival && (arrival.is_pending() || !last || is_later(arrival, last));
 }
 
+bool has_failed_last(ResourceEntries resource) {
+  const auto failure = resource.last_failure();
+  return failure && (!resource.last() || is_later(failure, resource.last()));
+}
+
 bool may_be_promoted(ResourceEntries resource) {
   const auto last = resource.last();
   // A failed stop replaces the entry of the demote before it, so the role is unknown.

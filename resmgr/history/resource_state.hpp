@@ -42,4 +42,7 @@ struct ActiveInstance {
 /// A simulation uses this to choose among several histories of an anonymous clone. It ignores the execution status.
 [[nodiscard]] bool newest_entry_shows_active(ResourceEntries resource);
 
+/// Returns whether the last failure is newer than every start, stop and probe.
+[[nodiscard]] bool has_failed_last(ResourceEntries resource);
+
 }  // namespace relevo::op_history

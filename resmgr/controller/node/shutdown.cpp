@@ -11,6 +11,7 @@
 #include "resmgr/controller/node/safe_mode.hpp"
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/controller/replica/status.hpp"
+#include "resmgr/history/resource_state.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -26,6 +27,13 @@ bool waits_for_quorum(const Replica& replica) {
   if (replica.may_act()) return false;
   for (const auto& state : replica.cib().section("status").children("node_state"))
     if (standing(replica.cib(), xml::attribute_or(state, "id")) == Standing::process_gone) return true;
+  return false;
+}
+
+/// A resource whose monitor has found it stopped is no longer active here, but the DC still expects its stop.
+bool has_unresolved_failure(const NodeView& node) {
+  for (const auto resource : node.replica.history().node(node.uuid()).resources())
+    if (op_history::has_failed_last(resource)) return true;
   return false;
 }
 }  // namespace
@@ -59,7 +67,8 @@ void Shutdown::advance(Conditions conditions, const NodeView& node, ResourceStop
                     conditions.is_cut_off, node, history, turn);
   // The node leaves only after its results have been ordered. Otherwise its history would still show them as pending.
   // It also waits for the recovery of a failed operation, because the history shows that resource as active until then.
-  const bool is_recovered = is_dc_finished || history.unsettled().empty();
+  const bool is_recovered =
+      is_dc_finished || (history.unsettled().empty() && !has_resources && !has_unresolved_failure(node));
   const bool recorded = !is_announced || (is_recovered && !has_pending(replica.cib(), node.uuid()));
   // The node also waits for a fence device that it has called. Its successor would not know what the device has done,
   // and would call it again.
