@@ -4,6 +4,8 @@ The cases of a group share one lab. After each case, no service may have run twi
 """
 import argparse
 import random
+import shutil
+import sys
 import threading
 import time
 from collections.abc import Callable
@@ -206,6 +208,23 @@ def renewal_of_a_lone_node_ends_maintenance_mode(r: Round) -> None:
         expect(not fenced_nodes(r, began), f"{PEER} was not fenced")
 
 
+def power_loss_before_a_reload_leaves_one_configuration(r: Round) -> None:
+    def has_new_token(node: str) -> bool:
+        return "token: 3100" in r.cluster.attempt(node, "cat", "/etc/relevo/cluster.conf").stdout
+
+    # strace holds the command after it has replaced the file.
+    renames = "?rename,?renameat,renameat2"
+    command = threading.Thread(target=r.cluster.attempt, args=[
+        NODE, "strace", "-f", "-e", f"trace={renames}", "-e", f"inject={renames}:delay_exit=60000000",
+        "relevo", "cluster", "config", "update", "totem", "token=3100"])
+    command.start()
+    wait_until(f"the file on {NODE} has changed", lambda: has_new_token(NODE), every=0.3)
+    expect(not has_new_token(PEER), f"{PEER} still has the old file")
+    reboot(r, NODE)
+    command.join()
+    wait_until(f"{PEER} has taken over the new file", lambda: has_new_token(PEER), QUICK, every=0.3)
+
+
 def deleting_an_unclean_node_does_not_replace_its_fence(r: Round) -> None:
     began = now()
     with hanging(r, PEER):
@@ -239,6 +258,7 @@ GROUPS: dict[str, list[Callable[[Round], None]]] = {
     "arbiter": [stopped_peer_stays_clean_after_a_loss_of_the_arbiter, renewal_of_a_lone_node_ends_maintenance_mode,
                 stop_during_a_short_outage_causes_no_fence],
     "three_nodes": [stop_during_a_short_outage_causes_no_fence, deleting_an_unclean_node_does_not_replace_its_fence],
+    "reload": [power_loss_before_a_reload_leaves_one_configuration],
     "long_outage": [fence_is_retried_when_the_device_returns_after_a_minute],
 }
 
@@ -267,6 +287,9 @@ def test() -> None:
     if not cases:
         parser.error(f"no case of {options.group} contains '{options.only}'")
     need_systemd()
+    if options.group == "reload" and not shutil.which("strace"):
+        print("skipped: the program 'strace' is missing")
+        sys.exit(77)
     # With two nodes, the deletion would wait for the fence like any other change.
     with FencedCluster(3 if options.group == "three_nodes" else 2, arbiter=options.group == "arbiter", systemd=True) as cluster:
         cluster.hosts.boot_time = 2

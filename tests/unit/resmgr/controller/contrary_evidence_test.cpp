@@ -112,6 +112,8 @@ TEST_CASE_METHOD(WrongDevice, "a return without a reboot distrusts the device th
   pass(1s);
   REQUIRE(count("start S2 on n1") == 1);
   if (GENERATE(false, true)) restart_process(1);
+  // A restarted process asks the device again, and does not know the boot ID of its peer.
+  if (GENERATE(false, true)) pass(30s);
   nodes[2].powered = true;
   nodes[2].view.clear();
   if (reboots) boot(2);
