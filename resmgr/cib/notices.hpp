@@ -24,7 +24,7 @@ inline constexpr std::string_view safe_mode_notice = "relevo-safe-mode";
 /// Set by the DC while its plan repeats without progress. Its value names the action that is repeated.
 inline constexpr std::string_view repeating_plan_notice = "relevo-repeating-plan";
 
-/// Set by one of two nodes that have cut each other off from the storage. Its value names the other node.
+/// Set by one of two nodes that may have cut each other off from the storage. Its value names the other node.
 inline constexpr std::string_view storage_lost_notice = "relevo-storage-lost";
 
 /// Returns whether any node has set that notice.

@@ -27,6 +27,8 @@ void Controller::Impl::on(Started&& input, Turn& turn) {
   if (!replica.restore_device_trust(input.device_trust)) turn.say(Level::error, msg::event::device_trust_unreadable());
   // Rule P11 in docs/internals/safety.md. The arbiter may need a moment to return its vote to a new membership daemon.
   if (!input.lone_record.peer_state.empty() && replica.is_fencing_enabled()) cut_off.wait_for_quorum();
+  // Rule P13. A clean stop drops the attributes, but the record lets this node continue without its peer.
+  if (input.lone_record.is_storage_contested) StorageAccess::restore_contest(input.previous.attributes);
   lone_tenure.start(std::move(input.lone_record));
   safe_mode.start(std::move(input.crash_loop), replica, turn);
   resume(input, turn);

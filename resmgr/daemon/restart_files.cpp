@@ -79,6 +79,7 @@ Bytes encode(const controller::LoneRecord& record) {
   out.boolean(record.newest_since.has_value());
   out.u64(record.newest_since.value_or(cib::Version{}).admin_epoch);
   out.u64(record.newest_since.value_or(cib::Version{}).epoch);
+  out.boolean(record.is_storage_contested);
   return out.take();
 }
 
@@ -91,6 +92,7 @@ controller::LoneRecord decode_lone_record(BytesView bytes) {
   const bool is_newest = in.boolean();
   const cib::Version version{in.u64(), in.u64(), 0};
   if (is_newest) record.newest_since = version;
+  record.is_storage_contested = in.boolean();
   return in.ok() ? record : controller::LoneRecord{};
 }
 

@@ -344,7 +344,8 @@ std::vector<Call> Job::on_result(const std::string& node, const OperationResult&
   const bool ended = result.status == OpStatus::done;
   if (ended && request_.purpose == Purpose::check_power && step.task == "status")
     return on_power_status(node, result, now);
-  if (ended && request_.purpose == Purpose::check_access && result.rc == model::ocf_not_running) {
+  if (ended && request_.purpose == Purpose::check_access && step.task == "status" &&
+      result.rc == model::ocf_not_running) {
     outcome_ = Outcome{};
     outcome_->reason = msg::general::context(device.id, msg::fencing::target_cut_off());
     outcome_->is_cut_off = true;

@@ -10,8 +10,18 @@ inline constexpr std::string_view unfenced_attribute = "#node-unfenced";
 
 /// Marks a node that must ask the storage devices whether it still has access (rule P13 in docs/internals/safety.md).
 inline constexpr std::string_view storage_doubt_attribute = "#storage-in-doubt";
-/// The value of that attribute while the other of two nodes, which this one has fenced, may still be running.
-inline constexpr const char* contested_storage = "contested";
+/// The values of that attribute.
+namespace storage_doubt {
+/// The devices have not been asked yet. No unfencing may run, because the node's copies may be stale.
+inline constexpr const char* unknown = "unknown";
+/// The node has fenced the other of two nodes, which keeps running and may have done the same. No unfencing may run,
+/// because both nodes would get the storage back.
+inline constexpr const char* contested = "contested";
+/// The node still had access after that fence. It may lose it later, but its peer cannot regain it.
+inline constexpr const char* won = "won";
+/// The devices have failed to answer.
+inline constexpr const char* unanswered = "unanswered";
+}  // namespace storage_doubt
 
 /// Holds the value of `unfenced_attribute` for an unfencing that a fence has undone without notice. The node's
 /// resources must stop before it is unfenced again.

@@ -30,10 +30,15 @@ class StorageAccess {
   /// Ends the doubt, because this node has been unfenced. Returns whether it had lost its access.
   [[nodiscard]] bool on_unfenced(OwnAttributes& own_attributes);
 
+  /// Returns whether this node and its peer may have cut each other off.
+  [[nodiscard]] static bool is_contested(const OwnAttributes& own_attributes);
+  /// Adds that fact to the attributes with which a new process starts.
+  static void restore_contest(std::optional<AttributeMap>& attributes);
+
  private:
-  /// Returns whether the peer was cut off by this node, and has not been confirmed as off or powered off since.
-  [[nodiscard]] bool is_contested(const NodeView& node, const OwnAttributes& own_attributes) const;
-  void conclude(const fencer::Outcome& outcome, const NodeView& node, OwnAttributes& own_attributes, Turn& turn);
+  /// Returns whether the peer has been confirmed as off or powered off since on_peer_cut_off().
+  [[nodiscard]] bool has_peer_stopped(const Replica& replica) const;
+  static void conclude(const fencer::Outcome& outcome, const NodeView& node, OwnAttributes& own_attributes, Turn& turn);
 
   std::optional<FenceJob> query_;
   Instant next_query_;

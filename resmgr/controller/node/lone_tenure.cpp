@@ -6,7 +6,7 @@
 
 namespace relevo::controller {
 
-bool LoneTenure::advance(Replica& replica, bool is_synced, bool was_fenced, Turn& turn) {
+bool LoneTenure::advance(Replica& replica, bool is_synced, bool was_fenced, bool is_storage_contested, Turn& turn) {
   // A peer in the ring gets quorum with this node, and can then start resources and acknowledge changes. After a fence
   // of this node, the peer has taken over.
   if (replica.ring().members.size() > 1 || was_fenced) {
@@ -22,7 +22,7 @@ bool LoneTenure::advance(Replica& replica, bool is_synced, bool was_fenced, Turn
   may_resume_ = false;
   // Without quorum the peer counts as unclean, which must not replace what the record knows. The arbiter's vote
   // is in doubt for a second after the peer has stopped, and the arbiter may be lost before it decides.
-  if (replica.may_act() || replica.quorum().in_doubt) update(replica, *peer, turn);
+  if (replica.may_act() || replica.quorum().in_doubt) update(replica, *peer, is_storage_contested, turn);
   return has_restored;
 }
 
@@ -39,7 +39,7 @@ bool LoneTenure::resume(Replica& replica, Turn& turn) {
   return replica.resume_alone(record_);
 }
 
-void LoneTenure::update(const Replica& replica, NodeId peer, Turn& turn) {
+void LoneTenure::update(const Replica& replica, NodeId peer, bool is_storage_contested, Turn& turn) {
   const bool is_stopped = replica.is_known_stopped(peer);
   const bool is_newest = replica.may_change() || (replica.quorum().in_doubt && !replica.peer_that_may_be_ahead());
   const bool is_same_tenure = record_.tenure == tenure_ && record_.peer == peer;
@@ -47,9 +47,10 @@ void LoneTenure::update(const Replica& replica, NodeId peer, Turn& turn) {
   // so an older copy blocks no less than the current one.
   const bool became_idle = !std::exchange(was_idle_, replica.is_idle()) && replica.is_idle();
   if (is_same_tenure && is_stopped != record_.peer_state.empty() && is_newest == record_.newest_since.has_value() &&
-      !became_idle)
+      is_storage_contested == record_.is_storage_contested && !became_idle)
     return;
   LoneRecord record{tenure_, peer, is_stopped ? replica.node_state_text(peer) : std::string()};
+  record.is_storage_contested = is_storage_contested;
   // Later changes are acknowledged only after this node has stored them, so the first version is enough.
   if (is_newest)
     record.newest_since =

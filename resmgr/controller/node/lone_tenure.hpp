@@ -23,13 +23,13 @@ class LoneTenure {
     may_resume_ = may_cancel_wait_ = true;
   }
   /// Applies, updates or drops the record. Returns whether the peer has become clean by it.
-  [[nodiscard]] bool advance(Replica& replica, bool is_synced, bool was_fenced, Turn& turn);
+  [[nodiscard]] bool advance(Replica& replica, bool is_synced, bool was_fenced, bool is_storage_contested, Turn& turn);
   /// Returns the peer that the record describes.
   [[nodiscard]] NodeId peer() const { return record_.peer; }
 
  private:
   [[nodiscard]] bool resume(Replica& replica, Turn& turn);
-  void update(const Replica& replica, NodeId peer, Turn& turn);
+  void update(const Replica& replica, NodeId peer, bool is_storage_contested, Turn& turn);
 
   LoneRecord record_;
   std::uint64_t tenure_ = 0;

@@ -82,9 +82,7 @@ std::optional<Because> why_unfenced_again(const SchedulingContext& ctx, const st
     const ResourceHistory* history = history_at(ctx.cluster, first, n);
     if (history == nullptr) {
       // The probe that follows the unfencing creates the history, so this happens once.
-      // A restart or a refresh also erases it. After a mutual fence, both nodes would then get the storage back.
-      if (!because && ctx.cluster.options.startup_probes && discovery_rules.allows_probe(device, n) &&
-          !is_storage_contested(ctx.cluster.nodes[n]))
+      if (!because && ctx.cluster.options.startup_probes && discovery_rules.allows_probe(device, n))
         because = Because{Why::unfencing, Task::start, first.value, no_entry};
     } else if (has_old_parameters(ctx, history->instance.value_or(first), *history)) {
       because = Because{Why::device_changed, Task::start, first.value, no_entry};
@@ -112,6 +110,7 @@ void add_unfences(const SchedulingContext& ctx, ActionGraph& graph) {
     if (is_unfenced(node) && !again) continue;
     graph.unfences[n] = graph.add(action(Task::unfence, n, is_unfenced(node) ? *again : first_time));
     graph.actions[graph.unfences[n]].meta = fence_meta;
+    if (awaits_storage_status(node)) graph.actions[graph.unfences[n]].runnable = false;
   }
 }
 

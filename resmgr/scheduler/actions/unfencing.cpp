@@ -50,8 +50,10 @@ bool has_lost_storage(const Node& node) {
   return revoked && revoked == value_of(node.attributes, model::unfenced_attribute).value_or(*revoked);
 }
 
-bool is_storage_contested(const Node& node) {
-  return value_of(node.attributes, model::storage_doubt_attribute) == model::contested_storage;
+bool awaits_storage_status(const Node& node) {
+  const auto doubt = value_of(node.attributes, model::storage_doubt_attribute);
+  return (doubt == model::storage_doubt::unknown && !has_lost_storage(node)) ||
+         doubt == model::storage_doubt::contested;
 }
 
 bool is_stale_copy(const ClusterState& cluster, const ResourceHistory& copy) {

@@ -17,8 +17,8 @@ namespace relevo::scheduler {
 /// Returns whether the node was cut off from the storage without notice, and has not been unfenced since.
 [[nodiscard]] bool has_lost_storage(const Node& node);
 
-/// Returns whether the node has fenced the other of two nodes, which may be running and may have done the same.
-[[nodiscard]] bool is_storage_contested(const Node& node);
+/// Returns whether an unfencing must wait until the node knows whether it still has access to the storage.
+[[nodiscard]] bool awaits_storage_status(const Node& node);
 
 /// Returns whether the copy must stop before its node gets the storage back. Another node may have written there, so
 /// the copy's data may be stale.

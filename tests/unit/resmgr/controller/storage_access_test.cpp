@@ -60,10 +60,18 @@ class StorageCluster : public RecoveryCluster {
 }  // namespace
 
 TEST_CASE_METHOD(StorageCluster, "a node that has lost its storage stops its copies and is unfenced again") {
-  status_works = GENERATE(true, false);
   cut_off_first_node();
-  lose_peer_and_confirm();
-  pass(40s);
+  power_off(2);
+  connect({{1}});
+  // A refresh is another reason for an unfencing, which must not overtake the query.
+  if (GENERATE(false, true)) submit(1, CleanupRequest{"", "", true});
+  slow_task = "status";
+  submit(1, confirmation("n2"));
+  pass(1s);
+  CHECK(count("on n1") == 0);
+  slow_task = "";
+  while (has_slow_operation()) finish_slow_operation(7);
+  pass(5s);
   CHECK(count("on n1") == 1);
   CHECK(happened_before("stop S1 on n1", "on n1 by n1"));
   CHECK(holders("S1") == "n1");
@@ -84,9 +92,10 @@ TEST_CASE_METHOD(StorageCluster, "a start that fails for another reason restarts
   adjust_result = [](std::uint32_t, executor::OperationResult& result) {
     if (result.operation.task == "start" && result.operation.resource == "S2") result.rc = 1;
   };
+  status_works = GENERATE(true, false);
   lose_peer_and_confirm();
   pass(2min);
-  CHECK(count("status n1") == 1);
+  CHECK(count("status n1") > 0);
   CHECK(count("stop S1") == 0);
 }
 
@@ -124,10 +133,12 @@ TEST_CASE_METHOD(StorageCluster,
 }
 
 TEST_CASE_METHOD(StorageCluster, "two nodes that have cut each other off do not unfence themselves") {
+  nodes[1].tenure = nodes[2].tenure = 1;
   fence_each_other();
-  if (GENERATE(false, true)) {
-    restart_process(1);
-    restart_process(2);
+  const std::string restart = GENERATE("none", "crash", "renewal");
+  for (const auto id : {1U, 2U}) {
+    if (restart == "renewal") nodes[id].saved = {};
+    if (restart != "none") restart_process(id);
   }
   pass(2min);
   CHECK(without_storage.size() == 2);
@@ -148,4 +159,19 @@ TEST_CASE_METHOD(StorageCluster, "after a mutual fence, the winner of the next s
   pass(10s);
   REQUIRE(nodes[1].exited != nodes[2].exited);
   CHECK(without_storage == std::set<std::string>{nodes[1].exited ? "n1" : "n2"});
+}
+
+TEST_CASE_METHOD(StorageCluster,
+                 "the node that still has access after its fence of the peer is unfenced when necessary") {
+  connect({{1}, {2}});
+  pass(40s);
+  REQUIRE(fence_calls.size() == 2);
+  without_storage.insert("n2");
+  answer_fence_of("n2");
+  pass(1s);
+  CHECK(holders("S2") == "n1");
+  submit(1, CleanupRequest{"power", "", true});
+  pass(5s);
+  CHECK(count("on n1") == 1);
+  CHECK(count("stop S1") == 0);
 }

@@ -207,7 +207,7 @@ TEST_CASE("restart: a truncated state file is an error, and appended fields are 
 }
 
 TEST_CASE("restart: a truncated record of a lone node proves nothing", "[restart]") {
-  const controller::LoneRecord record{7, NodeId(2), "<node_state/>", cib::Version{1, 5, 0}};
+  const controller::LoneRecord record{7, NodeId(2), "<node_state/>", cib::Version{1, 5, 0}, true};
   const auto bytes = encode(record);
   CHECK(decode_lone_record(bytes) == record);
   for (std::size_t size = 0; size < bytes.size(); ++size)
