@@ -92,7 +92,8 @@ void keep_stops_only(scheduler::Plan& plan) {
 }
 
 /// Adds a stop without ordering, built from the operation that made the resource active.
-void add_unordered_stop(scheduler::Plan& plan, const executor::Operation& active, const std::string& node) {
+void add_unordered_stop(scheduler::Plan& plan, const executor::Operation& active, const std::string& node,
+                        bool demote) {
   const auto append = []<class Entry>(std::vector<Entry>& table, Entry entry) {
     table.push_back(std::move(entry));
     return static_cast<std::uint32_t>(table.size() - 1);
@@ -110,6 +111,12 @@ void add_unordered_stop(scheduler::Plan& plan, const executor::Operation& active
                                                                     .meta = {active.meta.begin(), active.meta.end()},
                                                                     .inside = {}});
   stop.parameters = append(plan.attributes, scheduler::Attributes(active.parameters.begin(), active.parameters.end()));
+  // A pending stop does not show the role. If this node rejoined during it, the DC would promote another instance.
+  if (demote && active.task == "promote") {
+    auto demotion = stop;
+    demotion.task = scheduler::Task::demote;
+    stop.after.push_back(append(plan.actions, std::move(demotion)));
+  }
   plan.actions.push_back(std::move(stop));
 }
 
@@ -156,7 +163,7 @@ scheduler::Plan plan_local_stop(const LocalView& view, const std::set<std::strin
   // A resource that the plan omits must not keep running on a node that is cut off.
   for (const auto& active : view.actives) {
     if (unmanaged.contains(active.resource) || stopped.contains(active.resource)) continue;
-    add_unordered_stop(plan, active, name);
+    add_unordered_stop(plan, active, name, demote);
   }
   return plan;
 }
