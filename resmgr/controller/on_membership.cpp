@@ -95,6 +95,10 @@ void Controller::Impl::on(QuorumView&& input, Turn& turn) {
   cut_off.on_quorum(input.quorate, turn.now);
   const auto version = replica.cib().version();
   if (replica.set_quorum(input)) leader.on_change();
+  if (!input.quorate && !input.in_doubt && replica.can_minority_act() && !replica.ignores_quorum()) {
+    fencing.on_absences_expired();
+    power_checks.on_absences_expired();
+  }
   if (!before && input.quorate) {
     leader.on_quorum(!was_in_doubt, turn.now);
     if (!was_in_doubt) fencing.on_quorum(turn.now);

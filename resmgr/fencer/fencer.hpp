@@ -118,6 +118,8 @@ class Job {
   [[nodiscard]] std::optional<Instant> next_deadline() const;
   /// Returns whether the job has emitted an `off` or `reboot` call. Until then, dropping the job cancels the fence.
   [[nodiscard]] bool has_sent_fence_call() const { return has_sent_fence_call_; }
+  /// Returns whether a device of the current level has succeeded.
+  [[nodiscard]] bool has_partial_success() const { return !done_by_.empty(); }
   /// Returns the result, or nothing while the job is running.
   [[nodiscard]] const std::optional<Outcome>& outcome() const { return outcome_; }
 

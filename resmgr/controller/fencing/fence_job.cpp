@@ -83,6 +83,7 @@ void FenceJob::send_again() {
 }
 
 void FenceJob::send(std::vector<Message>& messages, WallTime wall) {
+  if (is_about_to_fence() && !job_.has_partial_success()) is_outdated_ = false;
   for (auto& [call, sent] : calls_)
     if (!std::exchange(sent, true)) messages.emplace_back(OpRequest{call.node, wall, call.operation});
 }

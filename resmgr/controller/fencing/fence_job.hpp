@@ -40,6 +40,9 @@ class FenceJob {
   void withdraw(Instant now) {
     if (job_.can_withdraw()) queue(job_.withdraw(now));
   }
+  /// Records that the calls so far prove nothing any more. That ends when a level begins again with its first device.
+  void mark_outdated() { is_outdated_ = true; }
+  [[nodiscard]] bool is_outdated() const { return is_outdated_; }
   /// Marks the unordered calls as unsent. Members discard a call that arrives during a sync or without quorum.
   void send_again();
   /// Appends the calls that have not been sent yet.
@@ -67,7 +70,7 @@ class FenceJob {
   bool is_test_ = false;  ///< see fencer::JobRequest::tests_devices
   fencer::Job job_;
   std::vector<QueuedCall> calls_;  ///< the calls that have not been ordered yet
-  bool has_fenced_ = false, has_failed_call_ = false;
+  bool has_fenced_ = false, has_failed_call_ = false, is_outdated_ = false;
 };
 
 }  // namespace relevo::controller

@@ -39,12 +39,13 @@ Fencing::Task& Fencing::begin(const Replica& replica, const JobContext& context,
   if (entry.planned && !context.has_carrier && replica.quorum().two_node)
     job_request.extra_delay =
         fencer::delay_without_carrier(context.configuration, replica.name_of(self_.node), entry.record.target, wall);
-  FenceJob job(replica, context, std::move(job_request), fence_key(entry.number, instance_), instance_ ^ entry.number,
-               now);
+  FenceJob job(replica, context, std::move(job_request), fence_key(entry.number, instance_ + generation_),
+               instance_ ^ entry.number, now);
   return tasks_.emplace(entry.number, Task{std::move(job), entry.record.target, entry.record.action}).first->second;
 }
 
 std::vector<Message> Fencing::perform(const Replica& replica, const JobContext& context, Instant now, WallTime wall) {
+  can_minority_act_ = replica.can_minority_act();
   // A job ends when its entry has ended or another node has become responsible. Two nodes must not drive one fence.
   std::erase_if(tasks_, [&](const auto& task) {
     const auto* entry = replica.fences().find(task.first);
@@ -101,6 +102,10 @@ void Fencing::advance(Task& task, const FenceEntry& entry, Instant now, WallTime
   if (is_obsolete && (outcome || job.is_about_to_fence())) {
     const auto reason = outcome ? outcome->reason : msg::controller::fence_target_returned();
     messages.emplace_back(Fenced{entry.number, false, "", "", reason, wall, !job.has_failed_call()});
+    task.reported = true;
+  } else if (outcome && outcome->success && job.is_outdated() && !entry.returned) {
+    // The target may have booted, taken the arbiter's vote and started resources. The DC requests another fence.
+    messages.emplace_back(Fenced{entry.number, false, "", "", msg::controller::fence_outdated(), wall});
     task.reported = true;
   } else if (outcome) {
     messages.emplace_back(Fenced{entry.number, outcome->success, outcome->node, outcome->devices, outcome->reason, wall,

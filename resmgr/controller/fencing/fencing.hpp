@@ -26,6 +26,11 @@ class Fencing {
   void set_grace(Duration grace) { grace_ = grace; }
   /// Starts that wait. The target may be about to rejoin, because the fault that cost quorum has just ended.
   void on_quorum(Instant now) { resume_at_ = now + grace_; }
+  /// Records that the targets can now get quorum without this partition (rule P2 in docs/internals/safety.md).
+  /// A device that has been called already no longer proves that its target runs nothing.
+  void on_absences_expired() {
+    for (auto& [number, task] : tasks_) task.job.mark_outdated();
+  }
   /// A paused host hears no node. After a long pause, the target gets another grace period to show that it is back.
   /// Short pauses are ignored, so that an overloaded node still fences.
   void on_pause(Duration length, Instant now) {
@@ -53,6 +58,7 @@ class Fencing {
   [[nodiscard]] bool has_called_device(const Replica& replica) const;
   /// Drops all jobs, and counts the unfencing calls as interrupted. The entries stay pending in the replicated state.
   void on_cluster_lost(Instant now) {
+    if (can_minority_act_ && !tasks_.empty()) ++generation_;
     tasks_.clear();
     unfencing_calls_.on_cluster_lost(now);
   }
@@ -75,6 +81,9 @@ class Fencing {
 
   groups::Member self_;
   std::uint64_t instance_ = 0;
+  /// Changes the keys of new calls, so that a job cannot take over the outdated result of a dropped one.
+  std::uint64_t generation_ = 0;
+  bool can_minority_act_ = false;  ///< at the last call of perform()
   Duration grace_ = default_failure_grace;
   std::chrono::seconds self_fencing_timeout_{0};
   Instant resume_at_;                    ///< an interrupted fence makes no fencing call before this

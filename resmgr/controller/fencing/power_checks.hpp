@@ -37,6 +37,8 @@ class PowerChecks {
   void on_departure(const std::string& node, Instant now);
   /// Called after a sync, which discards unordered calls. Queries start again, and power-on calls are sent again.
   void send_again();
+  /// Drops the queries. See Fencing::on_absences_expired().
+  void on_absences_expired() { checks_.clear(); }
   /// Drops all queries and power-on jobs.
   void clear();
   /// Returns the first deadline after `last_step`.

@@ -209,6 +209,8 @@ class Replica {
   [[nodiscard]] std::optional<std::string> disk_trouble(NodeId node) const;
   /// Hosts of the ring whose resource managers might know more than the synced ones, which therefore wait for them.
   [[nodiscard]] std::vector<NodeId> unheard() const;
+  /// See Partition::can_minority_act().
+  [[nodiscard]] bool can_minority_act() const { return partition_.can_minority_act(); }
   /// The partition has quorum and its state is the cluster's.
   [[nodiscard]] bool may_act() const { return partition_.may_act(); }
   /// Nodes that are members, not asked to shut down, and have nothing pending, count as quiet.

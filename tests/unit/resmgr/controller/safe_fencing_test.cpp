@@ -410,3 +410,21 @@ TEST_CASE("a partition that acts without quorum stores node attributes, and noth
   cluster.ask(1, property("maintenance-mode", "true"));
   CHECK(std::get<Error>(cluster.nodes[1].replies.at(1).answer).kind == ErrorKind::no_quorum);
 }
+
+TEST_CASE("a fence does not count if its target could get the arbiter's vote before the device answered") {
+  TestCluster cluster(2);
+  cluster.arbiter_votes_for = 1;
+  cluster.connect({{1, 2}});
+  cluster.connect({{1}, {2}});
+  cluster.pass(5s);
+  REQUIRE(cluster.fence_calls.size() == 1);
+  cluster.arbiter_votes_for = 2;
+  cluster.connect({{1}});
+  cluster.answer_fence(true);
+  cluster.pass(1min);
+  cluster.arbiter_votes_for = 1;
+  cluster.connect({{1}});
+  cluster.pass(10s);
+  CHECK(cluster.count("start S2 on n1") == 0);
+  CHECK(cluster.count("reboot n2") == 2);
+}
