@@ -381,7 +381,8 @@ void OrderingBuilder::order_within_collectives() {
         const auto& instances = ctx_.cluster.resources[member].instances;
         if (k >= instances.count) continue;
         const InstanceActions& actions = graph_.instances[instances[k]];
-        add_dependencies_between(probes, actions.stops);
+        // A probe can wait for an unfencing that waits for this stop. The order of the stops matters more.
+        add_dependencies_between(probes, actions.stops, Strength::soft);
         probes.insert(probes.end(), actions.probes.begin(), actions.probes.end());
         demotes.insert(demotes.end(), actions.demotes.begin(), actions.demotes.end());
         for (const ActionId stop : actions.stops)
