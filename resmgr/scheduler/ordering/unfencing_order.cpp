@@ -24,9 +24,10 @@ struct Limit {
 };
 
 /// A probe without storage access often fails, and then does not show the role of the copy. A failed stop can hide
-/// such a probe.
+/// such a probe, and so can a pending stop once the failure has expired.
 bool has_unknown_role(const ClusterState& cluster, const ResourceHistory& copy) {
-  if (!copy.failed() || copy.may_be_promoted() || !cluster.resources[copy.resource].has_roles()) return false;
+  if (copy.may_be_promoted() || !cluster.resources[copy.resource].has_roles()) return false;
+  if (!copy.failed()) return copy.pending == AgentTask::stop;
   const HistoryEntry& failure = cluster.entries[*copy.failure];
   return is_probe(failure) || failure.task == AgentTask::stop;
 }
