@@ -26,6 +26,12 @@ namespace {
 
 constexpr std::size_t remembered_refusals = 32;
 
+std::vector<std::string> entry_ids_of(op_history::ResourceEntries entries) {
+  std::vector<std::string> ids;
+  for (const auto entry : entries.entries()) ids.emplace_back(entry.id());
+  return ids;
+}
+
 }  // namespace
 
 CommandOutcome Replica::apply(const Command& command, NodeId from) {
@@ -176,11 +182,11 @@ bool Replica::apply(const OpResult& message) {
   record(history(), uuid, message.node, message.result);
   update_shutdown_locks(history(), uuid, message.result);
   const auto& op = message.result.operation;
-  // The entry of the canceled start had replaced that of the stop. Without either, an earlier failure would show the
-  // resource as active, and get a node fenced that is leaving.
-  if (level() >= recovery_level && op.task == "start" && message.result.status == model::OpStatus::cancelled &&
-      !history().find(uuid, op.resource).last())
-    forget_last_failure(history(), uuid, op.resource);
+  // The entry of the canceled start had replaced that of the stop. Without either, an earlier failure or migration
+  // would show the resource as active, and get a node fenced that is leaving.
+  if (level() >= recovery_level && op.task == "start" && message.result.status == model::OpStatus::cancelled)
+    if (auto entries = history().find(uuid, op.resource); entries && !entries.last())
+      for (const auto& id : entry_ids_of(entries)) entries.remove(entries.find(id));
   if (op_history::is_migration_step(op.task) && message.result.status == model::OpStatus::cancelled) {
     auto entries = history().find(uuid, op.resource);
     entries.remove(entries.find(op_history::operation_key(op.resource, op.task, {})));
