@@ -151,6 +151,9 @@ void CommandQueue::expire(const Replica& replica, Turn& turn) {
       *error = Error(msg::controller::peer_not_fenced(replica.name_of(*peer)), ErrorKind::try_again);
     else if (error != nullptr && error->kind == ErrorKind::try_again && replica.takes_only_attributes())
       *error = no_quorum_error(replica);
+    else if (error != nullptr && error->kind == ErrorKind::try_again && replica.quorum().quorate &&
+             !replica.seniority().empty() && !replica.is_enough(replica.seniority()))
+      *error = Error(msg::controller::too_few_resource_managers(), ErrorKind::try_again);
     turn.out.replies.push_back(std::move(late));
   }
 }

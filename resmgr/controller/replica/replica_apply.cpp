@@ -26,12 +26,6 @@ namespace {
 
 constexpr std::size_t remembered_refusals = 32;
 
-std::vector<std::string> entry_ids_of(op_history::ResourceEntries entries) {
-  std::vector<std::string> ids;
-  for (const auto entry : entries.entries()) ids.emplace_back(entry.id());
-  return ids;
-}
-
 }  // namespace
 
 CommandOutcome Replica::apply(const Command& command, NodeId from) {
@@ -186,7 +180,7 @@ bool Replica::apply(const OpResult& message) {
   // would show the resource as active, and get a node fenced that is leaving.
   if (level() >= recovery_level && op.task == "start" && message.result.status == model::OpStatus::cancelled)
     if (auto entries = history().find(uuid, op.resource); entries && !entries.last())
-      for (const auto& id : entry_ids_of(entries)) entries.remove(entries.find(id));
+      entries.remove_if([](op_history::Entry) { return true; });
   if (op_history::is_migration_step(op.task) && message.result.status == model::OpStatus::cancelled) {
     auto entries = history().find(uuid, op.resource);
     entries.remove(entries.find(op_history::operation_key(op.resource, op.task, {})));

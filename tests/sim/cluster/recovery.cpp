@@ -164,8 +164,10 @@ bool World::follow_advice() {
   for (const auto& message : advice()) {
     for (const auto& command : quoted_commands(message))
       if (run_named_command(*host, command, message)) return true;
-    // This refusal asks for the start of the offline node, which may have the only copy of a change.
-    if (!message.find(msg::controller::absent_node_may_be_newer).empty() && restore_quorum()) return true;
+    // These refusals ask for the start of the offline nodes.
+    for (const MessageId code : {MessageId(msg::controller::absent_node_may_be_newer),
+                                 MessageId(msg::controller::too_few_resource_managers)})
+      if (!message.find(code).empty() && restore_quorum()) return true;
   }
   return false;
 }
