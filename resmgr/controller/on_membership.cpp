@@ -41,7 +41,7 @@ void Controller::Impl::on(MembershipLost&& input, Turn& turn) {
 }
 
 void Controller::Impl::advance_tenure(Turn& turn) {
-  const bool is_contested = StorageAccess::is_contested(own_attributes);
+  const bool is_contested = StorageAccess::has_running_peer(own_attributes);
   if (!lone_tenure.advance(replica, sync.is_synced(), sync.was_fenced(), is_contested, turn)) return;
   turn.say(Level::notice, msg::event::absence_restored(replica.name_of(lone_tenure.peer())));
   leader.on_departure(replica, lone_tenure.peer(), Standing::left, turn.now);

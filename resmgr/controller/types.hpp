@@ -54,7 +54,7 @@ struct LoneRecord {
   std::string peer_state{};  ///< the peer's `node_state` if the peer was stopped or fenced, otherwise empty
   /// Set if this node could accept changes: a version of its CIB that has every change of the peer.
   std::optional<cib::Version> newest_since{};
-  bool is_storage_contested = false;  ///< see model::storage_doubt::contested
+  bool is_storage_contested = false;  ///< see StorageAccess::has_running_peer()
   bool operator==(const LoneRecord&) const = default;
 };
 

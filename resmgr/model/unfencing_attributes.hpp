@@ -14,10 +14,10 @@ inline constexpr std::string_view storage_doubt_attribute = "#storage-in-doubt";
 namespace storage_doubt {
 /// The devices have not been asked yet. No unfencing may run, because the node's copies may be stale.
 inline constexpr const char* unknown = "unknown";
-/// The node has fenced the other of two nodes, which keeps running and may have done the same. No unfencing may run,
-/// because both nodes would get the storage back.
+/// The node has fenced a peer that keeps running, and may have done the same. No unfencing may run, because both nodes
+/// would get the storage back.
 inline constexpr const char* contested = "contested";
-/// The node still had access after that fence. It may lose it later, but its peer cannot regain it.
+/// The node still had access after that fence, at its last query.
 inline constexpr const char* won = "won";
 /// The devices have failed to answer.
 inline constexpr const char* unanswered = "unanswered";

@@ -74,13 +74,13 @@ std::vector<Message> Fencing::perform(const Replica& replica, const JobContext& 
     auto& task = known == tasks_.end() ? begin(replica, context, entry, now, wall) : known->second;
     const auto target = replica.node_of(entry.record.target);
     if (target && replica.has_rebooted(entry, *target)) task.job.on_target_rebooted(now);
-    advance(task, entry, now, wall, messages);
+    advance(task, entry, target && replica.is_member(*target), now, wall, messages);
     task.job.send_verdicts(replica, entry.fenced_incarnation.boot, messages);
   }
   return messages;
 }
 
-void Fencing::advance(Task& task, const FenceEntry& entry, Instant now, WallTime wall,
+void Fencing::advance(Task& task, const FenceEntry& entry, bool is_target_member, Instant now, WallTime wall,
                       std::vector<Message>& messages) const {
   auto& job = task.job;
   if (std::exchange(task.suspended, false)) {
@@ -103,7 +103,7 @@ void Fencing::advance(Task& task, const FenceEntry& entry, Instant now, WallTime
     const auto reason = outcome ? outcome->reason : msg::controller::fence_target_returned();
     messages.emplace_back(Fenced{entry.number, false, "", "", reason, wall, !job.has_failed_call()});
     task.reported = true;
-  } else if (outcome && outcome->success && job.is_outdated() && !entry.returned) {
+  } else if (outcome && outcome->success && job.is_outdated() && !is_target_member) {
     // The target may have booted, taken the arbiter's vote and started resources. The DC requests another fence.
     messages.emplace_back(Fenced{entry.number, false, "", "", msg::controller::fence_outdated(), wall});
     task.reported = true;

@@ -29,7 +29,8 @@ class Fencing {
   /// Records that the targets can now get quorum without this partition (rule P2 in docs/internals/safety.md).
   /// A device that has been called already no longer proves that its target runs nothing.
   void on_absences_expired() {
-    for (auto& [number, task] : tasks_) task.job.mark_outdated();
+    for (auto& [number, task] : tasks_)
+      if (task.action != "on") task.job.mark_outdated();
   }
   /// A paused host hears no node. After a long pause, the target gets another grace period to show that it is back.
   /// Short pauses are ignored, so that an overloaded node still fences.
@@ -77,7 +78,8 @@ class Fencing {
   };
   [[nodiscard]] bool is_responsible(const Replica& replica, const FenceEntry& entry) const;
   Task& begin(const Replica& replica, const JobContext& context, const FenceEntry& entry, Instant now, WallTime wall);
-  void advance(Task& task, const FenceEntry& entry, Instant now, WallTime wall, std::vector<Message>& messages) const;
+  void advance(Task& task, const FenceEntry& entry, bool is_target_member, Instant now, WallTime wall,
+               std::vector<Message>& messages) const;
 
   groups::Member self_;
   std::uint64_t instance_ = 0;

@@ -29,11 +29,6 @@ std::optional<std::string> last_unfencing(const OwnAttributes& own_attributes) {
   return own_attributes.value(std::string(model::unfenced_attribute));
 }
 
-bool has_failures(const OwnAttributes& own_attributes) {
-  const auto& values = own_attributes.values();
-  return values && std::ranges::any_of(*values, [](const auto& one) { return one.first.starts_with("fail-count-"); });
-}
-
 bool has_unclean_node(const Replica& replica) {
   return std::ranges::any_of(replica.names(), [&](const auto& other) { return replica.is_unclean(other.first); });
 }
@@ -60,16 +55,24 @@ void StorageAccess::advance(const NodeView& node, const JobContext& context, std
   // A node that was never unfenced has no access to lose.
   if (!doubt() && !last_unfencing(own_attributes)) return;
   const bool is_exposed = may_be_fenced_unseen(replica);
-  if (is_contested(own_attributes) ? has_peer_stopped(replica) : is_exposed) {
+  if (has_running_peer(own_attributes) && has_peer_stopped(replica)) {
     set(doubt_attribute(), doubts::unknown, own_attributes);
+    next_query_ = {};
+  } else if (is_exposed) {
+    set(doubt_attribute(), has_running_peer(own_attributes) ? doubts::contested : doubts::unknown, own_attributes);
     next_query_ = {};
   }
   if (!doubt()) return;
   // An unclean node may be running the resources, and an unfencing would undo its fence of this node.
-  if (is_exposed || !node.sync.is_synced() || !replica.may_fence() || node.in_safe_mode || has_unclean_node(replica) ||
-      replica.fences().is_pending(node.name()) || (is_revoked(own_attributes) && !is_contested(own_attributes)))
+  if (is_exposed || !node.sync.is_synced() || !replica.may_fence() || has_unclean_node(replica) ||
+      replica.fences().is_pending(node.name()) || (is_revoked(own_attributes) && doubt() != doubts::contested))
     return query_.reset();
-  if (!query_ && turn.now >= next_query_ && (doubt() != doubts::won || has_failures(own_attributes))) {
+  // Safe mode forbids the selection of devices. The probes of this node, and all starts, would wait for it to end.
+  if (node.in_safe_mode) {
+    if (doubt() == doubts::unknown) set(doubt_attribute(), doubts::unanswered, own_attributes);
+    return query_.reset();
+  }
+  if (!query_ && turn.now >= next_query_) {
     fencer::JobRequest request{node.name(), "on", {}, {}, turn.wall, fencer::Purpose::check_access};
     query_.emplace(replica, context, std::move(request), fmt::format("access:{}:{:x}", ++queries_, instance), instance,
                    turn.now);
@@ -81,35 +84,40 @@ void StorageAccess::advance(const NodeView& node, const JobContext& context, std
   for (const auto& call : calls) node.send(call, turn);
   if (const auto outcome = query_->outcome()) {
     query_.reset();
-    // A late fence by the peer shows as a failure, and is then looked for at once.
-    const bool has_just_won = outcome->success && is_contested(own_attributes);
-    next_query_ = has_just_won ? turn.now : turn.now + query_interval;
+    next_query_ = turn.now + query_interval;
     conclude(*outcome, node, own_attributes, turn);
   }
 }
 
 void StorageAccess::conclude(const fencer::Outcome& outcome, const NodeView& node, OwnAttributes& own_attributes,
-                             Turn& turn) {
-  const bool was_contested = is_contested(own_attributes);
-  const auto peer = node.replica.absent_peer();
-  const bool needs_person = was_contested && !outcome.success && peer;
-  set(cib::storage_lost_notice, needs_person ? std::optional(node.replica.name_of(*peer)) : std::nullopt,
-      own_attributes);
-  if (was_contested) {
-    // Each node asks after its own fence has succeeded, so at most one of them can get this answer.
-    if (outcome.success) set(doubt_attribute(), doubts::won, own_attributes);
+                             Turn& turn) const {
+  std::optional<std::string> doubt, peer_to_confirm;
+  if (has_running_peer(own_attributes)) {
+    // Each node asks after its own fence has succeeded, so they cannot both find that they have access. The peer can
+    // still fence this node later, and may then be running the resources.
+    const bool has_won =
+        outcome.success || (!outcome.is_cut_off && own_attributes.value(doubt_attribute()) == doubts::won);
+    doubt = has_won ? doubts::won : doubts::contested;
+    if (const auto peer = running_peer(node.replica); peer && !has_won) peer_to_confirm = node.replica.name_of(*peer);
   } else if (outcome.is_cut_off) {
     turn.say(Level::warning, msg::event::storage_access_lost(outcome.reason));
     set(model::revoked_unfencing_attribute, last_unfencing(own_attributes).value_or("0"), own_attributes);
-  } else if (own_attributes.value(doubt_attribute()) != doubts::won) {
+    doubt = own_attributes.value(doubt_attribute());
+  } else if (!outcome.success) {
     // A device that is away must not stop healthy resources, or keep the node from being unfenced.
-    set(doubt_attribute(), outcome.success ? std::nullopt : std::optional<std::string>(doubts::unanswered),
-        own_attributes);
+    doubt = doubts::unanswered;
   }
+  set(doubt_attribute(), doubt, own_attributes);
+  set(cib::storage_lost_notice, peer_to_confirm, own_attributes);
 }
 
-bool StorageAccess::is_contested(const OwnAttributes& own_attributes) {
-  return own_attributes.value(doubt_attribute()) == doubts::contested;
+bool StorageAccess::has_running_peer(const OwnAttributes& own_attributes) {
+  const auto doubt = own_attributes.value(doubt_attribute());
+  return doubt == doubts::contested || doubt == doubts::won;
+}
+
+std::optional<NodeId> StorageAccess::running_peer(const Replica& replica) const {
+  return cut_off_peer_ ? cut_off_peer_ : replica.absent_peer();
 }
 
 void StorageAccess::restore_contest(std::optional<AttributeMap>& attributes) {
@@ -118,7 +126,7 @@ void StorageAccess::restore_contest(std::optional<AttributeMap>& attributes) {
 }
 
 bool StorageAccess::has_peer_stopped(const Replica& replica) const {
-  const auto peer = replica.absent_peer();
+  const auto peer = running_peer(replica);
   const auto* last = peer ? replica.fences().newest(replica.name_of(*peer)) : nullptr;
   return last != nullptr && last->number != contested_fence_ && last->record.state == model::FenceState::success &&
          last->record.action != "on";
@@ -128,7 +136,8 @@ void StorageAccess::on_result(const OpResult& result, Instant now) {
   if (query_) query_->on_result(result, now);
 }
 
-void StorageAccess::on_peer_cut_off(std::uint64_t fence, OwnAttributes& own_attributes) {
+void StorageAccess::on_peer_cut_off(NodeId peer, std::uint64_t fence, OwnAttributes& own_attributes) {
+  cut_off_peer_ = peer;
   contested_fence_ = fence;
   query_.reset();
   next_query_ = {};

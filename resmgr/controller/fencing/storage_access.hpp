@@ -23,27 +23,29 @@ class StorageAccess {
                Turn& turn);
   /// Passes the result of a fence agent call to the query.
   void on_result(const OpResult& result, Instant now);
-  /// Records that the fence with this number has left the other of two nodes running with quorum.
-  void on_peer_cut_off(std::uint64_t fence, OwnAttributes& own_attributes);
+  /// Records that the fence with this number has left a peer running that may fence this node too.
+  void on_peer_cut_off(NodeId peer, std::uint64_t fence, OwnAttributes& own_attributes);
   /// Records a sync, which discards unordered calls. `has_met_peer` means that another node took part in it.
   void on_synced(bool has_met_peer, OwnAttributes& own_attributes);
   /// Ends the doubt, because this node has been unfenced. Returns whether it had lost its access.
   [[nodiscard]] bool on_unfenced(OwnAttributes& own_attributes);
 
-  /// Returns whether this node and its peer may have cut each other off.
-  [[nodiscard]] static bool is_contested(const OwnAttributes& own_attributes);
+  /// Returns whether this node has cut off a peer that may still be running.
+  [[nodiscard]] static bool has_running_peer(const OwnAttributes& own_attributes);
   /// Adds that fact to the attributes with which a new process starts.
   static void restore_contest(std::optional<AttributeMap>& attributes);
 
  private:
   /// Returns whether the peer has been confirmed as off or powered off since on_peer_cut_off().
   [[nodiscard]] bool has_peer_stopped(const Replica& replica) const;
-  static void conclude(const fencer::Outcome& outcome, const NodeView& node, OwnAttributes& own_attributes, Turn& turn);
+  [[nodiscard]] std::optional<NodeId> running_peer(const Replica& replica) const;
+  void conclude(const fencer::Outcome& outcome, const NodeView& node, OwnAttributes& own_attributes, Turn& turn) const;
 
   std::optional<FenceJob> query_;
   Instant next_query_;
   std::uint64_t queries_ = 0;
-  std::uint64_t contested_fence_ = 0;  ///< see on_peer_cut_off()
+  std::optional<NodeId> cut_off_peer_;  ///< unknown after a restart
+  std::uint64_t contested_fence_ = 0;   ///< see on_peer_cut_off()
 };
 
 }  // namespace relevo::controller

@@ -248,7 +248,7 @@ class Replica {
   [[nodiscard]] bool is_being_fenced(const std::string& node) const;
   /// Returns whether the node has joined with another boot ID since the fence was dispatched.
   [[nodiscard]] bool has_rebooted(const FenceEntry& entry, NodeId node) const;
-  /// Returns whether the other of two nodes may still run with quorum, because no device has cut its power.
+  /// Returns whether a fenced node may still act in its own partition, because no device has cut its power.
   [[nodiscard]] bool survives_fence(NodeId peer, const Fenced& fenced, const cib::Document& devices) const;
   /// Who has that node fenced.
   [[nodiscard]] std::optional<groups::Member> fencer_of(const std::string& target) const;

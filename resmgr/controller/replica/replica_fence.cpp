@@ -323,14 +323,15 @@ FenceEffect Replica::complete_fence(FenceEntry& entry, NodeId node, bool self_fe
 }
 
 bool Replica::survives_fence(NodeId peer, const Fenced& fenced, const cib::Document& devices) const {
-  if (!quorum().two_node || quorum().members.size() != 1 || is_in_ring(peer)) return false;
+  const bool may_peer_act = quorum().two_node ? quorum().members.size() == 1 : ignores_quorum() && !quorum().quorate;
+  if (!may_peer_act || is_in_ring(peer)) return false;
   return std::ranges::none_of(
-      used_devices(devices, {name_of(peer), false, {name_of(quorum().members.front())}}, fenced),
+      used_devices(devices, {name_of(peer), false, {fenced.delegate}}, fenced),
       [](const fencer::Device& device) { return fencer::cuts_power(device) || device.self_fencing; });
 }
 
 bool Replica::can_still_fence(NodeId peer, const Fenced& fenced, const cib::Document& devices) const {
-  if (!survives_fence(peer, fenced, devices)) return false;
+  if (!quorum().two_node || !survives_fence(peer, fenced, devices)) return false;
   const auto own_name = name_of(quorum().members.front()), peer_name = name_of(peer);
   // Any other kind of device has isolated the peer, for example by cutting its network.
   if (std::ranges::none_of(used_devices(devices, {peer_name, false, {own_name}}, fenced), &fencer::Device::unfences))

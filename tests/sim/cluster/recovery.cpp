@@ -165,8 +165,8 @@ bool World::follow_advice() {
     for (const auto& command : quoted_commands(message))
       if (run_named_command(*host, command, message)) return true;
     // These refusals ask for the start of the offline nodes.
-    for (const MessageId code : {MessageId(msg::controller::absent_node_may_be_newer),
-                                 MessageId(msg::controller::too_few_resource_managers)})
+    for (const MessageId code :
+         {MessageId(msg::controller::absent_node_may_be_newer), MessageId(msg::controller::too_few_resource_managers)})
       if (!message.find(code).empty() && restore_quorum()) return true;
   }
   return false;

@@ -1,6 +1,7 @@
 // A node that was cut off from the storage without notice. See rule P13 in docs/internals/safety.md.
 #include <catch2/catch.hpp>
 
+#include "resmgr/controller/sync/disks.hpp"
 #include "tests/unit/resmgr/controller/recovery_cluster.hpp"
 
 using namespace relevo;
@@ -174,4 +175,44 @@ TEST_CASE_METHOD(StorageCluster,
   pass(5s);
   CHECK(count("on n1") == 1);
   CHECK(count("stop S1") == 0);
+}
+
+TEST_CASE_METHOD(StorageCluster, "a node that loses its access after its own fence of the peer waits for a person") {
+  connect({{1}, {2}});
+  pass(40s);
+  answer_fence_of("n2");
+  pass(1s);
+  cut_off_first_node();
+  pass(2min);
+  CHECK(count("on n1") == 0);
+  CHECK(shows(1, R"(name="relevo-storage-lost" value="n2")"));
+}
+
+TEST_CASE("partitions that ignore quorum and have cut each other off do not unfence themselves") {
+  TestCluster cluster(4, {{"no-quorum-policy", "ignore"}});
+  cluster.ask(1, RecoveryCluster::edit(cib::Verb::modify, "resources", R"(<primitive id="power">
+      <meta_attributes id="m"><nvpair id="m1" name="provides" value="unfencing"/></meta_attributes></primitive>)"));
+  cluster.pass(1s);
+  cluster.connect({{1, 2}, {3, 4}});
+  cluster.pass(40s);
+  cluster.without_storage = {"n1", "n2", "n3", "n4"};
+  while (!cluster.fence_calls.empty()) {
+    cluster.answer_fence(true);
+    cluster.pass(1s);
+  }
+  REQUIRE(cluster.count("off") == 4);
+  cluster.pass(2min);
+  CHECK(cluster.without_storage.size() == 4);
+}
+
+TEST_CASE_METHOD(StorageCluster, "a node in safe mode does not keep the other node's services from starting") {
+  Started started;
+  started.crash_loop = CrashLoop{on_disk(nodes[2].core.version()), verbatim("three crashes")};
+  restart_process(2, std::move(started));
+  pass(5s);
+  REQUIRE(shows(1, "relevo-safe-mode"));
+  nodes[1].running.erase("S1");
+  submit(1, CleanupRequest{"S1", "n1", true});
+  pass(5s);
+  CHECK(holders("S1") == "n1");
 }
