@@ -76,6 +76,8 @@ void Leader::on_fenced(const Replica& replica, const FenceEntry& entry, FenceEff
   if (success || effect == FenceEffect::outdated) failing_.erase(target);
   if (effect != FenceEffect::failed) {
     if (verdict != transition::Verdict::expected) dirty_ = true;
+    // The current plan may have taken this fence over from an earlier one. The starts that it holds need another plan.
+    fired_ = true;
     return;
   }
   // The fence belonged to an administrator or to an older plan, so it does not count as an attempt. A new plan is

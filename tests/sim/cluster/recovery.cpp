@@ -71,6 +71,7 @@ void World::recover(Host* stays_down) {
       if (++commands > most_commands) violation(Check::no_recovery, "the commands do not help: " + obstacle);
     }
     if (now_ > unaided_since + recovery_limit) {
+      if (const auto* host = quorate_host()) log("the CIB:\n{}", host->process->controller.snapshot().cib);
       violation(Check::no_recovery, fmt::format("{}. The cluster says: {}", obstacle, join_messages(advice(), "; ")));
       break;
     }
