@@ -182,7 +182,9 @@ void Controller::Impl::advance_fencing(Turn& turn) {
   cancel_stale_fence_calls(turn);
   if (sync.is_synced()) target_watch.update(replica, membership.me());
   turn.out.watched_nodes = target_watch.watched();
-  if (sync.is_synced() && !safe_mode.is_active() && !cut_off.waits_for_others(node_view(), turn.now)) {
+  // A process that has left still receives requests. Its successor would call the device a second time.
+  if (sync.is_synced() && !safe_mode.is_active() && !shutdown.is_finished() &&
+      !cut_off.waits_for_others(node_view(), turn.now)) {
     for (const auto& message : fencing.perform(replica, job_context(), turn.now, turn.wall)) {
       // Safe delivery shows whether a target that has returned is still alive: see Replica::complete_fence().
       const auto* outcome = std::get_if<Fenced>(&message);

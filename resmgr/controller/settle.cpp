@@ -147,7 +147,7 @@ void Controller::Impl::advance_shutdown(Turn& turn) {
   for (const auto& active : local.actives_without_entries()) execute(probe_of(active), turn);
   const Shutdown::Conditions conditions{
       .is_cut_off = cut_off.is_cut_off(node_view(), turn.now),
-      .has_fence_calls = fencing.has_called_device(replica) || local_fence_calls.has_open_calls(),
+      .has_fence_calls = fencing.has_sent_fence_call() || fencing.has_called_device(replica) || local_fence_calls.has_open_calls(),
       .has_arrivals = arrivals.has_any(),
       .awaits_withdrawal = watchdog_guard.awaits_withdrawal(watchdog_daemon, node_view()),
       .is_waiting_dc = is_dc() && cut_off.waits_for_others(node_view(), turn.now),

@@ -50,6 +50,8 @@ class FenceJob {
 
   /// Returns whether an `off` or `reboot` is waiting to be sent.
   [[nodiscard]] bool is_about_to_fence() const;
+  /// See fencer::Job::has_sent_fence_call().
+  [[nodiscard]] bool has_sent_fence_call() const { return job_.has_sent_fence_call(); }
   /// Returns whether any `off` or `reboot` has succeeded. Its level may still be incomplete.
   [[nodiscard]] bool has_fenced() const { return has_fenced_; }
   /// Returns whether any `off` or `reboot` has failed. A canceled call does not count.

@@ -18,6 +18,10 @@ bool Fencing::has_called_device(const Replica& replica) const {
   });
 }
 
+bool Fencing::has_sent_fence_call() const {
+  return std::ranges::any_of(tasks_, [](const auto& task) { return task.second.job.has_sent_fence_call(); });
+}
+
 Fencing::Task& Fencing::begin(const Replica& replica, const JobContext& context, const FenceEntry& entry, Instant now,
                               WallTime wall) {
   fencer::JobRequest job_request{entry.record.target, entry.record.action, entry.delay, entry.timeout, wall};

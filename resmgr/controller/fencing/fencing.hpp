@@ -57,6 +57,8 @@ class Fencing {
   void send_again();
   /// Returns whether this node carries out a fence for which a device has been called.
   [[nodiscard]] bool has_called_device(const Replica& replica) const;
+  /// Returns whether a job has sent a call to fence its target, even if that call has not been ordered yet.
+  [[nodiscard]] bool has_sent_fence_call() const;
   /// Drops all jobs, and counts the unfencing calls as interrupted. The entries stay pending in the replicated state.
   void on_cluster_lost(Instant now) {
     if (can_minority_act_ && !tasks_.empty()) ++generation_;
