@@ -82,7 +82,8 @@ void Arrivals::on_result(const OpResult& message, const NodeView& node) {
   if (found == arrivals_.end()) return;
   if (result.operation.task == "migrate_to" && result.status == model::OpStatus::cancelled)
     found->second.is_cancelled = true;
-  else if (message.node == node.name() && settles_arrival(node.replica.history(), result))
+  else if (message.node == node.name() && settles_arrival(node.replica.history(), result) &&
+           !node.replica.is_source_unknown(found->second.source))
     arrivals_.erase(found);
 }
 
@@ -100,7 +101,8 @@ std::vector<executor::Operation> Arrivals::advance(const WatchdogGuard& guard, c
   if (node.sync.is_excluded()) return probes;
   resolve_inherited(node);
   for (auto& [resource, arrival] : arrivals_) {
-    if (!arrival.is_cancelled && is_migration_running(node.replica.history(), resource)) {
+    if (!arrival.is_cancelled &&
+        (is_migration_running(node.replica.history(), resource) || node.replica.is_source_unknown(arrival.source))) {
       // With watchdog fencing, the source waits until this node may hold resources. Counting the resource earlier
       // would skip that confirmation.
       arrival.is_counted = arrival.is_counted || !guard.withholds_migration(resource);

@@ -218,6 +218,8 @@ class Replica {
   [[nodiscard]] bool is_in_ring(NodeId node) const { return partition_.contains(node); }
   /// Returns false if the node is shutting down, and nothing keeps it in the cluster until the resource has arrived.
   [[nodiscard]] bool may_complete_migration(const std::string& target, const std::string& resource) const;
+  /// Returns whether the source of a migration may still be running it, although a restart has lost its history.
+  [[nodiscard]] bool is_source_unknown(const std::string& source) const;
   /// Nobody on the host can have stopped what it ran: its leases have to end.
   [[nodiscard]] bool is_orphaned(NodeId node) const { return nodes_.orphaned().contains(node) || is_in_ring(node); }
   [[nodiscard]] bool is_shutting_down(NodeId node) const;

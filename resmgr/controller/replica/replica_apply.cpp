@@ -137,6 +137,11 @@ bool Replica::may_complete_migration(const std::string& target, const std::strin
   return attributes::transient(cib(), uuid_of(*node), arrival_attribute(resource)).has_value();
 }
 
+bool Replica::is_source_unknown(const std::string& source) const {
+  const auto node = node_of(source);
+  return level() >= recovery_level && node && !nodes_.standing_of(cib_, *node) && is_unclean(*node);
+}
+
 bool Replica::accepts_migration(const std::string& target) const {
   const auto node = node_of(target);
   return node && is_member(*node) && !is_shutting_down(*node) && !is_being_fenced(target);
@@ -190,7 +195,8 @@ bool Replica::apply(const OpResult& message) {
     if (const auto entry = entries.find(id); entry.status() == model::OpStatus::done && entry.rc() == model::ocf_ok) entries.remove(entry);
   }
   const auto arrival = arrival_attribute(op.resource);
-  if (attributes::transient(cib(), uuid, arrival) && settles_arrival(history(), message.result))
+  if (const auto source = attributes::transient(cib(), uuid, arrival);
+      source && settles_arrival(history(), message.result) && !is_source_unknown(*source))
     attributes::remove_transient(cib_.document(), uuid, arrival);
   const bool counted = count_failure(cib_.document(), uuid, message.result);
   cib_.touch();

@@ -405,6 +405,7 @@ void find_interrupted_migrations(ClusterState& cluster) {
       const auto resource = find_resource(cluster, name.substr(prefix.size()));
       const auto source = find_node(cluster, value);
       if (!resource || !source || cluster.nodes[*source].online || enclosing_clone(cluster, *resource)) continue;
+      if (cluster.nodes[*source].unclean) continue;  // The resource can still arrive, so a stop would prove nothing.
       if (const auto* left = history_of(cluster, *resource, *source); left != nullptr && !left->entries.empty())
         continue;
       auto* target = history_of(cluster, *resource, n);
