@@ -118,7 +118,8 @@ void Controller::Impl::advance_repair(Turn& turn) {
       !waiting.empty() && is_dc() && !safe_mode.is_active() ? replica.peer_to_fence_first() : std::nullopt;
   if (!peer) return repair.reset();
   const auto holds = leader.holds(replica, /*is_dc=*/false, turn.now);
-  if (auto request = repair.advance(replica, *peer, waiting, holds, turn.wall, leader.utc_offset()))
+  if (auto request =
+          repair.advance(replica, *peer, waiting, holds, power_checks, turn.now, turn.wall, leader.utc_offset()))
     send(FencePlanned{std::move(*request)}, turn);
   commands.follow_repair(repair.state(), *peer, replica, turn);
 }

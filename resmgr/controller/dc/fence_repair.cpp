@@ -89,16 +89,18 @@ void FenceRepair::evaluate(const Replica& replica, const std::string& peer,
 
 std::optional<FenceRequest> FenceRepair::advance(const Replica& replica, NodeId peer,
                                                  const std::vector<const PendingCommands::Pending*>& waiting,
-                                                 const model::Holds& holds, WallTime wall,
-                                                 std::chrono::seconds utc_offset) {
+                                                 const model::Holds& holds, PowerChecks& power_checks, Instant now,
+                                                 WallTime wall, std::chrono::seconds utc_offset) {
   const auto name = replica.name_of(peer);
   std::vector<RequestId> ids;
   ids.reserve(waiting.size());
   for (const auto* pending : waiting) ids.emplace_back(pending->connection, pending->request);
   if (ids != evaluated_) {
+    const bool was_running = state_ == State::running;
     reset();
     evaluated_ = std::move(ids);
     evaluate(replica, name, waiting, wall, utc_offset);
+    if (state_ == State::running && !was_running) power_checks.ask_again(peer);
   }
   if (state_ != State::running) return std::nullopt;
   if (const auto* last = replica.fences().newest(name); last != nullptr && last->number > earlier_fence_) {
@@ -110,6 +112,8 @@ std::optional<FenceRequest> FenceRepair::advance(const Replica& replica, NodeId 
   // because an agent that is killed in the middle of a reboot leaves its target off.
   if (holds.guarded_nodes.contains(name) || holds.fencing_blockers.contains(name) || replica.fences().is_pending(name))
     return std::nullopt;
+  // The power status comes first. The reboot of a host that cannot be powered on fails even with a corrected device.
+  if (!power_checks.has_asked_in_vain(peer, now)) return std::nullopt;
   return std::exchange(request_, std::nullopt);
 }
 

@@ -6,6 +6,7 @@
 #include <optional>
 #include <vector>
 
+#include "resmgr/controller/fencing/power_checks.hpp"
 #include "resmgr/controller/replica/replica.hpp"
 #include "resmgr/controller/sync/requests.hpp"
 
@@ -28,8 +29,8 @@ class FenceRepair {
   /// `holds` must omit the pause after a failed attempt.
   [[nodiscard]] std::optional<FenceRequest> advance(const Replica& replica, NodeId peer,
                                                     const std::vector<const PendingCommands::Pending*>& waiting,
-                                                    const model::Holds& holds, WallTime wall,
-                                                    std::chrono::seconds utc_offset);
+                                                    const model::Holds& holds, PowerChecks& power_checks, Instant now,
+                                                    WallTime wall, std::chrono::seconds utc_offset);
   /// Discards the copy, because no change waits for a fence.
   void reset() { *this = {}; }
 

@@ -42,6 +42,14 @@ bool PowerChecks::is_due(NodeId node, std::optional<Instant> wait_ends, Instant 
   return now >= check.began + check_interval && now + check_interval <= *wait_ends;
 }
 
+bool PowerChecks::has_asked_in_vain(NodeId node, Instant now) const {
+  const auto known = checks_.find(node);
+  if (known == checks_.end() || !known->second.job.outcome()) return false;
+  const auto& check = known->second;
+  // A proof takes a moment to be ordered, and the members may refuse it.
+  return !check.job.outcome()->success || (check.reported && now >= check.began + check_interval);
+}
+
 PoweredOff PowerChecks::proof_of(const Replica& replica, NodeId node, const Check& check, WallTime wall) const {
   const auto& outcome = *check.job.outcome();
   return {node, check.ring, replica.name_of(self_), outcome.node, outcome.devices, wall};

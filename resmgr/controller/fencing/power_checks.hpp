@@ -27,6 +27,10 @@ class PowerChecks {
                                              const std::map<NodeId, Instant>& suspects, Instant now, WallTime wall);
   /// Powers on a node that was found off, as a reboot would have done.
   void restore_power(const Replica& replica, const JobContext& context, NodeId node, Instant now, WallTime wall);
+  /// Drops the node's query, so that the next one begins at once and uses the current devices.
+  void ask_again(NodeId node) { checks_.erase(node); }
+  /// Returns whether the node's last query has ended without replacing its fence.
+  [[nodiscard]] bool has_asked_in_vain(NodeId node, Instant now) const;
   /// Passes a sign of life to the queries.
   void on_sign(const SignOfLife& sign, Instant now);
   /// Records that a call was ordered and accepted.

@@ -216,3 +216,21 @@ TEST_CASE("a power device that is created for the fence of the peer is acknowled
   cluster.pass(2s);
   CHECK(cluster.is_acknowledged(1));
 }
+
+TEST_CASE("a corrected device is asked for the power status before it fences the peer") {
+  RecoveryCluster cluster;
+  cluster.status_works = false;
+  cluster.power_off(2);
+  cluster.connect({{1}});
+  for (int attempt = 0; attempt < 8; ++attempt) {
+    while (cluster.fence_calls.empty()) cluster.pass(100ms);
+    cluster.answer_fence(false);
+  }
+  cluster.pass(100ms);
+  cluster.status_works = true;
+  cluster.events.clear();
+  cluster.submit(1, RecoveryCluster::device_address("new"));
+  cluster.pass(1s);
+  CHECK(cluster.is_acknowledged(1));
+  CHECK(cluster.count("reboot n2") == 0);
+}
