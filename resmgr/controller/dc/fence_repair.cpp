@@ -14,6 +14,9 @@
 namespace relevo::controller {
 namespace {
 
+/// A query can hang, or wait behind a call with the old parameters. It must not keep the command from ending.
+constexpr auto longest_status_wait = std::chrono::seconds(5);
+
 /// Returns the fence of `peer` that a DC with this CIB would request when its waits have ended.
 std::optional<FenceRequest> planned_fence(const cib::Document& document, const std::string& self,
                                           const std::string& peer, WallTime wall, std::chrono::seconds utc_offset) {
@@ -101,6 +104,7 @@ std::optional<FenceRequest> FenceRepair::advance(const Replica& replica, NodeId 
     evaluated_ = std::move(ids);
     evaluate(replica, name, waiting, wall, utc_offset);
     if (state_ == State::running && !was_running) power_checks.ask_again(peer);
+    status_due_ = now + longest_status_wait;
   }
   if (state_ != State::running) return std::nullopt;
   if (const auto* last = replica.fences().newest(name); last != nullptr && last->number > earlier_fence_) {
@@ -113,7 +117,7 @@ std::optional<FenceRequest> FenceRepair::advance(const Replica& replica, NodeId 
   if (holds.guarded_nodes.contains(name) || holds.fencing_blockers.contains(name) || replica.fences().is_pending(name))
     return std::nullopt;
   // The power status comes first. The reboot of a host that cannot be powered on fails even with a corrected device.
-  if (!power_checks.has_asked_in_vain(peer, now)) return std::nullopt;
+  if (now < status_due_ && !power_checks.has_asked_in_vain(peer, now)) return std::nullopt;
   return std::exchange(request_, std::nullopt);
 }
 

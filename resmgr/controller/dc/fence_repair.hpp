@@ -50,6 +50,7 @@ class FenceRepair {
   State state_ = State::unrelated;
   std::optional<cib::Document> copy_;
   std::optional<FenceRequest> request_;  ///< until it has been sent
+  Instant status_due_;                   ///< the fence waits for the power status until then
   std::uint64_t earlier_fence_ = 0;      ///< the number of the last fence that began without the copy
 };
 
