@@ -1,5 +1,5 @@
 // Decides when a node asks the storage devices for its own status, and when it may be unfenced again.
-#include "resmgr/controller/fencing/storage_access.hpp"
+#include "resmgr/controller/node/storage_access.hpp"
 
 #include <fmt/format.h>
 
