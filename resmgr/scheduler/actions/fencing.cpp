@@ -4,6 +4,7 @@
 
 #include "resmgr/scheduler/actions/action_helpers.hpp"
 #include "resmgr/scheduler/actions/actions.hpp"
+#include "resmgr/scheduler/actions/unfencing.hpp"
 #include "resmgr/scheduler/input/attribute_sets.hpp"
 #include "resmgr/scheduler/input/discovery_rules.hpp"
 #include "resmgr/scheduler/input/history_queries.hpp"
