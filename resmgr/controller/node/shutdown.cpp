@@ -97,7 +97,8 @@ void Shutdown::advance(Conditions conditions, const NodeView& node, ResourceStop
 
 void Shutdown::finish(bool timed_out, const NodeView& node, Turn& turn) {
   is_finished_ = true;
-  turn.out.leave = node.membership.is_joined();
+  // A fenced process has asked to leave in this step already. Without that message, it would be fenced again.
+  turn.out.leave = turn.out.leave || node.membership.is_joined();
   turn.out.exit = true;
   turn.out.was_fenced = node.sync.was_fenced();
   // These resources stay in the node's history, so the DC does not start them elsewhere (absent_nodes.hpp).
