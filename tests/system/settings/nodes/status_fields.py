@@ -1,4 +1,6 @@
 """Checks that the running cluster writes the fields of the status section that no other check observes."""
+import os
+import signal
 import time
 
 from labkit import expect
@@ -101,3 +103,25 @@ def a_refresh_records_what_it_has_erased(cluster: Cluster) -> None:
     cluster.release("web.monitor.hold")
     cluster.release("fence.on.hold")
     cluster.wait("the probes clear the marks", lambda: not any(cluster.attribute(N2, name) for name in names))
+
+
+@checks("node attribute", "#storage-in-doubt", "#revoked-unfencing")
+def a_node_that_has_lost_its_storage_stops_its_resources_before_it_is_unfenced(cluster: Cluster) -> None:
+    cluster.control("fence.automatic")
+    cluster.add_fence_device()
+    cluster.create("web", on=N2)
+    cluster.settle()
+    cluster.control("fence.status.hold")
+    cluster.control("fence.status.status", 2)
+    cluster.control("fence.on.hold")
+    # A restarted resource manager cannot know whether its node was fenced meanwhile.
+    os.kill(cluster.lab.pid_of(N2.partition(".")[0], "relevo-resmgrd"), signal.SIGKILL)
+    cluster.wait("the node doubts its access", lambda: cluster.attribute(N2, "#storage-in-doubt") == "unknown")
+    expect_equal(cluster.calls("web", "stop"), [], "nothing stops before the device has answered")
+    cluster.release("fence.status.hold")
+    cluster.wait("the unfencing is revoked", lambda: bool(cluster.attribute(N2, "#revoked-unfencing")))
+    cluster.release("fence.on.hold")
+    cluster.wait("the new unfencing clears both marks",
+                 lambda: not any(cluster.attribute(N2, name) for name in ("#storage-in-doubt", "#revoked-unfencing")))
+    stop = cluster.wait_call("web", "stop")
+    expect(any(stop.ended_before(call) for call in cluster.calls("fence", "on")), "the resource has stopped before that unfencing")
