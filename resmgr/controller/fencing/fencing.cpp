@@ -4,7 +4,9 @@
 #include <utility>
 
 #include "common/message/codes/controller.hpp"
+#include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/fencer/delays.hpp"
+#include "resmgr/model/unfencing_attributes.hpp"
 
 namespace relevo::controller {
 
@@ -38,6 +40,11 @@ Fencing::Task& Fencing::begin(const Replica& replica, const JobContext& context,
   }
   const auto target = replica.node_of(entry.record.target);
   job_request.tests_devices = !entry.planned && target && replica.is_member(*target);
+  // Rule P13. The peer can fence this node at any moment, and an `on` would undo that. A node with access needs none.
+  if (entry.record.action == "on" && entry.planned && target &&
+      attributes::transient(replica.cib(), replica.uuid_of(*target), model::storage_doubt_attribute) ==
+          model::storage_doubt::won)
+    job_request.purpose = fencer::Purpose::check_access;
   // Both of two nodes keep quorum. If the one that has lost its network won the race, the service would be on neither.
   // It still fences in the end, because the peer's failure takes the carrier of a direct cable.
   if (entry.planned && !context.has_carrier && replica.quorum().two_node)

@@ -95,6 +95,7 @@ struct ActionGraph {
   Table<NodeIndex, ActionId> fences, unfences, shutdowns;  ///< `no_entry` for a node without such an action.
   /// Unfencing devices to probe again after the unfencing, so that the node's history records their new parameters.
   std::set<std::pair<ResourceIndex, NodeIndex>> outdated_devices;
+  std::vector<NodeIndex> postponed_unfences;  ///< see may_hide_fence()
 
   ActionId add(Action action) {
     actions.push_back(std::move(action));

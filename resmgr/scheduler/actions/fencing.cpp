@@ -109,6 +109,12 @@ void add_unfences(const SchedulingContext& ctx, ActionGraph& graph) {
       continue;
     const std::optional<Because> again = why_unfenced_again(ctx, devices, discovery_rules, n, graph);
     if (is_unfenced(node) && !again) continue;
+    if (may_hide_fence(ctx.cluster, n)) {
+      // The old parameters stay in the history, so that a later plan unfences the node.
+      std::erase_if(graph.outdated_devices, [n](const auto& outdated) { return outdated.second == n; });
+      graph.postponed_unfences.push_back(n);
+      continue;
+    }
     graph.unfences[n] = graph.add(action(Task::unfence, n, is_unfenced(node) ? *again : first_time));
     graph.actions[graph.unfences[n]].meta = fence_meta;
     if (awaits_storage_status(node)) graph.actions[graph.unfences[n]].runnable = false;

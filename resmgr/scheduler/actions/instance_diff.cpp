@@ -272,6 +272,7 @@ void find_lost_guests(const ClusterState& cluster, const PlacementResult& placem
 void restart_for_unfencing(const ClusterState& cluster, const PlacementResult& placement, InstanceIndex device,
                            InstanceDiffs& diffs) {
   if (diffs[device].because.why != Why::definition_changed) return;
+  if (const auto node = placement.assignments[device].current; node && may_hide_fence(cluster, *node)) return;
   for (const InstanceIndex i : diffs.indexes()) {
     const Assignment& assignment = placement.assignments[i];
     const bool requires_fencing =

@@ -47,6 +47,16 @@ class StorageCluster : public RecoveryCluster {
     answer_fence(true);
     pass(5s);
   }
+  /// Splits the cluster, and lets only the fence of n2 succeed.
+  void win_race() {
+    connect({{1}, {2}});
+    pass(40s);
+    REQUIRE(fence_calls.size() == 2);
+    without_storage.insert("n2");
+    answer_fence_of("n2");
+    pass(1s);
+    REQUIRE(holders("S2") == "n1");
+  }
   void lose_peer_and_confirm() {
     power_off(2);
     connect({{1}});
@@ -162,26 +172,53 @@ TEST_CASE_METHOD(StorageCluster, "after a mutual fence, the winner of the next s
   CHECK(without_storage == std::set<std::string>{nodes[1].exited ? "n1" : "n2"});
 }
 
-TEST_CASE_METHOD(StorageCluster,
-                 "the node that still has access after its fence of the peer is unfenced when necessary") {
-  connect({{1}, {2}});
-  pass(40s);
-  REQUIRE(fence_calls.size() == 2);
-  without_storage.insert("n2");
-  answer_fence_of("n2");
-  pass(1s);
-  CHECK(holders("S2") == "n1");
-  submit(1, CleanupRequest{"power", "", true});
+TEST_CASE_METHOD(StorageCluster, "a refresh does not undo a late fence by the loser of a race") {
+  win_race();
+  if (GENERATE(false, true)) without_storage.insert("n1");
+  submit(1, CleanupRequest{"", "", true});
   pass(5s);
-  CHECK(count("on n1") == 1);
+  CHECK(count("on n1") == 0);
   CHECK(count("stop S1") == 0);
+  CHECK(holders("S2") == "n1");
+}
+
+TEST_CASE_METHOD(StorageCluster, "after a renewal, the winner of a race continues without an unfencing call") {
+  nodes[1].tenure = 1;
+  win_race();
+  nodes[1].saved = {};
+  nodes[1].running.erase("S2");
+  restart_process(1);
+  pass(5s);
+  CHECK(count("on n1") == 0);
+  CHECK(holders("S2") == "n1");
+}
+
+TEST_CASE_METHOD(StorageCluster, "a node whose device cannot answer is unfenced again only without its copies") {
+  status_works = false;
+  cut_off_first_node();
+  lose_peer_and_confirm();
+  submit(1, CleanupRequest{"", "", true});
+  pass(5s);
+  CHECK(count("on n1") == 0);
+  CHECK(count("stop S1") == 0);
+  CHECK_THAT(nodes[1].log, Catch::Contains("is not unfenced again"));
+
+  SECTION("when the device answers again") { status_works = true; }
+  SECTION("after a refresh while no resource runs") {
+    submit(1, property("stop-all-resources", "true"));
+    pass(5s);
+    submit(1, CleanupRequest{"power", "", true});
+    pass(5s);
+    submit(1, property("stop-all-resources", "false"));
+  }
+  pass(40s);
+  CHECK(count("on n1") == 1);
+  CHECK(happened_before("stop S1 on n1", "on n1 by n1"));
+  CHECK(holders("S1") == "n1");
 }
 
 TEST_CASE_METHOD(StorageCluster, "a node that loses its access after its own fence of the peer waits for a person") {
-  connect({{1}, {2}});
-  pass(40s);
-  answer_fence_of("n2");
-  pass(1s);
+  win_race();
   cut_off_first_node();
   pass(2min);
   CHECK(count("on n1") == 0);
