@@ -124,6 +124,7 @@ struct Controller::Impl {
   // ---- watchdog fencing (on_watchdog.cpp)
   void on(watchdog::State&&, Turn&);
   void on(WatchdogAnswer&&, Turn&);
+  void on(ResourceRecorded&&, Turn&);
   /// Executes the starts that the watchdog now guards, ends fence calls, and publishes the watchdog's state.
   void advance_watchdog(Turn&);
 

@@ -33,11 +33,13 @@ void Controller::Impl::resume(Started& input, Turn& turn) {
   fencing.unfencing_calls().learn(input.previous.unfencing_calls, /*members=*/{}, turn.now);
   if (input.goes_on) leader.set_restarted();
   if (input.may_run_anything) watchdog_guard.assume_unknown_resources();
+  for (const auto& operation : input.remembered)
+    if (operation.task == "migrate_to" && !input.goes_on) arrivals.recall(operation, local);
   if (input.is_first_of_boot && !input.remembered.empty()) {
     // Only a probe that finds a resource makes it count as active. A stop before that would be pending when this node
     // joins, and the DC would take it for a second copy and restart the resource on the node that has taken over.
     for (const auto& operation : input.remembered) {
-      local.discard_saved(operation.resource);
+      if (operation.task != "migrate_to") local.discard_saved(operation.resource);
       execute(probe_of(operation), turn);
     }
     turn.say(Level::notice, msg::event::probing_after_reboot(input.remembered.size()));

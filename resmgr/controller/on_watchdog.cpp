@@ -16,6 +16,8 @@ void Controller::Impl::on(WatchdogAnswer&& answer, Turn& turn) {
   watchdog_calls.on_answer(answer);
 }
 
+void Controller::Impl::on(ResourceRecorded&& recorded, Turn&) { watchdog_guard.on_recorded(recorded.resource); }
+
 void Controller::Impl::advance_watchdog(Turn& turn) {
   const auto node = node_view();
   for (auto& operation : watchdog_guard.release(watchdog_daemon, node, own_attributes, turn))

@@ -164,6 +164,10 @@ struct WatchdogAnswer {
   std::uint64_t id = 0;
   UserMessage error{};  ///< empty after a success
 };
+/// The write that adds this resource to the list on disk has ended. See Output::awaited_records.
+struct ResourceRecorded {
+  std::string resource;
+};
 struct ShutdownRequested {};
 /// Time went on.
 struct Tick {
@@ -224,7 +228,7 @@ struct ClientRequest {
 using Input = std::variant<Tick, Started, Connected, MembershipLost, Configuration, QuorumView, groups::GroupView,
                            groups::GroupMessage, PingAnswered, executor::OperationResult, Stored, ClientRequest,
                            ClientGone, ShutdownRequested, LinksUp, AlertTrouble, FailureGrace, watchdog::State,
-                           WatchdogAnswer, QuorumKept, Tenure, ClusterCarrier, SignOfLife>;
+                           WatchdogAnswer, QuorumKept, Tenure, ClusterCarrier, SignOfLife, ResourceRecorded>;
 
 // ---- what goes out, performed top to bottom
 
@@ -340,6 +344,8 @@ struct Output {
   /// The list of perhaps running resources changed: to be saved before the commands below are performed.
   /// The list of a new process starts empty.
   ActiveChanges remember;
+  /// Resources in that list. Each is answered with ResourceRecorded as soon as it would outlast a reboot.
+  std::vector<std::string> awaited_records;
   /// To be saved before the commands and replies below are performed.
   std::optional<RestartState> restart_state;
   /// To be saved for later processes of this boot, before the multicasts are sent. A tenure of 0 deletes the record.

@@ -209,6 +209,8 @@ void Daemon::perform(controller::Output& output) {
     update_acl_marker(loop_, root_, controller_.document());
   if (output.persist) persist(std::move(*output.persist));
   if (!output.remember.empty()) remember(output.remember);
+  awaited_records_.insert(output.awaited_records.begin(), output.awaited_records.end());
+  confirm_records();
   if (output.restart_state)
     if (auto saved = restart_files_.save(*output.restart_state); !saved) log::write(Level::error, saved.error().reason);
   if (output.lone_record)
@@ -359,6 +361,15 @@ void Daemon::on_actives_written() {
   // The controller steps first. After a pause of this process, it must get the chance to cancel the waiting starts.
   tick();
   if (runner_ && !ending_) runner_->check_conditions();
+}
+
+/// Runs after each step, which includes the one that follows a write.
+void Daemon::confirm_records() {
+  std::erase_if(awaited_records_, [this](const std::string& resource) {
+    if (actives_.is_being_added(resource)) return false;
+    feed(controller::ResourceRecorded{resource});
+    return true;
+  });
 }
 
 RunConditions Daemon::run_conditions() {

@@ -87,6 +87,7 @@ class Daemon {
   void write_down(const controller::Output& output);
   void remember(const controller::ActiveChanges& changes);
   void on_actives_written();
+  void confirm_records();
   [[nodiscard]] RunConditions run_conditions();
   void update_waiting_starts(const controller::Output& output);
   void make_executor(const std::string& node_name, const std::string& node_id);
@@ -110,6 +111,7 @@ class Daemon {
   std::unique_ptr<membership::Client> membership_;
   ActivesStore actives_{loop_, actives_path(root_), RestartFiles(root_).spare_actives_path(),
                         [this] { on_actives_written(); }};
+  std::set<std::string> awaited_records_;  ///< see controller::Output::awaited_records
   StallCleanup stall_cleanup_{loop_, [this](controller::Input input) { feed(std::move(input)); }};
   bool had_quorum_ = false, could_renew_leases_ = false;  ///< at the previous step
   bool is_reset_reported_ = false;                        ///< the self-reset that ended the previous boot

@@ -269,11 +269,24 @@ std::vector<executor::Operation> LocalHistory::actives_without_entries() const {
   return missing;
 }
 
+void LocalHistory::discard_saved(const std::string& resource) {
+  kept_.erase(resource);
+  changed_.insert(resource);
+}
+
+void LocalHistory::keep_saved(const executor::Operation& operation) {
+  kept_.insert_or_assign(operation.resource, operation);
+  changed_.insert(operation.resource);
+}
+
 ActiveChanges LocalHistory::take_changes() {
   ActiveChanges changes;
   for (const auto& resource : std::exchange(changed_, {})) {
     auto& entry = changes[resource];
-    if (const auto active = actives_.find(resource); active != actives_.end()) entry = saved_form(active->second);
+    if (const auto active = actives_.find(resource); active != actives_.end())
+      entry = saved_form(active->second);
+    else if (const auto kept = kept_.find(resource); kept != kept_.end())
+      entry = kept->second;
   }
   return changes;
 }

@@ -37,7 +37,9 @@ class LocalHistory {
   /// An earlier run of the process had this resource perhaps running.
   void assume_active(const executor::Operation& operation);
   /// Removes a resource from the list that an earlier process has saved.
-  void discard_saved(const std::string& resource) { changed_.insert(resource); }
+  void discard_saved(const std::string& resource);
+  /// Keeps an entry in that list until discard_saved(), although the resource does not count as active.
+  void keep_saved(const executor::Operation& operation);
   /// Adds a history entry that does not come from the executor. The active resources stay as they are.
   void report(const executor::OperationResult& result) { write(result); }
   [[nodiscard]] UnsettledOperations& unsettled() { return unsettled_; }
@@ -84,6 +86,7 @@ class LocalHistory {
   std::map<std::string, Active> actives_;
   std::map<std::string, std::chrono::milliseconds> monitor_timeouts_;  ///< the longest of each resource
   UnsettledOperations unsettled_;
+  std::map<std::string, executor::Operation> kept_;  ///< see keep_saved()
   std::set<std::string> changed_;  ///< the resources for take_changes()
 };
 

@@ -46,6 +46,32 @@ void Arrivals::restore(const executor::Operation& migration) {
   arrivals_.insert_or_assign(migration.resource, Arrival{migration, source_of(migration), true});
 }
 
+void Arrivals::recall(const executor::Operation& migration, LocalHistory& history) {
+  recalled_.push_back(migration);
+  history.keep_saved(migration);
+}
+
+// Rule P5. A source that was paused can hand the resource over after this node has rebooted and probed it. If any
+// member has seen that source, the cluster knows of the migration. Otherwise this record is the only one.
+void Arrivals::resolve_recalled(const NodeView& node, LocalHistory& history, std::vector<executor::Operation>& probes) {
+  if (!node.sync.is_synced()) return;
+  const auto& replica = node.replica;
+  std::erase_if(recalled_, [&](const executor::Operation& migration) {
+    const auto source = replica.node_of(source_of(migration));
+    const bool is_unknown = replica.is_source_unknown(source_of(migration));
+    // Without quorum, this node would stop the resource at once. If that stop were pending when the node joins, the DC
+    // would take it for a second copy.
+    if (is_unknown && !replica.may_act()) return false;
+    history.discard_saved(migration.resource);
+    if (has(migration.resource)) return true;
+    if (is_unknown)
+      restore(migration);
+    else if (source && !replica.is_member(*source) && !replica.is_unclean(*source))
+      probes.push_back(probe_of(migration));  // The source may have acted until it was confirmed to be off.
+    return true;
+  });
+}
+
 void Arrivals::on_hello(const Hello& hello, const NodeView& node) {
   for (const auto& entry : hello.history)
     if (entry.status == model::OpStatus::pending && !arrivals_.contains(entry.operation.resource))
@@ -100,6 +126,7 @@ std::vector<executor::Operation> Arrivals::advance(const WatchdogGuard& guard, c
   // The replica of an excluded member would never show the end of a migration, and that member could never rejoin.
   if (node.sync.is_excluded()) return probes;
   resolve_inherited(node);
+  resolve_recalled(node, history, probes);
   for (auto& [resource, arrival] : arrivals_) {
     if (!arrival.is_cancelled &&
         (is_migration_running(node.replica.history(), resource) || node.replica.is_source_unknown(arrival.source))) {

@@ -20,6 +20,8 @@ class Arrivals {
   void on_request(const OpRequest& request, const NodeView& node);
   /// Continues an arrival that the previous process saved in its list of active resources.
   void restore(const executor::Operation& migration);
+  /// Examines a migration that was in that list before a reboot or a clean stop. It has probably ended long ago.
+  void recall(const executor::Operation& migration, LocalHistory& history);
   /// Finds the migrations in a member's history that were ordered while this process received no messages.
   void on_hello(const Hello& hello, const NodeView& node);
   /// Takes over the migrations that the cluster has recorded on this node, and that this process does not know.
@@ -63,6 +65,8 @@ class Arrivals {
   void adopt(executor::Operation known, const std::string& source, const NodeView& node);
   /// Adopts the inherited migrations of the resources that this node has probed, and drops those of deleted resources.
   void resolve_inherited(const NodeView& node);
+  /// Continues or drops the recalled migrations, and adds the last probe of a dropped one to `probes`.
+  void resolve_recalled(const NodeView& node, LocalHistory& history, std::vector<executor::Operation>& probes);
   /// Returns whether the DC will not order the next step of a migration that has ended.
   [[nodiscard]] static bool needs_probe(const Arrival& arrival, const NodeView& node);
 
@@ -70,6 +74,7 @@ class Arrivals {
   std::map<std::string, Target> targets_;    ///< of the migrations that this node is executing, by resource
   /// The sources of the migrations from on_synced(), by resource, until this node has an operation to probe with.
   std::map<std::string, std::string> inherited_;
+  std::vector<executor::Operation> recalled_;  ///< see recall()
 };
 
 }  // namespace relevo::controller

@@ -5,7 +5,7 @@
 // and it survives a restart of the target's resource manager.
 //
 // The source also waits without watchdog fencing (rule P5 in docs/internals/safety.md). A target that has missed the
-// request would otherwise receive a resource that it does not know about.
+// request, or has rebooted before the record was on its disk, would otherwise receive a resource that it does not know.
 #include "resmgr/controller/proofs/watchdog_guard.hpp"
 
 #include <algorithm>
@@ -131,12 +131,22 @@ std::vector<executor::Operation> WatchdogGuard::release(const WatchdogConnection
       delayed_.push_back(std::move(delayed));
     } else if (request.node == node.name()) {
       released.push_back(std::move(request.operation));
+    } else if (!delayed.is_recorded) {
+      // From this step on, Arrivals counts the resource as active, which adds it to the list on disk.
+      if (withheld_migrations_.erase(request.operation.resource) != 0)
+        turn.out.awaited_records.push_back(request.operation.resource);
+      delayed_.push_back(std::move(delayed));
     } else {
-      withheld_migrations_.erase(request.operation.resource);
       own_attributes.write(migration_attribute(request.operation.resource), request.operation.transition_key);
     }
   }
   return released;
+}
+
+void WatchdogGuard::on_recorded(const std::string& resource) {
+  if (withholds_migration(resource)) return;  // The answer is for an earlier migration.
+  for (auto& delayed : delayed_)
+    if (delayed.request.operation.resource == resource) delayed.is_recorded = true;
 }
 
 void WatchdogGuard::end_migration(const std::string& resource, OwnAttributes& own_attributes) {

@@ -41,6 +41,8 @@ class WatchdogGuard {
   void on_synced() { holdings_.invalidate(); }
   /// Processes an answer of the membership daemon. Ignores the answers to other commands.
   void on_answer(const WatchdogAnswer& answer, Instant now);
+  /// Lets the source begin the migration of this resource, which is now on this node's disk.
+  void on_recorded(const std::string& resource);
   /// Returns whether a resource that needs fencing is or may be active.
   [[nodiscard]] bool holds_resources(const NodeView& node) const {
     return has_unknown_resources_ || holdings_.has_any(node.local);
@@ -62,6 +64,7 @@ class WatchdogGuard {
     OpRequest request;
     bool activates_here = false;  ///< false for a migration from this node
     bool had_quorum = false;
+    bool is_recorded = false;  ///< the migration to this node is on its disk
   };
   [[nodiscard]] static bool is_outdated(const Delayed& delayed, const NodeView& node);
   [[nodiscard]] bool is_guarded(const WatchdogConnection& daemon, const NodeView& node) const;

@@ -63,6 +63,9 @@ void World::perform(Host& host, controller::Output& output) {
   }
   if (output.persist) store(host, std::move(*output.persist));
   save_for_restart(host, output);
+  for (const auto& resource : output.awaited_records)
+    on_disk(host, 2ms, &World::on_process,
+            [this, &host, resource] { feed(host, controller::ResourceRecorded{resource}); });
   if (output.unmanaged) set_unmanaged(host, std::move(*output.unmanaged));
   if (output.drop_addresses && !scenario_.has_fencing())
     std::erase_if(host.services, [&](const auto& entry) { return !host.unmanaged.contains(entry.first); });

@@ -130,7 +130,8 @@ struct Host {
   std::uint64_t generation = 0;  ///< changes whenever the process starts or ends
   Instant process_died_at;
   Disk disk;
-  std::vector<executor::Operation> remembered;  ///< the executor-state file, which a boot removes
+  std::vector<executor::Operation> remembered;  ///< the executor-state file
+  bool has_had_process = false;                 ///< since the last boot
   /// What a process that dies leaves for the next one. A boot or a clean exit removes it.
   std::optional<controller::RestartState> restart_state;
   std::optional<controller::AttributeMap> kept_attributes;  ///< for the next process of this boot

@@ -35,7 +35,7 @@ void World::crash_host(Host& host) {
   ++host.boot;
   host.watchdog.armed.reset();
   host.backlog.clear();
-  host.remembered.clear();
+  host.has_had_process = false;
   host.restart_state.reset();
   host.kept_attributes.reset();
   host.lone_record = {};
@@ -149,6 +149,7 @@ void World::take_over(Host& host, controller::Started& started) {
   }
   started.may_run_anything = host.may_run_anything;
   started.remembered = host.remembered;
+  started.is_first_of_boot = !std::exchange(host.has_had_process, true);
   const auto& unsettled = started.previous.unsettled;
   if (started.remembered.empty() && unsettled.empty()) return;
   started.node_name = host.name;

@@ -19,6 +19,16 @@ void apply_operation(TestCluster& cluster, cib::Operation operation) {
   cluster.pass(100ms);
 }
 
+/// Orders a migration of S1 from n1 to n2, which does not end by itself.
+void begin_migration_of_first_service(TestCluster& cluster) {
+  apply_operation(cluster, {cib::Verb::modify, "resources", R"(<primitive id="S1"><meta_attributes id="m">
+      <nvpair id="m1" name="allow-migrate" value="true"/></meta_attributes></primitive>)",
+                            true});
+  cluster.slow_task = "migrate_to";
+  apply_operation(cluster,
+                  {cib::Verb::create, "constraints", R"(<rsc_location id="to-n2" rsc="S1" node="n2" score="200"/>)"});
+}
+
 void enable_unfencing(TestCluster& cluster) {
   apply_operation(cluster, {cib::Verb::modify, "resources", R"(<primitive id="power"><meta_attributes id="m">
       <nvpair id="m1" name="provides" value="unfencing"/></meta_attributes></primitive>)",
@@ -340,6 +350,66 @@ TEST_CASE_METHOD(MigratingCluster, "no monitor is started behind a pending migra
       {cib::Verb::modify, "resources",
        R"(<primitive id="S3"><operations><op id="o" name="monitor" interval="9s"/></operations></primitive>)", true});
   CHECK(count("monitor S3") == 0);
+}
+
+TEST_CASE("a migration target that has rebooted alone stops the resource after the fence of its paused source") {
+  TestCluster cluster(2);
+  cluster.starts_from_disk = true;
+  cluster.arbiter_votes_for = 2;
+  cluster.connect({{1, 2}});
+  begin_migration_of_first_service(cluster);
+  REQUIRE(cluster.count("migrate_to S1 on n1") == 1);
+  // No start may follow, because it would hide a copy that the cluster does not know.
+  cluster.ask(1, property("stop-all-resources", "true"));
+  cluster.pass(100ms);
+  cluster.slow_task.clear();
+  cluster.status_works = false;
+  cluster.nodes[1].powered = false;
+  for (int boots = GENERATE(1, 2); boots > 0; --boots) {
+    cluster.power_off(2);
+    cluster.arbiter_votes_for = boots == 1 ? 2 : 1;
+    cluster.boot_with_list(2);
+    cluster.connect({{2}});
+    cluster.pass(1s);
+  }
+  cluster.pass(40s);
+  cluster.nodes[2].running.insert("S1");  // the source resumes for a moment, and hands the guest over
+  cluster.answer_fence_of("n1");
+  cluster.pass(10s);
+  CAPTURE(cluster.events);
+  CHECK_FALSE(cluster.nodes[2].running.contains("S1"));
+}
+
+TEST_CASE_METHOD(MigratingCluster, "a migration target that reboots does not disturb the recovered resource") {
+  slow_task.clear();
+  power_off(2);
+  connect({{1, 3}});
+  finish_slow_operation(1);
+  pass(15s);
+  if (!fence_calls.empty()) answer_fence_of("n2");
+  pass(15s);
+  CAPTURE(events);
+  REQUIRE(holders("S3").size() == 2);
+  apply_operation(*this, {cib::Verb::remove, "constraints", R"(<rsc_location id="to-n2"/>)"});
+  events.clear();
+  boot_with_list(2);
+  connect({{1, 3}, {2}});
+  pass(1s);
+  connect({{1, 2, 3}});
+  pass(10s);
+  CHECK(count("stop S3") == 0);
+  CHECK(std::ranges::count(nodes[2].remembered, "S3", &executor::Operation::resource) == 0);
+}
+
+TEST_CASE("a migration does not begin before its target has written it to disk") {
+  TestCluster cluster(2);
+  cluster.confirms_records = false;
+  begin_migration_of_first_service(cluster);
+  cluster.pass(5s);
+  CHECK(cluster.count("migrate_to") == 0);
+  cluster.confirm_record(2, "S1");
+  cluster.pass(100ms);
+  CHECK(cluster.count("migrate_to S1 on n1") == 1);
 }
 
 TEST_CASE("a migration does not begin before its target has recorded it") {

@@ -22,6 +22,7 @@
 #include "resmgr/executor/power_status.hpp"
 #include "resmgr/model/fence_agent_traits.hpp"
 #include "resmgr/model/ocf.hpp"
+#include "tests/support/active_changes.hpp"
 
 namespace relevo::controller::testing {
 
@@ -47,6 +48,7 @@ class TestCluster {
     RestartState saved;                ///< the last Output::restart_state
     std::set<std::string> unmanaged;   ///< the last Output::unmanaged
     std::optional<AttributeMap> kept;  ///< Output::kept_attributes
+    std::vector<executor::Operation> remembered;  ///< the sum of Output::remember
   };
   /// A call to power a node off, which the device has not answered yet.
   struct FenceCall {
@@ -92,19 +94,28 @@ class TestCluster {
     nodes[id].running.clear();
   }
   /// Boots the host, which has the first configuration on its disk. It joins at the next connect().
-  void boot(std::uint32_t id) {
+  void boot(std::uint32_t id, Started started = {}) {
     auto& node = nodes[id];
     node.powered = true;
     node.running.clear();
     node.lone_record = {};
     ++node.boots;
-    start_process(id);
+    start_process(id, std::move(started));
+  }
+  /// Boots the host with the list of active resources that it had saved.
+  void boot_with_list(std::uint32_t id) {
+    Started started;
+    started.remembered = nodes[id].remembered;
+    started.is_first_of_boot = true;
+    boot(id, std::move(started));
+    deliver();  // the process joins after its probes
   }
   void start_process(std::uint32_t id, Started started = {}) {
     auto& node = nodes[id];
     node.core = Controller();
     node.exited = node.in_group = false;
     node.view.clear();
+    node.remembered.clear();
     started.cib = cib::Document::parse(starts_from_disk ? node.disk.cib : cib_).value();
     if (starts_from_disk) {
       started.lineage = node.disk.lineage;
@@ -146,6 +157,9 @@ class TestCluster {
 
   /// Connects the node's process to its membership daemon again.
   void reconnect(std::uint32_t id) { welcome(id); }
+
+  /// Ends a write that `confirms_records` has stalled.
+  void confirm_record(std::uint32_t id, const std::string& resource) { feed(id, ResourceRecorded{resource}); }
 
   /// Ends the oldest operation that `slow_task` has kept running.
   void finish_slow_operation(std::optional<int> rc = std::nullopt) {
@@ -231,6 +245,7 @@ class TestCluster {
   bool delays_messages = false;                ///< nothing is delivered
   bool delays_departures = false;              ///< a process that leaves stays in the group until deliver_departure()
   bool confirms_holdings = true;               ///< the membership daemons answer each report of holdings at once
+  bool confirms_records = true;   ///< false stalls the writes of the lists of active resources
   /// Changes the result of each operation of a resource before the node receives it.
   std::function<void(std::uint32_t node, executor::OperationResult&)> adjust_result;
 
@@ -340,6 +355,7 @@ class TestCluster {
     node.exited = out.exit;
     node.panicked = node.panicked || out.panic;
     node.lease_extension = out.lease_extension;
+    apply_active_changes(node.remembered, out.remember);
     if (out.restart_state) node.saved = *out.restart_state;
     if (out.lone_record) node.lone_record = *out.lone_record;
     if (out.cancel_wait_for_all) unblocked_.push_back(id);
@@ -353,6 +369,8 @@ class TestCluster {
     if (leaves) leavers_.push_back(id);
     if (out.persist) node.disk = *out.persist;
     if (out.persist) local_.emplace_back(id, Stored{out.persist->ticket, {}});
+    for (const auto& resource : out.awaited_records)
+      if (confirms_records) local_.emplace_back(id, ResourceRecorded{resource});
     for (const auto& one : out.watchdog_commands) {
       node.watchdog_commands.push_back(one);
       if (confirms_holdings && std::holds_alternative<watchdog::Holdings>(one.command))
