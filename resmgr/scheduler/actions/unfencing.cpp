@@ -68,7 +68,9 @@ bool may_hide_fence(const ClusterState& cluster, NodeIndex node) {
   // The peer may have fenced this node since its last query, and may be running the resources.
   if (doubt == model::storage_doubt::won) return true;
   // No node is unclean, so only the copies here can do harm.
-  const auto is_copy_here = [&](const ResourceHistory& copy) { return copy.node == node && uses_storage(cluster, copy); };
+  const auto is_copy_here = [&](const ResourceHistory& copy) {
+    return copy.node == node && uses_storage(cluster, copy);
+  };
   return doubt == model::storage_doubt::unanswered &&
          (may_run_unknown_copy(cluster, node) ||
           std::any_of(cluster.histories.begin(), cluster.histories.end(), is_copy_here));

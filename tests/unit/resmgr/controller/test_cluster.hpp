@@ -44,10 +44,10 @@ class TestCluster {
     std::vector<Reply> replies;
     std::vector<WatchdogCommand> watchdog_commands;
     Duration lease_extension{};
-    Persist disk;                      ///< the last Output::persist
-    RestartState saved;                ///< the last Output::restart_state
-    std::set<std::string> unmanaged;   ///< the last Output::unmanaged
-    std::optional<AttributeMap> kept;  ///< Output::kept_attributes
+    Persist disk;                                 ///< the last Output::persist
+    RestartState saved;                           ///< the last Output::restart_state
+    std::set<std::string> unmanaged;              ///< the last Output::unmanaged
+    std::optional<AttributeMap> kept;             ///< Output::kept_attributes
     std::vector<executor::Operation> remembered;  ///< the sum of Output::remember
   };
   /// A call to power a node off, which the device has not answered yet.
@@ -245,7 +245,7 @@ class TestCluster {
   bool delays_messages = false;                ///< nothing is delivered
   bool delays_departures = false;              ///< a process that leaves stays in the group until deliver_departure()
   bool confirms_holdings = true;               ///< the membership daemons answer each report of holdings at once
-  bool confirms_records = true;   ///< false stalls the writes of the lists of active resources
+  bool confirms_records = true;                ///< false stalls the writes of the lists of active resources
   /// Changes the result of each operation of a resource before the node receives it.
   std::function<void(std::uint32_t node, executor::OperationResult&)> adjust_result;
 
