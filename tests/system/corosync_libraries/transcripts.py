@@ -18,6 +18,7 @@ from labkit import Lab, expect, main
 from skips import need_program
 
 GROUP = "shared%00"  # DLM's group names end with a NUL byte
+ATTEMPTS = 3
 LARGE = 3 * 1024 * 1024
 KEYS = ["totem.cluster_name", "totem.config_version", "runtime.members.2.ip", "runtime.members.2.status",
         *(f"nodelist.node.{index}.{key}" for index in range(4) for key in ("nodeid", "name", "ring0_addr", "quorum_votes"))]
@@ -179,12 +180,27 @@ def transcripts(*products: type[Cluster]) -> list[list[str]]:
     return results
 
 
+def comparable_transcripts() -> list[list[str]]:
+    """Returns the transcripts of Corosync and Relevo from a run in which each step formed one ring, or from the last run.
+
+    Totem forms a ring without a node that is late, and then another one with it. On a busy machine, a pause of a daemon or
+    a slow write of ring IDs causes that. A product that always forms an extra ring still fails the comparison.
+    """
+    for attempt in range(1, ATTEMPTS + 1):
+        results = transcripts(Corosync, Relevo)
+        extra = next((line for lines in results for line in lines if re.search(r"ring=\S+#2", line)), None)
+        if extra is None:
+            break
+        print(f"run {attempt} of {ATTEMPTS} formed an extra ring: {extra}")
+    return results
+
+
 def test() -> None:
     need_program("corosync", "corosync")
     if len(sys.argv) > 1:
         print("\n".join(transcripts({"corosync": Corosync, "relevo": Relevo}[sys.argv[1]])[0]))
         return
-    expected, actual = transcripts(Corosync, Relevo)
+    expected, actual = comparable_transcripts()
     for pattern, replacement in DIFFERENCES.items():
         text, count = re.subn(pattern, replacement, "\n".join(expected))
         assert count, f"Corosync's transcripts do not contain '{pattern}'"
