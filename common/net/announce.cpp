@@ -14,7 +14,6 @@
 #include <cerrno>
 #include <cstddef>
 #include <cstring>
-#include <initializer_list>
 
 #include "common/base/bytes.hpp"
 #include "common/message/codes/net.hpp"
@@ -71,7 +70,7 @@ Bytes arp_packet(const Link& link, const Address& sender, const Address& target,
 }
 
 /// Broadcasts ARP packets. Returns an errno, or 0.
-int send_arp(const Link& link, std::initializer_list<Bytes> packets) {
+int send_arp(const Link& link, const std::vector<Bytes>& packets) {
   const Socket socket(AF_PACKET, SOCK_DGRAM, 0);
   if (socket.fd() < 0) return errno;
   // InfiniBand's hardware addresses are 20 bytes long, the structure has room for 8.
@@ -167,12 +166,23 @@ Status announce(const Link& link, const Address& ip) {
   return outcome_of_send(error, msg::net::announce_failed, link, ip);
 }
 
-Status solicit(const Link& link, const Address& source, const Address& target) {
+Status solicit(const Link& link, const std::vector<Solicitation>& requests) {
   if (!has_neighbors(link)) return {};
-  const int error = target.family == Address::Family::v6
-                        ? send_discovery(link, source, solicited_node_group(target), solicitation(link, target))
-                        : send_arp(link, {arp_packet(link, source, target, ARPOP_REQUEST)});
-  return outcome_of_send(error, msg::net::solicit_failed, link, target);
+  Status outcome;
+  std::vector<Bytes> arp_requests;
+  Address last_ipv4_target;
+  for (const auto& [source, target] : requests) {
+    if (target.family != Address::Family::v6) {
+      arp_requests.push_back(arp_packet(link, source, target, ARPOP_REQUEST));
+      last_ipv4_target = target;
+    } else if (const int error = send_discovery(link, source, solicited_node_group(target), solicitation(link, target))) {
+      outcome = outcome_of_send(error, msg::net::solicit_failed, link, target);
+    }
+  }
+  // These share one socket. Closing a packet socket waits for every processor, which takes long on a busy host.
+  if (const int error = arp_requests.empty() ? 0 : send_arp(link, arp_requests))
+    outcome = outcome_of_send(error, msg::net::solicit_failed, link, last_ipv4_target);
+  return outcome;
 }
 
 }  // namespace relevo::net

@@ -1,6 +1,8 @@
 // Tells the neighbours where an address lives now: gratuitous ARP and unsolicited neighbour advertisements.
 #pragma once
 
+#include <vector>
+
 #include "common/base/address.hpp"
 #include "common/base/result.hpp"
 #include "common/net/links.hpp"
@@ -12,7 +14,12 @@ namespace relevo::net {
 /// Errors: permission (a raw socket needs CAP_NET_RAW) and others, naming the interface.
 Status announce(const Link& link, const Address& ip);
 
-/// Sends one ARP request or neighbor solicitation for `target`, from the local address `source`. Fails like announce().
-Status solicit(const Link& link, const Address& source, const Address& target);
+/// A request for the link-layer address of `target`, from the local address `source`.
+struct Solicitation {
+  Address source, target;
+};
+
+/// Sends one ARP request or neighbor solicitation for each entry. Fails like announce().
+Status solicit(const Link& link, const std::vector<Solicitation>& requests);
 
 }  // namespace relevo::net

@@ -62,7 +62,15 @@ Result<std::set<Neighbor>> unresolved_neighbors(Netlink& netlink) {
 
 }  // namespace
 
-Status solicit_unresolved(const std::set<Destination>& destinations, std::size_t turn) {
+std::vector<std::size_t> RequestPace::take(std::size_t count, Instant now) {
+  std::vector<std::size_t> indexes;
+  paid_until_ = std::max(paid_until_, now);
+  for (; indexes.size() < count && paid_until_ + interval <= now + max_burst * interval; paid_until_ += interval)
+    indexes.push_back(turn_++ % count);
+  return indexes;
+}
+
+Status solicit_unresolved(const std::set<Destination>& destinations, std::map<int, RequestPace>& paces, Instant now) {
   auto netlink = Netlink::open();
   if (!netlink) return pass(netlink.error());
   const auto unresolved = unresolved_neighbors(*netlink);
@@ -79,9 +87,12 @@ Status solicit_unresolved(const std::set<Destination>& destinations, std::size_t
   for (const auto& link : *interfaces) {
     const auto hops = sources.find(link.index);
     if (hops == sources.end() || !link.lower_up) continue;
-    const auto& [target, source] =
-        *std::next(hops->second.begin(), static_cast<std::ptrdiff_t>(turn % hops->second.size()));
-    if (auto sent = solicit(link, source, target); !sent) outcome = std::move(sent);
+    std::vector<Solicitation> requests;
+    for (const auto index : paces[link.index].take(hops->second.size(), now)) {
+      const auto& [target, source] = *std::next(hops->second.begin(), static_cast<std::ptrdiff_t>(index));
+      requests.push_back({source, target});
+    }
+    if (auto sent = solicit(link, requests); !sent) outcome = std::move(sent);
   }
   return outcome;
 }

@@ -21,8 +21,8 @@ void NeighborResolver::start_round() {
   // Netlink requests wait for the kernel's network lock, which a driver may hold for long when its carrier changes.
   // The other two helper threads may be waiting for the disk, or for a name server behind the same cable.
   loop_.offload(
-      [outcome, destinations = std::exchange(waiting_, {}), turn = rounds_++] {
-        *outcome = net::solicit_unresolved(destinations, turn);
+      [outcome, destinations = std::exchange(waiting_, {}), paces = paces_, now = loop_.now()] {
+        *outcome = net::solicit_unresolved(destinations, *paces, now);
       },
       [this, outcome, next = loop_.now() + interval] {
         // Other errors mean that the interface has just gone down again.

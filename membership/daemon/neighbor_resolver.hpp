@@ -1,7 +1,8 @@
 // Resolves the link-layer addresses of silent hosts as soon as the network carries packets again.
 #pragma once
 
-#include <cstddef>
+#include <map>
+#include <memory>
 #include <set>
 
 #include "common/io/loop.hpp"
@@ -13,9 +14,8 @@ namespace relevo::membership {
 /// That second would add to each outage, and join short outages into one that gets a node fenced.
 class NeighborResolver {
  public:
-  /// The time between two requests on one interface. Switches with ARP inspection commonly disable a port that sends
-  /// more than 15 ARP packets per second.
-  static constexpr Duration interval = 125ms;
+  /// The time between two rounds.
+  static constexpr Duration interval = net::RequestPace::interval;
 
   explicit NeighborResolver(io::Loop& loop) : loop_(loop), timer_(loop) {}
 
@@ -23,12 +23,15 @@ class NeighborResolver {
   void resolve(const net::Destination& destination);
 
  private:
+  using Paces = std::map<int, net::RequestPace>;
+
   void start_round();
 
   io::Loop& loop_;
   io::Timer timer_;
   std::set<net::Destination> waiting_;
-  std::size_t rounds_ = 0;
+  /// Only the helper thread uses these, and it may outlast this object.
+  std::shared_ptr<Paces> paces_ = std::make_shared<Paces>();
   bool is_busy_ = false;  ///< a round is running, or its interval has not ended
   bool has_logged_failure_ = false;
 };

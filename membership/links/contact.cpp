@@ -27,6 +27,9 @@ void Links::Impl::send_hello(Path& path, Instant now, std::optional<seal::KeyTag
   path.next_hello = now + std::min<Duration>(options.hello, first_repeat * (1U << std::min(path.hellos, most_doublings)));
   if (!key) ++path.hellos;
   ++counters.hellos_sent;
+  // This includes the replies to the peer's hellos, which can replace all of this node's own attempts. A peer that has
+  // kept its carrier reaches this node before the kernel has resolved the way back.
+  if (!path.up && now < path.resolve_until) out.silent.push_back({path.local, path.remote});
   emit(path, sealer.seal(seal::Kind::hello, path.link, {}, encode(Hello{path.challenge}), with));
 }
 

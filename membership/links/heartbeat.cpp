@@ -151,7 +151,6 @@ void Links::Impl::tick_path(Peer& peer, Path& path, Instant now) {
     // To a peer that may still hear this node: it is to know that nothing comes back.
     if (path.hellos < times_told) send_heartbeat(peer, path, now);
     send_hello(path, now);
-    if (now < path.resolve_until) out.silent.push_back({path.local, path.remote});
     return;
   }
   if (!path.shaky && shaky_at(path) <= now) set_shaky(path, true);

@@ -122,6 +122,7 @@ class Net {
       }
     }
     for (auto& x : out.notes) notes[n].push_back(x.message.text());
+    silent_reports[n] += out.silent.size();
     for (const auto& host : out.hosts) echoes_.push_back({now + 2 * delay, n, host});
     send(out.sends, n);
   }
@@ -135,6 +136,7 @@ class Net {
   bool icmp = true;  ///< passes
   links::Options base;  ///< for nodes that start or are told anew
   std::map<std::uint32_t, std::vector<Event>> events;
+  std::map<std::uint32_t, std::size_t> silent_reports;  ///< the number of entries in Output::silent
   std::map<std::uint32_t, Bytes> bodies;  ///< the last long one that came
   std::map<std::uint32_t, std::vector<std::string>> notes;
   std::vector<Packet> recorded;  ///< everything that was ever sent
