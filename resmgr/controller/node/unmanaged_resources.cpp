@@ -45,7 +45,7 @@ void UnmanagedResources::update(const ActiveChanges& changes, const NodeView& no
       search(node, turn.wall);
     searched_in_ = inputs;
     for (const auto& [resource, operation] : changes) {
-      const bool is_unmanaged = operation && !management_.is_managed(resource);
+      const bool is_unmanaged = node.local.is_active(resource) && !management_.is_managed(resource);
       if (is_unmanaged ? names_.insert(resource).second : names_.erase(resource) > 0) is_reported_ = false;
     }
   }
