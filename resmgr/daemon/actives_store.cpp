@@ -71,6 +71,7 @@ void ActivesStore::on_write_done(const Written& written) {
   is_writing_ = false;
   // After a failure the starts go ahead too. The copy in /run stays, so a full disk keeps no service down.
   added_in_write_.clear();
+  has_failed_ = !written.status;
   if (!written.status) {
     log::write(Level::error, written.status.error().reason);
   } else if (!written.needs_merge && unsent_.empty()) {

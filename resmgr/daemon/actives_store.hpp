@@ -30,6 +30,8 @@ class ActivesStore {
   void save(const std::string& node, const controller::ActiveChanges& changes);
   /// Returns whether the write that adds the resource to the list in the state directory is unfinished.
   [[nodiscard]] bool is_being_added(const std::string& resource) const;
+  /// Returns whether the state directory has the resource. Unlike a start, a migration also waits after a failed write.
+  [[nodiscard]] bool is_stored(const std::string& resource) const { return !has_failed_ && !is_being_added(resource); }
   /// Returns the IDs of the resources, sorted.
   [[nodiscard]] const std::vector<std::string>& resources() const { return spare_.resources(); }
 
@@ -49,7 +51,8 @@ class ActivesStore {
   controller::ActiveChanges unsent_;
   std::set<std::string> added_in_unsent_, added_in_write_;
   bool is_writing_ = false, is_merge_scheduled_ = false, is_merge_due_ = false;
-  bool is_current_ = true;  ///< the main file in the state directory has every change
+  bool has_failed_ = false;  ///< the last write has failed
+  bool is_current_ = true;   ///< the main file in the state directory has every change
   io::Timer merge_timer_;
   io::Worker writer_;  ///< a thread of its own, so that a start does not wait behind the write of a large CIB
 };

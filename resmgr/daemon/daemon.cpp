@@ -366,7 +366,7 @@ void Daemon::on_actives_written() {
 /// Runs after each step, which includes the one that follows a write.
 void Daemon::confirm_records() {
   std::erase_if(awaited_records_, [this](const std::string& resource) {
-    if (actives_.is_being_added(resource)) return false;
+    if (!actives_.is_stored(resource)) return false;
     feed(controller::ResourceRecorded{resource});
     return true;
   });

@@ -12,6 +12,7 @@
 #include <string>
 #include <utility>
 
+#include "common/message/codes/event.hpp"
 #include "resmgr/cib/attributes/private.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/watchdog.hpp"
@@ -88,7 +89,13 @@ bool WatchdogGuard::delays(const OpRequest& request, const WatchdogConnection& d
   const bool needs_answer = operation.task == "migrate_to";
   if (!needs_answer && !(daemon.is_enabled() && holdings_.needs_fencing(operation))) return false;
   if (!runs_here) withheld_migrations_.insert(operation.resource);
-  delayed_.push_back({request, activates_here, node.replica.may_act()});
+  // Only the answer for the latest request counts.
+  std::erase_if(delayed_, [&](const Delayed& earlier) {
+    return needs_answer && !runs_here && earlier.request.operation.resource == operation.resource;
+  });
+  // The DC gives up after the operation's timeout plus cluster-delay, and would then restart the resource.
+  const auto deadline = needs_answer ? turn.now + node.replica.option("cluster-delay") / 2 : Instant::max();
+  delayed_.push_back({request, activates_here, node.replica.may_act(), deadline});
   return true;
 }
 
@@ -126,6 +133,9 @@ std::vector<executor::Operation> WatchdogGuard::release(const WatchdogConnection
   for (auto& delayed : std::exchange(delayed_, {})) {
     auto& request = delayed.request;
     if (is_outdated(delayed, node)) {
+      report_not_executed(request, node, turn);
+    } else if (turn.now >= delayed.deadline) {
+      turn.say(Level::warning, msg::event::migration_not_recorded(request.operation.resource, activated_node(request)));
       report_not_executed(request, node, turn);
     } else if (delayed.activates_here ? !is_guarded(daemon, node) : !is_migration_target_ready(request, node.replica)) {
       delayed_.push_back(std::move(delayed));

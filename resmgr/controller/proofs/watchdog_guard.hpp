@@ -64,6 +64,7 @@ class WatchdogGuard {
     OpRequest request;
     bool activates_here = false;  ///< false for a migration from this node
     bool had_quorum = false;
+    Instant deadline{};        ///< of a migration
     bool is_recorded = false;  ///< the migration to this node is on its disk
   };
   [[nodiscard]] static bool is_outdated(const Delayed& delayed, const NodeView& node);

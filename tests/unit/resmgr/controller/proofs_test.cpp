@@ -412,6 +412,21 @@ TEST_CASE("a migration does not begin before its target has written it to disk")
   CHECK(cluster.count("migrate_to S1 on n1") == 1);
 }
 
+TEST_CASE("a long stall of the target's disk delays a migration, but does not restart the resource") {
+  TestCluster cluster(2);
+  cluster.confirms_records = false;
+  begin_migration_of_first_service(cluster);
+  cluster.slow_task.clear();
+  cluster.pass(10min);
+  CHECK_THAT(cluster.nodes[1].log, Catch::Contains("n2 has not recorded it in time"));
+  cluster.confirms_records = true;
+  cluster.pass(1min);
+  CAPTURE(cluster.events);
+  CHECK(cluster.count("migrate_to S1 on n1") == 1);
+  CHECK(cluster.count("migrate_from S1 on n2") == 1);
+  CHECK(cluster.count("start S1") == 0);
+}
+
 TEST_CASE("a migration does not begin before its target has recorded it") {
   TestCluster cluster(3);
   apply_operation(cluster, {cib::Verb::modify, "resources", R"(<primitive id="S3"><meta_attributes id="m">
