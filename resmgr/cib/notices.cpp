@@ -25,6 +25,7 @@ std::vector<UserMessage> notices(const Document& cib) {
       if (name == safe_mode_notice) all.push_back(msg::cib::safe_mode(node, value));
       if (name == repeating_plan_notice) all.push_back(msg::cib::repeating_plan(value));
       if (name == storage_lost_notice) all.push_back(msg::cib::storage_lost(node, value));
+      if (name == storage_unknown_notice) all.push_back(msg::cib::storage_unknown(node));
       if (name == discarded_configuration_notice)
         all.push_back(msg::cib::configuration_discarded(node, value, discarded_configuration_notice));
     }

@@ -27,6 +27,9 @@ inline constexpr std::string_view repeating_plan_notice = "relevo-repeating-plan
 /// Set by one of two nodes that may have cut each other off from the storage. Its value names the other node.
 inline constexpr std::string_view storage_lost_notice = "relevo-storage-lost";
 
+/// Set by a node whose fence devices have failed to tell whether it still has access to the storage.
+inline constexpr std::string_view storage_unknown_notice = "relevo-storage-unknown";
+
 /// Returns whether any node has set that notice.
 [[nodiscard]] bool has_notice(const Document& cib, std::string_view notice);
 

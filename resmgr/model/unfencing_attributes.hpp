@@ -19,7 +19,9 @@ inline constexpr const char* unknown = "unknown";
 inline constexpr const char* contested = "contested";
 /// The node still had access after that fence, at its last query.
 inline constexpr const char* won = "won";
-/// The devices have failed to answer.
+/// As `won`, but the peer can restart, act alone, fence this node and run the resources. An `on` could undo that fence.
+inline constexpr const char* provisional = "provisional";
+/// The devices have failed to answer. The node's copies may be stale, so it is not unfenced while they run.
 inline constexpr const char* unanswered = "unanswered";
 }  // namespace storage_doubt
 

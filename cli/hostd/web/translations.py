@@ -17,7 +17,8 @@ SELECTION = {
     "api": "* !request_* !field_* !problem_* !warning_* !constraint_*",
     "change": "*",
     "cib": """cannot_save_configuration cannot_send_alerts configuration_discarded repeating_plan safe_mode
-              storage_lost operation_failed nth_operation_failed invalid_pattern invalid_rule element_exists id_not_found""",
+              storage_lost storage_unknown operation_failed nth_operation_failed invalid_pattern invalid_rule
+              element_exists id_not_found""",
     "client": "invalid_byte",
     "clone_request": "* !constraint_*",
     "controller": "* !connected !invalid_ancestry_* !leases_resumed !node_list_changed",

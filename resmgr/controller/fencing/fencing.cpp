@@ -43,7 +43,7 @@ Fencing::Task& Fencing::begin(const Replica& replica, const JobContext& context,
   // Rule P13. The peer can fence this node at any moment, and an `on` would undo that. A node with access needs none.
   if (entry.record.action == "on" && entry.planned && target &&
       attributes::transient(replica.cib(), replica.uuid_of(*target), model::storage_doubt_attribute) ==
-          model::storage_doubt::won)
+          model::storage_doubt::provisional)
     job_request.purpose = fencer::Purpose::check_access;
   // Both of two nodes keep quorum. If the one that has lost its network won the race, the service would be on neither.
   // It still fences in the end, because the peer's failure takes the carrier of a direct cable.

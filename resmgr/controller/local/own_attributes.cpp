@@ -38,6 +38,8 @@ AttributeMap OwnAttributes::lasting_values() const {
   // Administrators expect a restart of the cluster services to clear failures, and the requests that they have made.
   std::erase_if(lasting, [](const auto& entry) {
     const std::string& name = entry.first;
+    // Rule P13. The resources that stay running may be stale, and the next process is unfenced.
+    if (name == model::storage_doubt_attribute || name == model::revoked_unfencing_attribute) return false;
     return name.starts_with("fail-count-") || name.starts_with("last-failure-") || name.starts_with('#') ||
            name == shutdown_attribute || name == "standby" || name == "maintenance" || name == "terminate";
   });

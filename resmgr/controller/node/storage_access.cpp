@@ -40,6 +40,12 @@ bool may_be_fenced_unseen(const Replica& replica) {
   return replica.may_fence() ? has_unclean_node(replica) : !replica.quorum().in_doubt;
 }
 
+/// Returns whether the node had access at its last query after it had fenced a peer that keeps running.
+bool has_won_race(const OwnAttributes& own_attributes) {
+  const auto doubt = own_attributes.value(doubt_attribute());
+  return doubt == doubts::won || doubt == doubts::provisional;
+}
+
 /// Returns whether the node knows that it has lost its access, and waits for its unfencing.
 bool is_revoked(const OwnAttributes& own_attributes) {
   const auto revoked = own_attributes.value(std::string(model::revoked_unfencing_attribute));
@@ -95,25 +101,26 @@ void StorageAccess::conclude(const fencer::Outcome& outcome, const NodeView& nod
   if (has_running_peer(own_attributes)) {
     // Each node asks after its own fence has succeeded, so they cannot both find that they have access. The peer can
     // still fence this node later, and may then be running the resources.
-    const bool has_won =
-        outcome.success || (!outcome.is_cut_off && own_attributes.value(doubt_attribute()) == doubts::won);
-    doubt = has_won ? doubts::won : doubts::contested;
+    const bool has_won = outcome.success || (!outcome.is_cut_off && has_won_race(own_attributes));
+    // With wait_for_all, the loser gets its storage back only after a sync with this node.
+    const bool can_peer_act_alone = !node.replica.quorum().wait_for_all || node.replica.ignores_quorum();
+    doubt = !has_won ? doubts::contested : can_peer_act_alone ? doubts::provisional : doubts::won;
     if (const auto peer = running_peer(node.replica); peer && !has_won) peer_to_confirm = node.replica.name_of(*peer);
   } else if (outcome.is_cut_off) {
     turn.say(Level::warning, msg::event::storage_access_lost(outcome.reason));
     set(model::revoked_unfencing_attribute, last_unfencing(own_attributes).value_or("0"), own_attributes);
     doubt = own_attributes.value(doubt_attribute());
   } else if (!outcome.success) {
-    // A device that is away must not stop healthy resources, or keep the node from being unfenced.
+    // A device that is away must not stop healthy resources.
     doubt = doubts::unanswered;
   }
   set(doubt_attribute(), doubt, own_attributes);
   set(cib::storage_lost_notice, peer_to_confirm, own_attributes);
+  set(cib::storage_unknown_notice, doubt == doubts::unanswered ? std::optional("true") : std::nullopt, own_attributes);
 }
 
 bool StorageAccess::has_running_peer(const OwnAttributes& own_attributes) {
-  const auto doubt = own_attributes.value(doubt_attribute());
-  return doubt == doubts::contested || doubt == doubts::won;
+  return own_attributes.value(doubt_attribute()) == doubts::contested || has_won_race(own_attributes);
 }
 
 std::optional<NodeId> StorageAccess::running_peer(const Replica& replica) const {
@@ -157,9 +164,10 @@ bool StorageAccess::on_unfenced(OwnAttributes& own_attributes) {
                         own_attributes.value(std::string(cib::storage_lost_notice));
   query_.reset();
   // The peer of a node that has won can still fence it.
-  if (own_attributes.value(doubt_attribute()) != doubts::won) set(doubt_attribute(), std::nullopt, own_attributes);
+  if (!has_won_race(own_attributes)) set(doubt_attribute(), std::nullopt, own_attributes);
   set(model::revoked_unfencing_attribute, std::nullopt, own_attributes);
   set(cib::storage_lost_notice, std::nullopt, own_attributes);
+  set(cib::storage_unknown_notice, std::nullopt, own_attributes);
   return was_lost;
 }
 

@@ -27,6 +27,8 @@ struct InstanceDiff {
   std::optional<Migration> detour{};
   /// For the connection of a guest or bundle node: the node must be fenced by stopping its container.
   bool guest_lost = false;
+  /// For an unfencing device: its parameters have changed, but see defers_device_changes().
+  bool is_change_deferred = false;
 };
 
 using InstanceDiffs = Table<InstanceIndex, InstanceDiff>;
@@ -95,7 +97,6 @@ struct ActionGraph {
   Table<NodeIndex, ActionId> fences, unfences, shutdowns;  ///< `no_entry` for a node without such an action.
   /// Unfencing devices to probe again after the unfencing, so that the node's history records their new parameters.
   std::set<std::pair<ResourceIndex, NodeIndex>> outdated_devices;
-  std::vector<NodeIndex> postponed_unfences;  ///< see may_hide_fence()
 
   ActionId add(Action action) {
     actions.push_back(std::move(action));

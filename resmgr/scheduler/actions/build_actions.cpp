@@ -127,6 +127,10 @@ void InstanceActionBuilder::add_demotes_and_stops(InstanceIndex i, InstanceActio
     actions.stops.push_back(stop);
     // After a change to an unfencing device, the resource stops before the node is unfenced again.
     if (diff.because.why == Why::device_changed) graph_.add_dependency(stop, graph_.unfences[history.node]);
+    // The device itself stops afterward. Its stop records the new parameters, so a plan that was interrupted between
+    // the two would be followed by one without the unfencing.
+    if (diff.because.why == Why::definition_changed && provides_unfencing(ctx_.cluster, history.resource))
+      graph_.add_dependency(graph_.unfences[history.node], stop);
     stop_on_migration_target(i, history, stop, actions);
   }
 }
@@ -155,6 +159,8 @@ void InstanceActionBuilder::make(InstanceIndex i) {
     graph_.add_dependency(graph_.unfences[*assignment.assigned], actions.start);
   } else if (diff.reload && run.holds && !run.ends) {
     actions.reload = graph_.add(action(Task::reload, i, *assignment.assigned, diff.because));
+    if (provides_unfencing(ctx_.cluster, instance.resource))
+      graph_.add_dependency(graph_.unfences[*assignment.assigned], actions.reload);
   }
   if (promotion.begins) {
     actions.promote = graph_.add(action(Task::promote, i, *assignment.assigned, promotion.because));

@@ -85,7 +85,8 @@ std::optional<Because> why_unfenced_again(const SchedulingContext& ctx, const st
       // The probe that follows the unfencing creates the history, so this happens once.
       if (!because && ctx.cluster.options.startup_probes && discovery_rules.allows_probe(device, n))
         because = Because{Why::unfencing, Task::start, first.value, no_entry};
-    } else if (has_old_parameters(ctx, history->instance.value_or(first), *history)) {
+    } else if (!defers_device_changes(ctx.cluster.nodes[n]) &&
+               has_old_parameters(ctx, history->instance.value_or(first), *history)) {
       because = Because{Why::device_changed, Task::start, first.value, no_entry};
       if (!may_run(*history)) graph.outdated_devices.emplace(device, n);
     }
@@ -109,12 +110,6 @@ void add_unfences(const SchedulingContext& ctx, ActionGraph& graph) {
       continue;
     const std::optional<Because> again = why_unfenced_again(ctx, devices, discovery_rules, n, graph);
     if (is_unfenced(node) && !again) continue;
-    if (may_hide_fence(ctx.cluster, n)) {
-      // The old parameters stay in the history, so that a later plan unfences the node.
-      std::erase_if(graph.outdated_devices, [n](const auto& outdated) { return outdated.second == n; });
-      graph.postponed_unfences.push_back(n);
-      continue;
-    }
     graph.unfences[n] = graph.add(action(Task::unfence, n, is_unfenced(node) ? *again : first_time));
     graph.actions[graph.unfences[n]].meta = fence_meta;
     if (awaits_storage_status(node)) graph.actions[graph.unfences[n]].runnable = false;

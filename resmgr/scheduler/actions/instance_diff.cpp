@@ -142,6 +142,10 @@ void InstanceComparer::compare_on_assigned_node(InstanceIndex i, const ResourceH
   // With no-quorum-policy=freeze, the change is deferred, because the resource could not start again without quorum.
   const bool frozen = !cluster_.quorum && cluster_.options.no_quorum == QuorumPolicy::freeze;
   if (frozen && cluster_.resources[cluster_.instances[i].resource].options.requires_ != Requires::nothing) return;
+  // The old parameters stay in the history, so that a later plan unfences the node.
+  diff.is_change_deferred =
+      defers_device_changes(cluster_.nodes[history.node]) && provides_unfencing(cluster_, history.resource);
+  if (diff.is_change_deferred) return;
   diff.because = {Why::definition_changed, Task::start, i.value, no_entry};
   // A resource whose start is still pending cannot be reloaded.
   if (change == ParameterChange::reload && !diff.repeat)
@@ -272,7 +276,6 @@ void find_lost_guests(const ClusterState& cluster, const PlacementResult& placem
 void restart_for_unfencing(const ClusterState& cluster, const PlacementResult& placement, InstanceIndex device,
                            InstanceDiffs& diffs) {
   if (diffs[device].because.why != Why::definition_changed) return;
-  if (const auto node = placement.assignments[device].current; node && may_hide_fence(cluster, *node)) return;
   for (const InstanceIndex i : diffs.indexes()) {
     const Assignment& assignment = placement.assignments[i];
     const bool requires_fencing =

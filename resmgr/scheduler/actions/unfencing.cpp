@@ -29,12 +29,6 @@ bool has_reported_automatic_unfencing(const ClusterState& cluster, ResourceIndex
                      [&](const Node& node) { return lists(node, model::erased_unfencing_attribute, name); });
 }
 
-bool uses_storage(const ClusterState& cluster, const ResourceHistory& copy) {
-  const Resource& resource = cluster.resources[copy.resource];
-  return copy.instance && may_run(copy) && !resource.is_fence_device() &&
-         resource.options.requires_ >= Requires::fencing;
-}
-
 }  // namespace
 
 bool provides_unfencing(const ClusterState& cluster, ResourceIndex resource) {
@@ -57,27 +51,22 @@ bool has_lost_storage(const Node& node) {
 }
 
 bool awaits_storage_status(const Node& node) {
-  const auto doubt = value_of(node.attributes, model::storage_doubt_attribute);
-  return (doubt == model::storage_doubt::unknown && !has_lost_storage(node)) ||
-         doubt == model::storage_doubt::contested;
+  return (has_storage_doubt(node, model::storage_doubt::unknown) && !has_lost_storage(node)) ||
+         has_storage_doubt(node, model::storage_doubt::contested);
 }
 
-bool may_hide_fence(const ClusterState& cluster, NodeIndex node) {
-  const auto doubt = value_of(cluster.nodes[node].attributes, model::storage_doubt_attribute);
-  if (!doubt || !is_unfenced(cluster.nodes[node])) return false;
-  // The peer may have fenced this node since its last query, and may be running the resources.
-  if (doubt == model::storage_doubt::won) return true;
-  // No node is unclean, so only the copies here can do harm.
-  const auto is_copy_here = [&](const ResourceHistory& copy) {
-    return copy.node == node && uses_storage(cluster, copy);
-  };
-  return doubt == model::storage_doubt::unanswered &&
-         (may_run_unknown_copy(cluster, node) ||
-          std::any_of(cluster.histories.begin(), cluster.histories.end(), is_copy_here));
+bool has_storage_doubt(const Node& node, std::string_view doubt) {
+  return value_of(node.attributes, model::storage_doubt_attribute) == doubt;
+}
+
+bool defers_device_changes(const Node& node) {
+  return awaits_storage_status(node) || has_storage_doubt(node, model::storage_doubt::provisional);
 }
 
 bool is_stale_copy(const ClusterState& cluster, const ResourceHistory& copy) {
-  return uses_storage(cluster, copy) && has_lost_storage(cluster.nodes[copy.node]);
+  const Resource& resource = cluster.resources[copy.resource];
+  return copy.instance && may_run(copy) && !resource.is_fence_device() &&
+         resource.options.requires_ >= Requires::fencing && has_lost_storage(cluster.nodes[copy.node]);
 }
 
 bool has_unknown_resources(const Node& node) {

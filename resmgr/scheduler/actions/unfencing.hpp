@@ -20,9 +20,12 @@ namespace relevo::scheduler {
 /// Returns whether an unfencing must wait until the node knows whether it still has access to the storage.
 [[nodiscard]] bool awaits_storage_status(const Node& node);
 
-/// Returns whether a node that counts as unfenced must not be unfenced again, because that could undo a fence of which
-/// it does not know. It keeps asking the devices, and is unfenced after a stop of its copies if it lacks access to one.
-[[nodiscard]] bool may_hide_fence(const ClusterState& cluster, NodeIndex node);
+/// Returns whether the node has that value of `model::storage_doubt_attribute`.
+[[nodiscard]] bool has_storage_doubt(const Node& node, std::string_view doubt);
+
+/// Returns whether new parameters of an unfencing device must wait, because no `on` may run for this node. A restart
+/// would stop the resources there for nothing, and its history would then hide the change.
+[[nodiscard]] bool defers_device_changes(const Node& node);
 
 /// Returns whether the copy must stop before its node gets the storage back. Another node may have written there, so
 /// the copy's data may be stale.

@@ -466,19 +466,19 @@ void add_placements(const SchedulingContext& ctx, Plan& plan) {
 }
 
 /// Adds warnings about conditions that need an administrator.
-void add_warnings(const SchedulingContext& ctx, const ActionGraph& graph, Plan& plan) {
+void add_warnings(const SchedulingContext& ctx, Plan& plan) {
   if (ctx.cluster.options.fencing && !ctx.cluster.can_fence)
     plan.warnings.push_back(msg::scheduler::starts_need_fence_device());
   if (!ctx.cluster.quorum && ctx.cluster.options.no_quorum != QuorumPolicy::ignore)
     plan.warnings.push_back(msg::scheduler::starts_need_quorum());
-  for (const NodeIndex n : graph.postponed_unfences)
-    plan.warnings.push_back(msg::scheduler::unfencing_postponed(ctx.cluster.nodes[n].name));
   for (const ResourceHistory& copy : ctx.cluster.histories)
     if (copy.instance && ctx.placement.assignments[*copy.instance].is_held() && is_stale_copy(ctx.cluster, copy))
       plan.warnings.push_back(msg::scheduler::stale_copy_blocks_unfencing(ctx.cluster.nodes[copy.node].name,
                                                                           ctx.cluster.resources[copy.resource].id));
   for (const InstanceIndex i : ctx.cluster.instances.indexes()) {
     const Instance& instance = ctx.cluster.instances[i];
+    if (ctx.diffs[i].is_change_deferred)
+      plan.warnings.push_back(msg::scheduler::device_change_deferred(ctx.cluster.resources[instance.resource].id));
     if (ctx.diffs[i].because.why != Why::active_twice &&
         !(instance.active.size() > 1 && ctx.placement.assignments[i].is_held()))
       continue;
@@ -516,7 +516,7 @@ Plan make_plan(const SchedulingContext& ctx, ActionGraph graph) {
     for (const ActionId first : action.after) action.runnable &= plan.actions[first].runnable;
   }
   add_placements(ctx, plan);
-  add_warnings(ctx, graph, plan);
+  add_warnings(ctx, plan);
   for (const Notes* notes : {&ctx.cluster.notes, &ctx.placement.notes})
     for (const Note& note : *notes)
       if (note.level >= Level::warning) plan.warnings.push_back(note.message);

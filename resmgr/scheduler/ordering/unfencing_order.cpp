@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "resmgr/model/unfencing_attributes.hpp"
 #include "resmgr/scheduler/actions/unfencing.hpp"
 #include "resmgr/scheduler/input/history_queries.hpp"
 
@@ -115,7 +116,9 @@ void order_before_unfencing(const SchedulingContext& ctx, ActionGraph& graph) {
     bool is_safe = !has_unknown_role(cluster, copy) || wait_for_stop(copy, unfence, graph);
     for (const Limit& limit : limits_of(cluster, copy)) is_safe &= wait_for_limit(cluster, copy, limit, unfence, graph);
     if (resource.options.requires_ < Requires::fencing) continue;
-    if (is_stale_copy(cluster, copy)) is_safe &= wait_for_stop(copy, unfence, graph);
+    // Without an answer, the copy may be stale. No stop is planned for that, because the device may only be away.
+    if (is_stale_copy(cluster, copy) || has_storage_doubt(cluster.nodes[copy.node], model::storage_doubt::unanswered))
+      is_safe &= wait_for_stop(copy, unfence, graph);
     if (!is_unfenced(cluster.nodes[copy.node])) wait_for_probes(cluster, resource, unfence, graph);
     // This also applies to a node that counts as unfenced, because another partition may have fenced it since.
     if (!wait_for_unclean_nodes(cluster, copy, unfence, graph) || !is_safe) graph.actions[unfence].runnable = false;

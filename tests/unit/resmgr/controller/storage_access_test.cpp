@@ -57,6 +57,21 @@ class StorageCluster : public RecoveryCluster {
     pass(1s);
     REQUIRE(holders("S2") == "n1");
   }
+  /// Stops the process of n1 cleanly while its resources keep running, and starts a new one.
+  void renew_first_node() {
+    submit(1, property("maintenance-mode", "true"));
+    submit(1, StopRequest{});
+    pass(5s);
+    REQUIRE(nodes[1].exited);
+    Started started;
+    started.previous.attributes = nodes[1].kept;
+    started.remembered = nodes[1].remembered;
+    start_process(1, std::move(started));
+    pass(1s);
+    connect({{1}});
+    submit(1, confirmation("n2"));
+    submit(1, property("maintenance-mode", "false"));
+  }
   void lose_peer_and_confirm() {
     power_off(2);
     connect({{1}});
@@ -172,42 +187,71 @@ TEST_CASE_METHOD(StorageCluster, "after a mutual fence, the winner of the next s
   CHECK(without_storage == std::set<std::string>{nodes[1].exited ? "n1" : "n2"});
 }
 
-TEST_CASE_METHOD(StorageCluster, "a refresh does not undo a late fence by the loser of a race") {
+TEST_CASE_METHOD(StorageCluster,
+                 "the node that still has access after its fence of the peer is unfenced when necessary") {
   win_race();
-  if (GENERATE(false, true)) without_storage.insert("n1");
-  submit(1, CleanupRequest{"", "", true});
+  submit(1, CleanupRequest{"power", "", true});
   pass(5s);
-  CHECK(count("on n1") == 0);
+  CHECK(count("on n1") == 1);
   CHECK(count("stop S1") == 0);
-  CHECK(holders("S2") == "n1");
 }
 
-TEST_CASE_METHOD(StorageCluster, "after a renewal, the winner of a race continues without an unfencing call") {
-  nodes[1].tenure = 1;
+TEST_CASE_METHOD(StorageCluster, "a refresh does not undo the fence by a peer that can act alone") {
+  submit(1, property("no-quorum-policy", "ignore"));
   win_race();
-  nodes[1].saved = {};
+  const bool is_cut_off = GENERATE(false, true);
+  if (is_cut_off) without_storage.insert("n1");
   nodes[1].running.erase("S2");
-  restart_process(1);
-  pass(5s);
+  submit(1, CleanupRequest{"", "", true});
+  pass(40s);
   CHECK(count("on n1") == 0);
-  CHECK(holders("S2") == "n1");
+  CHECK(count("stop S1") == 0);
+  CHECK(holders("S2") == (is_cut_off ? "" : "n1"));
+  CHECK(shows(1, "relevo-storage-lost") == is_cut_off);
+}
+
+TEST_CASE_METHOD(StorageCluster, "a changed device unfences the winner only when its peer cannot act alone any more") {
+  submit(1, property("no-quorum-policy", "ignore"));
+  win_race();
+  submit(1, device_address("192.0.2.7"));
+  pass(40s);
+  CHECK(count("on n1") == 0);
+  CHECK(count("stop S1") == 0);
+  CHECK_THAT(nodes[1].log, Catch::Contains("not unfenced with the new parameters of power"));
+  lose_peer_and_confirm();
+  CHECK(count("on n1") == 1);
+  CHECK(holders("S1") == "n1");
+}
+
+TEST_CASE_METHOD(StorageCluster, "a changed device stops no service on a node that cannot be unfenced yet") {
+  status_works = false;
+  win_race();
+  submit(1, device_address("192.0.2.7"));
+  pass(40s);
+  CHECK(count("stop S1") == 0);
+  status_works = true;
+  pass(40s);
+  CHECK(count("on n1") == 1);
+  CHECK(holders("S1") == "n1");
 }
 
 TEST_CASE_METHOD(StorageCluster, "a node whose device cannot answer is unfenced again only without its copies") {
   status_works = false;
   cut_off_first_node();
   lose_peer_and_confirm();
-  submit(1, CleanupRequest{"", "", true});
+  if (GENERATE(false, true)) {
+    submit(1, CleanupRequest{"", "", true});
+  } else {
+    renew_first_node();
+  }
   pass(5s);
   CHECK(count("on n1") == 0);
   CHECK(count("stop S1") == 0);
-  CHECK_THAT(nodes[1].log, Catch::Contains("is not unfenced again"));
+  CHECK(shows(1, "relevo-storage-unknown"));
 
   SECTION("when the device answers again") { status_works = true; }
-  SECTION("after a refresh while no resource runs") {
+  SECTION("when no resource runs for a moment") {
     submit(1, property("stop-all-resources", "true"));
-    pass(5s);
-    submit(1, CleanupRequest{"power", "", true});
     pass(5s);
     submit(1, property("stop-all-resources", "false"));
   }
@@ -215,6 +259,7 @@ TEST_CASE_METHOD(StorageCluster, "a node whose device cannot answer is unfenced 
   CHECK(count("on n1") == 1);
   CHECK(happened_before("stop S1 on n1", "on n1 by n1"));
   CHECK(holders("S1") == "n1");
+  CHECK_FALSE(shows(1, "relevo-storage-unknown"));
 }
 
 TEST_CASE_METHOD(StorageCluster, "a node that loses its access after its own fence of the peer waits for a person") {
