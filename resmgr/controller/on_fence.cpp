@@ -61,7 +61,7 @@ void Controller::Impl::heard(const groups::Member&, Fenced&& m, Turn& turn) {
   if (effect == FenceEffect::down && record.target == membership.name()) return react_to_own_fence(turn);
   if (const auto node = replica.node_of(record.target);
       effect == FenceEffect::down && node && replica.survives_fence(*node, m, devices))
-    storage_access.on_peer_cut_off(*node, m.number, own_attributes);
+    storage_access.on_peer_cut_off(replica, *node, m.number, own_attributes);
   // Rule P13. The operations that failed without storage access would ban their resources from this node.
   if (effect == FenceEffect::let_in && record.target == membership.name() && storage_access.on_unfenced(own_attributes))
     commands.submit_internal(CleanupRequest{"", record.target, false}, turn.now);

@@ -22,7 +22,8 @@ void Controller::Impl::on(Started&& input, Turn& turn) {
   if (!input.damage.empty()) sync.on_cib_unusable(msg::controller::stored_cib_unusable(input.damage));
   auto trail = ConfigAncestry::parse(input.trail);
   if (!trail) turn.say(Level::warning, msg::event::ancestry_unreadable(trail.error().reason));
-  absent_copies.restore(std::move(input.absent_copies), input.cib);
+  if (!absent_copies.restore(std::move(input.absent_copies), input.cib))
+    turn.say(Level::error, msg::event::absent_copies_unreadable());
   replica.start(std::move(input.cib), input.lineage, trail.value_or(ConfigAncestry{}), input.unranked_epochs);
   if (!replica.restore_device_trust(input.device_trust)) turn.say(Level::error, msg::event::device_trust_unreadable());
   // Rule P11 in docs/internals/safety.md. The arbiter may need a moment to return its vote to a new membership daemon.

@@ -9,6 +9,15 @@
 #include "resmgr/model/unfencing_attributes.hpp"
 
 namespace relevo::controller {
+namespace {
+
+/// `contested` counts too, because the plan may be older than the fence that began the contest.
+bool forbids_unfencing(const Replica& replica, NodeId node) {
+  const auto doubt = attributes::transient(replica.cib(), replica.uuid_of(node), model::storage_doubt_attribute);
+  return doubt == model::storage_doubt::provisional || doubt == model::storage_doubt::contested;
+}
+
+}  // namespace
 
 bool Fencing::is_responsible(const Replica& replica, const FenceEntry& entry) const {
   return entry.record.state == model::FenceState::pending && replica.fencer_of(entry.record.target) == self_;
@@ -41,9 +50,7 @@ Fencing::Task& Fencing::begin(const Replica& replica, const JobContext& context,
   const auto target = replica.node_of(entry.record.target);
   job_request.tests_devices = !entry.planned && target && replica.is_member(*target);
   // Rule P13. The peer can fence this node at any moment, and an `on` would undo that. A node with access needs none.
-  if (entry.record.action == "on" && entry.planned && target &&
-      attributes::transient(replica.cib(), replica.uuid_of(*target), model::storage_doubt_attribute) ==
-          model::storage_doubt::provisional)
+  if (entry.record.action == "on" && entry.planned && target && forbids_unfencing(replica, *target))
     job_request.purpose = fencer::Purpose::check_access;
   // Both of two nodes keep quorum. If the one that has lost its network won the race, the service would be on neither.
   // It still fences in the end, because the peer's failure takes the carrier of a direct cable.

@@ -103,8 +103,7 @@ void StorageAccess::conclude(const fencer::Outcome& outcome, const NodeView& nod
     // still fence this node later, and may then be running the resources.
     const bool has_won = outcome.success || (!outcome.is_cut_off && has_won_race(own_attributes));
     // With wait_for_all, the loser gets its storage back only after a sync with this node.
-    const bool can_peer_act_alone = !node.replica.quorum().wait_for_all || node.replica.ignores_quorum();
-    doubt = !has_won ? doubts::contested : can_peer_act_alone ? doubts::provisional : doubts::won;
+    doubt = !has_won ? doubts::contested : node.replica.can_absent_node_act() ? doubts::provisional : doubts::won;
     if (const auto peer = running_peer(node.replica); peer && !has_won) peer_to_confirm = node.replica.name_of(*peer);
   } else if (outcome.is_cut_off) {
     turn.say(Level::warning, msg::event::storage_access_lost(outcome.reason));
@@ -143,12 +142,14 @@ void StorageAccess::on_result(const OpResult& result, Instant now) {
   if (query_) query_->on_result(result, now);
 }
 
-void StorageAccess::on_peer_cut_off(NodeId peer, std::uint64_t fence, OwnAttributes& own_attributes) {
+void StorageAccess::on_peer_cut_off(const Replica& replica, NodeId peer, std::uint64_t fence,
+                                    OwnAttributes& own_attributes) {
   cut_off_peer_ = peer;
   contested_fence_ = fence;
   query_.reset();
   next_query_ = {};
-  if (last_unfencing(own_attributes) || own_attributes.value(doubt_attribute()))
+  // A new process does not know of an earlier unfencing. Its peer may be in the same state, and both would be unfenced.
+  if (last_unfencing(own_attributes) || own_attributes.value(doubt_attribute()) || replica.can_absent_node_act())
     set(doubt_attribute(), doubts::contested, own_attributes);
 }
 
@@ -163,8 +164,8 @@ bool StorageAccess::on_unfenced(OwnAttributes& own_attributes) {
   const bool was_lost = own_attributes.value(std::string(model::revoked_unfencing_attribute)) ||
                         own_attributes.value(std::string(cib::storage_lost_notice));
   query_.reset();
-  // The peer of a node that has won can still fence it.
-  if (!has_won_race(own_attributes)) set(doubt_attribute(), std::nullopt, own_attributes);
+  // A running peer can still fence this node.
+  if (!has_running_peer(own_attributes)) set(doubt_attribute(), std::nullopt, own_attributes);
   set(model::revoked_unfencing_attribute, std::nullopt, own_attributes);
   set(cib::storage_lost_notice, std::nullopt, own_attributes);
   set(cib::storage_unknown_notice, std::nullopt, own_attributes);

@@ -24,7 +24,7 @@ class StorageAccess {
   /// Passes the result of a fence agent call to the query.
   void on_result(const OpResult& result, Instant now);
   /// Records that the fence with this number has left a peer running that may fence this node too.
-  void on_peer_cut_off(NodeId peer, std::uint64_t fence, OwnAttributes& own_attributes);
+  void on_peer_cut_off(const Replica& replica, NodeId peer, std::uint64_t fence, OwnAttributes& own_attributes);
   /// Records a sync, which discards unordered calls. `has_met_peer` means that another node took part in it.
   void on_synced(bool has_met_peer, OwnAttributes& own_attributes);
   /// Ends the doubt, because this node has been unfenced. Returns whether it had lost its access.

@@ -13,10 +13,10 @@
 
 namespace relevo::controller {
 
-void AbsentCopies::restore(std::string text, cib::Document& cib) {
+bool AbsentCopies::restore(std::string text, cib::Document& cib) {
   text_ = std::move(text);
   const auto saved = xml::parse("<status>" + model::replace_invalid_bytes(text_) + "</status>");
-  if (!saved || cib::bool_option(cib, "stonith-enabled")) return;
+  if (!saved || cib::bool_option(cib, "stonith-enabled")) return saved.has_value();
   for (const auto& state : (*saved)->document_element().children("node_state")) {
     const auto uuid = xml::attribute_or(state, "id");
     const std::string name(xml::attribute_or(xml::child(cib.section("nodes"), "node", uuid), "uname"));
@@ -27,6 +27,7 @@ void AbsentCopies::restore(std::string text, cib::Document& cib) {
     set_standing(cib, uuid, name, Standing::lost);
     attributes::set_transient(cib, uuid, model::unmanaged_resources_attribute, resources);
   }
+  return true;
 }
 
 bool AbsentCopies::update(const Replica& replica) {

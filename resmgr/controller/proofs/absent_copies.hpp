@@ -15,7 +15,8 @@ namespace relevo::controller {
 class AbsentCopies {
  public:
   /// Takes the text from the disk, and adds its nodes to the status section of `cib` as lost.
-  void restore(std::string text, cib::Document& cib);
+  /// Returns false if the text is damaged.
+  [[nodiscard]] bool restore(std::string text, cib::Document& cib);
   /// Returns whether the text has changed and must be stored. The replica must be in sync.
   [[nodiscard]] bool update(const Replica& replica);
   [[nodiscard]] const std::string& text() const { return text_; }

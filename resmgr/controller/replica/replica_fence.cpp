@@ -330,6 +330,10 @@ bool Replica::survives_fence(NodeId peer, const Fenced& fenced, const cib::Docum
       [](const fencer::Device& device) { return fencer::cuts_power(device) || device.self_fencing; });
 }
 
+bool Replica::can_absent_node_act() const {
+  return quorum().two_node ? !quorum().wait_for_all || ignores_quorum() : ignores_quorum() && !quorum().quorate;
+}
+
 bool Replica::can_still_fence(NodeId peer, const Fenced& fenced, const cib::Document& devices) const {
   if (!quorum().two_node || !survives_fence(peer, fenced, devices)) return false;
   const auto own_name = name_of(quorum().members.front()), peer_name = name_of(peer);

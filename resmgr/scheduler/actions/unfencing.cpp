@@ -63,10 +63,14 @@ bool defers_device_changes(const Node& node) {
   return awaits_storage_status(node) || has_storage_doubt(node, model::storage_doubt::provisional);
 }
 
-bool is_stale_copy(const ClusterState& cluster, const ResourceHistory& copy) {
+bool uses_storage(const ClusterState& cluster, const ResourceHistory& copy) {
   const Resource& resource = cluster.resources[copy.resource];
   return copy.instance && may_run(copy) && !resource.is_fence_device() &&
-         resource.options.requires_ >= Requires::fencing && has_lost_storage(cluster.nodes[copy.node]);
+         resource.options.requires_ >= Requires::fencing;
+}
+
+bool is_stale_copy(const ClusterState& cluster, const ResourceHistory& copy) {
+  return uses_storage(cluster, copy) && has_lost_storage(cluster.nodes[copy.node]);
 }
 
 bool has_unknown_resources(const Node& node) {

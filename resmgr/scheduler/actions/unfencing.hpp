@@ -27,6 +27,9 @@ namespace relevo::scheduler {
 /// would stop the resources there for nothing, and its history would then hide the change.
 [[nodiscard]] bool defers_device_changes(const Node& node);
 
+/// Returns whether the copy may be active and requires fencing.
+[[nodiscard]] bool uses_storage(const ClusterState& cluster, const ResourceHistory& copy);
+
 /// Returns whether the copy must stop before its node gets the storage back. Another node may have written there, so
 /// the copy's data may be stale.
 [[nodiscard]] bool is_stale_copy(const ClusterState& cluster, const ResourceHistory& copy);

@@ -217,3 +217,10 @@ TEST_CASE("without fencing, a restart does not forget the resources that the abs
   }
   CHECK(cluster.nodes[1].disk.absent_copies.empty());
 }
+
+TEST_CASE("a damaged list of the absent peer's resources is reported") {
+  LoneNode cluster(std::map<std::string, std::string>{{"stonith-enabled", "false"}});
+  cluster.nodes[1].disk.absent_copies = "<node_state id=";
+  cluster.restart_process(1);
+  CHECK_THAT(cluster.nodes[1].log, Catch::Contains("absent nodes may be running is damaged"));
+}

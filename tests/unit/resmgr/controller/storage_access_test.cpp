@@ -270,6 +270,44 @@ TEST_CASE_METHOD(StorageCluster, "a node that loses its access after its own fen
   CHECK(shows(1, R"(name="relevo-storage-lost" value="n2")"));
 }
 
+TEST_CASE_METHOD(StorageCluster, "a node that may boot alone is unfenced before it fences its peer") {
+  // In the other order, two nodes that boot in a split would both end with access.
+  submit(1, property("no-quorum-policy", "ignore"));
+  power_off(2);
+  power_off(1);
+  slow_task = "on";
+  boot(1);
+  connect({{1}});
+  pass(45s);
+  REQUIRE(count("on n1") == 1);
+  CHECK(count("off n2") == 0);
+  finish_slow_operation();
+  pass(5s);
+  CHECK(count("off n2") == 1);
+}
+
+TEST_CASE_METHOD(StorageCluster, "two nodes that restart in a split and ignore quorum do not undo their fences") {
+  submit(1, property("no-quorum-policy", "ignore"));
+  delays_messages = true;
+  connect({{1}, {2}});
+  for (const auto id : {1U, 2U}) {
+    nodes[id].saved = {};
+    Started started;
+    started.remembered = nodes[id].remembered;
+    restart_process(id, std::move(started));
+  }
+  delays_messages = false;
+  pass(1s);
+  connect({{1}, {2}});
+  pass(45s);
+  REQUIRE(fence_calls.size() == 2);
+  without_storage = {"n1", "n2"};
+  answer_fence(true);
+  answer_fence(true);
+  pass(2min);
+  CHECK(without_storage.size() == 2);
+}
+
 TEST_CASE("partitions that ignore quorum and have cut each other off do not unfence themselves") {
   TestCluster cluster(4, {{"no-quorum-policy", "ignore"}});
   cluster.ask(1, RecoveryCluster::edit(cib::Verb::modify, "resources", R"(<primitive id="power">

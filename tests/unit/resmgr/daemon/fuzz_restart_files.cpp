@@ -19,7 +19,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
       <nvpair id="fencing" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
       <nodes><node id="2" uname="n2"/></nodes><resources/><constraints/></configuration><status/></cib>)");
   if (!cib) std::abort();
-  controller::AbsentCopies().restore(std::string(as_text(bytes)), *cib);
+  (void)controller::AbsentCopies().restore(std::string(as_text(bytes)), *cib);
   resmgr::Actives actives;
   resmgr::replay_actives_journal(bytes, "", actives);
   if (const auto state = resmgr::decode_restart_state(bytes)) {
