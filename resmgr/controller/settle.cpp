@@ -31,7 +31,7 @@ void Controller::Impl::settle(Turn& turn) {
   expire_absences(turn);
   advance_watchdog(turn);
   update_local_state(turn);
-  watchdog_guard.publish(watchdog_daemon, node_view(), own_attributes);
+  watchdog_guard.publish(watchdog_daemon, node_view(), own_attributes, turn.now);
   unmanaged.publish(node_view(), own_attributes);
   storage_access.advance(node_view(), job_context(), instance, own_attributes, turn);
   if (!shutdown.is_finished()) membership.join_when_ready(local.is_quiet(), turn);

@@ -52,6 +52,14 @@ bool is_revoked(const OwnAttributes& own_attributes) {
   return revoked && revoked == last_unfencing(own_attributes).value_or(*revoked);
 }
 
+/// Starts a new query, because the absent nodes have returned or are known to be off.
+void end_contest(OwnAttributes& own_attributes) {
+  // A `status` may have replaced an `on` that a changed device needs.
+  if (own_attributes.value(doubt_attribute()) == doubts::provisional)
+    set(model::unfenced_attribute, std::nullopt, own_attributes);
+  set(doubt_attribute(), doubts::unknown, own_attributes);
+}
+
 }  // namespace
 
 void StorageAccess::advance(const NodeView& node, const JobContext& context, std::uint64_t instance,
@@ -62,7 +70,7 @@ void StorageAccess::advance(const NodeView& node, const JobContext& context, std
   if (!doubt() && !last_unfencing(own_attributes)) return;
   const bool is_exposed = may_be_fenced_unseen(replica);
   if (has_running_peer(own_attributes) && has_peer_stopped(replica)) {
-    set(doubt_attribute(), doubts::unknown, own_attributes);
+    end_contest(own_attributes);
     next_query_ = {};
   } else if (is_exposed) {
     set(doubt_attribute(), has_running_peer(own_attributes) ? doubts::contested : doubts::unknown, own_attributes);
@@ -157,7 +165,7 @@ void StorageAccess::on_synced(bool has_met_peer, OwnAttributes& own_attributes) 
   query_.reset();
   next_query_ = {};
   // A sync has one winner. A node that it shows as fenced stops its resources and leaves.
-  if (has_met_peer && own_attributes.value(doubt_attribute())) set(doubt_attribute(), doubts::unknown, own_attributes);
+  if (has_met_peer && own_attributes.value(doubt_attribute())) end_contest(own_attributes);
 }
 
 bool StorageAccess::on_unfenced(OwnAttributes& own_attributes) {

@@ -25,6 +25,8 @@ namespace relevo::controller {
 namespace {
 
 constexpr auto hold_retry_interval = std::chrono::seconds(1);
+/// A healthy disk records a migration in this time.
+constexpr Duration usual_record_time = std::chrono::seconds(2);
 
 std::string migration_attribute(const std::string& resource) {
   return attributes::private_name("watchdog-migration-" + resource);
@@ -94,7 +96,8 @@ bool WatchdogGuard::delays(const OpRequest& request, const WatchdogConnection& d
     return needs_answer && !runs_here && earlier.request.operation.resource == operation.resource;
   });
   // The DC gives up after the operation's timeout plus cluster-delay, and would then restart the resource.
-  const auto deadline = needs_answer ? turn.now + node.replica.option("cluster-delay") / 2 : Instant::max();
+  const auto longest_wait = std::max<Duration>(node.replica.option("cluster-delay") / 2, usual_record_time);
+  const auto deadline = needs_answer ? turn.now + longest_wait : Instant::max();
   delayed_.push_back({request, activates_here, node.replica.may_act(), deadline});
   return true;
 }
@@ -143,8 +146,10 @@ std::vector<executor::Operation> WatchdogGuard::release(const WatchdogConnection
       released.push_back(std::move(request.operation));
     } else if (!delayed.is_recorded) {
       // From this step on, Arrivals counts the resource as active, which adds it to the list on disk.
-      if (withheld_migrations_.erase(request.operation.resource) != 0)
+      if (withheld_migrations_.erase(request.operation.resource) != 0) {
         turn.out.awaited_records.push_back(request.operation.resource);
+        awaited_records_.try_emplace(request.operation.resource, turn.now);
+      }
       delayed_.push_back(std::move(delayed));
     } else {
       own_attributes.write(migration_attribute(request.operation.resource), request.operation.transition_key);
@@ -154,6 +159,7 @@ std::vector<executor::Operation> WatchdogGuard::release(const WatchdogConnection
 }
 
 void WatchdogGuard::on_recorded(const std::string& resource) {
+  awaited_records_.erase(resource);
   if (withholds_migration(resource)) return;  // The answer is for an earlier migration.
   for (auto& delayed : delayed_)
     if (delayed.request.operation.resource == resource) delayed.is_recorded = true;
@@ -204,10 +210,16 @@ watchdog::Holdings WatchdogGuard::current_holdings(bool is_leaving, const NodeVi
   return is_starting ? Holdings::wanted : Holdings::nothing;
 }
 
-void WatchdogGuard::publish(const WatchdogConnection& daemon, const NodeView& node,
-                            OwnAttributes& own_attributes) const {
-  const auto needed = needs_withdrawal(daemon, node) ? std::optional<std::string>("true") : std::nullopt;
-  if (own_attributes.value(withdrawal_attribute()) != needed) own_attributes.write(withdrawal_attribute(), needed);
+void WatchdogGuard::publish(const WatchdogConnection& daemon, const NodeView& node, OwnAttributes& own_attributes,
+                            Instant now) const {
+  const auto set = [&](const std::string& name, bool is_true) {
+    const auto value = is_true ? std::optional<std::string>("true") : std::nullopt;
+    if (own_attributes.value(name) != value) own_attributes.write(name, value);
+  };
+  set(withdrawal_attribute(), needs_withdrawal(daemon, node));
+  set(attributes::unrecorded_arrival_attribute(), std::ranges::any_of(awaited_records_, [now](const auto& awaited) {
+        return now >= awaited.second + usual_record_time;
+      }));
 }
 
 void WatchdogGuard::report(WatchdogConnection& daemon, bool is_leaving, const NodeView& node,

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -27,8 +28,10 @@ class WatchdogGuard {
   /// Reports the holdings if they have changed. Call it after the last change of the local history in a step.
   void report(WatchdogConnection& daemon, bool is_leaving, const NodeView& node, const OwnAttributes& own_attributes,
               Turn& turn);
-  /// Tells the other members whether this node would need them to withdraw its promise.
-  void publish(const WatchdogConnection& daemon, const NodeView& node, OwnAttributes& own_attributes) const;
+  /// Tells the other members whether this node would need them to withdraw its promise, and whether its disk holds
+  /// up a migration.
+  void publish(const WatchdogConnection& daemon, const NodeView& node, OwnAttributes& own_attributes,
+               Instant now) const;
   /// Counts every resource as active until the DC has probed this node (rule P6 in docs/internals/safety.md).
   void assume_unknown_resources() { has_unknown_resources_ = true; }
   [[nodiscard]] bool has_unknown_resources() const { return has_unknown_resources_; }
@@ -87,6 +90,7 @@ class WatchdogGuard {
   std::optional<std::uint64_t> unanswered_;     ///< the ID of the last report, until it is confirmed
   std::optional<Instant> retry_at_;             ///< set if the last report was refused
   std::set<std::string> withheld_migrations_;
+  std::map<std::string, Instant> awaited_records_;  ///< the time of the oldest unanswered request, by resource
   bool has_unknown_resources_ = false;
   bool can_withdraw_ = true;  ///< false if the membership daemon has refused Holdings::unmanaged
   bool has_exited_ = false;

@@ -4,6 +4,7 @@
 #include <map>
 #include <string>
 
+#include "resmgr/cib/attributes/arrival.hpp"
 #include "resmgr/scheduler/actions/actions.hpp"
 #include "resmgr/scheduler/actions/unfencing.hpp"
 #include "resmgr/scheduler/input/history_queries.hpp"
@@ -223,8 +224,11 @@ InstanceDiff InstanceComparer::diff(InstanceIndex i) const {
   }
   // The instance moves. If it only prefers the other node, the move is dropped when it could not start there.
   const ResourceHistory& there = cluster_.histories[instance.active.front()];
-  diff.can_migrate = can_live_migrate(i, there);
   const Node& node = cluster_.nodes[there.node];
+  // A migration waits for the disk of its target. A node whose shutdown timed out in that wait would be fenced.
+  const bool would_wait = node.shutdown && value_of(cluster_.nodes[*assignment.assigned].attributes,
+                                                    attributes::unrecorded_arrival_attribute());
+  diff.can_migrate = !would_wait && can_live_migrate(i, there);
   const bool must_move = there.failed() || placement_.nodes[there.node].fence ||
                          !placement_.nodes[there.node].available || !node.online || assignment.must_leave ||
                          there.pending == AgentTask::stop;

@@ -53,6 +53,12 @@ void hold_fencing(const cib::Document& document, const model::Holds& holds, Plan
     if (holds.guarded_nodes.contains(target)) {
       hold_action(plan, action, {HoldKind::cannot_run, msg::planner::node_may_return()});
     } else if (const auto blocker = fencing_blocker(document, holds, plan, action)) {
+      if (action.task == Task::unfence) {
+        // The advice is to confirm that the node is off, and this node is running.
+        hold_action(plan, action, {HoldKind::cannot_run, blocker->why});
+        plan.warnings.push_back(msg::planner::unfencing_blocked(target, blocker->why));
+        continue;
+      }
       hold_action(plan, action, {HoldKind::cannot_run, blocker->why, blocker->advice});
       plan.warnings.push_back(blocker->advice.empty()
                                   ? msg::planner::fencing_blocked(target, blocker->why)

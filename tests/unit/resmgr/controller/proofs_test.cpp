@@ -427,6 +427,24 @@ TEST_CASE("a long stall of the target's disk delays a migration, but does not re
   CHECK(cluster.count("start S1") == 0);
 }
 
+TEST_CASE("a node that shuts down stops a resource whose migration the target cannot record") {
+  TestCluster cluster(2);
+  cluster.confirms_records = false;
+  begin_migration_of_first_service(cluster);
+  cluster.ask(1, StopRequest{});
+  cluster.pass(1min);
+  CAPTURE(cluster.events);
+  CHECK(cluster.nodes[1].exited);
+  CHECK(cluster.count("migrate_to") == 0);
+  CHECK(cluster.holders("S1") == "n2");
+}
+
+TEST_CASE("a resource migrates although cluster-delay is 0") {
+  TestCluster cluster(2, {{"cluster-delay", "0"}});
+  begin_migration_of_first_service(cluster);
+  CHECK(cluster.count("migrate_to S1 on n1") == 1);
+}
+
 TEST_CASE("a migration does not begin before its target has recorded it") {
   TestCluster cluster(3);
   apply_operation(cluster, {cib::Verb::modify, "resources", R"(<primitive id="S3"><meta_attributes id="m">

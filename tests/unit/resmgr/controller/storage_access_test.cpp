@@ -208,6 +208,7 @@ TEST_CASE_METHOD(StorageCluster, "a refresh does not undo the fence by a peer th
   CHECK(count("stop S1") == 0);
   CHECK(holders("S2") == (is_cut_off ? "" : "n1"));
   CHECK(shows(1, "relevo-storage-lost") == is_cut_off);
+  CHECK_THAT(nodes[1].log, !Catch::Contains("stonith confirm n1"));
 }
 
 TEST_CASE_METHOD(StorageCluster, "a changed device unfences the winner only when its peer cannot act alone any more") {
@@ -218,8 +219,10 @@ TEST_CASE_METHOD(StorageCluster, "a changed device unfences the winner only when
   CHECK(count("on n1") == 0);
   CHECK(count("stop S1") == 0);
   CHECK_THAT(nodes[1].log, Catch::Contains("not unfenced with the new parameters of power"));
+  if (GENERATE(false, true)) submit(1, CleanupRequest{"", "", true});
+  pass(5s);
   lose_peer_and_confirm();
-  CHECK(count("on n1") == 1);
+  CHECK(count("on n1") >= 1);
   CHECK(holders("S1") == "n1");
 }
 
