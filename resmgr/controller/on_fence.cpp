@@ -4,10 +4,13 @@
 #include "common/message/codes/event.hpp"
 #include "common/message/codes/fencing.hpp"
 #include "resmgr/controller/impl.hpp"
+#include "resmgr/executor/fence_agent.hpp"
 #include "resmgr/model/watchdog_agents.hpp"
 
 namespace relevo::controller {
 namespace {
+
+bool acts_on_target(const executor::Operation& call) { return call.task == "on" || executor::is_off_or_reboot(call); }
 
 UserMessage delegate_suffix(const model::Fence& record) {
   return record.delegate.empty() ? UserMessage() : msg::event::fence_delegate(record.delegate);
@@ -61,7 +64,8 @@ void Controller::Impl::heard(const groups::Member&, Fenced&& m, Turn& turn) {
   if (effect == FenceEffect::down && record.target == membership.name()) return react_to_own_fence(turn);
   if (const auto node = replica.node_of(record.target);
       effect == FenceEffect::down && node && replica.survives_fence(*node, m, devices))
-    storage_access.on_peer_cut_off(replica, *node, m.number, own_attributes);
+    storage_access.on_peer_cut_off(
+        *node, m.number, replica.can_absent_node_act() && replica.has_cut_storage(*node, m, devices), own_attributes);
   // Rule P13. The operations that failed without storage access would ban their resources from this node.
   if (effect == FenceEffect::let_in && record.target == membership.name() && storage_access.on_unfenced(own_attributes))
     commands.submit_internal(CleanupRequest{"", record.target, false}, turn.now);
@@ -130,6 +134,13 @@ void Controller::Impl::on_fence_call(OpRequest&& m, Turn& turn) {
   fencing.on_request(m, replica);
   power_checks.on_request(m);
   if (m.node != membership.name()) return;
+  // This node may have been cut off during its pause, and the target may be a healthy member of another partition. A
+  // job that is still running repeats the call.
+  if (pause.has_stale_backlog() && acts_on_target(m.operation)) {
+    auto result = not_executed(m.operation, turn.wall);
+    result.exit_reason = msg::controller::fence_call_stale();
+    return send(OpResult{m.node, std::move(result)}, turn);
+  }
   local_fence_calls.began(m.operation, replica);
   if (m.operation.meta.contains(model::self_fencing_mark))
     return watchdog_calls.begin(std::move(m.operation), watchdog_daemon, node_view(), turn);
@@ -190,7 +201,10 @@ void Controller::Impl::advance_fencing(Turn& turn) {
       // Safe delivery shows whether a target that has returned is still alive: see Replica::complete_fence().
       const auto* outcome = std::get_if<Fenced>(&message);
       const bool is_proof = outcome != nullptr && replica.fences().find(outcome->number)->returned;
-      send(message, turn, is_proof ? groups::Guarantee::safe : groups::Guarantee::agreed);
+      // It also keeps a host that resumes from a pause from calling a device with the quorum of a ring that is gone.
+      const auto* call = std::get_if<OpRequest>(&message);
+      const bool acts = call != nullptr && acts_on_target(call->operation);
+      send(message, turn, is_proof || acts ? groups::Guarantee::safe : groups::Guarantee::agreed);
     }
     // Only the DC queries the power status, because only its wait is shortened by the answer.
     const auto awaited_nodes = is_dc() ? leader.suspects(replica, turn.now) : std::map<NodeId, Instant>{};

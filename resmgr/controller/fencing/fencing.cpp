@@ -11,10 +11,14 @@
 namespace relevo::controller {
 namespace {
 
-/// `contested` counts too, because the plan may be older than the fence that began the contest.
+/// Returns whether an `on` could undo a fence. The plan may be older than the node's doubt, so that is checked again.
 bool forbids_unfencing(const Replica& replica, NodeId node) {
-  const auto doubt = attributes::transient(replica.cib(), replica.uuid_of(node), model::storage_doubt_attribute);
-  return doubt == model::storage_doubt::provisional || doubt == model::storage_doubt::contested;
+  const auto value = [&](std::string_view name) {
+    return attributes::transient(replica.cib(), replica.uuid_of(node), name);
+  };
+  const auto doubt = value(model::storage_doubt_attribute);
+  return doubt == model::storage_doubt::provisional || doubt == model::storage_doubt::contested ||
+         (doubt == model::storage_doubt::unknown && !value(model::revoked_unfencing_attribute));
 }
 
 }  // namespace
@@ -49,7 +53,7 @@ Fencing::Task& Fencing::begin(const Replica& replica, const JobContext& context,
   }
   const auto target = replica.node_of(entry.record.target);
   job_request.tests_devices = !entry.planned && target && replica.is_member(*target);
-  // Rule P13. The peer can fence this node at any moment, and an `on` would undo that. A node with access needs none.
+  // Rule P13. A node that still has its access needs no `on`, and any other must not get one yet.
   if (entry.record.action == "on" && entry.planned && target && forbids_unfencing(replica, *target))
     job_request.purpose = fencer::Purpose::check_access;
   // Both of two nodes keep quorum. If the one that has lost its network won the race, the service would be on neither.

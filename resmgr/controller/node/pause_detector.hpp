@@ -23,17 +23,19 @@ class PauseDetector {
   /// Ends the pause, because the membership daemon has answered.
   void on_ping_answered(Turn& turn);
   /// Ends the pause, because the connection has closed and no answer will arrive.
-  void on_membership_lost() { is_paused_ = false; }
+  void on_membership_lost() { is_paused_ = is_long_ = false; }
 
   /// Returns whether the ping after a pause is still unanswered.
   [[nodiscard]] bool is_paused() const { return is_paused_; }
+  /// Returns whether the messages that arrive now have waited so long that the cluster may have moved on.
+  [[nodiscard]] bool has_stale_backlog() const { return is_long_; }
   /// Returns the time that record_step() received last.
   [[nodiscard]] Instant last_step() const { return last_step_; }
 
  private:
   Duration limit_;
   Instant last_step_;
-  bool is_paused_ = false;
+  bool is_paused_ = false, is_long_ = false;
 };
 
 }  // namespace relevo::controller

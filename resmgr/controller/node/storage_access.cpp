@@ -52,14 +52,6 @@ bool is_revoked(const OwnAttributes& own_attributes) {
   return revoked && revoked == last_unfencing(own_attributes).value_or(*revoked);
 }
 
-/// Starts a new query, because the absent nodes have returned or are known to be off.
-void end_contest(OwnAttributes& own_attributes) {
-  // A `status` may have replaced an `on` that a changed device needs.
-  if (own_attributes.value(doubt_attribute()) == doubts::provisional)
-    set(model::unfenced_attribute, std::nullopt, own_attributes);
-  set(doubt_attribute(), doubts::unknown, own_attributes);
-}
-
 }  // namespace
 
 void StorageAccess::advance(const NodeView& node, const JobContext& context, std::uint64_t instance,
@@ -103,8 +95,13 @@ void StorageAccess::advance(const NodeView& node, const JobContext& context, std
   }
 }
 
+void StorageAccess::end_contest(OwnAttributes& own_attributes) {
+  owes_unfencing_ |= own_attributes.value(doubt_attribute()) == doubts::provisional;
+  set(doubt_attribute(), doubts::unknown, own_attributes);
+}
+
 void StorageAccess::conclude(const fencer::Outcome& outcome, const NodeView& node, OwnAttributes& own_attributes,
-                             Turn& turn) const {
+                             Turn& turn) {
   std::optional<std::string> doubt, peer_to_confirm;
   if (has_running_peer(own_attributes)) {
     // Each node asks after its own fence has succeeded, so they cannot both find that they have access. The peer can
@@ -120,6 +117,9 @@ void StorageAccess::conclude(const fencer::Outcome& outcome, const NodeView& nod
   } else if (!outcome.success) {
     // A device that is away must not stop healthy resources.
     doubt = doubts::unanswered;
+  } else if (std::exchange(owes_unfencing_, false)) {
+    // Only this answer makes the `on` safe. An earlier one could give the storage back to stale copies.
+    set(model::unfenced_attribute, std::nullopt, own_attributes);
   }
   set(doubt_attribute(), doubt, own_attributes);
   set(cib::storage_lost_notice, peer_to_confirm, own_attributes);
@@ -150,14 +150,14 @@ void StorageAccess::on_result(const OpResult& result, Instant now) {
   if (query_) query_->on_result(result, now);
 }
 
-void StorageAccess::on_peer_cut_off(const Replica& replica, NodeId peer, std::uint64_t fence,
+void StorageAccess::on_peer_cut_off(NodeId peer, std::uint64_t fence, bool may_be_mutual,
                                     OwnAttributes& own_attributes) {
   cut_off_peer_ = peer;
   contested_fence_ = fence;
   query_.reset();
   next_query_ = {};
   // A new process does not know of an earlier unfencing. Its peer may be in the same state, and both would be unfenced.
-  if (last_unfencing(own_attributes) || own_attributes.value(doubt_attribute()) || replica.can_absent_node_act())
+  if (last_unfencing(own_attributes) || own_attributes.value(doubt_attribute()) || may_be_mutual)
     set(doubt_attribute(), doubts::contested, own_attributes);
 }
 

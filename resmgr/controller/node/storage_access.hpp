@@ -24,7 +24,8 @@ class StorageAccess {
   /// Passes the result of a fence agent call to the query.
   void on_result(const OpResult& result, Instant now);
   /// Records that the fence with this number has left a peer running that may fence this node too.
-  void on_peer_cut_off(const Replica& replica, NodeId peer, std::uint64_t fence, OwnAttributes& own_attributes);
+  /// `may_be_mutual` means that it was a storage fence, and that the peer can do the same after a restart.
+  void on_peer_cut_off(NodeId peer, std::uint64_t fence, bool may_be_mutual, OwnAttributes& own_attributes);
   /// Records a sync, which discards unordered calls. `has_met_peer` means that another node took part in it.
   void on_synced(bool has_met_peer, OwnAttributes& own_attributes);
   /// Ends the doubt, because this node has been unfenced. Returns whether it had lost its access.
@@ -39,13 +40,16 @@ class StorageAccess {
   /// Returns whether the peer has been confirmed as off or powered off since on_peer_cut_off().
   [[nodiscard]] bool has_peer_stopped(const Replica& replica) const;
   [[nodiscard]] std::optional<NodeId> running_peer(const Replica& replica) const;
-  void conclude(const fencer::Outcome& outcome, const NodeView& node, OwnAttributes& own_attributes, Turn& turn) const;
+  /// Makes a new query necessary, because the absent nodes have returned or are known to be off.
+  void end_contest(OwnAttributes& own_attributes);
+  void conclude(const fencer::Outcome& outcome, const NodeView& node, OwnAttributes& own_attributes, Turn& turn);
 
   std::optional<FenceJob> query_;
   Instant next_query_;
   std::uint64_t queries_ = 0;
   std::optional<NodeId> cut_off_peer_;  ///< unknown after a restart
   std::uint64_t contested_fence_ = 0;   ///< see on_peer_cut_off()
+  bool owes_unfencing_ = false;         ///< a `status` may have replaced an `on` that a changed device needs
 };
 
 }  // namespace relevo::controller

@@ -252,7 +252,9 @@ class Replica {
   [[nodiscard]] bool has_rebooted(const FenceEntry& entry, NodeId node) const;
   /// Returns whether a fenced node may still act in its own partition, because no device has cut its power.
   [[nodiscard]] bool survives_fence(NodeId peer, const Fenced& fenced, const cib::Document& devices) const;
-  /// Returns whether such a peer can also restart and act without meeting this node, which `wait_for_all` prevents.
+  /// Returns whether a device that provides unfencing took part in the fence.
+  [[nodiscard]] bool has_cut_storage(NodeId peer, const Fenced& fenced, const cib::Document& devices) const;
+  /// Returns whether an absent node can restart and act without meeting this node, which `wait_for_all` prevents.
   [[nodiscard]] bool can_absent_node_act() const;
   /// Who has that node fenced.
   [[nodiscard]] std::optional<groups::Member> fencer_of(const std::string& target) const;

@@ -330,6 +330,11 @@ bool Replica::survives_fence(NodeId peer, const Fenced& fenced, const cib::Docum
       [](const fencer::Device& device) { return fencer::cuts_power(device) || device.self_fencing; });
 }
 
+bool Replica::has_cut_storage(NodeId peer, const Fenced& fenced, const cib::Document& devices) const {
+  return std::ranges::any_of(used_devices(devices, {name_of(peer), false, {fenced.delegate}}, fenced),
+                             &fencer::Device::unfences);
+}
+
 bool Replica::can_absent_node_act() const {
   return quorum().two_node ? !quorum().wait_for_all || ignores_quorum() : ignores_quorum() && !quorum().quorate;
 }
@@ -338,8 +343,7 @@ bool Replica::can_still_fence(NodeId peer, const Fenced& fenced, const cib::Docu
   if (!quorum().two_node || !survives_fence(peer, fenced, devices)) return false;
   const auto own_name = name_of(quorum().members.front()), peer_name = name_of(peer);
   // Any other kind of device has isolated the peer, for example by cutting its network.
-  if (std::ranges::none_of(used_devices(devices, {peer_name, false, {own_name}}, fenced), &fencer::Device::unfences))
-    return false;
+  if (!has_cut_storage(peer, fenced, devices)) return false;
   // The peer keeps running, has quorum, and does not know that it was fenced. Only its storage devices will fail, so it
   // can still fence this node if one level has none of them.
   return std::ranges::any_of(

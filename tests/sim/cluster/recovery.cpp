@@ -6,6 +6,7 @@
 
 #include "common/base/text.hpp"
 #include "common/message/codes/controller.hpp"
+#include "resmgr/cib/notices.hpp"
 #include "resmgr/status/cluster_view.hpp"
 #include "tests/sim/cluster/world.hpp"
 
@@ -226,7 +227,9 @@ bool World::run_named_command(Host& host, const std::vector<std::string>& comman
     target = named(command[2]);
     // A cluster that asks for a confirmation in place of a fence that would work has stopped trying.
     const bool is_about_changes = !source.find(msg::controller::peer_may_be_newer).empty();
-    if (target == nullptr || (has_working_power_device(*target) && !is_about_changes)) return false;
+    // A node in safe mode calls no device.
+    const bool can_fence = host.process->controller.snapshot().cib.find(cib::safe_mode_notice) == std::string::npos;
+    if (target == nullptr || (can_fence && has_working_power_device(*target) && !is_about_changes)) return false;
     named_request = controller::FenceRequest{{.node = target->name, .confirm = true, .client = "sim"}};
     count("named commands: stonith confirm");
     ++target->evidence.fence_attempts;

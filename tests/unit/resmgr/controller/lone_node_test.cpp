@@ -224,3 +224,17 @@ TEST_CASE("a damaged list of the absent peer's resources is reported") {
   cluster.restart_process(1);
   CHECK_THAT(cluster.nodes[1].log, Catch::Contains("absent nodes may be running is damaged"));
 }
+
+TEST_CASE("a fence call that has waited through a long pause is repeated instead of run") {
+  RecoveryCluster cluster;
+  cluster.status_works = false;
+  cluster.lose_peer();
+  cluster.confirms_pings = false;
+  cluster.pause(1, 5s);
+  cluster.pass(40s);
+  CHECK(cluster.fence_calls.empty());
+  CHECK_THAT(cluster.nodes[1].log, Catch::Contains("while the resource manager was stalled"));
+  cluster.input(1, PingAnswered{});
+  cluster.pass(40s);
+  CHECK(cluster.fence_calls.size() == 1);
+}

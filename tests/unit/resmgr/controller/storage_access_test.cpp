@@ -226,6 +226,26 @@ TEST_CASE_METHOD(StorageCluster, "a changed device unfences the winner only when
   CHECK(holders("S1") == "n1");
 }
 
+TEST_CASE_METHOD(StorageCluster, "a winner that its peer has cut off since stops its copies when the contest ends") {
+  submit(1, property("no-quorum-policy", "ignore"));
+  win_race();
+  cut_off_first_node();
+  lose_peer_and_confirm();
+  REQUIRE(count("on n1") == 1);
+  CHECK(happened_before("stop S1 on n1", "on n1 by n1"));
+  CHECK(holders("S1") == "n1");
+}
+
+TEST_CASE("a fence that cuts only the network causes no query of the storage") {
+  RecoveryCluster cluster({{"no-quorum-policy", "ignore"}}, {{"network_fencing", "true"}});
+  cluster.lose_peer();
+  cluster.pass(40s);
+  cluster.answer_fence_of("n2");
+  cluster.pass(5s);
+  REQUIRE(cluster.holders("S2") == "n1");
+  CHECK_FALSE(cluster.shows(1, "#storage-in-doubt"));
+}
+
 TEST_CASE_METHOD(StorageCluster, "a changed device stops no service on a node that cannot be unfenced yet") {
   status_works = false;
   win_race();
@@ -284,8 +304,12 @@ TEST_CASE_METHOD(StorageCluster, "a node that may boot alone is unfenced before 
   pass(45s);
   REQUIRE(count("on n1") == 1);
   CHECK(count("off n2") == 0);
-  finish_slow_operation();
-  pass(5s);
+  // A failure does not hold up the fence either.
+  finish_slow_operation(GENERATE(0, 1));
+  for (int second = 0; second < 5; ++second) {
+    pass(1s);
+    while (has_slow_operation()) finish_slow_operation(1);
+  }
   CHECK(count("off n2") == 1);
 }
 

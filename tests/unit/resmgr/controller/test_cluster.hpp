@@ -246,6 +246,7 @@ class TestCluster {
   bool delays_departures = false;              ///< a process that leaves stays in the group until deliver_departure()
   bool confirms_holdings = true;               ///< the membership daemons answer each report of holdings at once
   bool confirms_records = true;                ///< false stalls the writes of the lists of active resources
+  bool confirms_pings = true;                  ///< the membership daemons answer the ping after a pause
   /// Changes the result of each operation of a resource before the node receives it.
   std::function<void(std::uint32_t node, executor::OperationResult&)> adjust_result;
 
@@ -369,6 +370,7 @@ class TestCluster {
     if (leaves) leavers_.push_back(id);
     if (out.persist) node.disk = *out.persist;
     if (out.persist) local_.emplace_back(id, Stored{out.persist->ticket, {}});
+    if (out.ping && confirms_pings) local_.emplace_back(id, PingAnswered{});
     for (const auto& resource : out.awaited_records)
       if (confirms_records) local_.emplace_back(id, ResourceRecorded{resource});
     for (const auto& one : out.watchdog_commands) {
