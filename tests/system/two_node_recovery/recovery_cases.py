@@ -135,6 +135,8 @@ def off_is_not_believed_while_the_node_answers_ping(r: Round) -> None:
         expect(not r.cluster.trace(began, "double"), "no service has started a second time")
         tests = distrusted_devices(r.cluster)
         expect(tests == [f"relevo fencing test {full_name(PEER)}"], f"the status asks for a test of the device: {tests}")
+        backup = r.cluster.attempt(NODE, "sh", "-ec", "cd /run; relevo config backup saved; tar -tf saved.tar.bz2; rm saved.tar.bz2")
+        expect("fence-devices" in backup.stdout, "a backup has the list of distrusted devices")
         with hanging(r, PEER):
             decisions = await_services(r.cluster, [PEER], began, may_ask=True, limit=QUICK)
         expect(decisions == [f"relevo stonith confirm {full_name(PEER)}"], f"a person must confirm the next fence: {decisions}")
