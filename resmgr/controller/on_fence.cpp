@@ -135,8 +135,8 @@ void Controller::Impl::on_fence_call(OpRequest&& m, Turn& turn) {
   power_checks.on_request(m);
   if (m.node != membership.name()) return;
   // This node may have been cut off during its pause, and the target may be a healthy member of another partition. A
-  // job that is still running repeats the call.
-  if (pause.has_stale_backlog() && acts_on_target(m.operation)) {
+  // job that is still running repeats the call. In a transitional configuration, the quorum is that of the old ring.
+  if ((pause.has_stale_backlog() || !replica.is_quorum_current()) && acts_on_target(m.operation)) {
     auto result = not_executed(m.operation, turn.wall);
     result.exit_reason = msg::controller::fence_call_stale();
     return send(OpResult{m.node, std::move(result)}, turn);

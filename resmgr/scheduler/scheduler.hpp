@@ -36,8 +36,9 @@ struct PlanOptions {
   /// Cancels the monitors of the promoted role before every demote. Pacemaker omits the cancel action if the instance
   /// is stopped or promoted again afterwards, so `crm_simulate` turns this off to print the graph that Pacemaker prints.
   bool cancel_before_every_demote = true;
-  /// An absent node can start, fence the members and run resources without meeting them. Only the DC knows that.
-  bool can_absent_node_act = false;
+  /// Returns whether `node` should be unfenced before `absent` is fenced, if it runs nothing. The DC sets this only if an
+  /// absent node can start, fence the members and run resources without meeting them.
+  std::function<bool(const std::string& node, const std::string& absent)> unfences_first{};
   /// Returns whether the members would accept a migrate_from of the resource on the node. Only the DC knows that.
   std::function<bool(const std::string& node, const std::string& resource)> may_complete_migration{};
 };

@@ -5,6 +5,7 @@
 #include "common/message/codes/controller.hpp"
 #include "resmgr/controller/dc/leader.hpp"
 #include "resmgr/controller/replica/status.hpp"
+#include "resmgr/scheduler/fence_devices/devices.hpp"
 #include "resmgr/scheduler/plan_lookup.hpp"
 
 namespace relevo::controller {
@@ -53,6 +54,19 @@ std::map<std::string, model::FencingBlocker> Leader::fencing_blockers(const Repl
       all[name] = delay->second.obstacle;
   }
   return all;
+}
+
+// A broken storage path must not delay a fence that stops the absent node. After a storage fence, however, a node that
+// was not unfenced before has to wait for an administrator.
+bool Leader::unfences_first(const Replica& replica, WallTime wall, const std::string& node,
+                            const std::string& absent) const {
+  const auto levels = fencer::fencing_levels_for(replica.cib(), {absent, false, {node}}, wall).levels;
+  const auto stops_target = [](const fencer::Level& level) {
+    return std::ranges::any_of(level,
+                               [](const auto& device) { return fencer::cuts_power(device) || device.self_fencing; });
+  };
+  if (failing_.contains(node)) return std::ranges::none_of(levels, stops_target);
+  return levels.empty() || !stops_target(levels.front());
 }
 
 void Leader::replan_after_fence_delays(const scheduler::Plan& plan, const Delays& delays, Instant now) {

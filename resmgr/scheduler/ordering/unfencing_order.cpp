@@ -113,12 +113,10 @@ void order_with_fences(const SchedulingContext& ctx, ActionGraph& graph) {
     const auto runs_here = [&](const ResourceHistory& copy) { return copy.node == n && uses_storage(cluster, copy); };
     const bool is_idle = !may_run_unknown_copy(cluster, n) &&
                          std::none_of(cluster.histories.begin(), cluster.histories.end(), runs_here);
-    // A broken storage path must not delay the fence, which may use a power device.
-    const auto& holds = ctx.options.holds;
-    const bool has_failed = holds && holds->fencing_blockers.contains(std::string(cluster.nodes[n].name));
     for (const NodeIndex absent : cluster.nodes.indexes()) {
       if (cluster.nodes[absent].kind != NodeKind::cluster || cluster.nodes[absent].online) continue;
-      if (is_idle && !has_failed)
+      if (is_idle &&
+          ctx.options.unfences_first(std::string(cluster.nodes[n].name), std::string(cluster.nodes[absent].name)))
         graph.add_dependency(unfence, graph.fences[absent]);
       else
         graph.add_dependency(graph.fences[absent], unfence);
@@ -146,7 +144,7 @@ void order_before_unfencing(const SchedulingContext& ctx, ActionGraph& graph) {
     // This also applies to a node that counts as unfenced, because another partition may have fenced it since.
     if (!wait_for_unclean_nodes(cluster, copy, unfence, graph) || !is_safe) graph.actions[unfence].runnable = false;
   }
-  if (ctx.options.can_absent_node_act) order_with_fences(ctx, graph);
+  if (ctx.options.unfences_first) order_with_fences(ctx, graph);
 }
 
 }  // namespace relevo::scheduler

@@ -233,7 +233,7 @@ TEST_CASE("a fence call that has waited through a long pause is repeated instead
   cluster.pause(1, 5s);
   cluster.pass(40s);
   CHECK(cluster.fence_calls.empty());
-  CHECK_THAT(cluster.nodes[1].log, Catch::Contains("while the resource manager was stalled"));
+  CHECK_THAT(cluster.nodes[1].log, Catch::Contains("through a stall of the resource manager"));
   cluster.input(1, PingAnswered{});
   cluster.pass(40s);
   CHECK(cluster.fence_calls.size() == 1);

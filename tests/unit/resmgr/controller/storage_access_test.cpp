@@ -304,13 +304,36 @@ TEST_CASE_METHOD(StorageCluster, "a node that may boot alone is unfenced before 
   pass(45s);
   REQUIRE(count("on n1") == 1);
   CHECK(count("off n2") == 0);
-  // A failure does not hold up the fence either.
-  finish_slow_operation(GENERATE(0, 1));
-  for (int second = 0; second < 5; ++second) {
-    pass(1s);
-    while (has_slow_operation()) finish_slow_operation(1);
+  if (GENERATE(false, true)) {
+    // The storage comes up late. A fence before that would leave the node without access until a person acts.
+    for (int second = 0; second < 10; ++second) {
+      while (has_slow_operation()) finish_slow_operation(1);
+      pass(1s);
+    }
+    CHECK(count("off n2") == 0);
   }
+  slow_task.clear();
+  while (has_slow_operation()) finish_slow_operation();
+  pass(40s);
   CHECK(count("off n2") == 1);
+}
+
+TEST_CASE_METHOD(StorageCluster, "an unfencing that hangs does not delay a power fence") {
+  submit(1, property("no-quorum-policy", "ignore"));
+  submit(1, edit(cib::Verb::create, "resources", R"(<primitive id="board" class="stonith" type="fence_ipmilan">
+      <instance_attributes id="b"><nvpair id="b1" name="pcmk_host_list" value="n1 n2"/></instance_attributes>
+      </primitive>)"));
+  submit(1, edit(cib::Verb::create, "configuration", R"(<fencing-topology>
+      <fencing-level id="f1" target="n2" index="1" devices="board"/></fencing-topology>)"));
+  REQUIRE(is_acknowledged(1));
+  power_off(2);
+  power_off(1);
+  status_works = false;
+  unfencing_hangs_on = 1;
+  boot(1);
+  connect({{1}});
+  pass(35s);
+  CHECK(count("reboot n2") == 1);
 }
 
 TEST_CASE_METHOD(StorageCluster, "two nodes that restart in a split and ignore quorum do not undo their fences") {
