@@ -260,6 +260,12 @@ bool can_be_active_on(const SchedulingContext& ctx, const Resource& resource, In
              top_of(ctx.cluster, ctx.cluster.instances[i].resource);
 }
 
+/// The result of a running monitor can arrive between a refresh and its probe. Only the probe tells the node which
+/// parameters the DC now takes for those of the running resource.
+bool has_only_monitors(const ClusterState& cluster, const ResourceHistory& history) {
+  return std::ranges::all_of(history.entries, [&](EntryIndex e) { return cluster.entries[e].interval.count() > 0; });
+}
+
 }  // namespace
 
 void add_probes(const SchedulingContext& ctx, ActionGraph& graph) {
@@ -291,7 +297,9 @@ void add_probes(const SchedulingContext& ctx, ActionGraph& graph) {
         const bool is_required =
             (is_unknown && (has_expired_failure(ctx.cluster, history) || has_unknown_resources(node))) ||
             (is_unknown && !may_discover && has_erased_history(node, ctx.cluster.instances[instance])) ||
-            graph.outdated_devices.contains({r, n});
+            graph.outdated_devices.contains({r, n}) ||
+            (history != nullptr && has_only_monitors(ctx.cluster, *history) &&
+             has_erased_history(node, ctx.cluster.instances[instance]));
         if (!(is_unknown && may_discover) && !is_required) continue;
         // The probe of an anonymous clone is attributed to the instance that is assigned to the node.
         InstanceIndex probed = instance;
