@@ -19,16 +19,18 @@ std::size_t occurrences(const std::string& text, std::string_view part) {
   return count;
 }
 
-}  // namespace
-
-std::uint64_t value_in(const std::string& cib, NodeId id) {
-  const auto key = fmt::format("name=\"sim-{}\" value=\"", id);
+std::uint64_t counter_in(const std::string& cib, std::string_view writer) {
+  const auto key = fmt::format("name=\"sim-{}\" value=\"", writer);
   const auto found = cib.find(key);
   std::uint64_t value = 0;
   for (auto i = found + key.size(); found != std::string::npos && cib[i] != '"'; ++i)
     value = value * 10 + static_cast<std::uint64_t>(cib[i] - '0');
   return value;
 }
+
+}  // namespace
+
+std::uint64_t value_in(const std::string& cib, NodeId id) { return counter_in(cib, fmt::format("{}", id)); }
 
 /// Runs whenever a copy becomes active or primary, so no overlap is too short to be found.
 ///
@@ -154,7 +156,9 @@ void World::check_changes_kept(const std::string& cib) {
     if (value >= client.acknowledged_value) continue;
     const auto holds_change = [&, node = id, wanted = client.acknowledged_value](const std::string& file) {
       const auto is_newer = [&](const auto& other) { return value_in(cib, other.first) > value_in(file, other.first); };
-      return value_in(file, node) >= wanted && std::ranges::any_of(hosts_, is_newer);
+      // The other half's change can also be the one with which recover() tests the cluster.
+      const bool has_diverged = std::ranges::any_of(hosts_, is_newer) || counter_in(cib, "test") > counter_in(file, "test");
+      return value_in(file, node) >= wanted && has_diverged;
     };
     const auto has_file = [&](const Host* host) { return std::ranges::any_of(host->disk.saved_aside, holds_change); };
     const bool halves_may_act = !scenario_.has_fencing() && (nodes_.size() == 2 || scenario_.arbiter);
