@@ -11,12 +11,14 @@ from labkit import RELEVO
 PATIENCE = 6.0  # seconds without service after which the administrator reads the status
 DECISION_LIMIT = 150.0  # seconds for a command that the status names; a fencing test includes a reboot
 READ_ONLY = re.compile(r"relevo (status|explain|history|doctor|(cluster|membership|quorum|fencing) status|stonith history$)")
+# A split can leave a notice about a change that was never acknowledged. It stays until a person dismisses it.
+DISMISSAL = re.compile(r"relevo crm_attribute .* -n relevo-apart -D")
 
 
 def named_commands(cluster: FencedCluster, node: str) -> list[str]:
-    """Returns the commands that `relevo status` quotes on a node, apart from those that only show something."""
+    """Returns the commands that `relevo status` quotes on a node, apart from those that only show or dismiss something."""
     quoted = re.findall(r"'(relevo [^'\n]+)'", cluster.attempt(node, "relevo", "status").stdout)
-    return sorted({command for command in quoted if not READ_ONLY.match(command)})
+    return sorted({command for command in quoted if not READ_ONLY.match(command) and not DISMISSAL.match(command)})
 
 
 def follow_status(cluster: FencedCluster, node: str, absent: Collection[str] = ()) -> str:
