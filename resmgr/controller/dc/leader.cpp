@@ -375,7 +375,7 @@ void Leader::plan(const Replica& replica, Instant now, WallTime wall, Duties& du
   std::erase_if(refused_, [now](const auto& entry) { return entry.second <= now; });
   scheduler::PlanOptions options;
   if (replica.can_absent_node_act())
-    options.unfences_first = std::bind_front(&Leader::unfences_first, this, std::cref(replica), wall);
+    options.unfences_first = std::bind_front(&Leader::unfences_first, this, std::cref(replica), now, wall);
   options.holds = holds(replica, true, now);
   options.utc_offset = utc_offset_;
   options.may_complete_migration = std::bind_front(&Replica::may_complete_migration, &replica);

@@ -112,7 +112,7 @@ class Leader {
   using Delays = std::map<std::string, Delay>;
   [[nodiscard]] Delays delayed_fences(const Replica& replica, bool is_dc, Instant now) const;
   /// See scheduler::PlanOptions::unfences_first.
-  [[nodiscard]] bool unfences_first(const Replica& replica, WallTime wall, const std::string& node,
+  [[nodiscard]] bool unfences_first(const Replica& replica, Instant now, WallTime wall, const std::string& node,
                                     const std::string& absent) const;
   [[nodiscard]] static std::map<std::string, model::FencingBlocker> fencing_blockers(const Replica& replica,
                                                                                      const Delays& delays);

@@ -56,17 +56,18 @@ std::map<std::string, model::FencingBlocker> Leader::fencing_blockers(const Repl
   return all;
 }
 
-// A broken storage path must not delay a fence that stops the absent node. After a storage fence, however, a node that
-// was not unfenced before has to wait for an administrator.
-bool Leader::unfences_first(const Replica& replica, WallTime wall, const std::string& node,
+// A storage fence can need this node's own access, and leaves a node that was not unfenced before waiting for an
+// administrator. A broken storage path must not prevent a fence that stops the absent node, however.
+bool Leader::unfences_first(const Replica& replica, Instant now, WallTime wall, const std::string& node,
                             const std::string& absent) const {
   const auto levels = fencer::fencing_levels_for(replica.cib(), {absent, false, {node}}, wall).levels;
-  const auto stops_target = [](const fencer::Level& level) {
-    return std::ranges::any_of(level,
-                               [](const auto& device) { return fencer::cuts_power(device) || device.self_fencing; });
+  const auto has_device = [&](const auto& matches) {
+    return std::ranges::any_of(levels, [&](const fencer::Level& level) { return std::ranges::any_of(level, matches); });
   };
-  if (failing_.contains(node)) return std::ranges::none_of(levels, stops_target);
-  return levels.empty() || !stops_target(levels.front());
+  if (!has_device(&fencer::Device::unfences)) return false;
+  // The fence goes first only in the pause after a failed `on`, so the two take turns.
+  return !delayed_fences(replica, true, now).contains(node) ||
+         !has_device([](const fencer::Device& device) { return fencer::cuts_power(device) || device.self_fencing; });
 }
 
 void Leader::replan_after_fence_delays(const scheduler::Plan& plan, const Delays& delays, Instant now) {

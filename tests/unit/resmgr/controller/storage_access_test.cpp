@@ -318,22 +318,31 @@ TEST_CASE_METHOD(StorageCluster, "a node that may boot alone is unfenced before 
   CHECK(count("off n2") == 1);
 }
 
-TEST_CASE_METHOD(StorageCluster, "an unfencing that hangs does not delay a power fence") {
+TEST_CASE_METHOD(StorageCluster, "an unfencing delays a power fence only if a storage level may follow") {
   submit(1, property("no-quorum-policy", "ignore"));
   submit(1, edit(cib::Verb::create, "resources", R"(<primitive id="board" class="stonith" type="fence_ipmilan">
       <instance_attributes id="b"><nvpair id="b1" name="pcmk_host_list" value="n1 n2"/></instance_attributes>
       </primitive>)"));
   submit(1, edit(cib::Verb::create, "configuration", R"(<fencing-topology>
       <fencing-level id="f1" target="n2" index="1" devices="board"/></fencing-topology>)"));
+  const bool has_storage_level = GENERATE(false, true);
+  if (has_storage_level)
+    submit(1, edit(cib::Verb::create, "fencing-topology",
+                   R"(<fencing-level id="f2" target="n2" index="2" devices="power"/>)"));
   REQUIRE(is_acknowledged(1));
   power_off(2);
   power_off(1);
   status_works = false;
-  unfencing_hangs_on = 1;
+  slow_task = "on";
   boot(1);
   connect({{1}});
   pass(35s);
-  CHECK(count("reboot n2") == 1);
+  CHECK(count("reboot n2") == (has_storage_level ? 0 : 1));
+  for (int second = 0; second < 30; ++second) {
+    while (has_slow_operation()) finish_slow_operation(1);
+    pass(1s);
+  }
+  CHECK(count("reboot n2") >= 1);
 }
 
 TEST_CASE_METHOD(StorageCluster, "two nodes that restart in a split and ignore quorum do not undo their fences") {
