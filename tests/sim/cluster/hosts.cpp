@@ -181,13 +181,10 @@ void World::kill_process(Host& host) {
   }
   // The agent of a virtual IP needs only milliseconds, so it does not outlive the daemon by any time that matters.
   while (!scenario_.has_fencing() && !host.agents.empty()) kill_agent(host, host.agents.begin()->first, false);
-  // A process that dies just after its host was cut off has not stopped everything yet. The others see only the cut.
-  const bool was_just_cut_off =
-      now_ < network_changed_at_ + simultaneous_within &&
-      std::ranges::any_of(nodes_, [&](const Host* other) { return other->side != host.side; });
-  if (!bus_.at(host.id).up || was_just_cut_off)
+  if (bus_.at(host.id).up)
+    bus_.disconnect(host.id);
+  else
     host.unprotected_until = std::max(host.unprotected_until, now_ + address_lease);
-  if (bus_.at(host.id).up) bus_.disconnect(host.id);
 }
 
 void World::pause_process(Host& host, Duration time) {

@@ -7,7 +7,6 @@ namespace relevo::sim {
 
 void World::network_changed() {
   ++topology_;
-  network_changed_at_ = now_;
   bus_.note_change();
   std::map<int, std::vector<NodeId>> sides;
   for (auto* host : nodes_) {

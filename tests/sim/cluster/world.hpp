@@ -415,7 +415,6 @@ class World {
   bool is_recovering_ = false;
   bool is_direct_cable_dead_ = false;  ///< the node at one end stays down, so the other has no carrier either
   bool counts_unmanaged_addresses_ = false;
-  Instant network_changed_at_{};
   bool may_discard_changes_ = false;  ///< the administrator has continued without a node that may have the newer CIB
   UserMessage refusal_;               ///< of the administrator's last change
   Instant refused_at_;
