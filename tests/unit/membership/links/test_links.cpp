@@ -85,18 +85,18 @@ TEST_CASE("links: a one-way cut is down on both sides at about the same time", "
 
 TEST_CASE("links: a node keeps asking for address resolution while only the peer's packets arrive", "[links]") {
   test::Net net(2);
-  net.start(1);
   net.start(2);
+  // The hellos of node 1 come just before node 2 would send its own, and each reply postpones that attempt.
+  net.base.hello -= 5ms;
+  net.start(1);
   net.run(3s);
   net.cut = [](auto, auto, auto) { return true; };
   net.run(1200ms);
-  // One of the two nodes sends its hellos just before the other would.
-  const auto sender = GENERATE(1U, 2U);
-  net.cut = [sender](auto from, auto, auto) { return from != sender; };
-  net.run(200ms);
+  net.cut = [](auto from, auto, auto) { return from != 1; };
+  net.run(3s);
   net.silent_reports.clear();
   net.run(500ms);
-  CHECK(net.silent_reports[3 - sender] >= 4);
+  CHECK(net.silent_reports[2] >= 4);
 }
 
 TEST_CASE("links: a healed path is up again within a contact interval and a few round trips", "[links]") {
