@@ -19,7 +19,7 @@ function(relevo_agent provider type)
   endif()
 endfunction()
 
-relevo_agent(heartbeat IPaddr2 relevo_common_net)
+relevo_agent(heartbeat IPaddr2 relevo_common_net relevo_common_ipc)
 relevo_agent(heartbeat Dummy)
 relevo_agent(pacemaker Dummy)
 relevo_agent(relevo healthcheck relevo_common_net)

@@ -12,11 +12,11 @@
 #include <string>
 
 #include "common/io/connection.hpp"
+#include "common/io/frame_header.hpp"
 #include "common/io/frame_queue.hpp"
 
 namespace relevo::io {
 
-constexpr std::size_t header_size = 6;
 constexpr std::size_t read_piece = 64U << 10;
 
 struct Connection::Impl : std::enable_shared_from_this<Connection::Impl> {

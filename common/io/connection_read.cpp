@@ -65,9 +65,7 @@ bool Connection::Impl::take_frames(Instant until) {
   std::size_t wanted = header_size;
   has_more = false;
   while (open && !draining && end - begin >= header_size) {
-    Reader header(BytesView(in).subspan(begin, header_size));
-    const std::size_t length = header.u32();
-    const auto type = header.u16();
+    const auto [length, type] = decode_frame_header(BytesView(in).subspan(begin));
     if (length > longest) {
       fail_with(msg::io::received_message_too_large(length, longest));
       return true;

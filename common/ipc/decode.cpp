@@ -113,8 +113,9 @@ Result<Configuration> decode_configuration(BytesView in) {
   return finished(r, std::move(v), "configuration");
 }
 
-Result<QuorumView> decode_typed_quorum_view(BytesView in, const QuorumReason& typed) {
-  Reader r(in);
+namespace {
+/// Reads a quorum view up to its ring ID.
+QuorumView quorum_counts(Reader& r) {
   QuorumView v;
   v.quorate = r.boolean();
   v.expected_votes = r.u32();
@@ -133,6 +134,19 @@ Result<QuorumView> decode_typed_quorum_view(BytesView in, const QuorumReason& ty
   v.device_pending = r.boolean();
   v.in_doubt = r.boolean();
   v.device_votes = r.u32();
+  return v;
+}
+}  // namespace
+
+std::optional<ClusterContact> decode_cluster_contact(BytesView in) {
+  Reader r(in);
+  const auto view = quorum_counts(r);
+  return r.ok() ? std::optional(contact_of(view)) : std::nullopt;
+}
+
+Result<QuorumView> decode_typed_quorum_view(BytesView in, const QuorumReason& typed) {
+  Reader r(in);
+  auto v = quorum_counts(r);
   v.ring = ring_id(r);
   v.members = nodes(r);
   const auto n = r.count(r.u32(), 4);

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "common/base/bytes.hpp"
+#include "common/base/cut_off_rule.hpp"
 #include "common/base/ids.hpp"
 #include "common/base/result.hpp"
 #include "common/base/time.hpp"
@@ -181,6 +182,8 @@ Result<Configuration> decode_configuration(BytesView in);
 Result<QuorumView> decode_quorum_view(BytesView in);
 /// `typed` is the frame that preceded the view. The typed reason is verbatim if `typed` is empty or not understood.
 Result<QuorumView> decode_typed_quorum_view(BytesView in, const QuorumReason& typed);
+/// Decodes only the start of a quorum view. An agent can call this without linking the message catalogue.
+[[nodiscard]] std::optional<ClusterContact> decode_cluster_contact(BytesView in);
 Result<QuorumReason> decode_quorum_reason(BytesView in);
 Result<GroupView> decode_group_view(BytesView in);
 Result<GroupMessage> decode_group_message(BytesView in);

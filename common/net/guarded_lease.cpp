@@ -1,4 +1,6 @@
 // A message has one line for each lease: the resource, the address, its interface and creation time, and the end in ms.
+// A cut-off message has fields that are separated by null bytes: its name, the delay in ms, whether quorum is needed,
+// the socket, and the exempt primitives.
 #include "common/net/guarded_lease.hpp"
 
 #include <fmt/format.h>
@@ -7,6 +9,9 @@
 #include "common/base/time.hpp"
 
 namespace relevo::net {
+namespace {
+constexpr std::string_view cut_off_message_name = "cut-off";
+}  // namespace
 
 std::string encode_guarded_leases(const std::vector<GuardedLease>& leases) {
   std::string message;
@@ -28,6 +33,26 @@ std::vector<GuardedLease> decode_guarded_leases(std::string_view message) {
                         std::chrono::steady_clock::time_point(std::chrono::milliseconds(*end))});
   }
   return leases;
+}
+
+std::string encode_cut_off_message(const CutOffMessage& message) {
+  const auto& rule = message.rule;
+  std::string text(cut_off_message_name);
+  const auto add = [&text](const std::string& field) { text.append(1, '\0').append(field); };
+  add(rule.delay ? std::to_string(to_ms(*rule.delay)) : "none");
+  add(rule.needs_quorum ? "1" : "0");
+  add(message.membership_socket);
+  for (const auto& resource : rule.exempt) add(resource);
+  return text;
+}
+
+std::optional<CutOffMessage> decode_cut_off_message(std::string_view text) {
+  if (!text.starts_with(cut_off_message_name)) return std::nullopt;
+  const auto fields = split(text, '\0');
+  if (fields.size() < 4 || fields[0] != cut_off_message_name) return std::nullopt;
+  CutOffMessage message{{std::nullopt, fields[2] == "1", {fields.begin() + 4, fields.end()}}, fields[3]};
+  if (const auto delay = parse_uint(fields[1])) message.rule.delay = std::chrono::milliseconds(*delay);
+  return message;
 }
 
 }  // namespace relevo::net

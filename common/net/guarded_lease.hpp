@@ -6,16 +6,19 @@
 
 #include <chrono>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "common/base/address.hpp"
+#include "common/base/cut_off_rule.hpp"
 
 namespace relevo::net {
 
 /// With this option and the directory of the lease records, IPaddr2 runs as the lease guard. Its standard input is a
-/// SOCK_SEQPACKET socket, on which it sends one byte when it is ready. A new message format needs a new option.
+/// SOCK_SEQPACKET socket, on which it sends one byte when it is ready. A message that an older guard would misread
+/// needs a new option.
 constexpr const char* lease_guard_option = "--lease-guard";
 /// The size limit of one message, in bytes.
 constexpr std::size_t max_guard_message = 64U << 10;
@@ -32,5 +35,15 @@ struct GuardedLease {
 [[nodiscard]] std::string encode_guarded_leases(const std::vector<GuardedLease>& leases);
 /// Skips invalid lines.
 [[nodiscard]] std::vector<GuardedLease> decode_guarded_leases(std::string_view message);
+
+/// The message that tells the guard what to do when its node is cut off.
+struct CutOffMessage {
+  CutOffRule rule;
+  std::string membership_socket;
+};
+
+[[nodiscard]] std::string encode_cut_off_message(const CutOffMessage& message);
+/// Returns nothing for any other message.
+[[nodiscard]] std::optional<CutOffMessage> decode_cut_off_message(std::string_view text);
 
 }  // namespace relevo::net

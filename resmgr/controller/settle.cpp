@@ -60,6 +60,7 @@ void Controller::Impl::settle(Turn& turn) {
   save_restart_state(turn);
   watchdog_guard.report(watchdog_daemon, shutdown.has_begun(), node_view(), own_attributes, turn);
   watchers.push_changes(node_view(), turn);
+  turn.out.cut_off_rule = cut_off.take_changed_rule(node_view());
   turn.out.may_renew_leases =
       !pause.is_paused() && !shutdown.is_finished() && cut_off.may_renew_leases(node_view(), turn.now);
   assert_safety_rules(node_view(), watchdog_guard, local_fence_calls);

@@ -19,6 +19,7 @@
 #include "resmgr/cib/attributes/private.hpp"
 #include "resmgr/events/alerts/calls.hpp"
 #include "resmgr/executor/operation.hpp"
+#include "common/base/cut_off_rule.hpp"
 #include "resmgr/model/fence.hpp"
 #include "resmgr/model/holds.hpp"
 
@@ -376,6 +377,7 @@ struct Output {
   std::vector<ConnectionId> pushes;  ///< subscribers that get a fresh snapshot
   bool may_renew_leases = false;     ///< the state after this step, not an event
   Duration lease_extension{};        ///< a state, too: leases last so much longer than their agents ask for
+  std::optional<CutOffRule> cut_off_rule;  ///< when it has changed
   bool panic = false;                ///< reboot the host now, without stopping anything
   bool drop_addresses = false;       ///< now, whatever the agents do: from here on others may have them
   bool exit = false;                 ///< all is handed over, or as good as can be: end the process

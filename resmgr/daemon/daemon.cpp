@@ -19,6 +19,7 @@
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/daemon/acl_marker.hpp"
 #include "resmgr/daemon/actives_file.hpp"
+#include "resmgr/model/address_agent.hpp"
 #include "resmgr/model/ocf.hpp"
 #include "resmgr/secrets/store/key_files.hpp"
 
@@ -226,6 +227,8 @@ void Daemon::perform(controller::Output& output) {
   if (output.ping && membership_) membership_->ping([this] { feed(controller::PingAnswered{}); });
   for (auto& multicast : output.multicasts) waiting_.push_back(std::move(multicast));
   send_waiting();
+  if (output.cut_off_rule) cut_off_rule_ = std::move(*output.cut_off_rule);
+  if (output.cut_off_rule && lease_guard_) lease_guard_->set_cut_off_rule({cut_off_rule_, root_.membership_socket()});
   if (output.drop_addresses && leases_) leases_->drop_addresses();
   update_waiting_starts(output);
   for (const auto& command : output.commands) perform(command);
@@ -268,7 +271,10 @@ void Daemon::carry_out_held() {
 void Daemon::carry_out(const controller::ExecutorCommand& command) {
   if (!runner_) return;  // only a node that never met the cluster has none, and it is asked for nothing
   if (const auto* execute = std::get_if<controller::Execute>(&command)) {
-    runner_->execute(execute->operation, execute->urgent);
+    const auto& operation = execute->operation;
+    runner_->execute(operation, execute->urgent);
+    if (operation.task == "start" && model::is_address_agent(operation.klass, operation.provider, operation.type))
+      lease_guard_->expect_address();
   } else if (const auto* cancel = std::get_if<controller::CancelRecurring>(&command)) {
     runner_->cancel(cancel->resource, cancel->task, cancel->interval);
   } else if (const auto* calls = std::get_if<controller::CancelFenceCalls>(&command)) {
@@ -296,6 +302,7 @@ void Daemon::make_executor(const std::string& node_name, const std::string& node
   runner_->on_note([](const Note& n) { log::write(n); });
   claims_ = std::make_unique<AddressAnnouncer>(loop_, runner_->state_folder());
   lease_guard_ = std::make_unique<LeaseGuard>(native_ipaddr2(), runner_->state_folder());
+  lease_guard_->set_cut_off_rule({cut_off_rule_, root_.membership_socket()});
   const LeaseKeeperOptions lease_options{.record_folder = runner_->state_folder(), .guard = lease_guard_.get()};
   leases_ = std::make_unique<LeaseKeeper>(loop_, lease_options);
   lease_backup_ = std::make_unique<LeaseBackup>(root_.membership_socket(), lease_options);

@@ -125,6 +125,7 @@ class Daemon {
   AlertRunner alerts_;
   RollbackRunner rollback_{loop_, controller_, [this](controller::Input input) { feed(std::move(input)); },
                            [this](const controller::Output& event) { write_down(event); }};
+  CutOffRule cut_off_rule_;  ///< for a guard that is created later
   std::unique_ptr<LeaseGuard> lease_guard_;
   std::unique_ptr<LeaseKeeper> leases_;
   std::unique_ptr<LeaseBackup> lease_backup_;

@@ -12,6 +12,17 @@
 
 namespace relevo::resmgr {
 
+void LeaseGuard::set_cut_off_rule(net::CutOffMessage message) {
+  const std::lock_guard lock(mutex_);
+  cut_off_ = std::move(message);
+  if (socket_.valid()) send_cut_off_rule();
+}
+
+void LeaseGuard::expect_address() {
+  const std::lock_guard lock(mutex_);
+  if (cut_off_.rule.delay && !socket_.valid()) start();
+}
+
 bool LeaseGuard::renew(const std::vector<net::GuardedLease>& leases) {
   const std::lock_guard lock(mutex_);
   if (!socket_.valid()) start();
@@ -61,6 +72,7 @@ void LeaseGuard::start() {
   next_start_ = now + restart_delay;
   socket_.reset(ends[0]);
   const io::Fd input(ends[1]);
+  send_cut_off_rule();
   // Without the path in its command line, the guard survives a command that kills the daemons by name.
   (void)io::start_detached({.path = agent_,
                             .name = "IPaddr2",
@@ -70,6 +82,14 @@ void LeaseGuard::start() {
                             .close_other_descriptors = true,
                             .directory = "/",
                             .signals = io::SignalState::reset});
+}
+
+void LeaseGuard::send_cut_off_rule() {
+  auto message = net::encode_cut_off_message(cut_off_);
+  // Without the whole list, the guard would remove addresses that may stay.
+  if (message.size() > net::max_guard_message)
+    message = net::encode_cut_off_message({{.delay = cut_off_.rule.delay}, cut_off_.membership_socket});
+  if (::send(socket_.get(), message.data(), message.size(), MSG_DONTWAIT | MSG_NOSIGNAL) < 0) disconnect();
 }
 
 void LeaseGuard::disconnect() {

@@ -19,6 +19,10 @@ class LeaseGuard {
   LeaseGuard(std::string agent, std::string record_dir)
       : agent_(std::move(agent)), record_dir_(std::move(record_dir)) {}
 
+  /// Sets what the guard does when this node loses contact with the cluster.
+  void set_cut_off_rule(net::CutOffMessage message);
+  /// Starts the guard if it has a rule to enforce. A new address is then covered before its first renewal.
+  void expect_address();
   /// Sends the new ends of these leases, and starts the guard if necessary.
   /// Returns false if no guard enforces them. The caller must then set the kernel's lifetimes to the leases.
   bool renew(const std::vector<net::GuardedLease>& leases);
@@ -31,12 +35,14 @@ class LeaseGuard {
 
  private:
   void start();
+  void send_cut_off_rule();
   void disconnect();
 
   const std::string agent_, record_dir_;
   mutable std::mutex mutex_;  ///< guards the members below
   io::Fd socket_;
   bool is_ready_ = false;
+  net::CutOffMessage cut_off_;
   std::chrono::steady_clock::time_point next_start_;
   std::map<std::string, net::GuardedLease> leases_;  ///< by resource
 };

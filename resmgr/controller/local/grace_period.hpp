@@ -29,6 +29,8 @@ class GracePeriod {
   [[nodiscard]] bool is_running(Instant now) const { return end_ && now < *end_; }
   /// Returns when the current grace period ends or ended. Returns nothing while the node is a full member.
   [[nodiscard]] std::optional<Instant> end() const { return end_; }
+  /// Returns how long the node keeps its resources after a loss of contact.
+  [[nodiscard]] Duration length() const { return length_; }
   /// Returns the time to add to the lease of a virtual IP, so that the address survives a tolerated pause.
   [[nodiscard]] Duration lease_extension() const { return lease_extension_; }
 

@@ -53,6 +53,19 @@ bool CutOffPolicy::may_renew_leases(const NodeView& node, Instant now) const {
   return may_run && (quorum.quorate || quorum.in_doubt || !node.replica.stops_without_quorum());
 }
 
+std::optional<CutOffRule> CutOffPolicy::take_changed_rule(const NodeView& node) {
+  // This process removes the addresses after half of the guard time. It goes first, because it also keeps their routes.
+  constexpr auto head_start = std::chrono::milliseconds(15);
+  const auto& replica = node.replica;
+  CutOffRule rule;
+  if (!replica.is_fencing_enabled()) {
+    rule = replica.quorum_needs();
+    rule.delay = node.grace.length() + replica.guard_time() / 2 + head_start;
+  }
+  if (rule == rule_) return std::nullopt;
+  return rule_ = std::move(rule);
+}
+
 std::optional<Instant> CutOffPolicy::waits_for_others(const NodeView& node, Instant now) const {
   const auto& replica = node.replica;
   if (replica.quorum().quorate) return std::nullopt;

@@ -35,6 +35,8 @@ class CutOffPolicy {
   [[nodiscard]] static UserMessage reason(const NodeView& node);
   /// Returns whether this node's place in the cluster allows it to renew the leases of its virtual IPs.
   [[nodiscard]] bool may_renew_leases(const NodeView& node, Instant now) const;
+  /// Returns the rule for the lease guard if it has changed since the last call.
+  [[nodiscard]] std::optional<CutOffRule> take_changed_rule(const NodeView& node);
   /// Returns until when a partition without quorum must not plan or fence. Returns nothing if it need not wait.
   [[nodiscard]] std::optional<Instant> waits_for_others(const NodeView& node, Instant now) const;
   /// Returns the end of the startup wait, if that is after `last_step`.
@@ -46,6 +48,7 @@ class CutOffPolicy {
   Duration unsynced_limit_, no_quorum_limit_;
   Instant started_at_;
   std::optional<Instant> without_quorum_since_;
+  CutOffRule rule_;
   bool has_acted_ = false;  ///< this process has been in sync with a partition that may run resources
 };
 

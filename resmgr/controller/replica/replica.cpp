@@ -160,6 +160,19 @@ bool Replica::may_start_without_quorum(const std::string& resource) const {
   return !cib_.policy_stops_resources() || exempt_resources().contains(model::primitive_id_string(resource));
 }
 
+std::vector<std::string> Replica::member_names() const {
+  std::vector<std::string> names;
+  for (const auto& member : seniority()) names.push_back(name_of(member.node));
+  return names;
+}
+
+CutOffRule Replica::quorum_needs() const {
+  if (!cib_.policy_stops_resources()) return {};
+  const auto& exemptions = cib_.exemptions(has_no_tie_breaker(quorum()));
+  if (exemptions.covers_all) return {};
+  return {std::nullopt, true, exemptions.resources};
+}
+
 Duration Replica::guard_time() const {
   // The guard time lets a node that is only cut off stop its resources. There is no point if it stops none.
   const bool stops_nothing = ignores_quorum() || cib_.exemptions(has_no_tie_breaker(quorum())).covers_all;

@@ -143,6 +143,8 @@ class Replica {
   [[nodiscard]] bool ignores_quorum() const { return cib_.ignores_quorum(); }
   /// This partition has no quorum, and its DC plans only because some resources need none (`requires=nothing`).
   [[nodiscard]] bool runs_exempt_resources() const;
+  /// Returns which resources would stop without quorum, as a rule that has no delay yet.
+  [[nodiscard]] CutOffRule quorum_needs() const;
   /// What ran on a lost node waits so long for its end there: not at all when both halves of a cluster may act.
   [[nodiscard]] Duration guard_time() const;
   [[nodiscard]] std::uint64_t lineage() const { return cib_.lineage(); }
@@ -174,6 +176,8 @@ class Replica {
   /// Returns whether the node may run a resource that its history does not show, so that it cannot leave cleanly.
   [[nodiscard]] bool has_incomplete_history(NodeId node) const { return nodes_.has_incomplete_history(cib_, node); }
   [[nodiscard]] std::string name_of(NodeId node) const { return nodes_.name_of(node); }
+  /// Returns the names of the members, in order of seniority.
+  [[nodiscard]] std::vector<std::string> member_names() const;
   [[nodiscard]] std::optional<NodeId> node_of(const std::string& name) const { return nodes_.node_of(name); }
   [[nodiscard]] std::string uuid_of(NodeId node) const { return nodes_.uuid_of(cib_, node); }
   [[nodiscard]] const std::map<NodeId, std::string>& names() const { return nodes_.names(); }

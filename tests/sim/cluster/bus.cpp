@@ -104,6 +104,7 @@ void Bus::disconnect(NodeId id) {
 }
 
 void Bus::hand(BusDaemon& daemon, controller::Input input) {
+  if (on_quorum_ && std::holds_alternative<QuorumView>(input)) on_quorum_(daemon.id);
   if (daemon.client) daemon.inbox.push_back({std::move(input), daemon.ring->id, 0, false, 0});
 }
 

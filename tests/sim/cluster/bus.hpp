@@ -3,6 +3,7 @@
 #pragma once
 
 #include <deque>
+#include <functional>
 #include <map>
 #include <memory>
 #include <set>
@@ -81,6 +82,9 @@ class Bus {
   /// of two resource managers can act while the other is down. It also gives the vote back to its last holder at once.
   void make_arbiter_realistic() { is_realistic_ = true; }
 
+  /// Sets the function that is called whenever a daemon reports its quorum.
+  void on_quorum(std::function<void(NodeId)> handler) { on_quorum_ = std::move(handler); }
+
   BusDaemon& at(NodeId id) { return daemons_.at(id); }
   [[nodiscard]] const std::map<NodeId, BusDaemon>& daemons() const { return daemons_; }
 
@@ -145,6 +149,7 @@ class Bus {
   void tell_view(BusDaemon& daemon, std::vector<Member> joined, std::vector<groups::Departure> left);
 
   std::map<NodeId, BusDaemon> daemons_;
+  std::function<void(NodeId)> on_quorum_;
   bool arbiter_;
   bool is_realistic_ = false;
   Rng rng_;

@@ -48,9 +48,7 @@ void World::set_controller_timer(Host& host) {
     if (host.process->controller_timer != when) return;
     host.process->controller_timer.reset();
     feed(host, controller::Tick{});
-    if (scenario_.has_fencing() || !host.process->may_renew_leases) return;
-    expire_leases(host);
-    for (auto& [resource, service] : host.services) service.lease_ends = now_ + address_lease;
+    if (host.process->may_renew_leases) renew_leases(host);
   });
 }
 
@@ -66,6 +64,7 @@ void World::perform(Host& host, controller::Output& output) {
   for (const auto& resource : output.awaited_records)
     on_disk(host, 2ms, &World::on_process,
             [this, &host, resource] { feed(host, controller::ResourceRecorded{resource}); });
+  if (output.cut_off_rule) host.cut_off_rule = std::move(*output.cut_off_rule);
   if (output.unmanaged) set_unmanaged(host, std::move(*output.unmanaged));
   if (output.drop_addresses && !scenario_.has_fencing())
     std::erase_if(host.services, [&](const auto& entry) { return !host.unmanaged.contains(entry.first); });

@@ -53,13 +53,14 @@ struct Disk {
 
 /// The true state of one resource on one host.
 struct Service {
-  bool active = false;         ///< from the beginning of a start to the end of the stop
-  bool primary = false;        ///< from the beginning of a promote to the end of the demote or stop
-  bool running = false;        ///< what a monitor finds: the start has taken effect
-  bool promoted = false;       ///< what a monitor finds: the promote has taken effect
-  bool is_faulty = false;      ///< monitors fail until the service is stopped
-  bool score_missing = false;  ///< crm_attribute failed, so the next monitor calls it again
-  Instant lease_ends;          ///< of a virtual IP
+  bool active = false;                 ///< from the beginning of a start to the end of the stop
+  bool primary = false;                ///< from the beginning of a promote to the end of the demote or stop
+  bool running = false;                ///< what a monitor finds: the start has taken effect
+  bool promoted = false;               ///< what a monitor finds: the promote has taken effect
+  bool is_faulty = false;              ///< monitors fail until the service is stopped
+  bool score_missing = false;          ///< crm_attribute failed, so the next monitor calls it again
+  Instant lease_ends;                  ///< of a virtual IP
+  std::optional<Instant> removal_due;  ///< the lease guard has seen a loss of contact
 };
 
 /// One process of a resource agent or fence agent. It survives the daemon that started it.
@@ -128,7 +129,7 @@ struct Host {
 
   std::unique_ptr<Process> process;
   std::uint64_t generation = 0;  ///< changes whenever the process starts or ends
-  Instant process_died_at;
+  CutOffRule cut_off_rule;       ///< of the lease guard, which outlives the process
   Disk disk;
   std::vector<executor::Operation> remembered;  ///< the executor-state file
   bool has_had_process = false;                 ///< since the last boot

@@ -86,9 +86,8 @@ void World::start_membership(Host& host) {
 void World::kill_membership(Host& host) {
   if (!host.in_node_list || host.paused || !bus_.at(host.id).up) return;
   log("{}: relevo-membershipd ends", host.name);
-  if (!host.process && now_ < host.process_died_at + simultaneous_within)
-    host.unprotected_until = std::max(host.unprotected_until, now_ + address_lease);
   bus_.kill(host.id);
+  guard_addresses(host);
   host.watchdog.daemon.reset();
   after(arbiter_hold, [this] { bus_.end_hold(); });
   network_changed();
@@ -173,7 +172,6 @@ void World::kill_process(Host& host) {
     if (target != &host) target->evidence.may_have_lost_job = true;
   bus_.set_client_paused(host.id, false);
   ++host.generation;
-  host.process_died_at = now_;
   for (const auto& [id, run] : host.agents) {
     if (run.recurring || run.target) continue;
     failure_injected_ = true;
@@ -181,17 +179,13 @@ void World::kill_process(Host& host) {
   }
   // The agent of a virtual IP needs only milliseconds, so it does not outlive the daemon by any time that matters.
   while (!scenario_.has_fencing() && !host.agents.empty()) kill_agent(host, host.agents.begin()->first, false);
-  if (bus_.at(host.id).up)
-    bus_.disconnect(host.id);
-  else
-    host.unprotected_until = std::max(host.unprotected_until, now_ + address_lease);
+  if (bus_.at(host.id).up) bus_.disconnect(host.id);
 }
 
 void World::pause_process(Host& host, Duration time) {
   if (!host.process || host.process->paused) return;
   log("{}: relevo-resmgrd is paused for {} ms", host.name, to_ms(time));
   host.process->paused = true;
-  host.unprotected_until = std::max(host.unprotected_until, now_ + time + 1s);
   bus_.set_client_paused(host.id, true);
   after(time, [this, &host, generation = host.generation] {
     if (host.generation != generation) return;

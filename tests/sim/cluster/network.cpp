@@ -9,12 +9,8 @@ void World::network_changed() {
   ++topology_;
   bus_.note_change();
   std::map<int, std::vector<NodeId>> sides;
-  for (auto* host : nodes_) {
+  for (auto* host : nodes_)
     if (bus_.at(host->id).up && !host->paused) sides[host->side].push_back(host->id);
-    // A process that died just before its host was cut off stops nothing, so its leases have to expire.
-    if (host->up && !host->process && now_ < host->process_died_at + simultaneous_within)
-      host->unprotected_until = std::max(host->unprotected_until, host->process_died_at + address_lease);
-  }
   for (const auto& [side, members] : sides) {
     std::map<RingId, std::vector<NodeId>> old_rings;
     for (const auto id : members) {

@@ -11,6 +11,7 @@ World::World(Scenario scenario)
     : scenario_(std::move(scenario)),
       rng_(scenario_.seed),
       bus_(scenario_.nodes, scenario_.arbiter, Rng(scenario_.seed).fork(1)) {
+  bus_.on_quorum([this](NodeId id) { guard_addresses(hosts_.at(id)); });
   if (scenario_.checks_recovery) bus_.make_arbiter_realistic();
   for (std::uint32_t i = 1; i <= scenario_.nodes + 1; ++i) {
     auto& host = hosts_[NodeId(i)];

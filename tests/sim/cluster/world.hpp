@@ -156,6 +156,10 @@ class World {
   [[nodiscard]] bool fails(std::uint64_t percent) { return agents_may_fail_ && rng_.chance(percent, 100); }
   [[nodiscard]] bool has_storage_access(const Host& host) const;
   void expire_leases(Host& host);
+  void renew_leases(Host& host);
+  [[nodiscard]] ClusterContact contact(const Host& host);
+  /// Does what the lease guard does when the contact of its host has changed.
+  void guard_addresses(Host& host);
 
   // ---- live migration (hypervisor.cpp)
   void begin_migration(Host& source, RunId id);
@@ -430,7 +434,7 @@ class World {
 inline constexpr Duration address_lease = 2s;
 /// The arbiter withholds its vote from the others for this long after a node falls silent: the lease plus a quarter.
 inline constexpr Duration arbiter_hold = 1250ms;
-/// The other nodes cannot tell the death of a process from the loss of its host if both happen within this time.
+/// Two fences within this time count as simultaneous.
 inline constexpr Duration simultaneous_within = 700ms;
 
 /// Sets a timer unless an earlier one is already set. Returns whether the caller must schedule an event for it.

@@ -1,7 +1,6 @@
 """kill -9 of either daemon and of both on the active node, again and again.
 
-The address answers again every time; it is never on two hosts when one daemon was killed, and for at most 3 s when both
-were; no acknowledged configuration change is ever missing.
+The address answers again every time and is never on two hosts. No acknowledged configuration change is ever missing.
 
 usage: kills.py [ROUNDS]    10 rounds of each kind by default
 """
@@ -16,7 +15,7 @@ from labkit import RELEVO, VIP, Lab, Ownership, expect, main, wait_until
 
 ROUNDS = int(sys.argv[1]) if len(sys.argv) > 1 else 10
 SUPPORT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "support")
-BOTH_LIMIT = 3.0
+LONGER_THAN_LEASE = 4.0
 
 
 def answers(lab):
@@ -54,7 +53,7 @@ class Kills:
             expect(not missing, f"{node} has every acknowledged change ({len(self.marks)})")
 
     def everything_for_good(self):
-        """All of it dead, the supervisor too, while the kernel lives on: it drops the address when the lease ends."""
+        """All of it dead, the supervisor too, while the kernel lives on. The lease guard removes the address."""
         owner = self.lab.wait_one_owner()
         others = [node for node in self.lab.nodes() if node != owner]
         started = time.monotonic()
@@ -64,17 +63,16 @@ class Kills:
             assert pid, f"{program} not found on {owner}"
             os.kill(pid, signal.SIGKILL)
         self.lab.wait_one_owner(among=others)
-        overlap = self.ownership.longest_overlap(started)
-        print(f"     every daemon of {owner} dead for good: two owners for {overlap * 1000:.0f} ms", flush=True)
-        expect(answers(self.lab) and overlap <= BOTH_LIMIT, f"with nobody left the kernel drops the address within {BOTH_LIMIT} s")
+        expect(answers(self.lab) and self.ownership.longest_overlap(started) == 0,
+               "with no daemon left, the address goes before another node adds it")
 
     def stays(self):
         """Nothing is left half done: after a whole lease and more the address is still served by one node."""
         owner = self.lab.wait_one_owner()
-        time.sleep(BOTH_LIMIT + 1)
-        expect(self.lab.owners() == [owner] and answers(self.lab), f"{BOTH_LIMIT + 1} s later {owner} still has the address")
+        time.sleep(LONGER_THAN_LEASE)
+        expect(self.lab.owners() == [owner] and answers(self.lab), f"{LONGER_THAN_LEASE} s later {owner} still has the address")
 
-    def round(self, programs, limit):
+    def round(self, programs):
         owner = self.lab.wait_one_owner()
         self.acknowledge_change()
         pids = [self.lab.pid_of(owner, program) for program in programs]
@@ -88,19 +86,17 @@ class Kills:
         overlap = self.ownership.longest_overlap(started)
         print(f"     kill of {' and '.join(programs)} on {owner}: back in {time.monotonic() - started:.1f} s, "
               f"two owners for {overlap * 1000:.0f} ms", flush=True)
-        assert overlap <= limit, f"two owners for {overlap:.3f} s after the kill of {programs}"
+        assert overlap == 0, f"two owners for {overlap:.3f} s after the kill of {programs}"
 
 
 def test():
     with Lab(nodes=3, vip=f"{VIP}/16") as lab, Ownership(lab) as ownership:
         lab.wait_one_owner()
         kills = Kills(lab, ownership)
-        for programs, limit in ((["relevo-membershipd"], 0.0), (["relevo-resmgrd"], 0.0),
-                                (["relevo-membershipd", "relevo-resmgrd"], BOTH_LIMIT)):
+        for programs in (["relevo-membershipd"], ["relevo-resmgrd"], ["relevo-membershipd", "relevo-resmgrd"]):
             for _ in range(ROUNDS):
-                kills.round(programs, limit)
+                kills.round(programs)
             kills.stays()
-            expect(True, f"{ROUNDS} kills of {' and '.join(programs)}: answered every time, two owners for at most {limit} s")
         kills.check_changes()
         kills.everything_for_good()
 

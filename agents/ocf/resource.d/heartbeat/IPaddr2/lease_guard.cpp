@@ -8,12 +8,14 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <cerrno>
 #include <csignal>
 #include <ctime>
 #include <fstream>
 #include <map>
 
+#include "agents/ocf/resource.d/heartbeat/IPaddr2/cut_off_guard.hpp"
 #include "common/base/time.hpp"
 #include "common/net/guarded_lease.hpp"
 #include "common/net/lease.hpp"
@@ -40,22 +42,31 @@ void protect_guard() {
 }
 
 /// Sleeps until a message arrives or `end` has come. The timer sends SIGCONT, which also ends a SIGSTOP.
-void wait_for_message(int socket, timer_t timer, std::optional<GuardClock::time_point> end) {
+void wait_for_message(int socket, int membership_socket, timer_t timer, std::optional<GuardClock::time_point> end) {
   const auto time_left = end ? std::max<Duration>(*end - GuardClock::now(), 1ms) : Duration(0);
   const itimerspec times{{0, Duration(guard_retry_delay).count()}, {time_left / 1s, (time_left % 1s).count()}};
   ::timer_settime(timer, 0, &times, nullptr);
-  pollfd input{socket, POLLIN, 0};
-  ::ppoll(&input, 1, end ? &times.it_value : nullptr, nullptr);
+  std::array<pollfd, 2> inputs{{{socket, POLLIN, 0}, {membership_socket, POLLIN, 0}}};
+  ::ppoll(inputs.data(), inputs.size(), end ? &times.it_value : nullptr, nullptr);
 }
 
 /// Reads all waiting messages. Returns false if the resource manager has closed the socket.
-bool receive_leases(GuardedLeases& leases) {
+bool receive_messages(GuardedLeases& leases, CutOffGuard& cut_off) {
   static char buffer[net::max_guard_message];
   for (;;) {
     const auto size = ::recv(STDIN_FILENO, buffer, sizeof buffer, MSG_DONTWAIT);
+    // A resource manager that dies before it has read the guard's byte resets the socket, but its messages are intact.
+    if (size < 0 && errno == ECONNRESET) continue;
     if (size <= 0) return size < 0 && (errno == EAGAIN || errno == EINTR);
-    for (const auto& lease : net::decode_guarded_leases({buffer, static_cast<std::size_t>(size)}))
+    const std::string_view message(buffer, static_cast<std::size_t>(size));
+    if (auto rule = net::decode_cut_off_message(message)) {
+      cut_off.set_rule(std::move(*rule));
+      continue;
+    }
+    for (const auto& lease : net::decode_guarded_leases(message)) {
       leases.insert_or_assign(lease.resource, lease);
+      cut_off.on_renewal(lease.resource);
+    }
   }
 }
 
@@ -106,19 +117,28 @@ int run_lease_guard(const std::string& state_folder) {
   timer_t timer{};
   if (::timer_create(CLOCK_MONOTONIC, &resume, &timer) != 0) return 1;
   protect_guard();
-  if (::send(STDIN_FILENO, "", 1, MSG_NOSIGNAL) != 1) return 1;
+  // If this fails, the resource manager has died since it started this process. Its rule is still in the socket.
+  ::send(STDIN_FILENO, "", 1, MSG_NOSIGNAL);
   GuardedLeases leases;
+  CutOffGuard cut_off(state_folder);
+  std::optional<GuardClock::time_point> exit_time;
   for (bool is_connected = true;;) {
-    is_connected = is_connected && receive_leases(leases);
+    is_connected = is_connected && receive_messages(leases, cut_off);
+    for (const auto& lease : cut_off.advance(GuardClock::now())) leases.insert_or_assign(lease.resource, lease);
     enforce_leases(state_folder, leases, !is_connected);
-    if (!is_connected && leases.empty()) return 0;
-    std::optional<GuardClock::time_point> next;
+    auto next = cut_off.next_deadline();
+    if (!is_connected && leases.empty()) {
+      // A resource manager that renews these leases after a restart starts its own guard.
+      if (!exit_time) exit_time = cut_off.needed_until(GuardClock::now());
+      if (GuardClock::now() >= *exit_time) return 0;
+      next = std::min(next.value_or(*exit_time), *exit_time);
+    }
     for (const auto& [resource, lease] : leases) {
       const auto now = GuardClock::now();
       const auto due = is_connected && lease.end > now ? lease.end : now + guard_retry_delay;
       next = std::min(next.value_or(due), due);
     }
-    wait_for_message(is_connected ? STDIN_FILENO : -1, timer, next);
+    wait_for_message(is_connected ? STDIN_FILENO : -1, cut_off.descriptor(), timer, next);
   }
 }
 

@@ -1,0 +1,68 @@
+"""Without fencing, the lease guard removes the addresses of a node that is cut off while its resource manager cannot."""
+import os
+import signal
+import time
+
+from labkit import VIP, Lab, Ownership, expect, main, wait_until
+
+EXEMPT_ADDRESS = VIP.rsplit(".", 1)[0] + ".201"
+
+
+def cut_off(lab: Lab, node: str) -> None:
+    numbers = [str(index + 1) for index in range(lab.count)]
+    alone = str(lab.nodes().index(node) + 1)
+    lab.lab("partition", f"{alone}:{','.join(number for number in numbers if number != alone)}")
+
+
+def cut_without_resource_manager(number: signal.Signals, address_age: float) -> None:
+    with Lab(nodes=3, vip=f"{VIP}/16") as lab, Ownership(lab) as ownership:
+        owner = next(node for node in lab.nodes() if node != lab.wait_one_owner())
+        lab.kill_supervisors(owner)
+        pid = lab.pid_of(owner, "relevo-resmgrd")
+        lab.sh(owner, "pcs", "constraint", "location", "VIP", "prefers", f"{owner}.example.com")
+        lab.wait_owner(owner)
+        time.sleep(address_age)
+        started = time.monotonic()
+        os.kill(pid, number)
+        cut_off(lab, owner)
+        lab.wait_one_owner(among=[node for node in lab.nodes() if node != owner])
+        expect(ownership.longest_overlap(started) == 0,
+               f"after {number.name} and a cut, an address that is {address_age} s old is never on two nodes")
+
+
+def exempt_address_stays() -> None:
+    with Lab(nodes=3, vip=f"{VIP}/16") as lab:
+        owner = lab.wait_one_owner()
+        lab.sh(owner, "pcs", "resource", "create", "exempt", "ocf:heartbeat:IPaddr2", f"ip={EXEMPT_ADDRESS}",
+               "cidr_netmask=16", "meta", "requires=nothing")
+        lab.sh(owner, "pcs", "constraint", "location", "exempt", "prefers", f"{owner}.example.com")
+        lab.wait_owner(owner, address=EXEMPT_ADDRESS)
+        with Ownership(lab, EXEMPT_ADDRESS) as ownership:
+            cut_off(lab, owner)
+            wait_until("the address that needs quorum has left", lambda: owner not in lab.owners())
+            time.sleep(3)
+            expect(all(gained for _, node, gained in ownership.events if node == owner),
+                   "an address that needs no quorum stays on the node that is cut off")
+
+
+def restart_within_grace() -> None:
+    with Lab(nodes=3, vip=f"{VIP}/16") as lab:
+        owner = lab.wait_one_owner()
+        lab.sh(owner, "pcs", "cluster", "config", "update", "totem", "token=20000")
+        time.sleep(2)
+        with Ownership(lab) as ownership:
+            os.kill(lab.pid_of(owner, "relevo-membershipd"), signal.SIGKILL)
+            time.sleep(6)
+            expect({event[1:] for event in ownership.events} == {(owner, True)},
+                   "the address stays through a restart of the membership daemon within the grace period")
+
+
+def test() -> None:
+    cut_without_resource_manager(signal.SIGKILL, address_age=0)
+    cut_without_resource_manager(signal.SIGKILL, address_age=2)
+    cut_without_resource_manager(signal.SIGSTOP, address_age=2)
+    exempt_address_stays()
+    restart_within_grace()
+
+
+main(test)
