@@ -3,6 +3,7 @@
 #include "common/message/codes/controller.hpp"
 #include "common/message/codes/event.hpp"
 #include "common/message/codes/fencing.hpp"
+#include "common/message/codes/general.hpp"
 #include "resmgr/controller/impl.hpp"
 #include "resmgr/executor/fence_agent.hpp"
 #include "resmgr/model/watchdog_agents.hpp"
@@ -139,6 +140,7 @@ void Controller::Impl::on_fence_call(OpRequest&& m, Turn& turn) {
   if ((pause.has_stale_backlog() || !replica.is_quorum_current()) && acts_on_target(m.operation)) {
     auto result = not_executed(m.operation, turn.wall);
     result.exit_reason = msg::controller::fence_call_stale();
+    turn.say(Level::info, msg::general::context(m.operation.resource, result.exit_reason));
     return send(OpResult{m.node, std::move(result)}, turn);
   }
   local_fence_calls.began(m.operation, replica);

@@ -7,6 +7,7 @@
 
 #include "common/base/assert.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/controller.hpp"
 #include "common/message/codes/fencing.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/xml/tree.hpp"
@@ -339,6 +340,7 @@ std::vector<Call> Job::on_result(const std::string& node, const OperationResult&
     if (device.runners.empty()) return fail_step(reason, now);
     return call(now);
   }
+  if (result.exit_reason.is(msg::controller::fence_call_stale)) return repeat_refused_call(now);
   if (result.status == OpStatus::not_supported) return on_unsupported(result.exit_reason, now);
   if (result.status == OpStatus::cancelled && device.self_fencing) return fail_step(reason, now);
   const bool ended = result.status == OpStatus::done;
@@ -368,6 +370,16 @@ std::vector<Call> Job::on_result(const std::string& node, const OperationResult&
     return leave_level(now);
   }
   return on_failure(reason, now);
+}
+
+/// The node has refused the call while it did not know its quorum. The device was not contacted, so this uses up
+/// neither an attempt nor the timeout. The next node gets the call, because an overloaded one could refuse every time.
+std::vector<Call> Job::repeat_refused_call(Instant now) {
+  auto& runners = levels_.front()[steps_.front().device].runners;
+  std::ranges::rotate(runners, runners.begin() + 1);
+  call_at_ = now + retry_pause;
+  step_ends_ += retry_pause;
+  return {};
 }
 
 std::vector<Call> Job::on_power_status(const std::string& node, const OperationResult& result, Instant now) {

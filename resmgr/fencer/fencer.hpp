@@ -166,6 +166,7 @@ class Job {
   std::vector<Call> call(Instant now);
   std::vector<Call> on_power_status(const std::string& node, const executor::OperationResult& result, Instant now);
   std::vector<Call> on_unsupported(const UserMessage& reason, Instant now);
+  std::vector<Call> repeat_refused_call(Instant now);
   /// Handles a failed attempt: schedules a retry, falls back from `list` to `status`, or fails the step.
   std::vector<Call> on_failure(const UserMessage& reason, Instant now);
   /// Records the reason and continues with the next level, or with the next step if this one may fail.

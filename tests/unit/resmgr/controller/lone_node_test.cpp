@@ -235,6 +235,6 @@ TEST_CASE("a fence call that has waited through a long pause is repeated instead
   CHECK(cluster.fence_calls.empty());
   CHECK_THAT(cluster.nodes[1].log, Catch::Contains("through a stall of the resource manager"));
   cluster.input(1, PingAnswered{});
-  cluster.pass(40s);
+  cluster.pass(2s);
   CHECK(cluster.fence_calls.size() == 1);
 }

@@ -1,6 +1,7 @@
 // Tests for a fencing job: the order of its agent calls, retries, delays and timeouts.
 #include "cluster.hpp"
 
+#include "common/message/codes/controller.hpp"
 #include "resmgr/model/ocf.hpp"
 
 using namespace relevo::fencer::testing;
@@ -26,6 +27,24 @@ TEST_CASE("job: retries a failed device from another node, then tries the next l
   CHECK(it.job.outcome()->devices == "b,c");
   CHECK(it.job.outcome()->node == "n1");
   CHECK(it.job.outcome()->reason.text() == "a: 'reboot' on n3: no answer");
+}
+
+TEST_CASE("job: a call that a node has refused after a pause is no attempt, and goes to the next node") {
+  Carrier it(two_levels(), reboot());
+  auto calls = it.job.start(it.now);
+  for (const auto* node : {"n1", "n3", "n1"}) {
+    REQUIRE(calls.size() == 1);
+    CHECK(calls.front().node == node);
+    relevo::executor::OperationResult refusal;
+    refusal.operation = calls.front().operation;
+    refusal.status = relevo::model::OpStatus::cancelled;
+    refusal.exit_reason = relevo::msg::controller::fence_call_stale();
+    REQUIRE(it.job.on_result(calls.front().node, refusal, it.now).empty());
+    calls = it.wait();
+  }
+  it.give(calls.at(0), works);
+  REQUIRE(it.job.outcome());
+  CHECK(it.job.outcome()->devices == "a");
 }
 
 TEST_CASE("job: fails without powering the target on if one device of a level cannot power it off") {
