@@ -60,14 +60,18 @@ std::map<std::string, model::FencingBlocker> Leader::fencing_blockers(const Repl
 // administrator. A broken storage path must not prevent a fence that stops the absent node, however.
 bool Leader::unfences_first(const Replica& replica, Instant now, WallTime wall, const std::string& node,
                             const std::string& absent) const {
-  const auto levels = fencer::fencing_levels_for(replica.cib(), {absent, false, {node}}, wall).levels;
+  const auto members = replica.member_names();
+  const auto levels = fencer::fencing_levels_for(replica.cib(), {absent, false, members}, wall).levels;
   const auto has_device = [&](const auto& matches) {
     return std::ranges::any_of(levels, [&](const fencer::Level& level) { return std::ranges::any_of(level, matches); });
   };
   if (!has_device(&fencer::Device::unfences)) return false;
   // The fence goes first only in the pause after a failed `on`, so the two take turns.
-  return !delayed_fences(replica, true, now).contains(node) ||
-         !has_device([](const fencer::Device& device) { return fencer::cuts_power(device) || device.self_fencing; });
+  if (!delayed_fences(replica, true, now).contains(node)) return true;
+  // One broken storage path must not block the whole partition, because a member with access can run the fence.
+  if (!std::ranges::all_of(members, [this](const std::string& member) { return failing_.contains(member); }))
+    return false;
+  return !has_device([](const fencer::Device& device) { return fencer::cuts_power(device) || device.self_fencing; });
 }
 
 void Leader::replan_after_fence_delays(const scheduler::Plan& plan, const Delays& delays, Instant now) {

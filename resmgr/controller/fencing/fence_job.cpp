@@ -9,13 +9,6 @@
 namespace relevo::controller {
 namespace {
 
-std::vector<std::string> member_names(const Replica& replica) {
-  std::vector<std::string> names;
-  names.reserve(replica.seniority().size());
-  for (const auto& member : replica.seniority()) names.push_back(replica.name_of(member.node));
-  return names;
-}
-
 fencer::JobRequest with_signs(fencer::JobRequest job_request, fencer::SignsOfLife signs) {
   job_request.signs = std::move(signs);
   return job_request;
@@ -29,7 +22,7 @@ FenceJob::FenceJob(const Replica& replica, const JobContext& context, fencer::Jo
       target_(replica.node_of(job_request.target).value_or(NodeId{})),
       is_test_(job_request.tests_devices),
       job_(context.configuration, with_signs(std::move(job_request), context.watch.signs_of(target_)),
-           member_names(replica), key, seed) {
+           replica.member_names(), key, seed) {
   queue(job_.start(now));
 }
 

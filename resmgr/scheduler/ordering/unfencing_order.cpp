@@ -113,14 +113,19 @@ void order_with_fences(const SchedulingContext& ctx, ActionGraph& graph) {
     const auto runs_here = [&](const ResourceHistory& copy) { return copy.node == n && uses_storage(cluster, copy); };
     const bool is_idle = !may_run_unknown_copy(cluster, n) &&
                          std::none_of(cluster.histories.begin(), cluster.histories.end(), runs_here);
+    std::vector<ActionId> fences, later_fences;
     for (const NodeIndex absent : cluster.nodes.indexes()) {
-      if (cluster.nodes[absent].kind != NodeKind::cluster || cluster.nodes[absent].online) continue;
+      if (cluster.nodes[absent].kind != NodeKind::cluster || graph.fences[absent] == no_entry) continue;
+      if (cluster.nodes[absent].online) continue;
+      fences.push_back(graph.fences[absent]);
       if (is_idle &&
           ctx.options.unfences_first(std::string(cluster.nodes[n].name), std::string(cluster.nodes[absent].name)))
-        graph.add_dependency(unfence, graph.fences[absent]);
-      else
-        graph.add_dependency(graph.fences[absent], unfence);
+        later_fences.push_back(graph.fences[absent]);
     }
+    for (const ActionId fence : later_fences) graph.add_dependency(unfence, fence);
+    // An unfencing between two fences would form a cycle with the order of those fences, or with another unfencing.
+    if (later_fences.empty())
+      for (const ActionId fence : fences) graph.add_dependency(fence, unfence);
   }
 }
 

@@ -384,6 +384,56 @@ TEST_CASE("partitions that ignore quorum and have cut each other off do not unfe
   CHECK(cluster.without_storage.size() == 4);
 }
 
+TEST_CASE("one member's broken storage path does not block the storage fence of its partition") {
+  TestCluster cluster(3, {{"no-quorum-policy", "ignore"}});
+  cluster.ask(1, RecoveryCluster::edit(cib::Verb::modify, "resources", R"(<primitive id="power">
+      <meta_attributes id="m"><nvpair id="m1" name="provides" value="unfencing"/></meta_attributes></primitive>)"));
+  cluster.pass(1s);
+  cluster.starts_from_disk = true;
+  for (const auto id : {1U, 2U, 3U}) cluster.power_off(id);
+  cluster.slow_task = "on";
+  cluster.boot(1);
+  cluster.boot(2);
+  cluster.unfencing_hangs_on = 2;
+  cluster.connect({{1, 2}});
+  for (int second = 0; second < 400; ++second) {
+    while (cluster.has_slow_operation()) cluster.finish_slow_operation();
+    while (!cluster.fence_calls.empty()) cluster.answer_fence(true);
+    cluster.pass(1s);
+  }
+  CHECK(cluster.count("off n3") == 1);
+}
+
+TEST_CASE("an unfencing precedes a storage fence although a power fence is ordered after that fence") {
+  TestCluster cluster(3, {{"no-quorum-policy", "ignore"}, {"concurrent-fencing", "false"}});
+  const std::string by_power = GENERATE("n2", "n3"), by_storage = by_power == "n2" ? "n3" : "n2";
+  cluster.ask(1, RecoveryCluster::edit(cib::Verb::modify, "resources", R"(<primitive id="power">
+      <meta_attributes id="m"><nvpair id="m1" name="provides" value="unfencing"/></meta_attributes></primitive>)"));
+  cluster.ask(1, RecoveryCluster::edit(cib::Verb::create, "resources",
+                                       R"(<primitive id="board" class="stonith" type="fence_ipmilan">
+      <instance_attributes id="b"><nvpair id="b1" name="pcmk_host_list" value="n2 n3"/></instance_attributes>
+      </primitive>)"));
+  cluster.ask(1, RecoveryCluster::edit(cib::Verb::create, "configuration",
+                                       fmt::format(R"(<fencing-topology>
+      <fencing-level id="f1" target="{}" index="1" devices="board"/>
+      <fencing-level id="f2" target="{}" index="1" devices="power"/></fencing-topology>)",
+                                                   by_power, by_storage)));
+  cluster.pass(1s);
+  cluster.starts_from_disk = true;
+  for (const auto id : {1U, 2U, 3U}) cluster.power_off(id);
+  cluster.status_works = false;
+  cluster.slow_task = "on";
+  cluster.boot(1);
+  cluster.connect({{1}});
+  for (int second = 0; second < 45; ++second) {
+    while (!cluster.fence_calls.empty()) cluster.answer_fence(true);
+    cluster.pass(1s);
+  }
+  CHECK(cluster.has_slow_operation());
+  CHECK(cluster.count("off " + by_storage) == 0);
+  CHECK_THAT(cluster.nodes[1].log, !Catch::Contains("cycle"));
+}
+
 TEST_CASE_METHOD(StorageCluster, "a node in safe mode does not keep the other node's services from starting") {
   Started started;
   started.crash_loop = CrashLoop{on_disk(nodes[2].core.version()), verbatim("three crashes")};
