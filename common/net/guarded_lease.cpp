@@ -50,7 +50,10 @@ std::optional<CutOffMessage> decode_cut_off_message(std::string_view text) {
   if (!text.starts_with(cut_off_message_name)) return std::nullopt;
   const auto fields = split(text, '\0');
   if (fields.size() < 4 || fields[0] != cut_off_message_name) return std::nullopt;
-  CutOffMessage message{{std::nullopt, fields[2] == "1", {fields.begin() + 4, fields.end()}}, fields[3]};
+  CutOffMessage message;
+  message.rule.needs_quorum = fields[2] == "1";
+  message.membership_socket = fields[3];
+  message.rule.exempt.insert(fields.begin() + 4, fields.end());
   if (const auto delay = parse_uint(fields[1])) message.rule.delay = std::chrono::milliseconds(*delay);
   return message;
 }

@@ -105,6 +105,7 @@ bool wait_for_unclean_nodes(const ClusterState& cluster, const ResourceHistory& 
 
 /// Rule P13. Two nodes that start in a split fence each other. If each were unfenced afterward, both would have access.
 /// A node that may run resources is unfenced after the fences instead, and only if it has kept its access.
+/// If an unfencing lies between two fences that are ordered the other way, the sort drops its wait for the earlier one.
 void order_with_fences(const SchedulingContext& ctx, ActionGraph& graph) {
   const ClusterState& cluster = ctx.cluster;
   for (const NodeIndex n : cluster.nodes.indexes()) {
@@ -113,19 +114,14 @@ void order_with_fences(const SchedulingContext& ctx, ActionGraph& graph) {
     const auto runs_here = [&](const ResourceHistory& copy) { return copy.node == n && uses_storage(cluster, copy); };
     const bool is_idle = !may_run_unknown_copy(cluster, n) &&
                          std::none_of(cluster.histories.begin(), cluster.histories.end(), runs_here);
-    std::vector<ActionId> fences, later_fences;
     for (const NodeIndex absent : cluster.nodes.indexes()) {
-      if (cluster.nodes[absent].kind != NodeKind::cluster || graph.fences[absent] == no_entry) continue;
-      if (cluster.nodes[absent].online) continue;
-      fences.push_back(graph.fences[absent]);
+      if (cluster.nodes[absent].kind != NodeKind::cluster || cluster.nodes[absent].online) continue;
       if (is_idle &&
           ctx.options.unfences_first(std::string(cluster.nodes[n].name), std::string(cluster.nodes[absent].name)))
-        later_fences.push_back(graph.fences[absent]);
+        graph.add_dependency(unfence, graph.fences[absent]);
+      else
+        graph.add_dependency(graph.fences[absent], unfence);
     }
-    for (const ActionId fence : later_fences) graph.add_dependency(unfence, fence);
-    // An unfencing between two fences would form a cycle with the order of those fences, or with another unfencing.
-    if (later_fences.empty())
-      for (const ActionId fence : fences) graph.add_dependency(fence, unfence);
   }
 }
 

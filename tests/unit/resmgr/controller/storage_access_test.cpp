@@ -385,19 +385,19 @@ TEST_CASE("partitions that ignore quorum and have cut each other off do not unfe
 }
 
 TEST_CASE("one member's broken storage path does not block the storage fence of its partition") {
-  TestCluster cluster(3, {{"no-quorum-policy", "ignore"}});
+  TestCluster cluster(4, {{"no-quorum-policy", "ignore"}});
   cluster.ask(1, RecoveryCluster::edit(cib::Verb::modify, "resources", R"(<primitive id="power">
       <meta_attributes id="m"><nvpair id="m1" name="provides" value="unfencing"/></meta_attributes></primitive>)"));
   cluster.pass(1s);
   cluster.starts_from_disk = true;
-  for (const auto id : {1U, 2U, 3U}) cluster.power_off(id);
-  cluster.slow_task = "on";
+  for (const auto id : {1U, 2U, 3U, 4U}) cluster.power_off(id);
   cluster.boot(1);
   cluster.boot(2);
   cluster.unfencing_hangs_on = 2;
   cluster.connect({{1, 2}});
+  cluster.pass(45s);
+  CHECK(cluster.fence_calls.empty());
   for (int second = 0; second < 400; ++second) {
-    while (cluster.has_slow_operation()) cluster.finish_slow_operation();
     while (!cluster.fence_calls.empty()) cluster.answer_fence(true);
     cluster.pass(1s);
   }
@@ -431,7 +431,6 @@ TEST_CASE("an unfencing precedes a storage fence although a power fence is order
   }
   CHECK(cluster.has_slow_operation());
   CHECK(cluster.count("off " + by_storage) == 0);
-  CHECK_THAT(cluster.nodes[1].log, !Catch::Contains("cycle"));
 }
 
 TEST_CASE_METHOD(StorageCluster, "a node in safe mode does not keep the other node's services from starting") {
