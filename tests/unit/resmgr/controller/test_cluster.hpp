@@ -232,6 +232,7 @@ class TestCluster {
   std::vector<std::string> events;
   std::uint32_t arbiter_votes_for = 0;         ///< the node whose partition gets the vote; 0 if there is no arbiter
   std::uint32_t unfencing_hangs_on = 0;        ///< the node on which `on` never returns
+  std::uint32_t unfencing_fails_on = 0;        ///< the node on which `on` fails
   bool reports_automatic_unfencing = false;    ///< probes of the device report automatic unfencing
   bool starts_from_disk = false;               ///< a new process reads Node::disk instead of the first configuration
   bool has_kept_quorum = false;                ///< the membership daemons report QuorumKept
@@ -397,7 +398,8 @@ class TestCluster {
       events.push_back(fmt::format("{} {} by n{}", task, target, id));
       if (task == "off" || task == "reboot") return fence_calls.push_back({id, operation});
       if (task == "on" && id == unfencing_hangs_on) return;
-      if (task == "on") without_storage.erase(target);
+      if (task == "on" && id == unfencing_fails_on) result.rc = 1;
+      if (task == "on" && result.rc == 0) without_storage.erase(target);
       const auto found = nodes.find(static_cast<std::uint32_t>(target.back() - '0'));
       if (task == "status" && !status_works) {
         result.rc = 1;
