@@ -15,10 +15,7 @@ constexpr std::size_t enough = 256U << 10;      // so much does not wait for the
 void Connection::Impl::send(std::uint16_t type, BytesView payload, int descriptor) {
   if (!open || draining || unheard) return;
   if (payload.size() > max_frame) return fail_later(msg::io::sent_message_too_large(payload.size()));
-  std::array<std::uint8_t, header_size> header{};
-  for (std::size_t i = 0; i < 4; ++i) header[i] = static_cast<std::uint8_t>(payload.size() >> (8 * i));
-  header[4] = static_cast<std::uint8_t>(type);
-  header[5] = static_cast<std::uint8_t>(type >> 8);
+  auto header = encode_frame_header({payload.size(), type});
   if (out.bytes() + header_size + payload.size() > max_queued) {
     return fail_later(msg::io::peer_not_reading(out.bytes()));
   }

@@ -20,6 +20,7 @@
 #include "resmgr/daemon/acl_marker.hpp"
 #include "resmgr/daemon/actives_file.hpp"
 #include "resmgr/model/address_agent.hpp"
+#include "resmgr/model/instance_name.hpp"
 #include "resmgr/model/ocf.hpp"
 #include "resmgr/secrets/store/key_files.hpp"
 
@@ -304,7 +305,14 @@ void Daemon::make_executor(const std::string& node_name, const std::string& node
   lease_guard_ = std::make_unique<LeaseGuard>(native_ipaddr2(), runner_->state_folder());
   lease_guard_->set_cut_off_rule({cut_off_rule_, root_.membership_socket()});
   const LeaseKeeperOptions lease_options{.record_folder = runner_->state_folder(), .guard = lease_guard_.get()};
-  leases_ = std::make_unique<LeaseKeeper>(loop_, lease_options);
+  auto keeper_options = lease_options;
+  // A partition that runs some resources without quorum stops the others in their order. That can take longer than the
+  // guard waits, and a failure could ban the address from this node.
+  keeper_options.is_given_up = [this](const std::string& resource) {
+    return membership_ && membership_->quorum() &&
+           cut_off_rule_.applies(contact_of(*membership_->quorum()), model::primitive_id_string(resource));
+  };
+  leases_ = std::make_unique<LeaseKeeper>(loop_, std::move(keeper_options));
   lease_backup_ = std::make_unique<LeaseBackup>(root_.membership_socket(), lease_options);
   route_watch_ = std::make_unique<RouteWatch>(loop_, native_ipaddr2(), runner_->state_folder());
   leases_->on_note([](const Note& n) { log::write(n); });

@@ -293,6 +293,7 @@ struct LeaseKeeper::Impl : std::enable_shared_from_this<LeaseKeeper::Impl> {
 
   void report_lost(const std::string& resource, const net::LeaseRecord& record) {
     renewed.erase(resource);
+    if (options.is_given_up && options.is_given_up(resource)) return;
     if (!lost.insert(resource).second) return;
     const auto reason = msg::resmgrd::address_lost(ip_text(record.ip), record.interface_name);
     loop.post([weak = weak_from_this(), resource, reason] {

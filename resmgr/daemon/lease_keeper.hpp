@@ -21,6 +21,8 @@ struct LeaseKeeperOptions {
   std::string record_folder;  ///< AgentRunner::state_folder()
   Duration period = std::chrono::milliseconds(800);
   LeaseGuard* guard = nullptr;  ///< without a guard, each renewal changes the lifetime in the kernel
+  /// Returns whether the guard may have removed the address of this resource. Its loss is then not reported.
+  std::function<bool(const std::string& resource)> is_given_up{};
 };
 
 /// Every `period`, or a little earlier or later when the process is awake then: looks whether the addresses of active

@@ -30,6 +30,20 @@ def cut_without_resource_manager(number: signal.Signals, address_age: float) -> 
                f"after {number.name} and a cut, an address that is {address_age} s old is never on two nodes")
 
 
+def hung_membership_daemon(number: signal.Signals) -> None:
+    with Lab(nodes=3, vip=f"{VIP}/16") as lab, Ownership(lab) as ownership:
+        owner = lab.wait_one_owner()
+        lab.kill_supervisors(owner)
+        membership, manager = lab.pid_of(owner, "relevo-membershipd"), lab.pid_of(owner, "relevo-resmgrd")
+        time.sleep(2)
+        started = time.monotonic()
+        os.kill(membership, signal.SIGSTOP)
+        os.kill(manager, number)
+        lab.wait_one_owner(among=[node for node in lab.nodes() if node != owner])
+        expect(ownership.longest_overlap(started) == 0,
+               f"after {number.name} and a hang of the membership daemon, the address is never on two nodes")
+
+
 def exempt_address_stays() -> None:
     with Lab(nodes=3, vip=f"{VIP}/16") as lab:
         owner = lab.wait_one_owner()
@@ -37,12 +51,18 @@ def exempt_address_stays() -> None:
                "cidr_netmask=16", "meta", "requires=nothing")
         lab.sh(owner, "pcs", "constraint", "location", "exempt", "prefers", f"{owner}.example.com")
         lab.wait_owner(owner, address=EXEMPT_ADDRESS)
+        lab.sh(owner, "pcs", "resource", "create", "slow", "ocf:pacemaker:Dummy", "op_sleep=2", "--disabled")
+        lab.sh(owner, "pcs", "constraint", "order", "VIP", "then", "slow")
+        lab.sh(owner, "pcs", "constraint", "colocation", "add", "slow", "with", "VIP")
+        lab.sh(owner, "pcs", "resource", "enable", "slow", "--wait")
         with Ownership(lab, EXEMPT_ADDRESS) as ownership:
             cut_off(lab, owner)
             wait_until("the address that needs quorum has left", lambda: owner not in lab.owners())
             time.sleep(3)
             expect(all(gained for _, node, gained in ownership.events if node == owner),
                    "an address that needs no quorum stays on the node that is cut off")
+        expect("fail-count" not in lab.sh(owner, "cibadmin", "-Q"),
+               "the removal of an address ahead of its ordered stop is no failure")
 
 
 def restart_within_grace() -> None:
@@ -51,16 +71,20 @@ def restart_within_grace() -> None:
         lab.sh(owner, "pcs", "cluster", "config", "update", "totem", "token=20000")
         time.sleep(2)
         with Ownership(lab) as ownership:
-            os.kill(lab.pid_of(owner, "relevo-membershipd"), signal.SIGKILL)
-            time.sleep(6)
+            for programs in (["relevo-membershipd"], ["relevo-resmgrd", "relevo-membershipd"]):
+                for pid in [lab.pid_of(owner, program) for program in programs]:
+                    os.kill(pid, signal.SIGKILL)
+                time.sleep(6)
             expect({event[1:] for event in ownership.events} == {(owner, True)},
-                   "the address stays through a restart of the membership daemon within the grace period")
+                   "the address stays through restarts of the daemons within the grace period")
 
 
 def test() -> None:
     cut_without_resource_manager(signal.SIGKILL, address_age=0)
     cut_without_resource_manager(signal.SIGKILL, address_age=2)
     cut_without_resource_manager(signal.SIGSTOP, address_age=2)
+    hung_membership_daemon(signal.SIGKILL)
+    hung_membership_daemon(signal.SIGSTOP)
     exempt_address_stays()
     restart_within_grace()
 

@@ -20,6 +20,10 @@ void CutOffGuard::on_renewal(const std::string& resource) {
   if (const auto marked = marked_.find(resource); marked != marked_.end()) marked->second.is_renewed = true;
 }
 
+void CutOffGuard::on_successor() {
+  for (auto& [resource, marked] : marked_) marked.is_renewed = true;
+}
+
 std::vector<net::GuardedLease> CutOffGuard::advance(Time now) {
   if (!watch_ || !rule_.delay) return {};
   while (const auto contact = watch_->next_report(now)) {

@@ -25,6 +25,8 @@ class CutOffGuard {
   void set_rule(net::CutOffMessage message);
   /// Records that the resource manager has renewed a lease. That saves the address once the contact is back.
   void on_renewal(const std::string& resource);
+  /// Records that a later resource manager may keep the addresses, which counts as a renewal of all leases.
+  void on_successor();
   /// Reads the reports of the membership daemon, and returns the leases that end now.
   [[nodiscard]] std::vector<net::GuardedLease> advance(Time now);
 

@@ -11,6 +11,7 @@
 #include <array>
 #include <cerrno>
 #include <csignal>
+#include <cstdio>
 #include <ctime>
 #include <fstream>
 #include <map>
@@ -108,6 +109,21 @@ void enforce_leases(const std::string& folder, GuardedLeases& leases, bool all_l
   }
 }
 
+/// Returns the ID of the guard process that has started last, as text. It is empty if no guard could record it.
+std::string newest_guard(const std::string& path) {
+  std::array<char, 32> id{};
+  const auto size = ::readlink(path.c_str(), id.data(), id.size());
+  return {id.data(), static_cast<std::size_t>(std::max<ssize_t>(size, 0))};
+}
+
+/// Records this process as the newest guard, and returns what is recorded afterward.
+std::string record_guard(const std::string& path) {
+  const auto id = std::to_string(::getpid());
+  const auto temporary = path + "." + id;
+  if (::symlink(id.c_str(), temporary.c_str()) == 0) ::rename(temporary.c_str(), path.c_str());
+  return newest_guard(path);
+}
+
 }  // namespace
 
 int run_lease_guard(const std::string& state_folder) {
@@ -119,11 +135,15 @@ int run_lease_guard(const std::string& state_folder) {
   protect_guard();
   // If this fails, the resource manager has died since it started this process. Its rule is still in the socket.
   ::send(STDIN_FILENO, "", 1, MSG_NOSIGNAL);
+  const auto guard_path = state_folder + "/newest-lease-guard";
+  const auto own_record = record_guard(guard_path);
   GuardedLeases leases;
   CutOffGuard cut_off(state_folder);
   std::optional<GuardClock::time_point> exit_time;
   for (bool is_connected = true;;) {
     is_connected = is_connected && receive_messages(leases, cut_off);
+    // A resource manager starts a guard only when it may renew or add an address. Its renewals go to that guard.
+    if (!is_connected && newest_guard(guard_path) != own_record) cut_off.on_successor();
     for (const auto& lease : cut_off.advance(GuardClock::now())) leases.insert_or_assign(lease.resource, lease);
     enforce_leases(state_folder, leases, !is_connected);
     auto next = cut_off.next_deadline();
