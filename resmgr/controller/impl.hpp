@@ -110,7 +110,7 @@ struct Controller::Impl {
   void advance_repair(Turn&);
   /// Distrusts the devices that have claimed to end the boot with which this node joins.
   void examine_boot(NodeId node, const std::string& boot, Turn&);
-  [[nodiscard]] JobContext job_context() const { return {repair.configuration(replica), target_watch, has_carrier}; }
+  [[nodiscard]] JobContext job_context() const { return {repair.configuration(replica), target_watch, has_carrier, leader.targets_to_stop()}; }
   /// Handles an ordered call of a fence agent.
   void on_fence_call(OpRequest&& m, Turn&);
   /// Cancels the calls in this node's executor that are no longer justified.

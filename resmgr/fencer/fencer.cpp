@@ -80,6 +80,10 @@ void remove_runner(Device& device, const std::string& node) {
 
 }  // namespace
 
+bool stops_target(const Level& level) {
+  return std::ranges::any_of(level, [](const Device& device) { return cuts_power(device) || device.self_fencing; });
+}
+
 Job::Job(const cib::Document& document, JobRequest request, const std::vector<std::string>& online, std::string key,
          std::uint64_t seed)
     : request_(std::move(request)), key_(std::move(key)), rng_(seed) {
@@ -94,6 +98,7 @@ Job::Job(const cib::Document& document, JobRequest request, const std::vector<st
   // If the target has a device, the error message omits the devices that serve only other nodes.
   if (!levels_.empty())
     std::erase_if(reasons_, [](const UserMessage& reason) { return reason.is(msg::fencing::target_not_in_host_list); });
+  if (request_.must_stop_target) std::erase_if(levels_, [](const Level& level) { return !stops_target(level); });
   if (request_.action != "on") apply_distrust();
   // Without an unfencing device, the selection has the devices that would power the target on. There is nothing to ask.
   if (request_.purpose == Purpose::check_access && !levels_.empty() &&
@@ -340,7 +345,8 @@ std::vector<Call> Job::on_result(const std::string& node, const OperationResult&
     if (device.runners.empty()) return fail_step(reason, now);
     return call(now);
   }
-  if (result.exit_reason.is(msg::controller::fence_call_stale)) return repeat_refused_call(now);
+  if (result.exit_reason.is(msg::controller::fence_call_stale))
+    return repeat_refused_call(result.operation.timeout, now);
   if (result.status == OpStatus::not_supported) return on_unsupported(result.exit_reason, now);
   if (result.status == OpStatus::cancelled && device.self_fencing) return fail_step(reason, now);
   const bool ended = result.status == OpStatus::done;
@@ -374,11 +380,11 @@ std::vector<Call> Job::on_result(const std::string& node, const OperationResult&
 
 /// The node has refused the call while it did not know its quorum. The device was not contacted, so this uses up
 /// neither an attempt nor the timeout. The next node gets the call, because an overloaded one could refuse every time.
-std::vector<Call> Job::repeat_refused_call(Instant now) {
+std::vector<Call> Job::repeat_refused_call(Duration timeout, Instant now) {
   auto& runners = levels_.front()[steps_.front().device].runners;
   std::ranges::rotate(runners, runners.begin() + 1);
   call_at_ = now + retry_pause;
-  step_ends_ += retry_pause;
+  step_ends_ = *call_at_ + timeout;
   return {};
 }
 

@@ -54,7 +54,11 @@ struct JobRequest {
   /// An administrator fences a running node, which shows whether a device works. Distrusted devices are then tried
   /// first. Any other job skips them.
   bool tests_devices = false;
+  bool must_stop_target = false;  ///< skip the levels that leave the target running; see stops_target()
 };
+
+/// Returns whether the level cuts the target's power or waits for its watchdog.
+[[nodiscard]] bool stops_target(const Level& level);
 
 /// A job's finding about a device.
 struct Finding {
@@ -166,7 +170,7 @@ class Job {
   std::vector<Call> call(Instant now);
   std::vector<Call> on_power_status(const std::string& node, const executor::OperationResult& result, Instant now);
   std::vector<Call> on_unsupported(const UserMessage& reason, Instant now);
-  std::vector<Call> repeat_refused_call(Instant now);
+  std::vector<Call> repeat_refused_call(Duration timeout, Instant now);
   /// Handles a failed attempt: schedules a retry, falls back from `list` to `status`, or fails the step.
   std::vector<Call> on_failure(const UserMessage& reason, Instant now);
   /// Records the reason and continues with the next level, or with the next step if this one may fail.

@@ -60,6 +60,8 @@ class Leader {
   void on_fenced(const Replica& replica, const FenceEntry& entry, FenceEffect effect, Instant now);
   /// The fence of that node was refused or cancelled.
   void on_fence_dropped(const std::string& target);
+  /// Returns the nodes whose next fence goes ahead of an unfencing, and may therefore not end with a storage level.
+  [[nodiscard]] const std::set<std::string>& targets_to_stop() const { return targets_to_stop_; }
   /// The last guard has refused a request. The same plan would only repeat it, so its resource waits a moment.
   void on_limit_violation(const OpRequest& request, Instant now);
   /// A request was ordered; `accepted` false means that nobody runs it.
@@ -113,7 +115,7 @@ class Leader {
   [[nodiscard]] Delays delayed_fences(const Replica& replica, bool is_dc, Instant now) const;
   /// See scheduler::PlanOptions::unfences_first.
   [[nodiscard]] bool unfences_first(const Replica& replica, Instant now, WallTime wall, const std::string& node,
-                                    const std::string& absent) const;
+                                    const std::string& absent);
   [[nodiscard]] static std::map<std::string, model::FencingBlocker> fencing_blockers(const Replica& replica,
                                                                                      const Delays& delays);
   /// Ends the long pauses between failed fences, because a device may have been corrected.
@@ -155,6 +157,7 @@ class Leader {
   std::map<NodeId, Absent> absent_;
   std::set<std::string> guarded_before_;
   std::map<std::string, Failing> failing_;  ///< by the target's name
+  std::set<std::string> targets_to_stop_;
   std::optional<Instant> timer_;    ///< a guard or a grace runs out
   std::optional<Instant> recheck_;  ///< the plan's own
   std::optional<Instant> later_;    ///< a change that can wait is planned for

@@ -59,19 +59,21 @@ std::map<std::string, model::FencingBlocker> Leader::fencing_blockers(const Repl
 // A storage fence can need this node's own access, and leaves a node that was not unfenced before waiting for an
 // administrator. A broken storage path must not prevent a fence that stops the absent node, however.
 bool Leader::unfences_first(const Replica& replica, Instant now, WallTime wall, const std::string& node,
-                            const std::string& absent) const {
+                            const std::string& absent) {
+  // An `on` beside a running fence could take effect after the other partition's fence of this node.
+  if (replica.fences().is_pending(absent)) return false;
   const auto members = replica.member_names();
   const auto levels = fencer::fencing_levels_for(replica.cib(), {absent, false, members}, wall).levels;
-  const auto has_device = [&](const auto& matches) {
-    return std::ranges::any_of(levels, [&](const fencer::Level& level) { return std::ranges::any_of(level, matches); });
-  };
-  if (!has_device(&fencer::Device::unfences)) return false;
+  const auto cuts_storage = [](const auto& level) { return std::ranges::any_of(level, &fencer::Device::unfences); };
+  if (std::ranges::none_of(levels, cuts_storage)) return false;
   // The fence goes first only in the pause after a failed `on`, so the two take turns.
   if (!delayed_fences(replica, true, now).contains(node)) return true;
   // One broken storage path must not block the whole partition, because a member with access can run the fence.
   if (!std::ranges::all_of(members, [this](const std::string& member) { return failing_.contains(member); }))
     return false;
-  return !has_device([](const fencer::Device& device) { return fencer::cuts_power(device) || device.self_fencing; });
+  if (std::ranges::none_of(levels, fencer::stops_target)) return true;
+  targets_to_stop_.insert(absent);
+  return false;
 }
 
 void Leader::replan_after_fence_delays(const scheduler::Plan& plan, const Delays& delays, Instant now) {
@@ -85,6 +87,7 @@ void Leader::replan_after_fence_delays(const scheduler::Plan& plan, const Delays
 
 void Leader::on_fenced(const Replica& replica, const FenceEntry& entry, FenceEffect effect, Instant now) {
   const auto& target = entry.record.target;
+  targets_to_stop_.erase(target);
   // An outdated fence does not count as successful. Its target has rejoined and may be running resources, so the
   // actions that waited for the fence must not run. The DC plans again instead.
   const bool success = effect == FenceEffect::down || effect == FenceEffect::let_in;
@@ -119,6 +122,7 @@ void Leader::shorten_fence_pauses(Instant now) {
 void Leader::on_fence_dropped(const std::string& target) {
   // The transition must not continue as if the node were down. No device has failed, so no attempt is counted.
   engine_.on_fenced(target, false, false);
+  targets_to_stop_.erase(target);
   dirty_ = true;
 }
 

@@ -53,6 +53,8 @@ Fencing::Task& Fencing::begin(const Replica& replica, const JobContext& context,
   }
   const auto target = replica.node_of(entry.record.target);
   job_request.tests_devices = !entry.planned && target && replica.is_member(*target);
+  job_request.must_stop_target =
+      entry.planned && entry.record.action != "on" && context.targets_to_stop.contains(entry.record.target);
   // Rule P13. A node that still has its access needs no `on`, and any other must not get one yet.
   if (entry.record.action == "on" && entry.planned && target && forbids_unfencing(replica, *target))
     job_request.purpose = fencer::Purpose::check_access;

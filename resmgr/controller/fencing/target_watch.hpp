@@ -3,6 +3,8 @@
 #pragma once
 
 #include <map>
+#include <set>
+#include <string>
 #include <vector>
 
 #include "resmgr/controller/replica/replica.hpp"
@@ -30,7 +32,8 @@ class TargetWatch {
 struct JobContext {
   const cib::Document& configuration;  ///< has the fence devices; see FenceRepair
   const TargetWatch& watch;
-  bool has_carrier = true;  ///< on any cluster link of this node
+  bool has_carrier = true;                       ///< on any cluster link of this node
+  const std::set<std::string>& targets_to_stop;  ///< see Leader::targets_to_stop()
 };
 
 }  // namespace relevo::controller

@@ -345,6 +345,42 @@ TEST_CASE_METHOD(StorageCluster, "an unfencing delays a power fence only if a st
   CHECK(count("reboot n2") >= 1);
 }
 
+TEST_CASE_METHOD(StorageCluster, "a fence that overtakes a failed unfencing only cuts the power, and runs alone") {
+  submit(1, property("no-quorum-policy", "ignore"));
+  submit(1, edit(cib::Verb::create, "resources", R"(<primitive id="board" class="stonith" type="fence_ipmilan">
+      <instance_attributes id="b"><nvpair id="b1" name="pcmk_host_list" value="n1 n2"/></instance_attributes>
+      </primitive>)"));
+  submit(1, edit(cib::Verb::create, "configuration", R"(<fencing-topology>
+      <fencing-level id="f1" target="n2" index="1" devices="board"/>
+      <fencing-level id="f2" target="n2" index="2" devices="power"/></fencing-topology>)"));
+  REQUIRE(is_acknowledged(1));
+  power_off(2);
+  power_off(1);
+  status_works = false;
+  unfencing_fails_on = 1;
+  boot(1);
+  connect({{1}});
+  for (int second = 0; second < 60 && fence_calls.empty(); ++second) pass(1s);
+  REQUIRE(count("reboot n2") == 1);
+  const auto attempts = count("on n1");
+  pass(20s);
+  CHECK(count("on n1") == attempts);
+  const auto run_with_broken_board = [this] {
+    for (int second = 0; second < 120; ++second) {
+      while (!fence_calls.empty()) answer_fence(fence_calls.front().operation.resource != "board");
+      pass(1s);
+    }
+  };
+  run_with_broken_board();
+  CHECK(count("off n2") == 0);
+  unfencing_fails_on = 0;
+  status_works = true;
+  status_says_off = false;
+  nodes[2].powered = true;
+  run_with_broken_board();
+  CHECK(holders("S2") == "n1");
+}
+
 TEST_CASE_METHOD(StorageCluster, "two nodes that restart in a split and ignore quorum do not undo their fences") {
   submit(1, property("no-quorum-policy", "ignore"));
   delays_messages = true;

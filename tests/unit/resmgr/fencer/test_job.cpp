@@ -32,9 +32,12 @@ TEST_CASE("job: retries a failed device from another node, then tries the next l
 TEST_CASE("job: a call that a node has refused after a pause is no attempt, and goes to the next node") {
   Carrier it(two_levels(), reboot());
   auto calls = it.job.start(it.now);
+  const auto timeout = calls.at(0).operation.timeout;
   for (const auto* node : {"n1", "n3", "n1"}) {
     REQUIRE(calls.size() == 1);
     CHECK(calls.front().node == node);
+    CHECK(calls.front().operation.timeout == timeout);
+    it.now += 10s;
     relevo::executor::OperationResult refusal;
     refusal.operation = calls.front().operation;
     refusal.status = relevo::model::OpStatus::cancelled;
