@@ -70,6 +70,8 @@ void Controller::Impl::heard(const groups::Member&, Fenced&& m, Turn& turn) {
   // Rule P13. The operations that failed without storage access would ban their resources from this node.
   if (effect == FenceEffect::let_in && record.target == membership.name() && storage_access.on_unfenced(own_attributes))
     commands.submit_internal(CleanupRequest{"", record.target, false}, turn.now);
+  if (effect == FenceEffect::failed && entry.planned && record.action == "on" && record.target == membership.name())
+    StorageAccess::on_unfencing_failed(own_attributes);
   // In a two-node cluster, the acknowledgment of a change may have been waiting for this fence.
   acknowledge_stored(turn);
 }

@@ -278,6 +278,8 @@ class ExplanationBuilder {
         return msg::explain::score_ticket(ticket(one), constraint);
       case ScoreCause::shutdown_lock:
         return msg::explain::score_shutdown_lock();
+      case ScoreCause::failed_unfencing:
+        return msg::explain::score_failed_unfencing();
       case ScoreCause::node_kind:
         return msg::explain::score_node_type();
       case ScoreCause::primary:

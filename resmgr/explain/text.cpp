@@ -80,6 +80,8 @@ std::string_view cause_name(ScoreCause cause) {
       return "ticket";
     case ScoreCause::shutdown_lock:
       return "shutdown lock";
+    case ScoreCause::failed_unfencing:
+      return "failed unfencing";
     case ScoreCause::node_kind:
       return "kind of node";
     case ScoreCause::primary:

@@ -29,6 +29,9 @@ inline constexpr const char* unanswered = "unanswered";
 /// resources must stop before it is unfenced again.
 inline constexpr std::string_view revoked_unfencing_attribute = "#revoked-unfencing";
 
+/// Marks a node whose last unfencing has failed.
+inline constexpr std::string_view failed_unfencing_attribute = "#unfencing-failed";
+
 /// Marks a node that may run resources which its history does not show. It is probed before it is unfenced (rules P6
 /// and P8 in docs/internals/safety.md).
 inline constexpr std::string_view unknown_resources_attribute = "#unknown-resources";

@@ -170,6 +170,7 @@ void StorageAccess::on_synced(bool has_met_peer, OwnAttributes& own_attributes) 
 
 bool StorageAccess::on_unfenced(OwnAttributes& own_attributes) {
   const bool was_lost = own_attributes.value(std::string(model::revoked_unfencing_attribute)) ||
+                        own_attributes.value(std::string(model::failed_unfencing_attribute)) ||
                         own_attributes.value(std::string(cib::storage_lost_notice));
   query_.reset();
   // A running peer can still fence this node.
@@ -177,7 +178,12 @@ bool StorageAccess::on_unfenced(OwnAttributes& own_attributes) {
   set(model::revoked_unfencing_attribute, std::nullopt, own_attributes);
   set(cib::storage_lost_notice, std::nullopt, own_attributes);
   set(cib::storage_unknown_notice, std::nullopt, own_attributes);
+  set(model::failed_unfencing_attribute, std::nullopt, own_attributes);
   return was_lost;
+}
+
+void StorageAccess::on_unfencing_failed(OwnAttributes& own_attributes) {
+  set(model::failed_unfencing_attribute, "true", own_attributes);
 }
 
 }  // namespace relevo::controller

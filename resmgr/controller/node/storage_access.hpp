@@ -28,8 +28,10 @@ class StorageAccess {
   void on_peer_cut_off(NodeId peer, std::uint64_t fence, bool may_be_mutual, OwnAttributes& own_attributes);
   /// Records a sync, which discards unordered calls. `has_met_peer` means that another node took part in it.
   void on_synced(bool has_met_peer, OwnAttributes& own_attributes);
-  /// Ends the doubt, because this node has been unfenced. Returns whether it had lost its access.
+  /// Ends the doubt, because this node has been unfenced. Returns whether operations may have run without access.
   [[nodiscard]] bool on_unfenced(OwnAttributes& own_attributes);
+  /// Tells the DC that an unfencing of this node has failed, so that resources go to a node with access.
+  static void on_unfencing_failed(OwnAttributes& own_attributes);
 
   /// Returns whether this node has cut off a peer that may still be running.
   [[nodiscard]] static bool has_running_peer(const OwnAttributes& own_attributes);

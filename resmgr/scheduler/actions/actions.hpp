@@ -32,8 +32,6 @@ struct InstanceDiff {
 };
 
 using InstanceDiffs = Table<InstanceIndex, InstanceDiff>;
-/// Returns the fence devices that must unfence a node before anything runs there.
-[[nodiscard]] std::vector<ResourceIndex> unfencing_devices(const ClusterState& cluster);
 /// Compares each instance with its placement.
 [[nodiscard]] InstanceDiffs diff_instances(const ClusterState& cluster, const PlacementResult& placement,
                                            const PlanOptions& options);

@@ -7,10 +7,10 @@
 #include "resmgr/model/ocf.hpp"
 #include "resmgr/scheduler/actions/action_helpers.hpp"
 #include "resmgr/scheduler/actions/actions.hpp"
-#include "resmgr/scheduler/actions/unfencing.hpp"
 #include "resmgr/scheduler/input/attribute_sets.hpp"
 #include "resmgr/scheduler/input/discovery_rules.hpp"
 #include "resmgr/scheduler/input/history_queries.hpp"
+#include "resmgr/scheduler/input/unfencing.hpp"
 
 namespace relevo::scheduler {
 // ---- start, stop, promote, demote, migrate, reload
@@ -275,7 +275,10 @@ void add_probes(const SchedulingContext& ctx, ActionGraph& graph) {
     if (can_probe_node(ctx, n)) nodes.push_back(n);
   std::set<NodeIndex> probed_before_unfencing;
   for (const NodeIndex n : nodes)
-    if (graph.unfences[n] != no_entry && may_run_unknown_copy(ctx.cluster, n)) probed_before_unfencing.insert(n);
+    // The starts on other nodes wait for these probes, so they cannot wait for an unfencing that keeps failing.
+    if (graph.unfences[n] != no_entry &&
+        (may_run_unknown_copy(ctx.cluster, n) || is_passed_over(ctx.cluster, ctx.cluster.nodes[n])))
+      probed_before_unfencing.insert(n);
   for (const ResourceIndex r : ctx.cluster.resources.indexes()) {
     const Resource& resource = ctx.cluster.resources[r];
     if (resource.kind != ResourceKind::primitive || resource.orphan || resource.instances.empty()) continue;

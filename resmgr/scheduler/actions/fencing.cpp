@@ -4,10 +4,10 @@
 
 #include "resmgr/scheduler/actions/action_helpers.hpp"
 #include "resmgr/scheduler/actions/actions.hpp"
-#include "resmgr/scheduler/actions/unfencing.hpp"
 #include "resmgr/scheduler/input/attribute_sets.hpp"
 #include "resmgr/scheduler/input/discovery_rules.hpp"
 #include "resmgr/scheduler/input/history_queries.hpp"
+#include "resmgr/scheduler/input/unfencing.hpp"
 
 namespace relevo::scheduler {
 namespace {

@@ -6,8 +6,8 @@
 
 #include "resmgr/cib/attributes/arrival.hpp"
 #include "resmgr/scheduler/actions/actions.hpp"
-#include "resmgr/scheduler/actions/unfencing.hpp"
 #include "resmgr/scheduler/input/history_queries.hpp"
+#include "resmgr/scheduler/input/unfencing.hpp"
 
 namespace relevo::scheduler {
 namespace {
@@ -316,17 +316,6 @@ void restart_stale_copies(const ClusterState& cluster, const PlacementResult& pl
 }
 
 }  // namespace
-
-std::vector<ResourceIndex> unfencing_devices(const ClusterState& cluster) {
-  std::vector<ResourceIndex> devices;
-  if (!cluster.options.fencing) return devices;
-  for (const ResourceIndex r : cluster.resources.indexes()) {
-    const Resource& resource = cluster.resources[r];
-    if (!resource.is_fence_device() || resource.instances.empty() || resource.orphan) continue;
-    if (provides_unfencing(cluster, r)) devices.push_back(r);
-  }
-  return devices;
-}
 
 InstanceDiffs diff_instances(const ClusterState& cluster, const PlacementResult& placement,
                              const PlanOptions& options) {

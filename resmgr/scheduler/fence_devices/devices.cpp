@@ -8,8 +8,8 @@
 #include "resmgr/model/cluster_options.hpp"
 #include "resmgr/model/fence_agent_traits.hpp"
 #include "resmgr/model/fence_parameters.hpp"
-#include "resmgr/scheduler/actions/unfencing.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
+#include "resmgr/scheduler/input/unfencing.hpp"
 
 namespace relevo::fencer {
 namespace {

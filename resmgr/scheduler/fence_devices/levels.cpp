@@ -10,9 +10,9 @@
 #include "resmgr/cib/watchdog.hpp"
 #include "resmgr/model/pattern.hpp"
 #include "resmgr/model/watchdog_agents.hpp"
-#include "resmgr/scheduler/actions/unfencing.hpp"
 #include "resmgr/scheduler/fence_devices/devices.hpp"
 #include "resmgr/scheduler/fence_devices/distrust.hpp"
+#include "resmgr/scheduler/input/unfencing.hpp"
 
 namespace relevo::fencer {
 namespace {

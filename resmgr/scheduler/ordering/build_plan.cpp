@@ -8,9 +8,9 @@
 
 #include "common/base/text.hpp"
 #include "common/message/codes/scheduler.hpp"
-#include "resmgr/scheduler/actions/unfencing.hpp"
 #include "resmgr/scheduler/input/attribute_sets.hpp"
 #include "resmgr/scheduler/input/history_queries.hpp"
+#include "resmgr/scheduler/input/unfencing.hpp"
 #include "resmgr/scheduler/ordering/build_plan.hpp"
 
 namespace relevo::scheduler {

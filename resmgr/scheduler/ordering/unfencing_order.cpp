@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "resmgr/model/unfencing_attributes.hpp"
-#include "resmgr/scheduler/actions/unfencing.hpp"
 #include "resmgr/scheduler/input/history_queries.hpp"
+#include "resmgr/scheduler/input/unfencing.hpp"
 
 namespace relevo::scheduler {
 namespace {

@@ -6,6 +6,7 @@
 #include <tuple>
 
 #include "resmgr/scheduler/input/history_queries.hpp"
+#include "resmgr/scheduler/input/unfencing.hpp"
 
 namespace relevo::scheduler {
 namespace {
@@ -32,6 +33,8 @@ class BaseScoreBuilder {
     }
     add_fail_counts();
     add_tickets();
+    for (const auto n : this->nodes())
+      if (is_passed_over(cluster_, cluster_.nodes[n])) add_failed_unfencing(n);
     return std::move(result_);
   }
 
@@ -65,6 +68,7 @@ class BaseScoreBuilder {
   void add_fail_counts();
   [[nodiscard]] bool is_ignored(const FailCount& count) const;
   void add_tickets();
+  void add_failed_unfencing(NodeIndex node);
   /// Returns, by node, whether any instance in the resource is active there.
   [[nodiscard]] std::vector<bool> active_nodes(ResourceIndex resource) const;
 
@@ -177,6 +181,21 @@ void BaseScoreBuilder::add_history_scores(ResourceIndex primitive) {
     if (history.keep_stopped && is_anonymous) add_for_instance(instance, history.node, ScoreCause::failures, ban);
     if (history.banned_everywhere || (history.keep_stopped && !is_anonymous))
       for (const auto n : nodes()) add_for_instance(instance, n, ScoreCause::cannot_run, ban);
+  }
+}
+
+/// Bans a node on which no start can run. A resource that is active only there stays, because the device may just be
+/// away.
+void BaseScoreBuilder::add_failed_unfencing(NodeIndex node) {
+  const auto is_only_here = [&](InstanceIndex instance) {
+    const auto& active = cluster_.instances[instance].active;
+    return active.size() == 1 && cluster_.histories[active.front()].node == node;
+  };
+  for (const auto r : cluster_.resources.indexes()) {
+    const auto& resource = cluster_.resources[r];
+    if (resource.kind == ResourceKind::primitive && !resource.orphan &&
+        std::none_of(resource.instances.begin(), resource.instances.end(), is_only_here))
+      add(r, node, ScoreCause::failed_unfencing, ban);
   }
 }
 

@@ -26,6 +26,7 @@ enum class ScoreCause : std::uint8_t {
   ticket,               ///< The ticket of the ticket constraint `cause` is not granted, or is in standby.
   shutdown_lock,        ///< The instance is locked to another node.
   node_kind,            ///< The resource cannot run on this kind of node. See can_run_on_node_kind().
+  failed_unfencing,     ///< See is_passed_over().
   primary,              ///< The placement of the primary `other`, through the colocation `cause` or a group or bundle.
   dependent,            ///< The weighted preference of the dependent `other`, through the colocation `cause`.
   member,               ///< The score of `other`, which is a child of this resource or a later member of its group.

@@ -125,3 +125,18 @@ def a_node_that_has_lost_its_storage_stops_its_resources_before_it_is_unfenced(c
                  lambda: not any(cluster.attribute(N2, name) for name in ("#storage-in-doubt", "#revoked-unfencing")))
     stop = cluster.wait_call("web", "stop")
     expect(any(stop.ended_before(call) for call in cluster.calls("fence", "on")), "the resource has stopped before that unfencing")
+
+
+@checks("node attribute", "#unfencing-failed")
+def a_resource_avoids_a_node_until_its_unfencing_succeeds(cluster: Cluster) -> None:
+    cluster.control("fence.automatic")
+    cluster.add_fence_device()
+    cluster.create("web", on=N2)
+    cluster.run("pcs cluster stop", N2)
+    cluster.control("fence.on.status", 1)
+    cluster.run("pcs cluster start", N2)
+    cluster.wait("the node reports the failure", lambda: cluster.attribute(N2, "#unfencing-failed") == "true")
+    cluster.wait("the resource runs on the other node", lambda: N1 in cluster.run("crm_resource --locate -r web"))
+    cluster.release("fence.on.status")
+    cluster.wait("the resource returns", lambda: N2 in cluster.run("crm_resource --locate -r web"))
+    expect_equal(cluster.attribute(N2, "#unfencing-failed"), None, "the unfencing has removed the mark")

@@ -478,3 +478,24 @@ TEST_CASE_METHOD(StorageCluster, "a node in safe mode does not keep the other no
   pass(5s);
   CHECK(holders("S1") == "n1");
 }
+
+TEST_CASE_METHOD(StorageCluster, "a node whose unfencing keeps failing takes no service from its peer") {
+  power_off(1);
+  connect({{2}});
+  submit(2, confirmation("n1"));
+  pass(5s);
+  REQUIRE(holders("S1") == "n2");
+  unfencing_fails_on = 1;
+  boot(1);
+  connect({{1, 2}});
+  pass(2min);
+  CHECK(holders("S1") == "n2");
+  nodes[2].running.erase("S2");
+  submit(2, CleanupRequest{"S2", "n2", true});
+  pass(2min);
+  CHECK(holders("S2") == "n2");
+  SECTION("until it succeeds") { unfencing_fails_on = 0; }
+  SECTION("until no device provides unfencing") { set_meta("power", "provides", "nothing"); }
+  pass(1min);
+  CHECK(holders("S1") == "n1");
+}

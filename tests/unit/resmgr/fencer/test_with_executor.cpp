@@ -1,7 +1,7 @@
 // Tests for storage fencing, unfencing, power checks and host maps, from the CIB to the agent's standard input.
 #include "executors.hpp"
 #include "resmgr/model/fence_parameters.hpp"
-#include "resmgr/scheduler/actions/unfencing.hpp"
+#include "resmgr/scheduler/input/unfencing.hpp"
 
 using namespace relevo;
 using namespace relevo::fencer;

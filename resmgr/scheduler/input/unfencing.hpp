@@ -11,11 +11,18 @@ namespace relevo::scheduler {
 /// action `on` as automatic. Without unfencing, fence_scsi registers no keys, and its `off` succeeds without effect.
 [[nodiscard]] bool provides_unfencing(const ClusterState& cluster, ResourceIndex resource);
 
+/// Returns the fence devices that must unfence a node before anything runs there.
+[[nodiscard]] std::vector<ResourceIndex> unfencing_devices(const ClusterState& cluster);
+
 /// Returns whether the node has been unfenced since it joined or was last fenced.
 [[nodiscard]] bool is_unfenced(const Node& node);
 
 /// Returns whether the node was cut off from the storage without notice, and has not been unfenced since.
 [[nodiscard]] bool has_lost_storage(const Node& node);
+
+/// Returns whether the node's unfencing has failed while another node has access to the storage. Resources then go to
+/// that node, and do not wait for this one.
+[[nodiscard]] bool is_passed_over(const ClusterState& cluster, const Node& node);
 
 /// Returns whether an unfencing must wait until the node knows whether it still has access to the storage.
 [[nodiscard]] bool awaits_storage_status(const Node& node);

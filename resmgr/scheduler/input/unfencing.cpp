@@ -1,5 +1,5 @@
 // Detects the fence devices that provide unfencing, from their meta attributes, their agent type and their probes.
-#include "resmgr/scheduler/actions/unfencing.hpp"
+#include "resmgr/scheduler/input/unfencing.hpp"
 
 #include <fmt/format.h>
 
@@ -8,6 +8,7 @@
 #include "resmgr/model/fence_agent_traits.hpp"
 #include "resmgr/model/unfencing_attributes.hpp"
 #include "resmgr/scheduler/input/attribute_sets.hpp"
+#include "resmgr/scheduler/input/history_queries.hpp"
 
 namespace relevo::scheduler {
 namespace {
@@ -41,6 +42,14 @@ bool provides_unfencing(const ClusterState& cluster, ResourceIndex resource) {
   return model::unfences_automatically(device.type) || has_reported_automatic_unfencing(cluster, resource);
 }
 
+std::vector<ResourceIndex> unfencing_devices(const ClusterState& cluster) {
+  std::vector<ResourceIndex> devices;
+  if (!cluster.options.fencing) return devices;
+  for (const ResourceIndex r : cluster.resources.indexes())
+    if (provides_unfencing(cluster, r)) devices.push_back(r);
+  return devices;
+}
+
 bool is_unfenced(const Node& node) {
   return value_of(node.attributes, model::unfenced_attribute).value_or("0") != "0" && !has_lost_storage(node);
 }
@@ -48,6 +57,14 @@ bool is_unfenced(const Node& node) {
 bool has_lost_storage(const Node& node) {
   const auto revoked = value_of(node.attributes, model::revoked_unfencing_attribute);
   return revoked && revoked == value_of(node.attributes, model::unfenced_attribute).value_or(*revoked);
+}
+
+bool is_passed_over(const ClusterState& cluster, const Node& node) {
+  if (!value_of(node.attributes, model::failed_unfencing_attribute) || is_unfenced(node)) return false;
+  // Only an unfencing removes the attribute, so it must have no effect once none is needed.
+  return !unfencing_devices(cluster).empty() &&
+         std::any_of(cluster.nodes.begin(), cluster.nodes.end(),
+                     [](const Node& other) { return other.online && is_unfenced(other); });
 }
 
 bool awaits_storage_status(const Node& node) {
