@@ -373,6 +373,7 @@ void Leader::plan(const Replica& replica, Instant now, WallTime wall, Duties& du
   if (!nothing_happened)
     for (auto& [target, failing] : failing_) failing.goes_on = true;
   std::erase_if(refused_, [now](const auto& entry) { return entry.second <= now; });
+  overtaking_fences_.clear();
   scheduler::PlanOptions options;
   if (replica.can_absent_node_act())
     options.unfences_first = std::bind_front(&Leader::unfences_first, this, std::cref(replica), now, wall);
@@ -431,8 +432,10 @@ void Leader::fire(const Replica& replica, Instant now, WallTime wall, Duties& du
       fired_ = true;
       if (scheduler::uses_fence_device(action->task)) {
         // One that is at work already serves as well.
-        if (!replica.fences().is_pending(action.node()))
-          duties.messages.emplace_back(FencePlanned{fence_request_of(action, replica.name_of(by), wall)});
+        if (replica.fences().is_pending(action.node())) continue;
+        targets_to_stop_.erase(action.node());
+        if (overtaking_fences_.contains(action.node())) targets_to_stop_.insert(action.node());
+        duties.messages.emplace_back(FencePlanned{fence_request_of(action, replica.name_of(by), wall)});
         continue;
       }
       repeated_.on_fired(action);

@@ -60,7 +60,7 @@ class Leader {
   void on_fenced(const Replica& replica, const FenceEntry& entry, FenceEffect effect, Instant now);
   /// The fence of that node was refused or cancelled.
   void on_fence_dropped(const std::string& target);
-  /// Returns the nodes whose next fence goes ahead of an unfencing, and may therefore not end with a storage level.
+  /// Returns the nodes whose requested fence goes ahead of an unfencing, and may therefore not end with a storage level.
   [[nodiscard]] const std::set<std::string>& targets_to_stop() const { return targets_to_stop_; }
   /// The last guard has refused a request. The same plan would only repeat it, so its resource waits a moment.
   void on_limit_violation(const OpRequest& request, Instant now);
@@ -105,6 +105,7 @@ class Leader {
     Instant again;         ///< not before
     bool goes_on = false;  ///< else only after something new has happened
     UserMessage reason;    ///< of the last one
+    bool has_skipped_storage = false;  ///< see targets_to_stop()
   };
   /// Nodes that are not fenced before a certain time, and why.
   struct Delay {
@@ -157,7 +158,8 @@ class Leader {
   std::map<NodeId, Absent> absent_;
   std::set<std::string> guarded_before_;
   std::map<std::string, Failing> failing_;  ///< by the target's name
-  std::set<std::string> targets_to_stop_;
+  std::set<std::string> overtaking_fences_;  ///< the targets whose fence the current plan puts ahead of an unfencing
+  std::set<std::string> targets_to_stop_;    ///< those of them whose fence has been requested
   std::optional<Instant> timer_;    ///< a guard or a grace runs out
   std::optional<Instant> recheck_;  ///< the plan's own
   std::optional<Instant> later_;    ///< a change that can wait is planned for

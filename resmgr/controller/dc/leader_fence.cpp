@@ -72,7 +72,7 @@ bool Leader::unfences_first(const Replica& replica, Instant now, WallTime wall, 
   if (!std::ranges::all_of(members, [this](const std::string& member) { return failing_.contains(member); }))
     return false;
   if (std::ranges::none_of(levels, fencer::stops_target)) return true;
-  targets_to_stop_.insert(absent);
+  overtaking_fences_.insert(absent);
   return false;
 }
 
@@ -87,7 +87,10 @@ void Leader::replan_after_fence_delays(const scheduler::Plan& plan, const Delays
 
 void Leader::on_fenced(const Replica& replica, const FenceEntry& entry, FenceEffect effect, Instant now) {
   const auto& target = entry.record.target;
-  targets_to_stop_.erase(target);
+  const bool has_skipped_storage = targets_to_stop_.erase(target) != 0;
+  // A fence that had to skip the storage levels can use them now, so its attempts begin again.
+  if (effect == FenceEffect::let_in)
+    std::erase_if(failing_, [](const auto& failing) { return failing.second.has_skipped_storage; });
   // An outdated fence does not count as successful. Its target has rejoined and may be running resources, so the
   // actions that waited for the fence must not run. The DC plans again instead.
   const bool success = effect == FenceEffect::down || effect == FenceEffect::let_in;
@@ -107,6 +110,7 @@ void Leader::on_fenced(const Replica& replica, const FenceEntry& entry, FenceEff
   if (verdict == transition::Verdict::foreign) return on_change();
   auto& failing = failing_[target];
   ++failing.times;
+  failing.has_skipped_storage = has_skipped_storage;
   failing.at = now;
   failing.again = now + pause_after(failing.times);
   failing.reason = entry.record.reason_message();

@@ -375,10 +375,13 @@ TEST_CASE_METHOD(StorageCluster, "a fence that overtakes a failed unfencing only
   CHECK(count("off n2") == 0);
   unfencing_fails_on = 0;
   status_works = true;
-  status_says_off = false;
   nodes[2].powered = true;
+  events.clear();
   run_with_broken_board();
   CHECK(holders("S2") == "n1");
+  // Each fence calls the board twice. The first fence after the `on` goes on to the storage.
+  const auto unfenced = std::ranges::find(events, "on n1 by n1");
+  CHECK(std::count(unfenced, events.end(), "reboot n2 by n1") == 2);
 }
 
 TEST_CASE_METHOD(StorageCluster, "two nodes that restart in a split and ignore quorum do not undo their fences") {
