@@ -14,6 +14,7 @@
 #include <cerrno>
 #include <cstddef>
 #include <cstring>
+#include <optional>
 
 #include "common/base/bytes.hpp"
 #include "common/message/codes/net.hpp"
@@ -70,9 +71,10 @@ Bytes arp_packet(const Link& link, const Address& sender, const Address& target,
 }
 
 /// Broadcasts ARP packets. Returns an errno, or 0.
-int send_arp(const Link& link, const std::vector<Bytes>& packets) {
-  const Socket socket(AF_PACKET, SOCK_DGRAM, 0);
-  if (socket.fd() < 0) return errno;
+int send_arp(const Link& link, const std::vector<Bytes>& packets, int socket = -1) {
+  std::optional<Socket> own_socket;
+  if (socket < 0) socket = own_socket.emplace(AF_PACKET, SOCK_DGRAM, 0).fd();
+  if (socket < 0) return errno;
   // InfiniBand's hardware addresses are 20 bytes long, the structure has room for 8.
   sockaddr_ll head{};
   head.sll_family = AF_PACKET;
@@ -86,7 +88,7 @@ int send_arp(const Link& link, const std::vector<Bytes>& packets) {
   std::memcpy(to.data() + fixed, link.broadcast.data(), head.sll_halen);
   const auto length = static_cast<socklen_t>(std::max(sizeof(sockaddr_ll), fixed + head.sll_halen));
   for (const auto& packet : packets) {
-    if (::sendto(socket.fd(), packet.data(), packet.size(), MSG_DONTWAIT, reinterpret_cast<const sockaddr*>(to.data()),
+    if (::sendto(socket, packet.data(), packet.size(), MSG_DONTWAIT, reinterpret_cast<const sockaddr*>(to.data()),
                  length) < 0) {
       return errno;
     }
@@ -158,11 +160,14 @@ bool has_neighbors(const Link& link) { return !link.loopback && link.arp && !lin
 
 }  // namespace
 
-Status announce(const Link& link, const Address& ip) {
+int open_arp_socket() { return ::socket(AF_PACKET, SOCK_DGRAM | SOCK_CLOEXEC, 0); }
+
+Status announce(const Link& link, const Address& ip, int arp_socket) {
   if (!has_neighbors(link)) return {};
   const int error = ip.family == Address::Family::v6
                         ? send_discovery(link, ip, all_nodes, advertisement(link, ip))
-                        : send_arp(link, {arp_packet(link, ip, ip, ARPOP_REQUEST), arp_packet(link, ip, ip, ARPOP_REPLY)});
+                        : send_arp(link, {arp_packet(link, ip, ip, ARPOP_REQUEST), arp_packet(link, ip, ip, ARPOP_REPLY)},
+                                   arp_socket);
   return outcome_of_send(error, msg::net::announce_failed, link, ip);
 }
 

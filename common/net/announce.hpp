@@ -12,7 +12,10 @@ namespace relevo::net {
 /// One announcement: for IPv4 an ARP request and an ARP reply (some peers learn from the one, some from the other),
 /// for IPv6 an unsolicited neighbour advertisement with the override flag. Nothing on links without neighbours.
 /// Errors: permission (a raw socket needs CAP_NET_RAW) and others, naming the interface.
-Status announce(const Link& link, const Address& ip);
+/// Without `arp_socket`, it opens a socket for this call.
+Status announce(const Link& link, const Address& ip, int arp_socket = -1);
+/// Returns a socket for many calls of announce(), or -1. Closing a packet socket blocks for about 10 ms.
+[[nodiscard]] int open_arp_socket();
 
 /// A request for the link-layer address of `target`, from the local address `source`.
 struct Solicitation {

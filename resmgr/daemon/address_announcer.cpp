@@ -27,15 +27,16 @@ void AddressAnnouncer::announce_claim(const controller::Claim& claim) {
 
 /// Holds the lock of the lease record while it announces. A stop takes that lock and removes the record first, so an
 /// address that has moved to another node is never announced.
-std::string AddressAnnouncer::announce(const std::string& resource, bool is_silent) const {
+std::string AddressAnnouncer::announce(const std::string& resource, bool is_silent) {
   const auto lease = net::try_hold_lease(lease_dir_, resource);
   if (!lease) return {};
   const auto& record = lease->record();
   const auto all = net::addresses();
   if (!all || net::find_leased(*all, record) == nullptr) return {};
+  if (!arp_socket_.valid()) arp_socket_.reset(net::open_arp_socket());
   // A send error is ignored, because the announcement is repeated.
   if (const auto link = net::find_link(record.interface_name); link && !is_silent)
-    (void)net::announce(*link, record.ip);
+    (void)net::announce(*link, record.ip, arp_socket_.get());
   return ip_text(record.ip);
 }
 

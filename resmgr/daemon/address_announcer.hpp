@@ -5,6 +5,7 @@
 #include <map>
 #include <string>
 
+#include "common/io/fd.hpp"
 #include "common/io/loop.hpp"
 #include "resmgr/controller/types.hpp"
 
@@ -22,11 +23,12 @@ class AddressAnnouncer {
 
  private:
   /// Sends one announcement, unless `is_silent`. Returns the address, or an empty string if this node does not have it.
-  std::string announce(const std::string& resource, bool is_silent) const;
+  std::string announce(const std::string& resource, bool is_silent);
   void repeat();
 
   std::string lease_dir_;
   io::Timer timer_;
+  io::Fd arp_socket_;  ///< stays open, because a close for each of many addresses would let their leases expire
   std::map<std::string, int> remaining_;  ///< the number of remaining announcements, by resource
 };
 
