@@ -40,6 +40,10 @@ class HeldLease {
 [[nodiscard]] inline std::string claim_path(const std::string& folder, const std::string& ip) {
   return folder + "/claimed-" + ip;
 }
+/// Returns the file by which the lease guard shows that it has removed the address of a node that was cut off.
+[[nodiscard]] inline std::string given_up_path(const std::string& folder, const std::string& resource) {
+  return folder + "/given-up-" + resource;
+}
 /// Waits while the record that it replaces is held.
 Status write_lease(const std::string& folder, const std::string& resource, const LeaseRecord& record);
 /// Nothing when there is no record, or none that can be read.

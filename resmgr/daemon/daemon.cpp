@@ -299,7 +299,10 @@ void Daemon::make_executor(const std::string& node_name, const std::string& node
   options.conditions = run_conditions();
   runner_ = std::make_unique<AgentRunner>(loop_, options);
   killed_agents_->on_gone([this] { runner_->check_conditions(); });
-  runner_->on_result([this](const executor::OperationResult& result) { feed(result); });
+  runner_->on_result([this](const executor::OperationResult& result) {
+    stall_cleanup_.on_result(result, node_name_, runner_->state_folder());
+    feed(result);
+  });
   runner_->on_note([](const Note& n) { log::write(n); });
   claims_ = std::make_unique<AddressAnnouncer>(loop_, runner_->state_folder());
   lease_guard_ = std::make_unique<LeaseGuard>(native_ipaddr2(), runner_->state_folder());

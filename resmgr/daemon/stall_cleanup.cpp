@@ -1,10 +1,15 @@
 // Requests one cleanup for each resource, shortly after the stall has ended.
 #include "resmgr/daemon/stall_cleanup.hpp"
 
+#include <unistd.h>
+
 #include <utility>
 
 #include "common/log/log.hpp"
 #include "common/message/codes/resmgrd.hpp"
+#include "common/net/lease.hpp"
+#include "resmgr/model/address_agent.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::resmgr {
 namespace {
@@ -24,6 +29,20 @@ void StallCleanup::on_disk_answered(const std::string& node) {
     log::write(Level::notice, msg::resmgrd::clearing_stalled_start(resource));
     send_later(resource);
   }
+}
+
+void StallCleanup::on_result(const executor::OperationResult& result, const std::string& node,
+                             const std::string& lease_dir) {
+  const auto& operation = result.operation;
+  if (!model::is_address_agent(operation.klass, operation.provider, operation.type)) return;
+  const bool is_missing = operation.task == "monitor" && result.rc == model::ocf_not_running;
+  // After a start, a missing address is a new failure.
+  if (!is_missing && operation.task != "start") return;
+  if (::unlink(net::given_up_path(lease_dir, operation.resource).c_str()) != 0) return;
+  if (!is_missing || operation.interval.count() == 0) return;
+  log::write(Level::notice, msg::resmgrd::clearing_given_up_address(operation.resource));
+  node_ = node;
+  send_later(operation.resource);
 }
 
 void StallCleanup::observe(const controller::Output& output) {

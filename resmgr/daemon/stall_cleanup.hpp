@@ -3,6 +3,8 @@
 // A failed start bans the resource from the node. That moves the service away during the stall, but the ban must end
 // with it. Otherwise a stall of storage that all nodes share would keep the service down until an administrator cleans
 // up.
+//
+// It also clears the failure of an address that the lease guard has removed, which says nothing about the address.
 #pragma once
 
 #include <cstdint>
@@ -25,6 +27,8 @@ class StallCleanup {
   void add(const std::string& resource) { failed_.insert(resource); }
   /// Notes that the state directory of this node answers again.
   void on_disk_answered(const std::string& node);
+  /// Checks whether the result follows a removal by the lease guard. `lease_dir` has the lease records.
+  void on_result(const executor::OperationResult& result, const std::string& node, const std::string& lease_dir);
   /// Takes the replies to its requests, and repeats those that were refused. Call it with every output.
   void observe(const controller::Output& output);
 

@@ -44,6 +44,22 @@ def hung_membership_daemon(number: signal.Signals) -> None:
                f"after {number.name} and a hang of the membership daemon, the address is never on two nodes")
 
 
+def short_hang_leaves_no_ban() -> None:
+    with Lab(nodes=2, vip=f"{VIP}/16") as lab:
+        owner = lab.wait_one_owner()
+        lab.sh(owner, "pcs", "resource", "meta", "VIP", "migration-threshold=1")
+        lab.sh(next(node for node in lab.nodes() if node != owner), "pcs", "cluster", "stop", "--force")
+        time.sleep(2)
+        pids = [lab.pid_of(owner, program) for program in ("relevo-resmgrd", "relevo-membershipd")]
+        for pid in pids:
+            os.kill(pid, signal.SIGSTOP)
+        wait_until("the guard removes the address", lambda: not lab.owners())
+        for pid in reversed(pids):
+            os.kill(pid, signal.SIGCONT)
+        time.sleep(4)
+        expect(lab.wait_one_owner() == owner, "the address returns to the last node although one failure bans it")
+
+
 def exempt_address_stays() -> None:
     with Lab(nodes=3, vip=f"{VIP}/16") as lab:
         owner = lab.wait_one_owner()
@@ -85,6 +101,7 @@ def test() -> None:
     cut_without_resource_manager(signal.SIGSTOP, address_age=2)
     hung_membership_daemon(signal.SIGKILL)
     hung_membership_daemon(signal.SIGSTOP)
+    short_hang_leaves_no_ban()
     exempt_address_stays()
     restart_within_grace()
 

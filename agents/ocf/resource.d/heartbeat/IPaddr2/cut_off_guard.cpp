@@ -2,6 +2,7 @@
 #include "agents/ocf/resource.d/heartbeat/IPaddr2/cut_off_guard.hpp"
 
 #include <algorithm>
+#include <fstream>
 
 #include "common/net/lease.hpp"
 #include "resmgr/model/instance_name.hpp"
@@ -44,6 +45,7 @@ std::vector<net::GuardedLease> CutOffGuard::advance(Time now) {
     if (now >= marked.lease.end) ended.push_back(marked.lease);
     return now >= marked.lease.end;
   });
+  for (const auto& lease : ended) std::ofstream(net::given_up_path(state_folder_, lease.resource)).close();
   return ended;
 }
 
