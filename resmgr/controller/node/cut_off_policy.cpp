@@ -58,7 +58,9 @@ std::optional<CutOffRule> CutOffPolicy::take_changed_rule(const NodeView& node) 
   constexpr auto head_start = std::chrono::milliseconds(15);
   const auto& replica = node.replica;
   CutOffRule rule;
-  if (!replica.is_fencing_enabled()) {
+  // The absent one of two nodes is down, or acts whatever this node does. If it joins, the process grace applies.
+  const bool is_last_of_two = replica.quorum().two_node && replica.quorum().members.size() == 1;
+  if (!replica.is_fencing_enabled() && !is_last_of_two) {
     rule = replica.quorum_needs();
     rule.delay = node.grace.length() + replica.guard_time() / 2 + head_start;
   }

@@ -1,7 +1,9 @@
 """Without fencing, the lease guard removes the addresses of a node that is cut off while its resource manager cannot."""
+import contextlib
 import os
 import signal
 import time
+from collections.abc import Iterator
 
 from labkit import VIP, Lab, Ownership, expect, main, wait_until
 
@@ -44,20 +46,30 @@ def hung_membership_daemon(number: signal.Signals) -> None:
                f"after {number.name} and a hang of the membership daemon, the address is never on two nodes")
 
 
-def short_hang_leaves_no_ban() -> None:
-    with Lab(nodes=2, vip=f"{VIP}/16") as lab:
-        owner = lab.wait_one_owner()
-        lab.sh(owner, "pcs", "resource", "meta", "VIP", "migration-threshold=1")
-        lab.sh(next(node for node in lab.nodes() if node != owner), "pcs", "cluster", "stop", "--force")
-        time.sleep(2)
-        pids = [lab.pid_of(owner, program) for program in ("relevo-resmgrd", "relevo-membershipd")]
+@contextlib.contextmanager
+def hung_daemons(lab: Lab, node: str) -> Iterator[None]:
+    pids = [lab.pid_of(node, program) for program in ("relevo-resmgrd", "relevo-membershipd")]
+    try:
         for pid in pids:
             os.kill(pid, signal.SIGSTOP)
-        wait_until("the guard removes the address", lambda: not lab.owners())
+        yield
+    finally:
         for pid in reversed(pids):
-            os.kill(pid, signal.SIGCONT)
+            with contextlib.suppress(ProcessLookupError):
+                os.kill(pid, signal.SIGCONT)
+
+
+def short_hang_of_one_of_two_nodes() -> None:
+    with Lab(nodes=2, vip=f"{VIP}/16") as lab:
+        owner = lab.wait_one_owner()
+        peer = next(node for node in lab.nodes() if node != owner)
+        lab.sh(owner, "pcs", "resource", "meta", "VIP", "migration-threshold=1")
+        lab.sh(owner, "pcs", "constraint", "location", "VIP", "avoids", f"{peer}.example.com")
+        time.sleep(2)
+        with hung_daemons(lab, owner):
+            wait_until("the guard removes the address", lambda: not lab.owners())
         time.sleep(4)
-        expect(lab.wait_one_owner() == owner, "the address returns to the last node although one failure bans it")
+        expect(lab.wait_one_owner() == owner, "the address returns after a short hang although one failure bans it")
 
 
 def exempt_address_stays() -> None:
@@ -101,7 +113,7 @@ def test() -> None:
     cut_without_resource_manager(signal.SIGSTOP, address_age=2)
     hung_membership_daemon(signal.SIGKILL)
     hung_membership_daemon(signal.SIGSTOP)
-    short_hang_leaves_no_ban()
+    short_hang_of_one_of_two_nodes()
     exempt_address_stays()
     restart_within_grace()
 

@@ -238,3 +238,14 @@ TEST_CASE("a fence call that has waited through a long pause is repeated instead
   cluster.pass(2s);
   CHECK(cluster.fence_calls.size() == 1);
 }
+
+TEST_CASE("the lease guard removes addresses early only while a peer could take over without a fence") {
+  const bool has_fencing = GENERATE(false, true);
+  RecoveryCluster cluster({{"stonith-enabled", has_fencing ? "true" : "false"}}, {});
+  const auto& rule = cluster.nodes[1].cut_off_rule;
+  CHECK(rule.applies(ClusterContact::without_daemon, "S1") == !has_fencing);
+  CHECK(rule.delay.value_or(0ms) < 300ms);
+  cluster.power_off(2);
+  cluster.connect({{1}});
+  CHECK_FALSE(rule.applies(ClusterContact::without_daemon, "S1"));
+}

@@ -44,6 +44,7 @@ class TestCluster {
     std::vector<Reply> replies;
     std::vector<WatchdogCommand> watchdog_commands;
     Duration lease_extension{};
+    CutOffRule cut_off_rule;                      ///< the last Output::cut_off_rule
     Persist disk;                                 ///< the last Output::persist
     RestartState saved;                           ///< the last Output::restart_state
     std::set<std::string> unmanaged;              ///< the last Output::unmanaged
@@ -357,6 +358,7 @@ class TestCluster {
     node.exited = out.exit;
     node.panicked = node.panicked || out.panic;
     node.lease_extension = out.lease_extension;
+    if (out.cut_off_rule) node.cut_off_rule = *out.cut_off_rule;
     apply_active_changes(node.remembered, out.remember);
     if (out.restart_state) node.saved = *out.restart_state;
     if (out.lone_record) node.lone_record = *out.lone_record;
