@@ -62,6 +62,7 @@ struct Dependency {
 /// The actions of one instance. An action that is not planned is `no_entry`.
 struct InstanceActions {
   ActionId start = no_entry, promote = no_entry, migrate_to = no_entry, migrate_from = no_entry, reload = no_entry;
+  ActionId detour = no_entry;            ///< The migrate_to of an unfinished migration that `migrate_to` follows.
   std::vector<ActionId> stops, demotes;  ///< On a node that is fenced, these hold the fence action.
   std::vector<ActionId> probes, monitors;
 };

@@ -72,12 +72,13 @@ void InstanceActionBuilder::migrate(InstanceIndex i, InstanceActions& actions) {
   const Instance& instance = ctx_.cluster.instances[i];
   const auto& detour = ctx_.diffs[i].detour;
   const bool has_begun = instance.migration.has_value();
-  const ActionId end_of_detour = detour ? add_migration(i, *detour, has_begun).stop : no_entry;
+  const auto detour_steps = detour ? add_migration(i, *detour, has_begun) : MigrationSteps{};
   const NodeIndex source = detour               ? detour->target
                            : instance.migration ? instance.migration->source
                                                 : ctx_.cluster.histories[instance.active.front()].node;
   const auto steps = add_migration(i, {source, *ctx_.placement.assignments[i].assigned, true}, has_begun && !detour);
-  graph_.add_dependency(end_of_detour, steps.migrate_to);
+  graph_.add_dependency(detour_steps.stop, steps.migrate_to);
+  actions.detour = detour_steps.migrate_to;
   actions.migrate_to = steps.migrate_to;
   actions.migrate_from = steps.migrate_from;
   if (steps.stop != no_entry) actions.stops.push_back(steps.stop);

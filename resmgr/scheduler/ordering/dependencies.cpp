@@ -272,8 +272,8 @@ void OrderingBuilder::order_after_probes() {
     Ids then;
     for (const InstanceIndex i : resource.instances) {
       const InstanceActions& actions = graph_.instances[i];
-      for (const ActionId id :
-           {actions.start, actions.migrate_to, actions.reload, actions.start == no_entry ? actions.promote : no_entry})
+      for (const ActionId id : {actions.start, actions.detour, actions.migrate_to, actions.reload,
+                                actions.start == no_entry ? actions.promote : no_entry})
         if (id != no_entry) then.push_back(id);
     }
     // The post-stop notifications also wait for the probes, so that all active instances are known.
@@ -312,7 +312,8 @@ void OrderingBuilder::order_after_fencing() {
   if (fences.empty()) return;
   for (const InstanceIndex i : graph_.instances.indexes()) {
     const InstanceActions& actions = graph_.instances[i];
-    const ActionId arriving = actions.start != no_entry ? actions.start : actions.migrate_to;
+    const ActionId migrating = actions.detour != no_entry ? actions.detour : actions.migrate_to;
+    const ActionId arriving = actions.start != no_entry ? actions.start : migrating;
     const ActionId start =
         arriving != no_entry ? arriving : actions.promote;  // A lost node may have a promoted instance.
     const auto& remote_node = ctx_.cluster.instances[i].remote_node;
