@@ -6,7 +6,9 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
+#include <utility>
 
 #include "resmgr/controller/fencing/fence_job.hpp"
 #include "resmgr/controller/local/own_attributes.hpp"
@@ -32,6 +34,12 @@ class StorageAccess {
   [[nodiscard]] bool on_unfenced(OwnAttributes& own_attributes);
   /// Tells the DC that an unfencing of this node has failed, so that resources go to a node with access.
   static void on_unfencing_failed(OwnAttributes& own_attributes);
+  /// Turns the error of a probe without storage access into "not running", if nothing suggests a copy on this node.
+  /// The stop after a failed probe would fail too, and the node would be fenced after each boot.
+  void excuse_probe(executor::OperationResult& result, const NodeView& node, const OwnAttributes& own_attributes,
+                    Turn& turn);
+  /// Returns the resources whose probes must be repeated after the unfencing, and forgets them.
+  [[nodiscard]] std::set<std::string> take_excused_probes() { return std::exchange(excused_probes_, {}); }
 
   /// Returns whether this node has cut off a peer that may still be running.
   [[nodiscard]] static bool has_running_peer(const OwnAttributes& own_attributes);
@@ -46,6 +54,7 @@ class StorageAccess {
   void end_contest(OwnAttributes& own_attributes);
   void conclude(const fencer::Outcome& outcome, const NodeView& node, OwnAttributes& own_attributes, Turn& turn);
 
+  std::set<std::string> excused_probes_;
   std::optional<FenceJob> query_;
   Instant next_query_;
   std::uint64_t queries_ = 0;

@@ -489,6 +489,10 @@ TEST_CASE_METHOD(StorageCluster, "a node whose unfencing keeps failing takes no 
   pass(5s);
   REQUIRE(holders("S1") == "n2");
   unfencing_fails_on = 1;
+  if (GENERATE(false, true))
+    adjust_result = [this](std::uint32_t id, executor::OperationResult& result) {
+      if (id == 1 && unfencing_fails_on == 1 && result.operation.resource != "power") result.rc = 1;
+    };
   boot(1);
   connect({{1, 2}});
   pass(2min);
@@ -497,8 +501,13 @@ TEST_CASE_METHOD(StorageCluster, "a node whose unfencing keeps failing takes no 
   submit(2, CleanupRequest{"S2", "n2", true});
   pass(2min);
   CHECK(holders("S2") == "n2");
-  SECTION("until it succeeds") { unfencing_fails_on = 0; }
-  SECTION("until no device provides unfencing") { set_meta("power", "provides", "nothing"); }
+  CHECK(count("off n1") == 0);
+  events.clear();
+  unfencing_fails_on = 0;
+  const bool keeps_device = GENERATE(true, false);
+  if (!keeps_device) set_meta("power", "provides", "nothing");
   pass(1min);
   CHECK(holders("S1") == "n1");
+  CHECK(count("stop S2") == 0);
+  if (keeps_device && adjust_result) CHECK(count("monitor S2 on n1") == 1);
 }
