@@ -5,6 +5,7 @@
 #include "common/message/codes/controller.hpp"
 #include "resmgr/controller/dc/leader.hpp"
 #include "resmgr/controller/replica/status.hpp"
+#include "resmgr/fencer/fencer.hpp"
 #include "resmgr/scheduler/fence_devices/devices.hpp"
 #include "resmgr/scheduler/plan_lookup.hpp"
 

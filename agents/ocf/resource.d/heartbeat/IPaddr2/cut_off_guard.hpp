@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "agents/ocf/resource.d/heartbeat/IPaddr2/contact_watch.hpp"
+#include "common/net/addresses.hpp"
 #include "common/net/guarded_lease.hpp"
 
 namespace relevo::agents::ipaddr2 {
