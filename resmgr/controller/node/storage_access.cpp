@@ -183,16 +183,10 @@ bool StorageAccess::on_unfenced(OwnAttributes& own_attributes) {
   return was_lost;
 }
 
-void StorageAccess::excuse_probe(executor::OperationResult& result, const NodeView& node,
-                                 const OwnAttributes& own_attributes, Turn& turn) {
+void StorageAccess::excuse_probe(executor::OperationResult& result, const OwnAttributes& own_attributes, Turn& turn) {
   const auto& operation = result.operation;
   if (operation.task != "monitor" || operation.interval.count() != 0 || operation.klass == "stonith") return;
-  const auto has = [&](std::string_view name) { return own_attributes.value(std::string(name)).has_value(); };
-  if (!has(model::failed_unfencing_attribute) || last_unfencing(own_attributes)) return;
-  // Rules P6, P8 and P13. On such a node, the error may come from a copy that the cluster has started.
-  if (node.local.is_active(operation.resource) || has(model::unknown_resources_attribute) ||
-      has(model::erased_history_attribute) || has(model::revoked_unfencing_attribute))
-    return;
+  if (!own_attributes.value(std::string(model::failed_unfencing_attribute)) || last_unfencing(own_attributes)) return;
   // Any other result is an answer. In particular, a copy that the probe has found still counts.
   const bool is_error = result.status == model::OpStatus::done &&
                         (result.rc == model::ocf_error || result.rc == model::ocf_not_configured ||

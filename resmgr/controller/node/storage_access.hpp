@@ -34,10 +34,10 @@ class StorageAccess {
   [[nodiscard]] bool on_unfenced(OwnAttributes& own_attributes);
   /// Tells the DC that an unfencing of this node has failed, so that resources go to a node with access.
   static void on_unfencing_failed(OwnAttributes& own_attributes);
-  /// Turns the error of a probe without storage access into "not running", if nothing suggests a copy on this node.
+  /// Turns the error of a probe without storage access into "not running". The caller must know that the cluster
+  /// has left no copy on this node.
   /// The stop after a failed probe would fail too, and the node would be fenced after each boot.
-  void excuse_probe(executor::OperationResult& result, const NodeView& node, const OwnAttributes& own_attributes,
-                    Turn& turn);
+  void excuse_probe(executor::OperationResult& result, const OwnAttributes& own_attributes, Turn& turn);
   /// Returns the resources whose probes must be repeated after the unfencing, and forgets them.
   [[nodiscard]] std::set<std::string> take_excused_probes() { return std::exchange(excused_probes_, {}); }
 

@@ -511,3 +511,25 @@ TEST_CASE_METHOD(StorageCluster, "a node whose unfencing keeps failing takes no 
   CHECK(count("stop S2") == 0);
   if (keeps_device && adjust_result) CHECK(count("monitor S2 on n1") == 1);
 }
+
+TEST_CASE_METHOD(StorageCluster, "a refresh during a probe without storage access does not get the node fenced") {
+  power_off(1);
+  connect({{2}});
+  submit(2, confirmation("n1"));
+  pass(5s);
+  unfencing_fails_on = 1;
+  adjust_result = [](std::uint32_t id, executor::OperationResult& result) {
+    if (id == 1 && result.operation.resource != "power") result.rc = 1;
+  };
+  slow_task = "monitor";
+  boot(1);
+  connect({{1, 2}});
+  pass(5s);
+  REQUIRE(has_slow_operation());
+  submit(2, CleanupRequest{"S2", "n1", true});
+  slow_task.clear();
+  while (has_slow_operation()) finish_slow_operation();
+  pass(2min);
+  CHECK(count("off n1") == 0);
+  CHECK(holders("S1") == "n2");
+}
