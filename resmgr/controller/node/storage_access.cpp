@@ -9,6 +9,7 @@
 #include "resmgr/cib/notices.hpp"
 #include "resmgr/model/ocf.hpp"
 #include "resmgr/model/unfencing_attributes.hpp"
+#include "resmgr/scheduler/input/unfencing.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -51,6 +52,13 @@ bool has_won_race(const OwnAttributes& own_attributes) {
 bool is_revoked(const OwnAttributes& own_attributes) {
   const auto revoked = own_attributes.value(std::string(model::revoked_unfencing_attribute));
   return revoked && revoked == last_unfencing(own_attributes).value_or(*revoked);
+}
+
+/// Safe mode forbids the evaluation of the configuration.
+bool needs_unfencing(const NodeView& node, WallTime wall) {
+  return !node.in_safe_mode &&
+         !scheduler::unfencing_devices(scheduler::read_cluster_state(node.replica.cib(), wall, node.utc_offset))
+              .empty();
 }
 
 }  // namespace
@@ -183,15 +191,19 @@ bool StorageAccess::on_unfenced(OwnAttributes& own_attributes) {
   return was_lost;
 }
 
-void StorageAccess::excuse_probe(executor::OperationResult& result, const OwnAttributes& own_attributes, Turn& turn) {
+void StorageAccess::excuse_probe(executor::OperationResult& result, const NodeView& node,
+                                 const OwnAttributes& own_attributes, Turn& turn) {
   const auto& operation = result.operation;
   if (operation.task != "monitor" || operation.interval.count() != 0 || operation.klass == "stonith") return;
-  if (!own_attributes.value(std::string(model::failed_unfencing_attribute)) || last_unfencing(own_attributes)) return;
+  const bool is_boot_probe = boot_probes_.erase(operation.resource) != 0;
   // Any other result is an answer. In particular, a copy that the probe has found still counts.
   const bool is_error = result.status == model::OpStatus::done &&
                         (result.rc == model::ocf_error || result.rc == model::ocf_not_configured ||
                          result.rc == model::ocf_no_permission);
   if (!is_error && result.status != model::OpStatus::timeout) return;
+  if (last_unfencing(own_attributes)) return;
+  const bool has_failed_unfencing = own_attributes.value(std::string(model::failed_unfencing_attribute)).has_value();
+  if (!has_failed_unfencing && !(is_boot_probe && needs_unfencing(node, turn.wall))) return;
   turn.say(Level::notice, msg::event::probe_without_storage(operation.resource));
   excused_probes_.insert(operation.resource);
   result.status = model::OpStatus::done;

@@ -37,7 +37,10 @@ class StorageAccess {
   /// Turns the error of a probe without storage access into "not running". The caller must know that the cluster
   /// has left no copy on this node.
   /// The stop after a failed probe would fail too, and the node would be fenced after each boot.
-  void excuse_probe(executor::OperationResult& result, const OwnAttributes& own_attributes, Turn& turn);
+  void excuse_probe(executor::OperationResult& result, const NodeView& node, const OwnAttributes& own_attributes,
+                    Turn& turn);
+  /// Records a probe that runs right after a boot, and thus before any unfencing.
+  void on_boot_probe(const std::string& resource) { boot_probes_.insert(resource); }
   /// Returns the resources whose probes must be repeated after the unfencing, and forgets them.
   [[nodiscard]] std::set<std::string> take_excused_probes() { return std::exchange(excused_probes_, {}); }
 
@@ -54,6 +57,7 @@ class StorageAccess {
   void end_contest(OwnAttributes& own_attributes);
   void conclude(const fencer::Outcome& outcome, const NodeView& node, OwnAttributes& own_attributes, Turn& turn);
 
+  std::set<std::string> boot_probes_;  ///< those without a result
   std::set<std::string> excused_probes_;
   std::optional<FenceJob> query_;
   Instant next_query_;

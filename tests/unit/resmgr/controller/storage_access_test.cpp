@@ -533,3 +533,19 @@ TEST_CASE_METHOD(StorageCluster, "a refresh during a probe without storage acces
   CHECK(count("off n1") == 0);
   CHECK(holders("S1") == "n2");
 }
+
+TEST_CASE_METHOD(StorageCluster, "a fenced node that reboots is not fenced again for a probe before its unfencing") {
+  win_race();
+  power_off(2);
+  adjust_result = [this](std::uint32_t id, executor::OperationResult& result) {
+    if (id == 2 && result.operation.resource != "power" && without_storage.contains("n2")) result.rc = 1;
+  };
+  fence_calls.clear();
+  events.clear();
+  boot_with_list(2);
+  connect({{1, 2}});
+  pass(1min);
+  CHECK(count("stop S2 on n2") == 0);
+  CHECK(count("off n2") == 0);
+  CHECK(holders("S2") == "n2");
+}
