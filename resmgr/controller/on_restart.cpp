@@ -39,10 +39,7 @@ void Controller::Impl::resume(Started& input, Turn& turn) {
     // Only a probe that finds a resource makes it count as active. A stop before that would be pending when this node
     // joins, and the DC would take it for a second copy and restart the resource on the node that has taken over.
     for (const auto& operation : input.remembered) {
-      if (operation.task != "migrate_to") {
-        local.discard_saved(operation.resource);
-        storage_access.on_boot_probe(operation.resource);
-      }
+      if (operation.task != "migrate_to") local.discard_saved(operation.resource);
       execute(probe_of(operation), turn);
     }
     turn.say(Level::notice, msg::event::probing_after_reboot(input.remembered.size()));

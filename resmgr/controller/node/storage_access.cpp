@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "common/message/codes/event.hpp"
 #include "resmgr/cib/notices.hpp"
@@ -177,7 +178,8 @@ void StorageAccess::on_synced(bool has_met_peer, OwnAttributes& own_attributes) 
   if (has_met_peer && own_attributes.value(doubt_attribute())) end_contest(own_attributes);
 }
 
-bool StorageAccess::on_unfenced(OwnAttributes& own_attributes) {
+bool StorageAccess::on_unfenced(OwnAttributes& own_attributes, Instant now) {
+  if (!std::exchange(was_unfenced_, true)) got_access_at_ = now;
   const bool was_lost = own_attributes.value(std::string(model::revoked_unfencing_attribute)) ||
                         own_attributes.value(std::string(model::failed_unfencing_attribute)) ||
                         own_attributes.value(std::string(cib::storage_lost_notice));
@@ -195,20 +197,32 @@ void StorageAccess::excuse_probe(executor::OperationResult& result, const NodeVi
                                  const OwnAttributes& own_attributes, Turn& turn) {
   const auto& operation = result.operation;
   if (operation.task != "monitor" || operation.interval.count() != 0 || operation.klass == "stonith") return;
-  const bool is_boot_probe = boot_probes_.erase(operation.resource) != 0;
+  // No stop follows for an unmanaged resource, and an administrator may have started it here.
+  if (node.unmanaged.contains(operation.resource)) return;
   // Any other result is an answer. In particular, a copy that the probe has found still counts.
   const bool is_error = result.status == model::OpStatus::done &&
                         (result.rc == model::ocf_error || result.rc == model::ocf_not_configured ||
                          result.rc == model::ocf_no_permission);
   if (!is_error && result.status != model::OpStatus::timeout) return;
-  if (last_unfencing(own_attributes)) return;
-  const bool has_failed_unfencing = own_attributes.value(std::string(model::failed_unfencing_attribute)).has_value();
-  if (!has_failed_unfencing && !(is_boot_probe && needs_unfencing(node, turn.wall))) return;
+  const bool began_with_access = last_unfencing(own_attributes) && turn.now - result.exec_time >= got_access_at_;
+  if (began_with_access || !needs_unfencing(node, turn.wall)) return;
   turn.say(Level::notice, msg::event::probe_without_storage(operation.resource));
   excused_probes_.insert(operation.resource);
   result.status = model::OpStatus::done;
   result.rc = model::ocf_not_running;
   result.exit_reason = {};
+}
+
+std::set<std::string> StorageAccess::take_due_probes(const NodeView& node, const OwnAttributes& own_attributes,
+                                                     WallTime wall) {
+  if (excused_probes_.empty() || !node.sync.is_synced() || !node.replica.may_act()) return {};
+  if (!last_unfencing(own_attributes)) {
+    const auto version = node.replica.cib().version();
+    const cib::Version configuration{version.admin_epoch, version.epoch, 0};
+    if (std::exchange(checked_configuration_, configuration) == configuration || needs_unfencing(node, wall)) return {};
+  }
+  checked_configuration_.reset();
+  return std::exchange(excused_probes_, {});
 }
 
 void StorageAccess::on_unfencing_failed(OwnAttributes& own_attributes) {

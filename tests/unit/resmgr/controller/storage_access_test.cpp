@@ -549,3 +549,18 @@ TEST_CASE_METHOD(StorageCluster, "a fenced node that reboots is not fenced again
   CHECK(count("off n2") == 0);
   CHECK(holders("S2") == "n2");
 }
+
+TEST_CASE_METHOD(StorageCluster, "an excused probe is repeated if the cluster no longer uses unfencing") {
+  win_race();
+  power_off(2);
+  submit(1, confirmation("n2"));
+  set_meta("power", "provides", "nothing");
+  adjust_result = [](std::uint32_t id, executor::OperationResult& result) {
+    if (id == 2 && result.operation.resource == "S2" && result.operation.task == "monitor") result.rc = 1;
+  };
+  events.clear();
+  boot_with_list(2);
+  connect({{1, 2}});
+  pass(10s);
+  CHECK(count("stop S2 on n2") > 0);
+}
