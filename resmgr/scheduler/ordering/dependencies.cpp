@@ -272,8 +272,8 @@ void OrderingBuilder::order_after_probes() {
     Ids then;
     for (const InstanceIndex i : resource.instances) {
       const InstanceActions& actions = graph_.instances[i];
-      for (const ActionId id : {actions.start, actions.detour, actions.migrate_to, actions.reload,
-                                actions.start == no_entry ? actions.promote : no_entry})
+      for (const ActionId id :
+           {actions.start, actions.migrate_to, actions.reload, actions.start == no_entry ? actions.promote : no_entry})
         if (id != no_entry) then.push_back(id);
     }
     // The post-stop notifications also wait for the probes, so that all active instances are known.
