@@ -75,6 +75,7 @@ void World::check_note(const Host& host, const Note& note) {
     violation(Check::states_differ, host.name + ": " + note.message.text());
   if (note.message.is(msg::event::operation_refused_active))
     violation(Check::controller_bug, host.name + ": " + note.message.text());
+  if (note.message.is(msg::event::fence_cancelled_node_returned)) host.process->fence_canceled_at = now_;
   // A migration that overlaps the fence of its target makes a second fence necessary.
   for (auto* target : nodes_)
     if (note.message.is(msg::event::fenced_during_migration) &&
@@ -192,9 +193,11 @@ void World::check_answer_time(Host& host, std::uint64_t id, Duration limit, int 
     };
     auto& awaited = host.process->awaited_fences[id];
     const bool is_same = running != history.end() && running->number == awaited;
-    const bool may_wait = running != history.end()
-                              ? is_same || fences > 0
-                              : (awaited != 0 || fences > 0) && std::ranges::any_of(history, is_recent);
+    const auto canceled_at = host.process->fence_canceled_at;
+    const bool follows_fence =
+        std::ranges::any_of(history, is_recent) || (canceled_at && now_ <= *canceled_at + time_after_fence + tolerance);
+    const bool may_wait =
+        running != history.end() ? is_same || fences > 0 : (awaited != 0 || fences > 0) && follows_fence;
     if (!may_wait)
       return violation(Check::late_answer, fmt::format("request {} on {} has no answer at its limit", id, host.name));
     const bool is_new = running != history.end() && !is_same;
