@@ -55,11 +55,9 @@ bool is_revoked(const OwnAttributes& own_attributes) {
   return revoked && revoked == last_unfencing(own_attributes).value_or(*revoked);
 }
 
-/// Safe mode forbids the evaluation of the configuration.
 bool needs_unfencing(const NodeView& node, WallTime wall) {
-  return !node.in_safe_mode &&
-         !scheduler::unfencing_devices(scheduler::read_cluster_state(node.replica.cib(), wall, node.utc_offset))
-              .empty();
+  const auto cluster = scheduler::read_cluster_state(node.replica.cib(), wall, node.utc_offset);
+  return !scheduler::unfencing_devices(cluster).empty();
 }
 
 }  // namespace
@@ -197,15 +195,16 @@ void StorageAccess::excuse_probe(executor::OperationResult& result, const NodeVi
                                  const OwnAttributes& own_attributes, Turn& turn) {
   const auto& operation = result.operation;
   if (operation.task != "monitor" || operation.interval.count() != 0 || operation.klass == "stonith") return;
-  // No stop follows for an unmanaged resource, and an administrator may have started it here.
-  if (node.unmanaged.contains(operation.resource)) return;
   // Any other result is an answer. In particular, a copy that the probe has found still counts.
   const bool is_error = result.status == model::OpStatus::done &&
                         (result.rc == model::ocf_error || result.rc == model::ocf_not_configured ||
                          result.rc == model::ocf_no_permission);
   if (!is_error && result.status != model::OpStatus::timeout) return;
   const bool began_with_access = last_unfencing(own_attributes) && turn.now - result.exec_time >= got_access_at_;
-  if (began_with_access || !needs_unfencing(node, turn.wall)) return;
+  if (began_with_access) return;
+  // Safe mode forbids the evaluation of the configuration.
+  const bool has_failed_unfencing = own_attributes.value(std::string(model::failed_unfencing_attribute)).has_value();
+  if (node.in_safe_mode ? !has_failed_unfencing : !needs_unfencing(node, turn.wall)) return;
   turn.say(Level::notice, msg::event::probe_without_storage(operation.resource));
   excused_probes_.insert(operation.resource);
   result.status = model::OpStatus::done;
@@ -217,6 +216,7 @@ std::set<std::string> StorageAccess::take_due_probes(const NodeView& node, const
                                                      WallTime wall) {
   if (excused_probes_.empty() || !node.sync.is_synced() || !node.replica.may_act()) return {};
   if (!last_unfencing(own_attributes)) {
+    if (node.in_safe_mode) return {};
     const auto version = node.replica.cib().version();
     const cib::Version configuration{version.admin_epoch, version.epoch, 0};
     if (std::exchange(checked_configuration_, configuration) == configuration || needs_unfencing(node, wall)) return {};

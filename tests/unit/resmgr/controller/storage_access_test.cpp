@@ -564,3 +564,25 @@ TEST_CASE_METHOD(StorageCluster, "an excused probe is repeated if the cluster no
   pass(10s);
   CHECK(count("stop S2 on n2") > 0);
 }
+
+TEST_CASE_METHOD(StorageCluster, "a node in safe mode is not fenced for a probe after its unfencing has failed") {
+  power_off(2);
+  connect({{1}});
+  submit(1, confirmation("n2"));
+  unfencing_fails_on = 2;
+  adjust_result = [](std::uint32_t id, executor::OperationResult& result) {
+    if (id == 2 && result.operation.resource != "power") result.rc = 1;
+  };
+  boot(2);
+  connect({{1, 2}});
+  pass(10s);
+  Started started;
+  started.previous = nodes[2].saved;
+  started.crash_loop = CrashLoop{on_disk(nodes[2].core.version()), verbatim("three crashes")};
+  restart_process(2, std::move(started));
+  submit(1, CleanupRequest{"S1", "n2", true});
+  pass(2min);
+  REQUIRE(shows(1, "relevo-safe-mode"));
+  CHECK(count("off n2") == 0);
+  CHECK(count("stop S1") == 0);
+}
