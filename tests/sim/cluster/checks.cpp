@@ -193,11 +193,13 @@ void World::check_answer_time(Host& host, std::uint64_t id, Duration limit, int 
     };
     auto& awaited = host.process->awaited_fences[id];
     const bool is_same = running != history.end() && running->number == awaited;
+    const bool may_wait = running != history.end()
+                              ? is_same || fences > 0
+                              : (awaited != 0 || fences > 0) && std::ranges::any_of(history, is_recent);
+    // This allowance ends at a fixed time, and a request gets it once.
     const auto canceled_at = host.process->fence_canceled_at;
-    const bool follows_fence =
-        std::ranges::any_of(history, is_recent) || (canceled_at && now_ <= *canceled_at + time_after_fence + tolerance);
-    const bool may_wait =
-        running != history.end() ? is_same || fences > 0 : (awaited != 0 || fences > 0) && follows_fence;
+    if (!may_wait && fences > 0 && canceled_at && now_ < *canceled_at + time_after_fence)
+      return check_answer_time(host, id, *canceled_at + time_after_fence - now_, 0);
     if (!may_wait)
       return violation(Check::late_answer, fmt::format("request {} on {} has no answer at its limit", id, host.name));
     const bool is_new = running != history.end() && !is_same;
