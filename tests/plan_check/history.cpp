@@ -181,9 +181,12 @@ class HistoryReader {
     for (std::size_t target = 0; target < entries_.size(); ++target) {
       if (all[target].name != all[source].name || all[target].node != last->migrate_target) continue;
       all[target].migration_peer = all[source].node;
+      // A target leaves only after a probe that follows the migration (rule P5), which can be in the same second.
+      const auto& node = cluster_.node(all[target].node);
+      const bool has_left = node.is_member && !node.online && !node.joining && !node.lost;
       const bool reported = std::any_of(entries_[target].begin(), entries_[target].end(), [&](const Entry& e) {
         if (e.interval > 0 || e.status == status_pending) return false;
-        return e.task == "migrate_from" ? e.time >= last->time : e.time > last->time && last->time > 0;
+        return e.task == "migrate_from" || has_left ? e.time >= last->time : e.time > last->time && last->time > 0;
       });
       all[target].may_run |= !reported;
     }
