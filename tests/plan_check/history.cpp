@@ -164,7 +164,13 @@ class HistoryReader {
     presence.node = node;
     std::vector<Entry> entries = read_entries(resource);
     if (entries.empty()) return;
-    for (const Entry& entry : entries) apply_entry(cluster_, entry, presence);
+    bool was_found_stopped = false;
+    for (const Entry& entry : entries) {
+      // A recurring monitor that only confirms the result of a probe shows no copy that would need a stop.
+      const bool finds_stopped = entry.task == "monitor" && entry.has_result() && entry.rc == rc_not_running;
+      was_found_stopped = finds_stopped && (entry.is_probe() || was_found_stopped);
+      if (!was_found_stopped || entry.is_probe()) apply_entry(cluster_, entry, presence);
+    }
     cluster_.presences.push_back(std::move(presence));
     entries_.push_back(std::move(entries));
   }
