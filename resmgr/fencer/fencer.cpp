@@ -378,8 +378,9 @@ std::vector<Call> Job::on_result(const std::string& node, const OperationResult&
   return on_failure(reason, now);
 }
 
-/// The node has refused the call while it did not know its quorum. The device was not contacted, so this uses up
-/// neither an attempt nor the timeout. The next node gets the call, because an overloaded one could refuse every time.
+/// Repeats a call that a node refused because its quorum was uncertain. The device was not contacted, so the refusal
+/// does not count toward the attempts or the timeout. The call goes to the next node, because an overloaded node could
+/// refuse every time.
 std::vector<Call> Job::repeat_refused_call(Duration timeout, Instant now) {
   auto& runners = levels_.front()[steps_.front().device].runners;
   std::ranges::rotate(runners, runners.begin() + 1);

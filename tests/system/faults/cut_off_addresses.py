@@ -69,7 +69,7 @@ def short_hang_of_one_of_two_nodes() -> None:
         with hung_daemons(lab, owner):
             wait_until("the guard removes the address", lambda: not lab.owners())
         time.sleep(4)
-        expect(lab.wait_one_owner() == owner, "the address returns after a short hang although one failure bans it")
+        expect(lab.wait_one_owner() == owner, "the address is started again after a short hang, even with migration-threshold=1")
 
 
 def exempt_address_stays() -> None:
@@ -85,12 +85,12 @@ def exempt_address_stays() -> None:
         lab.sh(owner, "pcs", "resource", "enable", "slow", "--wait")
         with Ownership(lab, EXEMPT_ADDRESS) as ownership:
             cut_off(lab, owner)
-            wait_until("the address that needs quorum has left", lambda: owner not in lab.owners())
+            wait_until("the isolated node removes the address that requires quorum", lambda: owner not in lab.owners())
             time.sleep(3)
             expect(all(gained for _, node, gained in ownership.events if node == owner),
-                   "an address that needs no quorum stays on the node that is cut off")
+                   "an address with requires=nothing stays on the isolated node")
         expect("fail-count" not in lab.sh(owner, "cibadmin", "-Q"),
-               "the removal of an address ahead of its ordered stop is no failure")
+               "the fail count stays at zero when the lease guard removes an address before its stop")
 
 
 def restart_within_grace() -> None:

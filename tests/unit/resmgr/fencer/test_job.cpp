@@ -29,7 +29,7 @@ TEST_CASE("job: retries a failed device from another node, then tries the next l
   CHECK(it.job.outcome()->reason.text() == "a: 'reboot' on n3: no answer");
 }
 
-TEST_CASE("job: a call that a node has refused after a pause is no attempt, and goes to the next node") {
+TEST_CASE("job: repeats a refused call on the next node without counting an attempt") {
   Carrier it(two_levels(), reboot());
   auto calls = it.job.start(it.now);
   const auto timeout = calls.at(0).operation.timeout;
