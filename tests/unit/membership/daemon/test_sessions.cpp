@@ -106,7 +106,7 @@ TEST_CASE("sessions: what the ring cannot take waits in order, later requests be
   f.room = 3;
   for (int i = 0; i < 8; ++i) REQUIRE(client->multicast("g", groups::Guarantee::agreed, as_bytes(std::to_string(i))));
   client->join("later");
-  f.turn();
+  REQUIRE(f.until([&] { return f.sessions->count() == 1 && f.sessions->facts()[0].held == 6; }));
   const std::vector<std::string> first{"connected 1", "0", "1", "2"};
   CHECK(f.asked == first);
   f.sessions->retry();
