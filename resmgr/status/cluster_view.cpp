@@ -98,15 +98,29 @@ void put_options(ClusterView& cluster, const cib::Document& document, const Clus
   cluster.fencing_delay_ms = to_ms(cib::duration_option(document, "priority-fencing-delay"));
 }
 
+/// Returns the failed fence of the node that is the newest one or is being retried, or null. `fences` is newest first.
+const resmgr::Fence* current_failure(const std::vector<resmgr::Fence>& fences, std::string_view node) {
+  // An older failure belongs to an earlier loss of the node.
+  constexpr std::int64_t longest_retry_pause_s = 60;
+  std::optional<WallTime> retried_at;
+  for (const auto& fence : fences) {
+    if (fence.target != node) continue;
+    if (fence.state != resmgr::FenceState::pending) {
+      const bool is_current = !retried_at || retried_at->seconds - fence.at.seconds <= longest_retry_pause_s;
+      return fence.state == resmgr::FenceState::failed && is_current ? &fence : nullptr;
+    }
+    retried_at = fence.at;
+  }
+  return nullptr;
+}
+
 /// A node that has to be switched off first, and why that has not happened. One that is being fenced is no trouble yet.
 void put_unfenced(ClusterView& cluster, const cib::Document& document, const ClusterState& facts) {
   for (const auto& node : facts.nodes) {
     if (!node.unclean) continue;
-    const auto last = std::find_if(cluster.fences.begin(), cluster.fences.end(),
-                                   [&](const resmgr::Fence& fence) { return fence.target == node.name; });
-    const bool has_failed = last != cluster.fences.end() && last->state == resmgr::FenceState::failed;
+    const auto* last = current_failure(cluster.fences, node.name);
     const bool is_reached = fencer::can_fence(document, std::string(node.name));
-    if (is_reached && !has_failed) continue;
+    if (is_reached && last == nullptr) continue;
     cluster.warnings.push_back(msg::status::node_not_fenced(
         node.name, is_reached ? msg::status::fencing_failed(last->reason_message()) : msg::status::no_fence_device()));
   }

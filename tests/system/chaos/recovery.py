@@ -21,13 +21,12 @@ def named_commands(cluster: FencedCluster, node: str) -> list[str]:
     return sorted({command for command in quoted if not READ_ONLY.match(command) and not DISMISSAL.match(command)})
 
 
-def follow_status(cluster: FencedCluster, node: str, absent: Collection[str] = (), seen: list[str] | None = None) -> str:
+def follow_status(cluster: FencedCluster, node: str, absent: Collection[str] = ()) -> str:
     """Runs the one command that the status names, exactly as it is quoted, and returns it. The command must succeed.
 
     The absent nodes are first powered off for good, because the status demands that before a node is declared dead.
-    `seen` has the commands of a status that was just read. A second status may name none while a fence is being retried.
     """
-    commands = seen or named_commands(cluster, node)
+    commands = named_commands(cluster, node)
     assert len(commands) == 1, f"the status of {node} must name one command, but names {commands}"
     words = commands[0].split()
     for other in absent:
@@ -64,8 +63,8 @@ def await_services(cluster: FencedCluster, absent: Collection[str], since: float
             raise AssertionError(f"NO RECOVERY within {limit:.0f} s without {', '.join(absent)}: missing {missing}; "
                                  f"status of {node}:\n{cluster.attempt(node, 'relevo', 'status').stdout}")
         if may_ask and now() > next_look:
-            if set(seen := named_commands(cluster, node)) - set(decisions):
-                decisions.append(follow_status(cluster, node, absent, seen))
+            if set(named_commands(cluster, node)) - set(decisions):
+                decisions.append(follow_status(cluster, node, absent))
                 end = now() + limit
             next_look = now() + PATIENCE
         time.sleep(0.2)

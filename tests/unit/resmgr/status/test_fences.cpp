@@ -1,4 +1,5 @@
 // Tests for the fencing history in the cluster status: text and XML in the format of crm_mon, and JSON.
+#include <algorithm>
 #include <catch2/catch.hpp>
 
 #include <cstdlib>
@@ -97,4 +98,27 @@ TEST_CASE("fences: successful unfencing does not count as fencing and does not r
   CHECK_FALSE(status::is_successful_fencing(fence("n2", "off", FenceState::failed, noon)));
   CHECK(text(cluster_with({fence("n2", "on", FenceState::success, noon), fence("n2", "off", FenceState::failed, noon)}))
             .find("turning off of n2 by n1") != std::string::npos);
+}
+
+TEST_CASE("fences: the status keeps naming the confirmation while a failed fence is being retried", "[view]") {
+  const auto document = cib::Document::parse(R"(<cib have-quorum="1" dc-uuid="1"><configuration><crm_config/>
+    <nodes><node id="1" uname="n1"/><node id="2" uname="n2"/></nodes>
+    <resources><primitive id="power" class="stonith" type="fence_dummy"/></resources><constraints/></configuration>
+    <status><node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"/>
+    <node_state id="2" uname="n2" in_ccm="false" crmd="offline" join="down" expected="member"/></status></cib>)");
+  REQUIRE(document);
+  const auto names_command = [&](std::vector<Fence> fences) {
+    resmgr::Snapshot snapshot;
+    snapshot.fences = std::move(fences);
+    const auto cluster = status::build(*document, snapshot, {WallTime{noon}, {}});
+    REQUIRE(cluster);
+    return std::ranges::any_of(cluster->warnings, [](const UserMessage& warning) {
+      return warning.text().find("'relevo stonith confirm n2'") != std::string::npos;
+    });
+  };
+  const auto retry = fence("n2", "reboot", FenceState::pending, noon);
+  CHECK_FALSE(names_command({retry}));
+  CHECK(names_command({retry, fence("n2", "reboot", FenceState::failed, noon - 30, "n1", "no answer")}));
+  CHECK_FALSE(names_command({retry, fence("n2", "reboot", FenceState::failed, noon - 3600, "n1", "no answer")}));
+  CHECK_FALSE(names_command({retry, fence("n2", "reboot", FenceState::success, noon - 30)}));
 }
