@@ -198,8 +198,9 @@ void World::check_answer_time(Host& host, std::uint64_t id, Duration limit, int 
                               : (awaited != 0 || fences > 0) && std::ranges::any_of(history, is_recent);
     // This allowance ends at a fixed time, and a request gets it once.
     const auto canceled_at = host.process->fence_canceled_at;
-    if (!may_wait && fences > 0 && canceled_at && now_ < *canceled_at + time_after_fence)
-      return check_answer_time(host, id, *canceled_at + time_after_fence - now_, 0);
+    if (!may_wait && fences > 0 && canceled_at && now_ < *canceled_at + time_after_fence + tolerance &&
+        host.process->waited_after_cancel.insert(id).second)
+      return check_answer_time(host, id, std::max<Duration>(*canceled_at + time_after_fence - now_, 0s), fences);
     if (!may_wait)
       return violation(Check::late_answer, fmt::format("request {} on {} has no answer at its limit", id, host.name));
     const bool is_new = running != history.end() && !is_same;

@@ -38,6 +38,7 @@ struct Process {
   int fence_requests = 0;                                                           ///< not answered yet
   std::map<std::uint64_t, std::uint64_t> awaited_fences;                            ///< their numbers, by request id
   std::optional<Instant> fence_canceled_at;          ///< a canceled fence leaves no entry in the history
+  std::set<std::uint64_t> waited_after_cancel;       ///< request ids
   int open_changes = 0;                              ///< of the administrator
   std::map<NodeId, std::optional<Instant>> watches;  ///< since when each watched node has answered every ping
   bool is_pinging = false;
