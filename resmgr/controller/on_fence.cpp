@@ -68,8 +68,7 @@ void Controller::Impl::heard(const groups::Member&, Fenced&& m, Turn& turn) {
     storage_access.on_peer_cut_off(
         *node, m.number, replica.can_absent_node_act() && replica.has_cut_storage(*node, m, devices), own_attributes);
   // Rule P13. The operations that failed without storage access would ban their resources from this node.
-  if (effect == FenceEffect::let_in && record.target == membership.name() &&
-      storage_access.on_unfenced(own_attributes, turn.now))
+  if (effect == FenceEffect::let_in && record.target == membership.name() && storage_access.on_unfenced(own_attributes))
     commands.submit_internal(CleanupRequest{"", record.target, false}, turn.now);
   if (effect == FenceEffect::failed && entry.planned && record.action == "on" && record.target == membership.name())
     StorageAccess::on_unfencing_failed(own_attributes);

@@ -52,10 +52,6 @@ void Controller::Impl::claim(const std::string& resource, bool was_contested, Tu
 }
 
 void Controller::Impl::on(executor::OperationResult&& result, Turn& turn) {
-  // Rules P5 and P6. The node's own records decide, because a refresh does not erase them.
-  if (const auto& resource = result.operation.resource;
-      !local.is_active(resource) && !arrivals.has(resource) && !watchdog_guard.has_unknown_resources())
-    storage_access.excuse_probe(result, node_view(), own_attributes, turn);
   // This node and the DC may both have requested a stop. If the resource was started after the first of the two had
   // ended, the result of the second is outdated and is not reported.
   const bool is_outdated = local.is_outdated(result);

@@ -34,8 +34,6 @@ void Controller::Impl::settle(Turn& turn) {
   watchdog_guard.publish(watchdog_daemon, node_view(), own_attributes, turn.now);
   unmanaged.publish(node_view(), own_attributes);
   storage_access.advance(node_view(), job_context(), instance, own_attributes, turn);
-  for (const auto& resource : storage_access.take_due_probes(node_view(), own_attributes, turn.wall))
-    commands.submit_internal(CleanupRequest{resource, membership.name(), true}, turn.now);
   if (!shutdown.is_finished()) membership.join_when_ready(local.is_quiet(), turn);
   watch_round(turn);
   clean_up_link_failures(turn);

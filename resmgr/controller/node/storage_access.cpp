@@ -8,9 +8,7 @@
 
 #include "common/message/codes/event.hpp"
 #include "resmgr/cib/notices.hpp"
-#include "resmgr/model/ocf.hpp"
 #include "resmgr/model/unfencing_attributes.hpp"
-#include "resmgr/scheduler/input/unfencing.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -53,11 +51,6 @@ bool has_won_race(const OwnAttributes& own_attributes) {
 bool is_revoked(const OwnAttributes& own_attributes) {
   const auto revoked = own_attributes.value(std::string(model::revoked_unfencing_attribute));
   return revoked && revoked == last_unfencing(own_attributes).value_or(*revoked);
-}
-
-bool needs_unfencing(const NodeView& node, WallTime wall) {
-  const auto cluster = scheduler::read_cluster_state(node.replica.cib(), wall, node.utc_offset);
-  return !scheduler::unfencing_devices(cluster).empty();
 }
 
 }  // namespace
@@ -176,8 +169,7 @@ void StorageAccess::on_synced(bool has_met_peer, OwnAttributes& own_attributes) 
   if (has_met_peer && own_attributes.value(doubt_attribute())) end_contest(own_attributes);
 }
 
-bool StorageAccess::on_unfenced(OwnAttributes& own_attributes, Instant now) {
-  if (!std::exchange(was_unfenced_, true)) got_access_at_ = now;
+bool StorageAccess::on_unfenced(OwnAttributes& own_attributes) {
   const bool was_lost = own_attributes.value(std::string(model::revoked_unfencing_attribute)) ||
                         own_attributes.value(std::string(model::failed_unfencing_attribute)) ||
                         own_attributes.value(std::string(cib::storage_lost_notice));
@@ -189,40 +181,6 @@ bool StorageAccess::on_unfenced(OwnAttributes& own_attributes, Instant now) {
   set(cib::storage_unknown_notice, std::nullopt, own_attributes);
   set(model::failed_unfencing_attribute, std::nullopt, own_attributes);
   return was_lost;
-}
-
-void StorageAccess::excuse_probe(executor::OperationResult& result, const NodeView& node,
-                                 const OwnAttributes& own_attributes, Turn& turn) {
-  const auto& operation = result.operation;
-  if (operation.task != "monitor" || operation.interval.count() != 0 || operation.klass == "stonith") return;
-  // Any other result is an answer. In particular, a copy that the probe has found still counts.
-  const bool is_error = result.status == model::OpStatus::done &&
-                        (result.rc == model::ocf_error || result.rc == model::ocf_not_configured ||
-                         result.rc == model::ocf_no_permission);
-  if (!is_error && result.status != model::OpStatus::timeout) return;
-  const bool began_with_access = last_unfencing(own_attributes) && turn.now - result.exec_time >= got_access_at_;
-  if (began_with_access) return;
-  // Safe mode forbids the evaluation of the configuration.
-  const bool has_failed_unfencing = own_attributes.value(std::string(model::failed_unfencing_attribute)).has_value();
-  if (node.in_safe_mode ? !has_failed_unfencing : !needs_unfencing(node, turn.wall)) return;
-  turn.say(Level::notice, msg::event::probe_without_storage(operation.resource));
-  excused_probes_.insert(operation.resource);
-  result.status = model::OpStatus::done;
-  result.rc = model::ocf_not_running;
-  result.exit_reason = {};
-}
-
-std::set<std::string> StorageAccess::take_due_probes(const NodeView& node, const OwnAttributes& own_attributes,
-                                                     WallTime wall) {
-  if (excused_probes_.empty() || !node.sync.is_synced() || !node.replica.may_act()) return {};
-  if (!last_unfencing(own_attributes)) {
-    if (node.in_safe_mode) return {};
-    const auto version = node.replica.cib().version();
-    const cib::Version configuration{version.admin_epoch, version.epoch, 0};
-    if (std::exchange(checked_configuration_, configuration) == configuration || needs_unfencing(node, wall)) return {};
-  }
-  checked_configuration_.reset();
-  return std::exchange(excused_probes_, {});
 }
 
 void StorageAccess::on_unfencing_failed(OwnAttributes& own_attributes) {

@@ -6,8 +6,6 @@
 
 #include <cstdint>
 #include <optional>
-#include <set>
-#include <string>
 
 #include "resmgr/controller/fencing/fence_job.hpp"
 #include "resmgr/controller/local/own_attributes.hpp"
@@ -30,17 +28,9 @@ class StorageAccess {
   /// Records a sync, which discards unordered calls. `has_met_peer` means that another node took part in it.
   void on_synced(bool has_met_peer, OwnAttributes& own_attributes);
   /// Ends the doubt, because this node has been unfenced. Returns whether operations may have run without access.
-  [[nodiscard]] bool on_unfenced(OwnAttributes& own_attributes, Instant now);
+  [[nodiscard]] bool on_unfenced(OwnAttributes& own_attributes);
   /// Tells the DC that an unfencing of this node has failed, so that resources go to a node with access.
   static void on_unfencing_failed(OwnAttributes& own_attributes);
-  /// Turns the error of a probe without storage access into "not running". The caller must know that the cluster
-  /// has left no copy on this node.
-  /// The stop after a failed probe would fail too, and the node would be fenced after each boot.
-  void excuse_probe(executor::OperationResult& result, const NodeView& node, const OwnAttributes& own_attributes,
-                    Turn& turn);
-  /// Returns the resources whose excused probes must be repeated now, because no unfencing is outstanding any more.
-  [[nodiscard]] std::set<std::string> take_due_probes(const NodeView& node, const OwnAttributes& own_attributes,
-                                                      WallTime wall);
 
   /// Returns whether this node has cut off a peer that may still be running.
   [[nodiscard]] static bool has_running_peer(const OwnAttributes& own_attributes);
@@ -55,10 +45,6 @@ class StorageAccess {
   void end_contest(OwnAttributes& own_attributes);
   void conclude(const fencer::Outcome& outcome, const NodeView& node, OwnAttributes& own_attributes, Turn& turn);
 
-  std::set<std::string> excused_probes_;
-  std::optional<cib::Version> checked_configuration_;  ///< the last one that was found to need an unfencing
-  Instant got_access_at_;                              ///< the end of the first unfencing that this process has seen
-  bool was_unfenced_ = false;
   std::optional<FenceJob> query_;
   Instant next_query_;
   std::uint64_t queries_ = 0;

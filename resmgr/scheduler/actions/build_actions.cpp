@@ -278,7 +278,7 @@ void add_probes(const SchedulingContext& ctx, ActionGraph& graph) {
   for (const NodeIndex n : nodes)
     // The starts on other nodes wait for these probes, so they cannot wait for an unfencing that keeps failing.
     if (graph.unfences[n] != no_entry &&
-        (may_run_unknown_copy(ctx.cluster, n) || is_passed_over(ctx.cluster, ctx.cluster.nodes[n])))
+        (may_run_any_resource(ctx.cluster.nodes[n]) || is_passed_over(ctx.cluster, ctx.cluster.nodes[n])))
       probed_before_unfencing.insert(n);
   for (const ResourceIndex r : ctx.cluster.resources.indexes()) {
     const Resource& resource = ctx.cluster.resources[r];
@@ -315,7 +315,9 @@ void add_probes(const SchedulingContext& ctx, ActionGraph& graph) {
         const ActionId id = graph.add(std::move(probe));
         graph.instances[probed].probes.push_back(id);
         // A probe waits for the unfencing of its node, unless that could give storage access to an unknown copy.
-        if (resource.is_fence_device() || !probed_before_unfencing.contains(n))
+        const bool comes_first =
+            probed_before_unfencing.contains(n) || (history != nullptr && is_inconclusive(*history));
+        if (resource.is_fence_device() || !comes_first)
           graph.add_dependency(graph.unfences[n], id);
         else
           graph.add_dependency(id, graph.unfences[n], Strength::mandatory);

@@ -98,15 +98,21 @@ bool has_erased_history(const Node& node, const Instance& instance) {
   return lists(node, model::erased_history_attribute, instance.history_name);
 }
 
+bool may_run_any_resource(const Node& node) {
+  return has_unknown_resources(node) || has_lost_storage(node) ||
+         value_of(node.attributes, model::erased_history_attribute);
+}
+
+bool is_inconclusive(const ResourceHistory& history) {
+  return history.role == Role::unknown && !history.entries.empty();
+}
+
 bool may_run_unknown_copy(const ClusterState& cluster, NodeIndex node) {
-  // Such a history has a pending probe or an expired failure. A node that has just booted has no entries.
-  const auto is_inconclusive = [&](const ResourceHistory& history) {
-    return history.node == node && history.role == Role::unknown && !history.entries.empty() &&
-           !cluster.resources[history.resource].is_fence_device();
-  };
-  return has_unknown_resources(cluster.nodes[node]) || has_lost_storage(cluster.nodes[node]) ||
-         value_of(cluster.nodes[node].attributes, model::erased_history_attribute) ||
-         std::any_of(cluster.histories.begin(), cluster.histories.end(), is_inconclusive);
+  return may_run_any_resource(cluster.nodes[node]) ||
+         std::any_of(cluster.histories.begin(), cluster.histories.end(), [&](const ResourceHistory& history) {
+           return history.node == node && is_inconclusive(history) &&
+                  !cluster.resources[history.resource].is_fence_device();
+         });
 }
 
 }  // namespace relevo::scheduler

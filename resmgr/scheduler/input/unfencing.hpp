@@ -47,7 +47,14 @@ namespace relevo::scheduler {
 /// Returns whether a cleanup has erased the history of the instance on the node, although it may be active there.
 [[nodiscard]] bool has_erased_history(const Node& node, const Instance& instance);
 
-/// Returns whether the node may run a resource whose state only a probe can show. Unfencing then waits for the probes.
+/// Returns whether the node may run resources for which its history has no entries. Unfencing waits for all its probes.
+[[nodiscard]] bool may_run_any_resource(const Node& node);
+
+/// Returns whether the history has a pending probe or an expired failure. Unfencing waits for the probe of that
+/// resource. A node that has just booted has no entries.
+[[nodiscard]] bool is_inconclusive(const ResourceHistory& history);
+
+/// Returns whether the node may run a resource whose state only a probe can show.
 [[nodiscard]] bool may_run_unknown_copy(const ClusterState& cluster, NodeIndex node);
 
 }  // namespace relevo::scheduler

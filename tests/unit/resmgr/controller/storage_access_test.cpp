@@ -489,10 +489,6 @@ TEST_CASE_METHOD(StorageCluster, "a node whose unfencing keeps failing takes no 
   pass(5s);
   REQUIRE(holders("S1") == "n2");
   unfencing_fails_on = 1;
-  if (GENERATE(false, true))
-    adjust_result = [this](std::uint32_t id, executor::OperationResult& result) {
-      if (id == 1 && unfencing_fails_on == 1 && result.operation.resource != "power") result.rc = 1;
-    };
   boot(1);
   connect({{1, 2}});
   pass(2min);
@@ -504,85 +500,71 @@ TEST_CASE_METHOD(StorageCluster, "a node whose unfencing keeps failing takes no 
   CHECK(count("off n1") == 0);
   events.clear();
   unfencing_fails_on = 0;
-  const bool keeps_device = GENERATE(true, false);
-  if (!keeps_device) set_meta("power", "provides", "nothing");
+  if (GENERATE(false, true)) set_meta("power", "provides", "nothing");
   pass(1min);
   CHECK(holders("S1") == "n1");
   CHECK(count("stop S2") == 0);
-  if (keeps_device && adjust_result) CHECK(count("monitor S2 on n1") == 1);
 }
 
-TEST_CASE_METHOD(StorageCluster, "a refresh during a probe without storage access does not get the node fenced") {
-  power_off(1);
-  connect({{2}});
-  submit(2, confirmation("n1"));
-  pass(5s);
-  unfencing_fails_on = 1;
-  adjust_result = [](std::uint32_t id, executor::OperationResult& result) {
-    if (id == 1 && result.operation.resource != "power") result.rc = 1;
-  };
-  slow_task = "monitor";
-  boot(1);
-  connect({{1, 2}});
-  pass(5s);
-  REQUIRE(has_slow_operation());
-  submit(2, CleanupRequest{"S2", "n1", true});
-  slow_task.clear();
-  while (has_slow_operation()) finish_slow_operation();
-  pass(2min);
-  CHECK(count("off n1") == 0);
-  CHECK(holders("S1") == "n2");
-}
-
-TEST_CASE_METHOD(StorageCluster, "a fenced node that reboots is not fenced again for a probe before its unfencing") {
-  win_race();
-  power_off(2);
-  adjust_result = [this](std::uint32_t id, executor::OperationResult& result) {
-    if (id == 2 && result.operation.resource != "power" && without_storage.contains("n2")) result.rc = 1;
-  };
-  fence_calls.clear();
-  events.clear();
-  boot_with_list(2);
-  connect({{1, 2}});
-  pass(1min);
-  CHECK(count("stop S2 on n2") == 0);
-  CHECK(count("off n2") == 0);
-  CHECK(holders("S2") == "n2");
-}
-
-TEST_CASE_METHOD(StorageCluster, "an excused probe is repeated if the cluster no longer uses unfencing") {
-  win_race();
-  power_off(2);
-  submit(1, confirmation("n2"));
-  set_meta("power", "provides", "nothing");
-  adjust_result = [](std::uint32_t id, executor::OperationResult& result) {
-    if (id == 2 && result.operation.resource == "S2" && result.operation.task == "monitor") result.rc = 1;
-  };
-  events.clear();
-  boot_with_list(2);
-  connect({{1, 2}});
-  pass(10s);
-  CHECK(count("stop S2 on n2") > 0);
-}
-
-TEST_CASE_METHOD(StorageCluster, "a node in safe mode is not fenced for a probe after its unfencing has failed") {
+TEST_CASE_METHOD(StorageCluster, "a copy whose probe fails before the unfencing is stopped before a start elsewhere") {
   power_off(2);
   connect({{1}});
   submit(1, confirmation("n2"));
+  set_meta("S2", "target-role", "Stopped");
+  pass(5s);
   unfencing_fails_on = 2;
-  adjust_result = [](std::uint32_t id, executor::OperationResult& result) {
-    if (id == 2 && result.operation.resource != "power") result.rc = 1;
+  const bool can_stop = GENERATE(true, false);
+  adjust_result = [can_stop](std::uint32_t id, executor::OperationResult& result) {
+    if (id == 2 && result.operation.resource == "S2" && (result.operation.task == "monitor" || !can_stop))
+      result.rc = 1;
   };
   boot(2);
+  nodes[2].running.insert("S2");
+  events.clear();
   connect({{1, 2}});
+  set_meta("S2", "target-role", "Started");
+  for (int seconds = 0; seconds < 90 && fence_calls.empty(); ++seconds) pass(1s);
+  CHECK(happened_before("stop S2 on n2", "start S2 on n1"));
+  if (!can_stop) {
+    CHECK(count("start S2") == 0);
+    answer_fence_of("n2");
+    pass(5s);
+  }
+  CHECK(count("start S2 on n1") == 1);
+  CHECK((count("off n2") == 0) == can_stop);
+}
+
+TEST_CASE_METHOD(StorageCluster, "a slow probe after a reboot does not move other probes before the unfencing") {
+  win_race();
+  power_off(2);
+  slow_task = "monitor";
+  events.clear();
+  boot_with_list(2);
   pass(10s);
-  Started started;
-  started.previous = nodes[2].saved;
-  started.crash_loop = CrashLoop{on_disk(nodes[2].core.version()), verbatim("three crashes")};
-  restart_process(2, std::move(started));
-  submit(1, CleanupRequest{"S1", "n2", true});
-  pass(2min);
-  REQUIRE(shows(1, "relevo-safe-mode"));
+  connect({{1, 2}});
+  pass(1s);
+  CHECK(count("on n2") == 0);
+  slow_task.clear();
+  while (has_slow_operation()) finish_slow_operation();
+  pass(1min);
+  CHECK(happened_before("on n2 by n2", "monitor S1 on n2"));
+  CHECK(holders("S2") == "n2");
+}
+
+TEST_CASE_METHOD(StorageCluster, "a copy whose probe fails after a reboot is stopped before the node is unfenced") {
+  win_race();
+  power_off(2);
+  adjust_result = [this](std::uint32_t id, executor::OperationResult& result) {
+    if (id == 2 && result.operation.resource == "S2" && result.operation.task == "monitor" &&
+        without_storage.contains("n2"))
+      result.rc = 1;
+  };
+  events.clear();
+  boot_with_list(2);
+  nodes[2].running.insert("S2");
+  connect({{1, 2}});
+  pass(1min);
+  CHECK(happened_before("stop S2 on n2", "on n2 by n2"));
   CHECK(count("off n2") == 0);
-  CHECK(count("stop S1") == 0);
+  CHECK(holders("S2") == "n2");
 }
