@@ -104,7 +104,7 @@ const resmgr::Fence* current_failure(const std::vector<resmgr::Fence>& fences, s
   constexpr std::int64_t longest_retry_pause_s = 60;
   std::optional<WallTime> retried_at;
   for (const auto& fence : fences) {
-    if (fence.target != node) continue;
+    if (fence.target != node || fence.action == "on") continue;
     if (fence.state != resmgr::FenceState::pending) {
       const bool is_current = !retried_at || retried_at->seconds - fence.at.seconds <= longest_retry_pause_s;
       return fence.state == resmgr::FenceState::failed && is_current ? &fence : nullptr;

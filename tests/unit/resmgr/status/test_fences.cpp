@@ -118,6 +118,7 @@ TEST_CASE("fences: the status keeps naming the confirmation while a failed fence
   };
   const auto retry = fence("n2", "reboot", FenceState::pending, noon);
   CHECK_FALSE(names_command({retry}));
+  CHECK_FALSE(names_command({retry, fence("n2", "on", FenceState::failed, noon - 30, "n2", "no answer")}));
   CHECK(names_command({retry, fence("n2", "reboot", FenceState::failed, noon - 30, "n1", "no answer")}));
   CHECK_FALSE(names_command({retry, fence("n2", "reboot", FenceState::failed, noon - 3600, "n1", "no answer")}));
   CHECK_FALSE(names_command({retry, fence("n2", "reboot", FenceState::success, noon - 30)}));
