@@ -192,7 +192,9 @@ class HistoryReader {
       const bool has_left = node.is_member && !node.online && !node.joining && !node.lost;
       const bool reported = std::any_of(entries_[target].begin(), entries_[target].end(), [&](const Entry& e) {
         if (e.interval > 0 || e.status == status_pending) return false;
-        return e.task == "migrate_from" || has_left ? e.time >= last->time : e.time > last->time && last->time > 0;
+        if (e.task == "migrate_from") return e.time >= last->time;
+        const bool may_share_second = has_left && (e.is_probe() || e.task == "stop");
+        return last->time > 0 && (may_share_second ? e.time >= last->time : e.time > last->time);
       });
       all[target].may_run |= !reported;
     }
