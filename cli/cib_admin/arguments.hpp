@@ -18,6 +18,7 @@ struct Arguments : EditOptions {
   std::vector<std::string> words;    ///< the operands that remain
   bool full = false, all = false, expired = false, disabled = false;
   bool no_default_ops = false, hide_inactive = false;
+  bool is_called_as_pcs = false;
   std::string group;                           ///< --group NAME
   std::string node;                            ///< --node NAME, node=NAME
   std::set<std::string> flags;                 ///< the other options without a value, such as `--promoted`

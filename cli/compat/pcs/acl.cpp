@@ -51,7 +51,8 @@ Status change_role(Arguments arguments) {
         arguments, [&](const auto& context) { return edit::remove_role(context, id, arguments.has("--autodelete")); });
   std::string description;
   constexpr std::string_view description_prefix = "description=";
-  if (!arguments.empty() && arguments.words.front() == description_prefix)
+  // pcs refuses an empty description. Scripts that were written for `relevo` may pass one.
+  if (arguments.is_called_as_pcs && !arguments.empty() && arguments.words.front() == description_prefix)
     return fail(ErrorKind::invalid, msg::pcs::option_value_missing("description"));
   if (!arguments.empty() && arguments.words.front().starts_with(description_prefix))
     description = arguments.take().substr(description_prefix.size());

@@ -58,6 +58,7 @@ int run_route(const Route& route, Arguments arguments, bool is_called_as_pcs) {
   const auto operands = arguments.words.begin() + static_cast<std::ptrdiff_t>(route.length);
   arguments.command.assign(arguments.words.begin(), operands);
   arguments.words.erase(arguments.words.begin(), operands);
+  arguments.is_called_as_pcs = is_called_as_pcs;
   const auto command = arguments.command;
   auto done = check_options(route, arguments);
   if (done) done = create_missing_cib_file(route, arguments);

@@ -423,6 +423,7 @@ std::span<const LegacyMessageId> legacy_message_ids() {
       {"planner.resource_action_on_node", "demote_of", "resource|place={node}", "operation=demote"},
       {"planner.resource_action_on_node", "monitor_of", "resource|place={node}", "operation=monitor"},
       {"planner.waits_for", "why_waits", "what+={action}|why+={reason}"},
+      {"procedure.restart_not_running", "http_api.change_restart_impossible", "resource"},
       {"quorum.arbiter_pending", "arbiter_pending"},
       {"quorum.arbiter_refused", "arbiter_elsewhere"},
       {"quorum.arbiter_undecided", "arbiter_undecided"},

@@ -1,4 +1,4 @@
-// The IDs and values that release 00b17e40 returned in `said`, by the code of the current message.
+// The IDs and values that earlier releases returned in `said`, by the code of the current message.
 // They are part of /relevo/v1, so never change an ID or the name of a value. A new message needs no row.
 #pragma once
 

@@ -10,6 +10,7 @@ foreach(release IN ITEMS 6fc7e33 00b17e40 d7ada0de 698a7f79)
   mixed_test(${release} state)
 endforeach()
 mixed_test(698a7f79 rolling 231)  # `make soak` runs every order
+mixed_test(698a7f79 interfaces)
 mixed_test(698a7f79 replaced)
 mixed_test(698a7f79 renewed)
 mixed_test(698a7f79 renewed packages)

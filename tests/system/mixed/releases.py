@@ -67,6 +67,7 @@ class Programs:
         folder = former_release(self.name)
         self.top = tempfile.mkdtemp(prefix="former-", dir=f"{today()}/tests")
         run("tar", "xJf", f"{folder}/programs.tar.xz", "-C", self.top)
+        os.chmod(self.top, 0o755)  # relevo-hostd reads the agents without root privileges
         libraries = run("ldd", *(f"{self.top}/bin/{program}" for program in PROGRAMS), check=False).stdout
         if missing := sorted(set(re.findall(r"(\S+) => not found", libraries))):
             self.__exit__()

@@ -51,8 +51,8 @@ std::string legacy_outline(const UserMessage& message) { return outline_of(said_
 
 }  // namespace
 
-TEST_CASE("message IDs: each ID of release d7ada0de keeps its values", "[hostd_page]") {
-  for (const auto& [code, values] : pinned_ids("d7ada0de")) {
+TEST_CASE("message IDs: each ID of a release with a catalogue keeps its values", "[hostd_page]") {
+  for (const auto& [code, values] : pinned_ids(GENERATE("d7ada0de", "698a7f79"))) {
     CAPTURE(code);
     const auto entry = find_in_catalogue(code).value_or(CatalogueEntry{});
     CHECK(entry.code == code);
@@ -63,8 +63,9 @@ TEST_CASE("message IDs: each ID of release d7ada0de keeps its values", "[hostd_p
 }
 
 TEST_CASE("message IDs: each ID of release 00b17e40 has a row with the same values", "[hostd_page]") {
-  const auto pinned = pinned_ids("00b17e40");
+  auto pinned = pinned_ids("00b17e40");
   auto without_row = pinned;
+  pinned.merge(pinned_ids("d7ada0de"));
   for (const auto& row : legacy_message_ids()) {
     CAPTURE(row.code, row.id);
     std::set<std::string> names;
@@ -102,6 +103,11 @@ TEST_CASE("message IDs: the legacy entry precedes the current entry, and both ha
   CHECK(outline_of(said[1]) == "event.resource_started(node=node resource=resource)");
   CHECK(said[0].at("replaced_by") == said[1].at("id"));
   CHECK(said[0].at("text") == said[1].at("text"));
+}
+
+TEST_CASE("message IDs: a refused restart also has the ID of release d7ada0de", "[hostd_page]") {
+  CHECK(legacy_outline(message_with_code("procedure.restart_not_running")) ==
+        "http_api.change_restart_impossible(resource=resource)");
 }
 
 TEST_CASE("message IDs: a message that release 00b17e40 did not have has no legacy entry", "[hostd_page]") {
