@@ -1,5 +1,5 @@
 // Light, dark, or as the system has it.
-import { redraw } from "./store";
+import { redraw } from "./redraw";
 
 export type Colours = "system" | "light" | "dark";
 const STORED = "relevo.colours";

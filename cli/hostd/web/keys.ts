@@ -1,6 +1,7 @@
 // Keys for who would rather not reach for the mouse. None of them changes anything without the preview.
 import { moveRequest } from "./parts/resources";
-import { app, change, isStale, may, propose, redraw } from "./store";
+import { redraw } from "./redraw";
+import { app, change, isStale, may, propose } from "./store";
 
 const STORED = "relevo.keys";
 export const areKeysOn = () => localStorage.getItem(STORED) !== "off";

@@ -2,7 +2,8 @@
 // reset: silence is what tells.
 import { endSession, giveUpWaiting, keyNow, request } from "./api";
 import type { State } from "./model";
-import { app, change, comingHost, isStale, redraw, SILENCE_MS } from "./store";
+import { redraw } from "./redraw";
+import { app, change, comingHost, isStale, SILENCE_MS } from "./store";
 import { hear } from "./words";
 
 const HIDDEN_MS = 30_000;

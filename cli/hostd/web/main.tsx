@@ -5,7 +5,8 @@ import { Page } from "./views/page";
 import { listenToKeys } from "./keys";
 import { restWhileHidden, startLive } from "./live";
 import type { Session } from "./model";
-import { app, change, drawWith, readAddress, redraw } from "./store";
+import { drawWith, redraw } from "./redraw";
+import { app, change, readAddress } from "./store";
 import { applyColours } from "./colours";
 import { loadSentences } from "./words";
 

@@ -1,6 +1,7 @@
 // What the whole page knows. Whoever changes it has the page drawn again; the views keep only what is being typed.
 import type { Order, Said, ServiceChange, Session, State } from "./model";
-import type { FormSpec } from "./parts/form";
+import type { FormSpec } from "./form_spec";
+import { redraw } from "./redraw";
 
 const views = ["overview", "resources", "nodes", "constraints", "fencing", "events", "failovers", "settings", "resource", "new"] as const;
 export type ViewName = (typeof views)[number];
@@ -63,22 +64,6 @@ export const app: App = {
 
 /** No sheet above the page: somebody went elsewhere, or is logged out. */
 export const noSheets = { order: null, applied: null, faults: null, power: null, service: null, form: null, showKeys: false };
-
-let draw = () => {};
-let isDue = false;
-
-export function drawWith(painter: () => void) {
-  draw = painter;
-}
-
-export function redraw() {
-  if (isDue) return;
-  isDue = true;
-  queueMicrotask(() => {
-    isDue = false;
-    draw();
-  });
-}
 
 export function change(part: Partial<App>) {
   Object.assign(app, part);

@@ -5,7 +5,7 @@ import spanishDialogs from "./words/dialogs.es.json";
 import englishViews from "./words/en.json";
 import spanishViews from "./words/es.json";
 import type { Said } from "./model";
-import { redraw } from "./store";
+import { redraw } from "./redraw";
 
 const en = { ...englishViews, ...englishDialogs }, es = { ...spanishViews, ...spanishDialogs };
 

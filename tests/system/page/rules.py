@@ -2,6 +2,7 @@
 
 usage: rules.py FOLDER
 """
+import graphlib
 import hashlib
 import json
 import os
@@ -68,12 +69,23 @@ def check_library(folder):
     yield from (f"vendor/{name}: missing" for name in known)
 
 
+def check_imports(texts: dict[str, str]) -> list[str]:
+    """Reports an import cycle. Imports of types count too."""
+    graph = {os.path.splitext(name)[0]: [os.path.normpath(os.path.join(os.path.dirname(name), path)) for path in re.findall(r'from "(\.[^"]*)"', text)]
+             for name, text in texts.items() if name.endswith((".ts", ".tsx"))}
+    try:
+        graphlib.TopologicalSorter(graph).prepare()
+    except graphlib.CycleError as error:
+        return [f"import cycle: {' <- '.join(error.args[1])}"]
+    return []
+
+
 def main():
     folder = sys.argv[1]
     texts = dict(sources(folder))
     findings = [finding for name, text in texts.items() for finding in check_source(name, text)]
     code = "\n".join(text for name, text in texts.items() if name.endswith((".ts", ".tsx")))
-    findings += [*check_words(folder, code), *check_library(folder)]
+    findings += [*check_words(folder, code), *check_library(folder), *check_imports(texts)]
     print("\n".join(findings))
     print(f"{len(texts)} files, {len(findings)} findings")
     sys.exit(1 if findings or len(texts) < 10 else 0)

@@ -2,7 +2,8 @@
 import { h, Fragment } from "preact";
 import type { Editable } from "../model";
 import type { Values } from "./fields";
-import { openForm, type InputSpec } from "./form";
+import type { InputSpec } from "../form_spec";
+import { openForm } from "./form";
 import { RowButton } from "./layout";
 import { treesOf } from "./resources";
 import { defaultQualifiers, qualifierChoices, qualifierLabel, type ConstraintType, type Qualifier } from "./roles";

@@ -1,12 +1,11 @@
 // The parameters of an agent as a form, made from what the agent says of itself.
 import { h } from "preact";
 import type { Pair, Parameter, Said } from "../model";
+import type { Values } from "../form_spec";
 import { Name } from "./names";
 import { Reason, Sentence } from "./told";
 import { forgetFault, may } from "../store";
 import { say, text, visible, type Word } from "../words";
-
-export type Values = Record<string, string>;
 
 /** Merges records whose keys are parameter names. The result inherits nothing, so `constructor` is an ordinary key. */
 export const dictionary = <T,>(...parts: Record<string, T>[]): Record<string, T> => Object.assign(Object.create(null), ...parts);

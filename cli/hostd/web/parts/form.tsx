@@ -1,35 +1,9 @@
 // A dialog that collects the values of a change, and then opens its preview. Cancelling the preview returns to the dialog.
 import { h } from "preact";
-import type { ComponentChildren } from "preact";
-import type { Order } from "../model";
-import type { Values } from "./fields";
+import type { FormSpec, InputSpec } from "../form_spec";
 import { Sheet } from "./sheet";
 import { change, propose } from "../store";
-import { say, visible, type Word } from "../words";
-
-export interface InputSpec {
-  name: string;
-  label: Word;
-  hint?: Word;
-  isOptional?: boolean;
-  /** The allowed values, each with its label. */
-  choices?: [string, string][];
-  /** The default value. Without it, the first choice is the default. */
-  initial?: string;
-  /** Values to complete the text with. Other values are allowed too. */
-  suggestions?: string[];
-}
-
-export interface FormSpec {
-  title: ComponentChildren;
-  about?: ComponentChildren;
-  /** A function, if the inputs depend on what the user has entered. */
-  inputs: InputSpec[] | ((values: Values) => InputSpec[]);
-  values: Values;
-  /** Exactly one of these is set. `onSubmit` is for a request that has its own preview. */
-  toOrder?: (values: Values) => Order;
-  onSubmit?: (values: Values) => void;
-}
+import { say, visible } from "../words";
 
 export const openForm = (form: FormSpec) => change({ form });
 export const choicesOf = (values: string[]) => values.map((one): [string, string] => [one, visible(one)]);

@@ -7,7 +7,8 @@ import type { Agent, Explanation, Order, Pair, Parameter, Resource, Said, Settin
 import { useChecked } from "../parts/checked";
 import { AddConstraint, ConstraintActions } from "../parts/constraint_actions";
 import { ConstraintSentence } from "../parts/constraint_sentence";
-import { dictionary, fault, Fields, showFirstFault, withUndeclared, type Values } from "../parts/fields";
+import { dictionary, fault, Fields, showFirstFault, withUndeclared } from "../parts/fields";
+import type { Values } from "../form_spec";
 import { openForm } from "../parts/form";
 import { Facts, Panel, QueryFailure } from "../parts/layout";
 import { Name, NodeList, ResourceLink } from "../parts/names";

@@ -1,6 +1,7 @@
 // The alert agents and their recipients.
 import { h, Fragment } from "preact";
-import { openForm, type InputSpec } from "../../parts/form";
+import type { InputSpec } from "../../form_spec";
+import { openForm } from "../../parts/form";
 import { Loaded, Panel, RowButton } from "../../parts/layout";
 import { Name } from "../../parts/names";
 import { configurationVersion, useQuery } from "../../parts/query";
