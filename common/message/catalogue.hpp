@@ -14,10 +14,10 @@ namespace relevo {
 struct CatalogueEntry {
   std::string_view code;
   std::string_view argument_list;  ///< the names of the arguments, separated by commas
-  std::string_view english, spanish;
+  std::string_view english, spanish;  ///< only the messages that the web UI shows have a Spanish text
 
   [[nodiscard]] std::string_view pattern(Language language) const {
-    return language == Language::spanish ? spanish : english;
+    return language == Language::spanish && !spanish.empty() ? spanish : english;
   }
   [[nodiscard]] std::vector<std::string_view> argument_names() const;
   /// Returns the position of the argument with that name.

@@ -45,10 +45,10 @@ def read_entry(area: str, name: str, table: dict[str, Any]) -> Entry:
         raise ValueError("names must be in snake_case, and each argument must have its own name")
     if unknown := set(table) - {"args", *LANGUAGES, *WEB_FORMS}:
         raise ValueError(f"unknown key '{min(unknown)}'")
+    if not table.get("en"):
+        raise ValueError("'en' is missing")
     for language in LANGUAGES:
-        if not table.get(language):
-            raise ValueError(f"'{language}' is missing")
-        if placeholders(table[language]) != set(arguments):
+        if language in table and placeholders(table[language]) != set(arguments):
             raise ValueError(f"'{language}' must use exactly the arguments {arguments}")
     for form in WEB_FORMS:
         if not placeholders(table.get(form, "")) <= set(arguments):
@@ -86,7 +86,7 @@ def header(area: str, entries: list[Entry]) -> str:
 def table(entries: list[Entry]) -> str:
     """Returns one string and offsets into it. A table of pointers would have to be relocated at each program start."""
     fields = [text.encode() for entry in entries
-              for text in (entry.code, ",".join(entry.arguments), *(entry.patterns[language] for language in LANGUAGES))]
+              for text in (entry.code, ",".join(entry.arguments), *(entry.patterns.get(language, "") for language in LANGUAGES))]
     offsets = [0]
     for field in fields:
         offsets.append(offsets[-1] + len(field))

@@ -84,6 +84,12 @@ def unescaped(pattern: str) -> str:
 
 def patterns_by_language() -> dict[str, dict[str, str]]:
     """Returns the patterns by language and code. English has only the web forms, because responses contain the English text."""
-    entries = [entry for entry in read_catalogue() if is_selected(entry)]
+    catalogue = read_catalogue()
+    for entry in catalogue:
+        if is_selected(entry) and "es" not in entry.patterns:
+            sys.exit(f"{entry.code} has no Spanish text, but translations.py selects it for the web UI. Add the key 'es' to its entry")
+        if not is_selected(entry) and "es" in entry.patterns:
+            sys.exit(f"{entry.code} has a Spanish text that nothing shows. Remove the key 'es', or select the entry in translations.py")
+    entries = [entry for entry in catalogue if is_selected(entry)]
     return {"en": {entry.code: unescaped(entry.patterns["web_en"]) for entry in entries if "web_en" in entry.patterns},
             "es": {entry.code: unescaped(entry.patterns.get("web_es", entry.patterns["es"])) for entry in entries}}
