@@ -141,7 +141,6 @@ def check_restarts_and_cleanups(site: Cluster) -> None:
             site.apply(request) if through_api else site.shell(site.command_of(request))
             return "fail-count-worker" not in site.shell("crm_resource --wait; cibadmin -Q")
         wait_until("the cleanup of a globally unique clone", is_clean, every=1)
-    expect(True, "a restart and a cleanup accept the name of an instance")
 
 
 def check_node_commands(site: Cluster) -> None:

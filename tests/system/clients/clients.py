@@ -47,7 +47,6 @@ def pcs_works(lab):
     expect('name="no-quorum-policy" value="freeze"' in configuration(lab), "pcs sets a property")
     client(lab, PCS, "resource", "create", "one", "ocf:pacemaker:Dummy", "op", "monitor", "interval=20s")
     home = wait_until("it runs", lambda: node_of(lab, "one"))
-    expect(True, "pcs creates a resource")
     other = next(node for node in lab.nodes() if node != home)
     client(lab, PCS, "resource", "defaults", "update", "resource-stickiness=10")
     client(lab, PCS, "resource", "move", "one", f"{other}.example.com")
@@ -67,7 +66,6 @@ def stock_agents_are_promoted(lab):
     client(lab, PCS, "resource", "create", "db", "ocf:pacemaker:Stateful", "promotable")
     wait_until("one copy is promoted", lambda: "Promoted: [" in lab.sh(HOST, "crm_mon", "-1", "--resource=db-clone"))
     client(lab, PCS, "resource", "delete", "db")
-    expect(True, "a promotable clone of a stock agent gets its promoted copy")
 
 
 def crm_works(lab):
@@ -91,7 +89,6 @@ def page_follows(lab):
     lab.sh(HOST, "sh", "-c", "kill $(cat /run/mon.pid)")
     wait_until("it ends when it is told to", lambda: not lab.sh(HOST, "sh", "-c", "ps -p $(cat /run/mon.pid) -o pid= || true").strip())
     lab.sh(HOST, "pcs", "resource", "delete", "three")
-    expect(True, "crm_mon keeps a page up to date in the background")
 
 
 def restart_honors_node(lab):

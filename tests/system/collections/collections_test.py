@@ -108,16 +108,13 @@ def set_up(lab):
 def everything_runs(lab):
     wait_shown(lab, "a promoted instance on nodo1", lambda t: names(t, "Promoted", "roles") == ["nodo1"])
     wait_shown(lab, "the others unpromoted", lambda t: names(t, "Unpromoted", "roles") == ["nodo2", "nodo3"])
-    expect(True, "of the promotable clone one instance is promoted, where the agent's score is highest")
     wait_shown(lab, "three instances", lambda t: names(t, "Started", "everywhere") == ["nodo1", "nodo2", "nodo3"])
-    expect(True, "the clone runs on all three nodes")
     lab.wait_owner("nodo1", address=FIRST)
     lab.wait_owner("nodo1", address=SECOND)
     text = shown(lab)
     expect(re.search(r"\* Resource Group: addresses:\n    \* first\t.*Started nodo1.*\n    \* second\t.*Started nodo1", text),
            "crm_mon shows the group with both addresses on one node")
     wait_shown(lab, "both together", lambda t: place_of(t, "base") == place_of(t, "follower") == "nodo1")
-    expect(True, "what is colocated runs beside what it depends on")
     notified = lab.sh("nodo2", "cat", "/run/labtest-notified").split()
     expect("post-start" in notified and "pre-promote" in notified and "post-promote" in notified,
            f"the instances were told of starts and of the promotion: {' '.join(sorted(set(notified)))}")
@@ -141,12 +138,10 @@ def host_dies(lab):
     expect(len(promoted) == 1, f"the promoted instance's host died: {promoted[0]} is promoted")
     owner = lab.wait_one_owner(among=["nodo2", "nodo3"], address=FIRST)
     lab.wait_owner(owner, address=SECOND)
-    expect(True, f"the group went to {owner} as a whole")
     expect(owner == promoted[0], "with the promoted instance, as the colocation wishes")
     place = wait_shown(lab, "base and follower together",
                        lambda t: place_of(t, "base") in ("nodo2", "nodo3") and place_of(t, "base") == place_of(t, "follower")
                        and place_of(t, "base"))
-    expect(True, f"base and follower went to {place} together")
     expect(started_in_order(lab, owner, "first", "second"), "the group's members were started one after the other")
     expect(started_in_order(lab, place, "base", "follower"), "what is ordered was started after what it depends on")
 
@@ -154,21 +149,17 @@ def host_dies(lab):
 def host_returns(lab):
     lab.lab("power-on", "nodo1")
     wait_shown(lab, "three instances again", lambda t: names(t, "Started", "everywhere") == ["nodo1", "nodo2", "nodo3"], limit=60)
-    expect(True, "the clone runs on the host that came back")
     # The promotion goes back to where the agent's score is highest: for a moment there is none.
     wait_shown(lab, "three roles again", lambda t: len(names(t, "Promoted", "roles")) == 1 and len(names(t, "Unpromoted", "roles")) == 2)
-    expect(True, "and one instance is promoted")
 
 
 def stop_of_one_takes_the_rest(lab):
     lab.sh("nodo2", "pcs", "resource", "disable", "base")
     wait_shown(lab, "both stopped", lambda t: not place_of(t, "base") and not place_of(t, "follower"))
-    expect(True, "what depends on a resource that is disabled stops with it")
     lab.sh("nodo2", "pcs", "resource", "enable", "base")
     wait_shown(lab, "both back", lambda t: place_of(t, "base") and place_of(t, "base") == place_of(t, "follower"))
     lab.sh("nodo2", "pcs", "resource", "disable", "first")
     wait_until("no address of the group", lambda: not lab.owners(FIRST) and not lab.owners(SECOND))
-    expect(True, "a member that may not run keeps those behind it from running")
 
 
 def test():

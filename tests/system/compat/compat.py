@@ -112,7 +112,6 @@ def it_is_changed_and_ended(lab):
     copy_here(lab, "/etc/corosync/authkey")
     pcs(lab, "cluster", "node", "add", TWO, "addr=172.31.0.12", "--start", "--enable", "--force")  # it cannot read the CIB from there
     wait_until("one ring of both again", lambda: "2 of 2 nodes" in members(lab))
-    expect(True, "pcs cluster node remove, node add")
     copy_here(lab)
     pcs(lab, "cluster", "stop", "--all")
     expect("not running" in members(lab) and "not running" in members(lab, "nodo2"), "pcs cluster stop --all")

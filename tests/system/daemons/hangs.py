@@ -47,7 +47,6 @@ def alone(lab):
         os.kill(victim, signal.SIGSTOP)
         try:
             lab.wait_one_owner(among=others)
-            expect(True, f"{daemon} hangs for good: another node alone has the address")
             name = f"{owner}.example.com"
             wait_until("the others say that the node is not online",
                        lambda: f"{name}: online" not in lab.sh(others[0], "crm_mon", "-1", "-n"), 30)

@@ -143,7 +143,6 @@ def stop_without_membership(lab: Lab) -> None:
     lab.sh("nodo1", "pcs", "cluster", "stop")  # succeeds on a stopped node
     lab.sh("nodo1", "relevo", "cluster", "start")
     wait_until("the node is back", lambda: "mark" not in (text := lab.sh("nodo1", "crm_mon", "-1A", check=False)) and text.count("master-db") == 3)
-    expect(True, "a transient attribute does not survive a clean stop")
 
 
 def test() -> None:

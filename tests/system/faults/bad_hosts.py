@@ -66,10 +66,8 @@ def missing_agent(lab):
     expect(missing[0] == 0, "a missing agent can be configured by force")
     stopped = lambda: re.search(r"\* gone\s.*", lab.sh("nodo1", "crm_mon", "-1", "-r")).group(0)
     wait_until("it is shown where the resource stands", lambda: "Stopped (not installed)" in stopped())
-    expect(True, f"a missing agent is told where its resource stands: {' '.join(stopped().split())}")
     lab.sh("nodo1", "pcs", "resource", "create", "other", "ocf:pacemaker:Dummy")
     wait_until("the cluster goes on", lambda: "Started nodo" in lab.sh("nodo1", "pcs", "status", "resources"))
-    expect(True, "an unrelated resource starts all the same")
 
 
 def hanging_agent(lab):

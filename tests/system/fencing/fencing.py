@@ -43,7 +43,6 @@ def dies(lab):
     lab.lab("power-off", owner)
     wait_moved(lab, owner, since)
     wait_whole(lab)
-    expect(True, "a host without power is fenced, and comes back by the reboot")
 
 
 def hangs(lab):
@@ -51,7 +50,6 @@ def hangs(lab):
     lab.lab("pause", owner)
     wait_moved(lab, owner, since)
     wait_whole(lab)
-    expect(True, "a host that hangs is fenced, and comes back")
 
 
 def device_fails(lab):

@@ -52,7 +52,6 @@ def storage_fence_lasts_until_the_node_rejoins(lab: Lab) -> None:
     lab.lab("power-off", victim)
     lab.lab("power-on", victim)
     wait_until("the node has registered again", lambda: disk.keys == own, 60)
-    expect(True, "the node unfences itself when it rejoins")
     wait_for_all_nodes(lab)
 
 

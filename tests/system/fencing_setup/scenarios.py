@@ -86,7 +86,6 @@ def survives(lab: Lab, fault: str, survivor: str) -> None:
     holder = lab.wait_one_owner()
     lab.lab(fault, holder)
     wait_until(f"the address moves to {survivor} after {fault} of {holder}", lambda: lab.owners() == [survivor], 120)
-    expect(True, f"the address survives {fault} of {holder}")
 
 
 def ipmi() -> None:

@@ -81,7 +81,6 @@ def obey_roles(lab):
     refused = typed(lab, "nodo1", "", "runuser", "-u", "ana", "--", "pcs", "cluster", "stop", "--all", check=False)
     expect(looked.stdout.count("Online") == 2 and "the admin role in the web UI" in refused.stderr, "who is in haclient may look at the hosts, and not stop them")
     lab.sh("nodo1", "runuser", "-u", "hacluster", "--", "pcs", "cluster", "start", "--all", "--wait=60", "--request-timeout=60")
-    expect(True, "hacluster may do everything, with the options that scripts have")
 
 
 def outlive_an_update(lab):
@@ -110,7 +109,6 @@ def exercise_one(lab):
     expect("cluster_name: cluster1" in text and text == lab.sh("nodo2", "cat", CONF), "both hosts have the same configuration")
     lab.sh("nodo1", "pcs", "cluster", "start", "--all")
     wait_until("one ring of both", lambda: "2 of 2 nodes" in lab.sh("nodo2", "pcs", "cluster", "status", check=False))
-    expect(True, "pcs cluster start --all: one ring of both")
     obey_roles(lab)
     expect("resource-stickiness=1" in lab.sh("nodo2", "pcs", "resource", "defaults"), "what runs well stays where it is, as in pcs's clusters")
     lab.sh("nodo1", "pcs", "cluster", "link", "add", "nodo1=172.31.1.11", "nodo2=172.31.1.12", "options", "link_priority=3")
@@ -134,7 +132,6 @@ def exercise_one(lab):
     lab.lab("power-off", "nodo2")
     lab.lab("power-on", "nodo2")
     wait_until("nodo2 is back by itself", lambda: "2 of 2 nodes" in lab.sh("nodo1", "pcs", "cluster", "status", check=False))
-    expect(True, "pcs cluster enable --all: a host that boots comes back by itself")
     connect = "exec 3<>/dev/tcp/172.31.0.12/2224 && echo open"
     wait_until("relevo-hostd listens on nodo2", lambda: "open" in lab.sh("nodo1", "bash", "-c", connect, check=False))
     for verb in ("stop", "destroy"):
@@ -169,7 +166,7 @@ def die_during_setups(lab, moments):
         if names[0] != names[1] or names[0] not in (before, after):
             raise AssertionError(f"set-up {number}, {victim} died: {names} after {before}")
         outcomes.append(names[0] == after)
-    expect(True, f"killed at {moments} moments of a set-up: {sum(outcomes)} times all hosts have the new cluster, else none")
+    print(f"killed at {moments} moments of a set-up: {sum(outcomes)} times all hosts have the new cluster, else none")
 
 
 def end_together(lab):

@@ -51,7 +51,7 @@ def test():
         disturb(lab)
         begun = time.monotonic()
         past = wait_until("the same past on all hosts", lambda: are_same(lab), 120, 1)
-        expect(True, f"the same {len(past)} lines on all hosts, {time.monotonic() - begun:.0f} s after they are together")
+        print(f"the same {len(past)} lines on all hosts, {time.monotonic() - begun:.0f} s after they are together")
         told = [(who, "; ".join(what)) for _, who, *what in past]
         expect(sum(who == ONE and what.startswith("quorum lost") for who, what in told) == 1, "that nodo1 lost its quorum stands in each timeline, as nodo1's line")
         made = [what for _, what in told if what.startswith("created ")]

@@ -94,7 +94,6 @@ def test() -> None:
         vcenter.can_power_on = False
         vcenter.switch(vcenter.machine("nodo1"), False)
         wait_until("nodo2 serves the address", lambda: guests.serving_node() == "nodo2", 60)
-        expect(True, "nginx survives a power loss of its node")
         for line in ("relevo status", "relevo service list", "relevo vip"):
             guests.type("nodo2", line)
         for_lost_node = {hint for hint in guests.hints() if " confirm " in hint}

@@ -111,7 +111,6 @@ def is_shut_in():
     expect(complaints == "", f"it has nothing against our units {complaints}")
     sh(ONE, "corosync-cfgtool -R; relevo cluster key rotate")
     wait_until("one ring of both", lambda: "2 of 2 nodes" in sh(TWO, "pcs cluster status", check=False))
-    expect(True, "the configuration is reloaded and keys are changed under it")
     said = sh(ONE, "systemctl show -P StatusText relevo-membershipd relevo-resmgrd").split("\n\n")
     expect(len(said) == 2 and all(", nodes 1, 2; quorate: 2 of 2" in line for line in said), f"the systemd status of both daemons shows the membership and quorum: {said}")
 
@@ -165,7 +164,6 @@ def answers_to_known_names():
     wait_until("one ring again", lambda: "2 of 2 nodes" in sh(owner, "pcs cluster status", check=False))
     names = "corosync pacemaker relevo-membershipd relevo-resmgrd"
     wait_until("all of them active", lambda: sh(owner, f"systemctl is-active {names}", check=False).split() == ["active"] * 4)
-    expect(True, "'systemctl start pacemaker' starts it all, and a crash of the membership daemon leaves nobody stopped")
 
 
 def test():

@@ -102,7 +102,6 @@ def makes_a_cluster(folder):
     variables = {"relevo_package": todays_package(), "ha_cluster_corosync_key_src": file.name}
     play(folder, variables)
     wait_until("an answer from the address", lambda: "1 received" in sh(TWO, "ping -c1 -W1 10.9.1.100", check=False))
-    expect(True, "the playbook makes a cluster of two bare hosts, whose virtual IP answers")
     digests = {sh(host, "sha256sum /etc/corosync/authkey") for host in (ONE, TWO)}
     expect(digests == {run("sha256sum", file.name).stdout.replace(file.name, "/etc/corosync/authkey")}, "with the key that it was given")
     sh(DNS, "echo nameserver 127.0.0.1 > /etc/resolv.conf")
@@ -163,7 +162,6 @@ def describes_machines(folder):
         return
     places = {"VAGRANT_HOME": f"{folder}/vagrant", "VAGRANT_DOTFILE_PATH": f"{folder}/dotfiles"}
     run("vagrant", "validate", "--ignore-provider", cwd=os.path.join(SOURCE, "packaging/vagrant"), env={**os.environ, **places})
-    expect(True, "Vagrant has nothing against the machines")
 
 
 def describes_cloud(folder):

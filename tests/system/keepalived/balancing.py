@@ -138,7 +138,6 @@ def test():
                 lab.sh(node, "umount", "/usr/sbin/keepalived")
             lab.sh(node, "keepalived", "--vrrp", "-f", "/etc/keepalived/keepalived.conf")
         lab.wait_owner("nodo1", address=ADDRESS)
-        expect(True, "and keepalived has it again")
 
 
 main(test)

@@ -54,7 +54,6 @@ def stopped_before():
         expect(alone.returncode == 1 and "nodo1" in alone.stderr, "the second server's own file alone would leave the first one out: refused")
         lab.lab("power-off", "nodo1")
         lab.wait_owner("nodo2", address=ADDRESS)
-        expect(True, "the first server dies, and the second has the address")
 
 
 def running_on():
@@ -76,7 +75,6 @@ def running_on():
         lab.wait_owner("nodo1", address=ADDRESS)
         lab.sh("nodo1", "relevo", "cluster", "stop")
         lab.wait_owner("nodo2", address=ADDRESS)
-        expect(True, "and the address moves")
 
 
 def test():

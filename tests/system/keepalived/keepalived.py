@@ -103,7 +103,7 @@ def holder(lab, node, what):
     if not neighbour(lab):
         lab.sh("client", "ping", "-c", "1", "-W", "2", ADDRESS)
     wait_until("the client's neighbour table follows", lambda: neighbour(lab) == lab.mac(node))
-    expect(True, f"{what} ({time.monotonic() - begun:.1f} s)")
+    print(f"{what} ({time.monotonic() - begun:.1f} s)")
 
 
 def prepare_script(lab, text):
@@ -193,7 +193,6 @@ def check_2(lab):
         shown = lab.sh("nodo2", "relevo", "vip")
         return all(text in shown for text in ("nodo1 103 (3, +100 chk_releasevip)", "nodo2 102 (2, +100 chk_releasevip)", "nodo3 1 (chk_releasevip failing for "))
     wait_until("'relevo vip' tells the priorities", priorities)
-    expect(True, "2: every server tells the priorities with their parts, and what fails")
     lab.sh("nodo3", "rm", "/tmp/releasevip")
     for words in (("check", ADDRESS, "process x"), ("prefer", ADDRESS, "nodo2")):
         refused = run(RELEVO, "lab", "exec", "--name", lab.name, "nodo2", "--", "relevo", "vip", *words, check=False)

@@ -68,7 +68,6 @@ def take_over(lab):
     lab.wait_owner("nodo2", address=ADDRESS)
     lab.sh("nodo1", "rm", "/tmp/broken")
     lab.wait_owner("nodo1", address=ADDRESS)
-    expect(True, "the address moves by the same check as before")
 
 
 def keeps_holder(lab):
@@ -101,7 +100,6 @@ def unfit_servers(lab):
     bring(lab)
     lab.sh("nodo1", "rm", "/tmp/well")
     lab.wait_owner("nodo2", address=ADDRESS)
-    expect(True, "it keeps the address from nobody until it has been well, then it counts")
 
 
 def test():

@@ -45,8 +45,7 @@ def sh(lab, line, node="nodo1"):
 
 def follows(lab, line, owner, what):
     sh(lab, line)
-    lab.wait_owner(owner, address=ADDRESS)
-    expect(True, what)
+    wait_until(what, lambda: lab.owners(ADDRESS) == [owner])
 
 
 def test():

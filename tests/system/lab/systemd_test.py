@@ -40,7 +40,6 @@ def test():
         other = next(node for node in lab.nodes() if node != holder)
         lab.sh(holder, "pcs", "node", "standby")
         wait_until("the service on the other host", lambda: active(lab, other, "shop") and not active(lab, holder, "shop"))
-        expect(True, "a service of systemd is a resource, and moves")
         lab.sh(holder, "pcs", "cluster", "enable")
         lab.lab("power-off", holder)
         lab.lab("power-on", holder)

@@ -21,7 +21,6 @@ def the_holder_loses_its_cable(lab, ownership):
     holder = lab.wait_one_owner()
     lab.lab("link-down", holder)
     lab.wait_owner(other(lab, holder))
-    expect(True, "who has no link gives the address up, the other node takes it")
     plugged = time.monotonic()
     lab.lab("link-up", holder)
     wait_until("both are in one cluster", lambda: lab.votes(holder) == 2)
@@ -39,7 +38,6 @@ def the_standby_loses_its_cable(lab):
     wait_forgiven(lab)
     lab.lab("power-off", holder)
     lab.wait_owner(standby)
-    expect(True, "a standby whose cable was out takes the address over as ever")
     lab.lab("power-on", holder)
     wait_until("both are in one cluster", lambda: lab.votes(standby) == 2)
 
@@ -52,7 +50,6 @@ def the_switch_restarts(lab):
     for node in lab.nodes():
         lab.lab("link-up", node)
     lab.wait_one_owner(limit=60)
-    expect(True, "after a restart of the switch the address is back")
 
 
 def one_of_two_cables(lab):
@@ -83,7 +80,6 @@ def the_network_is_set_up_anew(lab):
         wait_until("both are in one cluster", lambda: lab.votes(node) == 2)
         wait_forgiven(lab)
     lab.wait_one_owner()
-    expect(True, "and after its network was set up anew on one host after the other")
 
 
 def check():

@@ -38,7 +38,6 @@ def test():
         bed.script("nodo3", "cp /etc/corosync/corosync.conf /etc/relevo/cluster.conf; cp -p /etc/corosync/authkey /etc/relevo/; rm -r /etc/corosync")
         bed.script("nodo3", "systemctl restart relevo-membershipd")
         wait_until("it is back", lambda: "3 of 3 nodes" in bed.script("nodo3", "relevo cluster status", check=False))
-        expect(True, "Relevo's own places do for configuration and key, too")
 
 
 if __name__ == "__main__":

@@ -32,7 +32,6 @@ def test():
                     settle(hosts, hosts.nodes(), one_owner)
                     work.do("nodo2")
                     settle(hosts, hosts.nodes(), one_owner, work.lost)
-                    expect(True, f"{daemon} of another release ({name}): one ring, one CIB, services run, changes are taken")
 
 
 main(test)

@@ -27,8 +27,6 @@ def wait_for(text, what=None):
     except AssertionError:
         print(screen())
         raise
-    if what:
-        expect(True, what)
 
 
 def chosen():
@@ -83,7 +81,6 @@ def work(lab):
     wait_for("standby set to on", "u shows what it would take back")
     press("y")
     wait_until("the node is online again", lambda: "standby" not in lab.sh("nodo1", "crm_mon", "-1"))
-    expect(True, "y takes it back")
     press("x")
     wait_for("RESOURCE ")
     press("/", "V", "I", "P", "Enter")

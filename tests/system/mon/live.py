@@ -66,7 +66,6 @@ def resize():
     wait_until("the smaller picture", lambda: "Cluster Summary" in screen() and len(screen().rstrip("\n").split("\n")) <= 12)
     tmux("resize-window", "-t", "mon", "-x", "80", "-y", "24")
     wait_until("the whole picture again", lambda: "Node List" in screen() and "quit" in screen())
-    expect(True, "a resize is survived")
 
 
 def test():
@@ -89,7 +88,6 @@ def test():
             wait_until("the shell's screen again", lambda: "BEFORE-THE-VIEW" in screen() and "Cluster Summary" not in screen())
             tmux("send-keys", "-t", "mon", "stty -g | cmp - /tmp/relevo-tty-$$.before && echo SAME-AS-BEFORE; rm -f /tmp/relevo-tty-$$.before", "Enter")
             wait_until("the terminal's settings as before", lambda: screen().count("SAME-AS-BEFORE") >= 2)
-            expect(True, "the terminal is left as it was found")
         finally:
             tmux("kill-server")
 

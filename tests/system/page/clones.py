@@ -75,7 +75,6 @@ def check_constraint_dialogs(lab: Lab, browser: Chromium) -> None:
     go(browser, "resource/db")
     browser.wait_text("VIP runs on the same node as db-clone Promoted", ".plain")
     browser.wait_text("VIP starts after db-clone is promoted", ".plain")
-    expect(True, "the page of the database shows the roles in the constraints of its clone")
     inspect(browser, "database")
     browser.click("[aria-label^='Edit... colocation']")
     expect(value_of(browser, "dialog [name=other_role]") == "Promoted", "the dialog that edits a constraint shows its role")
@@ -176,7 +175,6 @@ def check_every_action(browser: Chromium) -> None:
         browser.focus(f".card[data-resource={name}]")
         browser.press(key)
         expect_preview(browser, f"the key {key} for {name}")
-    expect(True, "dragging the promoted instance opens the switchover, and the keyboard shortcuts work on instances")
 
 
 def check_actions_finish(lab: Lab, browser: Chromium) -> None:
@@ -202,7 +200,6 @@ def check_actions_finish(lab: Lab, browser: Chromium) -> None:
         go(browser, f"resource/{name}")
         browser.click_text(f"{action}...", "header.subject")
         confirm(browser, f"relevo resource {action.lower()} {name}")
-    expect(True, "restart, disable, enable, clear, unclone and delete finish for clones and their members")
 
 
 def check_spanish(browser: Chromium) -> None:

@@ -145,7 +145,6 @@ def warnings_of(client: Client, login: Login, order: dict[str, str]) -> str:
 def check_undo_warning(lab: Lab, client: Client, login: Login) -> None:
     lab.sh("nodo1", "pcs", "resource", "create", "newest", "ocf:pacemaker:Dummy")
     wait_until("the preview of an undo names the resource that it deletes", lambda: "This deletes newest" in warnings_of(client, login, {"do": "undo"}), 10)
-    expect(True, "the preview of an undo names the resource that it deletes")
 
 
 def check_enabled_unit_warning(lab: Lab, client: Client, login: Login) -> None:
@@ -193,7 +192,6 @@ def check_logout(lab, client, login):
     expect(all(client.api("me", login=login, to=host).status == 200 for host in hosts), "2: a login holds on every node")
     client.api("logout", {}, login)
     wait_until("2: the old cookie and key to be refused on every node", lambda: all(client.api("me", login=login, to=host).status == 401 for host in hosts))
-    expect(True, "2: after the logout the old cookie and key get 401 on every node")
 
 
 def memory(lab, node):
@@ -222,7 +220,6 @@ def check_lost_clients(lab, client, login):
         expect(all(b" 200 " in page.stdout.readline() for page in pages) and client.api("live", login=login).status == 429, "a user has 8 pages open, and no more")
         lab.sh("client", "ip", "addr", "del", "172.31.9.9/16", "dev", device)
         wait_until("the lost ones to make room", lambda: client.api("live", login=login).status == 200, 60, 1)
-        expect(True, "those that have lost their network make room")
     finally:
         for page in pages:
             page.kill()

@@ -58,7 +58,6 @@ def fences_what_hangs(lab, browser):
     browser.wait_text("Succeeded", ".fences")
     open_map(browser)
     browser.wait("the node to be back", f"document.querySelector(`{head} .good`)", 60)
-    expect(True, "a node that hangs is fenced from the page, told in the timeline, and comes back")
 
 
 def vouches_for_what_is_off(lab, browser):
@@ -81,7 +80,6 @@ def vouches_for_what_is_off(lab, browser):
     expect(len(digests) == 1, f"the preview stays valid while the cluster retries the fence device {digests}")
     confirm(browser, "nodo2", "is powered off")
     wait_until("the address to be elsewhere", lambda: lab.wait_one_owner() != "nodo2")
-    expect(True, "where the device fails, whoever has switched the host off says so, and what it ran starts elsewhere")
     lab.sh("nodo1", "pcs", "property", "set", "stonith-enabled=false")
     lab.lab("power-on", "nodo2")
     browser.wait("all nodes to be online", "document.querySelectorAll('.nodes .good').length === 3", 60)
@@ -99,7 +97,6 @@ def tells_whose_view(lab, browser):
         reading.look(browser, f"alone-{view}")
         reading.picture(browser, f"alone-{view}")
     browser.wait_text("lost", "[data-node='nodo2.example.com']")
-    expect(True, "without quorum each view says since when, and whose view it is")
 
 
 def says_how_old_it_is(lab, browser):
@@ -122,7 +119,6 @@ def says_how_old_it_is(lab, browser):
     finally:
         lab.lab("resume", "nodo1")
     browser.wait("the page to be live again", "!document.querySelector('.lost, .live.stale')")
-    expect(True, "while its host hangs the page says how old it is, then where else to look, and soon that the session ends")
 
 
 def rests_while_hidden(browser):
@@ -132,7 +128,6 @@ def rests_while_hidden(browser):
     expect(browser.run("!document.querySelector('.verdict.good')"), "the header is not green while the data is out of date")
     reading.set_hidden(browser, False)
     browser.wait("the page to be live again", "!document.querySelector('.lost, .live.stale')")
-    expect(True, "a page that nobody looks at closes its stream, and catches up when it is shown")
 
 
 def lost():

@@ -38,7 +38,6 @@ def tells_what_is_where(lab, browser):
     after = next(one["after"] for one in answer["resources"] if one["resource"] == "VIP")
     successor = re.fullmatch(r"Started (\w+)\.example\.com", after).group(1)
     browser.wait_text(successor, "[data-resource=VIP] .target")
-    expect(True, f"3: the address is on {holder}, since when, and {successor} would take it, as 'relevo simulate --kill' says")
 
 
 def follows_the_shell(lab, browser):
@@ -91,7 +90,6 @@ def moves_by_dragging(lab, browser):
       for (const [name, where] of [['dragstart', ".card[data-resource=VIP]"], ['drop', "[data-drop='{successor}.example.com']"]])
         document.querySelector(where).dispatchEvent(new DragEvent(name, {{dataTransfer: data, bubbles: true, cancelable: true}})); }})()""")
     browser.wait_text(f"relevo resource move VIP {successor}", "dialog .same")
-    expect(True, "a card that is dragged to another node opens the same sheet as 'Move...'")
     browser.press("Escape")
 
 
@@ -123,7 +121,6 @@ def makes_resources(lab, browser):
     browser.click("dialog footer .main")
     browser.wait("the trouble to be over", "!document.querySelector('[aria-labelledby=urgent]')")
     browser.press("Escape")
-    expect(True, "fencing without a device is told, with the way out of it")
     go(browser, "new")
     browser.click("main form .main")
     browser.wait("the field without an agent", "document.activeElement.id === 'new-agent' && document.activeElement.ariaInvalid === 'true'")
@@ -138,7 +135,6 @@ def makes_resources(lab, browser):
     browser.wait("the sheet to say that it has failed", "document.querySelector('dialog .outcome .bad')", 30)
     browser.run("history.back()")
     browser.wait("the way back to close the sheet", "!document.querySelector('dialog')")
-    expect(True, "a new resource that cannot start: the sheet says that it failed, and the browser's way back closes it")
     go(browser, "events")
     browser.run("""(() => { const kind = document.querySelector('.filters select'); kind.value = 'failure';
       kind.dispatchEvent(new Event('change', {bubbles: true})); })()""")
@@ -147,7 +143,6 @@ def makes_resources(lab, browser):
     reading.picture(browser, "failures")
     browser.click(".timeline tbody tr button")
     browser.wait_text("relevo resource cleanup broken", "dialog")
-    expect(True, "the timeline shows failures alone, each with its clean-up")
     browser.press("Escape")
     lab.sh("nodo1", "pcs", "resource", "delete", "broken")
 
@@ -160,7 +155,6 @@ def counts_failures(lab, browser):
             lab.sh(node, "rm", "-f", "/run/shaky")
         browser.wait(f"the failures {numbers}", f"""/^{numbers}$/.test([...document.querySelector('.timeline').innerText
           .matchAll(/shaky on \\S+ failed: .* \\(failure (\\d), migration-threshold 3\\)/g)].map((one) => one[1]).join(' '))""")
-    expect(True, "each failure says which one it is, and how many make the resource leave")
     lab.sh("nodo1", "pcs", "resource", "delete", "shaky")
 
 
@@ -180,7 +174,6 @@ def binds_resources(lab, browser):
             browser.wait("the resources to be bound", "document.querySelector('dialog .outcome .good')", 30)
             browser.click("dialog footer .main")
     browser.wait_text("contradict each other", "dialog .warnings")
-    expect(True, "a constraint that contradicts another says so before it is saved")
     browser.press("Escape")
     browser.wait("the form to return with its values", "document.querySelector('dialog[open] #input-other')?.value === 'shop'")
     browser.click_text("Cancel", "dialog")
@@ -188,7 +181,6 @@ def binds_resources(lab, browser):
     browser.wait_text("=INFINITY", "dialog .same")
     browser.type("50")
     browser.wait_text(".example.com=50", "dialog .same")
-    expect(True, "a preference may be a weak one")
     browser.press("Escape")
 
 
@@ -269,7 +261,6 @@ def tells_faults_at_fields(browser):
     browser.type("172.31.0.200")
     browser.click("main form .main")
     browser.wait_text("certificate does not cover 172.31.0.200", "dialog .warnings")
-    expect(True, "who makes another address hears that browsers will ask there")
     browser.press("Escape")
 
 
@@ -289,7 +280,6 @@ def changes_options(browser):
     browser.click(".code button")
     browser.wait_text("The value must be a duration", ".code .alarm")
     browser.wait("the field to be ready for another one", "!document.querySelector('dialog') && document.activeElement.matches('.code input[aria-invalid=true]')")
-    expect(True, "a time of an operation that is none is told at its field")
     browser.run("document.activeElement.select()")
     browser.type("7s")
     browser.wait("the fault to be over with another value", "!document.querySelector('.code .alarm')")
@@ -299,7 +289,6 @@ def changes_options(browser):
     browser.press("Escape")
     browser.click("header.subject > a")
     browser.wait("the timeline of this resource alone", "document.querySelector('.filters input')?.value === 'VIP' && document.querySelector('.timeline tbody tr')")
-    expect(True, "a resource's options are changed from its page, and its own history is one click away")
 
 
 def tells_broken_links(lab, browser):
@@ -313,7 +302,6 @@ def tells_broken_links(lab, browser):
     browser.wait_text(f"No connection to {node}", "[aria-labelledby=risks]")
     lab.lab("link-up", node, "1")
     browser.wait("the link to be back", "!document.querySelector('[aria-labelledby=risks]').innerText.includes('No connection')")
-    expect(True, "a second link that is down is told, until it is back")
 
 
 def advises_on_warnings(lab, browser):
@@ -325,7 +313,6 @@ def advises_on_warnings(lab, browser):
     browser.wait("what to do", f"{risk}?.innerText.includes('make it executable')")
     lab.sh("nodo1", "pcs", "alert", "delete", "nobody")
     browser.wait("the warning to end by itself", f"!{risk}")
-    expect(True, "a rare warning says what to do, too")
 
 
 def shows_a_whole_span(lab, browser):
@@ -340,7 +327,6 @@ def shows_a_whole_span(lab, browser):
     expect("VIP created" not in browser.text(".timeline"), "the timeline begins with the newest events")
     browser.click(".spans button")
     browser.wait_text("VIP created", ".timeline")
-    expect(True, "the last hour is told from its beginning")
 
 
 def gives_roles(browser):
@@ -368,7 +354,6 @@ def lets_hosts_in(browser):
     browser.click("dialog footer .main")
     browser.wait_text("relevo vip join nodo", "dialog .same")
     reading.picture(browser, "hosts")
-    expect(True, "an admin sees the hosts, and gets the command that lets another one in")
     browser.press("Escape")
 
 
@@ -391,7 +376,6 @@ def stops_and_starts_a_host(lab, browser):
     browser.click("[aria-labelledby=urgent] .acts button")
     browser.click("dialog footer .main")
     browser.wait("the host to be online again", f"document.querySelector('[data-node=\"{node}.example.com\"] .good')", 60)
-    expect(True, "the cluster is stopped on a host, and started again, from the page")
     browser.press("Escape")
 
 
@@ -426,7 +410,6 @@ def logs_out(lab, browser, client):
     browser.resize(360, 740)
     look(browser, "login-360")
     wait_until("the old cookie and key to be refused", lambda: all(client.api("me", login=login, to=host).status == 401 for host in (VIP, "172.31.0.11", "172.31.0.12")))
-    expect(True, "2: after logging out the old cookie and key are worth nothing, on no node")
 
 
 def shows_all_and_changes_nothing(lab, browser):

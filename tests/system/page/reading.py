@@ -114,7 +114,6 @@ def works_by_keyboard(browser, node):
         browser.tab_to("dialog footer .main")
         browser.press("Enter")
         browser.wait_text(state, f"[data-node='{node}.example.com']")
-    expect(True, "13: login, standby, confirm and back to work with the keyboard alone")
 
 
 def has_keys(browser):
@@ -133,7 +132,6 @@ def has_keys(browser):
             browser.wait("the sheet to have the keyboard", "document.querySelector('dialog').contains(document.activeElement)")
             browser.press("Escape")
             browser.wait("the sheet to close", "!document.querySelector('dialog')")
-    expect(True, "13: keys lead to each view, and open each preview")
 
 
 def shows_text_as_text(lab, browser):
@@ -196,8 +194,6 @@ def speaks_spanish(browser):
     go(browser, "events")
     for told in ("falló en", "stonith-enabled se estableció en false (antes true)"):
         browser.wait_text(told, ".timeline")
-    expect(True, "14: so are failures and changes of the configuration")
     browser.click("button[lang=en]")
     browser.reload()
     browser.wait("the choice to outlive a reload", "document.querySelector('main h1') && document.documentElement.lang === 'en'")
-    expect(True, "14: a language that was chosen outlives a reload")

@@ -62,7 +62,6 @@ def look(browser, what, *views):
         assert not left, f"{what}: in {view} this is English: {left}"
     left = browser.run(PAST)
     assert not left, f"{what}: these events are English: {left}"
-    expect(True, f"{what}: all of it is Spanish")
 
 
 def refuses(lab, browser):

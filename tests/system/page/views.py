@@ -77,7 +77,6 @@ def failure_stays_visible_until_cleanup(lab: Lab, browser: Chromium) -> None:
     lab.wait_owner("nodo3")
     for resource in ("web", "storage", "VIP"):
         browser.wait(f"the cause of the move of {resource}", f"{latest_move(resource)}?.innerText.includes('of web on nodo2 failed')")
-    expect(True, "each move names the failure as its cause, and not the configuration change just before it")
     browser.wait_text("Failed on nodo2", "[data-resource=web] .state")
     expect(browser.run("!document.querySelector('.verdict.good')"), "the header is not green after the recovery, because the failure is not cleared")
     for colours in ("dark", "light"):
@@ -103,7 +102,6 @@ def failover_is_split_into_phases(lab: Lab, browser: Chromium) -> None:
     go(browser, "nodes")
     browser.wait("all nodes to be online", "document.querySelectorAll('.nodes .good').length === 3", 60)
     browser.wait("a line for each link", "document.querySelectorAll('.latency [class^=series][d*=L]').length === 2")
-    expect(True, "the latency chart has a line for each link")
 
 
 def set_look(browser: Chromium, colours: str, size: tuple[int, int]) -> None:
@@ -148,7 +146,6 @@ def every_view_is_accessible(lab: Lab, browser: Chromium) -> None:
     check_looks(browser, "preview")
     browser.press("Escape")
     set_look(browser, "light", browser.size)
-    expect(True, f"{len(VIEWS)} views have no accessibility violation in light, in dark and at phone width, and are translated")
 
 
 def views() -> None:

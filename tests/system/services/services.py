@@ -34,7 +34,6 @@ def dies_at_work(lab, truth):
     wait_until("it is down at home and begins elsewhere", lambda: not truth.owners("slow"))
     lab.lab("power-off", victim)
     wait_until("another host has it, long before the start's time-out of 300 s", lambda: truth.owners("slow"), limit=90)
-    expect(True, "a host that dies while it starts something delays nobody")
     expect("fail-count" not in lab.sh(leader, "cibadmin", "-Q"), "and what it could not finish counts as no failure")
     lab.sh(leader, "pcs", "resource", "delete", "slow", "--force")
     lab.lab("power-on", victim)
@@ -100,7 +99,6 @@ def cannot_be_stopped(lab, truth):
     expect("the stop of stuck" in told and node in told, f"it says why: {told!r}")
     lab.sh("nodo1", "pcs", "resource", "delete", "stuck", "--force", check=False)
     lab.sh("nodo1", "pcs", "resource", "cleanup", "stuck")
-    expect(True, "what is left of a deleted resource can be cleaned up by its name")
 
 
 SCRIPT = """#!/bin/sh

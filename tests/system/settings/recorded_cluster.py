@@ -164,7 +164,6 @@ class Cluster:
 
     def wait(self, what: str, condition: Callable[[], Value]) -> Value:
         value: Value = wait_until(what, condition, LIMIT, 0.1)
-        expect(True, what)
         return value
 
     def calls(self, resource: str = "", action: str = "", since: float = 0, node: str = "") -> list[Call]:

@@ -25,7 +25,6 @@ def full_disk(lab):
                                     dd if=/dev/zero of={FOLDER}/filler bs=4k 2>/dev/null; true""")
     for node in lab.nodes():
         change(lab, node, f"full-{node}", "x" * 3000)
-    expect(True, "changes from every node are acknowledged while one disk is full")
     wait_until("every status on every node names it", lambda: notice_everywhere(lab, "nodo2", True))
     lab.sh("nodo2", "rm", f"{FOLDER}/filler")
     wait_until("with room again it has everything on its disk", lambda: on_disk(lab, "nodo2", "full-nodo3"))

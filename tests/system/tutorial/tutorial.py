@@ -98,7 +98,6 @@ def shows(lab, text):
 def exercise_two(lab):
     type_all(lab, SET_UP + RESOURCE)
     lab.wait_owner("nodo1")
-    expect(True, "the address goes to nodo1 by preference")
     wait_until("status resources says so", lambda: f"Started {ONE}" in lab.sh("nodo1", "pcs", "status", "resources"))
     status = lab.sh("nodo2", "pcs", "status")
     expect(f"Online: [ {ONE} {TWO} ]" in status, "pcs status on nodo2 shows both nodes online")
@@ -152,7 +151,6 @@ def stickiness(lab):
 def real_death(lab):
     lab.lab("power-off", "nodo2")
     lab.wait_owner("nodo1", limit=15)
-    expect(True, "the active host is powered off: the other takes the address")
     lab.lab("power-on", "nodo2")
     wait_until("nodo2 is back, with its cluster", lambda: shows(lab, f"Online: [ {ONE} {TWO} ]"), limit=60)
     expect(lab.owners() == ["nodo1"], "when it returns the address does not move back")

@@ -71,7 +71,6 @@ def check_reports(lab: Lab, plain_pid: str) -> None:
                         ("unit", "systemd reported a state change of idle.service")):
         for command in (f"relevo explain {name}", "relevo history -n 200"):
             wait_until(f"'{command}' names the event", lambda: re.search(f"noticed when {event}", shell(lab, OTHER, command)))
-    expect(True, "another node shows how the failures were noticed")
 
 
 def check_planned_restarts(lab: Lab) -> None:

@@ -52,7 +52,6 @@ def check_hostd_restart(lab: Lab) -> None:
     shell(lab, NODE, f"echo hacluster:secret | chpasswd; pcs host auth {NODE}.example.com -u hacluster -p secret")
     shell(lab, NODE, "systemctl restart relevo-hostd", check=False)
     wait_until("relevo-hostd answers after a restart", lambda: hostd_answers(lab), 15)
-    expect(True, "relevo-hostd can read its state after a restart")
 
 
 def check_renew_restarts_hostd(lab: Lab) -> None:
@@ -136,7 +135,6 @@ def check_routes_outlive_daemons(lab: Lab) -> None:
     shell(lab, NODE, "systemctl kill --kill-who=main -s CONT relevo-resmgrd")
     wait_until("the route gets its source back", lambda: f"src {VIP}" in shell(lab, NODE, "ip route show 10.20.0.0/16"), 90)
     wait_idle(lab, NODE)
-    expect(True, "a route survives the expiry of its source address")
 
 
 def check_shutdown(lab: Lab) -> None:
@@ -154,7 +152,6 @@ def check_broken_configuration(lab: Lab) -> None:
     wait_until("the unit fails for good", lambda: unit_property(lab, NODE, "relevo-membershipd", "ActiveState") == "failed")
     expect("cluster.conf: line" in shell(lab, NODE, "relevo cluster status", check=False), "the status names the error")
     shell(lab, NODE, "cp /run/good.conf /etc/relevo/cluster.conf; relevo cluster start")
-    expect(True, "'cluster start' starts a node whose unit has failed")
 
 
 def check_start_after_killed_stop(lab: Lab) -> None:
@@ -176,7 +173,6 @@ def check_rhel_log_directory(lab: Lab) -> None:
     shell(lab, NODE, "relevo cluster stop; mkdir -p /var/log/cluster;"
                      "sed -i 's|logfile: /.*|logfile: /var/log/cluster/corosync.log|' /etc/relevo/cluster.conf; relevo cluster start")
     wait_until("the log is in /var/log/cluster", lambda: "relevo-membershipd[" in shell(lab, NODE, "cat /var/log/cluster/*", check=False), 10)
-    expect(True, "the membership daemon's unit may write to /var/log/cluster")
 
 
 def test() -> None:
