@@ -92,7 +92,7 @@ test-list: check-deps
 soak: deps-soak
 	@$(CONFIGURE_WITH_TESTS)
 	@$(NINJA) -C $(BUILD) -j$(JOBS)
-	@python3 -B tests/soak/soak.py $(BUILD) $(if $(ONLY),--only '$(ONLY)') $(if $(RESTART),--restart)
+	@python3 -B tests/soak/soak.py $(BUILD) $(if $(SET),--set '$(SET)') $(if $(ONLY),--only '$(ONLY)') $(if $(RESTART),--restart)
 
 # Runs each service through all faults. A test that is skipped counts as a failure.
 SERVICE_TESTS := $(foreach name,paf pgsql galera redis,"databases/databases.py $(name)") "units/web.py --full"
@@ -105,7 +105,8 @@ test-services: deps-services
 	  RELEVO_BIN=$(abspath $(BIN)) PYTHONPATH=tests/support python3 tests/system/$$test || failed="$$failed '$$test'"; \
 	done; [ -z "$$failed" ] || { echo "These tests did not pass:$$failed" >&2; exit 1; }
 
-SANITIZER_TESTS = $(RUN_TESTS) build/asan --level ci --label unit --label short_simulation
+SANITIZER_LABELS ?= unit pure_unit short_simulation
+SANITIZER_TESTS = $(RUN_TESTS) build/asan --level ci $(addprefix --label ,$(SANITIZER_LABELS))
 test-sanitizers: deps-tests
 	@$(call configure_with_tests,asan,build/asan)
 	@UBSAN_OPTIONS="$${UBSAN_OPTIONS:-print_stacktrace=1}" $(SANITIZER_TESTS)
@@ -225,7 +226,7 @@ help:
 	@echo "Test"
 	@echo "  make test             Install missing packages, build, and run the main tests. ONLY=REGEX selects any tests."
 	@echo "  make quick T=NAME     Build and run the tests of one module, such as controller or resmgr/cib."
-	@echo "  make soak             Run all long tests, and resume an interrupted run (root). Accepts ONLY=REGEX and RESTART=1."
+	@echo "  make soak             Run all long tests, and resume an interrupted run (root). Accepts SET=short, ONLY=REGEX and RESTART=1."
 	@echo "  make test-list        List each test with its level: user, ci or soak."
 	@echo "  make test-services    Fail over PostgreSQL, Galera, Redis, nginx and haproxy in labs (root). ONLY=REGEX selects tests."
 	@echo "  make test-sanitizers  Run the unit tests and a short simulation under ASan and UBSan."

@@ -1,10 +1,12 @@
 """Tests the CMake version checks, the recorded commit, the package table, and how tests are selected and counted."""
+import json
 import os
 import re
 import subprocess
 import sys
 import tempfile
 import unittest
+import unittest.mock
 from pathlib import Path
 
 SOURCE = Path(__file__).resolve().parents[2]
@@ -17,6 +19,7 @@ def run(*command: str | Path, **environment: str) -> subprocess.CompletedProcess
 class InTemporaryDirectory(unittest.TestCase):
     def setUp(self) -> None:
         self.directory = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.enterContext(unittest.mock.patch.dict(os.environ, XDG_CACHE_HOME=str(self.directory / "cache")))
 
     def write(self, name: str, text: str) -> Path:
         path = self.directory / name
@@ -156,6 +159,13 @@ class Selection(InTemporaryDirectory):
 
     def test_a_module_has_no_system_tests(self) -> None:
         self.assert_selects(["--module", "cib"], {"unit_cib", "link.resmgr_cib"})
+
+    def test_the_test_that_took_longest_starts_first(self) -> None:
+        for longest in ("totem", "unit_cib"):
+            self.write("cache/relevo-tests/build.json", json.dumps({"totem": 1, "unit_cib": 1, longest: 9}))
+            done = run(sys.executable, SOURCE / "tests/support/run_tests.py", self.build, "--jobs", "2")
+            self.assertEqual(re.findall(r"Start +\d+: (\S+)", done.stdout)[0], longest)
+            self.assertLess(json.loads((self.directory / "cache/relevo-tests/build.json").read_text())[longest], 9)
 
     def test_a_failed_build_is_a_failure(self) -> None:
         self.write("tests/unit/membership/totem/CMakeLists.txt", "add_custom_command(OUTPUT broken COMMAND false)\n"

@@ -1,8 +1,8 @@
 """Runs the long tests of steps.py one at a time, and ends with the line "N passed, N failed, N skipped".
 
-The logs and results.json are in the directory `soak` next to the build directory. A second run on the same commit with the
-same uncommitted changes does not repeat the steps that passed. Any other run starts over.
-The exit status is 1 if a step has failed or the run was interrupted.
+The logs and results.json are in the directory `soak` next to the build directory. A second run does not repeat the steps that
+passed, unless the source of the programs has changed. A change to the documentation or the tests keeps the results.
+The exit status is 0 only if every selected step has passed.
 """
 import argparse
 import contextlib
@@ -22,37 +22,41 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
-from steps import SOURCE, STEPS, Step
+from steps import SETS, SOURCE, Step
 
 SKIP_EXIT_CODE = 77
 # The second form is how run_tests.py lists a skipped test.
 SKIP_LINE = re.compile(r"^\s*(?:[Ss]kipped: *|SKIPPED )(\S.*)$", re.MULTILINE)
 CLEANUP_SECONDS = 120
 PYTHON_PATH = ("tests/support", "tests/system/chaos", "tests/system/mixed")
+NOT_PROGRAMS = (":!docs", ":!tests", ":!.ci", ":!*.md")  # pathspecs of Git
 Record = dict[str, Any]
 received_signals: list[int] = []
 
 
 def describe_source(source: Path) -> Record:
-    """Returns the commit and a digest of the uncommitted changes. The commit is empty outside a Git checkout."""
+    """Returns the commit, and a digest of the source of the programs. Both are empty outside a Git checkout.
+
+    The programs themselves contain the commit, so their own digest would change with every commit.
+    """
     def git(*words: str) -> bytes:
         return subprocess.run(["git", *words], cwd=source, capture_output=True, check=True).stdout
 
     if not (source / ".git").exists():
-        return {"commit": "", "modified": True, "changes": ""}
-    changes = git("diff", "--binary", "HEAD")
-    for name in git("ls-files", "-z", "--others", "--exclude-standard").split(b"\0")[:-1]:
-        path = source / os.fsdecode(name)
-        changes += name + b"\0" + (path.read_bytes() if path.is_file() else b"")
-    return {"commit": git("rev-parse", "HEAD").decode().strip(), "modified": bool(changes), "changes": hashlib.sha256(changes).hexdigest()}
+        return {"commit": "", "modified": True, "programs": ""}
+    digest = hashlib.sha256()
+    for name in sorted(set(git("ls-files", "-z", "--cached", "--others", "--exclude-standard", "--", *NOT_PROGRAMS).split(b"\0")[:-1])):
+        if (path := source / os.fsdecode(name)).is_file():
+            digest.update(name + b"\0" + hashlib.sha256(path.read_bytes()).digest())
+    return {"commit": git("rev-parse", "HEAD").decode().strip(), "modified": bool(git("status", "--porcelain")), "programs": digest.hexdigest()}
 
 
 def read_earlier_steps(path: Path, tested: Record) -> dict[str, Record]:
-    """Returns the steps of an earlier run, if that run tested the same source."""
-    if not path.exists() or not tested["commit"]:
+    """Returns the steps of an earlier run, if that run tested the same programs."""
+    if not path.exists() or not tested["programs"]:
         return {}
     earlier = json.loads(path.read_text(encoding="utf-8"))
-    return dict(earlier["steps"]) if tested.items() <= earlier.items() else {}
+    return dict(earlier["steps"]) if earlier.get("programs") == tested["programs"] else {}
 
 
 def write_atomically(path: Path, results: Record) -> None:
@@ -126,21 +130,21 @@ def format_step(name: str, record: Record) -> str:
     return f"{record['result']:8} {name:32} {duration!s:>8}  {record['reason']}".rstrip()
 
 
-def print_summary(results: Record, directory: Path) -> None:
+def print_summary(results: Record, steps: list[Step], directory: Path) -> None:
     print(f"\nCommit {results['commit'][:8] or 'unknown'}{', modified' if results['modified'] else ''}. The logs and results.json are in {directory}.")
-    for name, record in results["steps"].items():
-        print(format_step(name, record))
-    outcomes = [record["result"] for record in results["steps"].values()]
+    for step in steps:
+        print(format_step(step.name, results["steps"][step.name]))
+    outcomes = [results["steps"][step.name]["result"] for step in steps]
     if "not run" in outcomes:
         print(f"{outcomes.count('not run')} of {len(outcomes)} steps were not run.")
     print(", ".join(f"{outcomes.count(result)} {result}" for result in ("passed", "failed", "skipped")))
 
 
 def run_steps(steps: list[Step], selected: list[Step], source: Path, build: Path, directory: Path, restart: bool) -> Record:
-    """Runs the selected steps that have not passed yet. Returns the results of all steps."""
+    """Runs the selected steps that have not passed yet. Returns the results of all steps, and the earlier ones of other sets."""
     path, tested = directory / "results.json", describe_source(source)
     earlier = {} if restart else read_earlier_steps(path, tested)
-    records: dict[str, Record] = {}
+    records = dict(earlier)
     for step in steps:
         command = step.command.replace("{build}", shlex.quote(str(build)))
         is_known = earlier.get(step.name, {}).get("command") == command
@@ -159,21 +163,23 @@ def run_steps(steps: list[Step], selected: list[Step], source: Path, build: Path
         # An interrupted second attempt must not erase a failure.
         if (result, record["result"]) != ("not run", "failed"):
             record.update(result=result, reason=reason, seconds=round(time.monotonic() - started), date=date)
-        if results["changes"] and describe_source(source) != tested:
-            results.update(modified=True, changes="")
-            print("Warning: the source changed during the run. The next run starts over.")
+        if results["programs"] and describe_source(source)["programs"] != tested["programs"]:
+            results.update(modified=True, programs="")
+            print("Warning: the source of the programs changed during the run. The next run starts over.")
         write_atomically(path, results)
         print(format_step(step.name, record), flush=True)
     return results
 
 
-def main(steps: list[Step], source: Path) -> int:
+def main(sets: dict[str, list[Step]], source: Path) -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("build", type=Path, help="use the programs of this build directory")
+    parser.add_argument("--set", choices=sets, default="full", help="run this set of steps")
     parser.add_argument("--only", default="", metavar="REGEX", help="run only the steps whose names match")
     parser.add_argument("--restart", action="store_true", help="discard all earlier results")
     parser.add_argument("--list", action="store_true", help="print the steps and their commands, and run nothing")
     options = parser.parse_args()
+    steps = sets[options.set]
     try:
         selected = [step for step in steps if re.search(options.only, step.name)]
     except re.error as error:
@@ -197,9 +203,9 @@ def main(steps: list[Step], source: Path) -> int:
         except BlockingIOError:
             sys.exit(f"Cannot start: another soak run uses {directory}. Wait for that run, or stop it.")
         results = run_steps(steps, selected, source, build, directory, options.restart)
-    print_summary(results, directory)
-    return 1 if received_signals or any(record["result"] == "failed" for record in results["steps"].values()) else 0
+    print_summary(results, steps, directory)
+    return 1 if received_signals or any(results["steps"][step.name]["result"] != "passed" for step in selected) else 0
 
 
 if __name__ == "__main__":
-    sys.exit(main(STEPS, SOURCE))
+    sys.exit(main(SETS, SOURCE))

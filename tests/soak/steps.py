@@ -1,4 +1,4 @@
-"""The steps of `make soak`, in the order in which they run. soak.py runs them.
+"""The steps of `make soak`, in the order in which they run. soak.py runs them. The short set is at the end of this file.
 
 A step should take at most about 20 minutes, because an interrupted step starts again from its beginning.
 """
@@ -29,7 +29,8 @@ def parts(name: str, count: int, command: str) -> list[Step]:
 
 
 STEPS = [
-    Step("ctest", "python3 tests/support/run_tests.py {build} --level soak", limit_minutes=120),
+    Step("ctest.system", "python3 tests/support/run_tests.py {build} --level soak --label system"),
+    Step("ctest.compute", "python3 tests/support/run_tests.py {build} --level soak --label compute", limit_minutes=120),
     Step("model", "tests/model/run", needs=("spin", "gcc")),
     Step("plans.mutations", f"{{build}}/tests/check_plans {CORPUS}/scheduler/xml {CORPUS}/scheduler-3.0/xml --mutations 10000"),
     Step("plans.differential", "unshare --net python3 tests/scheduler/crm_simulate/differential.py --binary {build}/bin/compat/crm_simulate"),
@@ -108,3 +109,32 @@ STEPS = [
     # These steps build and test everything on a new system, so they cannot be shorter.
     *(Step(f"platforms.{suite}", f"make check-platforms SUITES={suite}", limit_minutes=180) for suite in ("bookworm", "trixie")),
 ]
+
+
+def unchanged(*names: str) -> list[Step]:
+    """Returns steps of the full set. A result of such a step counts for both sets."""
+    by_name = {step.name: step for step in STEPS}
+    return [by_name[name] for name in names]
+
+
+# The first part of a name is an area, and each area has a step here. `install` and `platforms` build everything again on a new
+# system, so the package tests in ctest.system stand in for them.
+SHORT_STEPS = [
+    *unchanged("ctest.system"),
+    Step("ctest.headers", "python3 tests/support/run_tests.py {build} --only ^headers$"),
+    *unchanged("model"),
+    Step("plans.short", f"{{build}}/tests/check_plans {CORPUS}/scheduler/xml --mutations 1000"),
+    Step("simulation.fencing_short", "{build}/tests/relevo_sim_cluster --fencing --hours 100 --jobs 2 20001"),
+    Step("simulation.watchdog_short", "{build}/tests/relevo_sim_cluster --watchdog --hours 50 --jobs 2 20001"),
+    Step("chaos.short", f"{SYSTEM}/chaos/chaos.py --rounds 100"),
+    Step("endurance.short", f"{SYSTEM}/endurance/endurance.py power-off 5 default"),
+    Step("forecast.short", f"{SYSTEM}/forecast/compare.py --pairs 8 --seed 5"),
+    *unchanged("drill.gap", "fencing.pending_fences"),
+    Step("watchdog.short", f"{SYSTEM}/watchdog/self_fencing.py --only faults --runs 1"),
+    Step("watchdog_fast.short", f"{SYSTEM}/watchdog/self_fencing.py --only arbiter one_disk --runs 1 --fast"),
+    *unchanged("services.pgsql", "services.web", "clients.live_commands", "live_differential", "upgrade.every_order"),
+    *unchanged("guest.packages", "guest.softdog"),
+    Step("dist.amd64", "make dist ARCHITECTURES=amd64"),
+    Step("fuzz.short", "sh -ec 'cmake --preset fuzz; ninja -C build/fuzz; tests/fuzz/run_all.sh build/fuzz 5'", needs=("clang++-19",)),
+]
+SETS = {"full": STEPS, "short": SHORT_STEPS}

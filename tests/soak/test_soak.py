@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 
 from soak import wait_for
-from steps import SOURCE, STEPS, Step
+from steps import SHORT_STEPS, SOURCE, STEPS, Step
 
 HERE = Path(__file__).resolve().parent
 # Simulates a test with a slow cleanup. On SIGTERM, the parent shell exits immediately, and its child deletes build/lab 0.2 s later.
@@ -39,7 +39,7 @@ class Runner(unittest.TestCase):
     def start(self, steps: list[Step], *options: str) -> subprocess.Popen[str]:
         # A caller that runs in the background passes on an ignored SIGINT.
         program = ("import signal, sys; from soak import Path, Step, main; signal.signal(signal.SIGINT, signal.SIG_DFL); "
-                   f"sys.exit(main({steps!r}, Path({str(self.source)!r})))")
+                   f"sys.exit(main({ {'full': steps, 'short': steps[:1]}!r}, Path({str(self.source)!r})))")
         process = subprocess.Popen([sys.executable, "-c", program, self.source / "build/release", *options],
                                    cwd=HERE, stdout=subprocess.PIPE, text=True)
         self.addCleanup(process.wait)
@@ -69,13 +69,23 @@ class Runner(unittest.TestCase):
         self.assertEqual((self.source / "build/soak/bad.log").read_text(), "broken\n")
         self.assertEqual((self.results()["commit"], self.results()["modified"]), (self.git("rev-parse", "HEAD"), False))
 
-    def test_another_commit_or_a_restart_starts_over(self) -> None:
-        steps = [counted("good")]
-        self.soak(steps)
-        self.git("commit", "--allow-empty", "-m", "Second")
-        self.soak(steps)
-        self.soak(steps, "--restart")
+    def test_only_a_change_to_the_programs_or_a_restart_starts_over(self) -> None:
+        self.soak([counted("good")])
+        for name, runs in (("README.md", 1), ("docs/page", 1), ("tests/script", 1), ("cli/main.cpp", 2)):
+            (self.source / name).parent.mkdir(exist_ok=True)
+            (self.source / name).touch()
+            self.git("add", ".")
+            self.git("commit", "-m", name)
+            self.soak([counted("good")])
+            self.assertEqual(len(self.runs()), runs)
+        self.soak([counted("good")], "--restart")
         self.assertEqual(len(self.runs()), 3)
+
+    def test_the_sets_share_their_results(self) -> None:
+        steps = [counted("both"), counted("long")]
+        for name, passed in (("short", 1), ("full", 2), ("short", 1), ("full", 2)):
+            self.assertEqual(self.soak(steps, "--set", name), (0, f"{passed} passed, 0 failed, 0 skipped"))
+        self.assertEqual(self.runs(), ["both", "long"])
 
     def test_a_modified_tree_resumes_only_with_the_same_changes(self) -> None:
         for name, text, runs in (("new", "1", 1), ("new", "1", 1), ("new", "2", 2), (".gitignore", "build\n", 3)):
@@ -100,6 +110,9 @@ class Runner(unittest.TestCase):
                    counted("silent", "exit 77"), counted("bad", "echo skipped: no disk; exit 1"), Step("absent", "/missing")])
         self.assertEqual(self.outcomes(), ["skipped"] * 4 + ["failed"] * 3)
 
+    def test_a_run_with_a_skipped_step_does_not_succeed(self) -> None:
+        self.assertEqual(self.soak([counted("good"), Step("tool", "true", needs=("/missing",))]), (1, "1 passed, 0 failed, 1 skipped"))
+
     def test_a_step_that_exceeds_its_limit_fails_and_the_next_step_runs(self) -> None:
         self.assertEqual(self.soak([Step("slow", "sleep 600", limit_minutes=0.002), counted("good")]), (1, "1 passed, 1 failed, 0 skipped"))
 
@@ -117,9 +130,14 @@ class Runner(unittest.TestCase):
 class Table(unittest.TestCase):
     def test_the_names_are_unique(self) -> None:
         self.assertEqual(len({step.name for step in STEPS}), len(STEPS))
+        self.assertEqual(len({step.name for step in STEPS + SHORT_STEPS}), len({*STEPS, *SHORT_STEPS}))
+
+    def test_the_short_set_covers_every_area_that_needs_no_second_build(self) -> None:
+        full, short = ({step.name.partition(".")[0] for step in steps} for steps in (STEPS, SHORT_STEPS))
+        self.assertEqual(full - short, {"install", "platforms"})
 
     def test_every_script_exists(self) -> None:
-        scripts = {script for step in STEPS for script in re.findall(r"(?<![\w/])tests/\S+", step.command)}
+        scripts = {script for step in STEPS + SHORT_STEPS for script in re.findall(r"(?<![\w/])tests/\S+", step.command)}
         self.assertIn("tests/system/chaos/chaos.py", scripts)
         self.assertEqual([script for script in scripts if not (SOURCE / script).is_file()], [])
 

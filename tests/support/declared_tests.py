@@ -22,12 +22,13 @@ class Test:
     def has_label(self, label: str) -> bool:
         return label in self.properties.get("LABELS", "").split(";")
 
-    def declaration(self, build: Path) -> str:
-        """Returns the lines of a CTestTestfile.cmake that declare the test in any directory."""
+    def declaration(self, build: Path, seconds: float | None) -> str:
+        """Returns the lines of a CTestTestfile.cmake that declare the test in any directory. `seconds` is its last duration."""
         def quoted(words: list[str]) -> str:
             return " ".join(f"[==[{word}]==]" for word in words)
-        # ctest starts the tests with the highest cost first. A long time limit is the best sign of a long test.
-        properties = {"WORKING_DIRECTORY": str(build / self.directory), "COST": self.properties.get("TIMEOUT", "0"), **self.properties}
+        # ctest starts the tests with the highest cost first. Without a duration, a long time limit is the best sign of a long test.
+        cost = self.properties.get("TIMEOUT", "0") if seconds is None else f"{seconds:.1f}"
+        properties = {"WORKING_DIRECTORY": str(build / self.directory), "COST": cost, **self.properties}
         return (f"add_test({quoted([self.name, *self.command])})\n"
                 f"set_tests_properties({quoted([self.name])} PROPERTIES {quoted([word for pair in properties.items() for word in pair])})\n")
 

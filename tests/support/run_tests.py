@@ -11,7 +11,8 @@ A test reports a skip by printing "skipped: REASON" and exiting with 77. The rul
 - With --allowed-skips, a skip counts as failed unless the file allows each of its reasons.
 
 The system tests start as soon as their programs are built. The rest of the build and the tests with the label "compute" use the
-processor time that they leave. The other tests run last. The exit status is 1 if a test or the build failed.
+processor time that they leave. The other tests run last, and the longest test of each kind starts first.
+The exit status is 1 if a test or the build failed.
 The last line is also written to BUILD/test-summary.txt, and the duration of each step to BUILD/test-times.txt.
 """
 import argparse
@@ -28,6 +29,7 @@ from pathlib import Path
 from typing import IO
 
 from declared_tests import LEVELS, Test, belongs_to, build_outputs, level_of, read_levels, read_tests, targets_of
+from durations import read_durations, save_durations
 
 SKIP_LINE = re.compile(r"^\s*skipped: *(\S.*)$", re.MULTILINE | re.IGNORECASE)
 OUTPUT_LIMIT = 4_000_000  # ctest shortens the output of a passed test, which could hide a skip line
@@ -74,6 +76,7 @@ class Run:
         self.outputs = build_outputs(build)
         self.results: list[Result] = []
         self.times: list[tuple[float, str]] = []
+        self.durations = read_durations(build)
 
     def use_own_programs(self, tests: list[Test]) -> None:
         """Makes each Catch2 suite run in a program of its own, so that the other suites of its group are not built."""
@@ -101,7 +104,8 @@ class Run:
         # Two ctest processes must not share a directory, because each keeps its logs there.
         directory = self.build / "test-runs" / name
         directory.mkdir(parents=True, exist_ok=True)
-        (directory / "CTestTestfile.cmake").write_text("".join(test.declaration(self.build) for test in tests), encoding="utf-8")
+        declarations = "".join(test.declaration(self.build, self.durations.get(test.name)) for test in tests)
+        (directory / "CTestTestfile.cmake").write_text(declarations, encoding="utf-8")
         report = directory / "test-results.xml"
         report.unlink(missing_ok=True)
         command = [*(WHEN_IDLE if log else []), "ctest", "--test-dir", str(directory), f"-j{jobs}", "--output-on-failure",
@@ -116,6 +120,7 @@ class Run:
         if len(results) != len(tests) or (exit_code != 0 and not any(result.status == "failed" for result in results)):
             results.append(Result("ctest", "failed", f"it ran {len(results)} of {len(tests)} tests, and its exit code is {exit_code}"))
         self.results += results
+        self.durations |= {result.name: float(case.get("time", "0")) for result, case in zip(results, cases) if result.status == "passed"}
         self.times += [(float(case.get("time", "0")), f"{case.get('name')} in {self.build.name}") for case in cases]
 
     def run_all(self, tests: list[Test], labs: int) -> None:
@@ -180,7 +185,7 @@ def main() -> int:
     parser.add_argument("--module")
     parser.add_argument("--label", action="append")
     parser.add_argument("--jobs", type=int, default=processors)
-    parser.add_argument("--labs", type=int, default=min(2 * processors, 8))
+    parser.add_argument("--labs", type=int, default=min(3 * processors, 8))
     parser.add_argument("--allowed-skips", type=Path)
     parser.add_argument("--list", action="store_true")
     parser.add_argument("--build-only", action="store_true")
@@ -206,6 +211,7 @@ def main() -> int:
         return 0 if run.compile("the tests", tests) else 1
     else:
         run.run_all(tests, options.labs)
+        save_durations(build, run.durations)
     return report(run)
 
 
