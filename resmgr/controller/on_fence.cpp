@@ -128,7 +128,7 @@ void Controller::Impl::advance_repair(Turn& turn) {
   if (auto request =
           repair.advance(replica, *peer, waiting, holds, power_checks, turn.now, turn.wall, leader.utc_offset()))
     send(FencePlanned{std::move(*request)}, turn);
-  commands.follow_repair(repair.state(), *peer, replica, turn);
+  commands.follow_repair(repair, *peer, replica, turn);
 }
 
 void Controller::Impl::on_fence_call(OpRequest&& m, Turn& turn) {

@@ -90,6 +90,21 @@ void FenceRepair::evaluate(const Replica& replica, const std::string& peer,
   earlier_fence_ = last != nullptr ? last->number : 0;
 }
 
+void FenceRepair::follow(const FenceEntry& fence, NodeId peer, PowerChecks& power_checks, Instant now) {
+  if (failed_fence_ == 0) {
+    if (fence.record.state != model::FenceState::failed) return;
+    failed_fence_ = fence.number;
+    failure_ = fence.record.reason_message();
+    // A retry of the DC can overtake the query, and the reboot of a host that cannot be powered on always fails.
+    // Without another query, the change would be refused although its device can prove that the host is off.
+    if (!has_status_) power_checks.ask_again(peer);
+    status_due_ = now + longest_status_wait;
+  }
+  const bool is_retried = fence.number != failed_fence_ && fence.record.state != model::FenceState::success;
+  if (has_status_ || is_retried || now >= status_due_ || power_checks.has_asked_in_vain(peer, now))
+    state_ = State::failed;
+}
+
 std::optional<FenceRequest> FenceRepair::advance(const Replica& replica, NodeId peer,
                                                  const std::vector<const PendingCommands::Pending*>& waiting,
                                                  const model::Holds& holds, PowerChecks& power_checks, Instant now,
@@ -110,14 +125,16 @@ std::optional<FenceRequest> FenceRepair::advance(const Replica& replica, NodeId 
   if (const auto* last = replica.fences().newest(name); last != nullptr && last->number > earlier_fence_) {
     // The DC's own retry uses the copy too, so any later fence is the attempt that the changes wait for.
     request_.reset();
-    if (last->record.state == model::FenceState::failed) state_ = State::failed;
+    follow(*last, peer, power_checks, now);
+    return std::nullopt;
   }
+  has_status_ = has_status_ || power_checks.has_asked_in_vain(peer, now);
   // The peer gets its grace period and its time to boot, as with any other fence. A running attempt is not interrupted,
   // because an agent that is killed in the middle of a reboot leaves its target off.
   if (holds.guarded_nodes.contains(name) || holds.fencing_blockers.contains(name) || replica.fences().is_pending(name))
     return std::nullopt;
   // The power status comes first. The reboot of a host that cannot be powered on fails even with a corrected device.
-  if (now < status_due_ && !power_checks.has_asked_in_vain(peer, now)) return std::nullopt;
+  if (now < status_due_ && !has_status_) return std::nullopt;
   return std::exchange(request_, std::nullopt);
 }
 

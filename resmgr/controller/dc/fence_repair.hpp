@@ -22,7 +22,7 @@ class FenceRepair {
   enum class State : std::uint8_t {
     unrelated,  ///< they neither cause the fence nor alter its devices
     running,    ///< a fence that uses them is due or pending
-    failed,     ///< that fence has failed
+    failed,     ///< that fence has failed, and the power status has not replaced it
   };
 
   /// Examines the changes that wait for the fence of `peer`. Returns the fence to request now, if there is one.
@@ -35,6 +35,8 @@ class FenceRepair {
   void reset() { *this = {}; }
 
   [[nodiscard]] State state() const { return state_; }
+  /// Returns why the fence has failed.
+  [[nodiscard]] const UserMessage& failure() const { return failure_; }
   /// Returns the CIB whose devices a new fence or power check uses.
   [[nodiscard]] const cib::Document& configuration(const Replica& replica) const {
     return copy_ ? *copy_ : replica.cib();
@@ -45,6 +47,8 @@ class FenceRepair {
   void evaluate(const Replica& replica, const std::string& peer,
                 const std::vector<const PendingCommands::Pending*>& waiting, WallTime wall,
                 std::chrono::seconds utc_offset);
+  /// Follows a fence that began with the copy.
+  void follow(const FenceEntry& fence, NodeId peer, PowerChecks& power_checks, Instant now);
 
   std::vector<RequestId> evaluated_;  ///< the changes that evaluate() has seen
   State state_ = State::unrelated;
@@ -52,6 +56,9 @@ class FenceRepair {
   std::optional<FenceRequest> request_;  ///< until it has been sent
   Instant status_due_;                   ///< the fence waits for the power status until then
   std::uint64_t earlier_fence_ = 0;      ///< the number of the last fence that began without the copy
+  std::uint64_t failed_fence_ = 0;       ///< the number of the fence that has failed with the copy
+  UserMessage failure_;
+  bool has_status_ = false;  ///< the devices of the copy were asked for the power status before that fence
 };
 
 }  // namespace relevo::controller

@@ -158,17 +158,17 @@ void CommandQueue::expire(const Replica& replica, Turn& turn) {
   }
 }
 
-void CommandQueue::follow_repair(FenceRepair::State state, NodeId peer, const Replica& replica, Turn& turn) {
+void CommandQueue::follow_repair(const FenceRepair& repair, NodeId peer, const Replica& replica, Turn& turn) {
   const auto name = replica.name_of(peer);
-  switch (state) {
+  switch (repair.state()) {
     case FenceRepair::State::unrelated:
       if (replica.takes_only_attributes()) turn.reply(pending_.refuse_held(no_quorum_error(replica)));
       return;
     case FenceRepair::State::running:
       return pending_.extend_changes(turn.now + time_after_fence);
     case FenceRepair::State::failed:
-      const auto why = replica.fences().newest(name)->record.reason_message();
-      return turn.reply(pending_.refuse_changes({msg::controller::repair_failed(name, why), ErrorKind::failed}));
+      return turn.reply(
+          pending_.refuse_changes({msg::controller::repair_failed(name, repair.failure()), ErrorKind::failed}));
   }
 }
 

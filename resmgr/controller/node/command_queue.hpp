@@ -54,7 +54,7 @@ class CommandQueue {
     return pending_.waiting_changes();
   }
   /// Keeps those changes waiting for the fence of `peer` that uses them, or refuses them.
-  void follow_repair(FenceRepair::State state, NodeId peer, const Replica& replica, Turn& turn);
+  void follow_repair(const FenceRepair& repair, NodeId peer, const Replica& replica, Turn& turn);
   /// Queues the ticket revocations that were made without quorum and then lost in a merge. The node must be in sync.
   void repeat_lost_revocations(const NodeView& node, Turn& turn);
   /// Refuses the unsent changes that the partition cannot accept. The node must be in sync.

@@ -234,3 +234,28 @@ TEST_CASE("a corrected device is asked for the power status before it fences the
   CHECK(cluster.is_acknowledged(1));
   CHECK(cluster.count("reboot n2") == 0);
 }
+
+TEST_CASE("a corrected device is asked for the power status again if a retry of the fence has overtaken the query") {
+  RecoveryCluster cluster;
+  cluster.status_works = false;
+  cluster.power_off(2);
+  cluster.connect({{1}});
+  const auto fail_fence = [&] {
+    while (cluster.fence_calls.empty()) cluster.pass(100ms);
+    cluster.answer_fence(false);
+  };
+  fail_fence();
+  fail_fence();
+  cluster.pass(100ms);
+  cluster.slow_task = "status";
+  cluster.submit(1, RecoveryCluster::device_address("new"));
+  fail_fence();
+  cluster.slow_task.clear();
+  while (cluster.has_slow_operation()) cluster.finish_slow_operation();
+  const bool is_off = GENERATE(true, false);
+  cluster.status_works = is_off;
+  fail_fence();
+  cluster.pass(1s);
+  CHECK(cluster.is_acknowledged(1) == is_off);
+  CHECK(cluster.error_of(1).empty() == is_off);
+}
