@@ -13,6 +13,7 @@
 #include "common/message/codes/event.hpp"
 #include "common/message/codes/fencing.hpp"
 #include "common/message/codes/rollback.hpp"
+#include "common/message/codes/quorum.hpp"
 #include "common/message/codes/status.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/client_name.hpp"
@@ -26,6 +27,7 @@
 #include "resmgr/scheduler/input/cluster_state.hpp"
 #include "resmgr/scheduler/scheduler.hpp"
 #include "resmgr/status/time_format.hpp"
+#include "resmgr/status/conditions.hpp"
 
 namespace relevo::status {
 namespace {
@@ -116,6 +118,8 @@ const resmgr::Fence* current_failure(const std::vector<resmgr::Fence>& fences, s
 
 /// A node that has to be switched off first, and why that has not happened. One that is being fenced is no trouble yet.
 void put_unfenced(ClusterView& cluster, const cib::Document& document, const ClusterState& facts) {
+  // The quorum reason then names the next command, and nothing can be fenced before it.
+  if (!typed_quorum_reason(cluster.quorum_reason).find(msg::quorum::waiting_for_all).empty()) return;
   for (const auto& node : facts.nodes) {
     if (!node.unclean) continue;
     const auto* last = current_failure(cluster.fences, node.name);

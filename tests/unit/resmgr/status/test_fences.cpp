@@ -7,6 +7,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "common/message/codes/quorum.hpp"
 #include "resmgr/status/cluster_view.hpp"
 #include "resmgr/status/fences.hpp"
 #include "resmgr/status/json.hpp"
@@ -107,8 +108,9 @@ TEST_CASE("fences: the status keeps naming the confirmation while a failed fence
     <status><node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"/>
     <node_state id="2" uname="n2" in_ccm="false" crmd="offline" join="down" expected="member"/></status></cib>)");
   REQUIRE(document);
-  const auto names_command = [&](std::vector<Fence> fences) {
+  const auto names_command = [&](std::vector<Fence> fences, const UserMessage& quorum_reason = {}) {
     resmgr::Snapshot snapshot;
+    snapshot.quorum_reason = quorum_reason;
     snapshot.fences = std::move(fences);
     const auto cluster = status::build(*document, snapshot, {WallTime{noon}, {}});
     REQUIRE(cluster);
@@ -122,4 +124,6 @@ TEST_CASE("fences: the status keeps naming the confirmation while a failed fence
   CHECK(names_command({retry, fence("n2", "reboot", FenceState::failed, noon - 30, "n1", "no answer")}));
   CHECK_FALSE(names_command({retry, fence("n2", "reboot", FenceState::failed, noon - 3600, "n1", "no answer")}));
   CHECK_FALSE(names_command({retry, fence("n2", "reboot", FenceState::success, noon - 30)}));
+  // This reason names `relevo quorum unblock`, and the status must name only one command.
+  CHECK_FALSE(names_command({fence("n2", "reboot", FenceState::failed, noon)}, msg::quorum::waiting_for_all(1, 2)));
 }
