@@ -22,11 +22,12 @@ class HistorySync {
   HistorySync& operator=(const HistorySync&) = delete;
 
   /// Fetches the events that the local history lacks from the other nodes, and repeats that every 20 s.
+  /// Most rounds compare only the last hours.
   void sync();
 
  private:
   /// Sends the summary of the local history to the named hosts, and stores the events that they return.
-  void fetch(const std::vector<std::string>& names, const nlohmann::json& summary);
+  void fetch(const std::vector<std::string>& names, const nlohmann::json& summary, bool is_full);
 
   io::Loop& loop_;
   const SharedData& shared_data_;
@@ -34,6 +35,7 @@ class HistorySync {
   HelperClient& helper_;
   io::Timer timer_;
   bool is_syncing_ = false;
+  Instant full_round_at_;                    ///< when a round must compare the whole history again
   std::map<std::string, Instant> retry_at_;  ///< hosts without history synchronization, and when to retry
 };
 

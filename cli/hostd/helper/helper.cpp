@@ -12,7 +12,6 @@
 
 #include "cli/hostd/core/identity.hpp"
 #include "cli/hostd/helper/cluster_files.hpp"
-#include "cli/hostd/helper/history_requests.hpp"
 #include "cli/hostd/helper/node_info.hpp"
 #include "cli/hostd/helper/pam_check.hpp"
 #include "cli/hostd/protocol/doctor_requests.hpp"
@@ -415,7 +414,7 @@ void Helper::serve(const std::string& operation, const nlohmann::json& args, Res
     return responder.end(proof.empty() ? error_reply(404, msg::hostd::cluster_key_missing())
                                        : Reply{200, {{"word", proof}}});
   }
-  if (serve_history_request(loop_, root_, operation, args, responder)) return;
+  if (history_.serve(operation, args, responder)) return;
   if (operation == protocol::report_request) return responder.end(reports_.serve(args));
   if (doctor_.serve(operation, args, responder)) return;
   if (serve_pcsd_request(operation, args, responder)) return;

@@ -12,6 +12,7 @@
 #include "cli/hostd/core/reply.hpp"
 #include "cli/hostd/helper/coordinated_stop.hpp"
 #include "cli/hostd/helper/doctor_runner.hpp"
+#include "cli/hostd/helper/history_requests.hpp"
 #include "cli/hostd/helper/host_metrics.hpp"
 #include "cli/hostd/helper/report_jobs.hpp"
 #include "cli/hostd/helper/staging.hpp"
@@ -71,6 +72,7 @@ class Helper {
   DoctorRunner doctor_;
   ReportJobs reports_;
   HostMetrics metrics_{loop_, root_};
+  HistoryRequests history_{loop_, root_};
   std::unique_ptr<io::UnixServer> server_;
   std::map<std::uint64_t, std::unique_ptr<io::Child>> children_;
   std::map<std::uint64_t, std::shared_ptr<io::Connection>> clients_;

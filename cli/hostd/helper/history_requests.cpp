@@ -7,11 +7,9 @@
 
 #include "cli/supervisor/preflight.hpp"
 #include "common/base/text.hpp"
-#include "common/io/file.hpp"
 #include "common/message/codes/hostd.hpp"
 #include "resmgr/client/protocol.hpp"
 #include "resmgr/events/log/file/file.hpp"
-#include "resmgr/events/log/merge.hpp"
 
 namespace relevo::cli::hostd {
 namespace {
@@ -45,15 +43,19 @@ Reply history_reply(const std::string& file, const nlohmann::json& args) {
   return {200, {{"text", std::move(text)}}};
 }
 
-/// Handles `known-past`. Hashing a long history is slow, so it runs on a worker thread.
-void send_history_summary(io::Loop& loop, const io::Root& root, const Responder& responder) {
-  const auto config = supervisor::check_config(root);
+}  // namespace
+
+HistoryRequests::HistoryRequests(io::Loop& loop, io::Root root)
+    : loop_(loop), root_(std::move(root)), file_(std::make_shared<events::IndexedFile>(history_file_path(root_))) {}
+
+void HistoryRequests::send_summary(const nlohmann::json& args, const Responder& responder) {
+  const auto config = supervisor::check_config(root_);
   if (!config) return responder.end({});
   auto out = std::make_shared<nlohmann::json>(nlohmann::json{{"cluster", config->totem.cluster_name}});
   for (const auto& node : config->nodes) (*out)["nodes"].push_back(node.name);
-  loop.offload(
-      [out, file = history_file_path(root), now = loop.wall()] {
-        const auto summary = events::summarize(io::read_file(file).value_or(""), now);
+  loop_.offload(
+      [out, since = seconds_of(args, "since"), file = file_, now = loop_.wall()] {
+        const auto summary = file->summary(now, since);
         (*out)["since"] = summary.since;
         (*out)["hours"] = nlohmann::json::object();
         for (const auto& [hour, digest] : summary.hours) (*out)["hours"][std::to_string(hour)] = digest;
@@ -61,9 +63,8 @@ void send_history_summary(io::Loop& loop, const io::Root& root, const Responder&
       [out, responder] { responder.end({200, std::move(*out)}); });
 }
 
-/// Handles `seen`.
-void send_history_delta(io::Loop& loop, const io::Root& root, const nlohmann::json& args, const Responder& responder) {
-  const auto config = supervisor::check_config(root);
+void HistoryRequests::send_delta(const nlohmann::json& args, const Responder& responder) {
+  const auto config = supervisor::check_config(root_);
   if (!config || config->totem.cluster_name != resmgr::text_of(args, "cluster"))
     return responder.end(error_reply(409, msg::hostd::not_in_same_cluster()));
   events::LogSummary theirs{seconds_of(args, "since"), {}};
@@ -71,41 +72,29 @@ void send_history_delta(io::Loop& loop, const io::Root& root, const nlohmann::js
   for (const auto& [hour, digest] : hours.items())
     if (const auto number = parse_int(hour); number && digest.is_string()) theirs.hours[*number] = digest;
   const auto delta = std::make_shared<events::LogDelta>();
-  loop.offload(
-      [delta, theirs = std::move(theirs), file = history_file_path(root), now = loop.wall()] {
-        *delta = events::delta_for(io::read_file(file).value_or(""), theirs, max_history_reply_size, now);
+  loop_.offload(
+      [delta, theirs = std::move(theirs), file = file_, now = loop_.wall()] {
+        *delta = file->delta_for(theirs, max_history_reply_size, now);
       },
       [delta, responder] { responder.end({200, {{"text", std::move(delta->text)}, {"more", delta->has_more}}}); });
 }
 
-/// Handles `learn-past`.
-void merge_history(io::Loop& loop, const io::Root& root, std::vector<std::string> texts, const Responder& responder) {
-  const auto is_new = std::make_shared<bool>(false);
-  const auto done = std::make_shared<Status>();
-  loop.offload(
-      [=, texts = std::move(texts), file = history_file_path(root)] {
-        *done = events::rewrite(file, 0, [&](const std::string& own) {
-          auto text = own;
-          for (const auto& theirs : texts) text = events::merge(text, theirs);
-          *is_new = text != own;
-          return text;
-        });
-      },
-      [=] { responder.end(*done ? Reply{200, {{"new", *is_new}}} : error_reply(503, done->error().reason)); });
+void HistoryRequests::merge(std::vector<std::string> texts, const Responder& responder) {
+  const auto is_new = std::make_shared<Result<bool>>();
+  loop_.offload(
+      [is_new, texts = std::move(texts), file = file_] { *is_new = file->merge(texts); },
+      [=] { responder.end(*is_new ? Reply{200, {{"new", **is_new}}} : error_reply(503, is_new->error().reason)); });
 }
 
-}  // namespace
-
-bool serve_history_request(io::Loop& loop, const io::Root& root, const std::string& operation,
-                           const nlohmann::json& args, const Responder& responder) {
+bool HistoryRequests::serve(const std::string& operation, const nlohmann::json& args, const Responder& responder) {
   if (operation == "history") {
-    responder.end(history_reply(history_file_path(root), args));
+    responder.end(history_reply(history_file_path(root_), args));
   } else if (operation == "known-past") {
-    send_history_summary(loop, root, responder);
+    send_summary(args, responder);
   } else if (operation == "seen") {
-    send_history_delta(loop, root, args, responder);
+    send_delta(args, responder);
   } else if (operation == "learn-past") {
-    merge_history(loop, root, texts_of(args.value("texts", nlohmann::json())), responder);
+    merge(texts_of(args.value("texts", nlohmann::json())), responder);
   } else {
     return false;
   }

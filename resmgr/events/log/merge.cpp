@@ -1,4 +1,4 @@
-// Compares and merges histories. An event is identified by its mark and text, and a change by the resulting version and
+// Merges histories. An event is identified by its mark and text, and a change by the resulting version and
 // fingerprint. Of two lines with the same identity, every host keeps the one that is_preferred() prefers. The lines are
 // copied unchanged, so all hosts end up with the same bytes.
 //
@@ -19,29 +19,13 @@
 #include "common/message/parse_json.hpp"
 #include "resmgr/events/log/event_log.hpp"
 #include "resmgr/events/log/legacy_text.hpp"
-#include "resmgr/model/digest.hpp"
 
 namespace relevo::events {
 namespace {
 
-constexpr std::size_t trimmed_log_size = 15U << 20, min_kept_size = 4U << 20;
-constexpr std::int64_t hour_seconds = 3600, match_seconds = 60;
-
 std::size_t next_line(std::string_view text, std::size_t from) {
   const auto end = text.find('\n', from);
   return end == std::string_view::npos ? text.size() : end + 1;
-}
-
-/// Returns the time of a line, or 0. It avoids parsing the JSON, because a history can have 100,000 lines.
-std::int64_t time_of(std::string_view line) {
-  constexpr std::string_view begin = "{\"at\":";
-  if (!line.starts_with(begin)) return 0;
-  const auto digits = line.substr(begin.size());
-  return parse_int(digits.substr(0, digits.find_first_not_of("0123456789"))).value_or(0);
-}
-/// Returns whether the line has an identity, which is a mark or a version.
-bool has_identity(std::string_view line) {
-  return line.find("\"mark\":\"") != std::string_view::npos || line.find("\"version\":\"") != std::string_view::npos;
 }
 
 std::vector<std::string> stored_texts(const Entry& entry) {
@@ -49,45 +33,6 @@ std::vector<std::string> stored_texts(const Entry& entry) {
   sentences.reserve(entry.description.size());
   for (const auto& item : entry.description) sentences.push_back(stored_text(entry, item));
   return sentences;
-}
-
-/// Returns whether an unmarked line contains an event that is true for the whole cluster.
-bool has_cluster_wide_event(std::string_view line) {
-  const auto read = decode(line);
-  return !read.empty() && std::ranges::any_of(stored_texts(read[0]), [](const std::string& sentence) {
-    return classify_unmarked_event(sentence) != UnmarkedEvent::node_local;
-  });
-}
-
-using Hours = std::map<std::int64_t, std::vector<std::string_view>>;
-
-Hours hours_of(std::string_view text, std::int64_t since) {
-  Hours out;
-  for (std::size_t at = 0, next = 0; at < text.size(); at = next) {
-    next = next_line(text, at);
-    const auto line = text.substr(at, next - at);
-    if (const auto time = time_of(line); time != 0 && time >= since && line.ends_with("}\n"))
-      out[time / hour_seconds].push_back(line);
-  }
-  return out;
-}
-
-/// Returns the digest of one hour. The lines are sorted, because their order within a second differs between hosts.
-/// Unmarked lines from the first release differ between hosts, so only their presence counts, as the digest "old".
-std::string digest_of(std::vector<std::string_view> lines) {
-  const auto named = std::partition(lines.begin(), lines.end(), has_identity);
-  if (named == lines.begin()) return std::any_of(named, lines.end(), has_cluster_wide_event) ? "old" : "";
-  std::sort(lines.begin(), named);
-  std::string all;
-  for (auto line = lines.begin(); line != named; ++line) all += *line;
-  return model::md5_hex(all);
-}
-
-/// Returns the start of the first whole hour from which apply_retention() has removed nothing.
-std::int64_t kept_since(std::string_view text, WallTime now) {
-  if (text.size() <= min_kept_size) return 0;
-  const auto oldest = text.size() < trimmed_log_size ? now.seconds - kept_seconds : time_of(text);
-  return (oldest / hour_seconds + 1) * hour_seconds;
 }
 
 /// One line of a history during a merge.
@@ -292,35 +237,6 @@ class EventLogMerger {
 };
 
 }  // namespace
-
-LogSummary summarize(std::string_view text, WallTime now) {
-  LogSummary known{kept_since(text, now), {}};
-  for (auto& [hour, lines] : hours_of(text, known.since))
-    if (auto digest = digest_of(std::move(lines)); !digest.empty()) known.hours[hour] = std::move(digest);
-  return known;
-}
-
-LogDelta delta_for(std::string_view own, const LogSummary& theirs, std::size_t max_bytes, WallTime now) {
-  std::vector<std::string> chunks;
-  std::size_t length = 0;
-  const auto hours = hours_of(own, std::max(theirs.since, kept_since(own, now)));
-  const auto join_chunks = [&] {
-    std::string text;
-    for (auto part = chunks.rbegin(); part != chunks.rend(); ++part) text += *part;
-    return text;
-  };
-  for (auto hour = hours.rbegin(); hour != hours.rend(); ++hour) {
-    const auto digest = digest_of(hour->second);
-    const auto known = theirs.hours.find(hour->first);
-    if (digest.empty() || (known != theirs.hours.end() && known->second == digest)) continue;
-    std::string text;
-    for (const auto line : hour->second) text += line;
-    if (length != 0 && length + text.size() > max_bytes) return {join_chunks(), true};
-    length += text.size();
-    chunks.push_back(std::move(text));
-  }
-  return {join_chunks(), false};
-}
 
 std::string merge(std::string_view own, std::string_view theirs) {
   EventLogMerger merger(own);

@@ -1,10 +1,9 @@
-// Synchronizes the event history between hosts. They compare a digest of each hour and merge the hours that differ.
+// Merges the event histories of two hosts, and applies the retention limits. hour_index.hpp finds what to merge.
 // All hosts merge by the same rules, so the result does not depend on which host was offline or on the order of merges.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
-#include <map>
 #include <string>
 #include <string_view>
 
@@ -12,23 +11,8 @@
 
 namespace relevo::events {
 
-/// A summary of one host's history.
-struct LogSummary {
-  std::int64_t since = 0;                     ///< seconds since 1970; older entries may have been removed
-  std::map<std::int64_t, std::string> hours;  ///< a digest for each hour that has entries, by hours since 1970
-};
-/// Returns the summary of the history `text`.
-[[nodiscard]] LogSummary summarize(std::string_view text, WallTime now);
-
-/// The lines to send to another host.
-struct LogDelta {
-  std::string text;
-  bool has_more = false;  ///< more hours differ than fit into `text`
-};
-/// Returns the lines of `own` for the hours whose digest differs from that in `theirs`.
-/// The newest hours are selected first, up to `max_bytes` bytes. At least one differing hour is returned, whatever its
-/// size.
-[[nodiscard]] LogDelta delta_for(std::string_view own, const LogSummary& theirs, std::size_t max_bytes, WallTime now);
+/// Events without a mark count as equal if they are at most this far apart.
+inline constexpr std::int64_t match_seconds = 60;
 
 /// Merges two histories, keeping each event and each change once. Returns `own` unchanged if there is nothing new.
 /// Events of the first release have no mark. They count as equal if they have the same text and are within a minute.
@@ -38,6 +22,8 @@ struct LogDelta {
 /// apply_retention() removes no entry from a history that is within this size and this age.
 inline constexpr std::size_t max_log_size = 20U << 20;
 inline constexpr std::int64_t kept_seconds = std::int64_t{30} * 24 * 3600;
+/// The size to which it cuts a larger history, and the size that it keeps whatever the age of the entries.
+inline constexpr std::size_t trimmed_log_size = 15U << 20, min_kept_size = 4U << 20;
 
 /// Applies the retention limits and returns the part to keep. A history above 20 MiB is cut to 15 MiB. Entries older
 /// than 30 days are removed, except that the last 4 MiB are always kept.

@@ -1,4 +1,4 @@
-// File access for the history. A writer holds flock(2) on the file. A rewrite replaces the file, so after taking the
+// File access for the history. A writer holds flock(2) on the file. A rewrite can replace the file, so after taking the
 // lock a writer checks that the path still refers to the locked file.
 #include "resmgr/events/log/file/file.hpp"
 
@@ -8,82 +8,21 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <array>
 #include <filesystem>
 
 #include "common/base/text.hpp"
 #include "common/io/fd.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/history.hpp"
+#include "resmgr/events/log/file/file_view.hpp"
 
 namespace relevo::events {
 namespace {
 
 constexpr mode_t event_log_mode = 0600;  // undo patches can contain passwords
 constexpr std::size_t initial_read_size = 256U << 10;
-
-/// A read-only view of the file, limited to the size that it had when it was opened.
-class FileView {
- public:
-  explicit FileView(const std::string& path) : file_(::open(path.c_str(), O_RDONLY | O_CLOEXEC)) {
-    struct stat info{};
-    if (file_.valid() && ::fstat(file_.get(), &info) == 0) size_ = static_cast<std::size_t>(info.st_size);
-  }
-
-  [[nodiscard]] std::size_t size() const { return size_; }
-  [[nodiscard]] const io::Fd& file() const { return file_; }
-
-  [[nodiscard]] std::string read(std::size_t from, std::size_t to) const {
-    std::string out(std::min(to, size_) - std::min(from, size_), '\0');
-    std::size_t have = 0;
-    while (have < out.size()) {
-      const auto got = ::pread(file_.get(), out.data() + have, out.size() - have, static_cast<off_t>(from + have));
-      if (got <= 0) break;
-      have += static_cast<std::size_t>(got);
-    }
-    out.resize(have);
-    return out;
-  }
-
-  /// Returns the offset of the first line that starts at or after `from`.
-  [[nodiscard]] std::size_t line_from(std::size_t from) const {
-    constexpr std::size_t step = 16U << 10;
-    if (from == 0) return 0;
-    for (auto at = from - 1; at < size_; at += step)
-      if (const auto end = read(at, at + step).find('\n'); end != std::string::npos) return at + end + 1;
-    return size_;
-  }
-
-  /// Returns the offset of the first line whose time is at least `seconds`. The binary search assumes sorted lines.
-  [[nodiscard]] std::size_t line_at_time(std::int64_t seconds) const {
-    if (seconds == no_time_limit) return size_;
-    std::size_t low = 0, high = seconds <= 0 ? 0 : size_;
-    while (low < high) {
-      const auto middle = low + (high - low) / 2;
-      if (is_before(line_from(middle), seconds))
-        low = middle + 1;
-      else
-        high = middle;
-    }
-    return line_from(low);
-  }
-
- private:
-  /// Returns whether the line at that offset is older than `seconds`. For a line without a time, the next line decides.
-  [[nodiscard]] bool is_before(std::size_t line, std::int64_t seconds) const {
-    constexpr std::string_view begin = "{\"at\":";
-    for (; line < size_; line = line_from(line + 1)) {
-      const auto head = read(line, line + 32);
-      if (!head.starts_with(begin)) continue;
-      const auto digits = std::string_view(head).substr(begin.size());
-      if (const auto at = parse_int(digits.substr(0, digits.find_first_not_of("-0123456789")))) return *at < seconds;
-    }
-    return false;
-  }
-
-  io::Fd file_;
-  std::size_t size_ = 0;
-};
+/// A rewrite of at most this many bytes, at the end of a larger file, is made in place.
+constexpr std::size_t max_in_place_size = 1U << 20;
 
 /// Returns whether `path` still refers to the open file.
 bool is_same_file(const io::Fd& file, const std::string& path) {
@@ -111,17 +50,21 @@ bool write_all(const io::Fd& file, std::string_view text) {
   return ::write(file.get(), text.data(), text.size()) == static_cast<ssize_t>(text.size());
 }
 
+/// Returns whether the lines record this change.
+bool has_change(std::string_view lines, const Entry& change) {
+  // Decoding is slow, and the version is nearly always new.
+  if (change.version.empty() || lines.find(fmt::format("\"{}\"", change.version)) == std::string::npos) return false;
+  return std::ranges::any_of(decode(lines), [&](const Entry& one) {
+    return one.version == change.version && one.fingerprint_after == change.fingerprint_after;
+  });
+}
+
 /// Returns whether the end of the file already records this change. A returning host may receive a change from another
 /// host before its own resource manager records it.
 bool is_recorded_in(const std::string& path, const Entry& change) {
   if (change.version.empty()) return false;
   const auto newest = read_range(path, initial_read_size);
-  // Decoding is slow, and the version is nearly always new.
-  if (!newest || newest->text.find(fmt::format("\"{}\"", change.version)) == std::string::npos) return false;
-  const auto entries = decode(newest->text);
-  return std::any_of(entries.begin(), entries.end(), [&](const Entry& one) {
-    return one.version == change.version && one.fingerprint_after == change.fingerprint_after;
-  });
+  return newest && has_change(newest->text, change);
 }
 
 /// Returns `lines` without the changes that the file already records.
@@ -131,6 +74,36 @@ std::string unrecorded_lines(const std::string& path, std::string_view lines) {
     if (const auto read = decode(line); !line.empty() && (read.empty() || !is_recorded_in(path, read.front())))
       out += line + "\n";
   return out;
+}
+
+/// Returns whether the file is still that of `view`, and still has `text` at the end of that view. The caller holds the
+/// lock. Another process may have appended lines.
+bool is_unchanged(const FileView& view, const std::string& path, std::string_view text) {
+  const auto length = std::min(text.size(), max_in_place_size);
+  return is_same_file(view.file(), path) && text.ends_with(view.read(view.size() - length, view.size())) &&
+         size_of(view.file()) >= view.size();
+}
+
+/// Overwrites the file from `begin` onwards, and keeps the lines that were appended after `view` was opened.
+/// Copying the whole file would make each merge as slow as the history is long.
+Status rewrite_in_place(const std::string& path, const FileView& view, std::size_t begin, std::string_view text,
+                        std::string changed) {
+  const auto file = lock(path, O_WRONLY);
+  if (!file.valid() || !is_unchanged(view, path, text))
+    return fail(ErrorKind::try_again, msg::history::concurrent_rewrite(path));
+  const auto size = size_of(file);
+  for (const auto& line : split(FileView(path).read(view.size(), size), '\n'))
+    if (const auto read = decode(line); !line.empty() && (read.empty() || !has_change(changed, read.front())))
+      changed += line + "\n";
+  const auto write_at = [&](std::string_view bytes, std::size_t offset) {
+    return ::pwrite(file.get(), bytes.data(), bytes.size(), static_cast<off_t>(offset)) == std::ssize(bytes);
+  };
+  // The file grows first, so that a full disk leaves the old lines intact.
+  const auto overlap = std::min(changed.size(), size - begin);
+  const bool is_written = write_at(std::string_view(changed).substr(overlap), size) &&
+                          write_at(std::string_view(changed).substr(0, overlap), begin);
+  const bool is_cut = ::ftruncate(file.get(), static_cast<off_t>(is_written ? begin + changed.size() : size)) == 0;
+  return is_written && is_cut ? Status() : fail(ErrorKind::try_again, msg::history::rewrite_failed(path));
 }
 
 }  // namespace
@@ -170,16 +143,18 @@ std::size_t append_entry(const std::string& path, const Entry& entry) {
   return 0;
 }
 
-Status rewrite(const std::string& path, std::int64_t from,
+Status rewrite(const std::string& path, std::size_t offset,
                const std::function<std::string(const std::string&)>& change) {
   // The size is read under the lock, so that it does not fall inside a line that is being appended.
   auto file_lock = lock(path, O_RDONLY);
   const FileView view(path);
   file_lock.reset();
-  const auto begin = view.line_at_time(from);
+  const auto begin = view.line_from(offset);
   const auto text = view.read(begin, view.size());
   const auto changed = change(text);
   if (changed == text) return {};
+  if (begin > initial_read_size && text.size() <= max_in_place_size)
+    return rewrite_in_place(path, view, begin, text, changed);
   // The slow write happens without the lock, so that it does not block processes that append.
   // relevo-resmgrd and relevo-hostd can both be here, so each has its own temporary file.
   const auto temp_path = fmt::format("{}.new{}", path, ::getpid());
@@ -188,7 +163,7 @@ Status rewrite(const std::string& path, std::int64_t from,
   file_lock = lock(path, O_RDONLY);
   const io::Fd out(::open(temp_path.c_str(), O_WRONLY | O_APPEND | O_CLOEXEC));
   std::error_code error;
-  if (file_lock.valid() && is_same_file(view.file(), path) &&
+  if (file_lock.valid() && is_unchanged(view, path, text) &&
       write_all(out, unrecorded_lines(temp_path, FileView(path).read(view.size(), size_of(file_lock))))) {
     std::filesystem::rename(temp_path, path, error);
     if (!error) return {};

@@ -30,11 +30,13 @@ Result<std::string> read_backwards(const std::string& path, std::int64_t until,
 /// Appends an entry, unless it is a change that has already been merged from another host.
 /// Returns the resulting file size. Returns 0 if the file cannot be written, and the entry is then lost.
 std::size_t append_entry(const std::string& path, const Entry& entry);
-/// Replaces the lines from the second `from` onwards with the result of `change`.
+/// Replaces the lines from the byte `offset` onwards with the result of `change`.
 ///
+/// The end of a large file is overwritten in place. A reader may then see a damaged line for a moment, and a power loss
+/// may damage those lines until the next merge.
 /// Lines that another process appends in the meantime are kept at the end, except for changes that the result has.
-/// Errors: try_again (another process has rewritten the file).
-Status rewrite(const std::string& path, std::int64_t from,
+/// Errors: try_again (another process has rewritten the file, or the disk is full).
+Status rewrite(const std::string& path, std::size_t offset,
                const std::function<std::string(const std::string& text)>& change);
 
 }  // namespace relevo::events

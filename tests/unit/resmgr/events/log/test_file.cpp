@@ -1,12 +1,16 @@
 // Tests for the event history file: reading it from the end, and concurrent access by two writers.
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <catch2/catch.hpp>
 #include <filesystem>
+#include <fstream>
 #include <thread>
 
 #include "common/io/file.hpp"
 #include "resmgr/events/log/file/file.hpp"
+#include "resmgr/events/log/file/indexed_file.hpp"
+#include "resmgr/events/log/merge.hpp"
 
 using namespace relevo;
 using namespace relevo::events;
@@ -32,6 +36,27 @@ std::vector<std::int64_t> times(const std::string& text) {
   std::vector<std::int64_t> out;
   for (const auto& entry : decode(text)) out.push_back(entry.at.seconds);
   return out;
+}
+
+/// Returns a line of about 1 KiB that has a mark.
+std::string marked_line(std::int64_t at) {
+  auto entry = event(at, 1000);
+  entry.event_id = std::to_string(at);
+  return encode(entry) + "\n";
+}
+
+/// Writes a history of about 1 MiB, with a line every 10 minutes, and returns it.
+std::string write_long_history(const std::string& path) {
+  std::string text;
+  for (std::int64_t at = 600; at <= 600'000; at += 600) text += marked_line(at);
+  REQUIRE(io::write_file_durably(path, text, 0600));
+  return text;
+}
+
+ino_t inode_of(const std::string& path) {
+  struct stat status{};
+  REQUIRE(::stat(path.c_str(), &status) == 0);
+  return status.st_ino;
 }
 
 }  // namespace
@@ -111,4 +136,50 @@ TEST_CASE("history file: entries that are appended during a rewrite are preserve
   const auto all = times(*io::read_file(place.file()));
   CHECK(all.size() == lines + 21);
   CHECK(std::is_sorted(all.begin(), all.end()));
+}
+
+TEST_CASE("history file: recent events of another host are merged without copying the file", "[journal]") {
+  const Place place;
+  auto expected = write_long_history(place.file());
+  const auto inode = inode_of(place.file());
+  IndexedFile file(place.file());
+  for (const std::int64_t at : {599'000, 598'000, 700'000}) {
+    CHECK(file.merge({marked_line(at)}).value());
+    CHECK_FALSE(file.merge({marked_line(at)}).value());
+    expected = merge(expected, marked_line(at));
+    REQUIRE(io::read_file(place.file()).value() == expected);
+    CHECK(file.summary({}, 0).hours == IndexedFile(place.file()).summary({}, 0).hours);
+  }
+  CHECK(inode_of(place.file()) == inode);
+}
+
+TEST_CASE("history file: the index follows a file that grows, is overwritten or is replaced", "[journal]") {
+  const Place place;
+  IndexedFile file(place.file());
+  const auto is_current = [&] { return file.summary({}, 0).hours == IndexedFile(place.file()).summary({}, 0).hours; };
+  CHECK(file.summary({}, 0).hours.empty());
+  const auto text = write_long_history(place.file());
+  CHECK(is_current());
+  REQUIRE(append_entry(place.file(), decode(marked_line(600'001)).at(0)) > 0);
+  CHECK(is_current());
+  std::ofstream(place.file()) << marked_line(1) << marked_line(2) << text;
+  CHECK(is_current());
+  REQUIRE(rewrite(place.file(), 0, [](const std::string& all) { return all.substr(all.find('\n') + 1); }));
+  CHECK(is_current());
+}
+
+TEST_CASE("history file: a rewrite in place keeps appended lines, and another rewrite notices it", "[journal]") {
+  const Place place;
+  const auto text = write_long_history(place.file());
+  const auto last_line = text.size() - marked_line(600'000).size();
+  const auto trimmed = rewrite(place.file(), 0, [&](const std::string& all) {
+    REQUIRE(rewrite(place.file(), last_line, [&](const std::string& end) {
+      REQUIRE(append_entry(place.file(), event(600'001)) > 0);
+      return marked_line(599'999) + end;
+    }));
+    return all.substr(last_line);
+  });
+  CHECK_FALSE(trimmed);
+  CHECK(times(io::read_file(place.file()).value().substr(last_line)) ==
+        std::vector<std::int64_t>{599'999, 600'000, 600'001});
 }

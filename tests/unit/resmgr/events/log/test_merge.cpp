@@ -8,6 +8,7 @@
 
 #include "common/message/codes/event.hpp"
 #include "resmgr/events/log/event_log.hpp"
+#include "resmgr/events/log/hour_index.hpp"
 #include "resmgr/events/log/merge.hpp"
 
 using namespace relevo;
@@ -58,13 +59,30 @@ std::vector<std::string> told(const std::string& text) {
   return out;
 }
 
+HourIndex::Reader reader_of(std::string_view text) {
+  return [text](std::size_t from, std::size_t to) { return std::string(text.substr(from, to - from)); };
+}
+
+HourIndex index_of(std::string_view text) {
+  HourIndex index;
+  index.update(reader_of(text), 0, text.size());
+  return index;
+}
+
+LogSummary summarize(std::string_view text, WallTime now) { return index_of(text).summary(now); }
+
+LogDelta delta_for(std::string_view own, const LogSummary& theirs, std::size_t max_bytes, WallTime now) {
+  return index_of(own).delta_for(reader_of(own), theirs, max_bytes, now);
+}
+
 /// Returns the history `own` after it has fetched and merged the differing entries of `other`.
 std::string asked(const std::string& own, const std::string& other, std::size_t most = much) {
   const WallTime now{begin + 100'000};
   auto text = own;
   while (true) {
     const auto answer = delta_for(other, summarize(text, now), most, now);
-    text = merge(text, answer.text);
+    const auto offset = index_of(text).merge_offset(answer.text);
+    text = text.substr(0, offset) + merge(text.substr(offset), answer.text);
     if (!answer.has_more) return text;
   }
 }
@@ -344,4 +362,35 @@ TEST_CASE("merge: an event is identified by its stored sentence, as release 00b1
     return fmt::format(R"({{"at":{},"codes":[["event.leaving"]],"mark":"a","what":["{}"]}})", begin, sentence) + "\n";
   };
   CHECK(decode(asked(line("one wording"), line("another wording"))).size() == 2);
+}
+
+TEST_CASE("index: an update after a change at the end gives the result of indexing everything", "[journal]") {
+  std::mt19937 random(GENERATE(range(0U, 20U)));
+  const WallTime now{begin + 100'000};
+  std::string text;
+  HourIndex index;
+  for (std::int64_t step = 0; step < 60; ++step) {
+    // Sometimes the end is replaced, and sometimes the clock is hours behind.
+    if (random() % 4 == 0) text.resize(text.rfind('\n', random() % (text.size() + 1)) + 1);
+    const auto unchanged = text.size();
+    const auto delay = static_cast<std::int64_t>(random() % 5 == 0 ? random() % 20'000 : 0);
+    auto entry = event_entry({begin + step * 900 - delay}, {verbatim("event")});
+    entry.event_id = std::to_string(step);
+    text += encode(entry) + "\n";
+    index.update(reader_of(text), unchanged, text.size());
+    REQUIRE(index.summary(now).hours == summarize(text, now).hours);
+    REQUIRE(index.delta_for(reader_of(text), {}, much, now).text == delta_for(text, {}, much, now).text);
+  }
+}
+
+TEST_CASE("index: a merge begins at the older copy of an entry, however late the other host recorded it", "[journal]") {
+  const auto line = [](std::int64_t hour, const char* mark) {
+    auto entry = event_entry({begin + hour * 3600}, {verbatim("event")});
+    entry.event_id = mark;
+    return encode(entry) + "\n";
+  };
+  const auto index = index_of(line(0, "a") + line(5, "b") + line(10, "c") + line(20, "d"));
+  const auto length = line(0, "a").size();
+  CHECK(index.merge_offset(line(20, "e")) == 3 * length);
+  CHECK(index.merge_offset(line(20, "b")) == length);
 }
