@@ -99,6 +99,9 @@ Result<std::string> read_file(const std::string& path, std::size_t limit) {
     if (n < 0 && errno == EINTR) continue;
     if (n < 0) return path_error(path, msg::io::read_failed, errno);
     size += static_cast<std::size_t>(n);
+    // A device such as /dev/zero has no end, and reading it up to the limit could exhaust the memory.
+    if (size > piece && S_ISCHR(status.st_mode) && ::isatty(fd.get()) == 0)
+      return fail(ErrorKind::invalid, msg::io::is_device(path));
     if (size > limit) return fail(ErrorKind::invalid, msg::io::input_too_large(path, limit));
     if (n > 0) continue;
     content.resize(size);

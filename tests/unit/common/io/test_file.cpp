@@ -93,3 +93,10 @@ TEST_CASE("file: folders are made with their parents, and a file in the way is a
   REQUIRE(io::write_file_durably(dir / "f", "", 0600));
   CHECK_FALSE(io::make_directories(dir / "f/g"));
 }
+
+TEST_CASE("file: a device without an end is refused before the size limit", "[io]") {
+  const auto endless = io::read_file("/dev/zero");
+  REQUIRE_FALSE(endless);
+  CHECK(endless.error().reason.code() == "io.is_device");
+  CHECK(io::read_file("/dev/null").value().empty());
+}
