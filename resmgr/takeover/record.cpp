@@ -20,11 +20,10 @@ std::string_view published_text(const scheduler::Node& node) {
 std::string words_of(std::uint32_t key, const CheckResult& result) {
   const auto& coverage = result.coverage;
   std::vector<std::string> all;
-  // An earlier release takes the bare key for a pass, and skips a problem that it does not know.
   if (result.has_finding())
     all.push_back(fmt::format("{}:{}:{}", key, static_cast<int>(std::min(result.problem, Problem::validation)),
                               result.missing_files));
-  else if (!coverage.is_inconclusive)
+  else if (coverage.made == 0 && !coverage.is_inconclusive)
     all.push_back(std::to_string(key));
   if (coverage.made != 0)
     all.push_back(fmt::format(
@@ -78,8 +77,11 @@ std::string encode_record(const Record& record, const std::optional<Listeners>& 
   const auto append = [&](const std::string& more) {
     if (text.size() + more.size() < max_record_size) text += (text.empty() ? "" : " ") + more;
   };
-  for (const auto& [key, result] : record) append(words_of(key, result));
+  for (const auto& [key, result] : record)
+    if (result.has_finding()) append(words_of(key, result));
   if (listeners) append(encode_listeners(*listeners));
+  for (const auto& [key, result] : record)
+    if (!result.has_finding()) append(words_of(key, result));
   return text;
 }
 

@@ -9,6 +9,7 @@
 #include <string_view>
 
 #include "resmgr/model/takeover_attribute.hpp"
+#include "resmgr/model/text_validation.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
 #include "resmgr/takeover/checks.hpp"
 #include "resmgr/takeover/listeners.hpp"
@@ -18,7 +19,7 @@ namespace relevo::takeover {
 /// The name of the attribute.
 inline constexpr const char* record_attribute = model::takeover_attribute;
 /// The size limit of its value, in bytes.
-inline constexpr std::size_t max_record_size = 256U << 10;
+inline constexpr std::size_t max_record_size = model::max_value_bytes;
 
 /// The first check that failed. Other nodes read these numbers, so they must not change.
 enum class Problem : std::uint8_t {
@@ -52,10 +53,10 @@ using Record = std::map<std::uint32_t, CheckResult>;
                                        scheduler::NodeIndex node);
 /// Returns the value of the meta attribute relevo-check-command, or an empty string.
 [[nodiscard]] std::string check_command(const scheduler::ClusterState& cluster, scheduler::ResourceIndex primitive);
-/// Returns up to two words for each result, and one for the listeners. Words beyond the size limit are omitted.
+/// Returns the word `KEY/PROBLEM/FILES/MADE/OMITTED/FLAGS` for each result, and one word for the listeners.
 ///
-/// Earlier releases read only `KEY` and `KEY:PROBLEM:FILES`. `KEY/PROBLEM/FILES/MADE/OMITTED/FLAGS` overrides that
-/// word.
+/// A finding also has the word `KEY:PROBLEM:FILES`, which is quick to search for. A pass without checks is only `KEY`.
+/// At the size limit, about 2,800 resources, passes are omitted first. Their resources count as not checked.
 [[nodiscard]] std::string encode_record(const Record& record, const std::optional<Listeners>& listeners = {});
 /// Skips the words that it cannot read. Their resources count as not checked.
 [[nodiscard]] Record decode_record(std::string_view text);
