@@ -232,7 +232,7 @@ help:
 	@echo "  make test-sanitizers  Run the unit tests and a short simulation under ASan and UBSan."
 	@echo "  make lint             Check the formatting and run the linters. ONLY=TOOL selects one, such as clang-tidy."
 	@echo "  make format           Format the C++ files that 'make lint' checks."
-	@echo "  make verify           Run the tests, then check the Promela model of ring formation."
+	@echo "  make verify           Run the tests, then check the Promela models."
 	@echo "  make chaos            Inject random faults into lab clusters (root). Accepts ROUNDS=300 and SEED=N."
 	@echo "  make web-check        Check the web UI in a browser (root). Needs chromium and npm."
 	@echo "  make bench            Run the benchmarks. ONLY=PATTERN selects benchmarks."
