@@ -19,7 +19,7 @@ struct VipStatus {
   std::vector<std::string> checks{};  ///< the checks from `relevo vip check`, in display form
   std::vector<edit::vip::NodePriority> priorities{};
 };
-/// Returns the status of all IPaddr2 resources and of the imported instances without an address.
+/// Returns the status of all virtual IPs and of the imported instances without an address.
 [[nodiscard]] std::vector<VipStatus> vip_statuses(session::Session& session);
 /// Finds an address from the command line, which may have a prefix length and any valid notation.
 /// Returns null if it is not a configured virtual IP.

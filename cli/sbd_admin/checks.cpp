@@ -9,6 +9,7 @@
 #include "common/message/codes/sbd_command.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/properties.hpp"
+#include "resmgr/cib/templates.hpp"
 #include "resmgr/cib/watchdog.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/resource_settings.hpp"
@@ -104,8 +105,7 @@ FenceDevices fence_devices(const cib::Document& cib) {
   FenceDevices devices;
   const auto resources = cib.section("resources");
   for (const auto& primitive : edit::primitives_in(resources)) {
-    const auto base = xml::child(resources, "template", xml::attribute_or(primitive, "template"));
-    const auto agent = edit::agent_of(primitive.attribute("template") ? base : primitive);
+    const auto agent = edit::agent_of(primitive);
     if (!model::is_fence_class(agent.standard)) continue;
     const std::string id(xml::attribute_or(primitive, "id"));
     if (agent.type == "fence_sbd" || agent.type == "external/sbd")

@@ -8,6 +8,7 @@
 #include "resmgr/edit/addresses.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/vip/elements.hpp"
+#include "resmgr/edit/virtual_addresses.hpp"
 #include "resmgr/model/service_attribute.hpp"
 #include "resmgr/model/unit_name.hpp"
 
@@ -17,17 +18,15 @@ namespace {
 using edit::vip::id_of;
 using edit::vip::parameter_of;
 
-bool is_address(const pugi::xml_node& resource) { return edit::is_virtual_address(edit::agent_of(resource), "ip"); }
-
 /// Returns the address that is in the service's group, or that a colocation ties to the group or the clone.
 pugi::xml_node address_of(const cib::Document& document, const Service& service) {
   const auto resources = document.section("resources");
   for (const auto& colocation : document.section("constraints").children("rsc_colocation")) {
     const auto dependent = xml::attribute_or(colocation, "rsc"), primary = xml::attribute_or(colocation, "with-rsc");
     const auto other = primary == service.clone_id ? dependent : dependent == service.group_id ? primary : "";
-    if (const auto found = xml::find(resources, "primitive", other); is_address(found)) return found;
+    if (const auto found = xml::find(resources, "primitive", other); edit::has_address_agent(found)) return found;
   }
-  return xml::child(resources, "group", service.group_id).find_child(is_address);
+  return xml::child(resources, "group", service.group_id).find_child(edit::has_address_agent);
 }
 
 void add_part(Service& service, const pugi::xml_node& primitive) {
@@ -67,7 +66,8 @@ Service read_service(const cib::Document& document, const pugi::xml_node& unit) 
     if (owner_of(primitive) == definition.name) add_part(service, primitive);
   const auto address = address_of(document, service);
   service.address_id = id_of(address);
-  if (const auto ip = address ? parse_ip(parameter_of(address, "ip")) : std::nullopt) definition.address = ip_text(*ip);
+  if (const auto found = edit::virtual_addresses_in(address); !found.empty() && found[0].ip)
+    definition.address = ip_text(*found[0].ip);
   return service;
 }
 

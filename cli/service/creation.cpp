@@ -14,6 +14,7 @@
 #include "resmgr/edit/vip/checks.hpp"
 #include "resmgr/edit/vip/elements.hpp"
 #include "resmgr/edit/vip/new_address.hpp"
+#include "resmgr/edit/virtual_addresses.hpp"
 #include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/service_attribute.hpp"
 #include "resmgr/model/start_alone.hpp"
@@ -34,10 +35,8 @@ constexpr std::int64_t gateway_score = vip_score::healthy_bonus + 100'000;
 
 /// Returns the primitive that has the address, or an empty node.
 pugi::xml_node find_address(const cib::Document& document, const std::string& address) {
-  for (const auto& primitive : edit::primitives_in(document.section("resources")))
-    if (edit::is_virtual_address(edit::agent_of(primitive), "ip") &&
-        parse_ip(edit::vip::parameter_of(primitive, "ip")) == parse_ip(address))
-      return primitive;
+  for (const auto& one : edit::virtual_addresses_in(document.section("resources")))
+    if (one.ip == parse_ip(address)) return one.primitive;
   return {};
 }
 

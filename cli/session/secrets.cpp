@@ -74,9 +74,8 @@ model::IsSecret secrets_in(edit::MetadataLoader load_metadata, const cib::Docume
     auto element = xml::find(resources, "primitive", resource);
     // The history can contain the plain-text value that a secret parameter had before it was stashed.
     if (secrets::secret_parameters(element).contains(std::string(parameter))) return true;
-    // The agent is named by the resource's template if it has one. `resource` may also be a template itself.
-    if (const auto base = xml::child(resources, "template", xml::attribute_or(element, "template", resource)))
-      element = base;
+    // `resource` may also be a template.
+    if (!element) element = xml::child(resources, "template", resource);
     const auto agent = element ? std::optional(edit::agent_of(element)) : agent_from_history(history, resource);
     if (!agent) return false;
     // An agent that is missing on this host may mark the parameter as private on the hosts that have it.

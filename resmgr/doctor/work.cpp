@@ -7,6 +7,7 @@
 
 #include "common/base/address.hpp"
 #include "common/base/text.hpp"
+#include "resmgr/model/address_agent.hpp"
 #include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/fence_parameters.hpp"
 #include "resmgr/model/storage_agents.hpp"
@@ -92,7 +93,7 @@ std::string ResourceCheck::parameter(const std::string& name) const {
 }
 
 std::string address_parameter(std::string_view type) {
-  return type == "IPv6addr" ? "ipv6addr" : type == "IPaddr2" || type == "IPaddr" ? "ip" : "";
+  return std::string(model::address_parameter("ocf", "heartbeat", type));
 }
 
 std::set<std::string> virtual_addresses(const ClusterState& cluster, NodeIndex node) {

@@ -1,49 +1,27 @@
-// Lists the configured virtual IPs, and checks a new one against them and against the local network.
+// Checks a new virtual IP against the configured ones and against the local network.
 #include "resmgr/edit/addresses.hpp"
 
 #include "common/base/text.hpp"
 #include "common/message/codes/edit.hpp"
 #include "common/xml/tree.hpp"
-#include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/virtual_addresses.hpp"
-#include "resmgr/model/agent_class.hpp"
-#include "resmgr/rules/attribute_reader.hpp"
+#include "resmgr/model/address_agent.hpp"
 
 namespace relevo::edit {
 namespace {
 
-/// Calls `inspect(resource ID, address)` for each virtual IP in the configuration.
-template <class Look>
-void for_each_address(const cib::Document& document, const Look& inspect) {
-  rules::AttributeReader reader(document.configuration());
-  for (const auto& resource : primitives_in(document.section("resources"))) {
-    if (!is_virtual_address(agent_of(resource), "ip")) continue;
-    for (const auto& ip : reader.possible_values({resource}, "instance_attributes", "ip"))
-      inspect(std::string(xml::attribute_or(resource, "id")), std::string(ip.value));
-  }
-}
-
 /// Returns the ID of another resource that has this address, or an empty string.
-/// Addresses are compared after parsing, because an IPv6 address has several spellings.
 std::string resource_with_address(const cib::Document& document, const std::string& resource, const Address& ip) {
-  std::string owner_id;
-  for_each_address(document, [&](const std::string& id, const std::string& address) {
-    if (owner_id.empty() && id != resource && parse_ip(address) == ip) owner_id = id;
-  });
-  return owner_id;
+  for (const auto& address : virtual_addresses_in(document.section("resources")))
+    if (const auto id = xml::attribute_or(address.primitive, "id"); id != resource && address.ip == ip)
+      return std::string(id);
+  return {};
 }
 
 }  // namespace
 
 bool is_virtual_address(const Agent& agent, std::string_view parameter) {
-  return model::agent_class(agent.standard).has_provider && agent.provider == "heartbeat" &&
-         (agent.type == "IPaddr2" || agent.type == "IPaddr") && parameter == "ip";
-}
-
-std::vector<std::string> virtual_addresses(const cib::Document& document) {
-  std::vector<std::string> addresses;
-  for_each_address(document, [&](const std::string&, const std::string& address) { addresses.push_back(address); });
-  return addresses;
+  return parameter == "ip" && model::is_address_agent(agent.standard, agent.provider, agent.type);
 }
 
 void check_address(const EditContext& context, const std::string& resource, const Agent& agent, const Pairs& parameters,

@@ -50,7 +50,6 @@ void check_clone_options(const EditContext& context, const pugi::xml_node& resou
                          const MetadataLoader& load_metadata, EditResult& change) {
   for (const std::string_view option : {"globally-unique", "promotable"}) {
     if (!parse_bool(value_or(options, option)).value_or(false)) continue;
-    // A primitive that uses a template has no class of its own.
     for (const auto& primitive : primitives_in(resource)) {
       const auto agent = agent_of(primitive);
       const auto& agents = model::agent_class(agent.standard);

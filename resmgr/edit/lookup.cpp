@@ -8,6 +8,7 @@
 #include "common/message/codes/edit.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/templates.hpp"
 #include "resmgr/history/node_history.hpp"
 #include "resmgr/model/instance_name.hpp"
 
@@ -65,8 +66,9 @@ std::vector<pugi::xml_node> primitives_in(const pugi::xml_node& resource) {
 }
 
 Agent agent_of(const pugi::xml_node& primitive) {
-  return {std::string(xml::attribute_or(primitive, "class")), std::string(xml::attribute_or(primitive, "provider")),
-          std::string(xml::attribute_or(primitive, "type"))};
+  const auto element = cib::agent_element_of(primitive);
+  return {std::string(xml::attribute_or(element, "class")), std::string(xml::attribute_or(element, "provider")),
+          std::string(xml::attribute_or(element, "type"))};
 }
 
 bool has_history(const cib::Document& document, std::string_view id) {

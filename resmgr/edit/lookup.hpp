@@ -24,6 +24,7 @@ Result<pugi::xml_node> find_resource(const cib::Document& document, const std::s
 [[nodiscard]] pugi::xml_node parent_resource(const pugi::xml_node& resource);
 /// Returns all primitives below an element, in document order. For a primitive, returns the primitive itself.
 [[nodiscard]] std::vector<pugi::xml_node> primitives_in(const pugi::xml_node& resource);
+/// Returns the agent of a primitive, which its template may name, or of a template.
 [[nodiscard]] Agent agent_of(const pugi::xml_node& primitive);
 /// Returns whether any node has operation history for this resource.
 /// A deleted resource can still have history, for example after a failed stop.

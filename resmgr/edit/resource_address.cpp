@@ -9,8 +9,9 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/resource_address.hpp"
 #include "common/xml/tree.hpp"
-#include "resmgr/edit/addresses.hpp"
+#include "resmgr/cib/templates.hpp"
 #include "resmgr/edit/lookup.hpp"
+#include "resmgr/model/address_agent.hpp"
 #include "resmgr/model/agent_class.hpp"
 #include "resmgr/rules/attribute_reader.hpp"
 
@@ -37,17 +38,14 @@ Result<std::string> resolve_resource(const cib::Document& document, const std::s
   rules::AttributeReader reader(document.configuration());
   std::vector<std::string> virtual_ips, others;
   for (const auto& primitive : primitives_in(resources)) {
-    const auto template_id = xml::attribute(primitive, "template");
-    const auto base = template_id ? xml::child(resources, "template", template_id) : pugi::xml_node();
-    const auto agent = agent_of(base ? base : primitive);
+    const auto agent = agent_of(primitive);
     // The `ip` of a fence device is the address of a BMC or of a hypervisor.
     if (model::is_fence_class(agent.standard)) continue;
-    const bool is_ipv6addr = agent.type == "IPv6addr";
-    const auto values =
-        reader.possible_values({primitive, base}, "instance_attributes", is_ipv6addr ? "ipv6addr" : "ip");
+    const auto name = model::address_parameter(agent.standard, agent.provider, agent.type);
+    const auto values = reader.possible_values({primitive, cib::template_of(primitive)}, "instance_attributes",
+                                               name.empty() ? "ip" : name);
     if (std::ranges::any_of(values, [&](const auto& one) { return parse_address_word(one.value) == address; }))
-      (is_ipv6addr || is_virtual_address(agent, "ip") ? virtual_ips : others)
-          .emplace_back(xml::attribute_or(primitive, "id"));
+      (name.empty() ? others : virtual_ips).emplace_back(xml::attribute_or(primitive, "id"));
   }
   const auto& matches = virtual_ips.empty() ? others : virtual_ips;
   if (matches.size() > 1) return fail(ErrorKind::invalid, msg::resource_address::ambiguous(word, join(matches, ", ")));

@@ -11,7 +11,7 @@
 #include "resmgr/edit/parameters.hpp"
 #include "resmgr/edit/unsupported.hpp"
 #include "resmgr/edit/value_removal.hpp"
-#include "resmgr/rules/attribute_reader.hpp"
+#include "resmgr/edit/virtual_addresses.hpp"
 
 namespace relevo::edit {
 namespace {
@@ -46,9 +46,7 @@ EditResult update_clone(const EditContext& context, const std::string& id, const
 
 /// Returns false if the primitive already has this `ip`. The network probe would then find the resource's own address.
 bool is_new_address(const pugi::xml_node& primitive, const Pairs& parameters) {
-  return std::ranges::none_of(
-      rules::AttributeReader(primitive).possible_values({primitive}, "instance_attributes", "ip"),
-      [&](const auto& ip) { return ip.value == value_or(parameters, "ip"); });
+  return std::ranges::count(virtual_addresses_in(primitive), value_or(parameters, "ip"), &VirtualAddress::text) == 0;
 }
 
 }  // namespace

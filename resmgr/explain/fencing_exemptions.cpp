@@ -2,7 +2,6 @@
 #include "resmgr/explain/fencing_exemptions.hpp"
 
 #include <algorithm>
-#include <array>
 #include <iterator>
 
 #include "common/base/text.hpp"
@@ -10,6 +9,8 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/cib/quorum_exemptions.hpp"
+#include "resmgr/cib/templates.hpp"
+#include "resmgr/model/address_agent.hpp"
 #include "resmgr/model/vip_score.hpp"
 
 namespace relevo::explain {
@@ -17,9 +18,8 @@ namespace {
 
 bool belongs_to_address(const pugi::xml_node& resources, const std::string& id) {
   if (id == vip_score::import_tracker || id == vip_score::vip_check_tracker || id == vip_score::balancer) return true;
-  constexpr std::array<std::string_view, 5> agents{"IPaddr", "IPaddr2", "IPv6addr", "Route", "ping"};
-  const auto type = xml::attribute_or(xml::find(resources, "primitive", id), "type");
-  if (std::ranges::count(agents, type) != 0) return true;
+  const auto type = xml::attribute_or(cib::agent_element_of(xml::find(resources, "primitive", id)), "type");
+  if (!model::address_parameter("ocf", "heartbeat", type).empty() || type == "Route" || type == "ping") return true;
   // The keepalived import creates a Dummy resource for an instance whose notify scripts move the address.
   const auto is_instance = [name = "instance-" + id](const pugi::xml_node& pair) {
     return xml::attribute_or(pair, "name") == name;

@@ -8,6 +8,7 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/explain.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/templates.hpp"
 #include "resmgr/forecast/status_writer.hpp"
 #include "resmgr/model/instance_name.hpp"
 #include "resmgr/model/ocf.hpp"
@@ -20,12 +21,6 @@ pugi::xml_node find_primitive(const cib::Document& document, std::string_view na
   const auto resources = document.section("resources");
   if (const auto found = xml::find(resources, "primitive", name)) return found;
   return xml::find(resources, "primitive", model::primitive_id(name));
-}
-
-/// Returns the element that has the class, provider and type: the primitive's template, or else the primitive.
-pugi::xml_node agent_of(const cib::Document& document, const pugi::xml_node& primitive) {
-  const auto name = xml::attribute(primitive, "template");
-  return name ? xml::find(document.section("resources"), "template", name) : primitive;
 }
 
 void set_node_state(pugi::xml_node state, std::string_view in_ccm, std::string_view crmd, std::string_view join,
@@ -117,7 +112,7 @@ Status inject_result(cib::Document& document, const OperationSpec& spec, WallTim
   const auto primitive = find_primitive(document, spec.resource);
   if (!primitive) return fail(ErrorKind::not_found, msg::explain::invalid_resource_name(spec.resource));
   if (!is_known(document, spec.node)) return fail(ErrorKind::not_found, msg::explain::node_not_found(spec.node));
-  const auto agent = agent_of(document, primitive);
+  const auto agent = cib::agent_element_of(primitive);
   StatusWriter writer(document.root(), now);
   OperationResult result{std::string(xml::attribute_or(primitive, "id")),
                          std::string(xml::attribute_or(agent, "class")),

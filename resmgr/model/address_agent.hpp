@@ -7,10 +7,17 @@
 
 namespace relevo::model {
 
+/// Returns the parameter that has the virtual IP, or an empty text if the agent manages none.
+[[nodiscard]] inline std::string_view address_parameter(std::string_view standard, std::string_view provider,
+                                                        std::string_view type) {
+  if (agent_class(standard).id != AgentClass::ocf || provider != "heartbeat") return {};
+  return type == "IPaddr2" || type == "IPaddr" ? "ip" : type == "IPv6addr" ? "ipv6addr" : "";
+}
+
 /// Returns whether the agent is IPaddr2 or IPaddr.
 [[nodiscard]] inline bool is_address_agent(std::string_view standard, std::string_view provider,
                                            std::string_view type) {
-  return agent_class(standard).id == AgentClass::ocf && provider == "heartbeat" && type.starts_with("IPaddr");
+  return address_parameter(standard, provider, type) == "ip";
 }
 
 }  // namespace relevo::model

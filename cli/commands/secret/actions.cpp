@@ -64,8 +64,7 @@ Status change_parameter(const Request& request, const StateBuilder& build) {
 /// A mistyped name would store the new password and leave the real one unchanged.
 Status check_parameter_name(const cib::Document& document, pugi::xml_node primitive, const Request& request) {
   if (request.value_only || secrets::secret_parameters(primitive).contains(request.parameter)) return {};
-  const auto base = xml::child(document.section("resources"), "template", xml::attribute_or(primitive, "template"));
-  const auto agent = edit::agent_of(base ? base : primitive);
+  const auto agent = edit::agent_of(primitive);
   const auto known = metadata::ask_agent(agent);
   if (!known) return {};  // this node may not have the agent
   edit::EditResult result;

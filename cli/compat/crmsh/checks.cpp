@@ -12,6 +12,7 @@
 #include "common/message/codes/resource_edit.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/properties.hpp"
+#include "resmgr/cib/templates.hpp"
 #include "resmgr/edit/fence_devices.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/pairs.hpp"
@@ -27,19 +28,13 @@
 namespace relevo::cli::crmsh {
 namespace {
 
-Element template_of(const cib::Document& document, Element primitive) {
-  return primitive.attribute("template")
-             ? xml::child(document.section("resources"), "template", attr(primitive, "template"))
-             : Element();
-}
-
 Element follow_reference(const cib::Document& document, Element element) {
   return element.attribute("id-ref") ? xml::find(document.configuration(), element.name(), attr(element, "id-ref"))
                                      : element;
 }
 
 void check_parameters(const cib::Document& document, Element primitive, edit::EditResult& result) {
-  const auto agent = resolved_agent(document, primitive);
+  const auto agent = edit::agent_of(primitive);
   if (!model::agent_class(agent.standard).follows_ocf_api) return;
   const auto id = name_of(primitive);
   const auto described = metadata_of(agent);
@@ -105,10 +100,10 @@ void check_constraint(const cib::Document& document, Element object, edit::EditR
     add_finding(result, Severity::broken, msg::crm::loss_policy_needs_fencing(name_of(object)));
 }
 
-void check_promotable_members(const cib::Document& document, Element clone, edit::EditResult& result) {
+void check_promotable_members(Element clone, edit::EditResult& result) {
   if (!is_promotable(clone)) return;
   for (const auto primitive : edit::primitives_in(clone))
-    if (const auto agent = resolved_agent(document, primitive);
+    if (const auto agent = edit::agent_of(primitive);
         !agent.standard.empty() && !model::agent_class(agent.standard).is_promotable)
       add_finding(result, Severity::broken,
                   msg::resource_edit::clone_option_needs_ocf("promotable", name_of(primitive), edit::to_string(agent)));
@@ -125,14 +120,9 @@ void prepare_fence_device(edit::Draft& draft, Element device, bool is_live, edit
 
 }  // namespace
 
-edit::Agent resolved_agent(const cib::Document& document, Element primitive) {
-  return edit::agent_of(primitive.attribute("template") ? template_of(document, primitive) : primitive);
-}
-
 std::map<std::string, std::string> parameters_of(const cib::Document& document, Element primitive) {
   std::map<std::string, std::string> values;
-  for (const auto owner :
-       {primitive, template_of(document, primitive), primitive.parent(), primitive.parent().parent()})
+  for (const auto owner : {primitive, cib::template_of(primitive), primitive.parent(), primitive.parent().parent()})
     for (const auto set : children_of(owner, "instance_attributes"))
       for (const auto pair : children_of(follow_reference(document, set), "nvpair"))
         if (const auto target = follow_reference(document, pair))
@@ -160,7 +150,7 @@ void add_finding(edit::EditResult& result, Severity severity, const UserMessage&
 void check_changes(const cib::Document& before, const cib::Document& after, bool is_live, edit::EditResult& result) {
   for (const auto object : select_objects(after, before, {"changed"}).value_or(Elements())) {
     if (has_tag(object, {"primitive"})) check_parameters(after, object, result);
-    if (has_tag(object, {"clone", "master"})) check_promotable_members(after, object, result);
+    if (has_tag(object, {"clone", "master"})) check_promotable_members(object, result);
     if (has_tag(object, {"cluster_property_set"})) check_properties(before, after, object, is_live, result);
     check_named_objects(after, object, result);
     check_constraint(after, object, result);

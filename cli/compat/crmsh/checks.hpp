@@ -12,8 +12,6 @@
 
 namespace relevo::cli::crmsh {
 
-/// Returns the full name of the agent of a primitive, which may come from its template.
-[[nodiscard]] edit::Agent resolved_agent(const cib::Document& document, Element primitive);
 /// Returns the parameters of a primitive and its template. References are followed, and rules are not evaluated.
 [[nodiscard]] std::map<std::string, std::string> parameters_of(const cib::Document& document, Element primitive);
 /// Returns the metadata of a resource agent or fence agent. Each agent runs at most once in this process.

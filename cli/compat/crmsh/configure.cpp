@@ -101,7 +101,7 @@ Status default_timeouts(PendingCib& pending, const Words& words) {
     for (const auto& id : words) {
       const auto primitive = find_primitive(draft.document(), id);
       if (!primitive) return pass(primitive.error());
-      const auto described = metadata_of(resolved_agent(draft.document(), *primitive));
+      const auto described = metadata_of(edit::agent_of(*primitive));
       if (!described) return pass(described.error());
       if (auto done = set_default_timeouts(draft, *primitive, *described); !done) return done;
     }
@@ -114,8 +114,7 @@ Status validate_resource(PendingCib& pending, const Words& words) {
   if (!primitive) return pass(primitive.error());
   auto parameters = secrets::with_encrypted_values(*primitive, parameters_of(pending.document(), *primitive));
   parameters.merge(metadata::parameters_from_environment());
-  return metadata::validate_by_agent(resolved_agent(pending.document(), *primitive), words[0],
-                                     {parameters.begin(), parameters.end()});
+  return metadata::validate_by_agent(edit::agent_of(*primitive), words[0], {parameters.begin(), parameters.end()});
 }
 
 Status get_property(PendingCib& pending, const Words& words) {

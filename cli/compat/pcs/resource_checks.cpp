@@ -10,6 +10,7 @@
 #include "common/message/codes/resource_edit.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/properties.hpp"
+#include "resmgr/cib/templates.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/remote_nodes.hpp"
 #include "resmgr/edit/resource_settings.hpp"
@@ -105,8 +106,9 @@ void check_resource_update(const edit::EditContext& context, const Arguments& ar
   const auto agent = edit::agent_of(resource);
   if (model::is_fence_class(agent.standard)) warn_about_unknown_hosts(context.document, wanted.parameters, change);
   if (wanted.parameters.empty() && !arguments.has("--agent-validation")) return;
-  const auto parameters =
-      edit::merged_pairs(edit::configured_pairs(resource, "instance_attributes"), wanted.parameters);
+  const auto existing = edit::merged_pairs(edit::configured_pairs(cib::template_of(resource), "instance_attributes"),
+                                           edit::configured_pairs(resource, "instance_attributes"));
+  const auto parameters = edit::merged_pairs(existing, wanted.parameters);
   run_agent_validation(context, arguments, agent, id, secrets::with_encrypted_values(resource, parameters), change);
 }
 

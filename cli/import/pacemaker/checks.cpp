@@ -84,26 +84,23 @@ void check_properties(const std::map<std::string, std::string>& options, Finding
 
 /// Reports unsupported agents and parameters. Checks every element below `top`, because primitives inherit values from
 /// templates, defaults, groups and clones.
-void check_unsupported(const pugi::xml_node& top, const cib::Document& cib, Findings& out) {
+void check_unsupported(const pugi::xml_node& top, Findings& out) {
   const auto add = [&](const UserMessage& why, const UserMessage& remedy) {
     if (!why.empty()) out.push_back({Severity::fail, msg::general::context(id_of(top), why), remedy});
   };
   const auto agent = edit::agent_of(top);
-  if (!agent.type.empty() && agent.type != "remote")  // check_resource() reports remote nodes
+  if (top.attribute("type") && agent.type != "remote")  // check_resource() reports remote nodes
     add(model::why_agent_is_unsupported(agent.standard, agent.provider, agent.type),
         msg::migrate::remedy_delete_resource());
-  const auto base = xml::child(cib.section("resources"), "template", xml::attribute_or(top, "template"));
-  const auto type = base ? edit::agent_of(base).type : agent.type;
   for (const auto& setting : rules::AttributeReader(top).settings({top}, "instance_attributes"))
-    add(model::why_parameter_is_unsupported(type, setting.name, setting.value), msg::migrate::remedy_delete_resource());
-  for (auto child = xml::first_element(top); child; child = xml::next_element(child))
-    check_unsupported(child, cib, out);
+    add(model::why_parameter_is_unsupported(agent.type, setting.name, setting.value),
+        msg::migrate::remedy_delete_resource());
+  for (auto child = xml::first_element(top); child; child = xml::next_element(child)) check_unsupported(child, out);
 }
 
 void check_resource(const pugi::xml_node& primitive, Findings& out) {
   const auto id = id_of(primitive);
   const auto agent = edit::agent_of(primitive);
-  // A primitive without a standard takes it from its template.
   if (model::is_fence_class(agent.standard))
     out.push_back({Severity::warn, msg::migrate::fence_device_unused(id), msg::migrate::remedy_enable_fencing()});
   else if (!agent.standard.empty() && !model::agent_class(agent.standard).is_supported)
@@ -136,7 +133,7 @@ Findings check_cib(const cib::Document& cib) {
   check_properties(edit::properties(cib), out);
   for (const auto& primitive : all_primitives(cib))
     if (!keeps_fencing || !model::is_fence_class(edit::agent_of(primitive).standard)) check_resource(primitive, out);
-  check_unsupported(cib.section("resources"), cib, out);
+  check_unsupported(cib.section("resources"), out);
   check_dummy_resources(cib, out);
   for (const auto& id : ids_in(cib.section("resources"), "bundle"))
     out.push_back({Severity::fail, msg::migrate::bundles_unsupported(id), msg::migrate::remedy_replace_bundle()});

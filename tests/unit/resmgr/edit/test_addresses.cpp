@@ -2,6 +2,7 @@
 #include <catch2/catch.hpp>
 
 #include "resmgr/edit/addresses.hpp"
+#include "resmgr/edit/virtual_addresses.hpp"
 
 using namespace relevo;
 using namespace relevo::edit;
@@ -66,4 +67,22 @@ TEST_CASE("addresses: with --force a duplicate address causes a warning instead 
   check_address({document, true}, "new", ip_agent, {{"ip", "10.0.0.9"}}, {}, change);
   CHECK(change.errors.empty());
   CHECK(texts_of(change.warnings) == std::vector<std::string>{"10.0.0.9 is already used by resource VIP"});
+}
+
+TEST_CASE("addresses: a resource can take its agent and its address from a template", "[cli]") {
+  const auto document = cib::Document::parse(R"(<cib><configuration><resources>
+    <template id="plain" class="ocf" provider="heartbeat" type="IPaddr2"/>
+    <template id="full" class="ocf" provider="heartbeat" type="IPaddr2">
+      <instance_attributes id="a"><nvpair id="a1" name="ip" value="10.0.0.2"/></instance_attributes></template>
+    <group id="g"><primitive id="first" template="plain">
+      <instance_attributes id="b"><nvpair id="b1" name="ip" value="10.0.0.1"/></instance_attributes></primitive></group>
+    <primitive id="second" template="full"/>
+    <primitive id="third" class="ocf" provider="heartbeat" type="IPv6addr">
+      <instance_attributes id="c"><nvpair id="c1" name="ipv6addr" value="fd00::0:3"/></instance_attributes></primitive>
+    </resources></configuration></cib>)")
+                            .value();
+  CHECK(virtual_addresses(document) == std::vector<std::string>{"10.0.0.1", "10.0.0.2", "fd00::0:3"});
+  EditResult change;
+  check_address({document}, "new", ip_agent, {{"ip", GENERATE("10.0.0.1", "10.0.0.2", "fd00::3")}}, {}, change);
+  CHECK(change.errors.size() == 1);
 }
