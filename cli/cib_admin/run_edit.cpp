@@ -71,12 +71,16 @@ Status run_edit(session::Session& session, const EditOptions& options, const Edi
 Status run_edit(const EditOptions& options, const EditFunction& verb, const std::vector<std::string>& resources,
                 bool should_run) {
   auto session = session::Session::open(options);
-  if (!session) return pass(session.error());
-  auto done = run_edit(*session, options, verb);
-  if (!done || !options.wait || options.plan || !session->live()) return done;
-  if (auto read = session->refresh(); !read) return read;
+  return session ? run_edit(*session, options, verb, resources, should_run) : pass(session.error());
+}
+
+Status run_edit(session::Session& session, const EditOptions& options, const EditFunction& verb,
+                const std::vector<std::string>& resources, bool should_run) {
+  auto done = run_edit(session, options, verb);
+  if (!done || !options.wait || options.plan || !session.live()) return done;
+  if (auto read = session.refresh(); !read) return read;
   for (const auto& id : resources)
-    if (auto reported = report_outcome(*session, id, should_run); !reported) return reported;
+    if (auto reported = report_outcome(session, id, should_run); !reported) return reported;
   return {};
 }
 

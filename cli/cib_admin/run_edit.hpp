@@ -25,6 +25,9 @@ Status run_edit(session::Session& session, const EditOptions& options, const Edi
 /// Errors: also if one of them is stopped although `should_run` is true, or active although it is false.
 Status run_edit(const EditOptions& options, const EditFunction& verb, const std::vector<std::string>& resources,
                 bool should_run);
+/// Does the same on an open session.
+Status run_edit(session::Session& session, const EditOptions& options, const EditFunction& verb,
+                const std::vector<std::string>& resources, bool should_run);
 
 /// Returns the network probe for virtual IPs. It is empty for a CIB file, which may belong to another cluster.
 edit::AddressProbe address_probe(const edit::EditContext& context, const EditOptions& options);

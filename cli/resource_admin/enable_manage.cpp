@@ -31,16 +31,18 @@ Status enable(const cib_admin::EditOptions& options, const std::vector<std::stri
 Status disable(const cib_admin::EditOptions& options, const std::vector<std::string>& resources, DisableCheck check) {
   if (resources.empty()) return fail(ErrorKind::invalid, msg::pcs::resources_to_disable_required());
   const bool safe = check != DisableCheck::none && !options.force;
+  auto session = session::Session::open(options);
+  if (!session) return pass(session.error());
   const auto verb = [&](const edit::EditContext& context) -> Result<edit::EditResult> {
     auto change = edit::disable(context, resources);
     if (!safe || !change.errors.empty()) return change;
-    const auto others =
-        session::others_affected(context.document, change.operations, resources, check == DisableCheck::stops);
+    const auto others = session::others_affected(context.document, change.operations, resources,
+                                                 check == DisableCheck::stops, session->conditions());
     if (!others) return pass(others.error());
     if (!others->empty()) change.add_error(side_effect_error(resources.size(), *others));
     return change;
   };
-  return cib_admin::run_edit(options, verb, resources, false);
+  return cib_admin::run_edit(*session, options, verb, resources, false);
 }
 
 Status manage(const cib_admin::EditOptions& options, const std::vector<std::string>& resources, bool monitors) {

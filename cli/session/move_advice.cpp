@@ -68,17 +68,17 @@ class AdviceSearch {
     auto document = run_.document.clone();
     for (const auto& obstacle : obstacles)
       if (!obstacle.remove(document)) return Trial::fails;
-    const auto settled = forecast::predict(document, {run_.now}, {}, forecast::Timing::ignore);
+    const auto settled = forecast::predict(document, run_.conditions, {}, forecast::Timing::ignore);
     if (!settled) return Trial::fails;
     if (has_arrived(document, move_, before_, settled->running)) return Trial::moves_by_itself;
-    assume_promotion_scores(*settled, run_.now);
+    assume_promotion_scores(*settled, run_.conditions.now);
     // The operations of a move depend on the constraints that exist, so they are derived again.
     auto edits = procedure::move({last.resource, last.node, last.away, last.promoted})
-                     .planned_edits(settled->document, run_.now);
+                     .planned_edits(settled->document, run_.conditions.now);
     if (!edits) return Trial::fails;
     last.add_constraint = std::move(edits->temporary);
     if (!last.remove_constraint.empty()) last.remove_constraint = std::move(edits->final);
-    const auto outcome = predict_move(settled->document, last, run_.now);
+    const auto outcome = predict_move(settled->document, last, run_.conditions);
     const bool arrives = outcome && outcome->kind == MoveOutcome::Kind::arrives &&
                          has_arrived(document, move_, before_, outcome->running);
     return arrives ? Trial::needs_move : Trial::fails;
@@ -137,15 +137,16 @@ class AdviceSearch {
 
 }  // namespace
 
-MoveAdvice find_move_advice(const cib::Document& document, const Move& move, LocalTime now) {
-  const auto scheduler_run = explain::run_scheduler(document, now);
+MoveAdvice find_move_advice(const cib::Document& document, const Move& move, const forecast::Conditions& conditions) {
+  const auto scheduler_run = explain::run_scheduler(document, conditions);
   if (!scheduler_run) return {};
   const auto resource = scheduler::find_resource(scheduler_run->cluster, move.resource);
   return resource ? AdviceSearch(*scheduler_run, move).find(*resource) : MoveAdvice();
 }
 
-UserMessage fixed_move_obstacle(const cib::Document& document, const Move& move, LocalTime now) {
-  const auto scheduler_run = explain::run_scheduler(document, now);
+UserMessage fixed_move_obstacle(const cib::Document& document, const Move& move,
+                                const forecast::Conditions& conditions) {
+  const auto scheduler_run = explain::run_scheduler(document, conditions);
   if (!scheduler_run || move.away) return {};
   const auto index = scheduler::find_node(scheduler_run->cluster, move.node);
   if (!index) return {};

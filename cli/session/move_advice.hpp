@@ -4,7 +4,6 @@
 #include <string>
 
 #include "cli/session/move_simulation.hpp"
-#include "common/base/local_time.hpp"
 
 namespace relevo::cli::session {
 
@@ -15,10 +14,12 @@ struct MoveAdvice {
 };
 
 /// Searches for the fewest obstacles whose removal lets the move succeed. The forecast confirms the commands.
-[[nodiscard]] MoveAdvice find_move_advice(const cib::Document& document, const Move& move, LocalTime now);
+[[nodiscard]] MoveAdvice find_move_advice(const cib::Document& document, const Move& move,
+                                          const forecast::Conditions& conditions);
 
 /// Describes an obstacle on the target node that no command removes. Returns an empty message if there is none.
-[[nodiscard]] UserMessage fixed_move_obstacle(const cib::Document& document, const Move& move, LocalTime now);
+[[nodiscard]] UserMessage fixed_move_obstacle(const cib::Document& document, const Move& move,
+                                              const forecast::Conditions& conditions);
 
 /// Returns the command line for the move. With `keeps_constraint`, the command is `move-with-constraint`.
 [[nodiscard]] std::string move_command(const Move& move, bool keeps_constraint);

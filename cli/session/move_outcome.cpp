@@ -20,10 +20,10 @@ std::set<std::string> nodes_in_role(const forecast::Running& running, const std:
 }
 
 Result<forecast::Forecast> predict_after(const cib::Document& document, const std::vector<cib::Operation>& operations,
-                                         LocalTime now) {
-  const auto changed = cib::apply(document, {operations, "", "", "", now.at});
+                                         const forecast::Conditions& conditions) {
+  const auto changed = cib::apply(document, {operations, "", "", "", conditions.now.at});
   if (!changed) return pass(changed.error());
-  return forecast::predict(changed->document, {now}, {}, forecast::Timing::ignore);
+  return forecast::predict(changed->document, conditions, {}, forecast::Timing::ignore);
 }
 
 /// Exchanges the promotion scores of the former and the new primary, as their agents do after a switchover.
@@ -76,9 +76,11 @@ bool has_arrived(const cib::Document& document, const Move& move, const forecast
   return takes_part;
 }
 
-Result<MoveOutcome> predict_move(const cib::Document& document, const Move& move, LocalTime now) {
+Result<MoveOutcome> predict_move(const cib::Document& document, const Move& move,
+                                 const forecast::Conditions& conditions) {
+  const auto now = conditions.now;
   const auto before = scheduler::read_cluster_state(document, now.at, now.utc_offset);
-  const auto moved = predict_after(document, move.add_constraint, now);
+  const auto moved = predict_after(document, move.add_constraint, conditions);
   if (!moved) return pass(moved.error());
   if (!has_arrived(document, move, forecast::running_in(before), moved->running)) return blocked_outcome(*moved, move);
   if (move.remove_constraint.empty()) return MoveOutcome{.running = moved->running};
@@ -87,7 +89,7 @@ Result<MoveOutcome> predict_move(const cib::Document& document, const Move& move
   if (move.promoted)
     for (const auto& primitive : primitives) exchange_promotion_scores(before, primitive, *moved, now);
   // Stickiness now favors the new node, but it may be too weak to keep the resource there without the constraint.
-  const auto released = predict_after(moved->document, move.remove_constraint, now);
+  const auto released = predict_after(moved->document, move.remove_constraint, conditions);
   if (!released) return pass(released.error());
   for (const auto& primitive : primitives) {
     const auto nodes = nodes_in_role(released->running, primitive, move.promoted);

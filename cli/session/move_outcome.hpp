@@ -24,7 +24,8 @@ struct MoveOutcome {
 };
 
 /// Predicts the move. Fails if its operations do not apply to `document`.
-Result<MoveOutcome> predict_move(const cib::Document& document, const Move& move, LocalTime now);
+Result<MoveOutcome> predict_move(const cib::Document& document, const Move& move,
+                                 const forecast::Conditions& conditions);
 
 /// Returns whether the resource of `move` is at its target in `after`. A member that is stopped both `before` and
 /// `after`, such as a disabled one, takes no part in the move.

@@ -6,7 +6,6 @@
 
 #include "cli/session/move_advice.hpp"
 #include "cli/session/move_outcome.hpp"
-#include "common/io/local_time.hpp"
 #include "common/message/codes/move_refusal.hpp"
 #include "common/message/codes/session.hpp"
 #include "resmgr/forecast/effects.hpp"
@@ -27,11 +26,11 @@ UserMessage move_not_stable_error(const Move& move, const MoveOutcome& outcome, 
 
 Result<std::vector<std::string>> others_affected(const cib::Document& document,
                                                  const std::vector<cib::Operation>& operations,
-                                                 const std::vector<std::string>& named, bool only_stops) {
-  const auto now = io::local_now();
-  const auto changed = cib::apply(document, {operations, "", "", "", now.at});
+                                                 const std::vector<std::string>& named, bool only_stops,
+                                                 const forecast::Conditions& conditions) {
+  const auto changed = cib::apply(document, {operations, "", "", "", conditions.now.at});
   if (!changed) return pass(changed.error());
-  const auto effects = forecast::effects_of(document, changed->document, {now});
+  const auto effects = forecast::effects_of(document, changed->document, conditions);
   if (!effects) return pass(effects.error());
   const auto is_named = [&](std::string_view id) { return std::ranges::count(named, id) > 0; };
   std::set<std::string> others;
@@ -44,18 +43,17 @@ Result<std::vector<std::string>> others_affected(const cib::Document& document,
   return std::vector(others.begin(), others.end());
 }
 
-Status check_move(const cib::Document& document, const Move& move) {
-  const auto now = io::local_now();
-  const auto outcome = predict_move(document, move, now);
+Status check_move(const cib::Document& document, const Move& move, const forecast::Conditions& conditions) {
+  const auto outcome = predict_move(document, move, conditions);
   if (!outcome) return pass(outcome.error());
   if (outcome->kind == MoveOutcome::Kind::arrives) return {};
   if (!outcome->start_failure.empty()) return fail(outcome->start_failure);
-  const auto advice = find_move_advice(document, move, now);
+  const auto advice = find_move_advice(document, move, conditions);
   // If only promotion scores are in the way, the agent may change them during the move.
   if (advice.message.empty() && !outcome->is_certain) return {};
   if (outcome->kind == MoveOutcome::Kind::leaves) return fail(move_not_stable_error(move, *outcome, advice));
   if (!advice.message.empty()) return fail(msg::move_refusal::blocked(move.resource, advice.message));
-  const auto obstacle = fixed_move_obstacle(document, move, now);
+  const auto obstacle = fixed_move_obstacle(document, move, conditions);
   if (obstacle.empty()) return fail(msg::session::move_has_no_effect(move.resource));
   return fail(msg::move_refusal::blocked(move.resource, msg::move_refusal::without_commands(obstacle, move.resource)));
 }

@@ -7,6 +7,7 @@
 
 #include "common/base/result.hpp"
 #include "resmgr/cib/apply.hpp"
+#include "resmgr/forecast/conditions.hpp"
 
 namespace relevo::cli::session {
 
@@ -23,12 +24,13 @@ struct Move {
 
 /// Simulates the move. Fails if the resource would not move, or would not stay after the constraint is removed.
 /// The error names the obstacles and the commands that remove them, and states that nothing was changed.
-Status check_move(const cib::Document& document, const Move& move);
+Status check_move(const cib::Document& document, const Move& move, const forecast::Conditions& conditions);
 
 /// Returns the resources outside `named` whose planned node or action the operations would change.
 /// With `only_stops`, returns only those that would no longer run.
 Result<std::vector<std::string>> others_affected(const cib::Document& document,
                                                  const std::vector<cib::Operation>& operations,
-                                                 const std::vector<std::string>& named, bool only_stops);
+                                                 const std::vector<std::string>& named, bool only_stops,
+                                                 const forecast::Conditions& conditions);
 
 }  // namespace relevo::cli::session

@@ -182,7 +182,7 @@ bool Session::is_conflict(const cib::GuardedChange& change, const Error& refusal
 
 forecast::Conditions Session::conditions() const {
   const auto now = io::local_now();
-  return live() ? status::conditions_of(snapshot_, io::find_root(root_), now) : forecast::Conditions{now};
+  return live() ? status::conditions_of(snapshot_, io::find_root(root_), now) : forecast::Conditions::of_file(now);
 }
 
 Status Session::show_plan(std::vector<cib::Operation> operations, const std::string& client) const {

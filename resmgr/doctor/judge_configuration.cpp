@@ -22,7 +22,7 @@ void judge_node_loss(const Input& input, const scheduler::ClusterState& cluster,
   // The area `takeover` has newer results than the published ones.
   auto document = input.cib->clone();
   for (const auto& node : cluster.nodes) attributes::remove_transient(document, node.id, takeover::record_attribute);
-  auto conditions = input.conditions.value_or(forecast::Conditions{input.now});
+  auto conditions = input.conditions.value_or(forecast::Conditions::of_file(input.now));
   if (input.config) conditions.config = std::make_shared<const config::ClusterConfig>(*input.config);
   for (const auto& [name, host] : input.hosts) conditions.is_arbiter_missing |= host.is_arbiter_unreachable;
   for (const auto& one : forecast::assess(document, conditions, SIZE_MAX)) {

@@ -375,16 +375,16 @@ std::vector<Explanation> explain_instances(const ClusterState& cluster, const Pl
 
 }  // namespace
 
-Result<SchedulerRun> run_scheduler(const cib::Document& document, LocalTime now, bool is_saved,
-                                   const model::Holds& holds) {
+Result<SchedulerRun> run_scheduler(const cib::Document& document, const forecast::Conditions& conditions) {
+  const auto now = conditions.now;
   PlanOptions plan_options;
-  plan_options.holds = holds;
-  plan_options.is_saved = is_saved;
+  plan_options.holds = conditions.holds;
+  plan_options.is_saved = conditions.is_saved;
   plan_options.utc_offset = now.utc_offset;
   auto cluster = read_cluster_state(document, now.at, now.utc_offset);
   auto plan = scheduler::plan(document, cluster, plan_options);
   auto placement = place_resources(cluster);
-  return SchedulerRun{document, now, is_saved, std::move(cluster), std::move(placement), std::move(plan)};
+  return SchedulerRun{document, conditions, std::move(cluster), std::move(placement), std::move(plan)};
 }
 
 Result<std::vector<Explanation>> explain(const SchedulerRun& scheduler_run, std::string_view resource) {

@@ -10,6 +10,7 @@
 #include "common/base/local_time.hpp"
 #include "common/base/result.hpp"
 #include "resmgr/explain/remedy.hpp"
+#include "resmgr/forecast/conditions.hpp"
 #include "resmgr/model/holds.hpp"
 #include "resmgr/scheduler/placement/placement.hpp"
 #include "resmgr/scheduler/plan.hpp"
@@ -56,15 +57,13 @@ struct Explanation {
 /// The scheduler's input and results, computed once for all explanations. The document must outlive this object.
 struct SchedulerRun {
   const cib::Document& document;
-  LocalTime now;
-  bool is_saved = false;  ///< see scheduler::PlanOptions
+  forecast::Conditions conditions;
   scheduler::ClusterState cluster;
   scheduler::PlacementResult placement;
   scheduler::Plan plan;
 };
-/// Reads the CIB and computes the placement and the plan. For a running cluster, pass the `holds` of its snapshot.
-Result<SchedulerRun> run_scheduler(const cib::Document& document, LocalTime now, bool is_saved = false,
-                                   const model::Holds& holds = {});
+/// Reads the CIB and computes the placement and the plan.
+Result<SchedulerRun> run_scheduler(const cib::Document& document, const forecast::Conditions& conditions);
 
 /// Returns an explanation for each instance of each primitive in `resource`, without remedies. `resource` may also name
 /// one clone instance. Fails with not_found if there is no such resource.

@@ -105,14 +105,14 @@ class ObstacleCollector {
   }
 
   [[nodiscard]] Removal by_event(forecast::SimulatedEvent event) const {
-    return [event = std::move(event), now = run_.now](cib::Document& document) -> Status {
+    return [event = std::move(event), now = run_.conditions.now](cib::Document& document) -> Status {
       const auto applied = forecast::apply_event(document, event, now);
       return applied ? Status{} : pass(applied.error());
     };
   }
 
   [[nodiscard]] Removal by_edit(std::function<cib::edit::Operations(const cib::Document&)> edit) const {
-    return [edit = std::move(edit), now = run_.now](cib::Document& document) -> Status {
+    return [edit = std::move(edit), now = run_.conditions.now](cib::Document& document) -> Status {
       auto applied = cib::apply(document, {edit(document), "", "", "", now.at});
       if (!applied) return pass(applied.error());
       document = std::move(applied->document);

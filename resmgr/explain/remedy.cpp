@@ -118,7 +118,7 @@ class RemedySearch {
   [[nodiscard]] std::optional<cib::Document> apply_steps(const Steps& steps) const {
     auto document = current_.document.clone();
     for (const auto& step : steps)
-      if (!forecast::apply_event(document, step.event, current_.now)) return {};
+      if (!forecast::apply_event(document, step.event, current_.conditions.now)) return {};
     return document;
   }
 
@@ -140,7 +140,7 @@ class RemedySearch {
     if (steps.size() < 2 || steps.front().event.kind != forecast::EventKind::location) return;
     const auto document = apply_steps({steps.begin() + 1, steps.end()});
     if (!document) return;
-    const auto cluster = read_cluster_state(*document, current_.now.at, current_.now.utc_offset);
+    const auto cluster = read_cluster_state(*document, current_.conditions.now.at, current_.conditions.now.utc_offset);
     const auto resource = find_resource(cluster, cluster_.resources[primitive].id);
     const auto at = find_node(cluster, cluster_.nodes[node].name);
     if (!resource || !at) return;
@@ -162,7 +162,7 @@ class RemedySearch {
   [[nodiscard]] std::size_t count_assigned(const std::optional<cib::Document>& document, ResourceIndex top,
                                            NodeIndex node) const {
     if (!document) return 0;
-    const auto cluster = read_cluster_state(*document, current_.now.at, current_.now.utc_offset);
+    const auto cluster = read_cluster_state(*document, current_.conditions.now.at, current_.conditions.now.utc_offset);
     const auto placement = place_resources(cluster);
     return count(cluster, top, node, [&](InstanceIndex instance, NodeIndex at) {
       const auto& assignment = placement.assignments[instance];
@@ -192,9 +192,10 @@ class RemedySearch {
   std::optional<Remedy> simulate_remedy(const std::optional<cib::Document>& document, const Steps& steps,
                                         ResourceIndex top, NodeIndex node, std::size_t wanted) {
     if (!document) return {};
-    const auto simulation = forecast::predict(*document, {current_.now, current_.is_saved});
+    const auto simulation = forecast::predict(*document, current_.conditions);
     if (!simulation || !simulation->is_stable) return {};
-    const auto cluster = read_cluster_state(simulation->document, current_.now.at, current_.now.utc_offset);
+    const auto cluster =
+        read_cluster_state(simulation->document, current_.conditions.now.at, current_.conditions.now.utc_offset);
     const auto running = count(cluster, top, node, [&](InstanceIndex instance, NodeIndex at) {
       const auto& active = cluster.instances[instance].active;
       return std::any_of(active.begin(), active.end(), [&](HistoryIndex record) {
@@ -215,8 +216,8 @@ class RemedySearch {
   /// Returns the resources whose position differs from the stable state that the cluster reaches without any step.
   [[nodiscard]] std::vector<SideEffect> find_side_effects(const std::vector<forecast::Position>& after) {
     if (before_.empty())
-      if (const auto simulation = forecast::predict(current_.document, {current_.now, current_.is_saved}))
-        for (auto& one : forecast::positions(simulation->document, current_.now))
+      if (const auto simulation = forecast::predict(current_.document, current_.conditions))
+        for (auto& one : forecast::positions(simulation->document, current_.conditions.now))
           before_.emplace(std::move(one.resource), std::move(one.state));
     std::vector<SideEffect> all;
     for (const auto& then : after)
@@ -228,7 +229,7 @@ class RemedySearch {
   /// Describes what still keeps the resource off the node after all steps are applied.
   [[nodiscard]] UserMessage obstacle(const Steps& steps, ResourceIndex primitive, NodeIndex node) const {
     const auto document = apply_steps(steps);
-    const auto then = document ? run_scheduler(*document, current_.now, current_.is_saved) : fail(UserMessage());
+    const auto then = document ? run_scheduler(*document, current_.conditions) : fail(UserMessage());
     const auto explanation = then ? explain(*then, cluster_.resources[primitive].id) : fail(UserMessage());
     if (!explanation || explanation->empty()) return msg::explain::obstacle_unknown();
     const auto& name = cluster_.nodes[node].name;
@@ -264,9 +265,9 @@ void add_remedies(const SchedulerRun& scheduler_run, std::vector<Explanation>& e
         one.remedy = search.find(explanation.instance, *find_node(scheduler_run.cluster, one.node));
 }
 
-Result<Remedy> find_remedy(const cib::Document& document, LocalTime now, std::string_view resource,
-                           std::string_view node) {
-  const auto scheduler_run = run_scheduler(document, now);
+Result<Remedy> find_remedy(const cib::Document& document, const forecast::Conditions& conditions,
+                           std::string_view resource, std::string_view node) {
+  const auto scheduler_run = run_scheduler(document, conditions);
   if (!scheduler_run) return pass(scheduler_run.error());
   const auto what = find_resource(scheduler_run->cluster, resource);
   if (!what) return fail(ErrorKind::not_found, msg::explain::resource_not_found(resource));

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "common/base/local_time.hpp"
+#include "resmgr/forecast/conditions.hpp"
 #include "resmgr/forecast/simulated_event.hpp"
 
 namespace relevo::explain {
@@ -32,7 +32,7 @@ struct Remedy {
 
 /// Searches for the remedy that moves a primitive, group or clone to `node`. Fails with not_found for an unknown
 /// resource or node, and if the scheduler fails.
-Result<Remedy> find_remedy(const cib::Document& document, LocalTime now, std::string_view resource,
-                           std::string_view node);
+Result<Remedy> find_remedy(const cib::Document& document, const forecast::Conditions& conditions,
+                           std::string_view resource, std::string_view node);
 
 }  // namespace relevo::explain

@@ -15,8 +15,18 @@ struct ClusterConfig;
 
 namespace relevo::forecast {
 
-/// Only `now` is known for a CIB file. status::conditions_of() collects all members for a running cluster.
-struct Conditions {
+/// A forecast without these facts would let a blocked resource start. They have no defaults, so a caller must say where
+/// its CIB comes from. status::conditions_of() collects them for a running cluster.
+class Conditions {
+ public:
+  /// Returns the conditions of a CIB that has no running cluster. Only the time is known.
+  [[nodiscard]] static Conditions of_file(LocalTime now) { return Conditions(now); }
+  /// Returns the conditions of a running cluster.
+  [[nodiscard]] static Conditions of_cluster(LocalTime now, model::Holds holds,
+                                             std::shared_ptr<const config::ClusterConfig> config,
+                                             UserMessage quorum_reason,
+                                             std::map<std::string, UserMessage> failed_fences);
+
   LocalTime now;
   /// The CIB comes from a file, in which private parameters may be masked.
   bool is_saved = false;
@@ -29,6 +39,9 @@ struct Conditions {
   bool is_arbiter_missing = false;
   /// The nodes whose last fence has failed, each with the reason.
   std::map<std::string, UserMessage> failed_fences{};
+
+ private:
+  explicit Conditions(LocalTime time) : now(time) {}
 };
 
 }  // namespace relevo::forecast

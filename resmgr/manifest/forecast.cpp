@@ -76,10 +76,10 @@ class Timeline {
   Downtime end_;
 };
 
-Result<RunningResources> finally_running(const cib::Document& document, LocalTime now) {
-  const auto simulated = forecast::predict(document, {now});
+Result<RunningResources> finally_running(const cib::Document& document, const forecast::Conditions& conditions) {
+  const auto simulated = forecast::predict(document, conditions);
   if (!simulated) return pass(simulated.error());
-  return running_resources(simulated->document, now);
+  return running_resources(simulated->document, conditions.now);
 }
 
 std::vector<explain::Finding> verify_configuration(const cib::Document& document, LocalTime now) {
@@ -131,16 +131,17 @@ Result<Forecast> forecast(const cib::Document& current, const ApplyPlan& plan, c
   return result;
 }
 
-Result<RunningResources> expected_resources(const cib::Document& current, const ApplyPlan& plan, LocalTime now) {
-  auto expected = finally_running(plan.document, now);
+Result<RunningResources> expected_resources(const cib::Document& current, const ApplyPlan& plan,
+                                            const forecast::Conditions& conditions) {
+  auto expected = finally_running(plan.document, conditions);
   if (!expected) return expected;
   auto all_enabled = plan.document.clone();
   for (const auto& pair : subtree(all_enabled.configuration()))
     if (has_tag(pair, {"nvpair"}) && xml::attribute(pair, "name") == "target-role")
       xml::set_attribute(pair, "value", "Started");
-  auto possible = finally_running(all_enabled, now);
+  auto possible = finally_running(all_enabled, conditions);
   if (!possible) return possible;
-  auto before = running_resources(current, now);
+  auto before = running_resources(current, conditions.now);
   IdSet changed;
   for (const auto& difference : plan.differences) changed.insert(difference.object);
   for (auto& [id, count] : expected->resources) {

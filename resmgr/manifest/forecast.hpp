@@ -34,6 +34,7 @@ Result<Forecast> forecast(const cib::Document& current, const ApplyPlan& plan, c
 ///
 /// That is everything that the scheduler would start. It also includes a new, changed or previously running resource
 /// that cannot be placed, unless the cause is a disabled resource.
-Result<RunningResources> expected_resources(const cib::Document& current, const ApplyPlan& plan, LocalTime now);
+Result<RunningResources> expected_resources(const cib::Document& current, const ApplyPlan& plan,
+                                            const forecast::Conditions& conditions);
 
 }  // namespace relevo::manifest

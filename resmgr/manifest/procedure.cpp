@@ -30,21 +30,24 @@ ApplyProcedure::ApplyProcedure(Planner planner, ProcedureOptions options, cib::D
   if (plan_.differences.empty()) options_.rollback_after.reset();
 }
 
-ProcedureStep ApplyProcedure::start(LocalTime now) {
+ProcedureStep ApplyProcedure::start(const forecast::Conditions& conditions) {
   // The user may have taken long to confirm the plan. The failures of that time must be in the baseline.
-  return options_.live && !plan_.operations.empty() ? enter(Phase::checking, StepAction::read) : begin_change(now);
+  return options_.live && !plan_.operations.empty() ? enter(Phase::checking, StepAction::read)
+                                                    : begin_change(conditions);
 }
 
-ProcedureStep ApplyProcedure::next(const Status& outcome, const cib::Document& current, LocalTime now) {
+ProcedureStep ApplyProcedure::next(const Status& outcome, const cib::Document& current,
+                                   const forecast::Conditions& conditions) {
+  const auto now = conditions.now;
   switch (phase_) {
     case Phase::checking:
-      return outcome ? after_check(current, now) : finish(outcome);
+      return outcome ? after_check(current, conditions) : finish(outcome);
     case Phase::disabling:
       if (outcome)
         return enter(Phase::stopping, StepAction::wait_idle, options_.rollback_after.value_or(options_.limit));
       return may_retry(outcome) ? enter(Phase::checking, StepAction::read) : finish(outcome);
     case Phase::stopping:
-      return outcome ? after_stop(current, now) : abandon(outcome.error());
+      return outcome ? after_stop(current, conditions) : abandon(outcome.error());
     case Phase::applying:
       return after_apply(outcome, now);
     case Phase::inspecting:
@@ -102,7 +105,7 @@ bool ApplyProcedure::may_retry(const Status& outcome) {
   return !outcome && outcome.error().reason.is(msg::manifest::concurrent_change) && ++conflicts_ <= max_guard_conflicts;
 }
 
-ProcedureStep ApplyProcedure::after_check(const cib::Document& current, LocalTime now) {
+ProcedureStep ApplyProcedure::after_check(const cib::Document& current, const forecast::Conditions& conditions) {
   if (cib::configuration_version(current.version()) != cib::configuration_version(base_.version())) {
     if (!has_same_configuration(base_, current)) return finish(concurrent_change());
     // The old plan has the old state, and would write it back.
@@ -112,14 +115,15 @@ ProcedureStep ApplyProcedure::after_check(const cib::Document& current, LocalTim
     plan_ = std::move(*plan);
   }
   base_ = current.clone();
-  return begin_change(now);
+  return begin_change(conditions);
 }
 
-ProcedureStep ApplyProcedure::begin_change(LocalTime now) {
+ProcedureStep ApplyProcedure::begin_change(const forecast::Conditions& conditions) {
+  const auto now = conditions.now;
   first_version_ = next_version(base_);
   stop_.reset();
   if (options_.live) stopped_ = resources_to_stop(base_, plan_, now);
-  if (auto expected = expect_resources(now); !expected) return finish(expected);
+  if (auto expected = expect_resources(conditions); !expected) return finish(expected);
   if (plan_.operations.empty()) {
     if (options_.wait) baseline_ = failure_baseline(base_, base_, now);
     return begin_waiting(now);
@@ -131,10 +135,10 @@ ProcedureStep ApplyProcedure::begin_change(LocalTime now) {
   return send(Phase::disabling, base_, stop_->disabled(), now);
 }
 
-Status ApplyProcedure::expect_resources(LocalTime now) {
+Status ApplyProcedure::expect_resources(const forecast::Conditions& conditions) {
   expected_ = {};
   if (!expects_all() && (!options_.wait_for_renamed || stopped_.empty() || plan_.replacements.empty())) return {};
-  auto expected = expected_resources(base_, plan_, now);
+  auto expected = expected_resources(base_, plan_, conditions);
   if (!expected) return pass(expected.error());
   expected_ = std::move(*expected);
   const IdSet replacements(plan_.replacements.begin(), plan_.replacements.end());
@@ -143,7 +147,8 @@ Status ApplyProcedure::expect_resources(LocalTime now) {
   return {};
 }
 
-ProcedureStep ApplyProcedure::after_stop(const cib::Document& current, LocalTime now) {
+ProcedureStep ApplyProcedure::after_stop(const cib::Document& current, const forecast::Conditions& conditions) {
+  const auto now = conditions.now;
   auto main = stop_->plan_main_step(without_own_rollback(current), planner_, now);
   if (!main) return abandon(main.error());
   base_ = std::move(main->base);

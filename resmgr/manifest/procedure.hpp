@@ -5,6 +5,7 @@
 #include <chrono>
 #include <optional>
 
+#include "resmgr/forecast/conditions.hpp"
 #include "resmgr/manifest/state/rollback.hpp"
 #include "resmgr/manifest/stop_step.hpp"
 
@@ -57,9 +58,10 @@ class ApplyProcedure {
   ApplyProcedure(Planner planner, ProcedureOptions options, cib::Document base, ApplyPlan plan);
 
   /// Returns the first step.
-  [[nodiscard]] ProcedureStep start(LocalTime now);
-  /// Takes the outcome of the last step and the CIB that was read last, and returns the next step.
-  [[nodiscard]] ProcedureStep next(const Status& outcome, const cib::Document& current, LocalTime now);
+  [[nodiscard]] ProcedureStep start(const forecast::Conditions& conditions);
+  /// Takes the outcome of the last step and the CIB that was read last with its conditions, and returns the next step.
+  [[nodiscard]] ProcedureStep next(const Status& outcome, const cib::Document& current,
+                                   const forecast::Conditions& conditions);
 
   [[nodiscard]] Phase phase() const { return phase_; }
   /// Returns the removed resources that had to stop first.
@@ -78,10 +80,10 @@ class ApplyProcedure {
   /// Returns whether the outcome is a failed guard, and the procedure may read the CIB and try again.
   bool may_retry(const Status& outcome);
 
-  ProcedureStep after_check(const cib::Document& current, LocalTime now);
-  ProcedureStep begin_change(LocalTime now);
-  Status expect_resources(LocalTime now);
-  ProcedureStep after_stop(const cib::Document& current, LocalTime now);
+  ProcedureStep after_check(const cib::Document& current, const forecast::Conditions& conditions);
+  ProcedureStep begin_change(const forecast::Conditions& conditions);
+  Status expect_resources(const forecast::Conditions& conditions);
+  ProcedureStep after_stop(const cib::Document& current, const forecast::Conditions& conditions);
   ProcedureStep after_apply(const Status& outcome, LocalTime now);
   ProcedureStep begin_waiting(LocalTime now);
   ProcedureStep after_poll(const cib::Document& current, LocalTime now);

@@ -4,7 +4,6 @@
 #include <set>
 
 #include "common/message/codes/event.hpp"
-#include "common/message/codes/quorum.hpp"
 #include "resmgr/events/log/legacy_text.hpp"
 #include "resmgr/status/membership_settings.hpp"
 
@@ -17,17 +16,16 @@ UserMessage typed_quorum_reason(const UserMessage& reason) {
 }
 
 forecast::Conditions conditions_of(const resmgr::Snapshot& snapshot, const io::Root& root, LocalTime now) {
-  forecast::Conditions conditions{now, false, snapshot.holds, nullptr, typed_quorum_reason(snapshot.quorum_reason)};
-  if (auto config = read_cluster_config(root))
-    conditions.config = std::make_shared<const config::ClusterConfig>(std::move(*config));
-  // With the arbiter's vote, the code is votes_with_arbiter.
-  conditions.is_arbiter_missing = !conditions.quorum_reason.find(msg::quorum::votes).empty();
+  std::shared_ptr<const config::ClusterConfig> config;
+  if (auto read = read_cluster_config(root)) config = std::make_shared<const config::ClusterConfig>(std::move(*read));
+  std::map<std::string, UserMessage> failed_fences;
   std::set<std::string> seen;
   for (const auto& fence : snapshot.fences)
     if (fence.state != model::FenceState::pending && seen.insert(fence.target).second &&
         fence.state == model::FenceState::failed && fence.action != "on")
-      conditions.failed_fences.emplace(fence.target, fence.reason_message());
-  return conditions;
+      failed_fences.emplace(fence.target, fence.reason_message());
+  return forecast::Conditions::of_cluster(now, snapshot.holds, std::move(config),
+                                          typed_quorum_reason(snapshot.quorum_reason), std::move(failed_fences));
 }
 
 }  // namespace relevo::status

@@ -8,8 +8,12 @@
 
 namespace relevo::status {
 
+std::string cluster_config_path(const io::Root& root) {
+  return io::file_exists(root.cluster_conf()) ? root.cluster_conf() : root.corosync_conf();
+}
+
 Result<config::ClusterConfig> read_cluster_config(const io::Root& root) {
-  const auto path = io::file_exists(root.cluster_conf()) ? root.cluster_conf() : root.corosync_conf();
+  const auto path = cluster_config_path(root);
   const auto text = io::read_file(path);
   return text ? config::parse_cluster_config(*text, path) : pass(text.error());
 }

@@ -9,6 +9,8 @@
 
 namespace relevo::status {
 
+/// Returns the path of cluster.conf, or that of corosync.conf if there is none.
+[[nodiscard]] std::string cluster_config_path(const io::Root& root);
 /// Reads cluster.conf, or else corosync.conf.
 Result<config::ClusterConfig> read_cluster_config(const io::Root& root);
 /// Returns nothing if the file is missing or invalid.

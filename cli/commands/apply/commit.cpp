@@ -5,7 +5,6 @@
 #include "cli/support/output.hpp"
 #include "cli/support/process.hpp"
 #include "common/base/text.hpp"
-#include "common/io/local_time.hpp"
 #include "common/message/codes/manifest.hpp"
 #include "resmgr/cib/patch.hpp"
 #include "resmgr/manifest/state/objects.hpp"
@@ -81,11 +80,11 @@ CommitResult commit(session::Session& session, const manifest::Planner& planner,
   if (!plan) return {pass(plan.error())};
   Progress progress(options, !plan->differences.empty(), is_quiet);
   manifest::ApplyProcedure procedure(planner, options, session.document().clone(), std::move(*plan));
-  auto step = procedure.start(io::local_now());
+  auto step = procedure.start(session.conditions());
   progress.show(procedure, step.result);
   while (step.action != StepAction::finish) {
     const auto outcome = perform(session, step);
-    step = procedure.next(outcome, session.document(), io::local_now());
+    step = procedure.next(outcome, session.document(), session.conditions());
     progress.show(procedure, step.result);
   }
   if (const auto& error = procedure.enable_error())

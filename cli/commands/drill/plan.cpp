@@ -5,6 +5,7 @@
 
 #include "common/message/codes/drill.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/templates.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/forecast/forecast.hpp"
 #include "resmgr/forecast/simulated_event.hpp"
@@ -73,7 +74,7 @@ Result<std::vector<std::string>> plan_failure(const cib::Document& document, con
                                               const status::ClusterView& view, Duration timeout, Plan& plan) {
   const auto primitive = edit::primitives_in(resource).back();
   const auto& id = plan.failing_primitive = xml::attribute_or(primitive, "id");
-  const auto base = xml::child(document.section("resources"), "template", xml::attribute_or(primitive, "template"));
+  const auto base = cib::template_of(primitive);
   for (const auto& element : {primitive, base, document.configuration().child("op_defaults")})
     if (const auto value = unusual_on_fail(element); !value.empty())
       return fail(msg::drill::fail_needs_restart(id, value));
@@ -183,8 +184,7 @@ Result<Plan> make_plan(const cib::Document& document, const resmgr::Snapshot& sn
   if (!view) return pass(view.error());
   if (auto healthy = check_health(*view); !healthy) return pass(healthy.error());
   if (!snapshot.idle) return fail(msg::drill::busy());
-  Plan plan;
-  plan.conditions = conditions;
+  Plan plan(conditions);
   plan.constraints = {request.resource, drill_id};
   if (auto found = find_source(*resource, *view, plan); !found) return pass(found.error());
   if (request.to == plan.source) return fail(msg::drill::already_there(request.resource, request.to));

@@ -27,8 +27,10 @@ struct Request {
 
 /// What a drill will do.
 struct Plan {
+  explicit Plan(forecast::Conditions at_start) : conditions(std::move(at_start)) {}
+
   DrillConstraints constraints;
-  forecast::Conditions conditions{{{}, {}}};  ///< as they were when the drill was planned
+  forecast::Conditions conditions;  ///< as they were when the drill was planned
   std::string source, target;
   std::string observer;  ///< runs the probe; the target, if the cluster has no third node
   std::set<std::string> primitives;

@@ -136,8 +136,7 @@ int explain(const std::vector<std::string>& args) {
 
   const auto read = read_input(input);
   if (!read) return print_error(read.error());
-  const auto scheduler_run =
-      relevo::explain::run_scheduler(read->document, read->now, read->is_saved, read->snapshot.holds);
+  const auto scheduler_run = relevo::explain::run_scheduler(read->document, read->conditions);
   if (!scheduler_run) return print_error(scheduler_run.error());
   if (!action.empty()) {
     const auto explanations = explain_action(*scheduler_run, action);

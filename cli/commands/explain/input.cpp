@@ -26,8 +26,9 @@ Result<Input> read_input(const InputOptions& options) {
   if (!document)
     return in_context(document.error(), options.file.empty() ? msg::session::live_cib() : verbatim(options.file));
   auto conditions = options.file.empty() ? status::conditions_of(*snapshot, io::find_root(options.root), now)
-                                         : forecast::Conditions{now, true};
-  return Input{std::move(*document), now, !options.file.empty(), std::move(*snapshot), std::move(conditions)};
+                                         : forecast::Conditions::of_file(now);
+  conditions.is_saved = !options.file.empty();
+  return Input{std::move(*document), now, std::move(*snapshot), std::move(conditions)};
 }
 
 }  // namespace relevo::cli::explain

@@ -31,7 +31,6 @@ struct InputOptions {
 struct Input {
   cib::Document document;
   LocalTime now;
-  bool is_saved;              ///< the CIB comes from a file, in which private parameters may be masked
   resmgr::Snapshot snapshot;  ///< the state of the running cluster; for a file, only the CIB text is set
   forecast::Conditions conditions;
 };

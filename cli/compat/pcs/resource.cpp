@@ -29,10 +29,11 @@ namespace relevo::cli::pcs {
 namespace {
 
 /// Lists the other resources that disabling `ids` would affect.
-Status print_affected_resources(const cib::Document& document, const std::vector<std::string>& ids, bool only_stops) {
+Status print_affected_resources(const session::Session& session, const std::vector<std::string>& ids, bool only_stops) {
+  const auto& document = session.document();
   const auto change = edit::disable({document}, ids);
   if (!change.errors.empty()) return fail(ErrorKind::invalid, join_messages(change.errors, "\nError: "));
-  const auto others = session::others_affected(document, change.operations, ids, only_stops);
+  const auto others = session::others_affected(document, change.operations, ids, only_stops, session.conditions());
   if (!others) return pass(others.error());
   for (const auto& id : *others) fmt::print("{}\n", id);
   return {};
@@ -70,7 +71,7 @@ Status resource_disable(const Arguments& arguments) {
                      : safe || arguments.has("--safe") ? DisableCheck::any_effect
                                                        : DisableCheck::none;
   if (arguments.has("--brief") && !ids.empty()) {
-    if (arguments.plan) return print_affected_resources(session->document(), ids, check == DisableCheck::stops);
+    if (arguments.plan) return print_affected_resources(*session, ids, check == DisableCheck::stops);
     if (check == DisableCheck::none) print_warning(msg::resource_edit::brief_has_no_effect());
   }
   return resource_admin::disable(arguments, ids, arguments.has("--simulate") ? DisableCheck::none : check);

@@ -94,9 +94,9 @@ Status settle_node(const Session& session, edit::MoveRequest& placing) {
 /// Refuses a move that the forecast shows to be impossible, or with --strict one that affects other resources.
 Status check_forecast(const Session& session, const Arguments& arguments, const session::Move& move) {
   if (session.live())
-    if (auto ok = session::check_move(session.document(), move); !ok) return ok;
+    if (auto ok = session::check_move(session.document(), move, session.conditions()); !ok) return ok;
   if (!arguments.has("--strict")) return {};
-  const auto others = session::others_affected(session.document(), move.add_constraint, {move.resource}, false);
+  const auto others = session::others_affected(session.document(), move.add_constraint, {move.resource}, false, session.conditions());
   if (!others) return pass(others.error());
   return others->empty() ? Status{} : fail(msg::pcs::move_affects_others(move.resource, join(*others, "', '")));
 }

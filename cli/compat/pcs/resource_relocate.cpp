@@ -30,14 +30,15 @@ bool zero_stickiness(pugi::xml_node top) {
 
 /// Returns the top-level primitives and groups that would move without stickiness. A non-empty `named` filters them.
 /// Clones are skipped, because a location constraint would apply to all their instances.
-Result<std::vector<procedure::MoveTarget>> relocations(const cib::Document& document,
+Result<std::vector<procedure::MoveTarget>> relocations(const session::Session& session,
                                                        const std::vector<std::string>& named) {
+  const auto& document = session.document();
   for (const auto& id : named)
     if (const auto found = edit::find_resource(document, id); !found) return pass(found.error());
   edit::Draft draft(document);
   zero_stickiness(draft.section("resources"));
   zero_stickiness(draft.section("rsc_defaults"));
-  const auto planned = forecast::predict(draft.document(), {io::local_now()});
+  const auto planned = forecast::predict(draft.document(), session.conditions());
   if (!planned) return pass(planned.error());
   std::vector<procedure::MoveTarget> list;
   auto changes = forecast::changes_of(*planned);
@@ -74,7 +75,7 @@ Status clear(Session& session, bool plan) {
 
 /// Moves the resources with the move procedure. With --plan, only prints the effect.
 Status run(Session& session, const Arguments& arguments) {
-  const auto list = relocations(session.document(), arguments.words);
+  const auto list = relocations(session, arguments.words);
   if (!list) return pass(list.error());
   if (list->empty()) {
     fmt::print(stderr, "{}\n", msg::pcs::nothing_to_relocate());

@@ -97,14 +97,13 @@ void ChangeHandler::plan_with(const ChangeRequest& request, const resmgr::Snapsh
   const auto work = [=, load_metadata = agents_, root = services_.root, now = services_.loop.wall()]() -> JobResult {
     auto parsed = parse_snapshot(snapshot);
     if (!parsed) return pass(parsed.error());
-    const auto local = io::local_time(now);
+    const auto conditions = status::conditions_of(parsed->snapshot, root, io::local_time(now));
     const auto history = journal ? events::decode(*journal) : std::vector<events::Entry>();
-    auto planned =
-        plan_change(request, parsed->document,
-                    {local, load_metadata, session::address_checker(root.prefix), history, undo ? &*undo : nullptr});
+    auto planned = plan_change(
+        request, parsed->document,
+        {conditions, load_metadata, session::address_checker(root.prefix), history, undo ? &*undo : nullptr});
     if (!planned) return tl::unexpected(planned.error());
-    auto preview = preview_of(request, parsed->document, *planned, status::conditions_of(parsed->snapshot, root, local),
-                              address, certificate_names, history);
+    auto preview = preview_of(request, parsed->document, *planned, conditions, address, certificate_names, history);
     if (!preview) return pass(preview.error());
     return std::make_shared<Job>(Job{request, std::move(*planned), std::move(*preview),
                                      std::make_shared<const cib::Document>(std::move(parsed->document))});

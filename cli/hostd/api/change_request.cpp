@@ -150,7 +150,7 @@ Result<edit::EditResult> change_of(const ChangeRequest& request, const edit::Edi
                         context.load_metadata, context.probe_address);
   if (what == "meta") return edit::update_meta(edit_context, resource, request.parameters());
   if (creates_constraint(request)) return create_constraint(edit_context, request);
-  if (what == "bring") return change_from_remedy(edit_context.document, resource, node, context.now);
+  if (what == "bring") return change_from_remedy(edit_context.document, resource, node, context.conditions);
   if (what == "constraint") return edit_constraint(edit_context, request.arg("id"), request.args);
   if (what == "constraint_delete") return edit::remove_constraints(edit_context, {request.arg("id")});
   if (what == "clone")
@@ -162,7 +162,7 @@ Result<edit::EditResult> change_of(const ChangeRequest& request, const edit::Edi
 Status plan_undo_change(const cib::Document& document, const PlanningContext& context, PlannedChange& planned) {
   auto undo = context.undo != nullptr ? *context.undo : events::plan_undo(document, context.history);
   if (!undo) return pass(undo.error());
-  auto applied = cib::apply_within_limits(document, {undo->operations, "", "", "", context.now.at});
+  auto applied = cib::apply_within_limits(document, {undo->operations, "", "", "", context.conditions.now.at});
   if (!applied) return pass(applied.error());
   planned.after = std::move(applied->document);
   planned.operations = std::move(undo->operations);
@@ -238,8 +238,9 @@ std::shared_ptr<procedure::Procedure> procedure_of(const ChangeRequest& request)
 }
 
 /// Takes the edits of the preview from the procedure that will make them.
-Status plan_procedure(const ChangeRequest& request, const cib::Document& document, LocalTime now,
-                      PlannedChange& planned) {
+Status plan_procedure(const ChangeRequest& request, const cib::Document& document,
+                      const forecast::Conditions& conditions, PlannedChange& planned) {
+  const auto now = conditions.now;
   const auto& resource = planned.resource;
   if (const auto found = edit::find_resource(document, resource); !found) return pass(found.error());
   if (request.action == "switchover" && !is_promotable_clone(document, resource))
@@ -248,12 +249,14 @@ Status plan_procedure(const ChangeRequest& request, const cib::Document& documen
   // The state of the resource makes the request invalid. It is not a failure of the server.
   if (!edits) return fail(ErrorKind::invalid, edits.error().reason);
   if (request.action == "move")
-    if (auto ok = session::check_move(document, {resource, planned.node, false, edits->temporary, edits->final}); !ok)
+    if (auto ok =
+            session::check_move(document, {resource, planned.node, false, edits->temporary, edits->final}, conditions);
+        !ok)
       return ok;
   if (request.action == "move" && is_replica_on(document, resource, planned.node, now))
     edits->warnings.push_back(msg::clone_request::move_has_instance(resource, planned.node));
   if (request.action == "switchover") {
-    const auto warnings = check_switchover(document, resource, planned.node, *edits, now);
+    const auto warnings = check_switchover(document, resource, planned.node, *edits, conditions);
     if (!warnings) return pass(warnings.error());
     edits->warnings.insert(edits->warnings.end(), warnings->begin(), warnings->end());
   }
@@ -380,7 +383,7 @@ tl::expected<PlannedChange, Rejection> plan_change(const ChangeRequest& wanted, 
   planned.node = request.arg("node");
   planned.procedure = procedure_of(request);
   if (planned.procedure) {
-    if (auto ok = plan_procedure(request, document, context.now, planned); !ok) return pass(ok.error());
+    if (auto ok = plan_procedure(request, document, context.conditions, planned); !ok) return pass(ok.error());
     return planned;
   }
   if (is_fence(request)) {
@@ -392,7 +395,7 @@ tl::expected<PlannedChange, Rejection> plan_change(const ChangeRequest& wanted, 
     return planned;
   }
   if (request.action == "cleanup") {
-    auto after = after_cleanup(request, document, context.now);
+    auto after = after_cleanup(request, document, context.conditions.now);
     if (!after) return pass(after.error());
     planned.after = std::move(*after);
     return planned;
@@ -405,7 +408,7 @@ tl::expected<PlannedChange, Rejection> plan_change(const ChangeRequest& wanted, 
   if (const auto errors = duration_errors(request, *change); !errors.empty())
     return tl::unexpected(rejection_of(errors));
   if (request.action == "bring") planned.equivalent_command = join_messages(change->info, " && ").text();
-  auto applied = cib::apply_within_limits(document, {change->operations, "", "", "", context.now.at});
+  auto applied = cib::apply_within_limits(document, {change->operations, "", "", "", context.conditions.now.at});
   if (!applied) return pass(applied.error());
   planned.after = std::move(applied->document);
   planned.operations = std::move(change->operations);

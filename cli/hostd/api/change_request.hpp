@@ -17,6 +17,7 @@
 #include "resmgr/edit/pairs.hpp"
 #include "resmgr/events/log/event_log.hpp"
 #include "resmgr/events/log/undo.hpp"
+#include "resmgr/forecast/conditions.hpp"
 
 namespace relevo::procedure {
 class Procedure;
@@ -46,7 +47,7 @@ Result<ChangeRequest> parse_change_request(const nlohmann::json& body);
 [[nodiscard]] std::string shell_argument(const std::string& text);
 /// The inputs that planning needs in addition to the CIB.
 struct PlanningContext {
-  LocalTime now;
+  forecast::Conditions conditions;
   edit::MetadataLoader load_metadata;         ///< returns agent metadata
   edit::AddressProbe probe_address;           ///< checks a new IP address for conflicts on the network
   const std::vector<events::Entry>& history;  ///< the event history, for `undo`

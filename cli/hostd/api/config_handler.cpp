@@ -64,22 +64,24 @@ struct UpdateState {
   cib::CommandSteps steps{};                    ///< links the changes, so that one undo reverts all of them
   std::optional<manifest::ApplyProcedure> procedure{};
   manifest::ProcedureStep step{};
+  std::optional<forecast::Conditions> conditions{};  ///< those of `read`
 
-  Status take(const Result<resmgr::Snapshot>& snapshot) {
+  Status take(const Result<resmgr::Snapshot>& snapshot, const io::Root& root) {
     auto parsed = snapshot.and_then(parse_snapshot);
     if (!parsed) return pass(parsed.error());
     read = std::make_shared<const cib::Document>(std::move(parsed->document));
     version = read->version();
+    conditions = status::conditions_of(*snapshot, root, io::local_now());
     return {};
   }
 
   /// Makes the summary, and starts the procedure unless the request is a preview.
-  Status start(manifest::ApplyOptions options, const forecast::Conditions& conditions) {
+  Status start(manifest::ApplyOptions options) {
     if (!matches_etag(if_match, etag_of(version))) return pass(conflict_error());
     const auto now = options.now;
     auto planned = planner_of(text, options)(*read);
     if (!planned) return pass(planned.error());
-    const auto effects = forecast::effects_of(*read, planned->document, conditions);
+    const auto effects = forecast::effects_of(*read, planned->document, *conditions);
     if (!effects) return pass(effects.error());
     std::vector<UserMessage> actions;
     for (const auto& change : effects->changes) actions.push_back(status::change_message(change));
@@ -88,12 +90,12 @@ struct UpdateState {
     summary = summary_of(*planned, actions);
     // Refuse before the first step if a removed resource cannot stop, for example because it is unmanaged.
     if (!manifest::resources_to_stop(*read, *planned, now).empty())
-      if (const auto simulated = manifest::forecast(*read, *planned, conditions); !simulated)
+      if (const auto simulated = manifest::forecast(*read, *planned, *conditions); !simulated)
         return pass(simulated.error());
     if (is_preview) return {};
     options.probe = {};
     procedure.emplace(planner_of(text, options), manifest::ProcedureOptions(), read->clone(), std::move(*planned));
-    step = procedure->start(now);
+    step = procedure->start(*conditions);
     return {};
   }
 
@@ -175,8 +177,8 @@ void ConfigHandler::plan(const std::shared_ptr<Update>& update) {
     options.probe = session::address_checker(services_.root.prefix);
     options.now = io::local_time(services_.loop.wall());
     const auto work = [state = update->state, snapshot, options, root = services_.root] {
-      const auto taken = state->take(snapshot);
-      return taken ? state->start(options, status::conditions_of(*snapshot, root, options.now)) : taken;
+      const auto taken = state->take(snapshot, root);
+      return taken ? state->start(options) : taken;
     };
     changes_.offload<Status>(work, [this, update](const Status& started) {
       if (!started || update->state->is_preview) return update->state->respond(update->channel, started);
@@ -215,14 +217,15 @@ void ConfigHandler::perform(const std::shared_ptr<Update>& update) {
 
 void ConfigHandler::read(const std::shared_ptr<Update>& update) {
   changes_.fetch_snapshot([this, update](const Result<resmgr::Snapshot>& snapshot) {
-    advance(update, [state = update->state, snapshot] { return state->take(snapshot); });
+    advance(update, [state = update->state, snapshot, root = services_.root] { return state->take(snapshot, root); });
   });
 }
 
 void ConfigHandler::advance(const std::shared_ptr<Update>& update, std::function<Status()> outcome) {
   const auto work = [state = update->state, outcome = std::move(outcome), now = io::local_time(services_.loop.wall())] {
     const auto result = outcome();
-    return state->procedure->next(result, *state->read, now);
+    state->conditions->now = now;
+    return state->procedure->next(result, *state->read, *state->conditions);
   };
   changes_.offload<manifest::ProcedureStep>(work, [this, update](manifest::ProcedureStep step) {
     update->state->step = std::move(step);

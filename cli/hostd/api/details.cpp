@@ -98,9 +98,9 @@ std::string redacted_xml(const cib::Document& document, const std::string& id,
 
 }  // namespace
 
-Result<json> explanation_of(const cib::Document& document, const std::string& resource, LocalTime now,
-                            const model::Holds& holds) {
-  const auto scheduler_run = relevo::explain::run_scheduler(document, now, false, holds);
+Result<json> explanation_of(const cib::Document& document, const std::string& resource,
+                            const forecast::Conditions& conditions) {
+  const auto scheduler_run = relevo::explain::run_scheduler(document, conditions);
   if (!scheduler_run) return pass(scheduler_run.error());
   auto explanations = relevo::explain::explain(*scheduler_run, resource);
   // Each plan renumbers the instances of an anonymous clone, so an instance number may be out of date.

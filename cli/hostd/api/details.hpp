@@ -9,13 +9,14 @@
 #include "common/base/result.hpp"
 #include "resmgr/cib/document.hpp"
 #include "resmgr/edit/agent.hpp"
+#include "resmgr/forecast/conditions.hpp"
 #include "resmgr/model/holds.hpp"
 
 namespace relevo::cli::hostd::api {
 
 /// Explains the placement of a resource, as `relevo explain` does. Errors: not_found.
-Result<nlohmann::json> explanation_of(const cib::Document& document, const std::string& resource, LocalTime now,
-                                      const model::Holds& holds = {});
+Result<nlohmann::json> explanation_of(const cib::Document& document, const std::string& resource,
+                                      const forecast::Conditions& conditions);
 /// Returns the configuration of a resource. Secret parameters are listed without their values. Errors: not_found.
 Result<nlohmann::json> settings_of(const cib::Document& document, const std::string& resource,
                                    const edit::MetadataLoader& load_metadata);

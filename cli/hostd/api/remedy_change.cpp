@@ -34,16 +34,17 @@ bool is_configuration_only(const relevo::explain::Remedy& remedy) {
 }
 
 edit::EditResult change_from_remedy(const cib::Document& document, const std::string& resource, const std::string& node,
-                                    LocalTime now) {
+                                    const forecast::Conditions& conditions) {
   edit::EditResult change;
-  const auto remedy = relevo::explain::find_remedy(document, now, resource, node);
+  const auto remedy = relevo::explain::find_remedy(document, conditions, resource, node);
   if (!remedy || !is_configuration_only(*remedy)) {
     change.add_error(remedy ? msg::api::no_remedy(resource, node) : remedy.error().reason);
     return change;
   }
   auto after = document.clone();
   for (const auto& step : remedy->steps) {
-    if (const auto done = forecast::apply_event(after, step.event, now); !done) change.add_error(done.error().reason);
+    if (const auto done = forecast::apply_event(after, step.event, conditions.now); !done)
+      change.add_error(done.error().reason);
     change.info.push_back(step.message);
   }
   // Put the simulated configuration into a draft, which computes the CIB operations from the difference.

@@ -6,6 +6,7 @@
 
 #include "resmgr/edit/change.hpp"
 #include "resmgr/explain/remedy.hpp"
+#include "resmgr/forecast/conditions.hpp"
 
 namespace relevo::cli::hostd::api {
 
@@ -15,6 +16,6 @@ namespace relevo::cli::hostd::api {
 
 /// Returns the change that makes `resource` run on `node`. Its `info` lists the equivalent commands.
 [[nodiscard]] edit::EditResult change_from_remedy(const cib::Document& document, const std::string& resource,
-                                                  const std::string& node, LocalTime now);
+                                                  const std::string& node, const forecast::Conditions& conditions);
 
 }  // namespace relevo::cli::hostd::api

@@ -247,8 +247,8 @@ void Router::dispatch(const AuthenticatedUser& caller, const Call& call) {
           caller, channel, "doctor", {{"only", call.target.value("only")}},
           [channel](const json& report) { channel.answer(json_response(with_translatable_findings(report))); });
     case Endpoint::explain:
-      return view.changes.respond_with_query(channel, [=](const ParsedSnapshot& parsed) {
-        return explanation_of(parsed.document, name, now, parsed.snapshot.holds);
+      return view.changes.respond_with_query(channel, [=, root = services_.root](const ParsedSnapshot& parsed) {
+        return explanation_of(parsed.document, name, status::conditions_of(parsed.snapshot, root, now));
       });
     case Endpoint::resource:
       return view.changes.respond_with_query(channel,

@@ -44,11 +44,12 @@ pugi::xml_attribute agent_score(const cib::Document& document, const std::string
 
 Result<std::vector<UserMessage>> check_switchover(const cib::Document& document, const std::string& clone,
                                                   const std::string& node, const procedure::PlannedEdits& edits,
-                                                  LocalTime now) {
+                                                  const forecast::Conditions& conditions) {
+  const auto now = conditions.now;
   const auto on_target = running_instances(document, clone, node, now);
   if (on_target.empty()) return fail(ErrorKind::invalid, msg::clone_request::switchover_no_instance(clone, node));
   const auto outcome = session::predict_move(
-      document, {clone, node, /*away=*/false, edits.temporary, edits.final, /*promoted=*/true}, now);
+      document, {clone, node, /*away=*/false, edits.temporary, edits.final, /*promoted=*/true}, conditions);
   if (!outcome) return pass(outcome.error());
   if (outcome->kind == session::MoveOutcome::Kind::blocked)
     return fail(ErrorKind::invalid, msg::clone_request::switchover_impossible(clone, node));

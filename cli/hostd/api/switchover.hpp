@@ -6,6 +6,7 @@
 
 #include "common/base/local_time.hpp"
 #include "common/base/result.hpp"
+#include "resmgr/forecast/conditions.hpp"
 #include "resmgr/procedure/procedure.hpp"
 
 namespace relevo::cli::hostd::api {
@@ -14,7 +15,7 @@ namespace relevo::cli::hostd::api {
 /// Errors: invalid, if the forecast shows that the instance on the node would not be promoted.
 Result<std::vector<UserMessage>> check_switchover(const cib::Document& document, const std::string& clone,
                                                   const std::string& node, const procedure::PlannedEdits& edits,
-                                                  LocalTime now);
+                                                  const forecast::Conditions& conditions);
 
 /// Returns whether the clone is promoted on the node, and no temporary constraint keeps it there.
 [[nodiscard]] bool is_switched_over(const cib::Document& document, const std::string& clone, const std::string& node,

@@ -9,10 +9,12 @@
 
 #include "cli/hostd/api/state_serializer.hpp"
 #include "cli/hostd/metrics/render/render.hpp"
+#include "common/io/file.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/quorum.hpp"
 #include "resmgr/client/protocol.hpp"
 #include "resmgr/status/conditions.hpp"
+#include "resmgr/status/membership_settings.hpp"
 #include "resmgr/status/takeover.hpp"
 
 namespace relevo::cli::hostd::metrics {
@@ -22,6 +24,8 @@ constexpr Duration snapshot_timeout = 3s;
 /// After a collection, the next one waits this many times as long. Anonymous clients thus cannot keep the daemons busy.
 constexpr int collection_rest_factor = 4;
 constexpr Duration shortest_collection_rest = 100ms, longest_collection_rest = 2s;
+/// Date rules and expiring failures can change the forecast although the CIB stays the same.
+constexpr Duration forecast_lifetime = 2min;
 
 std::optional<WallTime> last_change_of(const cib::Document& cib) {
   std::tm time{};
@@ -46,16 +50,28 @@ struct Collector::History {
   std::string counted_text;
 };
 
+/// The failover forecast takes more than half of a scrape, so it is kept while its inputs stay the same.
+struct Collector::Forecast {
+  std::size_t inputs = 0;  ///< a hash of the CIB, cluster.conf and the votes
+  std::optional<Instant> made_at;
+  std::vector<forecast::Readiness> readiness;
+};
+
 struct Collector::Collection {
   Instant began;
   int missing_parts = 3;
   Scrape scrape;
-  forecast::Conditions conditions{{{}, {}}};
+  std::optional<forecast::Conditions> conditions;  ///< set with `cib_text`
   std::string cib_text, history_text, rendered;
 };
 
 Collector::Collector(io::Loop& loop, io::Root root, Host& host)
-    : loop_(loop), root_(std::move(root)), host_(host), resmgr_(loop, root_.resmgr_socket()), start_timer_(loop) {
+    : loop_(loop),
+      root_(std::move(root)),
+      host_(host),
+      resmgr_(loop, root_.resmgr_socket()),
+      start_timer_(loop),
+      forecast_(std::make_shared<Forecast>()) {
   reset_counters();
 }
 
@@ -115,17 +131,24 @@ void Collector::collect_cib(const std::shared_ptr<Collection>& collection) {
 
 void Collector::on_part(const std::shared_ptr<Collection>& collection) {
   if (--collection->missing_parts > 0) return;
-  const auto work = [collection, history = history_, root = root_] {
+  const auto work = [collection, history = history_, last = forecast_, root = root_] {
     auto& scrape = collection->scrape;
     if (collection->history_text != history->counted_text) {
       history->counted_text = std::move(collection->history_text);
       history->counters.update(events::decode(history->counted_text), api::detection_time(root));
     }
     scrape.events = history->counters.counts();
-    if (auto cib = cib::Document::take(std::move(collection->cib_text))) {
+    const auto cib_hash = std::hash<std::string>{}(collection->cib_text);
+    if (auto cib = cib::Document::take(std::move(collection->cib_text)); cib && collection->conditions) {
       scrape.last_change = last_change_of(*cib);
-      update_votes(collection->conditions, scrape);
-      for (const auto& one : status::read_takeover_readiness(*cib, collection->conditions)) {
+      auto& conditions = *collection->conditions;
+      update_votes(conditions, scrape);
+      const auto inputs = std::hash<std::string>{}(
+          fmt::format("{} {} {} {}", cib_hash, conditions.is_arbiter_missing, conditions.quorum_reason,
+                      io::read_file(status::cluster_config_path(root)).value_or("")));
+      if (inputs != last->inputs || !last->made_at || collection->began > *last->made_at + forecast_lifetime)
+        *last = {inputs, collection->began, status::read_takeover_readiness(*cib, conditions)};
+      for (const auto& one : last->readiness) {
         if (one.verdict != takeover::Verdict::unknown)
           scrape.takeover_ready[one.resource] = one.verdict != takeover::Verdict::blocked;
         if (one.verdict == takeover::Verdict::unchecked) scrape.takeover_unchecked.insert(one.resource);

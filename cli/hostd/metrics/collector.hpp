@@ -25,6 +25,7 @@ class Collector {
 
  private:
   struct History;
+  struct Forecast;
   struct Collection;
   void schedule();
   void collect();
@@ -42,7 +43,8 @@ class Collector {
   io::Timer start_timer_;
   Instant next_start_;
   std::vector<Done> waiting_, collecting_;
-  std::shared_ptr<History> history_;  ///< only the worker thread uses its content
+  std::shared_ptr<History> history_;    ///< only the worker thread uses its content
+  std::shared_ptr<Forecast> forecast_;  ///< likewise
 };
 
 }  // namespace relevo::cli::hostd::metrics

@@ -40,7 +40,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   (void)api::minimum_role(*order);
   const auto any_agent = [](const edit::Agent&) { return Result<edit::AgentMetadata>(edit::AgentMetadata{}); };
   const LocalTime now{{1766000100}, std::chrono::seconds(0)};
-  const auto intention = api::plan_change(*order, *document, {now, any_agent, {}, {}});
+  const auto intention = api::plan_change(*order, *document, {forecast::Conditions::of_file(now), any_agent, {}, {}});
   if (intention) need(cib::Document::parse(intention->after.text()).has_value());
   return 0;
 }

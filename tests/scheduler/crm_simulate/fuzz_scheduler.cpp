@@ -40,7 +40,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   }
   const LocalTime here(now, {});
   (void)explain::verify(text, here);
-  const auto situation = explain::run_scheduler(*document, here);
+  const auto situation = explain::run_scheduler(*document, forecast::Conditions::of_file(here));
   if (!situation) return 0;
   for (const auto resource : document->section("resources").children())
     (void)explain::explain(*situation, resource.attribute("id").value());

@@ -35,7 +35,8 @@ void World::check_explanations(const Host& host, const std::vector<controller::A
   if (snapshot.has_local_state) return;
   const auto document = cib::Document::parse(snapshot.cib);
   if (!document) return violation(Check::controller_bug, "cannot read the CIB: " + document.error().reason.text());
-  const auto run = explain::run_scheduler(*document, {wall(), 0s}, false, snapshot.holds);
+  const auto run = explain::run_scheduler(
+      *document, forecast::Conditions::of_cluster({wall(), 0s}, snapshot.holds, nullptr, {}, {}));
   if (!run) return violation(Check::controller_bug, "cannot plan: " + run.error().reason.text());
   count("explained plans");
   for (const auto& placement : run->plan.placements) {

@@ -279,8 +279,8 @@ void World::compare_forecast(const controller::Snapshot& snapshot, const Trial& 
   config->quorum.two_node = config->quorum.wait_for_all = nodes_.size() == 2 && !scenario_.arbiter;
   const auto changed = cib::apply(cib::Document::parse(snapshot.cib).value(), {trial.operations, "", "", "", wall()});
   if (!changed) return violation(Check::controller_bug, "cannot apply the change: " + changed.error().reason.text());
-  const auto predicted =
-      forecast::predict(changed->document, {{wall(), 0s}, false, snapshot.holds, config}, trial.events);
+  const auto predicted = forecast::predict(
+      changed->document, forecast::Conditions::of_cluster({wall(), 0s}, snapshot.holds, config, {}, {}), trial.events);
   if (!predicted) return violation(Check::forecast_differs, "no forecast: " + predicted.error().reason.text());
 
   const auto began = wall();

@@ -21,7 +21,7 @@ forecast::Conditions conditions_with(const std::string& quorum) {
       "node {\nname: n2\nnodeid: 2\nring0_addr: 192.0.2.2\n}\n}\n"
       "quorum {\nprovider: corosync_votequorum\n" +
       quorum + "\n}\n";
-  forecast::Conditions conditions{explain::test::here};
+  auto conditions = forecast::Conditions::of_file(explain::test::here);
   conditions.config =
       std::make_shared<const config::ClusterConfig>(config::parse_cluster_config(text, "cluster.conf").value());
   return conditions;

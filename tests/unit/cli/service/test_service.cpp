@@ -129,7 +129,8 @@ TEST_CASE("An address that a service has created is deleted with its last servic
 
 TEST_CASE("An addition of a service changes units only between its checks and its commit") {
   const auto document = cluster_with_address();
-  const auto run = addition({.unit = "nginx", .vip = "192.0.2.20"}, {address_metadata, {}, {test_time}});
+  const auto run = addition({.unit = "nginx", .vip = "192.0.2.20"},
+                            {address_metadata, {}, forecast::Conditions::of_file(test_time)});
   const auto next = [&](const std::string& answer, const Outcome& outcome = {}) {
     return run->next(document, test_time, outcome, answer);
   };
@@ -162,8 +163,9 @@ TEST_CASE("An addition of a service changes units only between its checks and it
 TEST_CASE("A shared file system needs fencing, and the same disk on all nodes") {
   Definition wanted;
   wanted.file_system = FileSystem{"/dev/sdb", "/srv/a", "xfs"};
-  CHECK(
-      check_cluster(cluster_with_address(), wanted, {}, {test_time}).error().reason.is(msg::service::fencing_required));
+  CHECK(check_cluster(cluster_with_address(), wanted, {}, forecast::Conditions::of_file(test_time))
+            .error()
+            .reason.is(msg::service::fencing_required));
   CHECK(compare_nodes(wanted, {{"n1", {.file_system_uuid = "a"}}, {"n2", {.file_system_uuid = "a"}}}).empty());
   const auto problems = compare_nodes(wanted, {{"n1", {.file_system_uuid = "a"}}, {"n2", {.file_system_uuid = "b"}}});
   CHECK(!join_messages(problems, "\n").find(msg::service::file_system_differs).empty());

@@ -41,7 +41,7 @@ TEST_CASE_METHOD(WrongDevice, "a power status of off does not release the resour
 
 TEST_CASE_METHOD(WrongDevice, "a distrusted device blocks readiness") {
   stall_and_return();
-  const auto all = forecast::assess(nodes[1].core.document(), forecast::Conditions{LocalTime(wall(), 0s)});
+  const auto all = forecast::assess(nodes[1].core.document(), forecast::Conditions::of_file({wall(), 0s}));
   REQUIRE(all.size() == 2);
   for (const auto& one : all) CHECK(one.reason.text().find("power is distrusted for n2") != std::string::npos);
 }

@@ -54,14 +54,14 @@ struct Cluster {
       REQUIRE(forecast::inject_node_event(document, fmt::format("n{}", n), forecast::NodeEvent::up, now.at));
     settle();
   }
-  void settle() { document = forecast::predict(document, {now}).value().document; }
+  void settle() { document = forecast::predict(document, forecast::Conditions::of_file(now)).value().document; }
   void apply(forecast::EventKind kind, const std::string& subject) {
     REQUIRE(forecast::apply_event(document, {kind, subject}, now));
     settle();
   }
   [[nodiscard]] scheduler::ClusterState state() const { return scheduler::read_cluster_state(document, now.at); }
   [[nodiscard]] forecast::Readiness answer(std::size_t index = 0, const config::ClusterConfig* config = nullptr) const {
-    forecast::Conditions conditions{now};
+    auto conditions = forecast::Conditions::of_file(now);
     if (config != nullptr) conditions.config = std::make_shared<const config::ClusterConfig>(*config);
     conditions.is_arbiter_missing = is_arbiter_missing;
     return forecast::assess(document, conditions).at(index);
@@ -90,7 +90,7 @@ struct Cluster {
 TEST_CASE("the predicted target is the node that a simulated failure selects") {
   Cluster cluster(3, primitive("a"), location("a", "n1", "9") + location("a", "n3", "5"));
   CHECK(cluster.answer().target == "n3");
-  CHECK(forecast::assess(cluster.document, {now}, 1).at(0).verdict == Verdict::unknown);
+  CHECK(forecast::assess(cluster.document, forecast::Conditions::of_file(now), 1).at(0).verdict == Verdict::unknown);
   cluster.apply(forecast::EventKind::kill, "n1");
   CHECK(cluster.answer().node == "n3");
   CHECK(cluster.answer().reason.is(msg::takeover::quorum_lost));
@@ -147,13 +147,24 @@ TEST_CASE("a new check command invalidates the published result") {
   CHECK(cluster.judgment().reason.is(msg::takeover::not_checked));
 }
 
-TEST_CASE("an earlier release reads a new problem as a failed validation, and an inconclusive result as none") {
+TEST_CASE("a record has its findings first, and the words that release 0.3.0 reads") {
   const takeover::Record record{{1, {.coverage = validated}},
                                 {2, {takeover::Problem::command, 0, validated}},
                                 {3, {.coverage = {1, 2, true}, .was_active = true}}};
   const auto text = takeover::encode_record(record, takeover::Listeners{{"TCP", 80, "any", "a"}});
-  CHECK(text == "1 1/0/0/9/0/0 2:4:0 2/6/0/9/0/0 3/0/0/1/2/3 @TCP,80,any,a;");
+  CHECK(text == "2:4:0 2/6/0/9/0/0 @TCP,80,any,a; 1/0/0/9/0/0 3/0/0/1/2/3");
   CHECK(takeover::decode_record(text) == record);
+}
+
+TEST_CASE("the results of 2,000 resources fit into an attribute, and a larger record keeps its findings") {
+  takeover::Record record;
+  for (std::uint32_t i = 0; i < 2000; ++i) record[UINT32_MAX - 1 - i] = {.coverage = validated};
+  CHECK(takeover::encode_record(record).size() <= model::max_value_bytes);
+  CHECK(takeover::decode_record(takeover::encode_record(record)) == record);
+  for (std::uint32_t i = 0; i < 10'000; ++i) record[i] = {.coverage = validated};
+  record[UINT32_MAX] = {takeover::Problem::agent, 0, validated};
+  CHECK(takeover::encode_record(record).size() <= model::max_value_bytes);
+  CHECK(takeover::decode_record(takeover::encode_record(record))[UINT32_MAX].has_finding());
 }
 
 TEST_CASE("a port blocks a failover only if another program has it on the target alone") {
@@ -230,7 +241,7 @@ TEST_CASE("standby is a warning, and an unclean node, a lost SBD disk or an unwr
                     {},
                     now,
                     {msg::cib::cannot_save_configuration("n1", "full")},
-                    forecast::Conditions{.now = now, .failed_fences = {{"n3", verbatim("timeout")}}}};
+                    forecast::Conditions::of_cluster(now, {}, nullptr, {}, {{"n3", verbatim("timeout")}})};
   CHECK(overall_grade(judge(input, "cluster.warnings")) == Grade::fail);
   CHECK(overall_grade(judge(input, "cluster.failures")) == Grade::warn);
 }

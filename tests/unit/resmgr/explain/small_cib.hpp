@@ -41,7 +41,7 @@ inline std::string dummy(const std::string& id, const std::string& inside = "") 
 
 /// Simulates transitions until the cluster is stable, and returns the resulting CIB. Returns an empty CIB on failure.
 inline cib::Document at_rest(const cib::Document& document) {
-  auto settled = forecast::predict(document, {here});
+  auto settled = forecast::predict(document, forecast::Conditions::of_file(here));
   if (settled && settled->is_stable) return std::move(settled->document);
   fmt::print(stderr, "the cluster does not come to rest\n");
   return {};

@@ -18,7 +18,7 @@ namespace {
 constexpr auto db_then_web = R"(<rsc_order id="db-then-web" first="db" then="web"/>)";
 
 Result<std::vector<ActionExplanation>> ask(const cib::Document& document, std::string_view key) {
-  const auto situation = run_scheduler(document, here);
+  const auto situation = run_scheduler(document, forecast::Conditions::of_file(here));
   REQUIRE(situation.has_value());
   return explain_action(*situation, key);
 }

@@ -40,7 +40,7 @@ TEST_CASE("simulate: a new cluster starts all resources and then needs no furthe
   const auto after = at_rest(small_cib(dummy("a") + dummy("b")));
   CHECK(state(after, "a") == "Started n1");
   CHECK(state(after, "b") == "Started n2");
-  const auto again = predict(after, {here});
+  const auto again = predict(after, forecast::Conditions::of_file(here));
   REQUIRE(again.has_value());
   CHECK(again->transitions.empty());
 }

@@ -21,7 +21,7 @@ using relevo::explain::test::web_with_db;
 namespace {
 
 std::vector<Explanation> ask(const cib::Document& document, std::string_view resource) {
-  const auto situation = run_scheduler(document, here);
+  const auto situation = run_scheduler(document, forecast::Conditions::of_file(here));
   REQUIRE(situation.has_value());
   auto told = explain::explain(*situation, resource);
   REQUIRE(told.has_value());
@@ -29,7 +29,7 @@ std::vector<Explanation> ask(const cib::Document& document, std::string_view res
 }
 
 Remedy remedy(const cib::Document& document, std::string_view resource, std::string_view node) {
-  auto found = find_remedy(document, here, resource, node);
+  auto found = find_remedy(document, forecast::Conditions::of_file(here), resource, node);
   REQUIRE(found.has_value());
   return std::move(*found);
 }
@@ -72,7 +72,7 @@ TEST_CASE("explain: the highest score is reported together with the second highe
 
 TEST_CASE("explain: the error for a mistyped resource name suggests a similar name", "[advice]") {
   const auto document = small_cib(dummy("web"));
-  const auto situation = run_scheduler(document, here);
+  const auto situation = run_scheduler(document, forecast::Conditions::of_file(here));
   REQUIRE(situation.has_value());
   const auto told = explain::explain(*situation, "webb");
   REQUIRE_FALSE(told.has_value());

@@ -36,7 +36,7 @@ std::string web_on_offline_node(const char* expected) {
 }
 
 Explanation explained(const cib::Document& document, const model::Holds& holds = {}, const char* resource = "web") {
-  const auto run = run_scheduler(document, here, false, holds);
+  const auto run = run_scheduler(document, forecast::Conditions::of_cluster(here, holds, nullptr, {}, {}));
   REQUIRE(run);
   const auto all = explain(*run, resource);
   REQUIRE(all);

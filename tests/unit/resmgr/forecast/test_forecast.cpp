@@ -75,7 +75,7 @@ struct TestCluster {
   }
 
   std::shared_ptr<config::ClusterConfig> config = std::make_shared<config::ClusterConfig>();
-  Conditions conditions{today, false, {}, config};
+  Conditions conditions = Conditions::of_cluster(today, {}, config, {}, {});
   cib::Document document;
 };
 

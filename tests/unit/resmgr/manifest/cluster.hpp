@@ -74,7 +74,7 @@ struct Cluster {
   void fail(const std::string& resource, const std::string& node) {
     forecast::StatusWriter(cib.root(), start_time.at).count_failure(node, resource, "monitor_10000");
   }
-  void run_actions() { cib = value_of(forecast::predict(cib, {start_time})).document; }
+  void run_actions() { cib = value_of(forecast::predict(cib, forecast::Conditions::of_file(start_time))).document; }
 };
 
 }  // namespace relevo::manifest::test

@@ -25,7 +25,7 @@ struct DrivenCluster : Cluster {
     };
     auto read = cib.clone();
     procedure.emplace(planner, ProcedureOptions{.wait_for_renamed = true}, cib.clone(), plan(with_new));
-    auto step = procedure->start(start_time);
+    auto step = procedure->start(forecast::Conditions::of_file(start_time));
     while (step.action != StepAction::finish) {
       const bool interferes = procedure->phase() == when && std::ranges::count(phases, when) == 0;
       phases.push_back(procedure->phase());
@@ -38,7 +38,7 @@ struct DrivenCluster : Cluster {
         change(step.operations);
       else
         outcome = relevo::fail(ErrorKind::try_again, msg::manifest::concurrent_change());
-      step = procedure->next(outcome, read, start_time);
+      step = procedure->next(outcome, read, forecast::Conditions::of_file(start_time));
     }
     return step.result;
   }

@@ -24,14 +24,15 @@ struct RunningCluster : Cluster {
 
   void apply_with_rollback(const std::string& body) {
     auto planned = plan(body);
-    store_rollback(planned.document, {PendingRollback::Stage::applied,
-                                      {start_time.at.seconds + deadline},
-                                      "root",
-                                      next_version(cib),
-                                      next_version(cib),
-                                      value_of(expected_resources(cib, planned, start_time)),
-                                      changed_objects(cib, planned.document),
-                                      failure_baseline(cib, planned.document, start_time)});
+    store_rollback(planned.document,
+                   {PendingRollback::Stage::applied,
+                    {start_time.at.seconds + deadline},
+                    "root",
+                    next_version(cib),
+                    next_version(cib),
+                    value_of(expected_resources(cib, planned, forecast::Conditions::of_file(start_time))),
+                    changed_objects(cib, planned.document),
+                    failure_baseline(cib, planned.document, start_time)});
     change({replace_configuration(planned.document)});
   }
 
@@ -189,16 +190,31 @@ TEST_CASE_METHOD(RunningCluster, "a resource that waits for a disabled one is no
 }
 
 TEST_CASE_METHOD(RunningCluster, "the forecast has the downtime of a restart, and refuses a removal that cannot stop") {
-  CHECK(!value_of(forecast(cib, plan(new_resource), {start_time})).is_disruptive);
+  CHECK(!value_of(forecast(cib, plan(new_resource), forecast::Conditions::of_file(start_time))).is_disruptive);
   for (const auto& entry : cib.root().select_nodes("//lrm_rsc_op"))
     xml::set_attribute(entry.node(), "exec-time", "300");
-  const auto restart = value_of(forecast(cib, plan(new_parameter), {start_time}));
+  const auto restart = value_of(forecast(cib, plan(new_parameter), forecast::Conditions::of_file(start_time)));
   CHECK(restart.is_disruptive);
   CHECK(restart.downtimes.at("a").expected == 600ms);
   CHECK(restart.downtimes.at("a").longest == 40s);
-  CHECK(value_of(forecast(cib, plan(""), {start_time})).disabled);
+  CHECK(value_of(forecast(cib, plan(""), forecast::Conditions::of_file(start_time))).disabled);
   change(cib::edit::set_cluster_property(cib, "maintenance-mode", "true"));
-  CHECK(!forecast(cib, plan(""), {start_time}));
+  CHECK(!forecast(cib, plan(""), forecast::Conditions::of_file(start_time)));
+}
+
+TEST_CASE_METHOD(RunningCluster, "a resource that waits for a failing fence need not start after an unrelated change") {
+  create(R"(<resources><primitive id="power" class="stonith" type="fence_x"/></resources>)");
+  xml::set_attribute(cib.root().select_node("//nvpair[@id='fencing']").node(), "value", "true");
+  const auto host = cib.root().select_node("//node_state[.//lrm_rsc_op[@operation='start']]").node();
+  for (const auto& [name, value] : {std::pair{"in_ccm", "false"}, {"crmd", "offline"}, {"join", "down"}})
+    xml::set_attribute(host, name, value);
+  const auto planned = plan("properties: {batch-limit: 20}\nresources: {a: {agent: 'ocf:x:a', params: {p: 1}}}");
+  const auto is_expected = [&](std::map<std::string, UserMessage> failed_fences) {
+    const auto conditions = forecast::Conditions::of_cluster(start_time, {}, nullptr, {}, std::move(failed_fences));
+    return value_of(expected_resources(cib, planned, conditions)).resources.contains("a");
+  };
+  CHECK(is_expected({}));
+  CHECK_FALSE(is_expected({{host.attribute("uname").value(), verbatim("refused")}}));
 }
 
 }  // namespace relevo::manifest::test

@@ -16,7 +16,7 @@ Result<Plan> plan_for(const cib::Document& document, const Request& request = {"
   resmgr::Snapshot snapshot;
   snapshot.local_node = snapshot.dc = "n1";
   snapshot.quorate = snapshot.synced = snapshot.idle = true;
-  return make_plan(document, snapshot, request, "a1", {time});
+  return make_plan(document, snapshot, request, "a1", forecast::Conditions::of_file(time));
 }
 
 std::string location(const char* node, const char* score) {
@@ -44,7 +44,9 @@ TEST_CASE("the constraints of a dead drill exclude other drills until they expir
   const DrillConstraints next{"web", "b2"};
   CHECK(next.replace(moved, {}, now).empty());
   const LocalTime later{{now.seconds + constraint_lifetime.count()}, {}};
-  CHECK(plan_for(forecast::predict(moved, {later}).value().document, {"web"}, later).value().source == "n1");
+  CHECK(plan_for(forecast::predict(moved, forecast::Conditions::of_file(later)).value().document, {"web"}, later)
+            .value()
+            .source == "n1");
   CHECK(next.replace(moved, {}, later.at).size() == 2);
 }
 

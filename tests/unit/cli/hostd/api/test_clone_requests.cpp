@@ -41,7 +41,8 @@ cib::Document database_cluster(const std::string& constraints = "", const std::s
 Result<edit::AgentMetadata> no_metadata(const edit::Agent&) { return fail(verbatim("no agents")); }
 
 auto plan_of(const json& body, const cib::Document& document) {
-  return plan_change(parse_change_request(body).value(), document, {test::today, no_metadata, {}, {}});
+  return plan_change(parse_change_request(body).value(), document,
+                     {forecast::Conditions::of_file(test::today), no_metadata, {}, {}});
 }
 
 json switchover_to(const std::string& node, const std::string& resource = "web-clone") {
@@ -64,8 +65,9 @@ TEST_CASE("switchover: the preview lists the demotion and the promotion for each
     CHECK(planned->equivalent_command == "relevo resource move web-clone nodo2 --promoted");
     CHECK(planned->warnings.empty());
     CHECK(planned->final_operations.at(0).verb == cib::Verb::remove);
-    const auto preview =
-        preview_of(parse_change_request(request).value(), document, *planned, {test::today}, "").value();
+    const auto preview = preview_of(parse_change_request(request).value(), document, *planned,
+                                    forecast::Conditions::of_file(test::today), "")
+                             .value();
     std::map<std::string, std::string> roles;
     INFO(preview.body["actions"]);
     for (const auto& action : preview.body["actions"]) roles[action["to"]] = action.value("role", "");

@@ -22,7 +22,7 @@ Result<edit::AgentMetadata> address_agent(const edit::Agent&) {
 auto intended(const json& body, const cib::Document& document) {
   const auto order = parse_change_request(body);
   REQUIRE(order);
-  return plan_change(*order, document, {today, address_agent, {}, {}});
+  return plan_change(*order, document, {forecast::Conditions::of_file(today), address_agent, {}, {}});
 }
 
 constexpr const char* constraints =

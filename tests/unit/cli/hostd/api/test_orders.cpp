@@ -24,9 +24,9 @@ struct Planned {
 Result<Planned> planned(const json& body, const cib::Document& document) {
   const auto order = parse_change_request(body);
   if (!order) return pass(order.error());
-  auto intention = plan_change(*order, document, {today, no_agent, {}, {}});
+  auto intention = plan_change(*order, document, {forecast::Conditions::of_file(today), no_agent, {}, {}});
   if (!intention) return pass(intention.error());
-  auto preview = preview_of(*order, document, *intention, {today}, "172.31.0.100");
+  auto preview = preview_of(*order, document, *intention, forecast::Conditions::of_file(today), "172.31.0.100");
   if (!preview) return pass(preview.error());
   return Planned{std::move(*intention), std::move(*preview)};
 }
@@ -64,7 +64,7 @@ TEST_CASE("change request: private and password parameters are marked as secret 
     const auto order =
         parse_change_request({{"do", "update"}, {"resource", "VIP"}, {"parameters", {{parameter, "10.0.0.7"}}}});
     REQUIRE(order);
-    auto made = plan_change(*order, test::cluster(), {today, agent, {}, {}});
+    auto made = plan_change(*order, test::cluster(), {forecast::Conditions::of_file(today), agent, {}, {}});
     INFO((made ? "" : made.error().message));
     REQUIRE(made);
     return std::move(*made);
@@ -86,7 +86,7 @@ TEST_CASE("change request: shell metacharacters are preserved in the CIB and by 
       return edit::parse_metadata(
           R"(<resource-agent name="IPaddr2"><parameters><parameter name="label"/></parameters></resource-agent>)");
     };
-    const auto made = plan_change(*order, test::cluster(), {today, agent, {}, {}});
+    const auto made = plan_change(*order, test::cluster(), {forecast::Conditions::of_file(today), agent, {}, {}});
     INFO(text << (made ? "" : made.error().message));
     REQUIRE(made);
     const auto after = cib::Document::parse(made->after.text());
@@ -285,7 +285,7 @@ TEST_CASE("change request: creating a fence device is equivalent to 'relevo ston
     return facts;
   };
   auto document = test::cluster();
-  const auto made = plan_change(*order, document, {today, any_agent, {}, {}});
+  const auto made = plan_change(*order, document, {forecast::Conditions::of_file(today), any_agent, {}, {}});
   INFO((made ? std::string() : made.error().message));
   REQUIRE(made);
   CHECK(made->equivalent_command == "relevo stonith create power fence_ipmilan ip=10.0.0.9 password=...");
@@ -302,9 +302,10 @@ TEST_CASE("change request: the preview warns if the web UI's certificate does no
   const auto told = [&](const json& body, const std::vector<std::string>& certified) {
     const auto order = parse_change_request(body);
     REQUIRE(order);
-    const auto intention = plan_change(*order, document, {today, agent, {}, {}});
+    const auto intention = plan_change(*order, document, {forecast::Conditions::of_file(today), agent, {}, {}});
     REQUIRE(intention);
-    const auto preview = preview_of(*order, document, *intention, {today}, "172.31.0.100", certified);
+    const auto preview =
+        preview_of(*order, document, *intention, forecast::Conditions::of_file(today), "172.31.0.100", certified);
     REQUIRE(preview);
     const auto& warnings = preview->body["warnings"];
     return std::count_if(warnings.begin(), warnings.end(), [](const json& one) {

@@ -39,8 +39,9 @@ json picture(const cib::Document& document, bool is_idle = true, const std::stri
   snapshot.fences = fences;
   const auto cluster = status::build(document, snapshot, today);
   REQUIRE(cluster);
-  const auto failovers =
-      forecast::failovers(document, {today, false, {}, nullptr, status::typed_quorum_reason(snapshot.quorum_reason)});
+  const auto failovers = forecast::failovers(
+      document,
+      forecast::Conditions::of_cluster(today, {}, nullptr, status::typed_quorum_reason(snapshot.quorum_reason), {}));
   return state_of({document, snapshot, *cluster, past, readiness.value_or(failovers), moves, 305ms});
 }
 
@@ -109,7 +110,7 @@ TEST_CASE("state: a resource that is stopping or is about to start does not mark
   text.replace(text.find(started), started.size(), stopped);
   const auto next = cib::Document::parse(text);
   REQUIRE(next);
-  const auto moves = planned_moves(*next, {today});
+  const auto moves = planned_moves(*next, forecast::Conditions::of_file(today));
   const auto starting = web_of(picture(*next, false, all_votes, {}, {}, moves));
   CHECK(starting["state"] == "starting");
   CHECK(starting["moves_to"] == moves.at("web"));
@@ -373,7 +374,7 @@ TEST_CASE("details: constraints are described in sentences, and scores list thei
   REQUIRE((*settings)["constraints"].size() == 2);
   CHECK((*settings)["constraints"][0]["text"] == "web runs on the same node as VIP");
   CHECK((*settings)["constraints"][1]["text"] == "VIP prefers nodo1.example.com with score INFINITY");
-  const auto why = explanation_of(document, "VIP", today);
+  const auto why = explanation_of(document, "VIP", forecast::Conditions::of_file(today));
   REQUIRE(why);
   INFO(why->dump(2));
   CHECK((*why)["node"] == "nodo1.example.com");
