@@ -91,12 +91,15 @@ std::vector<VipStatus> vip_statuses(session::Session& session) {
   for (const auto& row : board.resources) {
     const auto resource = edit::find_resource(document, row.id);
     if (!resource) continue;
-    const bool is_address = edit::has_address_agent(*resource);
+    // Administrators copy IPaddr2 to a provider of their own.
+    const bool is_copy = !edit::has_address_agent(*resource) && edit::agent_of(*resource).type == "IPaddr2";
+    const bool is_address = is_copy || edit::has_address_agent(*resource);
     // An imported instance without addresses is a Dummy resource, and is listed by its name.
     if (!is_address && !(xml::attribute_or(*resource, "type") == "Dummy" && edit::vip::is_imported(document, row.id)))
       continue;
     const auto addresses = edit::virtual_addresses_in(*resource);
     VipStatus one{addresses.empty() ? row.id : addresses.front().text, row.id, row.node, row.state, row.since};
+    if (is_copy) one.address = edit::vip::parameter_of(*resource, "ip");
     one.unit_id = edit::vip::failover_unit_id(document, row.id);
     for (const auto& script : edit::vip::checks_of(document, one.unit_id))
       one.checks.push_back(edit::vip::check_display_name(script));

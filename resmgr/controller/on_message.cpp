@@ -67,8 +67,14 @@ void Controller::Impl::heard(const groups::Member& from, Command&& m, Turn& turn
   if (outcome.configuration_changed) configuration_changed();
   if (attribute != nullptr) acknowledge_stored(turn);  // the attribute may report a failed disk
   if (const auto* cleaned = std::get_if<Cleaned>(&outcome.answer))
-    for (const auto& item : cleaned->items)
-      if (item.node == membership.name()) forget_history(item.resource, turn);
+    for (const auto& item : cleaned->items) {
+      if (item.node != membership.name()) continue;
+      // The local history replaces the shared one in a sync, so it must keep what the cleanup has kept.
+      if (replica.history().find(replica.uuid_of(membership.me().node), item.resource).last())
+        local.forget_failure(item.resource);
+      else
+        forget_history(item.resource, turn);
+    }
   if (outcome.fence != 0 && !outcome.repeated) {
     log_fence_request(outcome.fence, turn);
     // An administrator may have confirmed that the node is off, which ends every wait for it.

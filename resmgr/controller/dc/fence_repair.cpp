@@ -113,12 +113,14 @@ std::optional<FenceRequest> FenceRepair::advance(const Replica& replica, NodeId 
   std::vector<RequestId> ids;
   ids.reserve(waiting.size());
   for (const auto* pending : waiting) ids.emplace_back(pending->connection, pending->request);
-  if (ids != evaluated_) {
+  // A new change must not prolong the wait of those whose fence has already failed.
+  if (ids != evaluated_ && (failed_fence_ == 0 || state_ == State::failed)) {
     const bool was_running = state_ == State::running;
     reset();
     evaluated_ = std::move(ids);
     evaluate(replica, name, waiting, wall, utc_offset);
-    if (state_ == State::running && !was_running) power_checks.ask_again(peer);
+    has_own_query_ = state_ == State::running && !was_running;
+    if (has_own_query_) power_checks.ask_again(peer);
     status_due_ = now + longest_status_wait;
   }
   if (state_ != State::running) return std::nullopt;
@@ -128,13 +130,14 @@ std::optional<FenceRequest> FenceRepair::advance(const Replica& replica, NodeId 
     follow(*last, peer, power_checks, now);
     return std::nullopt;
   }
-  has_status_ = has_status_ || power_checks.has_asked_in_vain(peer, now);
+  const bool is_answered = power_checks.has_asked_in_vain(peer, now);
+  has_status_ = has_status_ || (has_own_query_ && is_answered);
   // The peer gets its grace period and its time to boot, as with any other fence. A running attempt is not interrupted,
   // because an agent that is killed in the middle of a reboot leaves its target off.
   if (holds.guarded_nodes.contains(name) || holds.fencing_blockers.contains(name) || replica.fences().is_pending(name))
     return std::nullopt;
   // The power status comes first. The reboot of a host that cannot be powered on fails even with a corrected device.
-  if (now < status_due_ && !has_status_) return std::nullopt;
+  if (now < status_due_ && !is_answered) return std::nullopt;
   return std::exchange(request_, std::nullopt);
 }
 

@@ -58,7 +58,8 @@ class FenceRepair {
   std::uint64_t earlier_fence_ = 0;      ///< the number of the last fence that began without the copy
   std::uint64_t failed_fence_ = 0;       ///< the number of the fence that has failed with the copy
   UserMessage failure_;
-  bool has_status_ = false;  ///< the devices of the copy were asked for the power status before that fence
+  bool has_own_query_ = false;  ///< the query for the power status began with this copy
+  bool has_status_ = false;     ///< that query has ended before the fence
 };
 
 }  // namespace relevo::controller

@@ -185,11 +185,6 @@ void LocalHistory::learn(const executor::OperationResult& result) {
 bool LocalHistory::is_outdated(const executor::OperationResult& result) const {
   const auto& op = result.operation;
   if (op.task == "demote") return !is_failure(result) && is_in_flight(op.resource, "promote");
-  // A refresh erases the pending entry of the queued operation. The probe's result would then be all that the DC sees.
-  if (op.task == "monitor" && !is_recurring(op)) {
-    if (result.rc == model::ocf_not_running) return is_starting(op.resource);
-    return model::means_running(result.rc) && !model::means_promoted(result.rc) && is_in_flight(op.resource, "promote");
-  }
   return op.task == "stop" && is_starting(op.resource);
 }
 

@@ -21,8 +21,7 @@ class LocalHistory {
  public:
   /// An operation was handed to the executor.
   void began(const executor::Operation& operation, WallTime at);
-  /// Returns whether this is a stop with a start queued behind it, a successful demote with a promote behind it, or a
-  /// probe whose finding such a queued operation will change.
+  /// Returns whether this is a stop with a start queued behind it, or a successful demote with a promote behind it.
   /// The DC would take that result as permission to start or promote the resource on another node.
   [[nodiscard]] bool is_outdated(const executor::OperationResult& result) const;
   /// Its result came back.

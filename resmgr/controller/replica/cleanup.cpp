@@ -89,6 +89,16 @@ void clean_node(NodeId node, const NamedResource& named, bool refresh, SharedCib
       continue;
     }
     if (!refresh && !has_failure(history, uuid, resource) && !has_uncounted_failure(history, uuid, resource)) continue;
+    // Rule P8. A start or a promote may be queued behind a probe. Without the pending entry, the result of that probe
+    // would let the resource start on another node. The operation's own result replaces the new probe.
+    if (const auto last = history.find(uuid, resource).last();
+        is_member && nodes.level() >= recovery_level && last.is_pending() && last.task() != "monitor") {
+      forget_failures(document, uuid, resource);
+      forget_failed_recurring(history, uuid, resource);
+      forget_last_failure(history, uuid, resource);
+      cleaned.items.push_back({resource, nodes.name_of(node)});
+      continue;
+    }
     if (const auto entries = history.find(uuid, resource); !entries.last() || op_history::may_be_active(entries)) {
       // A cleanup of a failed stop is the way to repeat that stop, which a node that is leaving still needs.
       if (may_leave && entries.last().task() != "stop") continue;

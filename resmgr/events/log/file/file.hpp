@@ -33,7 +33,7 @@ std::size_t append_entry(const std::string& path, const Entry& entry);
 /// Replaces the lines from the byte `offset` onwards with the result of `change`.
 ///
 /// The end of a large file is overwritten in place. A reader may then see a damaged line for a moment, and a power loss
-/// may damage those lines until the next merge.
+/// may damage those lines. The next merge restores the ones that another host has.
 /// Lines that another process appends in the meantime are kept at the end, except for changes that the result has.
 /// Errors: try_again (another process has rewritten the file, or the disk is full).
 Status rewrite(const std::string& path, std::size_t offset,

@@ -382,16 +382,3 @@ TEST_CASE("standing: what is written is read back", "[controller]") {
   }
   CHECK(standing(cib, "9") == Standing::left);
 }
-
-TEST_CASE("a probe is not reported if a queued start or promote will change what it has found") {
-  LocalHistory local;
-  const auto is_outdated = [&](int rc) { return local.is_outdated(ended(operation("monitor"), rc)); };
-  CHECK_FALSE(is_outdated(7));
-  local.began(operation("start"), {});
-  CHECK(is_outdated(7));
-  CHECK_FALSE(is_outdated(0));
-  CHECK_FALSE(is_outdated(1));
-  local.began(operation("promote"), {});
-  CHECK(is_outdated(0));
-  CHECK_FALSE(is_outdated(8));
-}

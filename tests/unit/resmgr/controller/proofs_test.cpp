@@ -977,3 +977,24 @@ TEST_CASE("a node with unknown resources that leaves without quorum is fenced la
   cluster.pass(30s);
   CHECK(cluster.count("reboot n3") == 1);
 }
+
+TEST_CASE("a refresh keeps the entry of a pending start, also across a sync") {
+  TestCluster cluster(3);
+  cluster.slow_task = "start";
+  apply_operation(cluster,
+                  {cib::Verb::create, "constraints", R"(<rsc_location id="to-n2" rsc="S3" node="n2" score="200"/>)"});
+  REQUIRE(cluster.count("start S3 on n2") == 1);
+  const auto is_pending = [&] {
+    return cluster.nodes[3].core.document().root().select_node(
+        "//node_state[@uname='n2']//lrm_resource[@id='S3']/lrm_rsc_op[@operation='start' and @op-status='-1']");
+  };
+  cluster.ask(1, CleanupRequest{"S3", "n2", true});
+  CHECK(is_pending());
+  cluster.restart_process(1);
+  cluster.pass(1s);
+  CHECK(is_pending());
+  cluster.slow_task.clear();
+  while (cluster.has_slow_operation()) cluster.finish_slow_operation();
+  cluster.pass(1s);
+  CHECK(cluster.holders("S3") == "n2");
+}

@@ -128,13 +128,13 @@ TEST_CASE_METHOD(WatchdogCluster, "a node holds nothing after it has stopped a r
   CHECK(last<Holdings>(3) == Holdings::nothing);
 }
 
-TEST_CASE_METHOD(WatchdogCluster, "a start that waits for permission does not run after the probe of a refresh") {
+TEST_CASE_METHOD(WatchdogCluster, "a start that waits for permission does not run after a refresh and a move") {
   request_start_on_n3();
   ask(1, CleanupRequest{"S3", "", true});
   set_standby_of_n3("on");
   ask(1, StopRequest{});  // the next DC does not know of the start
   pass(5s);
-  REQUIRE(count("monitor S3 on n3") == 1);
+  REQUIRE(count("stop S3 on n3") == 1);
   answer(3);
   pass(5s);
   CHECK(count("start S3 on n3") == 0);
