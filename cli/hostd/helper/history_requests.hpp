@@ -23,8 +23,7 @@ class HistoryRequests {
   /// - `history` {before, limit}: returns the newest lines. With `before`, also returns enough lines before that time.
   /// - `known-past` {since}: returns a digest of each hour from that time on, the cluster name and the node names.
   /// - `seen` {cluster, since, hours}: returns the local lines of the hours whose digests differ from `hours`. The
-  /// reply
-  ///   has `more` if the size limit was reached.
+  ///   reply has `more` if the size limit was reached.
   /// - `learn-past` {texts}: merges lines from other hosts. The reply has `new` if the history changed.
   bool serve(const std::string& operation, const nlohmann::json& args, const Responder& responder);
 
@@ -35,8 +34,8 @@ class HistoryRequests {
 
   io::Loop& loop_;
   io::Root root_;
-  std::shared_ptr<events::IndexedFile>
-      file_;  ///< only worker threads use it, because the first call reads the whole file
+  /// Only worker threads use it, because the first call reads the whole file.
+  std::shared_ptr<events::IndexedFile> file_;
 };
 
 }  // namespace relevo::cli::hostd
