@@ -13,7 +13,7 @@ namespace relevo {
 /// One entry of the catalogue. In a pattern, `{name}` stands for an argument, and `{{` and `}}` for a brace.
 struct CatalogueEntry {
   std::string_view code;
-  std::string_view argument_list;  ///< the names of the arguments, separated by commas
+  std::string_view argument_list;     ///< the names of the arguments, separated by commas
   std::string_view english, spanish;  ///< only the messages that the web UI shows have a Spanish text
 
   [[nodiscard]] std::string_view pattern(Language language) const {
