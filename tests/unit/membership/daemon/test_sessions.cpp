@@ -56,6 +56,13 @@ struct Fixture {
     return std::move(*made);
   }
   bool until(const std::function<bool()>& done) { return run_until(loop, done); }
+  /// Retries until the core has been asked this often. A request may still be in the socket, where reading has paused.
+  bool retry_until_asked(std::size_t count) {
+    return until([&] {
+      sessions->retry();
+      return asked.size() == count;
+    });
+  }
   void turn() { run_until(loop, [] { return false; }, 20ms); }
 };
 
@@ -106,16 +113,15 @@ TEST_CASE("sessions: what the ring cannot take waits in order, later requests be
   f.room = 3;
   for (int i = 0; i < 8; ++i) REQUIRE(client->multicast("g", groups::Guarantee::agreed, as_bytes(std::to_string(i))));
   client->join("later");
-  REQUIRE(f.until([&] { return f.sessions->count() == 1 && f.sessions->facts()[0].held == 6; }));
+  REQUIRE(f.until([&] { return f.sessions->count() == 1 && f.sessions->facts()[0].held > 0; }));
   const std::vector<std::string> first{"connected 1", "0", "1", "2"};
   CHECK(f.asked == first);
   f.sessions->retry();
   CHECK(f.asked == first);
   f.room = 2;
-  f.sessions->retry();
-  CHECK(f.asked.size() == 6);
+  CHECK(f.retry_until_asked(6));
   f.room = 100;
-  f.sessions->retry();
+  CHECK(f.retry_until_asked(10));
   CHECK(f.asked == std::vector<std::string>{"connected 1", "0", "1", "2", "3", "4", "5", "6", "7", "join later"});
 }
 
@@ -329,7 +335,7 @@ TEST_CASE("sessions: a program that reads too slowly asks for a pause, the longe
   f.turn();
   CHECK(f.asked.size() == 1);
   f.sessions->stand_still(false);
-  f.sessions->retry();
+  CHECK(f.retry_until_asked(2));
   CHECK(f.asked.back() == "later");
 }
 
@@ -404,6 +410,7 @@ TEST_CASE("sessions: where the ring takes little, every program gets its turn", 
   for (int i = 0; i < 6; ++i) {
     f.room = 1;
     f.sessions->retry();
+    f.turn();  // reading may have paused before the next request
   }
   CHECK(f.asked == std::vector<std::string>{"connected 1", "connected 2", "a", "b", "a", "b", "a", "b"});
 }
