@@ -4,7 +4,7 @@ import { useEffect, useState } from "preact/hooks";
 import { call, type Failure } from "../api";
 import type { Order, Said } from "../model";
 import { app, may } from "../store";
-import type { Values } from "./fields";
+import type { Values } from "../form_spec";
 
 type Faults = Record<string, Said>;
 

@@ -1,8 +1,7 @@
 // The buttons that add, edit and delete constraints.
 import { h, Fragment } from "preact";
 import type { Editable } from "../model";
-import type { Values } from "./fields";
-import type { InputSpec } from "../form_spec";
+import type { InputSpec, Values } from "../form_spec";
 import { openForm } from "./form";
 import { RowButton } from "./layout";
 import { treesOf } from "./resources";
