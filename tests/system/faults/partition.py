@@ -26,7 +26,7 @@ def test():
         lab.sh("nodo1", "pcs", "constraint", "location", "VIP", "prefers", "nodo1.example.com=100")
         lab.wait_owner("nodo1")
         lab.lab("partition", "1:2,3")
-        owner = lab.wait_one_owner(among=["nodo2", "nodo3"])
+        lab.wait_one_owner(among=["nodo2", "nodo3"])
         expect(not quorate(lab, "nodo1") and quorate(lab, "nodo2"), "quorum is with the majority alone")
         refused = run(RELEVO, "lab", "exec", "--name", lab.name, "nodo1", "--", "pcs", "property", "set", "batch-limit=7", check=False)
         expect(refused.returncode == 1 and "quorum" in refused.stderr, f"the lone node refuses changes: {refused.stderr.strip()}")

@@ -4,7 +4,7 @@ import re
 import shutil
 import sys
 
-from labkit import Lab, expect, main, wait_until
+from labkit import Lab, main, wait_until
 
 import files
 

@@ -3,7 +3,7 @@
 The folder need not be there yet, a link on the way may lead elsewhere, another file may take the place of one. Only where the kernel tells nothing, as
 in /proc or on a file server, the interval counts.
 """
-from labkit import Lab, expect, main
+from labkit import Lab, expect, main, wait_until
 
 import files
 

@@ -8,7 +8,7 @@ import signal
 
 from administration import Administration
 from audit import settle
-from labkit import VIP, expect, main, wait_until
+from labkit import VIP, main, wait_until
 from releases import Hosts, Programs, today
 from truth import Truth
 
