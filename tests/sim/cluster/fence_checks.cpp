@@ -123,6 +123,8 @@ void World::record_fence(const Host& caller, const AgentRun& run, std::uint64_t 
   // A node that takes over a job does not know its calls, and repeats them.
   if (&caller != &target && !target.evidence.may_have_lost_job && std::ranges::none_of(nodes_, is_heard))
     target.evidence.fenced_at_fault = faults_at_call;
+  // A call that began before the last fault does not count toward a loop, because that fault can lose its result.
+  if (faults_at_call != faults_) return;
   if (++target.evidence.fences_since_fault >= fence_loop_length && !target.evidence.stop_failed)
     violation(Check::fence_loop, fmt::format("{} was fenced {} times without a new fault", target.name,
                                              target.evidence.fences_since_fault));
