@@ -78,7 +78,8 @@ void World::call_device(Host& host, RunId id) {
     on_agent(host, id, until_exit, [=, this, &host] {
       if (is_recorded) failure_injected_ = true;
       if (failure == Failure::after_action) return exit_agent(host, id, exit_failed);
-      if (lies && call.action != "on" && call.action != "list") record_wrong_off(host, hosts_.at(*call.target));
+      if (lies && call.action != "on" && call.action != "list")
+        record_wrong_off(host, hosts_.at(*call.target), call.action == "status");
       if (is_fence && !lies && result == exit_ok && call.generation == host.generation) {
         record_fence(host, call, faults_at_call);
         if (planted(PlantedBug::repeated_call)) return call_device(host, id);

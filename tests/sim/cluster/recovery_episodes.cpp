@@ -10,8 +10,9 @@ namespace {
 
 /// Timers that the previous episode started must have ended, or a fence in this one could have another cause.
 constexpr Duration quiet_start = 15s;
-/// The cluster has this long to compare a device's answer with the signs of life.
-constexpr Duration comparison_time = 3s;
+/// The cluster has this long to compare a device's answer with the signs of life. After a fence, it first allows the
+/// device 5 s to cut the power.
+constexpr Duration status_comparison_time = 3s, fence_comparison_time = 6s;
 
 }  // namespace
 
@@ -254,13 +255,13 @@ void World::misconfigure_devices(const Host* miswired) {
   is_device_disproved_ = false;
 }
 
-void World::record_wrong_off(Host& caller, const Host& target) {
+void World::record_wrong_off(Host& caller, const Host& target, bool is_status) {
   count("wrong answers that a node is off");
   const auto is_heard_outside = [this, &caller, &target, boot = target.boot] {
     return target.boot == boot && answers_ping(target, caller) && bus_.at(target.id).ring != bus_.at(caller.id).ring;
   };
   if (!is_heard_outside()) return;
-  on_process(caller, comparison_time,
+  on_process(caller, is_status ? status_comparison_time : fence_comparison_time,
              [this, is_heard_outside] { is_device_disproved_ = is_device_disproved_ || is_heard_outside(); });
 }
 

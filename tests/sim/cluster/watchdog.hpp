@@ -46,9 +46,10 @@ struct HostWatchdog {
   std::array<DiskPath, sbd::max_devices> paths{};
   std::array<sbd::Mailbox, sbd::max_devices> mailboxes{};  ///< this host's slot on each disk
   Instant arbiter_vouched;
-  bool was_idle = false;              ///< the file that tells the next daemon that the node holds nothing
-  std::vector<Instant> self_resets;   ///< those that the daemon has recorded
-  bool has_unreported_reset = false;  ///< the previous boot ended in one of them
+  std::optional<watchdog::LastFeed> last_feed;  ///< the file with which the next daemon continues the schedule
+  bool was_idle = false;                        ///< the file that tells the next daemon that the node holds nothing
+  std::vector<Instant> self_resets;             ///< those that the daemon has recorded
+  bool has_unreported_reset = false;            ///< the previous boot ended in one of them
 
   // What really happened, by which the checks judge a reset.
   bool fence_ordered = false;  ///< since the cluster last settled

@@ -14,7 +14,8 @@ void World::start_watchdog(Host& host) {
   if (!scenario_.has_watchdog()) return;
   auto& own = host.watchdog;
   if (!own.armed) own.clock_rate = rng_.chance(1, 2) ? 955 : 1050;  // 10 % apart
-  const watchdog::Options options{host.id, ++last_id_, std::to_string(host.boot), host.disk.promises, own.armed};
+  const watchdog::Options options{host.id,   ++last_id_,   std::to_string(host.boot), host.disk.promises,
+                                  own.armed, own.last_feed};
   own.daemon = std::make_unique<WatchdogDaemon>(options, own.local(now_));
   if (scenario_.administrator && own.armed && own.was_idle) feed_watchdog(host, watchdog::Holdings::nothing);
   configure_watchdog(host);
@@ -86,6 +87,8 @@ void World::feed_watchdog(Host& host, const watchdog::Input& input) {
   auto output = daemon->core.step(input, host.watchdog.local(now_));
   host.watchdog.was_idle = daemon->core.holds_nothing();
   for (const auto& note : output.notes) log("  {}: {}", host.name, note.message);
+  if (output.last_feed) host.watchdog.last_feed = output.last_feed;
+  if (output.feed || output.arm || output.disarm) host.watchdog.last_feed.reset();
   if (output.self_fence) return reset_host(host, output.self_fence->action == sbd::TimeoutAction::off);
   for (auto& packet : output.sends) send_watchdog_packet(host, std::move(packet));
   if (output.ping_arbiter && scenario_.arbiter) ping_arbiter(host);

@@ -340,7 +340,7 @@ class World {
   void delete_unclean_nodes();
   /// Makes the configured parameters wrong. The devices then refuse every call, or the first one of `miswired` lies.
   void misconfigure_devices(const Host* miswired);
-  void record_wrong_off(Host& caller, const Host& target);
+  void record_wrong_off(Host& caller, const Host& target, bool is_status);
 
   // ---- checks of resources and the CIB (checks.cpp)
   void check_limits(const std::string& resource);
