@@ -14,6 +14,7 @@
 #include "cli/supervisor/membership_query.hpp"
 #include "cli/supervisor/ring.hpp"
 #include "cli/supervisor/running.hpp"
+#include "cli/support/deferred_signals.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
@@ -135,6 +136,8 @@ Status renew_local_node(const io::Root& root) {
   const auto keeps_tenure = check_lone_node(root);
   if (!keeps_tenure) return pass(keeps_tenure.error());
   if (auto unused = cluster_admin::check_no_lockspaces(root); !unused) return unused;
+  // An interruption would leave the node stopped, and the cluster in maintenance mode.
+  const DeferredSignals deferred;
   return sbd_admin::with_fencing_paused(root, [&] { return restart_in_maintenance_mode(root, *keeps_tenure); });
 }
 
@@ -160,6 +163,7 @@ int renew_main(const Args& args) {
   }
   if (names.empty()) {
     if (const auto renewed = renew_local_node(root); !renewed) return hostd::client::print_errors(renewed.error());
+    DeferredSignals::raise_received();
     if (const auto restarted = restart_outdated_hostd(root); !restarted)
       return hostd::client::print_errors(restarted.error());
     print_line("This node is now running the installed version");

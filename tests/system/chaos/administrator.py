@@ -155,7 +155,8 @@ def renew_node(r: Round) -> None:
     if r.cluster.lab.watchdog:
         r.cluster.undo.append(on_healthy_cluster(r.cluster, "relevo fencing resume"))
     with stopped_by_administrator(r, node):
-        r.run(node, "timeout", "15", "relevo", "cluster", "renew", check=False)
+        # Without --foreground, the signal is sent twice, and a second one ends the renewal at once.
+        r.run(node, "timeout", "--foreground", "15", "relevo", "cluster", "renew", check=False)
 
 
 def fencing_pause(r: Round) -> None:

@@ -210,6 +210,13 @@ def renewal_of_a_lone_node_ends_maintenance_mode(r: Round) -> None:
         expect(not fenced_nodes(r, began), f"{PEER} was not fenced")
 
 
+def interrupted_renewal_completes_its_restart(r: Round) -> None:
+    began = now()
+    r.run(NODE, "sh", "-c", "relevo cluster renew & until crm_attribute -n maintenance-mode -Gq 2>&1 | grep -q true; do :; done; kill $!; wait")
+    expect(r.cluster.hosts.snapshot(NODE) and not r.cluster.is_in_maintenance(NODE), "the node runs, and maintenance mode is off")
+    expect(not fenced_nodes(r, began), "no node was fenced")
+
+
 def power_loss_before_a_reload_leaves_one_configuration(r: Round) -> None:
     def has_new_token(node: str) -> bool:
         return "token: 3100" in r.cluster.attempt(node, "cat", "/etc/relevo/cluster.conf").stdout
@@ -258,7 +265,7 @@ GROUPS: dict[str, list[Callable[[Round], None]]] = {
     "wrong_device": [failing_device_can_be_changed_before_it_has_fenced, off_is_not_believed_while_the_node_answers_ping],
     "lone_node": [lone_node_keeps_quorum_until_it_is_stopped, lone_node_keeps_quorum_after_a_fence_until_it_reboots],
     "arbiter": [stopped_peer_stays_clean_after_a_loss_of_the_arbiter, renewal_of_a_lone_node_ends_maintenance_mode,
-                stop_during_a_short_outage_causes_no_fence],
+                interrupted_renewal_completes_its_restart, stop_during_a_short_outage_causes_no_fence],
     "three_nodes": [stop_during_a_short_outage_causes_no_fence, deleting_an_unclean_node_does_not_replace_its_fence],
     "reload": [power_loss_before_a_reload_leaves_one_configuration],
     "long_outage": [fence_is_retried_when_the_device_returns_after_a_minute],
