@@ -31,7 +31,6 @@ void Controller::Impl::resume(Started& input, Turn& turn) {
   unmanaged.restore(std::move(input.previous.unmanaged));
   departures = std::move(input.previous.departures);
   fencing.unfencing_calls().learn(input.previous.unfencing_calls, /*members=*/{}, turn.now);
-  if (input.goes_on) leader.set_restarted();
   if (input.may_run_anything) watchdog_guard.assume_unknown_resources();
   for (const auto& operation : input.remembered)
     if (operation.task == "migrate_to" && !input.goes_on) arrivals.recall(operation, local);

@@ -124,9 +124,10 @@ void Leader::reset(const Replica& replica, bool newcomer, Instant now) {
     // A host in the ring of which nothing is known may have lost its resource manager a moment ago.
     const bool unknown = newcomer && replica.is_in_ring(node) && !has_standing(replica.cib(), replica.uuid_of(node));
     // With fencing, such a node is fenced before anything starts. Without it, the node needs the guard time to stop.
-    const bool was_just_lost = newcomer && is_restarted_ && !unknown && !replica.is_fencing_enabled() &&
-                               !has_standing(replica.cib(), replica.uuid_of(node));
-    if (was_just_lost)
+    // A process that has just started cannot tell a node that has long been off from one that was just cut off.
+    const bool may_be_stopping = newcomer && !member && !unknown && !replica.is_fencing_enabled() &&
+                                 !has_standing(replica.cib(), replica.uuid_of(node));
+    if (may_be_stopping)
       absent_[node] = {now, Standing::lost, false, false, false, grace_applies(grace_, replica), true};
     else if (member || (stands == Standing::left && !unknown))
       absent_.erase(node);

@@ -35,8 +35,6 @@ class Leader {
   /// stop what they have: the guard time restarts. `regained`: it had lost quorum for certain, so the other nodes
   /// may be about to return, too.
   void on_quorum(bool regained, Instant now);
-  /// This process replaces one that has died, so a node that it has never seen may have been lost a moment ago.
-  void set_restarted() { is_restarted_ = true; }
   void set_grace(const FailureGrace& grace) { grace_ = grace; }
   /// This process did not run since `last_step`. The others have given its node up, and for a moment it takes them for lost.
   void on_pause(const Replica& replica, Instant last_step, Instant now);
@@ -150,7 +148,6 @@ class Leader {
   std::map<std::string, OpRequest> unordered_;
   std::map<std::string, Instant> refused_;  ///< resources that the last guard has refused, and until when they wait
   bool dirty_ = true;
-  bool is_restarted_ = false;
   std::chrono::seconds utc_offset_{0};
   bool fired_ = false;  ///< something was sent since the last plan: its end calls for one more look
   Instant arrived_;     ///< since then it knows how the others go

@@ -537,14 +537,20 @@ TEST_CASE("a restarted resource manager trusts a clean departure only in the sam
   CHECK(cluster.count("reboot n2") == (has_ring_changed ? 1 : 0));
 }
 
-TEST_CASE("without fencing, a restarted resource manager gives an unknown node the guard time") {
+TEST_CASE("without fencing, a new resource manager gives an unknown node the guard time") {
+  const bool has_crashed = GENERATE(true, false);
   TestCluster cluster(2, {{"stonith-enabled", "false"}});
   cluster.arbiter_votes_for = 1;
   cluster.connect({{1, 2}});
   cluster.nodes[1].powered = false;
   cluster.connect({{1}});
   cluster.nodes[1].powered = true;
-  cluster.restart_process(1);
+  if (has_crashed) {
+    cluster.restart_process(1);
+  } else {
+    cluster.boot(1);
+    cluster.connect({{1}});
+  }
   cluster.pass(200ms);
   CHECK(cluster.count("start S2") == 0);
   cluster.pass(200ms);
