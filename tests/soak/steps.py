@@ -117,8 +117,8 @@ def unchanged(*names: str) -> list[Step]:
     return [by_name[name] for name in names]
 
 
-# The first part of a name is an area, and each area has a step here. `install` and `platforms` build everything again on a new
-# system, so the package tests in ctest.system stand in for them.
+# A step's name begins with its area. The short set covers every area except `install` and `platforms`, which rebuild
+# Relevo on a new system and take too long. It tests the packages only through ctest.system.
 SHORT_STEPS = [
     *unchanged("ctest.system"),
     Step("ctest.headers", "python3 tests/support/run_tests.py {build} --only ^headers$"),

@@ -37,7 +37,7 @@ relevo node utilization {ONE} cpu=4
 relevo property set batch-limit=10
 relevo tag create front VIP web
 relevo alert create path=/bin/true id=notify
-relevo alert recipient add notify value=nobody id=first
+relevo alert recipient add notify value=admin@example.org id=first
 relevo acl role create reader description=Reads read xpath /cib
 relevo acl user create monitor reader
 relevo metrics enable
