@@ -90,7 +90,9 @@ std::string nft_rules(const Lab& lab, const Faults& faults) {
     text += fmt::format("    iifname {} oifname {} drop\n", ports(lab, from), ports(lab, to));
   for (const auto& [host, share] : faults.loss)
     for (const auto* direction : {"iifname", "oifname"})
-      text += fmt::format("    {} {} numgen random mod 10000 < {} drop\n", direction, ports(lab, host), share);
+      // nft rejects a comparison that is always true.
+      text += fmt::format("    {} {} {}drop\n", direction, ports(lab, host),
+                          share < 10000 ? fmt::format("numgen random mod 10000 < {} ", share) : "");
   return text + "  }\n}\n";
 }
 

@@ -146,6 +146,8 @@ def faults(lab):
     lab.lab("loss", "nodo2", "50%")
     got = answers(lab, "nodo1", "172.31.0.12", 60, 0.02)
     expect(1 <= got <= 35, f"half of the packets lost each way leaves about a quarter of the echoes ({got} of 60)")
+    lab.lab("loss", "nodo2", "100%")
+    expect(answers(lab, "nodo1", "172.31.0.12", 5, 0.02) == 0, "a loss of 100% leaves no echo")
     lab.lab("heal")
 
     lab.lab("link-down", "nodo3")
