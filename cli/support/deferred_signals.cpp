@@ -1,17 +1,23 @@
 // Installs and removes the signal handlers.
 #include "cli/support/deferred_signals.hpp"
 
+#include "cli/support/interrupt.hpp"
+
 namespace relevo::cli {
 namespace {
 
 volatile std::sig_atomic_t deferred_signal = 0;
 
-extern "C" void record_deferred_signal(int number) { deferred_signal = number; }
+extern "C" void record_deferred_signal(int number) {
+  deferred_signal = number;
+  print_interrupt_notice();
+}
 
 }  // namespace
 
-DeferredSignals::DeferredSignals() {
+DeferredSignals::DeferredSignals(const UserMessage& notice) {
   deferred_signal = 0;
+  set_interrupt_notice(notice);
   for (std::size_t i = 0; i < numbers.size(); ++i) {
     ::sigaction(numbers[i], nullptr, &previous_[i]);
     // A shell starts a background job with SIGINT ignored.

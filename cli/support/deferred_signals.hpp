@@ -4,13 +4,16 @@
 #include <array>
 #include <csignal>
 
+#include "common/message/message.hpp"
+
 namespace relevo::cli {
 
 /// Records SIGINT and SIGTERM during its lifetime. A second signal of the same kind terminates the process at once.
 /// Ignores SIGHUP and SIGPIPE, because a change to a virtual IP can disconnect the terminal.
 class DeferredSignals {
  public:
-  DeferredSignals();
+  /// A signal prints `notice`, so that the user knows why the command continues.
+  explicit DeferredSignals(const UserMessage& notice = {});
   ~DeferredSignals();
   DeferredSignals(const DeferredSignals&) = delete;
   DeferredSignals& operator=(const DeferredSignals&) = delete;

@@ -137,7 +137,7 @@ Status renew_local_node(const io::Root& root) {
   if (!keeps_tenure) return pass(keeps_tenure.error());
   if (auto unused = cluster_admin::check_no_lockspaces(root); !unused) return unused;
   // An interruption would leave the node stopped, and the cluster in maintenance mode.
-  const DeferredSignals deferred;
+  const DeferredSignals deferred(msg::hosts::renew_continues(maintenance_property));
   return sbd_admin::with_fencing_paused(root, [&] { return restart_in_maintenance_mode(root, *keeps_tenure); });
 }
 
@@ -163,10 +163,10 @@ int renew_main(const Args& args) {
   }
   if (names.empty()) {
     if (const auto renewed = renew_local_node(root); !renewed) return hostd::client::print_errors(renewed.error());
-    DeferredSignals::raise_received();
     if (const auto restarted = restart_outdated_hostd(root); !restarted)
       return hostd::client::print_errors(restarted.error());
     print_line("This node is now running the installed version");
+    DeferredSignals::raise_received();
     return exit_ok;
   }
   int code = exit_ok;

@@ -212,7 +212,9 @@ def renewal_of_a_lone_node_ends_maintenance_mode(r: Round) -> None:
 
 def interrupted_renewal_completes_its_restart(r: Round) -> None:
     began = now()
-    r.run(NODE, "sh", "-c", "relevo cluster renew & until crm_attribute -n maintenance-mode -Gq 2>&1 | grep -q true; do :; done; kill $!; wait")
+    r.run(NODE, "sh", "-c", "relevo cluster renew 2>/run/renewal & until crm_attribute -n maintenance-mode -Gq 2>&1 | grep -q true; do :; done; "
+          "kill $!; wait")
+    expect("relevo cluster start" in r.cluster.attempt(NODE, "cat", "/run/renewal").stdout, "the command says what a second interruption needs")
     expect(r.cluster.hosts.snapshot(NODE) and not r.cluster.is_in_maintenance(NODE), "the node runs, and maintenance mode is off")
     expect(not fenced_nodes(r, began), "no node was fenced")
 
