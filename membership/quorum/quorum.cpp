@@ -101,6 +101,9 @@ bool Quorum::satisfied(const Presence& present) const { return judge(bases_, pre
 
 void Quorum::recompute() {
   const auto here = present();
+  // After a certain loss of quorum, another partition may have acted. The doubt must not return with the arbiter's
+  // next vote, or the resource manager would take the quorum that follows for unbroken.
+  const bool had_quorum = view_.quorate || view_.in_doubt;
   view_.expected_votes = bases_.expected();
   view_.highest_expected = bases_.expected();
   view_.device_configured = options_.device;
@@ -127,7 +130,7 @@ void Quorum::recompute() {
   with_vote.device = options_.device_votes;
   const bool vote_will_do = options_.device && !view_.quorate && !waits && satisfied(with_vote);
   view_.device_pending = complete_ && device_alive_ && !device_refused_ && vote_will_do;
-  view_.in_doubt = device_kept_ && (complete_ ? vote_will_do : view_.in_doubt);
+  view_.in_doubt = had_quorum && device_kept_ && (complete_ ? vote_will_do : view_.in_doubt);
   view_.set_reason(reason());
 }
 

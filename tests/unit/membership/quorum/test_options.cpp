@@ -189,6 +189,9 @@ TEST_CASE("quorum: who had the device's vote is in doubt when the ring breaks up
   auto refused = r.at(1);
   CHECK(refused.set_device_state(true, true, false));
   CHECK_FALSE(refused.view().in_doubt);
+  // A later vote is new, because the other node may have had quorum meanwhile.
+  (void)refused.set_device_state(true, false, true);
+  CHECK_FALSE(refused.view().in_doubt);
   CHECK(r.at(1).on_device(NodeId{1}, r.ring(1), true));
   CHECK(r.view(1).quorate);
   CHECK_FALSE(r.view(1).in_doubt);
