@@ -100,7 +100,7 @@ void Controller::Impl::on(QuorumView&& input, Turn& turn) {
     power_checks.on_absences_expired();
   }
   if (!before && input.quorate) {
-    leader.on_quorum(!was_in_doubt, turn.now);
+    leader.on_quorum(replica, !was_in_doubt, turn.now);
     if (!was_in_doubt) fencing.on_quorum(turn.now);
   }
   if (before != input.quorate)

@@ -102,7 +102,28 @@ UserMessage plan_event(const scheduler::Plan& plan, const scheduler::Placement& 
   return {};
 }
 
+/// Returns whether an absent node that counts as stopped may have started resources while this partition did not watch.
+bool may_run_unobserved(const Replica& replica, NodeId node) {
+  // An unclean node is fenced before anything starts.
+  if (replica.is_member(node) || replica.is_unclean(node)) return false;
+  const auto uuid = replica.uuid_of(node);
+  // A process that has just started cannot tell a node that has long been off from one that was just cut off.
+  if (!has_standing(replica.cib(), uuid)) return true;
+  // A node that left cleanly can have returned and got the arbiter's vote. With fencing, rule P2 makes it unclean.
+  return standing(replica.cib(), uuid) == Standing::left && replica.can_minority_act() && !replica.is_fencing_enabled();
+}
+
 }  // namespace
+
+void Leader::guard_unobserved_nodes(const Replica& replica, Instant now) {
+  for (const auto& [node, name] : replica.names())
+    if (may_run_unobserved(replica, node))
+      absent_[node] = {.since = now,
+                       .standing = Standing::left,
+                       .lease = replica.is_orphaned(node),
+                       .has_grace = grace_applies(grace_, replica),
+                       .full_grace = true};
+}
 
 void Leader::reset(const Replica& replica, bool newcomer, Instant now) {
   engine_.clear();
@@ -123,19 +144,17 @@ void Leader::reset(const Replica& replica, bool newcomer, Instant now) {
     const bool leases = replica.is_orphaned(node);
     // A host in the ring of which nothing is known may have lost its resource manager a moment ago.
     const bool unknown = newcomer && replica.is_in_ring(node) && !has_standing(replica.cib(), replica.uuid_of(node));
-    // With fencing, such a node is fenced before anything starts. Without it, the node needs the guard time to stop.
-    // A process that has just started cannot tell a node that has long been off from one that was just cut off.
-    const bool may_be_stopping = newcomer && !member && !unknown && !replica.is_fencing_enabled() &&
-                                 !has_standing(replica.cib(), replica.uuid_of(node));
-    if (may_be_stopping)
-      absent_[node] = {now, Standing::lost, false, false, false, grace_applies(grace_, replica), true};
-    else if (member || (stands == Standing::left && !unknown))
+    // A second sync must not cut the guard time of such a node short.
+    if (known != absent_.end() && known->second.standing == Standing::left && may_run_unobserved(replica, node)) continue;
+    if (member || (stands == Standing::left && !unknown))
       absent_.erase(node);
-    else if (known == absent_.end() || (stands == Standing::process_gone && known->second.standing != stands))
+    else if (known == absent_.end() || known->second.standing == Standing::left ||
+             (stands == Standing::process_gone && known->second.standing != stands))
       absent_[node] = {now, stands, false, leases, false, grace_applies(grace_, replica), newcomer};
     else
       known->second.told = false;
   }
+  if (newcomer) guard_unobserved_nodes(replica, now);
 }
 
 void Leader::on_departure(const Replica& replica, NodeId node, Standing standing, Instant now) {
@@ -158,12 +177,14 @@ void Leader::on_departure(const Replica& replica, NodeId node, Standing standing
   absent.unseen = standing == Standing::lost && woke_ && now < *woke_ + found_again_within;
 }
 
-void Leader::on_quorum(bool regained, Instant now) {
+void Leader::on_quorum(const Replica& replica, bool regained, Instant now) {
   for (auto& [node, absent] : absent_) {
-    if (absent.standing != Standing::lost || (absent.lease && !absent.has_grace)) continue;
+    const bool may_be_stopping = absent.standing == Standing::lost || may_run_unobserved(replica, node);
+    if (!may_be_stopping || (absent.lease && !absent.has_grace)) continue;
     absent.since = now;
     absent.full_grace = absent.full_grace || regained;
   }
+  if (regained) guard_unobserved_nodes(replica, now);
 }
 
 void Leader::on_pause(const Replica& replica, Instant last_step, Instant now) {

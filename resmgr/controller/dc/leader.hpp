@@ -34,7 +34,7 @@ class Leader {
   /// This partition may act from now on. The arbiter decides some time after the split, and those who lose only then
   /// stop what they have: the guard time restarts. `regained`: it had lost quorum for certain, so the other nodes
   /// may be about to return, too.
-  void on_quorum(bool regained, Instant now);
+  void on_quorum(const Replica& replica, bool regained, Instant now);
   void set_grace(const FailureGrace& grace) { grace_ = grace; }
   /// This process did not run since `last_step`. The others have given its node up, and for a moment it takes them for lost.
   void on_pause(const Replica& replica, Instant last_step, Instant now);
@@ -94,6 +94,8 @@ class Leader {
     bool has_grace = false;   ///< a grace period applied when it went: it counts on that, whatever is changed since
     bool full_grace = false;  ///< the time that the membership took to notice its loss does not count
   };
+  /// Gives the guard time to the nodes that only seem to be stopped. Their entries have the standing `left`.
+  void guard_unobserved_nodes(const Replica& replica, Instant now);
   [[nodiscard]] bool has_grace(const Replica& replica, const Absent& absent) const;
   [[nodiscard]] Duration patience(const Replica& replica, const Absent& absent) const;
   /// Attempts to fence a node that failed one after the other.

@@ -498,8 +498,10 @@ void block_during_guard_time(const SchedulingContext& ctx, ActionGraph& graph) {
       graph.actions[id].runnable = false;
       graph.actions[id].because = {Why::guarded, Task::start, guarded->value, no_entry};
     };
+    // A node outside the membership may have had quorum since its history was recorded, and may then run anything.
+    const bool has_current_history = ctx.cluster.nodes[*guarded].fence_cause == FenceCause::controller_down;
     for (const InstanceIndex i : ctx.cluster.instances.indexes()) {
-      if (is_known_stopped(ctx.cluster, history_at(ctx.cluster, i, *guarded))) continue;
+      if (has_current_history && is_known_stopped(ctx.cluster, history_at(ctx.cluster, i, *guarded))) continue;
       // An anonymous clone that may run on all cluster nodes at once can start without waiting. Promotions always wait.
       const Resource& resource = ctx.cluster.resources[ctx.cluster.instances[i].resource];
       const bool is_anonymous = enclosing_clone(ctx.cluster, ctx.cluster.instances[i].resource).has_value() &&

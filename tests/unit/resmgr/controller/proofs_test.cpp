@@ -557,6 +557,54 @@ TEST_CASE("without fencing, a new resource manager gives an unknown node the gua
   CHECK(cluster.count("start S2") == 1);
 }
 
+TEST_CASE("without fencing, a node that regains the vote gives its peer the guard time, whatever it knew of it") {
+  const bool had_left = GENERATE(true, false);
+  TestCluster cluster(2, {{"stonith-enabled", "false"}});
+  cluster.arbiter_votes_for = 1;
+  cluster.connect({{1, 2}});
+  if (had_left) {
+    cluster.input(2, ShutdownRequested{});
+    cluster.pass(1s);
+    REQUIRE(cluster.nodes[2].exited);
+    cluster.connect({{1}});
+    cluster.boot(2);
+  }
+  cluster.arbiter_votes_for = 2;
+  cluster.connect({{1}, {2}});
+  cluster.pass(2s);
+  REQUIRE(cluster.holders("S1") == "n2");
+  cluster.events.clear();
+  cluster.arbiter_votes_for = 1;
+  cluster.connect({{1}, {2}});
+  cluster.pass(200ms);
+  CHECK(cluster.count("start S") == 0);
+  cluster.pass(200ms);
+  CHECK(cluster.holders("S1") == "n1");
+}
+
+TEST_CASE("without startup fencing, a new resource manager gives an unknown node the grace period") {
+  TestCluster cluster(2, {{"startup-fencing", "false"}});
+  cluster.arbiter_votes_for = 1;
+  cluster.boot(1);
+  cluster.connect({{1}});
+  cluster.pass(3s);
+  CHECK(cluster.count("start S") == 0);
+  cluster.pass(2s);
+  CHECK(cluster.count("start S2 on n1") == 1);
+  CHECK(cluster.count("reboot") == 0);
+}
+
+TEST_CASE("a second sync does not end the guard time of an unknown node") {
+  TestCluster cluster(5, {{"stonith-enabled", "false"}});
+  for (const std::uint32_t id : {1U, 2U, 3U, 4U}) cluster.boot(id);
+  cluster.connect({{1, 2, 3}});
+  cluster.connect({{1, 2, 3, 4}});
+  cluster.pass(200ms);
+  CHECK(cluster.count("start S") == 0);
+  cluster.pass(200ms);
+  CHECK(cluster.count("start S5") == 1);
+}
+
 TEST_CASE("a member in safe mode is not the DC while a healthy member is in sync") {
   TestCluster cluster(3);
   Started crashing;
