@@ -77,7 +77,8 @@ json holds_json(const model::Holds& holds) {
           {"fencing_blockers", std::move(blockers)},
           {"nodes_being_fenced", holds.nodes_being_fenced},
           {"refused_resources", holds.refused_resources},
-          {"lost_during_pause", holds.lost_during_pause}};
+          {"lost_during_pause", holds.lost_during_pause},
+          {"unobserved_nodes", holds.unobserved_nodes}};
 }
 
 /// Returns the strings in an array member, and ignores its other elements.
@@ -97,6 +98,7 @@ std::set<std::string> names_in(const json& object, const char* name) {
 model::Holds holds_from(const json& value) {
   model::Holds holds;
   holds.guarded_nodes = names_in(value, "guarded_nodes");
+  holds.unobserved_nodes = names_in(value, "unobserved_nodes");
   holds.nodes_being_fenced = names_in(value, "nodes_being_fenced");
   holds.refused_resources = names_in(value, "refused_resources");
   holds.lost_during_pause = text_of(value, "lost_during_pause");

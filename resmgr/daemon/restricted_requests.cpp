@@ -26,6 +26,7 @@ void copy_fencing_state(const controller::Snapshot& from, controller::Snapshot& 
     fence.typed_reason = {};
   }
   to.holds.guarded_nodes = from.holds.guarded_nodes;
+  to.holds.unobserved_nodes = from.holds.unobserved_nodes;
   to.holds.nodes_being_fenced = from.holds.nodes_being_fenced;
   to.holds.lost_during_pause = from.holds.lost_during_pause;
   for (const auto& [node, blocker] : from.holds.fencing_blockers)

@@ -31,6 +31,9 @@ struct Holds {
   /// A node that the DC lost while the DC itself was paused, or an empty string. That node may have taken over any
   /// resource.
   std::string lost_during_pause{};
+  /// The absent nodes that may have had quorum until a moment ago. They may run any resource, whatever their history
+  /// says.
+  std::set<std::string> unobserved_nodes{};
   bool operator==(const Holds&) const = default;
 };
 

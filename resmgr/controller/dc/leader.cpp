@@ -102,28 +102,7 @@ UserMessage plan_event(const scheduler::Plan& plan, const scheduler::Placement& 
   return {};
 }
 
-/// Returns whether an absent node that counts as stopped may have started resources while this partition did not watch.
-bool may_run_unobserved(const Replica& replica, NodeId node) {
-  // An unclean node is fenced before anything starts.
-  if (replica.is_member(node) || replica.is_unclean(node)) return false;
-  const auto uuid = replica.uuid_of(node);
-  // A process that has just started cannot tell a node that has long been off from one that was just cut off.
-  if (!has_standing(replica.cib(), uuid)) return true;
-  // A node that left cleanly can have returned and got the arbiter's vote. With fencing, rule P2 makes it unclean.
-  return standing(replica.cib(), uuid) == Standing::left && replica.can_minority_act() && !replica.is_fencing_enabled();
-}
-
 }  // namespace
-
-void Leader::guard_unobserved_nodes(const Replica& replica, Instant now) {
-  for (const auto& [node, name] : replica.names())
-    if (may_run_unobserved(replica, node))
-      absent_[node] = {.since = now,
-                       .standing = Standing::left,
-                       .lease = replica.is_orphaned(node),
-                       .has_grace = grace_applies(grace_, replica),
-                       .full_grace = true};
-}
 
 void Leader::reset(const Replica& replica, bool newcomer, Instant now) {
   engine_.clear();
@@ -133,6 +112,7 @@ void Leader::reset(const Replica& replica, bool newcomer, Instant now) {
   idle_told_.reset();
   // Who joins knows nothing of when the others were lost: it waits anew.
   if (newcomer) absent_.clear(), arrived_ = now;
+  if (newcomer) unobserved_.begin(replica, now);
   for (const auto& [node, name] : replica.names()) {
     const auto is_node = [id = node](const groups::Member& m) { return m.node == id; };
     const auto& members = replica.seniority();
@@ -144,17 +124,14 @@ void Leader::reset(const Replica& replica, bool newcomer, Instant now) {
     const bool leases = replica.is_orphaned(node);
     // A host in the ring of which nothing is known may have lost its resource manager a moment ago.
     const bool unknown = newcomer && replica.is_in_ring(node) && !has_standing(replica.cib(), replica.uuid_of(node));
-    // A second sync must not cut the guard time of such a node short.
-    if (known != absent_.end() && known->second.standing == Standing::left && may_run_unobserved(replica, node)) continue;
+    if (member) unobserved_.forget(node);
     if (member || (stands == Standing::left && !unknown))
       absent_.erase(node);
-    else if (known == absent_.end() || known->second.standing == Standing::left ||
-             (stands == Standing::process_gone && known->second.standing != stands))
+    else if (known == absent_.end() || (stands == Standing::process_gone && known->second.standing != stands))
       absent_[node] = {now, stands, false, leases, false, grace_applies(grace_, replica), newcomer};
     else
       known->second.told = false;
   }
-  if (newcomer) guard_unobserved_nodes(replica, now);
 }
 
 void Leader::on_departure(const Replica& replica, NodeId node, Standing standing, Instant now) {
@@ -178,13 +155,15 @@ void Leader::on_departure(const Replica& replica, NodeId node, Standing standing
 }
 
 void Leader::on_quorum(const Replica& replica, bool regained, Instant now) {
+  if (regained)
+    unobserved_.begin(replica, now);
+  else
+    unobserved_.restart(now);
   for (auto& [node, absent] : absent_) {
-    const bool may_be_stopping = absent.standing == Standing::lost || may_run_unobserved(replica, node);
-    if (!may_be_stopping || (absent.lease && !absent.has_grace)) continue;
+    if (absent.standing != Standing::lost || (absent.lease && !absent.has_grace)) continue;
     absent.since = now;
     absent.full_grace = absent.full_grace || regained;
   }
-  if (regained) guard_unobserved_nodes(replica, now);
 }
 
 void Leader::on_pause(const Replica& replica, Instant last_step, Instant now) {
@@ -328,7 +307,7 @@ std::map<NodeId, Instant> Leader::suspects(const Replica& replica, Instant now) 
 }
 
 void Leader::set_timers(const Replica& replica, Instant now) {
-  timer_.reset();
+  timer_ = unobserved_.next_end(replica, grace_, now);
   for (const auto& [node, absent] : absent_) {
     const auto ends = absent.since + patience(replica, absent);
     if (ends > now && (!timer_ || ends < *timer_)) timer_ = ends;
@@ -357,6 +336,8 @@ Leader::Duties Leader::perform(const Replica& replica, Instant now, WallTime wal
   if (replica.may_act()) declare_lost(replica, now, duties);
   const auto guards = guarded(replica, now);
   if (std::exchange(guarded_before_, guards) != guards) dirty_ = true;
+  const auto unobserved = unobserved_.waiting(replica, grace_, now);
+  if (std::exchange(unobserved_before_, unobserved) != unobserved) dirty_ = true;
   if (recheck_ && now >= *recheck_) {
     dirty_ = true;
     recheck_.reset();
@@ -380,7 +361,8 @@ Leader::Duties Leader::perform(const Replica& replica, Instant now, WallTime wal
 
 void Leader::tell_idle(const Replica& replica, bool acting, Duties& duties) {
   const bool settled = acting ? !dirty_ && !changes_due_ && !later_ && !fired_ : !replica.quorum().quorate;
-  if (!settled || !guarded_before_.empty() || replica.is_idle() || idle_told_ == replica.position()) return;
+  const bool waits = !guarded_before_.empty() || (replica.may_act() && !unobserved_before_.empty());
+  if (!settled || waits || replica.is_idle() || idle_told_ == replica.position()) return;
   if (engine_.state() == transition::State::running || replica.has_pending()) return;
   idle_told_ = replica.position();
   repeated_.clear();
@@ -425,6 +407,7 @@ void Leader::plan(const Replica& replica, Instant now, WallTime wall, Duties& du
 model::Holds Leader::holds(const Replica& replica, bool is_dc, Instant now) const {
   model::Holds all;
   all.guarded_nodes = guarded(replica, now);
+  all.unobserved_nodes = unobserved_.waiting(replica, grace_, now);
   all.fencing_blockers = fencing_blockers(replica, delayed_fences(replica, is_dc, now));
   for (const auto& entry : replica.fences().entries())
     if (entry.is_pending_fence() && replica.is_being_fenced(entry.record.target))

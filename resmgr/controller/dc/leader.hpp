@@ -12,6 +12,7 @@
 #include "common/base/time.hpp"
 #include "resmgr/controller/dc/backlog.hpp"
 #include "resmgr/controller/dc/repeated_actions.hpp"
+#include "resmgr/controller/dc/unobserved_nodes.hpp"
 #include "resmgr/controller/replica/messages.hpp"
 #include "resmgr/controller/replica/replica.hpp"
 #include "resmgr/controller/types.hpp"
@@ -94,8 +95,6 @@ class Leader {
     bool has_grace = false;   ///< a grace period applied when it went: it counts on that, whatever is changed since
     bool full_grace = false;  ///< the time that the membership took to notice its loss does not count
   };
-  /// Gives the guard time to the nodes that only seem to be stopped. Their entries have the standing `left`.
-  void guard_unobserved_nodes(const Replica& replica, Instant now);
   [[nodiscard]] bool has_grace(const Replica& replica, const Absent& absent) const;
   [[nodiscard]] Duration patience(const Replica& replica, const Absent& absent) const;
   /// Attempts to fence a node that failed one after the other.
@@ -155,7 +154,8 @@ class Leader {
   Instant arrived_;     ///< since then it knows how the others go
   std::optional<Instant> woke_;
   std::map<NodeId, Absent> absent_;
-  std::set<std::string> guarded_before_;
+  UnobservedNodes unobserved_;
+  std::set<std::string> guarded_before_, unobserved_before_;
   std::map<std::string, Failing> failing_;  ///< by the target's name
   std::set<std::string> overtaking_fences_;  ///< the targets whose fence the current plan puts ahead of an unfencing
   std::set<std::string> targets_to_stop_;    ///< those of them whose fence has been requested

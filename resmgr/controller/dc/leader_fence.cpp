@@ -97,8 +97,10 @@ void Leader::on_fenced(const Replica& replica, const FenceEntry& entry, FenceEff
   const bool success = effect == FenceEffect::down || effect == FenceEffect::let_in;
   const auto verdict = engine_.on_fenced(target, effect == FenceEffect::let_in, success);
   // A fenced node runs nothing, so its guard time and grace period no longer apply.
-  if (effect == FenceEffect::down)
-    if (const auto node = replica.node_of(target)) absent_.erase(*node);
+  if (const auto node = replica.node_of(target); node && effect == FenceEffect::down) {
+    absent_.erase(*node);
+    unobserved_.forget(*node);
+  }
   if (success || effect == FenceEffect::outdated) failing_.erase(target);
   if (effect != FenceEffect::failed) {
     if (verdict != transition::Verdict::expected) dirty_ = true;

@@ -490,7 +490,10 @@ void block_during_guard_time(const SchedulingContext& ctx, ActionGraph& graph) {
   if (!ctx.options.holds) return;
   const auto members = std::count_if(ctx.cluster.nodes.begin(), ctx.cluster.nodes.end(),
                                      [](const Node& node) { return node.kind == NodeKind::cluster; });
-  for (const std::string& name : ctx.options.holds->guarded_nodes) {
+  const auto& unobserved = ctx.options.holds->unobserved_nodes;
+  auto names = ctx.options.holds->guarded_nodes;
+  names.insert(unobserved.begin(), unobserved.end());
+  for (const std::string& name : names) {
     const auto guarded = find_node(ctx.cluster, name);
     if (!guarded) continue;
     const auto block = [&](ActionId id) {
@@ -498,8 +501,7 @@ void block_during_guard_time(const SchedulingContext& ctx, ActionGraph& graph) {
       graph.actions[id].runnable = false;
       graph.actions[id].because = {Why::guarded, Task::start, guarded->value, no_entry};
     };
-    // A node outside the membership may have had quorum since its history was recorded, and may then run anything.
-    const bool has_current_history = ctx.cluster.nodes[*guarded].fence_cause == FenceCause::controller_down;
+    const bool has_current_history = !unobserved.contains(name);
     for (const InstanceIndex i : ctx.cluster.instances.indexes()) {
       if (has_current_history && is_known_stopped(ctx.cluster, history_at(ctx.cluster, i, *guarded))) continue;
       // An anonymous clone that may run on all cluster nodes at once can start without waiting. Promotions always wait.

@@ -558,15 +558,20 @@ TEST_CASE("without fencing, a new resource manager gives an unknown node the gua
 }
 
 TEST_CASE("without fencing, a node that regains the vote gives its peer the guard time, whatever it knew of it") {
-  const bool had_left = GENERATE(true, false);
+  const std::string departure = GENERATE("cut off", "stopped", "crashed", "declared lost");
+  CAPTURE(departure);
   TestCluster cluster(2, {{"stonith-enabled", "false"}});
   cluster.arbiter_votes_for = 1;
   cluster.connect({{1, 2}});
-  if (had_left) {
-    cluster.input(2, ShutdownRequested{});
-    cluster.pass(1s);
-    REQUIRE(cluster.nodes[2].exited);
+  if (departure == "stopped") cluster.input(2, ShutdownRequested{});
+  if (departure == "crashed" || departure == "declared lost") {
+    cluster.power_off(2);
+    cluster.disconnect(2);
+  }
+  if (departure != "cut off") {
+    cluster.pass(departure == "declared lost" ? 5s : 1s);
     cluster.connect({{1}});
+    cluster.pass(5s);
     cluster.boot(2);
   }
   cluster.arbiter_votes_for = 2;

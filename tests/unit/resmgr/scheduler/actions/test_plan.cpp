@@ -208,7 +208,7 @@ TEST_CASE("plan: a resource of a lost node starts elsewhere after the node is fe
   CHECK(waits(plan, "A start n2", "stonith n1"));
 }
 
-TEST_CASE("plan: the guard time of a lost node blocks every start, because its history may be out of date") {
+TEST_CASE("plan: the guard time blocks the start of a resource that may be active on the lost node") {
   Cluster c{.options = no_fencing};
   c.primitive("A");
   c.primitive("B");
@@ -218,9 +218,10 @@ TEST_CASE("plan: the guard time of a lost node blocks every start, because its h
   c.lost = "n1";
   CHECK(done(c.plan()) == Names{"A start n2", "B start n2"});
   const Plan guarded = c.plan({.holds = model::Holds{.guarded_nodes = {"n1"}}});
-  CHECK(done(guarded).empty());
+  CHECK(done(guarded) == Names{"B start n2"});
   CHECK(guarded.placements[0].blocked);
   CHECK(text_of(guarded, guarded.placements[0].because) == "guard time after losing n1");
+  CHECK(done(c.plan({.holds = model::Holds{.unobserved_nodes = {"n1"}}})).empty());
 }
 
 TEST_CASE("plan: each probe has the parameters of its own node") {

@@ -94,15 +94,12 @@ TEST_CASE("plan: instances of a clone share the name that histories know and kee
   CHECK(instances.back().starts_with("web:1 on n"));
 }
 
-TEST_CASE("plan: a start waits for the guard of a node unless a member's history shows that it is stopped there",
+TEST_CASE("plan: a start waits for the guard of a lost node unless that node is known not to have run it",
           "[scheduler]") {
   scheduler::PlanOptions guarded;
   guarded.holds->guarded_nodes.insert("n1");
-  const auto runnable = [&](const std::string& history, bool is_member = true) {
-    auto text = cluster(dummy("web"), history);
-    const std::string lost = R"(in_ccm="false")";
-    if (is_member) text.replace(text.find(lost), lost.size(), R"(in_ccm="true")");
-    const auto plan = plan_of(text, guarded);
+  const auto runnable = [&](const std::string& history) {
+    const auto plan = plan_of(cluster(dummy("web"), history), guarded);
     const auto* start = find(plan, "web", "start", "n2");
     REQUIRE(start != nullptr);
     CHECK(plan.placements.at(0).blocked == !start->runnable);
@@ -113,7 +110,6 @@ TEST_CASE("plan: a start waits for the guard of a node unless a member's history
   CHECK(runnable(last("stop", 0)));
   CHECK(runnable(last("monitor", 7)));
   CHECK_FALSE(runnable(last("stop", 1)));
-  CHECK_FALSE(runnable(last("stop", 0), /*is_member=*/false));
   const auto later = plan_of(cluster(dummy("web"), last("start", 0)));
   CHECK(find(later, "web", "start", "n2")->runnable);
 }
