@@ -408,6 +408,11 @@ model::Holds Leader::holds(const Replica& replica, bool is_dc, Instant now) cons
   model::Holds all;
   all.guarded_nodes = guarded(replica, now);
   all.unobserved_nodes = unobserved_.waiting(replica, grace_, now);
+  // A request runs as soon as it is delivered on its node. A lost node may thus have begun a start that never
+  // reached this partition.
+  for (const auto& [node, absent] : absent_)
+    if (absent.standing == Standing::lost && all.guarded_nodes.contains(replica.name_of(node)))
+      all.unobserved_nodes.insert(replica.name_of(node));
   all.fencing_blockers = fencing_blockers(replica, delayed_fences(replica, is_dc, now));
   for (const auto& entry : replica.fences().entries())
     if (entry.is_pending_fence() && replica.is_being_fenced(entry.record.target))

@@ -31,8 +31,12 @@ Instant UnobservedNodes::end_of(const Replica& replica, const FailureGrace& grac
   auto wait = replica.guard_time();
   // A node in the Totem ring may have lost its resource manager a moment ago, which then still has to probe.
   if (replica.is_in_ring(node)) wait = std::max(wait, replica.option("relevo-process-grace"));
-  // A node that loses quorum keeps its resources for the grace period.
-  return since_ + wait + (grace_applies(grace, replica) ? grace.total : Duration::zero());
+  // A node that loses quorum keeps its resources for the grace period. A node with a newer CIB may have enabled
+  // fencing, and then has that period although this CIB does not show it.
+  const bool may_be_ahead =
+      replica.names().size() > 2 ? replica.quorum().device_configured : replica.peer_that_may_be_ahead() == node;
+  const bool has_grace = grace_applies(grace, replica) || may_be_ahead;
+  return since_ + wait + (has_grace ? grace.total : Duration::zero());
 }
 
 std::set<std::string> UnobservedNodes::waiting(const Replica& replica, const FailureGrace& grace, Instant now) const {

@@ -88,7 +88,11 @@ void InstanceActionBuilder::migrate(InstanceIndex i, InstanceActions& actions) {
 void InstanceActionBuilder::stop_on_migration_target(InstanceIndex i, const ResourceHistory& history,
                                                      ActionId source_stop, InstanceActions& actions) {
   const std::optional<NodeIndex> target = pending_migration_target(ctx_.cluster, history);
-  if (!target || (!ctx_.cluster.nodes[*target].online && graph_.fences[*target] == no_entry)) return;
+  if (!target) return;
+  // A target whose resource manager has vanished during its shutdown is offline, but has not been fenced yet. Its stop
+  // cannot run, which blocks the start elsewhere.
+  const Node& node = ctx_.cluster.nodes[*target];
+  if (!node.online && graph_.fences[*target] == no_entry && !(node.shutdown && ctx_.cluster.options.fencing)) return;
   const auto& active = ctx_.cluster.instances[i].active;
   if (std::any_of(active.begin(), active.end(),
                   [&](HistoryIndex r) { return ctx_.cluster.histories[r].node == *target; }))

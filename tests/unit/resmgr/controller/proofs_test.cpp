@@ -537,7 +537,7 @@ TEST_CASE("a restarted resource manager trusts a clean departure only in the sam
   CHECK(cluster.count("reboot n2") == (has_ring_changed ? 1 : 0));
 }
 
-TEST_CASE("without fencing, a new resource manager gives an unknown node the guard time") {
+TEST_CASE("without fencing, a new resource manager gives an unknown node the grace period and the guard time") {
   const bool has_crashed = GENERATE(true, false);
   TestCluster cluster(2, {{"stonith-enabled", "false"}});
   cluster.arbiter_votes_for = 1;
@@ -551,10 +551,28 @@ TEST_CASE("without fencing, a new resource manager gives an unknown node the gua
     cluster.boot(1);
     cluster.connect({{1}});
   }
-  cluster.pass(200ms);
+  cluster.pass(3200ms);
   CHECK(cluster.count("start S2") == 0);
   cluster.pass(200ms);
   CHECK(cluster.count("start S2") == 1);
+}
+
+TEST_CASE("without fencing, every start waits for the guard time of a lost node, whose history may lack a start") {
+  TestCluster cluster(2, {{"stonith-enabled", "false"}});
+  cluster.arbiter_votes_for = 2;
+  cluster.connect({{1, 2}});
+  cluster.pass(1s);
+  REQUIRE(cluster.holders("S2") == "n2");
+  // The history shows that S2 is stopped on n1. n2 now finds it stopped as well, and wants to start it.
+  cluster.connect({{1}, {2}});
+  cluster.nodes[2].running.erase("S2");
+  cluster.events.clear();
+  cluster.ask(2, CleanupRequest{.resource = "S2", .node = "n2", .refresh = true});
+  cluster.pass(200ms);
+  REQUIRE(cluster.count("monitor S2 on n2") == 1);
+  CHECK(cluster.count("start S2 on n2") == 0);
+  cluster.pass(200ms);
+  CHECK(cluster.count("start S2 on n2") == 1);
 }
 
 TEST_CASE("without fencing, a node that regains the vote gives its peer the guard time, whatever it knew of it") {
@@ -576,12 +594,13 @@ TEST_CASE("without fencing, a node that regains the vote gives its peer the guar
   }
   cluster.arbiter_votes_for = 2;
   cluster.connect({{1}, {2}});
-  cluster.pass(2s);
+  cluster.pass(4s);
   REQUIRE(cluster.holders("S1") == "n2");
   cluster.events.clear();
   cluster.arbiter_votes_for = 1;
   cluster.connect({{1}, {2}});
-  cluster.pass(200ms);
+  // Only a peer that was in sync at the split can have accepted changes, and may have enabled fencing.
+  cluster.pass(departure == "cut off" ? 3200ms : 200ms);
   CHECK(cluster.count("start S") == 0);
   cluster.pass(200ms);
   CHECK(cluster.holders("S1") == "n1");
