@@ -261,6 +261,21 @@ TEST_CASE("scheduler: a resource is stopped on the target of a pending migration
   CHECK(CheckedPlan(cib).orders("stop vm n2", "start vm n3"));
 }
 
+TEST_CASE("scheduler: a resource does not start while its migration target has vanished during a shutdown") {
+  TestCib cib;
+  cib.add_fence_device("fence");
+  cib.add("vm", cib.pairs("meta_attributes", {{"allow-migrate", "false"}}));
+  Operation migration = pending("migrate_to");
+  migration.extra = "migrate_source='n1' migrate_target='n2'";
+  cib.history["vm"]["n1"] = {{"start"}, migration};
+  cib.attributes["n2"] = {{"shutdown", "1700000000"}};
+  cib.lost = {"n2"};
+  cib.prefer("vm", "n3", "100");
+  CheckedPlan plan(cib);
+  CHECK_FALSE(plan.can_run("stop vm n2"));
+  CHECK_FALSE(plan.can_run("start vm n3"));
+}
+
 TEST_CASE("scheduler: a migration to a node in standby is completed before the next one, and before storage stops") {
   TestCib cib;
   cib.add("vm", cib.pairs("meta_attributes", {{"allow-migrate", "true"}}));

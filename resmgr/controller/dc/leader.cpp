@@ -158,7 +158,7 @@ void Leader::on_quorum(const Replica& replica, bool regained, Instant now) {
   if (regained)
     unobserved_.begin(replica, now);
   else
-    unobserved_.restart(now);
+    unobserved_.on_vote(now);
   for (auto& [node, absent] : absent_) {
     if (absent.standing != Standing::lost || (absent.lease && !absent.has_grace)) continue;
     absent.since = now;

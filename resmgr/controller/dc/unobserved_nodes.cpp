@@ -21,6 +21,7 @@ bool stays_stopped(const Replica& replica, NodeId node) {
 
 void UnobservedNodes::begin(const Replica& replica, Instant now) {
   since_ = now;
+  awaits_quorum_ = !replica.quorum().quorate;
   nodes_.clear();
   for (const auto& [node, name] : replica.names())
     if (!replica.is_member(node)) nodes_.insert(node);

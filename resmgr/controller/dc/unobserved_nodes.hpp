@@ -5,6 +5,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 
 #include "common/base/failure_grace.hpp"
 #include "common/base/time.hpp"
@@ -17,8 +18,11 @@ class UnobservedNodes {
  public:
   /// Begins the wait for all absent nodes.
   void begin(const Replica& replica, Instant now);
-  /// Begins the wait again for the same nodes. They start to stop their resources only when they lose the vote.
-  void restart(Instant now) { since_ = now; }
+  /// Takes the end of a doubt. A wait that began during it begins again, because the other nodes start to stop their
+  /// resources only when they lose the vote.
+  void on_vote(Instant now) {
+    if (std::exchange(awaits_quorum_, false)) since_ = now;
+  }
   /// Ends the wait for a node that has joined or has been fenced.
   void forget(NodeId node) { nodes_.erase(node); }
 
@@ -32,6 +36,7 @@ class UnobservedNodes {
 
   std::set<NodeId> nodes_;
   Instant since_;
+  bool awaits_quorum_ = false;
 };
 
 }  // namespace relevo::controller

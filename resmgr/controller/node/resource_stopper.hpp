@@ -2,6 +2,7 @@
 // docs/internals/controller.md, "The local stop", describes the behavior.
 #pragma once
 
+#include <algorithm>
 #include <optional>
 
 #include "resmgr/controller/local/local_stop.hpp"
@@ -17,6 +18,8 @@ class ResourceStopper {
   void advance(const UserMessage& why, bool is_cut_off, const NodeView& node, LocalHistory& history, Turn& turn);
   /// Ends the local stop, if there is one, because the node is no longer cut off.
   void cancel(const NodeView& node, Turn& turn);
+  /// Stops counting the retries so far toward has_finished_attempts().
+  void discount_retries() { attempts_ = std::min(attempts_, 1); }
   /// Processes a result from the local executor.
   void on_result(const executor::OperationResult& result) { attempt_.on_result(result); }
 

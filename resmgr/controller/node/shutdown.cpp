@@ -90,6 +90,9 @@ void Shutdown::advance(Conditions conditions, const NodeView& node, ResourceStop
   }
   RELEVO_ASSERT(!is_drained || history.actives_without_entries().empty(),
                 "rule P8: the node leaves with an active resource that its history does not show");
+  // A resource counts as active here until its migration has ended, even after a successful stop. A node that gave up
+  // for that reason would be fenced.
+  if (awaits_probes && conditions.has_arrivals) stopper.discount_retries();
   const bool out_of_attempts = has_resources && stopper.has_finished_attempts(max_stop_attempts) && history.is_quiet();
   const bool timed_out = turn.now > *began_ + replica.option("shutdown-escalation");
   if (is_drained || out_of_attempts || timed_out) finish(timed_out, node, turn);

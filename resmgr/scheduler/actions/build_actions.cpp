@@ -99,6 +99,10 @@ void InstanceActionBuilder::stop_on_migration_target(InstanceIndex i, const Reso
     return;
   const ActionId stop = add_stop_or_demote(Task::stop, i, *target, ctx_.changes[running_state(i)].because);
   if (stop == no_entry) return;
+  if (!node.online && graph_.fences[*target] == no_entry) {
+    graph_.actions[stop].runnable = false;
+    graph_.actions[stop].because = {Why::guarded, Task::start, target->value, no_entry};
+  }
   actions.stops.push_back(stop);
   // The migration can still arrive until the source has stopped.
   if (graph_.actions[stop].task == Task::stop && graph_.actions[source_stop].task == Task::stop)

@@ -147,6 +147,29 @@ TEST_CASE_METHOD(MigratingCluster, "a restarted migration target learns of the m
   CHECK_FALSE(nodes[2].exited);
 }
 
+TEST_CASE_METHOD(MigratingCluster, "a migration target that restarts during its shutdown waits for the migration") {
+  ask(2, StopRequest{});
+  pass(1s);
+  disconnect(2);
+  Started started;
+  started.goes_on = true;
+  started.previous = nodes[2].saved;
+  started.remembered = nodes[2].remembered;
+  start_process(2, std::move(started));
+  input(2, ShutdownRequested{});
+  connect({{1, 2, 3}});
+  pass(20s);
+  CHECK_FALSE(nodes[2].exited);
+  hand_over();
+  slow_task.clear();
+  finish_slow_operation();
+  watch(15s);
+  CAPTURE(events);
+  CHECK(nodes[2].exited);
+  CHECK(count("reboot") == 0);
+  CHECK(holders("S3") == "n3");
+}
+
 TEST_CASE_METHOD(MigratingCluster, "a migration is aborted before the fence of its target has ended") {
   status_works = GENERATE(false, true);
   power_off(2);
@@ -616,6 +639,24 @@ TEST_CASE("without startup fencing, a new resource manager gives an unknown node
   cluster.pass(2s);
   CHECK(cluster.count("start S2 on n1") == 1);
   CHECK(cluster.count("reboot") == 0);
+}
+
+TEST_CASE("a wait for an absent node that has ended does not delay a later failover") {
+  TestCluster cluster(4, {{"stonith-enabled", "false"}});
+  cluster.arbiter_votes_for = 1;
+  for (const std::uint32_t id : {1U, 2U, 3U}) cluster.boot(id);
+  cluster.power_off(4);
+  cluster.connect({{1, 2, 3}});
+  cluster.pass(5s);
+  REQUIRE(cluster.holders("S3") == "n3");
+  cluster.power_off(3);
+  cluster.arbiter_votes_for = 3;
+  cluster.is_arbiter_undecided = true;
+  cluster.connect({{1, 2}});
+  cluster.arbiter_votes_for = 1;
+  cluster.connect({{1, 2}});
+  cluster.pass(500ms);
+  CHECK_FALSE(cluster.holders("S3").empty());
 }
 
 TEST_CASE("a second sync does not end the guard time of an unknown node") {
