@@ -5,6 +5,8 @@
 
 #include <fmt/format.h>
 
+#include "common/message/codes/planner.hpp"
+
 namespace relevo::plan_check {
 namespace {
 
@@ -26,6 +28,10 @@ bool is_postponed(const scheduler::Hold* hold) {
   return hold != nullptr && (hold->kind == scheduler::HoldKind::withheld || hold->kind == scheduler::HoldKind::waiting);
 }
 
+bool awaits_absent_node(const scheduler::Hold* hold) {
+  return hold != nullptr && hold->remedy.is(msg::planner::confirm_stop_advice);
+}
+
 }  // namespace
 
 Graph::Graph(const scheduler::Plan& plan) {
@@ -40,7 +46,8 @@ Graph::Graph(const scheduler::Plan& plan) {
                       node(action.peer),
                       action.interval.count(),
                       action.runnable || is_postponed(scheduler::find_hold(plan, action)),
-                      {action.after.begin(), action.after.end()}});
+                      {action.after.begin(), action.after.end()},
+                      awaits_absent_node(scheduler::find_hold(plan, action))});
   for (const scheduler::Placement& placement : plan.placements) {
     const std::string name = resource(placement.resource);
     if (placement.blocked) blocked_.insert(name.substr(0, name.find(':')));

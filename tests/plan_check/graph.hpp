@@ -22,6 +22,7 @@ struct Step {
   std::int64_t interval_ms = 0;
   bool runnable = true;
   std::vector<StepId> after;
+  bool awaits_absent_node = false;  ///< withheld until an absent node returns, or its resource is confirmed as stopped
 };
 
 class Graph {

@@ -87,11 +87,26 @@ class Checker {
     return harmless && !period.begins && !find("fence", "", period.node).empty();
   }
 
+  /// A node that has left is not fenced for a failure that has expired. Every start then waits until the history of
+  /// that node changes, so the two copies cannot overlap.
+  [[nodiscard]] bool blocks_all_starts(const Period& period) const {
+    return !period.begins && !cluster_.node(period.node).online &&
+           std::ranges::none_of(graph_.steps(),
+                                [&](const Step& one) {
+                                  return one.runnable && !one.awaits_absent_node &&
+                                         (one.task == "start" || one.task == "migrate_from") &&
+                                         cluster_.normalized(one.resource) == period.name;
+                                }) &&
+           std::ranges::any_of(graph_.steps(), [&](const Step& one) {
+             return one.awaits_absent_node && cluster_.normalized(one.resource) == period.name;
+           });
+  }
+
   void check_instance_limits() {
     std::map<std::string, Periods> by_name, by_resource;
     std::map<std::pair<std::string, std::string>, Periods> by_node;
     for (const Period& period : occupancy_.active) {
-      if (may_overlap(period)) continue;
+      if (may_overlap(period) || blocks_all_starts(period)) continue;
       const Primitive& primitive = cluster_.primitive(period.name);
       if (primitive.parent.empty() || primitive.unique) by_name[period.name].push_back(period);
       // A history without an instance number belongs to an orphan, left from before the clone became unique.

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "resmgr/controller/replica/erased_history.hpp"
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/executor/core.hpp"
 #include "resmgr/history/entry_id.hpp"
@@ -147,6 +148,10 @@ void LocalHistory::write(const executor::OperationResult& result) {
     const auto there = entries.find(id);
     const bool pending_there = there != entries.end() && there->second.status == model::OpStatus::pending;
     if (pending_there && hides(there->second.operation.task, true, result)) continue;
+    // A sync replaces the shared history with this one, so it needs the same rule.
+    if (there != entries.end() && !pending_there && result.status == model::OpStatus::pending &&
+        outlasts_pending_probe(there->second.operation.task, there->second.rc, op))
+      continue;
     entries.insert_or_assign(id, result);
   }
 }

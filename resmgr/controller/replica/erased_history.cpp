@@ -45,6 +45,11 @@ void ErasedHistory::store(cib::Document& cib, std::string_view uuid) const {
   add_to_list(cib, uuid, model::erased_unfencing_attribute, unfencing_devices_);
 }
 
+bool outlasts_pending_probe(std::string_view task, int rc, const executor::Operation& next) {
+  const bool shows_stopped = task != "stop" && (rc == model::ocf_not_running || rc == model::ocf_not_installed);
+  return next.task == "monitor" && next.interval.count() == 0 && rc != model::ocf_ok && !shows_stopped;
+}
+
 bool clear_erased_history(cib::Document& cib, std::string_view uuid) {
   const bool had_resources = attributes::remove_transient(cib, uuid, model::erased_history_attribute);
   return attributes::remove_transient(cib, uuid, model::erased_unfencing_attribute) || had_resources;

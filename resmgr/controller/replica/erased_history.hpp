@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "resmgr/cib/document.hpp"
+#include "resmgr/executor/operation.hpp"
 #include "resmgr/history/node_history.hpp"
 
 namespace relevo::controller {
@@ -23,6 +24,12 @@ class ErasedHistory {
  private:
   std::string resources_, unfencing_devices_;
 };
+
+/// Returns whether the pending entry of `next` must not replace the last entry, which has this task and exit code.
+///
+/// A resource is probed after its failure has expired. A pending probe proves nothing, so the entry of the failed
+/// operation must stay until the result. A node that left in between would otherwise seem to run no copy.
+[[nodiscard]] bool outlasts_pending_probe(std::string_view task, int rc, const executor::Operation& next);
 
 /// Removes the node's record. Returns whether it had one.
 bool clear_erased_history(cib::Document& cib, std::string_view uuid);

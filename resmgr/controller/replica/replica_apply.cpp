@@ -166,6 +166,11 @@ void Replica::write_down(const OpRequest& request, const std::string& uuid) {
   } else if (op.task == forget_task) {
     forget_resource(history(), uuid, op.resource);
   } else if (!is_repeated_last_stop(request, uuid)) {
+    // Rule P8. A pending probe must not hide a failed operation that may have left the resource active.
+    if (const auto last = history().find(uuid, op.resource).last();
+        level() >= recovery_level && last && !last.is_pending() &&
+        outlasts_pending_probe(last.task(), last.rc().value_or(model::ocf_error), op))
+      return;
     // The executor ends them without a result. The next plan must see that they have to be started again.
     if (executor::ends_recurring(op.task)) forget_all_recurring(history(), uuid, op.resource);
     record(history(), uuid, request.node, pending(op, request.at));

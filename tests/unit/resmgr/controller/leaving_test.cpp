@@ -3,6 +3,7 @@
 
 #include "resmgr/controller/replica/messages.hpp"
 #include "resmgr/controller/sync/packets.hpp"
+#include "resmgr/history/node_history.hpp"
 #include "tests/unit/resmgr/controller/alone.hpp"
 
 using namespace relevo;
@@ -312,4 +313,38 @@ TEST_CASE("controller: VIPs are not removed directly if their stop completes bef
   node.end("stop VIP");
   node.quorum(true);
   CHECK_FALSE(node.dropped_addresses);
+}
+
+TEST_CASE("leaving: the history shows a failed start while the probe after its expiry is pending", "[controller]") {
+  auto node = with(document(""), {});
+  ApplyRequest create;
+  create.change.operations.push_back({cib::Verb::create, "resources",
+                                      fmt::format(R"(<primitive id="db" {}>
+    <meta_attributes id="m"><nvpair id="t" name="failure-timeout" value="60s"/></meta_attributes></primitive>)",
+                                                  dummy)});
+  node.ask(1, create);
+  node.stored();
+  const auto take = [&](const std::string& task) {
+    node.pass(5s);
+    executor::Operation found;
+    for (const auto& command : std::exchange(node.commands, {}))
+      if (const auto* order = std::get_if<Execute>(&command); order && order->operation.task == task)
+        found = order->operation;
+    REQUIRE(found.task == task);
+    return found;
+  };
+  const auto last_task = [&] {
+    const auto cib = cib::Document::parse(node.core.snapshot().cib).value();
+    const auto history = op_history::NodeHistory(cib.section("status").child("node_state"));
+    return std::string(history.find("db").last().task());
+  };
+  node.feed(done(take("monitor"), 7));
+  // The time of an entry is that of its beginning, so a start that hangs has expired when it fails.
+  auto failure = done(take("start"), 1);
+  failure.last_rc_change = failure.last_run = WallTime{1700000000 - 120};
+  node.feed(failure);
+  const auto probe = take("monitor");
+  CHECK(last_task() == "start");
+  node.feed(done(probe, 7));
+  CHECK(take("start").resource == "db");
 }
