@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "cli/cluster_admin/dlm_stop.hpp"
 #include "cli/commands/api/api.hpp"
 #include "cli/commands/apply/apply.hpp"
 #include "cli/commands/cluster/cluster.hpp"
@@ -14,6 +15,7 @@
 #include "cli/commands/drill/drill.hpp"
 #include "cli/commands/explain/explain.hpp"
 #include "cli/commands/fencing/fencing.hpp"
+#include "cli/commands/fencing/setup_requests.hpp"
 #include "cli/commands/history/history.hpp"
 #include "cli/commands/hosts/hosts.hpp"
 #include "cli/commands/membership/membership.hpp"
@@ -34,6 +36,7 @@
 #include "cli/compat/pcs/pcs.hpp"
 #include "cli/compat/pcs/similar_commands.hpp"
 #include "cli/compat/sbd/sbd.hpp"
+#include "cli/hostd/client/child_process.hpp"
 #include "cli/import/keepalived/import.hpp"
 #include "cli/import/pacemaker/migrate.hpp"
 #include "cli/lab/lab.hpp"
@@ -157,6 +160,14 @@ int run_vip(const Args& args) {
                       : vip::run(args);
 }
 
+int run_host_operation(const Args& args) {
+  hostd::Handlers handlers;
+  for (const auto add : {cluster_admin::add_dlm_handler, doctor::add_handlers, fencing::add_handlers,
+                         report_command::add_handlers, service_command::add_handlers})
+    add(handlers);
+  return hostd::client::host_operation_main(handlers, args);
+}
+
 CommandTable verbs();
 
 /// For shells, see `relevo completion`.
@@ -234,6 +245,8 @@ CommandTable verbs() {
   // The remaining pcs commands are unsupported, and print the Relevo equivalent. An earlier row takes precedence.
   for (const auto& name : pcs::verbs()) table.push_back(pcs_command(name, ""));
   table.push_back({"complete", "", complete});
+  table.push_back({"host-operation", "", run_host_operation});
+  // A helper of release 0.3.0 that is still running after an upgrade starts these commands.
   table.push_back({"doctor-node", "", doctor::run_on_node});
   table.push_back({"service-node", "", service_command::run_on_node});
   table.push_back({"report-node", "", report_command::run_on_node});

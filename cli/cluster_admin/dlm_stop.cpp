@@ -67,6 +67,12 @@ Status release_lockspaces(const io::Root& root) {
   return refuse_dlm_stop(msg::supervisor::dlm_resmgr_unavailable());
 }
 
+void add_dlm_handler(hostd::Handlers& handlers) {
+  handlers.add(hostd::ops.release_dlm, [](const hostd::DlmRelease& request, const hostd::Respond<>& respond) {
+    respond.with((request.only_check ? check_can_release : release_lockspaces)(io::find_root("")));
+  });
+}
+
 int release_dlm_main(const std::vector<std::string>& args) {
   std::string prefix;
   bool only_checks = false;

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "cli/hostd/protocol/handlers.hpp"
 #include "common/base/result.hpp"
 #include "common/io/root.hpp"
 
@@ -17,7 +18,9 @@ namespace relevo::cli::cluster_admin {
 /// Fails without a change if that stop cannot release them. Also fails if a lockspace remains afterward.
 [[nodiscard]] Status release_lockspaces(const io::Root& root);
 
-/// Implements `relevo cluster release-dlm`, through which relevo-hostd calls release_lockspaces().
+/// Adds the handler through which relevo-hostd calls release_lockspaces().
+void add_dlm_handler(hostd::Handlers& handlers);
+/// Implements `relevo cluster release-dlm`, which the helper of release 0.3.0 runs instead.
 int release_dlm_main(const std::vector<std::string>& args);
 
 }  // namespace relevo::cli::cluster_admin

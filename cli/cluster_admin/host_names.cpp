@@ -3,8 +3,6 @@
 
 #include <algorithm>
 
-#include <nlohmann/json.hpp>
-
 #include "cli/hostd/client/client.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/supervisor/running.hpp"
@@ -24,20 +22,14 @@ std::string full_name(const std::string& name, const std::vector<std::string>& a
   return found.empty() ? name : found;
 }
 
-std::vector<std::string> keys_of(const nlohmann::json& known) {
-  std::vector<std::string> names;
-  for (const auto& [name, host] : known.items()) names.push_back(name);
-  return names;
-}
-
 Status expand_host_names(const io::Root& root, std::vector<std::string>& names, std::vector<std::string>* all) {
   if (names.empty()) return {};
-  const auto known = hostd::client::request_hostd(root, "known", nlohmann::json::object());
+  const auto known = hostd::client::request(root, hostd::ops.known_hosts);
   if (!known) return pass(known.error());
-  for (auto& name : names) name = full_name(name, keys_of(*known));
+  for (auto& name : names) name = full_name(name, hostd::names_in(*known));
   std::sort(names.begin(), names.end());
   names.erase(std::unique(names.begin(), names.end()), names.end());
-  if (all != nullptr) *all = keys_of(*known);
+  if (all != nullptr) *all = hostd::names_in(*known);
   return {};
 }
 

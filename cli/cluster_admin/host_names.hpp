@@ -4,8 +4,6 @@
 #include <string>
 #include <vector>
 
-#include <nlohmann/json_fwd.hpp>
-
 #include "common/base/result.hpp"
 #include "common/io/root.hpp"
 
@@ -13,8 +11,6 @@ namespace relevo::cli::cluster_admin {
 
 /// Expands `node2` to `node2.example.com` if exactly one name in `all` matches. Otherwise returns `name` unchanged.
 [[nodiscard]] std::string full_name(const std::string& name, const std::vector<std::string>& all);
-/// Returns the host names in the answer of relevo-hostd to a `known` request.
-[[nodiscard]] std::vector<std::string> keys_of(const nlohmann::json& known);
 /// Expands short names to the full names that relevo-hostd knows, and removes duplicates. If `names` is not empty,
 /// `all` receives the names of all known hosts.
 Status expand_host_names(const io::Root& root, std::vector<std::string>& names,

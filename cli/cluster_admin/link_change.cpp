@@ -125,20 +125,6 @@ bool has_number_gap(const config::LinkList& links) {
   return !links.numbers.empty() && links.numbers.back() >= links.numbers.size();
 }
 
-/// Fails if a node runs a release that rejects a gap in the link numbers. A member would also vote against the reload,
-/// but a stopped node has no vote and could not join again.
-Status check_nodes_accept_gap(const io::Root& root, const Args& nodes) {
-  const auto states = hostd::client::request_hostd(root, "states", {{"hosts", nodes}}, false);
-  if (!states) return {};  // links can be changed without relevo-hostd
-  Args earlier;
-  for (const auto& [name, state] : states->items())
-    if (resmgr::number_of(state, "status") == 200 &&
-        !resmgr::flag_of(state.value("answer", nlohmann::json::object()), "link_gaps"))
-      earlier.push_back(name);
-  if (earlier.empty()) return {};
-  return fail(ErrorKind::unsupported, msg::hosts::link_gap_needs_upgrade(join(earlier, ", ")));
-}
-
 /// The other nodes, as the local membership daemon sees them before links are removed.
 struct PeersAtRisk {
   Args cut_off;  ///< they are connected, but not on any of the remaining links
@@ -169,8 +155,6 @@ Status check_no_node_is_lost(const std::string& prefix, const std::string& befor
   const auto was = config::links_in(before), is = config::links_in(after);
   if (!was || !is) return {};
   const bool opens_gap = has_number_gap(*is) && !has_number_gap(*was);
-  if (opens_gap)
-    if (auto accepted = check_nodes_accept_gap(io::find_root(prefix), is->nodes); !accepted) return accepted;
   const bool removes_link = is->numbers.size() < was->numbers.size();
   if (!opens_gap && !removes_link) return {};
   // A link that was just added needs a moment to come up.
@@ -198,12 +182,10 @@ Status check_dlm_keeps_addresses(const std::string& prefix, const std::string& b
   if (const auto lockspaces = io::dlm_lockspaces(); !lockspaces.empty()) return refuse(lockspaces);
   Args nodes;
   for (const auto& node : was->nodes) nodes.push_back(node.name);
-  const auto states = hostd::client::request_hostd(io::find_root(prefix), "states", {{"hosts", nodes}}, false);
+  const auto states = hostd::client::request(io::find_root(prefix), hostd::ops.node_states, {nodes});
   if (!states) return {};  // links can be changed without relevo-hostd
-  for (const auto& state : *states)
-    if (const auto lockspaces = resmgr::text_of(state.value("answer", nlohmann::json::object()), "lockspaces");
-        !lockspaces.empty())
-      return refuse({lockspaces});
+  for (const auto& [name, state] : *states)
+    if (!state.answer.lockspaces.empty()) return refuse({state.answer.lockspaces});
   return {};
 }
 

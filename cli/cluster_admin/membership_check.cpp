@@ -6,7 +6,6 @@
 
 #include "cli/hostd/client/client.hpp"
 #include "cli/hostd/protocol/loopback.hpp"
-#include "cli/hostd/protocol/stored_message.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/supervisor/ring.hpp"
 #include "cli/support/exit_codes.hpp"
@@ -36,15 +35,13 @@ UserMessage why_not_member(const json& report, const std::string& node) {
   return msg::hosts::join_traffic_blocked(self, ports.empty() ? msg::hosts::cluster_udp_port() : ports);
 }
 
-/// Returns the report of the first node, or null if its relevo-hostd is too old to send one.
 Result<json> remote_report(const io::Root& root, const std::string& node) {
-  const auto states = hostd::client::request_hostd(root, "states", {{"hosts", {node}}, {"ring", true}}, false);
+  auto states = hostd::client::request(root, hostd::ops.node_states, {.hosts = {node}, .ring = true});
   if (!states) return pass(states.error());
-  const auto state = states->value(node, json::object());
-  if (resmgr::number_of(state, "status") != 200) return fail(hostd::protocol::stored_message(state, "message"));
-  const auto answer = state.value("answer", json::object());
-  if (answer.contains("outdated") && !answer.contains("ring")) return fail(msg::hosts::membership_unreachable(node));
-  return answer.value("ring", json());
+  const auto& state = (*states)[node];
+  if (state.status != 200) return fail(state.message);
+  if (!state.answer.ring.is_object()) return fail(msg::hosts::membership_unreachable(node));
+  return state.answer.ring;
 }
 
 /// A host can set up a cluster of other hosts, and can itself be a node of another cluster.
@@ -72,10 +69,7 @@ Status wait_for_members(const io::Root& root, const std::vector<std::string>& no
   Status result;
   const auto have_joined = [&] {
     const auto report = is_local ? supervisor::ask_ring(root, std::chrono::seconds(2)) : remote_report(root, nodes[0]);
-    if (!report)
-      result = pass(report.error());
-    else
-      result = report->is_object() ? check_members(*report, nodes) : Status{};
+    result = report ? check_members(*report, nodes) : pass(report.error());
     return result.has_value();
   };
   (void)wait_until(have_joined, limit, std::chrono::milliseconds(100));
@@ -83,7 +77,8 @@ Status wait_for_members(const io::Root& root, const std::vector<std::string>& no
 }
 
 int start_and_verify(const io::Root& root, const std::vector<std::string>& nodes, unsigned wait) {
-  if (const int code = hostd::client::run_on_hosts(root, "start", nodes, wait); code != exit_ok) return code;
+  if (const int code = hostd::client::run_on_hosts(root, hostd::ops.start_hosts, {nodes, wait}); code != exit_ok)
+    return code;
   const auto joined = wait_for_members(root, nodes, wait == 0 ? default_join_limit : std::chrono::seconds(wait));
   return joined ? exit_ok : hostd::client::print_errors(joined.error());
 }

@@ -6,15 +6,12 @@
 #include <algorithm>
 #include <array>
 
-#include <nlohmann/json.hpp>
-
 #include "cli/cluster_admin/dlm_stop.hpp"
 #include "cli/cluster_admin/host_names.hpp"
 #include "cli/cluster_admin/local_start.hpp"
 #include "cli/cluster_admin/local_status.hpp"
 #include "cli/cluster_admin/stop_check.hpp"
 #include "cli/hostd/client/client.hpp"
-#include "cli/hostd/protocol/stored_message.hpp"
 #include "cli/supervisor/destroy.hpp"
 #include "cli/supervisor/ring.hpp"
 #include "cli/supervisor/service_manager.hpp"
@@ -27,7 +24,6 @@
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/hosts.hpp"
 #include "common/message/codes/pcs.hpp"
-#include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::cluster_admin {
 namespace {
@@ -176,19 +172,18 @@ Status check_known(const Args& names, const Args& all) {
 
 /// `pcs cluster status --all`.
 int show_clusters(const io::Root& root, const Args& names) {
-  const auto states = hostd::client::request_hostd(root, "states", {{"hosts", names}});
+  const auto states = hostd::client::request(root, hostd::ops.node_states, {names});
   if (!states) return hostd::client::print_errors(states.error());
   int code = exit_ok;
-  for (const auto& [name, state] : states->items()) {
-    const auto answer = state.value("answer", nlohmann::json::object());
-    const bool runs = resmgr::flag_of(answer, "running");
+  for (const auto& [name, state] : *states) {
+    const bool runs = state.answer.running;
     if (!runs) code = exit_failed;
     // The host name is not repeated if the error already names that host.
-    if (const auto error = hostd::protocol::stored_message(state, "message"); !error.empty())
+    if (const auto& error = state.message; !error.empty())
       say("  {}", error.argument("host") == verbatim(name) ? error : msg::general::context(name, error));
     else
       say("  {}: {}{}", name, runs ? "the cluster is running" : "the cluster is not running",
-          resmgr::flag_of(answer, "enabled") ? " (enabled at boot)" : "");
+          state.answer.enabled ? " (enabled at boot)" : "");
   }
   return code;
 }
@@ -210,7 +205,11 @@ int control_nodes(const NodeRequest& request) {
       return refuse_quorum_loss();
   }
   if (request.action == NodeAction::status) return show_clusters(root, *names);
-  return hostd::client::run_on_hosts(root, action_text(request.action).name, *names, request.wait_s, request.force);
+  // The operations are in the order of NodeAction.
+  using hostd::ops;
+  const std::array operations{ops.start_hosts, ops.stop_hosts, ops.enable_hosts, ops.disable_hosts, ops.destroy_hosts};
+  return hostd::client::run_on_hosts(root, operations.at(static_cast<std::size_t>(request.action)),
+                                     {*names, request.wait_s, request.force});
 }
 
 int control_nodes(NodeRequest request, const Args& args) {

@@ -9,8 +9,6 @@
 #include <array>
 #include <memory>
 
-#include <nlohmann/json.hpp>
-
 #include "cli/cluster_admin/membership_check.hpp"
 #include "cli/cluster_admin/new_cluster.hpp"
 #include "cli/hostd/client/client.hpp"
@@ -21,13 +19,14 @@
 #include "common/io/file.hpp"
 #include "common/message/codes/vip_command.hpp"
 #include "resmgr/cib/properties.hpp"
-#include "resmgr/client/protocol.hpp"
 #include "resmgr/edit/properties.hpp"
 
 namespace relevo::cli::cluster_admin {
 namespace {
 
-using resmgr::text_of;
+using hostd::ops;
+using hostd::client::Progress;
+using hostd::client::request;
 
 /// Returns the first local IP address whose subnet contains `wanted`, or an empty string.
 /// The result can be `wanted` itself.
@@ -119,18 +118,17 @@ Status create_cluster(const Address& address) {
     NewCluster wanted;
     wanted.name = cluster_name;
     wanted.nodes = {{name, {*own}}};
-    const auto made =
-        hostd::client::request_hostd(root, "setup", {{"hosts", {name}}, {"config", config_text(wanted)}}, false);
+    const auto made = request(root, ops.set_up, {.hosts = {name}, .config = config_text(wanted)}, Progress::hidden);
     if (!made) return pass(made.error());
   }
-  for (const auto* verb : {"start", "enable"})
-    if (const auto done = hostd::client::request_hostd(root, "all", {{"verb", verb}, {"hosts", {name}}}, false); !done)
+  for (const auto& operation : {ops.start_hosts, ops.enable_hosts})
+    if (const auto done = request(root, operation, {.hosts = {name}}, Progress::hidden); !done)
       return pass(done.error());
   return disable_fencing();
 }
 
 void destroy_cluster() {
-  (void)hostd::client::request_hostd(io::find_root(""), "all", {{"verb", "destroy"}, {"hosts", {host_name()}}}, false);
+  (void)request(io::find_root(""), ops.destroy_hosts, {.hosts = {host_name()}}, Progress::hidden);
 }
 
 Result<std::string> create_join_command() {
@@ -140,23 +138,22 @@ Result<std::string> create_join_command() {
   if (config)
     for (const auto& node : config->nodes)
       if (node.name == host_name()) address = config::first_address(node);
-  const auto made = hostd::client::request_hostd(root, "invite", {{"address", address}});
+  const auto made = request(root, ops.invite, {address});
   if (!made) return pass(made.error());
-  return "relevo vip join " + text_of(*made, "line");
+  return "relevo vip join " + made->line;
 }
 
 Result<std::string> join_cluster(const std::string& line) {
   const auto root = io::find_root("");
-  const auto accepted = hostd::client::request_hostd(root, "accept", {{"line", line}});
+  const auto accepted = request(root, ops.accept_invitation, {line});
   if (!accepted) return pass(accepted.error());
-  auto name = text_of(*accepted, "name");
-  const auto added = hostd::client::request_hostd(root, "come-in", {{"name", name}}, false);
+  auto name = accepted->name;
+  const auto added = hostd::client::request_on(root, name, ops.add_sender);
   // An inviting node of an earlier release does not verify the join itself.
   const auto joined = added ? wait_for_members(root, {name}, default_join_limit) : pass(added.error());
   if (joined) return name;
   // A node that is configured but cannot join would count against the quorum of the others.
-  const bool is_undone =
-      !has_cluster_config() || hostd::client::request_hostd(root, "go-out", {{"name", name}}, false).has_value();
+  const bool is_undone = !has_cluster_config() || hostd::client::request_on(root, name, ops.remove_sender).has_value();
   return fail(joined.error().kind, is_undone
                                        ? msg::vip_command::join_undone(joined.error().reason, name)
                                        : msg::vip_command::join_pending(joined.error().reason, host_name(), name));

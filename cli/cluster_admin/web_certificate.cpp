@@ -7,8 +7,6 @@
 #include <cstdio>
 #include <vector>
 
-#include <nlohmann/json.hpp>
-
 #include "cli/hostd/client/client.hpp"
 #include "common/message/codes/hosts.hpp"
 
@@ -16,8 +14,8 @@ namespace relevo::cli::cluster_admin {
 
 void warn_if_not_in_certificate(const io::Root& root, const std::string& address) {
   if (address.empty() || ::isatty(STDERR_FILENO) == 0) return;
-  const auto reply = hostd::client::request_hostd(root, "shown-certificate", nlohmann::json::object(), false);
-  const auto names = reply ? reply->value("names", std::vector<std::string>()) : std::vector<std::string>();
+  const auto reply = hostd::client::request(root, hostd::ops.show_certificate);
+  const auto names = reply ? reply->names : std::vector<std::string>();
   if (names.empty() || std::find(names.begin(), names.end(), address) != names.end()) return;
   fmt::print(stderr, "{}\n", msg::hosts::certificate_address_missing(address));
 }

@@ -12,7 +12,7 @@
 #include "cli/cluster_report/local.hpp"
 #include "cli/cluster_report/remote.hpp"
 #include "cli/doctor/hosts.hpp"
-#include "cli/hostd/protocol/report_requests.hpp"
+#include "cli/hostd/protocol/messages.hpp"
 #include "cli/session/cib_source.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
@@ -34,7 +34,7 @@
 namespace relevo::cli::cluster_report {
 namespace {
 
-using hostd::protocol::max_report_bytes;
+using hostd::max_report_bytes;
 
 constexpr std::size_t megabyte = 1'000'000, summary_reserve = 32'000, max_history_bytes = 64U << 20;
 constexpr std::int64_t incident_margin_ms = 300'000;

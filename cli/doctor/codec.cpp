@@ -3,7 +3,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "cli/hostd/protocol/doctor_requests.hpp"
+#include "cli/hostd/protocol/messages.hpp"
 #include "cli/hostd/protocol/stored_message.hpp"
 #include "common/message/codec.hpp"
 #include "common/message/codes/doctor.hpp"
@@ -67,7 +67,7 @@ std::string encode_facts(const HostFacts& facts) {
 HostFacts decode_facts(std::string_view text) {
   HostFacts unreadable;
   unreadable.error = msg::doctor::answer_unreadable();
-  if (text.size() > hostd::protocol::max_doctor_output) return unreadable;
+  if (text.size() > hostd::max_child_answer) return unreadable;
   const auto parsed = resmgr::read_json(text);
   try {
     if (!parsed) return unreadable;

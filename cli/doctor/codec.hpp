@@ -8,7 +8,7 @@
 namespace relevo::cli::doctor {
 
 [[nodiscard]] std::string encode_facts(const relevo::doctor::HostFacts& facts);
-/// Sets HostFacts::error if the text is malformed or longer than protocol::max_doctor_output. Ignores unknown members.
+/// Sets HostFacts::error if the text is malformed or longer than hostd::max_child_answer. Ignores unknown members.
 [[nodiscard]] relevo::doctor::HostFacts decode_facts(std::string_view text);
 
 /// Returns the output of `relevo doctor --json`.

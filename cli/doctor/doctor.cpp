@@ -9,7 +9,6 @@
 #include "cli/doctor/local.hpp"
 #include "cli/doctor/parallel.hpp"
 #include "cli/hostd/client/client.hpp"
-#include "cli/hostd/protocol/doctor_requests.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/doctor.hpp"
@@ -59,7 +58,7 @@ Result<nlohmann::json> run_checks(const io::Root& root, const std::string& only,
   if (auto allowed = resmgr::require_right(root, resmgr::Right::read_all); !allowed) return pass(allowed.error());
   if (::geteuid() != 0) {
     if (record) return fail(ErrorKind::permission, msg::doctor::record_needs_root());
-    return hostd::client::request_hostd(root, hostd::protocol::doctor_request, {{"only", only}}, false);
+    return hostd::client::request(root, hostd::ops.doctor, {only});
   }
   const auto input = collect_input(root, {only, record || only.empty() || only.starts_with("takeover")});
   for (const auto& [name, facts] : input.hosts)

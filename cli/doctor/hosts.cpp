@@ -3,45 +3,24 @@
 
 #include <sys/utsname.h>
 
-#include <nlohmann/json.hpp>
-
 #include "cli/doctor/codec.hpp"
 #include "cli/doctor/parallel.hpp"
 #include "cli/hostd/client/client.hpp"
-#include "cli/hostd/protocol/doctor_requests.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/support/resolve.hpp"
 #include "common/config/link_numbers.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/doctor.hpp"
-#include "common/message/codes/hostd.hpp"
-#include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::doctor {
 namespace {
 
-Result<nlohmann::json> forward(const io::Root& root, const std::string& name, const char* request,
-                               const Selection& selection = {}) {
-  auto reply = hostd::client::request_hostd(
-      root, hostd::protocol::doctor_forward_request,
-      {{"name", name}, {"request", request}, {"only", selection.only}, {"record", selection.record}}, false);
-  // An earlier release answers 404. It may send the reason without a code.
-  if (!reply && reply.error().kind == ErrorKind::not_found &&
-      !reply.error().reason.is_any_of({msg::hostd::host_unknown, msg::hostd::address_unknown}))
-    return fail(ErrorKind::unsupported, msg::doctor::host_too_old());
-  return reply;
-}
-
 void add_authenticated_hosts(const io::Root& root, HostList& list) {
-  const auto ask = [root] {
-    const auto none = nlohmann::json::object();
-    return hostd::client::request_hostd(root, "known", none, false).value_or(none);
-  };
-  const auto known = Parallel<nlohmann::json>({ask}, 1, Clock::now() + 5s).take(0);
-  if (!known) return;
-  for (const auto& [name, entry] : known->items()) {
-    list.addresses[name] = {resmgr::text_of(entry, "address")};
-    if (resmgr::flag_of(entry, "is_this")) list.local = name;
+  using Known = hostd::ByHost<hostd::KnownHost>;
+  const auto ask = [root] { return hostd::client::request(root, hostd::ops.known_hosts).value_or(Known()); };
+  for (const auto& [name, host] : Parallel<Known>({ask}, 1, Clock::now() + 5s).take(0).value_or(Known())) {
+    list.addresses[name] = {host.address};
+    if (host.is_this) list.local = name;
   }
 }
 
@@ -95,25 +74,20 @@ HostList list_hosts(const io::Root& root) {
 relevo::doctor::PeerFacts measure_peer(const io::Root& root, const std::string& name) {
   const auto now_ms = [] { return std::chrono::system_clock::now().time_since_epoch() / 1ms; };
   const std::int64_t sent = now_ms();
-  const auto reply = forward(root, name, hostd::protocol::doctor_clock_request);
+  const auto reply = hostd::client::request_on(root, name, hostd::ops.doctor_clock);
   if (!reply) return {reply.error().reason};
   // The peer has read its clock at an unknown moment between the request and the reply.
-  const auto remote = std::max<std::int64_t>(resmgr::signed_of(*reply, "time_ms"), 0);
-  return {{},
-          resmgr::flag_of(*reply, "running"),
-          remote - std::clamp(remote, sent, std::max<std::int64_t>(sent, now_ms()))};
+  const auto remote = std::max<std::int64_t>(reply->time_ms, 0);
+  return {{}, reply->running, remote - std::clamp(remote, sent, std::max<std::int64_t>(sent, now_ms()))};
 }
 
 relevo::doctor::HostFacts request_facts(const io::Root& root, const std::string& name, const Selection& selection) {
   // A host gathers the facts of a whole area, and an earlier release rejects the IDs that it does not know.
   // The areas `cluster` and `configuration` need no work on the host.
   const auto area = selection.only.substr(0, selection.only.find('.'));
-  const auto request = [&](const std::string& only) {
-    return forward(root, name, hostd::protocol::doctor_facts_request, {only, selection.record});
-  };
-  auto reply = request(area == "cluster" ? "configuration" : area);
-  if (!reply && area == "storage") reply = request("configuration");
-  if (reply) return decode_facts(resmgr::text_of(*reply, "text"));
+  const auto reply = hostd::client::request_on(root, name, hostd::ops.doctor_facts,
+                                               {area == "cluster" ? "configuration" : area, selection.record});
+  if (reply) return decode_facts(reply->text);
   relevo::doctor::HostFacts facts;
   facts.error = reply.error().reason;
   return facts;

@@ -1,6 +1,7 @@
 // Finds the hosts that `relevo doctor` checks, and sends them requests through the local relevo-hostd.
 #pragma once
 
+#include "cli/hostd/protocol/messages.hpp"
 #include "common/config/cluster_config.hpp"
 #include "common/io/root.hpp"
 #include "common/net/addresses.hpp"
@@ -24,10 +25,7 @@ struct HostList {
 [[nodiscard]] relevo::doctor::PeerFacts measure_peer(const io::Root& root, const std::string& name);
 
 /// What one run of the checks covers.
-struct Selection {
-  std::string only;     ///< see relevo::doctor::is_selected()
-  bool record = false;  ///< publish the results of the takeover checks
-};
+using Selection = hostd::CheckSelection;
 /// Makes another host gather its facts.
 [[nodiscard]] relevo::doctor::HostFacts request_facts(const io::Root& root, const std::string& name,
                                                       const Selection& selection);

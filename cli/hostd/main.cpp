@@ -83,10 +83,12 @@ hostd::DaemonServices daemon_services_of(io::Loop& loop, const io::Root& root, h
           [&host]() -> const hostd::SharedStore& { return host.shared_data().store(); },
           [&host](const std::string& name, nlohmann::json value) { host.shared_data().write(name, std::move(value)); },
           [&host](const auto& done) { host.read_history(done); },
-          [&host](const std::string&, const std::string& operation, const nlohmann::json& args, const auto& done) {
-            host.execute(
-                operation, args,
-                {[](const std::string&) {}, [done](const hostd::Reply& reply) { done(reply.status, reply.body); }});
+          [&host](const std::string& user, const std::string& operation, const nlohmann::json& args, const auto& done) {
+            host.execute(operation, args,
+                         {[](const std::string&) {},
+                          [done](const hostd::Reply& reply) { done(reply.status, reply.body); },
+                          {},
+                          {.user = user}});
           },
           host.shared_data().own_key(),
           [&host](const auto& done) { host.replicator().sync_once([done](const auto&) { done(); }); }};
@@ -103,10 +105,11 @@ int run_network_process(const hostd::HostSettings& settings) {
   if (auto listening = (*host)->listen(); !listening) return log_failure(listening.error());
   hostd::WebUi ui(daemon_services_of(loop, settings.root, **host));
   hostd::metrics::Service metrics(daemon_services_of(loop, settings.root, **host), **host);
+  (*host)->handlers().assert_complete(hostd::Process::network);
   hostd::pcsd::PcsdHandler pcsd(
       daemon_services_of(loop, settings.root, **host),
       [&helper_client = (*host)->helper()](const std::string& operation, const nlohmann::json& args, const auto& done) {
-        helper_client.request(operation, args, {{}, done});
+        helper_client.send(operation, args, {{}, done});
       });
   const auto handle = [&](const io::HttpRequest& request, const io::HttpExchange& exchange) {
     (*host)->replicator().after_initial_sync([&, request, exchange] {

@@ -1,5 +1,5 @@
 // The requests that `relevo service add` sends to the nodes, and their answers. relevo-hostd carries them, and
-// `relevo service-node` performs them. The JSON member names are part of the protocol between releases.
+// the operation `service` performs them. The JSON member names are part of the protocol between releases.
 #pragma once
 
 #include <cstdint>

@@ -5,6 +5,7 @@
 #include <cstdio>
 #include <nlohmann/json.hpp>
 
+#include "cli/support/child_errors.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/cli.hpp"
@@ -21,14 +22,14 @@ void put(std::FILE* stream, std::string_view word, std::string_view text) {
 }  // namespace
 
 int print_error(const Error& error, const UserMessage& hint) {
-  put(stderr, "Error: ", error.message);
+  const auto encoded = encoded_error_line(error.reason);
+  put(stderr, encoded ? "" : "Error: ", encoded.value_or(error.message));
   if (!hint.empty()) put(stderr, "Hint: ", hint.text());
   return exit_code_of(error.kind);
 }
 
 int print_usage_error(const UserMessage& message, const UserMessage& hint) {
-  put(stderr, "Error: ", message.text());
-  if (!hint.empty()) put(stderr, "Hint: ", hint.text());
+  (void)print_error(Error(message), hint);
   return exit_usage;
 }
 

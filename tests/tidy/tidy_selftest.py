@@ -24,7 +24,7 @@ GOOD = [
     ("resmgr/explain/a.cpp", 'xml::set_attribute(state, "in_ccm", "false");\n'),
     ("cli/hostd/api/a.hpp", "#pragma once\n#include <nlohmann/json_fwd.hpp>\n"),
     ("cli/hostd/api/a.cpp", "#include <nlohmann/json.hpp>\n"),
-    ("cli/hostd/core/reply.hpp", "#pragma once\n#include <nlohmann/json.hpp>\n"),
+    ("cli/hostd/protocol/reply.hpp", "#pragma once\n#include <nlohmann/json.hpp>\n"),
     ("cli/lab/enter.cpp", "const auto child = ::fork();\n"),
     ("common/io/program.cpp", "::execve(path, argv, envp);\n"),
     ("resmgr/cib/a.cpp", "Document Document::clone() const { return make(rng.fork(1)); }\n"),

@@ -16,6 +16,7 @@
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
+#include "common/message/codes/args.hpp"
 #include "common/message/codes/http_api.hpp"
 #include "resmgr/client/protocol.hpp"
 
@@ -28,14 +29,7 @@ using resmgr::text_of;
 
 constexpr const char* root_help = "Use DIR instead of / as the root directory";
 
-Result<json> send_token_request(const std::string& root, const json& args) {
-  return hostd::client::request_hostd(io::find_root(root), "api-token", args);
-}
-
-std::string unreachable_hosts(const json& answer) { return join(answer.value("unreachable", Args()), ", "); }
-
-std::string time_text(const json& token, const char* member) {
-  const auto seconds = resmgr::signed_of(token, member);
+std::string time_text(std::int64_t seconds) {
   return seconds == 0 ? "never" : fmt::format("{:%Y-%m-%d %H:%M}", io::local_calendar({seconds}));
 }
 
@@ -51,15 +45,16 @@ int create_token(const Args& args) {
   options.value("--root", "DIR", root_help, root);
   if (const auto ended = options.words(1, 1).parse_or_end(args, names)) return *ended;
   if (role.empty()) return print_usage_error(msg::http_api::token_role_invalid());
-  json request{{"verb", "create"}, {"name", names.front()}, {"role", role}};
-  if (!lifetimes.empty()) request["expires"] = lifetimes.back();
-  const auto answer = send_token_request(root, request);
+  hostd::ApiTokenRequest request{names.front(), role};
+  if (lifetimes.size() > 1) return print_usage_error(msg::args::repeated_option("--expires"));
+  if (!lifetimes.empty()) request.expires = lifetimes.back();
+  const auto answer = hostd::client::request(io::find_root(root), hostd::ops.create_api_token, request);
   if (!answer) return print_error(answer.error());
-  print_line(text_of(*answer, "token"));
+  print_line(answer->token);
   if (std::ferror(stdout) != 0) return print_error(Error(msg::http_api::token_not_printed(names.front())));
-  if (::isatty(STDERR_FILENO) == 1) fmt::print(stderr, "Expires: {}\n", time_text(*answer, "expires"));
-  if (const auto hosts = unreachable_hosts(*answer); !hosts.empty())
-    print_warning(msg::http_api::token_not_distributed(hosts));
+  if (::isatty(STDERR_FILENO) == 1) fmt::print(stderr, "Expires: {}\n", time_text(answer->expires));
+  if (!answer->unreachable.empty())
+    print_warning(msg::http_api::token_not_distributed(join(answer->unreachable, ", ")));
   return exit_ok;
 }
 
@@ -71,8 +66,8 @@ void print_token_table(const json& tokens) {
   say(row, "NAME", width, "ROLE", "EXPIRES", "LAST USED", "CREATED BY");
   for (const auto& token : tokens)
     say(row, text_of(token, "name"), width, text_of(token, "role"),
-        resmgr::flag_of(token, "expired") ? "expired" : time_text(token, "expires"), time_text(token, "last_used"),
-        text_of(token, "created_by"));
+        resmgr::flag_of(token, "expired") ? "expired" : time_text(resmgr::signed_of(token, "expires")),
+        time_text(resmgr::signed_of(token, "last_used")), text_of(token, "created_by"));
 }
 
 int list_tokens(const Args& args) {
@@ -85,12 +80,12 @@ int list_tokens(const Args& args) {
   options.flag("--json", "Print the list as JSON", as_json);
   options.value("--root", "DIR", root_help, root);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
-  const auto answer = send_token_request(root, {{"verb", "list"}});
+  const auto answer = hostd::client::request(io::find_root(root), hostd::ops.list_api_tokens);
   if (!answer) return print_error(answer.error());
   if (as_json)
-    print_json(*answer);
+    print_json(hostd::encode(*answer));
   else
-    print_token_table(answer->value("tokens", json::array()));
+    print_token_table(answer->tokens);
   return exit_ok;
 }
 
@@ -103,10 +98,10 @@ int revoke_token(const Args& args) {
                   "  relevo token revoke deploy");
   options.value("--root", "DIR", root_help, root);
   if (const auto ended = options.words(1, 1).parse_or_end(args, names)) return *ended;
-  const auto answer = send_token_request(root, {{"verb", "revoke"}, {"name", names.front()}});
+  const auto answer = hostd::client::request(io::find_root(root), hostd::ops.revoke_api_token, {names.front()});
   if (!answer) return print_error(answer.error());
   say("Revoked the token '{}'.", names.front());
-  if (const auto hosts = unreachable_hosts(*answer); !hosts.empty())
+  if (const auto hosts = join(answer->unreachable.value_or(Args()), ", "); !hosts.empty())
     print_warning(msg::http_api::token_still_accepted(hosts));
   return exit_ok;
 }

@@ -67,6 +67,20 @@ int run(const std::vector<std::string>& args) {
   return static_cast<int>(Grade::fail);
 }
 
+void add_handlers(hostd::Handlers& handlers) {
+  using hostd::ops, hostd::Respond;
+  const auto root = io::find_root("");
+  handlers.add(ops.run_checks, [root](const Selection& selection, const Respond<nlohmann::json>& respond) {
+    respond.with(run_checks(root, selection.only));
+  });
+  handlers.add(ops.gather_facts, [root](const Selection& selection, const Respond<hostd::Text>& respond) {
+    respond({encode_facts(gather_facts(root, list_hosts(root), selection))});
+  });
+  handlers.add(ops.run_periodic_checks, [root](const hostd::PeriodicChecks& checks, const Respond<>& respond) {
+    respond.with(run_periodic_checks(root, checks.all));
+  });
+}
+
 int run_on_node(const std::vector<std::string>& args) {
   Selection selection;
   bool periodic = false, all = false;

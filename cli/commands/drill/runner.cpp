@@ -3,18 +3,14 @@
 
 #include <algorithm>
 
-#include <nlohmann/json.hpp>
-
 #include "cli/commands/drill/stop_resource.hpp"
 #include "cli/hostd/client/client.hpp"
-#include "cli/hostd/protocol/probe_target.hpp"
 #include "cli/node_admin/fence.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/support/process.hpp"
 #include "common/config/detection_time.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/drill.hpp"
-#include "resmgr/client/protocol.hpp"
 #include "resmgr/events/log/file/file.hpp"
 
 namespace relevo::cli::drill {
@@ -75,30 +71,30 @@ Status Runner::wait_for(const Condition& is_done, const UserMessage& timeout_rea
     if (scores_.empty() || SteadyClock::now() < renewal_due_ || !view->quorate) continue;
     if (auto renewed = set_scores(scores_); !renewed) return renewed;
     if (is_probing_)
-      if (const auto reply = ask_probe("read"); !reply) return pass(reply.error());
+      if (const auto reply = ask_probe(hostd::ops.read_probe); !reply) return pass(reply.error());
   }
 }
 
-Result<nlohmann::json> Runner::ask_probe(const char* action) const {
-  auto reply = hostd::client::request_hostd(
-      io::find_root(request_.root), hostd::protocol::probe_request,
-      {{"name", plan_.observer}, {"id", plan_.constraints.drill_id}, {"action", action}, {"target", request_.probe}});
+Result<hostd::ProbeCounts> Runner::ask_probe(
+    const hostd::Operation<hostd::Probe, hostd::ProbeCounts>& operation) const {
+  auto reply = hostd::client::request_on(io::find_root(request_.root), plan_.observer, operation,
+                                         {plan_.constraints.drill_id, request_.probe});
   if (!reply) return fail(msg::drill::request_failed(plan_.observer, reply.error().reason));
   return reply;
 }
 
 Result<std::int64_t> Runner::wait_for_probe(Duration limit) {
-  auto reply = ask_probe("read");
+  auto reply = ask_probe(hostd::ops.read_probe);
   if (!reply) return pass(reply.error());
-  const auto before = resmgr::number_of(*reply, "successes");
+  const auto before = reply->successes;
   const auto has_answered = [&](const status::ClusterView&) -> Result<bool> {
-    reply = ask_probe("read");
+    reply = ask_probe(hostd::ops.read_probe);
     if (!reply) return pass(reply.error());
-    return resmgr::number_of(*reply, "successes") > before;
+    return reply->successes > before;
   };
   if (auto done = wait_for(has_answered, msg::drill::probe_silent(plan_.observer), limit); !done)
     return pass(done.error());
-  return resmgr::signed_of(*reply, "gap_ms");
+  return reply->gap_ms;
 }
 
 void Runner::read_new_failovers(std::vector<events::Failover>& found) {
@@ -126,7 +122,7 @@ Status Runner::prepare() {
   history_from_ = now.at.seconds - clock_offset_seconds;
   if (auto marked = set_scores({{plan_.source, "0"}}); !marked) return marked;
   if (request_.probe.empty()) return {};
-  if (const auto reply = ask_probe("start"); !reply) return pass(reply.error());
+  if (const auto reply = ask_probe(hostd::ops.start_probe); !reply) return pass(reply.error());
   is_probing_ = true;
   const auto gap = wait_for_probe(std::min<Duration>(first_probe_timeout, request_.timeout));
   return gap ? Status{} : pass(gap.error());
@@ -201,7 +197,8 @@ Status Runner::restore() {
 
 Status Runner::clean_up(bool probe_resource) {
   auto removed = set_scores({});
-  if (!request_.probe.empty()) (void)ask_probe("stop");  // a probe that cannot be reached stops by itself
+  if (!request_.probe.empty())
+    (void)ask_probe(hostd::ops.stop_probe);  // a probe that cannot be reached stops by itself
   if (fault_.valid()) fault_.wait();
   if (probe_resource && request_.kind == Kind::fail && session_.refresh()) {
     // A refresh also erases failures, so it must not follow a real one.

@@ -6,10 +6,9 @@
 #include <set>
 #include <string>
 
-#include <nlohmann/json_fwd.hpp>
-
 #include "cli/commands/drill/measurement.hpp"
 #include "cli/commands/drill/plan.hpp"
+#include "cli/hostd/protocol/operations.hpp"
 #include "cli/session/session.hpp"
 
 namespace relevo::cli::drill {
@@ -42,7 +41,7 @@ class Runner {
   /// Renews the constraints and the probe while it waits. Fails at any fault that the drill has not caused.
   Status wait_for(const Condition& is_done, const UserMessage& timeout_reason, Duration limit);
   Status wait_until_on_source();
-  Result<nlohmann::json> ask_probe(const char* action) const;
+  Result<hostd::ProbeCounts> ask_probe(const hostd::Operation<hostd::Probe, hostd::ProbeCounts>& operation) const;
   /// Waits until the service answers, and returns the longest gap so far.
   Result<std::int64_t> wait_for_probe(Duration limit);
   void start_fault();

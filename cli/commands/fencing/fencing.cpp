@@ -4,8 +4,8 @@
 #include "cli/commands/fencing/reboot_test.hpp"
 #include "cli/commands/fencing/setup.hpp"
 #include "cli/commands/fencing/setup_requests.hpp"
+#include "cli/hostd/client/child_process.hpp"
 #include "cli/sbd_admin/confirm.hpp"
-#include "cli/sbd_admin/node_requests.hpp"
 #include "cli/sbd_admin/pause.hpp"
 #include "cli/sbd_admin/report.hpp"
 #include "cli/sbd_admin/settings.hpp"
@@ -13,9 +13,11 @@
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
+#include "cli/support/prompt.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/fencing_setup.hpp"
 #include "common/message/codes/sbd_command.hpp"
+#include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::fencing {
 namespace {
@@ -108,15 +110,15 @@ int end_pause(const Args& args) {
   return exit_ok;
 }
 
-/// The internal command through which relevo-hostd inspects and changes this node.
+/// The helper of release 0.3.0 runs this command. It passes a secret on standard input, never in the request.
 int serve_request(const Args& args) {
-  if (args.size() != 1) return print_usage_error(msg::sbd_command::request_invalid());
-  const auto root = io::find_root("");
-  auto answer = serve_setup_request(root, args.front());
-  if (!answer) answer = sbd_admin::serve_node_request(root, args.front());
-  if (!*answer) return print_error(answer->error());
-  print_line(**answer);
-  return exit_ok;
+  auto request = resmgr::read_json(args.size() == 1 ? args.front() : "");
+  if (!request || request->contains("secret")) return print_usage_error(msg::sbd_command::request_invalid());
+  const auto& store_token = hostd::ops.store_arbiter_token.wire;
+  if (resmgr::text_of(*request, store_token.member) == store_token.value) (*request)["secret"] = prompt_line("", false);
+  hostd::Handlers handlers;
+  add_handlers(handlers);
+  return hostd::client::perform(handlers, store_token.name, *request);
 }
 
 }  // namespace

@@ -2,36 +2,29 @@
 #include "cli/commands/fencing/setup_requests.hpp"
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 
 #include "cli/commands/fencing/local_host.hpp"
 #include "cli/doctor/agents.hpp"
 #include "cli/fencing_plan/devices.hpp"
-#include "cli/hostd/protocol/stored_message.hpp"
+#include "cli/hostd/client/client.hpp"
 #include "cli/sbd_admin/cluster.hpp"
 #include "cli/sbd_admin/devices.hpp"
 #include "cli/sbd_admin/node_requests.hpp"
 #include "cli/session/session.hpp"
 #include "cli/supervisor/membership_query.hpp"
-#include "cli/support/prompt.hpp"
 #include "common/base/text.hpp"
 #include "common/io/boot_id.hpp"
 #include "common/io/file.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/fencing_setup.hpp"
-#include "common/message/codes/sbd_command.hpp"
+#include "common/message/codes/hostd.hpp"
 #include "membership/arbiter/proof.hpp"
 #include "resmgr/client/protocol.hpp"
 
-namespace relevo::cli::fencing {
-namespace {
+// The codec finds these two functions through the namespace of Host.
+namespace relevo::cli::fencing_plan {
 
-using nlohmann::json;
-using resmgr::flag_of;
-using resmgr::text_of;
-using Answers = std::map<std::string, json>;
-
-json host_json(const fencing_plan::Host& host) {
+nlohmann::json to_wire(const Host& host) {
   return hostd::protocol::with_message({{"firmware", host.firmware},
                                         {"virtual", host.is_virtual},
                                         {"uuid", host.uuid},
@@ -43,31 +36,48 @@ json host_json(const fencing_plan::Host& host) {
                                        "watchdog_problem", host.watchdog_problem);
 }
 
-fencing_plan::Host host_from(const json& answer) {
-  const auto best = static_cast<std::uint64_t>(fencing_plan::Watchdog::hardware);
-  fencing_plan::Host host{
-      .firmware = text_of(answer, "firmware"),
-      .is_virtual = flag_of(answer, "virtual"),
-      .uuid = text_of(answer, "uuid"),
-      .has_bmc = flag_of(answer, "bmc"),
-      .bmc_address = text_of(answer, "bmc_address"),
-      .watchdog = static_cast<fencing_plan::Watchdog>(std::min(resmgr::number_of(answer, "watchdog"), best)),
-      .watchdog_problem = hostd::protocol::stored_message(answer, "watchdog_problem"),
-      .agents = words(text_of(answer, "agents"))};
-  if (answer.contains("disks"))
-    for (const auto& [path, size] : answer["disks"].items())
-      if (size.is_number_unsigned()) host.free_disks[path] = size.get<std::uint64_t>();
-  return host;
+void from_wire(const nlohmann::json& answer, Host& host) {
+  using resmgr::flag_of, resmgr::text_of;
+  const auto best = static_cast<std::uint64_t>(Watchdog::hardware);
+  host = {.firmware = text_of(answer, "firmware"),
+          .is_virtual = flag_of(answer, "virtual"),
+          .uuid = text_of(answer, "uuid"),
+          .has_bmc = flag_of(answer, "bmc"),
+          .bmc_address = text_of(answer, "bmc_address"),
+          .watchdog = static_cast<Watchdog>(std::min(resmgr::number_of(answer, "watchdog"), best)),
+          .watchdog_problem = hostd::protocol::stored_message(answer, "watchdog_problem"),
+          .agents = words(text_of(answer, "agents"))};
+  hostd::decode_into(hostd::object_of(answer, "disks"), host.free_disks);
+}
+
+}  // namespace relevo::cli::fencing_plan
+
+namespace relevo::cli::fencing {
+namespace {
+
+using hostd::FencingCheck;
+using hostd::ops;
+using hostd::Respond;
+
+template <class Request>
+hostd::ByHost<Request> for_each(const std::vector<std::string>& nodes, const Request& request) {
+  hostd::ByHost<Request> requests;
+  for (const auto& node : nodes) requests[node] = request;
+  return requests;
 }
 
 /// Returns the answers, or one line for each node that has failed.
-Result<Answers> ask_each(const io::Root& root, const json& requests) {
-  const auto replies = sbd_admin::ask_nodes(root, requests);
+template <class Op>
+Result<hostd::ByHost<typename Op::Answer>> ask_all(const io::Root& root, const std::vector<std::string>& nodes,
+                                                   const Op& operation, const typename Op::Request& request = {}) {
+  const auto replies = hostd::client::request_each(root, operation, for_each(nodes, request));
   if (!replies) return pass(replies.error());
-  Answers answers;
+  hostd::ByHost<typename Op::Answer> answers;
   std::vector<UserMessage> errors;
   for (const auto& [node, reply] : *replies) {
-    const auto problem = reply ? hostd::protocol::stored_message(*reply, "problem") : reply.error().reason;
+    auto problem = reply ? UserMessage() : reply.error().reason;
+    // Release 0.3.0 sends an error as part of the answer.
+    if constexpr (requires { reply->problem; }) problem = reply ? reply->problem : problem;
     if (problem.empty())
       answers[node] = *reply;
     else
@@ -77,21 +87,17 @@ Result<Answers> ask_each(const io::Root& root, const json& requests) {
   return answers;
 }
 
-Result<Answers> ask_all(const io::Root& root, const std::vector<std::string>& nodes, const json& request) {
-  auto requests = json::object();
-  for (const auto& node : nodes) requests[node] = request;
-  return ask_each(root, requests);
+Status without_answers(const Result<hostd::ByHost<FencingCheck>>& answers) {
+  return answers ? Status() : pass(answers.error());
 }
 
-Status without_answers(const Result<Answers>& answers) { return answers ? Status() : pass(answers.error()); }
-
-Result<json> serve_disk(const io::Root& root, const std::string& path) {
+Result<FencingCheck> serve_disk(const io::Root& root, const std::string& path) {
   if (auto valid = sbd::check_device_paths({path}); !valid) return pass(valid.error());
   const auto content = sbd_admin::read_device(path);
   if (!content && content.error().kind == ErrorKind::timeout) return pass(content.error());
   if (!content) {
     if (auto unused = sbd_admin::check_unused({path}); !unused) return pass(unused.error());
-    return json{{"uuid", ""}};
+    return FencingCheck{};
   }
   const auto cluster = sbd_admin::read_cluster(root);
   if (!cluster) return pass(cluster.error());
@@ -99,10 +105,10 @@ Result<json> serve_disk(const io::Root& root, const std::string& path) {
   for (const auto& slot : content->slots)
     if (std::ranges::none_of(nodes, [&](const std::string& node) { return equals_ignoring_case(node, slot.node); }))
       return fail(msg::fencing_setup::disk_of_other_cluster(path, slot.node));
-  return json{{"uuid", sbd::uuid_text(content->header.uuid)}};
+  return FencingCheck{.uuid = sbd::uuid_text(content->header.uuid)};
 }
 
-Result<json> serve_query(const io::Root& root, const std::string& target) {
+Status serve_query(const io::Root& root, const std::string& target) {
   const auto session = session::Session::open_for_tool(root.prefix, "");
   if (!session) return pass(session.error());
   const auto deadline = doctor::Clock::now() + 28s;
@@ -128,42 +134,39 @@ Result<json> serve_query(const io::Root& root, const std::string& target) {
     }
     has_working_level = has_working_level || (works && !level.front().is_fallback);
   }
-  if (has_working_level || problem.empty()) return json::object();
+  if (has_working_level || problem.empty()) return {};
   return fail(problem);
 }
 
-Result<json> serve_token(const io::Root& root) {
+Status serve_token(const io::Root& root, const std::string& text) {
   const auto path = root.config_dir() + "/arbiter.token";
-  const auto token = arbiter::parse_token(prompt_line("", false), path);
+  const auto token = arbiter::parse_token(text, path);
   auto written = token ? io::make_directories(root.config_dir()) : pass(token.error());
   if (written) written = io::write_file_durably(path, arbiter::to_text(*token), 0600);
-  if (!written) return pass(written.error());
-  return json::object();
+  return written;
 }
 
-Result<json> serve_vote(const io::Root& root) {
+Status serve_vote(const io::Root& root) {
   const auto daemon = RingDaemon::connect(root.prefix);
   const auto report = daemon ? (*daemon)->report("status") : pass(daemon.error());
   if (!report) return pass(report.error());
-  const auto quorum = report->value("quorum", json::object());
-  if (flag_of(quorum, "device_alive") && flag_of(quorum, "device_vote")) return json::object();
-  const auto trouble = text_of(quorum, "device_trouble");
+  const auto quorum = hostd::object_of(*report, "quorum");
+  if (resmgr::flag_of(quorum, "device_alive") && resmgr::flag_of(quorum, "device_vote")) return {};
+  const auto trouble = resmgr::text_of(quorum, "device_trouble");
   return fail(trouble.empty() ? msg::fencing_setup::arbiter_silent() : verbatim(trouble));
 }
 
 }  // namespace
 
 Status check_release(const io::Root& root, const std::vector<std::string>& nodes) {
-  auto requests = json::object();
   // The empty secret reveals a helper that would put a real one into the arguments of a process.
-  for (const auto& node : nodes) requests[node] = {{"action", "boot-id"}, {"secret", ""}};
-  const auto replies = sbd_admin::ask_nodes(root, requests);
+  const auto replies = hostd::client::request_each(root, ops.boot_id, for_each(nodes, hostd::Secret{}));
   if (!replies) return pass(replies.error());
   for (const auto& [node, reply] : *replies) {
     if (reply) continue;
     // This request cannot fail on a node that knows it. An error without a code is the output of the command.
     const auto& reason = reply.error().reason;
-    const bool is_too_old = reason.code().empty() || reason.is(msg::sbd_command::host_too_old);
+    const bool is_too_old = reason.code().empty() || reason.is(msg::hostd::unknown_request);
     return fail(is_too_old ? msg::fencing_setup::host_too_old(node) : sbd_admin::about_node(node, reason));
   }
   return {};
@@ -171,20 +174,16 @@ Status check_release(const io::Root& root, const std::vector<std::string>& nodes
 
 Result<fencing_plan::Hosts> examine_hosts(const io::Root& root, const std::vector<std::string>& nodes) {
   const auto supported = check_release(root, nodes);
-  const auto answers = supported ? ask_all(root, nodes, {{"action", "examine"}}) : pass(supported.error());
-  if (!answers) return pass(answers.error());
-  fencing_plan::Hosts hosts;
-  for (const auto& [node, answer] : *answers) hosts[node] = host_from(answer);
-  return hosts;
+  return supported ? ask_all(root, nodes, ops.examine_host) : pass(supported.error());
 }
 
 Result<bool> check_disk(const io::Root& root, const std::vector<std::string>& nodes, const std::string& path) {
   // One node at a time, because the check opens the disk exclusively.
   std::map<std::string, std::string> nodes_by_uuid;
   for (const auto& node : nodes) {
-    const auto answers = ask_all(root, {node}, {{"action", "check-disk"}, {"path", path}});
+    const auto answers = ask_all(root, {node}, ops.check_disk, {path});
     if (!answers) return pass(answers.error());
-    nodes_by_uuid.emplace(text_of(answers->at(node), "uuid"), node);
+    nodes_by_uuid.emplace(answers->at(node).uuid, node);
   }
   if (nodes_by_uuid.size() > 1)
     return fail(
@@ -194,40 +193,42 @@ Result<bool> check_disk(const io::Root& root, const std::vector<std::string>& no
 
 Status query_devices(const io::Root& root, const std::map<std::string, std::string>& runners) {
   for (const auto& [target, runner] : runners)
-    if (auto answered = without_answers(ask_all(root, {runner}, {{"action", "query"}, {"target", target}})); !answered)
+    if (auto answered = without_answers(ask_all(root, {runner}, ops.query_devices, {target})); !answered)
       return answered;
   return {};
 }
 
 Status store_arbiter_token(const io::Root& root, const std::vector<std::string>& nodes, const std::string& token) {
-  return without_answers(ask_all(root, nodes, {{"action", "store-token"}, {"secret", trim(token)}}));
+  return without_answers(ask_all(root, nodes, ops.store_arbiter_token, {std::string(trim(token))}));
 }
 
 Status check_arbiter_vote(const io::Root& root, const std::vector<std::string>& nodes) {
-  return without_answers(ask_all(root, nodes, {{"action", "check-vote"}}));
+  return without_answers(ask_all(root, nodes, ops.check_arbiter_vote));
 }
 
 Result<std::string> boot_id_of(const io::Root& root, const std::string& node) {
-  const auto answers = ask_all(root, {node}, {{"action", "boot-id"}});
+  const auto answers = ask_all(root, {node}, ops.boot_id);
   if (!answers) return pass(answers.error());
-  return text_of(answers->at(node), "boot_id");
+  return answers->at(node).boot_id;
 }
 
-std::optional<Result<std::string>> serve_setup_request(const io::Root& root, std::string_view text) {
-  const auto request = resmgr::read_json(text);
-  if (!request || request->contains("secret")) return std::nullopt;
-  const std::map<std::string, std::function<Result<json>()>> handlers{
-      {"examine", [&] { return host_json(examine_local_host(root)); }},
-      {"check-disk", [&] { return serve_disk(root, text_of(*request, "path")); }},
-      {"query", [&] { return serve_query(root, text_of(*request, "target")); }},
-      {"store-token", [&] { return serve_token(root); }},
-      {"check-vote", [&] { return serve_vote(root); }},
-      {"boot-id", [] { return json{{"boot_id", io::boot_id()}}; }}};
-  const auto handler = handlers.find(text_of(*request, "action"));
-  if (handler == handlers.end()) return std::nullopt;
-  const auto answer = handler->second();
-  return resmgr::write_json(answer ? *answer
-                                   : hostd::protocol::with_message(json::object(), "problem", answer.error().reason));
+void add_handlers(hostd::Handlers& handlers) {
+  using Check = Respond<FencingCheck>;
+  const auto root = io::find_root("");
+  sbd_admin::add_handlers(handlers, root);
+  handlers.add(ops.examine_host,
+               [root](const Respond<fencing_plan::Host>& respond) { respond(examine_local_host(root)); });
+  handlers.add(ops.check_disk, [root](const hostd::DiskPath& disk, const Check& respond) {
+    respond.with(serve_disk(root, disk.path));
+  });
+  handlers.add(ops.query_devices, [root](const hostd::FenceTarget& node, const Check& respond) {
+    respond.with(serve_query(root, node.target));
+  });
+  handlers.add(ops.store_arbiter_token, [root](const hostd::Secret& token, const Check& respond) {
+    respond.with(serve_token(root, token.secret));
+  });
+  handlers.add(ops.check_arbiter_vote, [root](const Check& respond) { respond.with(serve_vote(root)); });
+  handlers.add(ops.boot_id, [](const hostd::Secret&, const Check& respond) { respond({.boot_id = io::boot_id()}); });
 }
 
 }  // namespace relevo::cli::fencing

@@ -2,12 +2,11 @@
 #pragma once
 
 #include <map>
-#include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "cli/fencing_plan/hosts.hpp"
+#include "cli/hostd/protocol/handlers.hpp"
 #include "common/base/result.hpp"
 #include "common/io/root.hpp"
 
@@ -34,7 +33,7 @@ Status check_arbiter_vote(const io::Root& root, const std::vector<std::string>& 
 /// Returns the ID of the node's current boot. The cluster need not run there.
 Result<std::string> boot_id_of(const io::Root& root, const std::string& node);
 
-/// Performs one of these requests on this node, and returns the answer. Returns nothing for any other request.
-std::optional<Result<std::string>> serve_setup_request(const io::Root& root, std::string_view text);
+/// Adds the handlers of all operations of `relevo fencing`.
+void add_handlers(hostd::Handlers& handlers);
 
 }  // namespace relevo::cli::fencing

@@ -4,8 +4,6 @@
 
 #include <ctime>
 
-#include <nlohmann/json.hpp>
-
 #include "cli/hostd/client/client.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
@@ -14,11 +12,10 @@
 #include "common/io/root.hpp"
 #include "common/message/codes/command.hpp"
 #include "common/message/codes/hosts.hpp"
-#include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hosts {
 namespace {
-using resmgr::text_of;
+using hostd::ops;
 constexpr std::int64_t day = std::int64_t{24} * 3600;
 }  // namespace
 
@@ -31,14 +28,14 @@ int invite_main(const std::vector<std::string>& args) {
                   "  relevo host invite");
   std::vector<std::string> words;
   if (const auto ended = options.words(0, 1).parse_or_end(args, words)) return *ended;
-  auto request = nlohmann::json::object();
+  hostd::InvitationRequest request;
   if (!words.empty() && !words[0].starts_with("addr="))
     return print_usage_error(msg::hosts::invite_option_invalid(words[0]));
-  if (!words.empty()) request["address"] = words[0].substr(5);
-  const auto made = hostd::client::request_hostd(io::find_root(""), "invite", request);
+  if (!words.empty()) request.address = words[0].substr(5);
+  const auto made = hostd::client::request(io::find_root(""), ops.invite, request);
   if (!made) return hostd::client::print_errors(made.error());
   say("Run this command on the other host within 10 minutes. Keep it secret, because anyone who has it can join:");
-  print_line("relevo host join " + text_of(*made, "line"));
+  print_line("relevo host join " + made->line);
   return exit_ok;
 }
 
@@ -50,9 +47,9 @@ int join_main(const std::vector<std::string>& args) {
                   "  relevo host join INVITATION");
   std::vector<std::string> words;
   if (const auto ended = options.words(1, 1).parse_or_end(args, words)) return *ended;
-  const auto joined = hostd::client::request_hostd(io::find_root(""), "accept", {{"line", words[0]}});
+  const auto joined = hostd::client::request(io::find_root(""), ops.accept_invitation, {words[0]});
   if (!joined) return hostd::client::print_errors(joined.error());
-  say("{}: Authorized", text_of(*joined, "name"));
+  say("{}: Authorized", joined->name);
   return exit_ok;
 }
 
@@ -72,15 +69,15 @@ int certificate_main(const std::vector<std::string>& args) {
   if (!words.empty() && !is_new)
     return print_usage_error(msg::command::usage("relevo host certificate [new [NAME|ADDRESS]...]"));
   if (is_new) words.erase(words.begin());
-  const auto reply = hostd::client::request_hostd(io::find_root(""), is_new ? "new-certificate" : "shown-certificate",
-                                                  {{"names", words}});
+  const auto root = io::find_root("");
+  const auto reply = is_new ? hostd::client::request(root, ops.renew_certificate, {words})
+                            : hostd::client::request(root, ops.show_certificate);
   if (!reply) return hostd::client::print_errors(reply.error());
   // Only the certificate goes to standard output, so that it can be redirected to a file.
-  if (const auto names = reply->value("names", std::vector<std::string>()); !names.empty())
-    fmt::print(stderr, "{}\n", msg::hosts::certificate_names(join(names, ", ")));
-  if (const auto missing = reply->value("missing", std::vector<std::string>()); !missing.empty())
-    fmt::print(stderr, "{}\n", msg::hosts::certificate_names_missing(join(missing, ", ")));
-  fmt::print("{}", text_of(*reply, "certificate"));
+  if (!reply->names.empty()) fmt::print(stderr, "{}\n", msg::hosts::certificate_names(join(reply->names, ", ")));
+  if (!reply->missing.empty())
+    fmt::print(stderr, "{}\n", msg::hosts::certificate_names_missing(join(reply->missing, ", ")));
+  fmt::print("{}", reply->certificate);
   return exit_ok;
 }
 
@@ -98,15 +95,14 @@ int tokens_main(const std::vector<std::string>& args) {
   if (!words.empty()) {
     if (words.size() != 2 || words[0] != "end")
       return print_usage_error(msg::command::usage("relevo host tokens [end NAME|all]"));
-    const auto done = hostd::client::request_hostd(root, "end-token", {{"name", words[1]}});
+    const auto done = hostd::client::request(root, ops.revoke_login_token, {words[1]});
     return done ? exit_ok : hostd::client::print_errors(done.error());
   }
-  const auto tokens = hostd::client::request_hostd(root, "tokens", nlohmann::json::object());
+  const auto tokens = hostd::client::request(root, ops.list_login_tokens);
   if (!tokens) return hostd::client::print_errors(tokens.error());
-  for (const auto& [name, token] : tokens->items()) {
-    const auto left = static_cast<std::int64_t>(resmgr::number_of(token, "until")) - std::time(nullptr);
-    say("{}: {} from {}, expires in {} day(s)", name, text_of(token, "user"), text_of(token, "address"),
-        (left + day - 1) / day);
+  for (const auto& [name, token] : *tokens) {
+    const auto left = token.until - std::time(nullptr);
+    say("{}: {} from {}, expires in {} day(s)", name, token.user, token.address, (left + day - 1) / day);
   }
   if (tokens->empty()) say("No login tokens");
   return exit_ok;

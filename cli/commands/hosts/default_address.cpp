@@ -3,8 +3,6 @@
 
 #include <algorithm>
 
-#include <nlohmann/json.hpp>
-
 #include "cli/hostd/client/client.hpp"
 #include "cli/hostd/protocol/loopback.hpp"
 #include "common/base/address.hpp"
@@ -13,20 +11,15 @@ namespace relevo::cli::hosts {
 
 std::string default_node_address(const io::Root& root, const std::string& node, const std::string& address,
                                  const std::vector<std::string>& hosts) {
-  using nlohmann::json;
   if (parse_ip(address) || hosts.size() < 2) return address;
   // Any failure here is reported by the setup itself.
-  const auto states =
-      hostd::client::request_hostd(root, "states", {{"hosts", hosts}, {"resolve", json::array({address})}}, false);
+  auto states = hostd::client::request(root, hostd::ops.node_states, {.hosts = hosts, .resolve = {address}});
   if (!states) return address;
-  const auto info_of = [&states](const std::string& host) {
-    return states->value(host, json::object()).value("answer", json::object());
-  };
-  const auto own = info_of(node).value("addresses", std::vector<std::string>());
+  const auto& own = (*states)[node].answer.addresses;
   bool has_loopback = false;
   std::string reachable;
   for (const auto& host : hosts)
-    for (const auto& ip : info_of(host).value("resolved", json::object()).value(address, std::vector<std::string>())) {
+    for (const auto& ip : (*states)[host].answer.resolved[address]) {
       const bool is_loopback = hostd::protocol::is_loopback_address(ip);
       has_loopback = has_loopback || is_loopback;
       if (!is_loopback && reachable.empty() && std::ranges::find(own, ip) != own.end()) reachable = ip;

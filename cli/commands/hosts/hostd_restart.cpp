@@ -6,16 +6,12 @@
 #include <algorithm>
 #include <filesystem>
 
-#include <nlohmann/json.hpp>
-
 #include "cli/hostd/client/client.hpp"
-#include "cli/support/output.hpp"
 #include "cli/support/process.hpp"
 #include "cli/support/replaced_program.hpp"
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/hosts.hpp"
-#include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hosts {
 namespace {
@@ -60,28 +56,22 @@ Status restart_outdated_hostd(const io::Root& root) {
   const auto requested = is_parent ? schedule_restart() : run_tool("systemctl", {"restart", "relevo-hostd"});
   if (!requested) return not_restarted(msg::hosts::this_node(), requested.error().reason);
   const auto is_current = [&root] {
-    return outdated_hostd_processes().empty() &&
-           hostd::client::request_hostd(root, "known", nlohmann::json::object(), false).has_value();
+    return outdated_hostd_processes().empty() && hostd::client::request(root, hostd::ops.known_hosts).has_value();
   };
   if (is_parent || wait_until(is_current, restart_timeout, restart_poll)) return {};
   return not_restarted(msg::hosts::this_node(), msg::hosts::hostd_new_process_unreachable());
 }
 
 Status wait_for_current_hostd(const io::Root& root, const std::string& node) {
-  nlohmann::json answer;
+  bool has_answered = false;
   const auto is_current = [&] {
     // Errors are expected while the daemon on that node, or on this one, restarts.
-    const auto states =
-        hostd::client::request_hostd(root, "states", {{"hosts", {node}}}, false).value_or(nlohmann::json::object());
-    answer = states.value(node, nlohmann::json::object()).value("answer", nlohmann::json::object());
-    return answer.contains("outdated") && !resmgr::flag_of(answer, "outdated");
+    auto states = hostd::client::request(root, hostd::ops.node_states, {.hosts = {node}});
+    has_answered = states && (*states)[node].status == 200;
+    return has_answered && !(*states)[node].answer.outdated;
   };
   if (wait_until(is_current, restart_timeout, restart_poll)) return {};
-  if (answer.contains("outdated")) return not_restarted(verbatim(node), msg::hosts::hostd_outdated());
-  if (!answer.contains("running")) return not_restarted(verbatim(node), msg::hosts::hostd_unreachable());
-  // Earlier releases do not report this, and one of them may be what is installed there.
-  print_warning(msg::hosts::hostd_earlier_release(node));
-  return {};
+  return not_restarted(verbatim(node), has_answered ? msg::hosts::hostd_outdated() : msg::hosts::hostd_unreachable());
 }
 
 }  // namespace relevo::cli::hosts

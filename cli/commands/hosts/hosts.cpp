@@ -7,8 +7,6 @@
 #include <array>
 #include <cstdio>
 
-#include <nlohmann/json.hpp>
-
 #include "cli/cluster_admin/config_target.hpp"
 #include "cli/cluster_admin/host_names.hpp"
 #include "cli/cluster_admin/membership_check.hpp"
@@ -21,8 +19,6 @@
 #include "cli/commands/hosts/setup_arguments.hpp"
 #include "cli/commands/hosts/setup_validation.hpp"
 #include "cli/hostd/client/client.hpp"
-#include "cli/hostd/protocol/stored_message.hpp"
-#include "cli/hostd/protocol/wire.hpp"
 #include "cli/sbd_admin/new_nodes.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/support/commands.hpp"
@@ -41,7 +37,6 @@
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/hosts.hpp"
 #include "common/message/codes/sbd_command.hpp"
-#include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hosts {
 namespace {
@@ -50,12 +45,14 @@ using Args = std::vector<std::string>;
 using cluster_admin::configured_nodes;
 using cluster_admin::expand_host_names;
 using cluster_admin::full_name;
-using cluster_admin::keys_of;
-using resmgr::text_of;
+using hostd::names_in;
+using hostd::ops;
+using Addresses = hostd::ByHost<hostd::HostAddress>;
+using FoundKeys = hostd::ByHost<hostd::FoundKey>;
 
-/// Parses `(NAME [addr=ADDRESS[:PORT]])...` into an object that maps each name to its `address` and `port`.
-Result<nlohmann::json> read_hosts(const Args& words) {
-  auto out = nlohmann::json::object();
+/// Parses `(NAME [addr=ADDRESS[:PORT]])...`.
+Result<Addresses> read_hosts(const Args& words) {
+  Addresses out;
   std::string last;
   for (const auto& word : words) {
     const auto equals = word.find('=');
@@ -63,7 +60,7 @@ Result<nlohmann::json> read_hosts(const Args& words) {
     if (equals == std::string::npos) {
       if (out.contains(word)) return fail(ErrorKind::invalid, msg::hosts::host_repeated(word));
       last = word;
-      out[last] = {{"address", word}};
+      out[last].address = word;
       continue;
     }
     if (last.empty() || word.substr(0, equals) != "addr")
@@ -75,12 +72,12 @@ Result<nlohmann::json> read_hosts(const Args& words) {
     if (has_port) {
       const auto port = parse_uint(address.substr(colon + 1));
       if (!port || *port == 0 || *port > 65535) return fail(ErrorKind::invalid, msg::hosts::port_invalid(word));
-      out[last]["port"] = *port;
+      out[last].port = static_cast<std::uint16_t>(*port);
       address.resize(colon);
     }
     if (address.starts_with('[') && address.ends_with(']')) address = address.substr(1, address.size() - 2);
     if (address.empty()) return fail(ErrorKind::invalid, msg::hosts::address_empty(last));
-    out[last]["address"] = address;
+    out[last].address = address;
   }
   if (out.empty())
     return fail(ErrorKind::invalid,
@@ -90,41 +87,38 @@ Result<nlohmann::json> read_hosts(const Args& words) {
 }
 
 /// Detects swapped addresses: another host's name leads to this host, and this host's name leads to another.
-Status check_addresses(const nlohmann::json& found, const nlohmann::json& hosts) {
+Status check_addresses(const FoundKeys& found, const Addresses& hosts) {
   std::array<char, 256> buffer{};
   ::gethostname(buffer.data(), buffer.size() - 1);
   const std::string machine = buffer.data();
   std::string own, wrong;
-  for (const auto& [name, host] : found.items()) {
-    const bool is_local = text_of(host, "state") == "self";
+  for (const auto& [name, host] : found) {
+    const bool is_local = host.state == "self";
     const bool is_own = machine == name || machine.starts_with(name + ".");
     if (is_own && !is_local) own = name;
     if (!is_own && is_local) wrong = name;
   }
   if (own.empty() || wrong.empty()) return {};
-  return fail(ErrorKind::invalid, msg::hosts::addresses_swapped(text_of(hosts[wrong], "address"), own, wrong));
+  return fail(ErrorKind::invalid, msg::hosts::addresses_swapped(hosts.at(wrong).address, own, wrong));
 }
 
 /// Prints the keys of new hosts before any password is sent, so that the user can still cancel. Adds each key to
 /// `hosts`, and removes the unreachable hosts from it.
 ///
 /// Errors: permission, if a key has changed or is not `expected`; failed, if some hosts are unreachable.
-Status show_keys(const nlohmann::json& found, nlohmann::json& hosts, const std::string& expected) {
+Status show_keys(const FoundKeys& found, Addresses& hosts, const std::string& expected) {
   std::vector<UserMessage> errors;
-  for (const auto& [name, host] : found.items()) {
-    const auto state = text_of(host, "state"), key_fingerprint = text_of(host, "fingerprint");
-    if (const auto error = hostd::protocol::stored_message(host, "error"); !error.empty()) {
-      errors.push_back(error);
+  for (const auto& [name, host] : found) {
+    if (!host.error.empty()) {
+      errors.push_back(host.error);
       hosts.erase(name);
-    } else if (state == "changed") {
-      const bool has_stored_key = host.contains("stored") && host["stored"].is_string();
-      const auto stored_key = has_stored_key ? verbatim(text_of(host, "stored")) : msg::hosts::key_unknown();
-      return fail(ErrorKind::permission, msg::hosts::key_changed(name, stored_key, key_fingerprint));
-    } else if (!expected.empty() && key_fingerprint != expected) {
-      return fail(ErrorKind::permission, msg::hosts::fingerprint_mismatch(name, key_fingerprint));
+    } else if (host.state == "changed") {
+      return fail(ErrorKind::permission, msg::hosts::key_changed(name, host.stored, host.fingerprint));
+    } else if (!expected.empty() && host.fingerprint != expected) {
+      return fail(ErrorKind::permission, msg::hosts::fingerprint_mismatch(name, host.fingerprint));
     } else {
-      hosts[name]["key"] = text_of(host, "key");
-      if (state == "new") say("{}: key {}", name, key_fingerprint);
+      hosts[name].key = host.key;
+      if (host.state == "new") say("{}: key {}", name, host.fingerprint);
     }
   }
   return errors.empty() ? Status{} : fail(join_messages(errors, "\n"));
@@ -147,7 +141,7 @@ int auth(const Args& args) {
   auto hosts = read_hosts(words);
   if (!hosts) return print_usage_error(hosts.error().reason);
   const auto root = io::find_root(prefix);
-  const auto found = hostd::client::request_hostd(root, "look", {{"hosts", *hosts}});
+  const auto found = hostd::client::request(root, ops.fetch_host_keys, {*hosts});
   if (!found) return hostd::client::print_errors(found.error());
   if (const auto valid = check_addresses(*found, *hosts); !valid) return hostd::client::print_errors(valid.error());
   const auto keys_checked = show_keys(*found, *hosts, expected);
@@ -158,15 +152,13 @@ int auth(const Args& args) {
   if (hosts->empty()) return code;
   if (user.empty()) user = prompt_line("Username: ", false);
   if (password.empty()) password = prompt_line("Password: ", true);
-  const auto joined =
-      hostd::client::request_hostd(root, "join", {{"hosts", *hosts}, {"user", user}, {"password", password}});
+  const auto joined = hostd::client::request(root, ops.authenticate_hosts, {*hosts, user, password});
   if (!joined) return hostd::client::print_errors(joined.error());
-  for (const auto& [name, answer] : joined->items()) {
-    if (resmgr::number_of(answer, "status") == 200)
+  for (const auto& [name, answer] : *joined) {
+    if (answer.status == 200)
       say("{}: Authorized", name);
     else
-      code = print_error(
-          {msg::general::context(name, hostd::protocol::stored_message(answer, "message")), ErrorKind::permission});
+      code = print_error({msg::general::context(name, answer.message), ErrorKind::permission});
   }
   return code;
 }
@@ -203,7 +195,7 @@ int deauth(const Args& args) {
   const auto root = io::find_root("");
   if (const auto all_known = expand_host_names(root, names); !all_known)
     return hostd::client::print_errors(all_known.error());
-  const auto done = hostd::client::request_hostd(root, "part", {{"hosts", names}});
+  const auto done = hostd::client::request(root, ops.deauthenticate_hosts, {names});
   return done ? exit_ok : hostd::client::print_errors(done.error());
 }
 
@@ -285,23 +277,23 @@ int setup(const Args& args) {
     return print_error(Error(msg::sbd_command::fencing_needs_hosts(opts->fencing)));
   const auto root = io::find_root(opts->prefix);
   // A node without addr= gets the address that was used for `pcs host auth`.
-  const auto known = opts->file.empty() ? hostd::client::request_hostd(root, "known", nlohmann::json::object())
-                                        : nlohmann::json::object();
+  const auto known =
+      opts->file.empty() ? hostd::client::request(root, ops.known_hosts) : hostd::ByHost<hostd::KnownHost>();
   if (!known) return hostd::client::print_errors(known.error());
   // A cluster name that is also a host name usually means that the user forgot the cluster name.
-  if (const auto host = full_name(cluster->name, keys_of(*known)); known->contains(host) && !opts->force) {
-    const auto is_same_host = [&](const auto& node) { return full_name(node.name, keys_of(*known)) == host; };
+  if (const auto host = full_name(cluster->name, names_in(*known)); known->contains(host) && !opts->force) {
+    const auto is_same_host = [&](const auto& node) { return full_name(node.name, names_in(*known)) == host; };
     if (std::none_of(cluster->nodes.begin(), cluster->nodes.end(), is_same_host))
       return print_usage_error(msg::hosts::cluster_name_is_host(cluster->name),
                                msg::hosts::cluster_name_is_host_hint(cluster->name));
   }
   std::vector<std::string> names;
   for (auto& node : cluster->nodes) {
-    node.name = full_name(node.name, keys_of(*known));
+    node.name = full_name(node.name, names_in(*known));
     names.push_back(node.name);
   }
   for (auto& node : cluster->nodes) {
-    const auto address = text_of(known->value(node.name, nlohmann::json::object()), "address");
+    const auto address = known->contains(node.name) ? known->at(node.name).address : "";
     if (!node.addresses.empty()) continue;
     // A misspelled keyword is parsed as a node name.
     if (const auto word = did_you_mean(node.name, {"transport", "totem", "quorum"});
@@ -321,14 +313,13 @@ int setup(const Args& args) {
     return hostd::client::print_errors(valid.error());
   cluster_admin::warn_about_ignored_options("", text);
   const auto done = sbd_admin::create_with_fencing(root, text, *fencing, [&](const std::string& final_text) {
-    const auto created =
-        hostd::client::request_hostd(root, "setup", {{"hosts", names}, {"config", final_text}, {"force", opts->force}});
+    const auto created = hostd::client::request(root, ops.set_up, {names, final_text, opts->force});
     return created ? Status() : pass(created.error());
   });
   if (!done) return hostd::client::print_errors(done.error());
   if (cluster->transport != "knet")
     say("Note: Relevo always encrypts cluster traffic, even with 'transport {}'.", cluster->transport);
-  if (opts->enable) code = std::max(code, hostd::client::run_on_hosts(root, "enable", names));
+  if (opts->enable) code = std::max(code, hostd::client::run_on_hosts(root, ops.enable_hosts, {names}));
   if (opts->start) code = std::max(code, cluster_admin::start_and_verify(root, names, opts->seconds));
   if (opts->start && code == exit_ok)
     if (const auto armed = sbd_admin::verify_started(root); !armed) return hostd::client::print_errors(armed.error());
@@ -347,16 +338,15 @@ int show_hosts(const Args& args) {
   const auto root = io::find_root("");
   if (const auto all_known = expand_host_names(root, names); !all_known)
     return hostd::client::print_errors(all_known.error());
-  const auto states = hostd::client::request_hostd(root, "states", {{"hosts", names}});
+  const auto states = hostd::client::request(root, ops.node_states, {names});
   if (!states) return hostd::client::print_errors(states.error());
   int code = exit_ok;
-  for (const auto& [name, state] : states->items()) {
-    const bool is_online = resmgr::number_of(state, "status") == 200;
+  for (const auto& [name, state] : *states) {
+    const bool is_online = state.status == 200;
     say("  {}: {}", name, is_online ? "Online" : "Offline");
     if (!is_online) code = 2;
     // The host is reachable, but authentication failed. Print the reason.
-    if (const auto status = resmgr::number_of(state, "status"); status == 401 || status == 403)
-      print_warning(hostd::protocol::stored_message(state, "message"));
+    if (state.status == 401 || state.status == 403) print_warning(state.message);
   }
   return code;
 }
@@ -380,7 +370,7 @@ int sync_certificates(const Args& args) {
                   "Examples:\n"
                   "  relevo pcsd sync-certificates");
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
-  const auto done = hostd::client::request_hostd(io::find_root(""), "sync-certificate", nlohmann::json::object());
+  const auto done = hostd::client::request(io::find_root(""), ops.distribute_certificate);
   if (!done) return hostd::client::print_errors(done.error());
   say("All hosts have the same certificate.");
   return exit_ok;
@@ -398,8 +388,7 @@ int install_certificate(const Args& args) {
     return print_usage_error(msg::command::usage("relevo pcsd certkey <certificate file> <key file>"));
   const auto certificate = io::read_file(files[0], 1U << 20), key = io::read_file(files[1], 1U << 20);
   if (!certificate || !key) return hostd::client::print_errors(certificate ? key.error() : certificate.error());
-  const auto done =
-      hostd::client::request_hostd(io::find_root(""), "certificate", {{"certificate", *certificate}, {"key", *key}});
+  const auto done = hostd::client::request(io::find_root(""), ops.install_certificate, {*certificate, *key});
   if (!done) return hostd::client::print_errors(done.error());
   say("Certificate and key updated on all hosts.");
   return exit_ok;

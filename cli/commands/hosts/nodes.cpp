@@ -4,8 +4,6 @@
 
 #include <algorithm>
 
-#include <nlohmann/json.hpp>
-
 #include "cli/cib_admin/run_edit.hpp"
 #include "cli/cluster_admin/host_names.hpp"
 #include "cli/cluster_admin/membership_check.hpp"
@@ -33,7 +31,6 @@
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/hosts.hpp"
 #include "common/message/codes/sbd_command.hpp"
-#include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hosts {
 namespace {
@@ -41,7 +38,8 @@ namespace {
 using Args = std::vector<std::string>;
 using cluster_admin::configured_nodes;
 using cluster_admin::full_name;
-using cluster_admin::keys_of;
+using hostd::names_in;
+using hostd::ops;
 
 /// Fails if the membership daemon does not answer. The other nodes receive a new configuration only through that
 /// daemon, so this is checked before any host is changed.
@@ -55,11 +53,11 @@ Status check_membership_running(const io::Root& root) {
 /// removal. Errors: the cluster is not running on any other node.
 Status remove_local_node(const io::Root& root, const std::string& own, Args others) {
   std::erase(others, own);
-  const auto states = hostd::client::request_hostd(root, "states", {{"hosts", others}});
+  const auto states = hostd::client::request(root, ops.node_states, {others});
   if (!states) return pass(states.error());
-  for (const auto& [name, state] : states->items()) {
-    if (!resmgr::flag_of(state.value("answer", nlohmann::json::object()), "running")) continue;
-    const auto done = hostd::client::request_hostd(root, "go-out", {{"name", name}});
+  for (const auto& [name, state] : *states) {
+    if (!state.answer.running) continue;
+    const auto done = hostd::client::request_on(root, name, ops.remove_sender);
     return done ? Status{} : pass(done.error());
   }
   return fail(ErrorKind::not_connected, msg::hosts::other_node_required());
@@ -67,10 +65,9 @@ Status remove_local_node(const io::Root& root, const std::string& own, Args othe
 
 /// Fails if the host answers, and cannot release its DLM lockspaces. --skip-offline would ignore a later refusal.
 Status check_dlm_can_stop(const io::Root& root, const std::string& name) {
-  const auto states = hostd::client::request_hostd(root, "states", {{"hosts", {name}}, {"dlm", true}});
+  auto states = hostd::client::request(root, ops.node_states, {.hosts = {name}, .dlm = true});
   if (!states) return pass(states.error());
-  const auto state = states->value(name, nlohmann::json::object());
-  const auto error = resmgr::text_of(state.value("answer", nlohmann::json::object()), "dlm_error");
+  const auto& error = (*states)[name].answer.dlm_error;
   return error.empty() ? Status{} : fail(msg::general::context(name, error));
 }
 
@@ -115,14 +112,14 @@ bool replaces_offline_node(const io::Root& root, const std::string& name, const 
 /// Installs the configuration `text` on a host, and then applies it to the cluster unless it is unchanged.
 Status join_cluster(const io::Root& root, const std::string& name, const session::ConfigFile& file,
                     const std::string& text, bool force) {
-  const auto joined = hostd::client::request_hostd(
-      root, "setup", {{"hosts", {name}}, {"config", text}, {"force", force}, {"join", true}});
+  const auto joined =
+      hostd::client::request(root, ops.set_up, {.hosts = {name}, .config = text, .force = force, .join = true});
   if (!joined) return pass(joined.error());
   if (text == file.text) return {};
   const auto done = session::change_everywhere(root.prefix, file, text);
   if (done) return {};
   print_warning(msg::hosts::node_add_rolled_back(name));
-  (void)hostd::client::run_on_hosts(root, "destroy", {name});
+  (void)hostd::client::run_on_hosts(root, ops.destroy_hosts, {.hosts = {name}});
   return pass(done.error());
 }
 
@@ -161,12 +158,12 @@ int add(const Args& args) {
   if (const auto configured = configured_nodes(root); !configured)
     return hostd::client::print_errors(configured.error());
   if (const auto runs = check_membership_running(root); !runs) return hostd::client::print_errors(runs.error());
-  const auto known = hostd::client::request_hostd(root, "known", nlohmann::json::object());
+  const auto known = hostd::client::request(root, ops.known_hosts);
   if (!known) return hostd::client::print_errors(known.error());
-  name = full_name(name, keys_of(*known));
+  name = full_name(name, names_in(*known));
   if (addresses.empty()) {
-    const auto address = resmgr::text_of(known->value(name, nlohmann::json::object()), "address");
-    addresses.push_back(address.empty() ? name : default_node_address(root, name, address, keys_of(*known)));
+    const auto address = known->contains(name) ? known->at(name).address : "";
+    addresses.push_back(address.empty() ? name : default_node_address(root, name, address, names_in(*known)));
     say("No addresses specified for host '{}', using '{}'", name, addresses.back());
   }
   const auto file = session::read_config_file(root);
@@ -180,7 +177,7 @@ int add(const Args& args) {
                                                   [&] { return join_cluster(root, name, *file, *text, force); });
   if (!joined) return hostd::client::print_errors(joined.error());
   say("{}: added to the cluster", name);
-  int code = enable ? hostd::client::run_on_hosts(root, "enable", {name}) : exit_ok;
+  int code = enable ? hostd::client::run_on_hosts(root, ops.enable_hosts, {.hosts = {name}}) : exit_ok;
   if (start) code = std::max(code, cluster_admin::start_and_verify(root, {name}, seconds));
   if (start && code == exit_ok)
     if (const auto armed = sbd_admin::verify_started(root); !armed) return hostd::client::print_errors(armed.error());
@@ -203,14 +200,13 @@ int remove(const Args& args) {
   if (const auto ended = options.words(1, 99).parse_or_end(args, names)) return *ended;
   const auto root = io::find_root(prefix);
   const auto configured = configured_nodes(root);
-  const auto known =
-      configured ? hostd::client::request_hostd(root, "known", nlohmann::json::object()) : pass(configured.error());
+  const auto known = configured ? hostd::client::request(root, ops.known_hosts) : pass(configured.error());
   if (!known) return hostd::client::print_errors(known.error());
   if (const auto runs = check_membership_running(root); !runs) return hostd::client::print_errors(runs.error());
   for (auto& name : names) {
     name = full_name(name, *configured);
     if (const auto safe = check_nothing_is_forgotten(prefix, name); !safe) return print_error(safe.error());
-    if (resmgr::flag_of(known->value(name, nlohmann::json::object()), "is_this") && configured->size() > 1) {
+    if (known->contains(name) && known->at(name).is_this && configured->size() > 1) {
       if (const auto left = remove_local_node(root, name, *configured); !left)
         return hostd::client::print_errors(left.error());
       say("{}: removed from the cluster", name);
@@ -229,7 +225,8 @@ int remove(const Args& args) {
       return hostd::client::print_errors(quorate.error());
     if (const auto safe = skip && !force ? check_dlm_can_stop(root, name) : Status{}; !safe)
       return hostd::client::print_errors(safe.error());
-    if (const int code = hostd::client::run_on_hosts(root, "destroy", {name}, 0, force); code != exit_ok) {
+    if (const int code = hostd::client::run_on_hosts(root, ops.destroy_hosts, {.hosts = {name}, .force = force});
+        code != exit_ok) {
       if (!skip && !force) {
         print_warning(msg::hosts::removal_aborted());
         return code;

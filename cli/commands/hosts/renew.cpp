@@ -171,7 +171,8 @@ int renew_main(const Args& args) {
   }
   int code = exit_ok;
   for (const auto& name : names) {
-    const auto renewed = hostd::client::request_hostd(root, "all", {{"verb", "renew"}, {"hosts", {name}}}, false);
+    const auto renewed =
+        hostd::client::request(root, hostd::ops.renew_hosts, {.hosts = {name}}, hostd::client::Progress::hidden);
     if (!renewed) return hostd::client::print_errors(renewed.error());
     if (const auto current = wait_for_current_hostd(root, name); !current)
       code =

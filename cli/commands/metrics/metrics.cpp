@@ -3,8 +3,6 @@
 
 #include <algorithm>
 
-#include <nlohmann/json.hpp>
-
 #include "cli/hostd/client/client.hpp"
 #include "cli/hostd/protocol/metrics_address.hpp"
 #include "cli/support/commands.hpp"
@@ -12,44 +10,40 @@
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
 #include "common/message/codes/metrics.hpp"
-#include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::metrics {
 namespace {
 
 using Args = std::vector<std::string>;
-using resmgr::flag_of;
-using resmgr::text_of;
+using hostd::MetricsHost;
+using hostd::MetricsStatus;
 
-void print_status(const nlohmann::json& status) {
-  if (flag_of(status, "enabled"))
-    say("Metrics and health checks are enabled over {}. Metrics require {} token.",
-        flag_of(status, "tls") ? "HTTPS" : "HTTP", flag_of(status, "token") ? "a" : "no");
+void print_status(const MetricsStatus& status) {
+  if (status.enabled)
+    say("Metrics and health checks are enabled over {}. Metrics require {} token.", status.tls ? "HTTPS" : "HTTP",
+        status.token ? "a" : "no");
   else
     say("Metrics and health checks are disabled.");
-  for (const auto& host : status.at("hosts")) {
-    auto state = text_of(host, "state");
-    if (state == "listening") state += " on " + text_of(host, "address");
-    if (const auto problem = text_of(host, "problem"); !problem.empty()) state += " (" + problem + ")";
-    say("  {}: {}", text_of(host, "name"), state);
-  }
+  for (const auto& host : status.hosts)
+    say("  {}: {}{}{}", host.name, host.state, host.state == "listening" ? " on " + host.address : "",
+        host.problem.empty() ? "" : " (" + host.problem + ")");
 }
 
-bool has_host_with(const nlohmann::json& status, const char* member, std::string_view value) {
-  const auto& hosts = status.at("hosts");
-  return std::any_of(hosts.begin(), hosts.end(), [&](const auto& host) { return text_of(host, member) == value; });
+bool has_host_in(const MetricsStatus& status, const char* state) {
+  return std::ranges::count(status.hosts, state, &MetricsHost::state) != 0;
 }
 
-int change_settings(const std::string& root, const nlohmann::json& settings) {
-  const auto status = hostd::client::request_hostd(io::find_root(root), "metrics-set", {{"settings", settings}});
+int change_settings(const std::string& root, const hostd::MetricsChange& change) {
+  const auto status = hostd::client::request(io::find_root(root), hostd::ops.set_metrics, change);
   if (!status) return hostd::client::print_errors(status.error());
   print_status(*status);
-  for (const auto& host : status->at("hosts"))
-    if (text_of(host, "state") == "unknown") print_warning(msg::metrics::host_not_updated(text_of(host, "name")));
-  if (settings.is_object() && !has_host_with(*status, "state", "unknown"))
-    for (const auto& address : settings.value("listen", Args()))
-      if (!has_host_with(*status, "address", address)) print_warning(msg::metrics::address_unused(address));
-  return has_host_with(*status, "state", "failed") ? exit_failed : exit_ok;
+  for (const auto& host : status->hosts)
+    if (host.state == "unknown") print_warning(msg::metrics::host_not_updated(host.name));
+  if (change.settings && !has_host_in(*status, "unknown"))
+    for (const auto& address : change.settings->listen)
+      if (std::ranges::count(status->hosts, address, &MetricsHost::address) == 0)
+        print_warning(msg::metrics::address_unused(address));
+  return has_host_in(*status, "failed") ? exit_failed : exit_ok;
 }
 
 int enable(const Args& args) {
@@ -72,7 +66,7 @@ int enable(const Args& args) {
     if (!address) return print_usage_error(msg::metrics::address_invalid(text));
     if (address->family != Address::Family::none) text = to_string(*address);
   }
-  const int code = change_settings(root, {{"listen", listen}, {"tls", tls}, {"token", token}});
+  const int code = change_settings(root, {hostd::MetricsSettings{listen, tls, token}});
   if (code == exit_ok && !(tls && token))
     print_warning(token ? msg::metrics::token_without_tls() : msg::metrics::anonymous_access());
   return code;
@@ -87,7 +81,7 @@ int disable(const Args& args) {
                   "  relevo metrics disable");
   options.value("--root", "DIR", "Use DIR instead of / as the root directory", root);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
-  return change_settings(root, nullptr);
+  return change_settings(root, {});
 }
 
 int show_status(const Args& args) {
@@ -101,14 +95,13 @@ int show_status(const Args& args) {
   options.flag("--json", "Print the status as JSON", as_json);
   options.value("--root", "DIR", "Use DIR instead of / as the root directory", root);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
-  const auto status = hostd::client::request_hostd(io::find_root(root), "metrics-status", nlohmann::json::object());
+  const auto status = hostd::client::request(io::find_root(root), hostd::ops.metrics_status);
   if (!status) return hostd::client::print_errors(status.error());
   if (as_json)
-    print_json(*status);
+    print_json(hostd::encode(*status));
   else
     print_status(*status);
-  return has_host_with(*status, "state", "failed") || has_host_with(*status, "state", "unknown") ? exit_failed
-                                                                                                 : exit_ok;
+  return has_host_in(*status, "failed") || has_host_in(*status, "unknown") ? exit_failed : exit_ok;
 }
 
 }  // namespace

@@ -20,6 +20,14 @@ int run(const std::vector<std::string>& args) {
   return done ? exit_ok : print_error(done.error());
 }
 
+void add_handlers(hostd::Handlers& handlers) {
+  handlers.add(hostd::ops.collect_report,
+               [](const hostd::ReportRange& range, const hostd::Respond<hostd::Text>& respond) {
+                 const cluster_report::Selection selection{range.from_ms, range.to_ms, range.max_bytes};
+                 respond({cluster_report::encode(cluster_report::collect_local(io::find_root(""), selection, false))});
+               });
+}
+
 int run_on_node(const std::vector<std::string>& args) {
   Options options("relevo report-node FROM_MS TO_MS MAX_BYTES", "Print this host's part of a report for relevo-hostd.");
   std::vector<std::string> operands;

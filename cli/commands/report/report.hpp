@@ -4,11 +4,15 @@
 #include <string>
 #include <vector>
 
+#include "cli/hostd/protocol/handlers.hpp"
+
 namespace relevo::cli::report_command {
 
 /// Runs `relevo report`, and returns the exit code.
 int run(const std::vector<std::string>& args);
-/// Runs the hidden command `relevo report-node`, with which the helper of relevo-hostd collects this host's data.
+/// Adds the handlers of the operations that this command needs on each host.
+void add_handlers(hostd::Handlers& handlers);
+/// Runs the hidden command `relevo report-node`, which the helper of release 0.3.0 runs instead.
 int run_on_node(const std::vector<std::string>& args);
 
 }  // namespace relevo::cli::report_command

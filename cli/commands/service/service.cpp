@@ -9,7 +9,6 @@
 #include "cli/commands/service/node_checks.hpp"
 #include "cli/commands/service/unit_control.hpp"
 #include "cli/hostd/client/client.hpp"
-#include "cli/hostd/protocol/service_requests.hpp"
 #include "cli/service/procedure.hpp"
 #include "cli/service/removal.hpp"
 #include "cli/service/status.hpp"
@@ -43,9 +42,8 @@ void print_messages(const Step& step) {
 }
 
 Outcome ask_nodes(const std::string& request, std::string& answer) {
-  const auto reply = resmgr::read_json(request).and_then([](const nlohmann::json& args) {
-    return hostd::client::request_hostd(io::find_root(""), hostd::protocol::service_request, args, false);
-  });
+  const auto reply = resmgr::read_json(request).and_then(
+      [](const nlohmann::json& args) { return hostd::client::send(io::find_root(""), hostd::ops.service, args); });
   if (!reply) return {Outcome::Kind::failed, reply.error()};
   answer = resmgr::write_json(*reply);
   return {};
@@ -197,6 +195,12 @@ Result<service::NodeReport> perform(const service::NodeRequest& order) {
   return done.map([] { return service::NodeReport(); });
 }
 
+std::string report_for(std::string_view request) {
+  const auto report = service::decode_request(request).and_then(perform);
+  // An error is part of the report, so that it keeps its code.
+  return service::encode_report(report ? *report : service::NodeReport{{report.error().reason}});
+}
+
 }  // namespace
 
 int run(const Words& args) {
@@ -208,14 +212,18 @@ int run(const Words& args) {
                      args);
 }
 
+void add_handlers(hostd::Handlers& handlers) {
+  handlers.add(hostd::ops.service, [](const nlohmann::json& request, const hostd::Respond<hostd::Text>& respond) {
+    respond({report_for(resmgr::write_json(request))});
+  });
+}
+
 int run_on_node(const Words& args) {
   Options options("relevo service-node REQUEST", "Check or change a unit on this host for relevo-hostd.");
   Words words;
   if (const auto early_exit = options.words(1, 1).parse_or_end(args, words)) return *early_exit;
   if (::geteuid() != 0) return print_error({msg::vip_command::root_required(), ErrorKind::permission});
-  const auto report = service::decode_request(words[0]).and_then(perform);
-  // An error is part of the report, so that it keeps its code.
-  print_line(service::encode_report(report ? *report : service::NodeReport{{report.error().reason}}));
+  print_line(report_for(words[0]));
   return exit_ok;
 }
 

@@ -6,7 +6,7 @@
 #include "cli/hostd/api/preview.hpp"
 #include "cli/hostd/api/procedure_runner.hpp"
 #include "cli/hostd/api/responses.hpp"
-#include "cli/hostd/core/reply.hpp"
+#include "cli/hostd/protocol/reply.hpp"
 #include "cli/session/address_conflicts.hpp"
 #include "cli/session/undo_answer.hpp"
 #include "common/io/local_time.hpp"
@@ -92,8 +92,7 @@ void ChangeHandler::plan_with(const ChangeRequest& request, const resmgr::Snapsh
                               const std::string& address, const OnPlanned& done,
                               const std::optional<events::Undo>& undo) {
   const auto& certificate = services_.shared_store().get("web/certificate");
-  const auto certificate_names =
-      certificate.is_object() ? texts_of(certificate.value("names", json())) : std::vector<std::string>();
+  const auto certificate_names = decode<Names>(certificate).names;
   const auto work = [=, load_metadata = agents_, root = services_.root, now = services_.loop.wall()]() -> JobResult {
     auto parsed = parse_snapshot(snapshot);
     if (!parsed) return pass(parsed.error());

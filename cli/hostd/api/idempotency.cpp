@@ -10,7 +10,7 @@
 
 #include "cli/hostd/api/responses.hpp"
 #include "cli/hostd/core/identity.hpp"
-#include "cli/hostd/core/reply.hpp"
+#include "cli/hostd/protocol/reply.hpp"
 #include "common/message/codes/http_api.hpp"
 #include "common/message/parse_json.hpp"
 #include "resmgr/client/protocol.hpp"

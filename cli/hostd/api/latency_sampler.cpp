@@ -8,12 +8,11 @@ namespace relevo::cli::hostd::api {
 void LatencySampler::schedule() {
   constexpr Duration sample_interval = 5s;
   timer_.after(sample_interval, [this] {
-    services_.execute("", "membership", nlohmann::json::object(),
-                      [this, alive = std::weak_ptr(alive_)](unsigned, const nlohmann::json& report) {
-                        if (alive.expired()) return;
-                        history_.record(report, services_.loop.wall());
-                        schedule();
-                      });
+    services_.request("", ops.membership_report, {}, [this, alive = std::weak_ptr(alive_)](const Reply& reply) {
+      if (alive.expired()) return;
+      history_.record(reply.body, services_.loop.wall());
+      schedule();
+    });
   });
 }
 

@@ -18,7 +18,7 @@
 #include "cli/hostd/api/settings_lists.hpp"
 #include "cli/hostd/api/state_publisher.hpp"
 #include "cli/hostd/core/identity.hpp"
-#include "cli/hostd/core/reply.hpp"
+#include "cli/hostd/protocol/reply.hpp"
 #include "cli/hostd/schema/openapi.hpp"
 #include "cli/hostd/web/files.hpp"
 #include "cli/supervisor/preflight.hpp"
@@ -243,9 +243,8 @@ void Router::dispatch(const AuthenticatedUser& caller, const Call& call) {
     case Endpoint::alerts:
       return respond_with_list(list_alerts);
     case Endpoint::doctor:
-      return run_admin_request(
-          caller, channel, "doctor", {{"only", call.target.value("only")}},
-          [channel](const json& report) { channel.answer(json_response(with_translatable_findings(report))); });
+      return run_admin_request(caller, channel, ops.doctor, {std::string(call.target.value("only"))},
+                               [](const json& report) { return with_translatable_findings(report); });
     case Endpoint::explain:
       return view.changes.respond_with_query(channel, [=, root = services_.root](const ParsedSnapshot& parsed) {
         return explanation_of(parsed.document, name, status::conditions_of(parsed.snapshot, root, now));
@@ -293,23 +292,23 @@ void Router::dispatch(const AuthenticatedUser& caller, const Call& call) {
     case Endpoint::invite:
       return create_join_token(caller, call);
     case Endpoint::tokens:
-      return serve_token_request(caller, call, "list");
+      return serve_token_request(caller, call, ops.list_api_tokens);
     case Endpoint::create_token:
       if (!authenticator_.has_recent_password(caller)) return ask_for_password();
-      return serve_token_request(caller, call, "create");
+      return serve_token_request(caller, call, ops.create_api_token);
     case Endpoint::revoke_token:
-      return authenticator_.may_change(caller) ? serve_token_request(caller, call, "revoke") : ask_for_password();
+      return authenticator_.may_change(caller) ? serve_token_request(caller, call, ops.revoke_api_token)
+                                               : ask_for_password();
   }
 }
 
-void Router::serve_token_request(const AuthenticatedUser& caller, const Call& call, const char* verb) {
-  auto args = call.body;
-  args.update({{"verb", verb}, {"requested_by", caller.session.user}});
-  services_.execute(
-      caller.session.user, "api-token", args, [channel = call.channel](unsigned status, const json& body) {
-        if (status == 200) return channel.answer(json_response(body));
-        channel.answer(error_response(status, status == 404 ? "not_found" : "invalid", Reply{status, body}.reason()));
-      });
+template <class Op>
+void Router::serve_token_request(const AuthenticatedUser& caller, const Call& call, const Op& operation) {
+  const auto request = decode<typename Op::Request>(call.body);
+  services_.request(caller.session.user, operation, request, [channel = call.channel](const Reply& reply) {
+    if (reply.ok()) return channel.answer(json_response(reply.body));
+    channel.answer(error_response(reply.status, reply.status == 404 ? "not_found" : "invalid", reply.reason()));
+  });
 }
 
 /// Starts or stops the cluster on the named nodes, or on all nodes of the local cluster if none is named.
@@ -319,8 +318,7 @@ void Router::start_or_stop_cluster(const AuthenticatedUser& caller, const Call& 
   auto known = services_.shared_store().names("host/");
   // Before the first `pcs host auth`, the shared data does not list even this host.
   if (known.empty()) known.push_back(services_.host);
-  auto hosts = json::array();
-  std::vector<std::string> node_names;
+  Strings hosts, node_names;
   if (const auto nodes = call.body.find("nodes"); nodes != call.body.end()) {
     if (!nodes->is_array() || nodes->empty())
       return call.channel.answer(error_response(400, "invalid", msg::api::request_nodes_invalid()));
@@ -352,8 +350,8 @@ void Router::start_or_stop_cluster(const AuthenticatedUser& caller, const Call& 
         });
   log::write(Level::notice, msg::http_api::log_admin_request(caller.session.user, call.match.route->path));
   const auto run = [=, this, channel = call.channel] {
-    run_admin_request(caller, channel, "all", {{"verb", verb}, {"hosts", hosts}, {"check_quorum", check}},
-                      [channel](const json& answer) { channel.answer(json_response(answer)); });
+    run_admin_request(caller, channel, verb == "stop" ? ops.stop_hosts : ops.start_hosts,
+                      {.hosts = hosts, .check_quorum = check.get<bool>()});
   };
   // Stopping one node moves its resources as a standby does, so announce those moves first. Nothing is announced for
   // several nodes: if all of them stop, no node takes over.
@@ -361,31 +359,32 @@ void Router::start_or_stop_cluster(const AuthenticatedUser& caller, const Call& 
   shared_view_.changes.announce_moves({{"do", "standby"}, {"node", hosts[0]}}, run);
 }
 
-void Router::run_admin_request(const AuthenticatedUser& caller, const ResponseChannel& channel,
-                               const std::string& operation, const json& args, std::function<void(const json&)> done) {
-  services_.execute(
-      caller.session.user, operation, args, [channel, done = std::move(done)](unsigned status, const json& answer) {
-        if (status == 200) return done(answer);
-        channel.answer(error_response(status, "host", stored_message(object_of(answer, "error"), "message")));
-      });
+template <class Op>
+void Router::run_admin_request(const AuthenticatedUser& caller, const ResponseChannel& channel, const Op& operation,
+                               const typename Op::Request& request,
+                               std::function<json(const typename Op::Answer&)> to_body) {
+  services_.request(caller.session.user, operation, request,
+                    [channel, to_body = std::move(to_body)](const auto& reply) {
+                      channel.answer(reply.ok() ? json_response(to_body(reply.answer))
+                                                : error_response(reply.status, "host", reply.reason()));
+                    });
 }
 
 void Router::get_hosts(const AuthenticatedUser& caller, const ResponseChannel& channel) {
-  run_admin_request(caller, channel, "states", {{"hosts", json::array()}}, [this, channel](const json& states) {
+  run_admin_request(caller, channel, ops.node_states, {}, [this](const ByHost<HostResult<NodeState>>& states) {
     auto list = json::array();
     MessageIndex index;
-    for (const auto& [name, state] : states.items()) {
-      const auto& entry = services_.shared_store().get("host/" + name);
-      const auto info = object_of(state, "answer");
+    for (const auto& [name, state] : states) {
+      const auto entry = decode<HostAddress>(services_.shared_store().get("host/" + name));
       list.push_back({{"name", name},
-                      {"address", resmgr::text_of(entry, "address")},
-                      {"port", resmgr::number_of(entry, "port")},
-                      {"key", fingerprint(resmgr::text_of(entry, "key"))},
-                      {"version", resmgr::text_of(info, "version")},
-                      {"running", resmgr::flag_of(info, "running")},
-                      {"trouble", index.add(stored_message(state, "message"))}});
+                      {"address", entry.address},
+                      {"port", entry.port.value_or(0)},
+                      {"key", fingerprint(entry.key)},
+                      {"version", state.answer.version},
+                      {"running", state.answer.running},
+                      {"trouble", index.add(state.message)}});
     }
-    channel.answer(json_response(index.with_said({{"hosts", std::move(list)}})));
+    return index.with_said({{"hosts", std::move(list)}});
   });
 }
 
@@ -393,8 +392,7 @@ void Router::get_hosts(const AuthenticatedUser& caller, const ResponseChannel& c
 void Router::create_join_token(const AuthenticatedUser& caller, const Call& call) {
   if (!authenticator_.may_change(caller))
     return call.channel.answer(error_response(403, "confirm", msg::api::password_required()));
-  run_admin_request(caller, call.channel, "invite", {{"address", resmgr::text_of(call.body, "address")}},
-                    [channel = call.channel](const json& answer) { channel.answer(json_response(answer)); });
+  run_admin_request(caller, call.channel, ops.invite, {resmgr::text_of(call.body, "address")});
 }
 
 void Router::get_current_user(const AuthenticatedUser& caller, const Call& call) {

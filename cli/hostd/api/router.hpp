@@ -40,13 +40,17 @@ class Router {
   /// Returns the view through which the caller may read and change the cluster.
   UserView& view_of(const AuthenticatedUser& caller);
   /// Creates, lists or revokes API tokens.
-  void serve_token_request(const AuthenticatedUser& caller, const Call& call, const char* verb);
+  template <class Op>
+  void serve_token_request(const AuthenticatedUser& caller, const Call& call, const Op& operation);
   void start_or_stop_cluster(const AuthenticatedUser& caller, const Call& call);
   void get_hosts(const AuthenticatedUser& caller, const ResponseChannel& channel);
   void create_join_token(const AuthenticatedUser& caller, const Call& call);
   /// Executes an administrative request. `done` receives a successful answer. An error is sent to the browser instead.
-  void run_admin_request(const AuthenticatedUser& caller, const ResponseChannel& channel, const std::string& operation,
-                         const nlohmann::json& args, std::function<void(const nlohmann::json&)> done);
+  template <class Op>
+  void run_admin_request(
+      const AuthenticatedUser& caller, const ResponseChannel& channel, const Op& operation,
+      const typename Op::Request& request,
+      std::function<nlohmann::json(const typename Op::Answer&)> to_body = encode<typename Op::Answer>);
   void get_current_user(const AuthenticatedUser& caller, const Call& call);
 
   const DaemonServices services_;

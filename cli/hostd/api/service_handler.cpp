@@ -8,8 +8,7 @@
 
 #include "cli/hostd/api/preview.hpp"
 #include "cli/hostd/api/responses.hpp"
-#include "cli/hostd/core/reply.hpp"
-#include "cli/hostd/protocol/service_requests.hpp"
+#include "cli/hostd/protocol/reply.hpp"
 #include "cli/service/preconditions.hpp"
 #include "cli/service/procedure.hpp"
 #include "cli/service/removal.hpp"
@@ -36,7 +35,7 @@ using service::Request;
 struct ServiceMember {
   const char* name;
   const char* option;
-  std::string Request::* value;
+  std::string Request::*value;
 };
 constexpr std::array service_members{ServiceMember{"unit", "", &Request::unit},
                                      ServiceMember{"vip", "--vip ", &Request::vip},
@@ -135,7 +134,7 @@ class ServiceRunner : public std::enable_shared_from_this<ServiceRunner> {
   void ask_nodes(const std::string& request) {
     const auto args = resmgr::read_json(request);
     if (!args) return advance(service::Outcome::of(pass(args.error())));
-    call_.services.execute(call_.caller.session.user, protocol::service_request, *args,
+    call_.services.execute(call_.caller.session.user, ops.service.local_name, *args,
                            [self = shared_from_this()](unsigned status, const json& answer) {
                              if (status != 200)
                                return self->advance(service::Outcome::of(fail(Reply{status, answer}.reason())));

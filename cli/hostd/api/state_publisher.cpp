@@ -96,8 +96,8 @@ void StatePublisher::read_history(const EventRange& range, std::function<void(Sh
     });
   }
   if (range.before == 0 && range.limit == 0) return services_.history(deliver);
-  services_.execute("", "history", {{"before", range.before}, {"limit", range.limit}},
-                    [deliver](unsigned, const json& answer) { deliver(resmgr::text_of(answer, "text")); });
+  services_.request("", ops.read_history, {range.before, range.limit},
+                    [deliver](const auto& reply) { deliver(reply.answer.text); });
 }
 
 void StatePublisher::read_journal() {
@@ -199,15 +199,14 @@ void StatePublisher::broadcast(std::string_view name, const json& value) {
 
 /// Fetches the link report. Link changes produce no snapshot, so the report is polled while a stream is open.
 void StatePublisher::read_links() {
-  services_.execute("", "links", json::object(),
-                    [this, alive = std::weak_ptr(alive_)](unsigned status, const json& answer) {
-                      if (alive.expired()) return;
-                      links_ = status == 200 ? answer.value("text", "") : "";
-                      if (!state_.is_object()) return;
-                      auto members = without_links_;
-                      add_links(members, links_);
-                      publish_members(std::move(members));
-                    });
+  services_.request("", ops.link_report, {}, [this, alive = std::weak_ptr(alive_)](const Answered<Text>& reply) {
+    if (alive.expired()) return;
+    links_ = reply.answer.text;
+    if (!state_.is_object()) return;
+    auto members = without_links_;
+    add_links(members, links_);
+    publish_members(std::move(members));
+  });
 }
 
 json StatePublisher::state_now() const {

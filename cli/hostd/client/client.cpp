@@ -21,8 +21,8 @@ namespace relevo::cli::hostd::client {
 namespace {
 
 constexpr std::chrono::seconds send_timeout{5};
-/// A stop may take as long as the slowest resource of the slowest host.
-constexpr std::chrono::minutes reply_timeout{32};
+/// The daemon enforces the timeout of an operation, so the client gives up only if the daemon hangs.
+constexpr std::chrono::minutes reply_margin{1};
 
 ErrorKind kind_of(std::uint64_t status) {
   switch (status) {
@@ -42,8 +42,9 @@ ErrorKind kind_of(std::uint64_t status) {
 
 }  // namespace
 
-Result<nlohmann::json> request_hostd(const io::Root& root, const std::string& operation, const nlohmann::json& args,
-                                     bool print_progress) {
+Result<nlohmann::json> send(const io::Root& root, const OperationRow& operation, const nlohmann::json& args,
+                            Progress progress) {
+  const bool print_progress = progress == Progress::printed;
   auto line = resmgr::Line::connect(root.hostd_socket());
   if (!line && line.error().kind == ErrorKind::not_connected) {
     if (!io::file_exists(io::installation().daemons + "/relevo-hostd"))
@@ -56,14 +57,15 @@ Result<nlohmann::json> request_hostd(const io::Root& root, const std::string& op
   if (!line && line.error().kind == ErrorKind::permission)
     return fail(ErrorKind::permission, msg::hostd_client::root_required());
   if (!line) return pass(line.error());
-  if (auto sent =
-          line->send(protocol::frame_request, resmgr::write_json({{"what", operation}, {"words", args}}), send_timeout);
+  if (auto sent = line->send(protocol::frame_request,
+                             resmgr::write_json({{"what", operation.local_name}, {"words", args}}), send_timeout);
       !sent)
     return pass(sent.error());
-  if (print_progress && (operation == "all" || operation == "setup"))
+  if (print_progress &&
+      (operation.wire.name == std::string_view(ops.stop_hosts.wire.name) || operation.index == ops.set_up.index))
     print_on_interrupt(msg::hostd_client::request_continues());
   while (true) {
-    const auto frame = line->receive(reply_timeout);
+    const auto frame = line->receive(std::chrono::ceil<std::chrono::seconds>(operation.timeout) + reply_margin);
     if (!frame) return in_context(frame.error(), msg::hostd_client::no_reply());
     const auto message = resmgr::read_json(frame->payload);
     if (!message || !message->is_object()) return fail(msg::hostd_client::reply_unreadable());
@@ -82,9 +84,28 @@ Result<nlohmann::json> request_hostd(const io::Root& root, const std::string& op
   }
 }
 
-int run_on_hosts(const io::Root& root, const std::string& verb, const std::vector<std::string>& names, unsigned wait,
-                 bool force) {
-  const auto done = request_hostd(root, "all", {{"verb", verb}, {"hosts", names}, {"wait", wait}, {"force", force}});
+Result<ByHost<Result<nlohmann::json>>> send_to_each(const io::Root& root, const OperationRow& operation,
+                                                    const nlohmann::json& requests) {
+  const auto replies = send(root, operation, {{"requests", requests}});
+  if (!replies) return pass(replies.error());
+  ByHost<Result<nlohmann::json>> answers;
+  for (const auto& [host, request] : requests.items()) {
+    const auto reply = object_of(*replies, host.c_str());
+    const auto result = decode<HostResult<nlohmann::json>>(reply);
+    if (result.status != 200)
+      answers.emplace(host, fail(kind_of(result.status),
+                                 result.message.empty() ? msg::hostd_client::reply_unreadable() : result.message));
+    else if (operation.process == Process::child)
+      answers.emplace(host, resmgr::read_json(decode<Text>(reply).text));
+    else
+      answers.emplace(host, result.answer);
+  }
+  return answers;
+}
+
+int run_on_hosts(const io::Root& root, const Operation<ClusterCommand, Nothing>& operation,
+                 const ClusterCommand& command) {
+  const auto done = request(root, operation, command);
   return done ? exit_ok : print_errors(done.error());
 }
 

@@ -1,58 +1,60 @@
 // Applies a token request to the shared data, and distributes the change.
 #include "cli/hostd/daemon/api_token_requests.hpp"
 
-#include <nlohmann/json.hpp>
-
 #include "cli/hostd/daemon/api_tokens.hpp"
 #include "common/log/log.hpp"
-#include "common/message/codes/hostd.hpp"
 #include "common/message/codes/http_api.hpp"
-#include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hostd {
 namespace {
 
-using resmgr::text_of;
-
 constexpr const char* default_token_lifetime = "90d";
 
-Result<nlohmann::json> change_api_tokens(SharedData& shared_data, WallTime now, const nlohmann::json& args) {
-  const auto write = [&](const std::string& entry, nlohmann::json value) {
-    shared_data.write(entry, std::move(value));
-  };
-  const auto verb = text_of(args, "verb"), name = text_of(args, "name"), user = text_of(args, "requested_by");
-  if (verb == "revoke") {
-    if (const auto revoked = revoke_api_token(shared_data.store(), write, name); !revoked) return pass(revoked.error());
-    log::write(Level::notice, msg::http_api::log_token_revoked(user, name));
-    return nlohmann::json{{"tokens", list_api_tokens(shared_data.store(), now)}};
-  }
-  if (verb != "create") return fail(ErrorKind::invalid, msg::hostd::unsupported_operation(verb));
-  const auto expires =
-      parse_token_expiry(args.contains("expires") ? text_of(args, "expires") : default_token_lifetime, now);
+/// Sends the shared data to all hosts. The answer names those that have not confirmed it.
+template <class Answer>
+void distribute(Replicator& replicator, Answer answer, const Respond<Answer>& respond) {
+  replicator.sync_once([answer = std::move(answer), respond](ByHost<Reply> replies) mutable {
+    std::erase_if(replies, [](const auto& reply) { return reply.second.ok(); });
+    answer.unreachable = names_in(replies);
+    respond(answer);
+  });
+}
+
+Result<NewApiToken> create(SharedData& shared_data, const ApiTokenRequest& request, const std::string& user,
+                           WallTime now) {
+  const auto expires = parse_token_expiry(request.expires.value_or(default_token_lifetime), now);
   if (!expires) return pass(expires.error());
-  const auto role = role_from(text_of(args, "role")).value_or(Role::none);
-  const auto secret = create_api_token(shared_data.store(), write, {name, role, user, *expires}, now);
+  const auto role = role_from(request.role).value_or(Role::none);
+  // A token has the ACLs of its creator, so that name does not come from the request.
+  const auto secret =
+      create_api_token(shared_data.store(), writer_of(shared_data), {request.name, role, user, *expires}, now);
   if (!secret) return pass(secret.error());
-  log::write(Level::notice, msg::http_api::log_token_created(user, name, role_name(role)));
-  return nlohmann::json{{"name", name}, {"role", role_name(role)}, {"expires", expires->seconds}, {"token", *secret}};
+  log::write(Level::notice, msg::http_api::log_token_created(user, request.name, role_name(role)));
+  return NewApiToken{request.name, role_name(role), *secret, expires->seconds};
 }
 
 }  // namespace
 
-void serve_api_token_request(SharedData& shared_data, Replicator& replicator, WallTime now, const nlohmann::json& args,
-                             const Responder& responder) {
-  replicator.after_initial_sync([&shared_data, &replicator, now, args, responder] {
-    if (text_of(args, "verb") == "list")
-      return responder.end({200, {{"tokens", list_api_tokens(shared_data.store(), now)}}});
-    const auto changed = change_api_tokens(shared_data, now, args);
-    if (!changed)
-      return responder.end(
-          error_reply(changed.error().kind == ErrorKind::not_found ? 404 : 400, changed.error().reason));
-    replicator.sync_once([body = *changed, responder](const std::map<std::string, Reply>& replies) mutable {
-      body["unreachable"] = nlohmann::json::array();
-      for (const auto& [host, reply] : replies)
-        if (!reply.ok()) body["unreachable"].push_back(host);
-      responder.end({200, std::move(body)});
+StoreWriter writer_of(SharedData& shared_data) {
+  return [&shared_data](const std::string& entry, nlohmann::json value) { shared_data.write(entry, std::move(value)); };
+}
+
+void add_api_token_handlers(Handlers& handlers, io::Loop& loop, SharedData& shared_data, Replicator& replicator) {
+  handlers.add(ops.list_api_tokens, [&](const Respond<ApiTokens>& respond) {
+    replicator.after_initial_sync([&, respond] { respond({list_api_tokens(shared_data.store(), loop.wall())}); });
+  });
+  handlers.add(ops.create_api_token, [&](const ApiTokenRequest& request, const Respond<NewApiToken>& respond) {
+    replicator.after_initial_sync([&, request, respond] {
+      const auto token = create(shared_data, request, respond.sender.user, loop.wall());
+      token ? distribute(replicator, *token, respond) : respond.fail(400, token.error().reason);
+    });
+  });
+  handlers.add(ops.revoke_api_token, [&](const Name& token, const Respond<ApiTokens>& respond) {
+    replicator.after_initial_sync([&, token, respond] {
+      const auto revoked = revoke_api_token(shared_data.store(), writer_of(shared_data), token.name);
+      if (!revoked) return respond.fail(404, revoked.error().reason);
+      log::write(Level::notice, msg::http_api::log_token_revoked(respond.sender.user, token.name));
+      distribute(replicator, ApiTokens{list_api_tokens(shared_data.store(), loop.wall())}, respond);
     });
   });
 }

@@ -1,15 +1,17 @@
 // Serves the requests that create, list and revoke API tokens.
 #pragma once
 
-#include "cli/hostd/core/reply.hpp"
 #include "cli/hostd/daemon/replicator.hpp"
 #include "cli/hostd/daemon/shared_data.hpp"
+#include "cli/hostd/daemon/tokens.hpp"
+#include "cli/hostd/protocol/handlers.hpp"
 
 namespace relevo::cli::hostd {
 
-/// Handles the operation `api-token`. `args` has `verb`, `requested_by`, and the token's `name`, `role` and `expires`.
-/// A change is sent to all hosts before the reply, whose member `unreachable` names the hosts that did not confirm it.
-void serve_api_token_request(SharedData& shared_data, Replicator& replicator, WallTime now, const nlohmann::json& args,
-                             const Responder& responder);
+/// Returns the function that sets an entry of `shared_data`.
+[[nodiscard]] StoreWriter writer_of(SharedData& shared_data);
+
+/// Adds the handlers. They send a change to all hosts before they reply.
+void add_api_token_handlers(Handlers& handlers, io::Loop& loop, SharedData& shared_data, Replicator& replicator);
 
 }  // namespace relevo::cli::hostd

@@ -6,8 +6,6 @@
 #include <memory>
 #include <utility>
 
-#include <nlohmann/json.hpp>
-
 #include "cli/hostd/daemon/fan_out.hpp"
 #include "common/message/codes/hostd.hpp"
 #include "resmgr/client/protocol.hpp"
@@ -15,7 +13,7 @@
 namespace relevo::cli::hostd {
 namespace {
 
-constexpr Duration node_auth_interval = 10s, node_auth_timeout = 5s;
+constexpr Duration node_auth_interval = 10s;
 
 /// Compares in constant time. An empty value never matches.
 bool proofs_match(const std::string& a, const std::string& b) {
@@ -26,39 +24,35 @@ bool proofs_match(const std::string& a, const std::string& b) {
 
 void ClusterKeyAuth::authenticate_cluster_nodes() {
   timer_.after(node_auth_interval, [this] { authenticate_cluster_nodes(); });
-  helper_.request("node", nlohmann::json::object(),
-                  {{}, [this](const Reply& state) {
-                     const auto nodes = state.body.value("nodes", nlohmann::json::array());
-                     bool is_member = false, all_known = true;
-                     for (const auto& node : nodes) {
-                       if (resmgr::text_of(node, "name") == shared_data_.system_name()) {
-                         is_member = true;
-                         publish_own_address(resmgr::text_of(node, "address"));
-                       }
-                       all_known = all_known &&
-                                   shared_data_.store().contains_or_removed("host/" + resmgr::text_of(node, "name"));
-                     }
-                     if (!is_member || all_known) return;
-                     helper_.request("vouch", {{"key", shared_data_.own_key()}},
-                                     {{}, [this, nodes](const Reply& reply) {
-                                        if (!reply.ok()) return;
-                                        std::vector<std::pair<std::string, std::string>> unknown;
-                                        for (const auto& node : nodes) {
-                                          const auto name = resmgr::text_of(node, "name"),
-                                                     address = resmgr::text_of(node, "address");
-                                          // This also skips a host that `pcs host deauth` removed.
-                                          if (shared_data_.store().contains_or_removed("host/" + name)) continue;
-                                          if (name == shared_data_.system_name())
-                                            shared_data_.write("host/" + name, {{"key", shared_data_.own_key()},
-                                                                                {"address", address},
-                                                                                {"port", shared_data_.own_port()}});
-                                          else
-                                            unknown.emplace_back(name, address);
-                                        }
-                                        for (const auto& [name, address] : limit_fan_out(std::move(unknown)))
-                                          authenticate_node(name, address, resmgr::text_of(reply.body, "word"));
-                                      }});
-                   }});
+  helper_.request(ops.node_state, {}, [this](const Answered<NodeState>& state) {
+    bool is_member = false, all_known = true;
+    for (const auto& node : state.answer.nodes) {
+      if (node.name == shared_data_.system_name()) {
+        is_member = true;
+        publish_own_address(node.address);
+      }
+      all_known = all_known && shared_data_.store().contains_or_removed("host/" + node.name);
+    }
+    if (!is_member || all_known) return;
+    helper_.request(ops.prove_cluster_key, {shared_data_.own_key()},
+                    [this, nodes = state.answer.nodes](const auto& proof) {
+                      if (proof.ok()) authenticate_unknown(nodes, proof.answer.word);
+                    });
+  });
+}
+
+void ClusterKeyAuth::authenticate_unknown(const std::vector<NodeAddress>& nodes, const std::string& proof) {
+  std::vector<NodeAddress> unknown;
+  for (const auto& node : nodes) {
+    // This also skips a host that `pcs host deauth` removed.
+    if (shared_data_.store().contains_or_removed("host/" + node.name)) continue;
+    if (node.name == shared_data_.system_name())
+      shared_data_.write("host/" + node.name,
+                         encode(HostAddress{node.address, shared_data_.own_key(), shared_data_.own_port()}));
+    else
+      unknown.push_back(node);
+  }
+  for (const auto& node : limit_fan_out(std::move(unknown))) authenticate_node(node, proof);
 }
 
 /// Fills in a missing address in this host's entry. If `pcs host auth` named only the other hosts, they know this
@@ -72,59 +66,45 @@ void ClusterKeyAuth::publish_own_address(const std::string& address) {
   shared_data_.write("host/" + shared_data_.system_name(), std::move(own));
 }
 
-void ClusterKeyAuth::authenticate_node(const std::string& name, const std::string& address, const std::string& proof) {
+void ClusterKeyAuth::authenticate_node(const NodeAddress& node, const std::string& proof) {
   const auto key = std::make_shared<std::string>();
+  const auto on_reply = [this, node, key](const Answered<KeyProof>& reply) {
+    if (!reply.ok()) return;
+    verify_key_proof(*key, reply.answer.word, [this, node, key, text = reply.answer.text](bool is_valid) {
+      if (!is_valid) return;
+      if (!shared_data_.store().contains_or_removed("host/" + node.name))
+        shared_data_.write("host/" + node.name, encode(HostAddress{node.address, *key, shared_data_.own_port()}),
+                           SharedData::Change::discovered);
+      shared_data_.merge(text);
+    });
+  };
   // The port of the other node is unknown, but the nodes of a cluster usually use the same one.
-  peers_.request({name, address, shared_data_.own_port(), ""}, "meet",
-                 {{"word", proof}, {"name", shared_data_.system_name()}, {"port", shared_data_.own_port()}},
-                 node_auth_timeout,
-                 {{},
-                  [this, name, address, key](const Reply& reply) {
-                    if (!reply.ok()) return;
-                    verify_key_proof(
-                        *key, resmgr::text_of(reply.body, "word"),
-                        [this, name, address, key, text = resmgr::text_of(reply.body, "text")] {
-                          if (!shared_data_.store().contains_or_removed("host/" + name))
-                            shared_data_.write("host/" + name,
-                                               {{"key", *key}, {"address", address}, {"port", shared_data_.own_port()}},
-                                               SharedData::Change::discovered);
-                          shared_data_.merge(text);
-                        },
-                        [] {});
-                  }},
+  peers_.request({node.name, node.address, shared_data_.own_port(), ""}, ops.log_in_with_key,
+                 {proof, shared_data_.system_name(), shared_data_.own_port()}, on_reply,
                  [key](const std::string& found) { *key = found; });
 }
 
-/// Calls `on_valid` if `proof` is the proof for the public key `key`, which shows that the peer has the cluster key.
-/// Otherwise calls `on_invalid`. The helper computes the expected proof, because only root can read the cluster key.
-void ClusterKeyAuth::verify_key_proof(const std::string& key, const std::string& proof, std::function<void()> on_valid,
-                                      std::function<void()> on_invalid) {
-  helper_.request("vouch", {{"key", key}},
-                  {{}, [proof, on_valid = std::move(on_valid), on_invalid = std::move(on_invalid)](const Reply& reply) {
-                     if (reply.ok() && proofs_match(resmgr::text_of(reply.body, "word"), proof))
-                       on_valid();
-                     else
-                       on_invalid();
-                   }});
+/// Checks that `proof` is the proof for the public key `key`, which shows that the peer has the cluster key. The helper
+/// computes the expected proof, because only root can read the cluster key.
+void ClusterKeyAuth::verify_key_proof(const std::string& key, const std::string& proof,
+                                      std::function<void(bool is_valid)> done) {
+  helper_.request(ops.prove_cluster_key, {key}, [proof, done = std::move(done)](const auto& expected) {
+    done(expected.ok() && proofs_match(expected.answer.word, proof));
+  });
 }
 
-void ClusterKeyAuth::handle_request(const Peers::Peer& from, const nlohmann::json& args, const Responder& responder) {
-  verify_key_proof(
-      from.key, resmgr::text_of(args, "word"),
-      [this, from, name = resmgr::text_of(args, "name"), port = destination_of("", args).port, responder] {
-        if (!name.empty() && !shared_data_.store().contains_or_removed("host/" + name))
-          shared_data_.write("host/" + name, {{"key", from.key}, {"address", from.address}, {"port", port}},
-                             SharedData::Change::discovered);
-        if (shared_data_.name_of(from.key).empty())
-          return responder.end(error_reply(403, msg::hostd::requester_deauthenticated()));
-        helper_.request(
-            "vouch", {{"key", shared_data_.own_key()}},
-            {{}, [this, responder](const Reply& reply) {
-               responder.end(
-                   {200, {{"word", resmgr::text_of(reply.body, "word")}, {"text", shared_data_.store().text()}}});
-             }});
-      },
-      [responder] { responder.end(error_reply(401, msg::hostd::cluster_key_mismatch())); });
+void ClusterKeyAuth::handle_request(const KeyLogin& login, const Respond<KeyProof>& respond) {
+  verify_key_proof(respond.sender.key, login.word, [this, login, respond](bool is_valid) {
+    const auto& from = respond.sender;
+    if (!is_valid) return respond.fail(401, msg::hostd::cluster_key_mismatch());
+    if (!login.name.empty() && !shared_data_.store().contains_or_removed("host/" + login.name))
+      shared_data_.write("host/" + login.name, encode(HostAddress{from.address, from.key, login.port}),
+                         SharedData::Change::discovered);
+    if (shared_data_.name_of(from.key).empty()) return respond.fail(403, msg::hostd::requester_deauthenticated());
+    helper_.request(ops.prove_cluster_key, {shared_data_.own_key()}, [this, respond](const auto& proof) {
+      respond({proof.answer.word, shared_data_.store().text()});
+    });
+  });
 }
 
 }  // namespace relevo::cli::hostd

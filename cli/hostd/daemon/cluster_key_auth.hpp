@@ -5,10 +5,10 @@
 #include <functional>
 #include <string>
 
-#include "cli/hostd/core/reply.hpp"
 #include "cli/hostd/daemon/peers.hpp"
 #include "cli/hostd/daemon/shared_data.hpp"
-#include "cli/hostd/helper/helper.hpp"
+#include "cli/hostd/helper/helper_client.hpp"
+#include "cli/hostd/protocol/handlers.hpp"
 #include "common/io/loop.hpp"
 
 namespace relevo::cli::hostd {
@@ -25,13 +25,13 @@ class ClusterKeyAuth {
   void authenticate_cluster_nodes();
   /// Answers the request that authenticate_cluster_nodes() sends. Trusts the requesting host if its proof is valid,
   /// unless `pcs host deauth` has removed that host.
-  void handle_request(const Peers::Peer& from, const nlohmann::json& args, const Responder& responder);
+  void handle_request(const KeyLogin& login, const Respond<KeyProof>& respond);
 
  private:
   void publish_own_address(const std::string& address);
-  void authenticate_node(const std::string& name, const std::string& address, const std::string& proof);
-  void verify_key_proof(const std::string& key, const std::string& proof, std::function<void()> on_valid,
-                        std::function<void()> on_invalid);
+  void authenticate_unknown(const std::vector<NodeAddress>& nodes, const std::string& proof);
+  void authenticate_node(const NodeAddress& node, const std::string& proof);
+  void verify_key_proof(const std::string& key, const std::string& proof, std::function<void(bool is_valid)> done);
 
   SharedData& shared_data_;
   Peers& peers_;

@@ -4,8 +4,6 @@
 #include <string>
 #include <vector>
 
-#include <nlohmann/json.hpp>
-
 #include "cli/hostd/core/identity.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/hostd.hpp"
@@ -24,9 +22,9 @@ bool is_system_name(const std::string& name, const std::string& system_name) {
 
 }  // namespace
 
-void deauthenticate_hosts(SharedData& shared_data, WebCertificate& certificate, const nlohmann::json& args,
+void deauthenticate_hosts(SharedData& shared_data, WebCertificate& certificate, const HostNames& request,
                           const Responder& responder) {
-  auto names = texts_of(args.value("hosts", nlohmann::json()));
+  auto names = request.hosts;
   std::vector<std::string> unknown;
   for (const auto& name : names)
     if (shared_data.store().get("host/" + name).is_null()) unknown.push_back("'" + name + "'");

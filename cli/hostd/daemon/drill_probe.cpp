@@ -12,12 +12,9 @@
 #include <thread>
 #include <vector>
 
-#include <nlohmann/json.hpp>
-
 #include "cli/hostd/daemon/probe_attempt.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/drill.hpp"
-#include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hostd {
 namespace {
@@ -83,25 +80,33 @@ DrillProbe::~DrillProbe() {
   if (run_) run_->end_ms = 0;
 }
 
-Reply DrillProbe::serve(const nlohmann::json& request) {
-  const auto action = resmgr::text_of(request, "action"), id = resmgr::text_of(request, "id");
-  if (action == "start") {
-    const auto target = protocol::parse_probe_target(resmgr::text_of(request, "target"));
-    if (!target) return error_reply(400, target.error().reason);
-    auto run = std::make_shared<Run>();
-    try {
-      std::thread([run, target] { run->probe(*target); }).detach();
-    } catch (const std::system_error& error) {
-      return error_reply(503, verbatim(error.what()));
-    }
-    log::write(Level::notice, msg::drill::probe_started(target->host, target->port));
-    if (run_) run_->end_ms = 0;
-    run_ = std::move(run);
-    id_ = id;
+void DrillProbe::add_handlers(Handlers& handlers) {
+  handlers.add(ops.start_probe, &DrillProbe::start, this);
+  handlers.add(ops.read_probe, &DrillProbe::read, this, false);
+  handlers.add(ops.stop_probe, &DrillProbe::read, this, true);
+}
+
+void DrillProbe::start(const Probe& probe, const Respond<ProbeCounts>& respond) {
+  const auto target = protocol::parse_probe_target(probe.target);
+  if (!target) return respond.fail(400, target.error().reason);
+  auto run = std::make_shared<Run>();
+  try {
+    std::thread([run, target] { run->probe(*target); }).detach();
+  } catch (const std::system_error& error) {
+    return respond.fail(503, verbatim(error.what()));
   }
-  if (!run_ || id != id_ || probe_clock_ms() >= run_->end_ms) return error_reply(404, msg::drill::probe_missing());
-  run_->end_ms = action == "stop" ? 0 : probe_clock_ms() + unread_probe_limit_ms;
-  return {200, {{"successes", run_->successes.load()}, {"gap_ms", run_->gap_ms.load()}}};
+  log::write(Level::notice, msg::drill::probe_started(target->host, target->port));
+  if (run_) run_->end_ms = 0;
+  run_ = std::move(run);
+  id_ = probe.id;
+  read(false, probe, respond);
+}
+
+void DrillProbe::read(bool stops, const Probe& probe, const Respond<ProbeCounts>& respond) {
+  if (!run_ || probe.id != id_ || probe_clock_ms() >= run_->end_ms)
+    return respond.fail(404, msg::drill::probe_missing());
+  run_->end_ms = stops ? 0 : probe_clock_ms() + unread_probe_limit_ms;
+  respond({run_->successes, run_->gap_ms});
 }
 
 }  // namespace relevo::cli::hostd

@@ -4,7 +4,7 @@
 #include <memory>
 #include <string>
 
-#include "cli/hostd/core/reply.hpp"
+#include "cli/hostd/protocol/handlers.hpp"
 
 namespace relevo::cli::hostd {
 
@@ -16,13 +16,13 @@ class DrillProbe {
   DrillProbe(const DrillProbe&) = delete;
   DrillProbe& operator=(const DrillProbe&) = delete;
 
-  /// Handles a request with an `id` and the `action` start, read or stop. A start also has a `target`.
-  ///
-  /// The reply has `successes`, and `gap_ms`, which is the longest time between two of them.
   /// A probe that is not read for a minute stops by itself.
-  [[nodiscard]] Reply serve(const nlohmann::json& request);
+  void add_handlers(Handlers& handlers);
 
  private:
+  void start(const Probe& probe, const Respond<ProbeCounts>& respond);
+  void read(bool stops, const Probe& probe, const Respond<ProbeCounts>& respond);
+
   struct Run;
   std::string id_;
   std::shared_ptr<Run> run_;  ///< shared with the thread

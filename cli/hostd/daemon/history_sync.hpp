@@ -2,13 +2,12 @@
 // history differs, so it receives the events that it missed while offline or partitioned (resmgr/events/log/merge.hpp).
 #pragma once
 
-#include <map>
 #include <string>
 #include <vector>
 
 #include "cli/hostd/daemon/host_client.hpp"
 #include "cli/hostd/daemon/shared_data.hpp"
-#include "cli/hostd/helper/helper.hpp"
+#include "cli/hostd/helper/helper_client.hpp"
 #include "common/io/loop.hpp"
 
 namespace relevo::cli::hostd {
@@ -27,7 +26,7 @@ class HistorySync {
 
  private:
   /// Sends the summary of the local history to the named hosts, and stores the events that they return.
-  void fetch(const std::vector<std::string>& names, const nlohmann::json& summary, bool is_full);
+  void fetch(const std::vector<std::string>& names, const HistorySummary& summary, bool is_full);
 
   io::Loop& loop_;
   const SharedData& shared_data_;
@@ -35,8 +34,7 @@ class HistorySync {
   HelperClient& helper_;
   io::Timer timer_;
   bool is_syncing_ = false;
-  Instant full_round_at_;                    ///< when a round must compare the whole history again
-  std::map<std::string, Instant> retry_at_;  ///< hosts without history synchronization, and when to retry
+  Instant full_round_at_;  ///< when a round must compare the whole history again
 };
 
 }  // namespace relevo::cli::hostd

@@ -4,25 +4,15 @@
 
 #include <utility>
 
-#include <nlohmann/json.hpp>
-
 #include "cli/hostd/daemon/api_token_requests.hpp"
 #include "cli/hostd/daemon/deauth.hpp"
 #include "cli/hostd/daemon/tokens.hpp"
-#include "cli/hostd/protocol/doctor_requests.hpp"
-#include "cli/hostd/protocol/probe_target.hpp"
-#include "cli/hostd/protocol/report_requests.hpp"
-#include "cli/hostd/protocol/service_requests.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/hostd.hpp"
-#include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hostd {
 namespace {
 
-using resmgr::text_of;
-
-constexpr Duration probe_request_timeout = 5s, node_add_timeout = 120s, node_remove_timeout = std::chrono::minutes(31);
 constexpr std::size_t max_connections = 256, max_connections_per_address = 32;
 
 }  // namespace
@@ -44,11 +34,79 @@ Host::Host(io::Loop& loop, HostSettings settings, Identity identity, SharedStore
       password_auth_(loop, shared_data_, peers_, replicator_, accounts_, login_limiter_),
       cluster_key_auth_(loop, shared_data_, peers_, helper_),
       join_token_auth_(loop, shared_data_, peers_),
-      setup_coordinator_(settings_.root, shared_data_, hosts_, certificate_),
+      setup_coordinator_(settings_.root, shared_data_, hosts_, helper_, certificate_),
       setup_recovery_(loop, hosts_, helper_),
       multi_host_(loop, shared_data_, hosts_, helper_),
       history_sync_(loop, shared_data_, hosts_, helper_),
-      local_server_(loop, accounts_, std::bind_front(&Host::execute, this)) {}
+      local_server_(loop, accounts_, std::bind_front(&Host::execute, this)) {
+  add_trust_handlers();
+  add_credential_handlers();
+  add_cluster_handlers();
+}
+
+void Host::add_trust_handlers() {
+  handlers_.add(ops.fetch_host_keys, &PasswordAuth::fetch_host_keys, &password_auth_);
+  handlers_.add(ops.authenticate_hosts, &PasswordAuth::authenticate_hosts, &password_auth_);
+  handlers_.add(ops.log_in_with_password, [this](const TrustRequest& request, const Respond<Text>& respond) {
+    replicator_.after_initial_sync([=, this] { password_auth_.handle_request(request, respond); });
+  });
+  handlers_.add(ops.deauthenticate_hosts, deauthenticate_hosts, std::ref(shared_data_), std::ref(certificate_));
+  handlers_.add(ops.invite, &JoinTokenAuth::create_token, &join_token_auth_);
+  handlers_.add(ops.accept_invitation, &JoinTokenAuth::use_token, &join_token_auth_);
+  handlers_.add(ops.log_in_with_token, &JoinTokenAuth::handle_request, &join_token_auth_);
+  handlers_.add(ops.log_in_with_key, &ClusterKeyAuth::handle_request, &cluster_key_auth_);
+  handlers_.add(ops.exchange_shared_data, [this](const Text& theirs, const Respond<Text>& respond) {
+    shared_data_.merge(theirs.text);
+    respond({shared_data_.store().text()});
+  });
+  handlers_.add(ops.known_hosts, [this](const Respond<ByHost<KnownHost>>& respond) {
+    ByHost<KnownHost> hosts;
+    for (const auto& name : shared_data_.store().names("host/"))
+      hosts[name] = {decode<HostAddress>(shared_data_.store().get("host/" + name)).address,
+                     name == shared_data_.own_name()};
+    respond(hosts);
+  });
+}
+
+void Host::add_credential_handlers() {
+  handlers_.add(ops.show_certificate, &WebCertificate::describe, &certificate_);
+  handlers_.add(ops.renew_certificate, &WebCertificate::renew, &certificate_);
+  handlers_.add(ops.install_certificate, &WebCertificate::install, &certificate_);
+  handlers_.add(ops.distribute_certificate, &WebCertificate::distribute, &certificate_);
+  handlers_.add(ops.list_login_tokens, [this](const Respond<ByHost<LoginToken>>& respond) {
+    respond(list_tokens(shared_data_.store(), loop_.wall()));
+  });
+  handlers_.add(ops.revoke_login_token, [this](const Name& token, const Respond<>& respond) {
+    if (revoke_tokens(shared_data_.store(), writer_of(shared_data_), token.name)) return respond();
+    respond.fail(404, msg::hostd::token_missing(token.name));
+  });
+  add_api_token_handlers(handlers_, loop_, shared_data_, replicator_);
+}
+
+void Host::add_cluster_handlers() {
+  multi_host_.add_handlers(handlers_);
+  drill_probe_.add_handlers(handlers_);
+  handlers_.add(ops.set_up, &SetupCoordinator::set_up, &setup_coordinator_);
+  handlers_.add(ops.setup_outcome, &SetupCoordinator::report_outcome, &setup_coordinator_);
+  // The helper performs the remaining operations. These handlers add a step before or after that.
+  handlers_.add(ops.prepare_setup, [this](const SetupFiles& files, const Respond<>& respond) {
+    setup_recovery_.schedule();
+    helper_.request(ops.prepare_setup, files, respond.end);
+  });
+  handlers_.add(ops.commit_setup, [this](const SetupId& setup, const Respond<>& respond) {
+    helper_.request(ops.commit_setup, setup, [this, respond](const Reply& reply) {
+      cluster_key_auth_.authenticate_cluster_nodes();  // authenticate to the nodes of the new cluster
+      respond.end(reply);
+    });
+  });
+  // The name comes from the verified key, so a host can add or remove only itself.
+  handlers_.add(ops.add_sender, [this](const NodeAddress&, const Respond<>& respond) {
+    helper_.request(ops.add_sender, {shared_data_.name_of(respond.sender.key), respond.sender.address}, respond.end);
+  });
+  handlers_.add(ops.remove_sender, [this](const Name&, const Respond<>& respond) {
+    helper_.request(ops.remove_sender, {shared_data_.name_of(respond.sender.key)}, respond.end);
+  });
+}
 
 Result<std::unique_ptr<Host>> Host::make(io::Loop& loop, HostSettings settings) {
   auto identity = Identity::load(settings.root.hostd_dir() + "/identity");
@@ -62,7 +120,7 @@ void Host::on_shared_data_change(SharedData::Change change) {
   // A merge can bring a new certificate. WebCertificate itself activates a certificate that it writes.
   if (change == SharedData::Change::merged) certificate_.load();
   replicator_.schedule_sync(change);
-  for (const auto& extension : extensions_) extension.on_shared_data_change();
+  for (const auto& observer : observers_) observer();
 }
 
 Status Host::listen() {
@@ -70,11 +128,8 @@ Status Host::listen() {
   limits.max_queued = 16U << 20;
   auto server = io::TlsServer::listen(
       loop_, settings_.listen, limits, max_connections, [this](std::unique_ptr<io::TlsConnection> connection) {
-        peers_.receive(
-            std::move(connection),
-            [this](const Peers::Peer& from, const std::string& operation, const nlohmann::json& args,
-                   const Responder& responder) { serve_host(from, operation, args, responder); },
-            [this](const std::string& key) { return !shared_data_.name_of(key).empty(); });
+        peers_.receive(std::move(connection), std::bind_front(&Host::serve_host, this),
+                       [this](const std::string& key) { return !shared_data_.name_of(key).empty(); });
       });
   if (!server) return pass(server.error());
   server_ = std::move(*server);
@@ -93,122 +148,34 @@ void Host::serve_web(std::shared_ptr<const io::HttpService> service) {
 }
 
 void Host::read_history(std::function<void(std::string)> done) {
-  helper_.request("history", nlohmann::json::object(),
-                  {{}, [done = std::move(done)](const Reply& reply) { done(text_of(reply.body, "text")); }});
+  helper_.request(ops.read_history, {}, [done = std::move(done)](const auto& reply) { done(reply.answer.text); });
 }
 
-void Host::serve_host(const Peers::Peer& from, const std::string& operation, const nlohmann::json& args,
-                      const Responder& responder) {
-  const auto& key = from.key;
-  // These three requests carry their own credential: a password, a proof of the cluster key, or a join token.
-  // All other requests require a trusted host key.
-  if (operation == "trust")
-    return replicator_.after_initial_sync([=, this] { password_auth_.handle_request(from, args, responder); });
-  if (operation == "meet") return cluster_key_auth_.handle_request(from, args, responder);
-  if (operation == "invited") return join_token_auth_.handle_request(from, args, responder);
-  if (key != identity_.key() && shared_data_.name_of(key).empty())
+void Host::serve_host(const std::string& name, const nlohmann::json& args, const Responder& responder) {
+  const auto* operation = find_operation(Channel::host_port, name, args);
+  const bool is_own = responder.sender.key == identity_.key();
+  const auto sender = shared_data_.name_of(responder.sender.key);
+  if (!is_own && sender.empty() && (operation == nullptr || operation->callers != Callers::strangers))
     return responder.end(error_reply(401, msg::hostd::requester_not_trusted(shared_data_.own_name())));
-  if (operation == protocol::probe_request) return responder.end(drill_probe_.serve(args));
-  if (operation == protocol::doctor_clock_request || operation == protocol::doctor_facts_request)
-    return helper_.request(operation, args, responder);
-  if (operation == protocol::report_request) {
-    if (text_of(args, "step") == "start")
-      log::write(Level::notice, msg::hostd::remote_request(shared_data_.name_of(key), operation));
-    return helper_.request(operation, args, responder);
-  }
-  // Status queries and periodic synchronization are too frequent to log.
-  if (operation != "node" && operation != "book" && operation != "seen" && key != identity_.key())
-    log::write(Level::notice, msg::hostd::remote_request(shared_data_.name_of(key), fmt::format("{:.60}", operation)));
-  if (operation == "commit") {
-    auto wrapped = responder;
-    wrapped.end = [this, responder](Reply reply) {
-      cluster_key_auth_.authenticate_cluster_nodes();  // authenticate to the nodes of the new cluster
-      responder.end(std::move(reply));
-    };
-    return helper_.request(operation, args, wrapped);
-  }
-  for (const auto* verb :
-       {"node", "start", "stop", "enable", "disable", "destroy", "renew", "leave", "empty", "abort", "seen", "sbd"})
-    if (operation == verb) return helper_.request(operation, args, responder);
-  if (operation == protocol::service_request) return helper_.request(operation, args, responder);
-  // Another host can never request the cluster key. A new node receives it together with its configuration.
-  if (operation == "key" && key == identity_.key()) return helper_.request(operation, args, responder);
-  // The name comes from the verified key, so with these two requests a host can add or remove only itself.
-  if (operation == "release") return helper_.request(operation, {{"name", shared_data_.name_of(key)}}, responder);
-  if (operation == "adopt")
-    return helper_.request(operation, {{"name", shared_data_.name_of(key)}, {"address", from.address}}, responder);
-  if (operation == "prepare") {
-    setup_recovery_.schedule();
-    return helper_.request(operation, args, responder);
-  }
-  if (operation == "outcome") return responder.end(setup_coordinator_.outcome_of(text_of(args, "id")));
-  if (operation == "book") {
-    shared_data_.merge(text_of(args, "text"));
-    return responder.end({200, {{"text", shared_data_.store().text()}}});
-  }
-  for (const auto& extension : extensions_)
-    if (extension.serve_host(operation, args, responder)) return;
-  responder.end(error_reply(404, msg::hostd::unknown_request()));
+  if (operation == nullptr) return responder.end(error_reply(404, msg::hostd::unknown_request()));
+  if (operation->is_logged && !is_own) log::write(Level::notice, msg::hostd::remote_request(sender, name));
+  perform(*operation, args, responder);
 }
 
-void Host::execute(const std::string& operation, const nlohmann::json& args, const Responder& responder) {
-  if (operation == protocol::probe_request)
-    return hosts_.request(text_of(args, "name"), operation, args, probe_request_timeout, responder);
-  if (operation == protocol::report_request)
-    return hosts_.request(text_of(args, "name"), operation, args, protocol::report_silence_limit, responder);
-  if (operation == protocol::doctor_request || operation == "membership")
-    return helper_.request(operation, args, responder);
-  if (operation == protocol::doctor_forward_request) {
-    const auto request = text_of(args, "request");
-    if (request == protocol::doctor_clock_request || request == protocol::doctor_facts_request)
-      return hosts_.request(text_of(args, "name"), request, args, 30s, responder);
-  }
-  if (operation != "look" && operation != "known" && operation != "states" && operation != "links" &&
-      operation != "history")
-    log::write(Level::notice, msg::hostd::local_request(operation, text_of(args, "verb")));
-  if (operation == "certificate") return certificate_.install(args, responder);
-  if (operation == "sync-certificate") return certificate_.distribute(responder);
-  if (operation == "new-certificate") return certificate_.renew(args, responder);
-  if (operation == "shown-certificate") return certificate_.describe(responder);
-  if (operation == "look") return password_auth_.fetch_host_keys(args, responder);
-  if (operation == "join") return password_auth_.authenticate_hosts(args, responder);
-  if (operation == "part") return deauthenticate_hosts(shared_data_, certificate_, args, responder);
-  if (operation == "all") return multi_host_.run_on_hosts(args, responder);
-  if (operation == "sbd") return multi_host_.forward_sbd_requests(args, responder);
-  if (operation == protocol::service_request) return multi_host_.forward_service_requests(args, responder);
-  if (operation == "known") {
-    auto out = nlohmann::json::object();
-    for (const auto& name : shared_data_.store().names("host/"))
-      out[name] = {{"address", text_of(shared_data_.store().get("host/" + name), "address")},
-                   {"is_this", name == shared_data_.own_name()}};
-    return responder.end({200, std::move(out)});
-  }
-  if (operation == "states") return multi_host_.query_host_states(args, responder);
-  if (operation == "links" || operation == "history") return helper_.request(operation, args, responder);
-  // Asks the host that invited this one to add this host to its cluster.
-  if (operation == "come-in")
-    return hosts_.request(text_of(args, "name"), "adopt", nlohmann::json::object(), node_add_timeout, responder);
-  // Asks a node that stays in the cluster to remove this host.
-  if (operation == "go-out")
-    return hosts_.request(text_of(args, "name"), "release", nlohmann::json::object(), node_remove_timeout, responder);
-  if (operation == "setup") return setup_coordinator_.set_up(args, responder);
-  if (operation == "invite") return join_token_auth_.create_token(args, responder);
-  if (operation == "accept") return join_token_auth_.use_token(args, responder);
-  if (operation == "tokens") return responder.end({200, list_tokens(shared_data_.store(), loop_.wall())});
-  if (operation == "api-token")
-    return serve_api_token_request(shared_data_, replicator_, loop_.wall(), args, responder);
-  if (operation == "end-token") {
-    const auto name = text_of(args, "name");
-    const auto writer = [this](const std::string& entry, nlohmann::json value) {
-      shared_data_.write(entry, std::move(value));
-    };
-    return responder.end(revoke_tokens(shared_data_.store(), writer, name)
-                             ? Reply{}
-                             : error_reply(404, msg::hostd::token_missing(name)));
-  }
-  for (const auto& extension : extensions_)
-    if (extension.execute(operation, args, responder)) return;
-  responder.end(error_reply(404, msg::hostd::unsupported_operation(operation)));
+void Host::execute(const std::string& name, const nlohmann::json& args, const Responder& responder) {
+  const auto* operation = find_operation(Channel::local_socket, name, args);
+  if (operation == nullptr) return responder.end(error_reply(404, msg::hostd::unsupported_operation(name)));
+  if (operation->is_logged)
+    log::write(Level::notice, msg::hostd::local_request(name, args.contains("requests") ? "" : operation->wire.value));
+  if (operation->callers != Callers::relayed) return perform(*operation, args, responder);
+  if (!args.contains("requests")) return hosts_.send(decode<Name>(args).name, *operation, args, responder);
+  hosts_.send_to_each(
+      *operation, decode<ByHost<nlohmann::json>>(args["requests"]),
+      [operation, responder](const auto& replies) { responder.end(combine_replies(*operation, replies)); });
+}
+
+void Host::perform(const OperationRow& operation, const nlohmann::json& args, const Responder& responder) {
+  if (!handlers_.run(operation, args, responder)) helper_.send(operation.wire.name, args, responder);
 }
 
 }  // namespace relevo::cli::hostd

@@ -21,7 +21,8 @@
 #include "cli/hostd/daemon/shared_data.hpp"
 #include "cli/hostd/daemon/system_accounts.hpp"
 #include "cli/hostd/daemon/web_certificate.hpp"
-#include "cli/hostd/helper/helper.hpp"
+#include "cli/hostd/helper/helper_client.hpp"
+#include "cli/hostd/protocol/handlers.hpp"
 #include "common/io/root.hpp"
 
 namespace relevo::cli::hostd {
@@ -53,18 +54,13 @@ class Host {
   /// Serves HTTP on the same port. Browsers and hosts share a limit of 256 connections, with 32 for each address.
   void serve_web(std::shared_ptr<const io::HttpService> service);
 
-  /// The callbacks of a component in a higher module. A handler returns false for an operation that it does not know.
-  struct Extension {
-    using Handler = std::function<bool(const std::string& operation, const nlohmann::json& args, const Responder&)>;
-    Handler execute;     ///< receives administrative requests
-    Handler serve_host;  ///< receives the requests of trusted hosts
-    std::function<void()> on_shared_data_change;
-  };
-  /// Registers an extension, which must exist for as long as the loop runs.
-  void add_extension(Extension extension) { extensions_.push_back(std::move(extension)); }
+  /// Returns the handlers of this process. A component in a higher module adds its own.
+  Handlers& handlers() { return handlers_; }
+  /// Calls `observer` after each change of the shared data, for as long as the loop runs.
+  void observe_shared_data(std::function<void()> observer) { observers_.push_back(std::move(observer)); }
 
-  /// Executes an administrative request. Does not check permissions, so the caller must have done that.
-  void execute(const std::string& operation, const nlohmann::json& args, const Responder& responder);
+  /// Executes the request of a local command or of the web UI. The caller must have checked the permissions.
+  void execute(const std::string& name, const nlohmann::json& args, const Responder& responder);
   /// Reads the recent part of the local event history through the helper. The text is empty after an error.
   void read_history(std::function<void(std::string)> done);
 
@@ -88,9 +84,13 @@ class Host {
  private:
   Host(io::Loop& loop, HostSettings settings, Identity identity, SharedStore store);
 
-  /// Authorizes and dispatches a request from another host, or from this host through HostClient.
-  void serve_host(const Peers::Peer& from, const std::string& operation, const nlohmann::json& args,
-                  const Responder& responder);
+  void add_trust_handlers();
+  void add_credential_handlers();
+  void add_cluster_handlers();
+  /// Authorizes and performs a request from another host, or from this host through HostClient.
+  void serve_host(const std::string& name, const nlohmann::json& args, const Responder& responder);
+  /// Passes a request to its handler, or else to the helper.
+  void perform(const OperationRow& operation, const nlohmann::json& args, const Responder& responder);
   void on_shared_data_change(SharedData::Change change);
 
   // A member holds references only to the members above it, which are destroyed after it. It reaches a member below it
@@ -116,7 +116,8 @@ class Host {
   DrillProbe drill_probe_;
   std::unique_ptr<io::TlsServer> server_;
   LocalServer local_server_;
-  std::vector<Extension> extensions_;
+  Handlers handlers_;
+  std::vector<std::function<void()>> observers_;
 };
 
 }  // namespace relevo::cli::hostd

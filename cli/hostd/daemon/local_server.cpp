@@ -25,23 +25,20 @@ struct Requirement {
   resmgr::Right right;
 };
 
-/// An operation that is not listed has the strictest requirement.
-Requirement requirement_of(const std::string& operation, const std::string& verb) {
+/// An unknown operation has the strictest requirement.
+Requirement requirement_of(const OperationRow* operation) {
   using resmgr::Right;
-  for (const auto* name : {"known", "states", "shown-certificate", "metrics-status"})
-    if (operation == name) return {Role::viewer, Right::read};
-  if (operation == "doctor") return {Role::viewer, Right::read_all};
-  if (operation == "metrics-set") return {Role::admin, Right::write_cib};
-  for (const auto* name : {"start", "stop", "enable", "disable"})
-    if (operation == "all" && verb == name) return {Role::admin, Right::write_cib};
-  return {Role::admin, Right::exempt};
+  const auto callers = operation == nullptr ? Callers::admins : operation->callers;
+  if (callers == Callers::viewers) return {Role::viewer, Right::read};
+  if (callers == Callers::full_viewers) return {Role::viewer, Right::read_all};
+  return {Role::admin, callers == Callers::writers ? Right::write_cib : Right::exempt};
 }
 
 }  // namespace
 
 void LocalServer::execute_if_allowed(const std::string& user, const std::string& operation, const nlohmann::json& args,
                                      const Responder& responder) {
-  const auto required = requirement_of(operation, text_of(args, "verb"));
+  const auto required = requirement_of(find_operation(Channel::local_socket, operation, args));
   // Local users have the same role as in the web UI.
   accounts_.role_of(user, [=, this](const Result<Role>& role) {
     if (!role) return responder.end(error_reply(503, role.error().reason));
@@ -76,21 +73,21 @@ void LocalServer::serve(std::unique_ptr<io::Connection> made) {
         const auto send_frame = [weak](std::uint16_t type, const nlohmann::json& args) {
           if (const auto locked = weak.lock()) locked->send(type, as_bytes(resmgr::write_json(args)));
         };
-        const Responder responder{
-            [send_frame](const std::string& line) { send_frame(frame_progress, {{"line", line}}); },
-            [send_frame](const Reply& reply) {
-              send_frame(frame_reply, {{"status", reply.status}, {"answer", reply.body}});
-            },
-            [send_frame](const UserMessage& host_error) {
-              send_frame(frame_progress, with_message(nlohmann::json::object(), "trouble", host_error));
-            }};
+        Responder responder{[send_frame](const std::string& line) {
+                              send_frame(frame_progress, {{"line", line}});
+                            },
+                            [send_frame](const Reply& reply) {
+                              send_frame(frame_reply, {{"status", reply.status}, {"answer", reply.body}});
+                            },
+                            [send_frame](const UserMessage& host_error) {
+                              send_frame(frame_progress, with_message(nlohmann::json::object(), "trouble", host_error));
+                            }};
         if (!request) return responder.end(error_reply(400, request.error().reason));
         const auto operation = text_of(*request, "what");
-        auto args = object_of(*request, "words");
+        const auto args = object_of(*request, "words");
         const auto uid = alive->peer().uid;
         const auto user = uid == 0 ? "root" : user_name(uid);
-        // A token has the ACLs of its creator, so the client must not choose that name.
-        if (operation == "api-token") args["requested_by"] = user;
+        responder.sender.user = user;
         if (uid == 0) return execute_(operation, args, responder);
         execute_if_allowed(user, operation, args, responder);
       },

@@ -8,8 +8,8 @@
 #include <string>
 #include <utility>
 
-#include "cli/hostd/core/reply.hpp"
 #include "cli/hostd/daemon/accounts.hpp"
+#include "cli/hostd/protocol/handlers.hpp"
 #include "common/io/loop.hpp"
 #include "common/io/root.hpp"
 #include "common/io/unix_socket.hpp"

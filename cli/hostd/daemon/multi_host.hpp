@@ -1,15 +1,10 @@
 // Runs cluster commands, such as start and stop, and status queries on several hosts.
 #pragma once
 
-#include <functional>
-#include <map>
-#include <string>
-#include <vector>
-
-#include "cli/hostd/core/reply.hpp"
 #include "cli/hostd/daemon/host_client.hpp"
 #include "cli/hostd/daemon/shared_data.hpp"
-#include "cli/hostd/helper/helper.hpp"
+#include "cli/hostd/helper/helper_client.hpp"
+#include "cli/hostd/protocol/handlers.hpp"
 #include "common/io/loop.hpp"
 
 namespace relevo::cli::hostd {
@@ -22,20 +17,15 @@ class MultiHostCommands {
   MultiHostCommands(const MultiHostCommands&) = delete;
   MultiHostCommands& operator=(const MultiHostCommands&) = delete;
 
-  /// Runs a cluster command, such as `start` or `stop`, on several hosts in parallel.
-  void run_on_hosts(const nlohmann::json& args, const Responder& responder);
-  /// Replies with the state of the named hosts, or of all known hosts if none is named.
-  void query_host_states(const nlohmann::json& args, const Responder& responder);
-  /// Sends each host its own SBD request, and replies with all results. See cli/sbd_admin/node_requests.hpp.
-  void forward_sbd_requests(const nlohmann::json& args, const Responder& responder);
-  /// Sends each host its own request of `relevo service`. See cli/hostd/protocol/service_requests.hpp.
-  void forward_service_requests(const nlohmann::json& args, const Responder& responder);
+  void add_handlers(Handlers& handlers);
 
  private:
-  void forward_requests(const char* operation, Duration limit, const nlohmann::json& args, const Responder& responder);
-  void drain_nodes(const std::vector<std::string>& names, const std::vector<std::string>& offline, bool force,
-                   const Responder& responder,
-                   const std::function<void(const std::map<std::string, Reply>& unreachable)>& then);
+  struct Verb;
+  void run_on_hosts(const Verb& verb, const ClusterCommand& command, const Responder& responder);
+  /// Replies with the state of the named hosts, or of all known hosts if none is named.
+  void query_host_states(const NodeQuery& query, const Responder& responder);
+  void drain_nodes(const ClusterCommand& command, const Strings& offline, const Responder& responder,
+                   const std::function<void(const ByHost<Reply>& unreachable)>& then);
 
   io::Loop& loop_;
   const SharedData& shared_data_;

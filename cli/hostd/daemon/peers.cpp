@@ -60,8 +60,8 @@ void Peers::remove_connection(std::uint64_t id) {
   connections_.erase(found);
 }
 
-void Peers::request(const Destination& to, const std::string& operation, const nlohmann::json& args, Duration limit,
-                    Responder responder, std::function<void(const std::string&)> on_key) {
+void Peers::send(const Destination& to, const std::string& operation, const nlohmann::json& args, Duration limit,
+                 Responder responder, std::function<void(const std::string&)> on_key) {
   const auto id = ++last_id_;
   auto state = std::make_shared<Connection>(loop_);
   state->responder = std::move(responder);
@@ -167,8 +167,8 @@ void Peers::receive(std::unique_ptr<io::TlsConnection> connection, const Request
       found->second->connection->close();
       remove_connection(id);
     };
-    on_request({state->key, ip_text(state->connection->peer())}, text_of(*message, "what"),
-               object_of(*message, "words"), std::move(responder));
+    responder.sender = {state->key, ip_text(state->connection->peer())};
+    on_request(text_of(*message, "what"), object_of(*message, "words"), std::move(responder));
   };
   state->connection->start(std::move(handlers));
 }

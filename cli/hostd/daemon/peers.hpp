@@ -7,7 +7,7 @@
 #include <string>
 
 #include "cli/hostd/core/identity.hpp"
-#include "cli/hostd/core/reply.hpp"
+#include "cli/hostd/protocol/operations.hpp"
 #include "common/io/tls.hpp"
 
 namespace relevo::cli::hostd {
@@ -20,7 +20,7 @@ struct Destination {
   std::string key;  ///< the expected public key; if empty, any key is accepted and reported to `on_key`
 };
 
-/// Reads `address`, `port` and `key` from a host entry of the shared data, or from the arguments of a request.
+/// Reads `address`, `port` and `key` from a host entry of the shared data.
 [[nodiscard]] Destination destination_of(const std::string& name, const nlohmann::json& entry);
 
 /// The client and the server of the protocol between hosts.
@@ -31,22 +31,24 @@ class Peers {
       : loop_(loop), identity_(identity), request_timeout_(request_timeout) {}
   ~Peers();
 
-  /// Sends a request. `limit` is the longest time without a message from the server.
+  /// Sends encoded arguments. `limit` is the longest time without a message from the server.
   ///
   /// `on_key` receives the verified key of the server before anything is sent to it. An empty `operation` sends no
   /// request, and only obtains that key.
   ///
   /// Errors: 403, if the key is not `to.key`; 503, if the host is unreachable or does not answer.
-  void request(const Destination& to, const std::string& operation, const nlohmann::json& args, Duration limit,
-               Responder responder, std::function<void(const std::string& key)> on_key = {});
+  void send(const Destination& to, const std::string& operation, const nlohmann::json& args, Duration limit,
+            Responder responder, std::function<void(const std::string& key)> on_key = {});
+  /// Performs an operation on another host.
+  template <class Op>
+  void request(const Destination& to, const Op& operation, const typename Op::Request& request, OnReply<Op> done,
+               std::function<void(const std::string& key)> on_key = {}) {
+    send(to, operation.wire.name, operation.arguments(request), operation.timeout, responder_for<Op>(std::move(done)),
+         std::move(on_key));
+  }
 
-  /// The host that sent a request. It has proved that it owns `key`, but the key is not necessarily trusted.
-  struct Peer {
-    std::string key, address;
-  };
-  /// Handles a request.
-  using RequestHandler = std::function<void(const Peer& from, const std::string& operation, const nlohmann::json& args,
-                                            Responder responder)>;
+  /// Handles a request. The responder has the key and the address of the sender.
+  using RequestHandler = std::function<void(const std::string& operation, const nlohmann::json& args, Responder)>;
   /// Returns whether a key is trusted. Only trusted hosts may send large messages.
   using IsTrusted = std::function<bool(const std::string& key)>;
   /// Serves an incoming connection.

@@ -3,17 +3,14 @@
 
 #include <utility>
 
-#include <nlohmann/json.hpp>
-
 #include "cli/hostd/daemon/fan_out.hpp"
 #include "cli/hostd/daemon/host_client.hpp"
-#include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hostd {
 namespace {
 
 constexpr Duration sync_delay = std::chrono::milliseconds(20), sync_interval = 60s, initial_sync_timeout = 2s,
-                   sync_timeout = 5s, relay_delay = 2s;
+                   relay_delay = 2s;
 
 }  // namespace
 
@@ -76,19 +73,17 @@ void Replicator::sync_once(std::function<void(std::map<std::string, Reply>)> don
 
 void Replicator::sync_with(const std::string& name, std::function<void(Reply)> done) {
   const auto to = destination_of(name, shared_data_.store().get("host/" + name));
-  const auto on_reply = [this, done = std::move(done)](const Reply& reply) {
-    if (reply.ok()) shared_data_.merge(resmgr::text_of(reply.body, "text"));
+  const auto on_reply = [this, done = std::move(done)](const Answered<Text>& reply) {
+    if (reply.ok()) shared_data_.merge(reply.answer.text);
     done(reply);
   };
-  peers_.request(to, "book", {{"text", shared_data_.store().text()}}, sync_timeout,
-                 {{}, [this, to, on_reply](const Reply& reply) {
-                    if (reply.ok() || to.port == shared_data_.own_port()) return on_reply(reply);
-                    // The port may have changed on all hosts at once.
-                    auto fallback = to;
-                    fallback.port = shared_data_.own_port();
-                    peers_.request(fallback, "book", {{"text", shared_data_.store().text()}}, sync_timeout,
-                                   {{}, on_reply});
-                  }});
+  peers_.request(to, ops.exchange_shared_data, {shared_data_.store().text()}, [this, to, on_reply](const auto& reply) {
+    if (reply.ok() || to.port == shared_data_.own_port()) return on_reply(reply);
+    // The port may have changed on all hosts at once.
+    auto fallback = to;
+    fallback.port = shared_data_.own_port();
+    peers_.request(fallback, ops.exchange_shared_data, {shared_data_.store().text()}, on_reply);
+  });
 }
 
 }  // namespace relevo::cli::hostd

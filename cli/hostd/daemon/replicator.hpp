@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "cli/hostd/core/reply.hpp"
 #include "cli/hostd/daemon/peers.hpp"
 #include "cli/hostd/daemon/shared_data.hpp"
+#include "cli/hostd/protocol/operations.hpp"
 #include "common/io/loop.hpp"
 
 namespace relevo::cli::hostd {

@@ -10,8 +10,6 @@
 #include <filesystem>
 #include <set>
 
-#include <nlohmann/json.hpp>
-
 #include "cli/hostd/core/identity.hpp"
 #include "cli/hostd/protocol/loopback.hpp"
 #include "common/base/address.hpp"
@@ -23,7 +21,6 @@
 #include "common/message/codes/hostd.hpp"
 #include "membership/stack/level.hpp"
 #include "resmgr/cib/apply.hpp"
-#include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hostd {
 
@@ -38,8 +35,8 @@ struct SetupState {
 namespace {
 
 using protocol::is_loopback_address;
+using NodeStates = ByHost<Answered<NodeState>>;
 
-constexpr Duration preflight_timeout = 5s, prepare_timeout = 20s, commit_timeout = std::chrono::minutes(31);
 constexpr std::int64_t max_clock_skew = 5;
 constexpr std::size_t key_size = 256;
 
@@ -63,13 +60,13 @@ std::string new_id() {
 
 /// Returns an error for each configured IP address that its host does not have, which usually indicates a typo.
 /// name_resolution_errors() checks the addresses that are names.
-std::vector<UserMessage> missing_address_errors(const SetupState& setup, const std::map<std::string, Reply>& states) {
+std::vector<UserMessage> missing_address_errors(const SetupState& setup, const NodeStates& states) {
   std::vector<UserMessage> out;
   for (const auto& node : setup.config.nodes) {
     const auto state = states.find(node.name);
     if (state == states.end()) continue;
-    // An earlier release does not report its addresses, so an empty list skips the check.
-    const auto own = texts_of(state->second.body.value("addresses", nlohmann::json()));
+    // The list is empty if the host has not answered, which is a separate error.
+    const auto& own = state->second.answer.addresses;
     for (const auto& address : config::link_addresses(node))
       if (const auto ip = parse_ip(address);
           ip && !own.empty() && std::find(own.begin(), own.end(), ip_text(*ip)) == own.end())
@@ -88,15 +85,13 @@ std::vector<std::string> address_names(const config::ClusterConfig& config) {
 }
 
 /// Returns the addresses that the other nodes could never reach. Debian's installer maps a host's name to 127.0.1.1.
-std::vector<UserMessage> loopback_errors(const SetupState& setup, const std::map<std::string, Reply>& states) {
+std::vector<UserMessage> loopback_errors(const SetupState& setup, const NodeStates& states) {
   std::vector<UserMessage> out;
   if (setup.config.nodes.size() < 2) return out;
-  for (const auto& [host, state] : states) {
-    const auto resolved = object_of(state.body, "resolved");
-    for (const auto& [name, list] : resolved.items())
-      if (const auto ips = texts_of(list); !ips.empty() && is_loopback_address(ips.front()))
+  for (const auto& [host, state] : states)
+    for (const auto& [name, ips] : state.answer.resolved)
+      if (!ips.empty() && is_loopback_address(ips.front()))
         out.push_back(msg::hostd::name_resolves_to_loopback(host, name, ips.front()));
-  }
   for (const auto& node : setup.config.nodes)
     for (const auto& address : config::link_addresses(node))
       if (is_loopback_address(address) && !config::is_unfinished(setup.config))
@@ -105,18 +100,18 @@ std::vector<UserMessage> loopback_errors(const SetupState& setup, const std::map
 }
 
 /// Returns the names that a host cannot resolve, or that lead a host to an address that it does not have.
-std::vector<UserMessage> name_resolution_errors(const SetupState& setup, const std::map<std::string, Reply>& states) {
+std::vector<UserMessage> name_resolution_errors(const SetupState& setup, const NodeStates& states) {
   std::vector<UserMessage> out;
   for (const auto& [host, state] : states) {
-    const auto resolved = object_of(state.body, "resolved");
-    const auto own = texts_of(state.body.value("addresses", nlohmann::json()));
+    const auto& resolved = state.answer.resolved;
+    const auto& own = state.answer.addresses;
     const auto is_own = [&own](const std::string& ip) {
       return is_loopback_address(ip) || std::ranges::count(own, ip);
     };
     for (const auto& node : setup.config.nodes)
       for (const auto& name : config::link_addresses(node)) {
         if (!resolved.contains(name)) continue;
-        const auto ips = texts_of(resolved[name]);
+        const auto& ips = resolved.at(name);
         if (ips.empty())
           out.push_back(msg::hostd::name_unresolved(host, name));
         else if (node.name == host && std::ranges::none_of(ips, is_own))
@@ -128,12 +123,12 @@ std::vector<UserMessage> name_resolution_errors(const SetupState& setup, const s
 
 /// Returns the UDP addresses and ports that the cluster will bind. A name can resolve to any address of its host, so
 /// the wildcard address is checked in its place.
-nlohmann::json ring_ports(const config::ClusterConfig& config) {
-  auto out = nlohmann::json::array();
+std::vector<UdpPort> ring_ports(const config::ClusterConfig& config) {
+  std::vector<UdpPort> out;
   for (const auto& node : config.nodes)
     for (const auto link : config::link_numbers(node))
-      out.push_back({{"address", parse_ip(node.addresses[link]) ? node.addresses[link] : "0.0.0.0"},
-                     {"port", config::port_of_link(config, link)}});
+      out.push_back(
+          {parse_ip(node.addresses[link]) ? node.addresses[link] : "0.0.0.0", config::port_of_link(config, link)});
   return out;
 }
 
@@ -145,17 +140,15 @@ struct Release {
   std::strong_ordering operator<=>(const Release&) const = default;
 };
 
-UserMessage version_of(const Reply& state) {
-  const auto version = resmgr::text_of(state.body, "version");
+UserMessage version_of(const NodeState& state) {
+  const auto& version = state.version;
   return version.empty() ? msg::hostd::version_unknown() : verbatim(version);
 }
 
-std::vector<Release> releases_of(const SetupState& setup, const std::map<std::string, Reply>& states,
-                                 const std::string& own_name) {
+std::vector<Release> releases_of(const SetupState& setup, const NodeStates& states, const std::string& own_name) {
   std::vector<Release> out;
   for (const auto& [name, state] : states)
-    if (state.ok())
-      out.push_back({static_cast<unsigned>(resmgr::number_of(state.body, "level")), version_of(state), name});
+    if (state.ok()) out.push_back({state.answer.level, version_of(state.answer), name});
   // The existing nodes are not queried. They run the same release as this host, or an adjacent one.
   if (setup.joins) out.push_back({stack::own_level, verbatim(RELEVO_VERSION), own_name});
   std::sort(out.begin(), out.end());
@@ -183,8 +176,7 @@ UserMessage release_mismatch_message(const std::vector<Release>& releases) {
 }
 
 /// Returns the problems that prevent the setup, one line for each.
-std::vector<UserMessage> preflight_errors(const SetupState& setup, const std::map<std::string, Reply>& states,
-                                          std::int64_t now) {
+std::vector<UserMessage> preflight_errors(const SetupState& setup, const NodeStates& states, std::int64_t now) {
   std::vector<UserMessage> out;
   bool taken = false;
   for (const auto& [name, state] : states) {
@@ -192,19 +184,18 @@ std::vector<UserMessage> preflight_errors(const SetupState& setup, const std::ma
       out.push_back(state.message_of(name));
       continue;
     }
-    const auto& answer = state.body;
-    const auto skew =
-        static_cast<std::int64_t>(resmgr::number_of(answer, "time", static_cast<std::uint64_t>(now))) - now;
+    const auto& answer = state.answer;
+    const auto skew = std::clamp<std::int64_t>(answer.time, 0, INT64_MAX / 2) - now;
     if (skew > max_clock_skew || skew < -max_clock_skew)
       out.push_back(skew < 0 ? msg::hostd::clock_behind(name, -skew) : msg::hostd::clock_ahead(name, skew));
     // If a cluster is running there, its own daemon holds the port, and releases it when that cluster is destroyed.
-    if (const auto taken = answer.find("taken"); taken != answer.end() && !resmgr::flag_of(answer, "running"))
-      for (const auto& port : std::set<nlohmann::json>(taken->begin(), taken->end()))
-        out.push_back(msg::hostd::port_in_use(name, port.dump()));
+    if (!answer.running)
+      for (const auto port : std::set(answer.taken.begin(), answer.taken.end()))
+        out.push_back(msg::hostd::port_in_use(name, port));
     if (setup.force) continue;
-    if (resmgr::flag_of(answer, "running"))
+    if (answer.running)
       out.push_back(msg::hostd::cluster_services_running(name)), taken = true;
-    else if (resmgr::flag_of(answer, "configured"))
+    else if (answer.configured)
       out.push_back(msg::hostd::cluster_configuration_found(name)), taken = true;
   }
   if (!setup.force)
@@ -226,16 +217,10 @@ std::string initial_cib(const std::string& host) {
   return made ? made->document.disk_text() : std::string();
 }
 
-void SetupCoordinator::set_up(const nlohmann::json& args, const Responder& responder) {
-  const auto setup = std::make_shared<SetupState>(SetupState{responder,
-                                                             {},
-                                                             new_id(),
-                                                             resmgr::text_of(args, "config"),
-                                                             to_base64(random_bytes(key_size)),
-                                                             resmgr::flag_of(args, "force"),
-                                                             resmgr::flag_of(args, "join")});
-  for (const auto& name : args.value("hosts", nlohmann::json::array()))
-    if (name.is_string()) setup->hosts.push_back(name.get<std::string>());
+void SetupCoordinator::set_up(const Setup& request, const Responder& responder) {
+  const auto setup =
+      std::make_shared<SetupState>(SetupState{responder, request.hosts, new_id(), request.config,
+                                              to_base64(random_bytes(key_size)), request.force, request.join});
   if (setup->hosts.empty()) return responder.end(error_reply(400, msg::hostd::setup_without_hosts()));
   const auto source = msg::hostd::configuration();
   auto config = config::parse_cluster_config(setup->text, source.text());
@@ -243,105 +228,79 @@ void SetupCoordinator::set_up(const nlohmann::json& args, const Responder& respo
   setup->config = std::move(*config);
   if (!setup->joins) return run_preflight(setup);
   // Hosts that join this host's cluster need its existing key instead of a new one.
-  hosts_.request(shared_data_.own_name(), "key", nlohmann::json::object(), preflight_timeout,
-                 {{}, [this, setup](const Reply& reply) {
-                    if (!reply.ok()) return setup->responder.end(reply);
-                    setup->key = resmgr::text_of(reply.body, "key");
-                    run_preflight(setup);
-                  }});
+  helper_.request(ops.read_cluster_key, {}, [this, setup](const auto& reply) {
+    if (!reply.ok()) return setup->responder.end(reply);
+    setup->key = reply.answer.key;
+    run_preflight(setup);
+  });
 }
 
 /// Runs the preflight checks on all hosts, and continues with prepare() if they pass.
 void SetupCoordinator::run_preflight(const SetupPtr& setup) {
-  request_each(
-      *setup, "node", {{"ports", ring_ports(setup->config)}, {"resolve", address_names(setup->config)}},
-      preflight_timeout, [this, setup](const std::map<std::string, Reply>& states) {
-        auto errors = preflight_errors(*setup, states, std::time(nullptr));
-        const auto releases = releases_of(*setup, states, shared_data_.own_name());
-        const auto mismatch = release_mismatch_message(releases);
-        if (!are_compatible_releases(releases)) errors.push_back(mismatch);
-        if (!errors.empty()) return setup->responder.end(error_reply(409, join_messages(errors, "\n")));
-        for (const auto& one : setup->force ? missing_address_errors(*setup, states) : std::vector<UserMessage>())
-          setup->responder.warn(one);
-        for (const auto& one : name_resolution_errors(*setup, states)) setup->responder.warn(one);
-        if (!mismatch.empty()) setup->responder.warn(mismatch);
-        std::vector<std::string> old;
-        for (const auto& [name, state] : states)
-          if (resmgr::flag_of(state.body, "running") || resmgr::flag_of(state.body, "configured"))
-            old.push_back("'" + name + "'");
-        if (!old.empty()) setup->responder.progress(fmt::format("Destroying cluster on hosts: {}...", join(old, ", ")));
-        prepare(setup);
-      });
+  const NodeQuery query{.resolve = address_names(setup->config), .ports = ring_ports(setup->config)};
+  hosts_.request_each(setup->hosts, ops.node_state, query, [this, setup](const NodeStates& states) {
+    auto errors = preflight_errors(*setup, states, std::time(nullptr));
+    const auto releases = releases_of(*setup, states, shared_data_.own_name());
+    const auto mismatch = release_mismatch_message(releases);
+    if (!are_compatible_releases(releases)) errors.push_back(mismatch);
+    if (!errors.empty()) return setup->responder.end(error_reply(409, join_messages(errors, "\n")));
+    for (const auto& one : setup->force ? missing_address_errors(*setup, states) : std::vector<UserMessage>())
+      setup->responder.warn(one);
+    for (const auto& one : name_resolution_errors(*setup, states)) setup->responder.warn(one);
+    if (!mismatch.empty()) setup->responder.warn(mismatch);
+    std::vector<std::string> old;
+    for (const auto& [name, state] : states)
+      if (state.answer.running || state.answer.configured) old.push_back("'" + name + "'");
+    if (!old.empty()) setup->responder.progress(fmt::format("Destroying cluster on hosts: {}...", join(old, ", ")));
+    prepare(setup);
+  });
 }
 
 void SetupCoordinator::prepare(const SetupPtr& setup) {
   undecided_.insert(setup->id);
-  const nlohmann::json args = {{"id", setup->id},
-                               {"from", shared_data_.own_name()},
-                               {"config", setup->text},
-                               {"key", setup->key},
-                               {"cib", setup->joins ? std::string() : initial_cib(shared_data_.own_name())},
-                               {"force", setup->force}};
-  request_each(*setup, "prepare", args, prepare_timeout,
-               [this, setup](const std::map<std::string, Reply>& replies) { decide(setup, replies); });
+  const auto own_name = shared_data_.own_name();
+  const SetupFiles files{setup->id,   own_name, setup->text, setup->key, setup->joins ? "" : initial_cib(own_name),
+                         setup->force};
+  hosts_.request_each(setup->hosts, ops.prepare_setup, files,
+                      [this, setup](const auto& replies) { decide(setup, errors_of(replies)); });
 }
 
 /// Commits the setup if all hosts have staged the files, and aborts it otherwise.
-void SetupCoordinator::decide(const SetupPtr& setup, const std::map<std::string, Reply>& replies) {
-  std::vector<UserMessage> errors;
-  for (const auto& [name, reply] : replies)
-    if (!reply.ok()) errors.push_back(reply.message_of(name));
+void SetupCoordinator::decide(const SetupPtr& setup, std::vector<UserMessage> errors) {
   Status decided;
   // This write is the commit point. After it, the setup completes even if the coordinator or another host restarts.
   if (errors.empty()) decided = io::write_file_durably(decision_file(setup->id), "commit", 0600);
   undecided_.erase(setup->id);
   if (errors.empty() && decided) return commit(setup);
   if (!decided) errors.push_back(decided.error().reason);
-  request_each(*setup, "abort", {{"id", setup->id}}, prepare_timeout,
-               [setup, errors](const std::map<std::string, Reply>&) {
-                 setup->responder.end(error_reply(409, msg::hostd::setup_aborted(join_messages(errors, "\n"))));
-               });
+  hosts_.request_each(setup->hosts, ops.abort_setup, {setup->id}, [setup, errors](const auto&) {
+    setup->responder.end(error_reply(409, msg::hostd::setup_aborted(join_messages(errors, "\n"))));
+  });
 }
 
 /// Sends `commit` to all hosts.
 void SetupCoordinator::commit(const SetupPtr& setup) {
-  request_each(*setup, "commit", {{"id", setup->id}}, commit_timeout,
-               [this, setup](const std::map<std::string, Reply>& replies) {
-                 bool all = true;
-                 for (const auto& [name, reply] : replies) {
-                   if (reply.ok()) continue;
-                   all = false;
-                   setup->responder.warn(msg::hostd::commit_pending(reply.message_of(name)));
-                 }
-                 std::error_code ignored;
-                 // Keep the decision while any host has not committed, because that host will ask for the outcome.
-                 if (all) std::filesystem::remove(decision_file(setup->id), ignored);
-                 if (all && !setup->joins) setup->responder.progress("Cluster has been successfully set up.");
-                 std::vector<std::string> names;
-                 for (const auto& node : setup->config.nodes) {
-                   names.push_back(node.name);
-                   for (auto& address : config::link_addresses(node)) names.push_back(std::move(address));
-                 }
-                 const auto result = all || setup->joins ? Reply{} : error_reply(503, msg::hostd::setup_incomplete());
-                 certificate_.extend(names, [setup, result] { setup->responder.end(result); });
-               });
+  hosts_.request_each(setup->hosts, ops.commit_setup, {setup->id}, [this, setup](const auto& replies) {
+    const auto errors = errors_of(replies);
+    for (const auto& error : errors) setup->responder.warn(msg::hostd::commit_pending(error));
+    std::error_code ignored;
+    // Keep the decision while any host has not committed, because that host will ask for the outcome.
+    if (errors.empty()) std::filesystem::remove(decision_file(setup->id), ignored);
+    if (errors.empty() && !setup->joins) setup->responder.progress("Cluster has been successfully set up.");
+    std::vector<std::string> names;
+    for (const auto& node : setup->config.nodes) {
+      names.push_back(node.name);
+      for (auto& address : config::link_addresses(node)) names.push_back(std::move(address));
+    }
+    const auto result = errors.empty() || setup->joins ? Reply{} : error_reply(503, msg::hostd::setup_incomplete());
+    certificate_.extend(names, [setup, result] { setup->responder.end(result); });
+  });
 }
 
-Reply SetupCoordinator::outcome_of(const std::string& id) const {
-  if (!is_setup_id(id)) return error_reply(400, msg::hostd::setup_id_invalid());
+void SetupCoordinator::report_outcome(const SetupId& setup, const Respond<Outcome>& respond) const {
+  if (!is_setup_id(setup.id)) return respond.fail(400, msg::hostd::setup_id_invalid());
   // An unknown setup counts as aborted. This covers a coordinator that restarted before it recorded a decision.
-  const auto* outcome = io::file_exists(decision_file(id)) ? "commit" : undecided_.contains(id) ? "open" : "abort";
-  return {200, {{"outcome", outcome}}};
-}
-
-void SetupCoordinator::request_each(const SetupState& setup, const char* operation, const nlohmann::json& args,
-                                    Duration limit, std::function<void(std::map<std::string, Reply>)> done) {
-  request_all(
-      setup.hosts,
-      [&](const std::string& name, std::function<void(Reply)> end) {
-        hosts_.request(name, operation, args, limit, {{}, std::move(end)});
-      },
-      std::move(done));
+  respond({io::file_exists(decision_file(setup.id)) ? "commit" : undecided_.contains(setup.id) ? "open" : "abort"});
 }
 
 std::string SetupCoordinator::decision_file(const std::string& id) const {

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "cli/hostd/daemon/host_client.hpp"
-#include "cli/hostd/helper/helper.hpp"
+#include "cli/hostd/helper/helper_client.hpp"
 #include "common/io/loop.hpp"
 
 namespace relevo::cli::hostd {

@@ -82,11 +82,9 @@ std::vector<std::string> SharedData::other_hosts() const {
   return names;
 }
 
-Destination SharedData::destination_for(const std::string& name, const nlohmann::json& entry) const {
-  auto to = destination_of(name, entry);
-  if (!entry.contains("port"))
-    to.port = static_cast<std::uint16_t>(resmgr::number_of(store_.get("host/" + name), "port", own_port()));
-  return to;
+Destination SharedData::destination_for(const std::string& name, const HostAddress& given) const {
+  const auto stored_port = decode<HostAddress>(store_.get("host/" + name)).port;
+  return {name, given.address, given.port.value_or(stored_port.value_or(own_port())), given.key};
 }
 
 }  // namespace relevo::cli::hostd

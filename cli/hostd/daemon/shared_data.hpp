@@ -57,8 +57,8 @@ class SharedData {
   [[nodiscard]] std::string name_of(const std::string& key) const;
   /// Returns the names of the other hosts whose address is known.
   [[nodiscard]] std::vector<std::string> other_hosts() const;
-  /// Like destination_of(), but a missing port defaults to the stored port of that host, and then to the local port.
-  [[nodiscard]] Destination destination_for(const std::string& name, const nlohmann::json& entry) const;
+  /// Returns the destination for an address that a user has given.
+  [[nodiscard]] Destination destination_for(const std::string& name, const HostAddress& given) const;
 
  private:
   void save() const;

@@ -5,10 +5,10 @@
 #include <string>
 #include <string_view>
 
-#include "cli/hostd/core/reply.hpp"
 #include "cli/hostd/daemon/accounts.hpp"
 #include "cli/hostd/daemon/shared_data.hpp"
-#include "cli/hostd/helper/helper.hpp"
+#include "cli/hostd/helper/helper_client.hpp"
+#include "cli/hostd/protocol/operations.hpp"
 
 namespace relevo::cli::hostd {
 
@@ -28,7 +28,7 @@ class SystemAccounts : public Accounts {
 
  private:
   /// Returns the assigned role of a user, or else the default role. `account` is the result of the account check.
-  [[nodiscard]] Role role_for(const std::string& user, const Reply& account) const;
+  [[nodiscard]] Role role_for(const std::string& user, const Groups& account) const;
 
   const SharedData& shared_data_;
   HelperClient& helper_;

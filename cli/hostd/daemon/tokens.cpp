@@ -70,15 +70,11 @@ std::optional<std::string> owner_of_token(const SharedStore& store, std::string_
   return std::nullopt;
 }
 
-nlohmann::json list_tokens(const SharedStore& store, WallTime now) {
-  auto out = nlohmann::json::object();
-  for (const auto& name : store.names(token_prefix)) {
-    const auto& entry = store.get(std::string(token_prefix) + name);
-    if (now.seconds < expiry_of(entry))
-      out[name] = {{"user", resmgr::text_of(entry, "user")},
-                   {"address", resmgr::text_of(entry, "address")},
-                   {"until", expiry_of(entry)}};
-  }
+std::map<std::string, LoginToken> list_tokens(const SharedStore& store, WallTime now) {
+  std::map<std::string, LoginToken> out;
+  for (const auto& name : store.names(token_prefix))
+    if (auto token = decode<LoginToken>(store.get(std::string(token_prefix) + name)); now.seconds < token.until)
+      out[name] = std::move(token);
   return out;
 }
 

@@ -7,9 +7,8 @@
 #include <string>
 #include <string_view>
 
-#include <nlohmann/json_fwd.hpp>
-
 #include "cli/hostd/daemon/shared_store.hpp"
+#include "cli/hostd/protocol/messages.hpp"
 #include "common/base/time.hpp"
 
 namespace relevo::cli::hostd {
@@ -24,8 +23,8 @@ using StoreWriter = std::function<void(const std::string& name, nlohmann::json v
                                       const std::string& user, const std::string& address, WallTime now);
 /// Returns the user of a token, or nothing if the token is unknown, expired or revoked.
 [[nodiscard]] std::optional<std::string> owner_of_token(const SharedStore& store, std::string_view token, WallTime now);
-/// Returns an object that maps the name of each valid token to {"user", "address", "until"}.
-[[nodiscard]] nlohmann::json list_tokens(const SharedStore& store, WallTime now);
+/// Returns the valid tokens, by name.
+[[nodiscard]] std::map<std::string, LoginToken> list_tokens(const SharedStore& store, WallTime now);
 /// Revokes the named token, or all tokens if `name` is `all`. Returns false if the named token does not exist.
 bool revoke_tokens(const SharedStore& store, const StoreWriter& write, const std::string& name);
 

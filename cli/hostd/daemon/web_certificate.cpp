@@ -5,8 +5,7 @@
 #include <iterator>
 #include <utility>
 
-#include <nlohmann/json.hpp>
-
+#include "cli/hostd/daemon/host_client.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/hostd.hpp"
 #include "resmgr/client/protocol.hpp"
@@ -14,7 +13,6 @@
 namespace relevo::cli::hostd {
 namespace {
 
-using nlohmann::json;
 using resmgr::text_of;
 
 constexpr const char* certificate_entry = "web/certificate";
@@ -83,31 +81,27 @@ void WebCertificate::create_if_needed() {
 }
 
 void WebCertificate::create(std::function<void(Status)> done) {
-  helper_.request("names", json::object(),
-                  {{}, [this, done = std::move(done)](const Reply& reply) {
-                     const auto names = texts_of(reply.body.value("names", json()));
-                     done(reply.ok() ? issue(all_reachable_names(names)) : fail(reply.reason()));
-                   }});
+  helper_.request(ops.cluster_names, {}, [this, done = std::move(done)](const auto& reply) {
+    done(reply.ok() ? issue(all_reachable_names(reply.answer.names)) : fail(reply.reason()));
+  });
 }
 
 /// When hosts form a cluster, all certificates but one are replaced, so browsers warn again anyway. That makes it the
 /// best time to add the names of all hosts. The names in an installed certificate are the administrator's choice.
 void WebCertificate::extend(const std::vector<std::string>& nodes, std::function<void()> done) {
-  helper_.request("names", json::object(),
-                  {{}, [this, nodes, done = std::move(done)](const Reply& reply) {
-                     auto names = texts_of(reply.body.value("names", json()));
-                     names.insert(names.end(), nodes.begin(), nodes.end());
-                     names = all_reachable_names(std::move(names));
-                     const auto covered = certificate_names();
-                     if (!is_custom() && !std::includes(covered.begin(), covered.end(), names.begin(), names.end()))
-                       if (const auto made = issue(names); !made) log::write(Level::warning, made.error().reason);
-                     done();
-                   }});
+  helper_.request(ops.cluster_names, {}, [this, nodes, done = std::move(done)](const auto& reply) {
+    auto names = reply.answer.names;
+    names.insert(names.end(), nodes.begin(), nodes.end());
+    names = all_reachable_names(std::move(names));
+    if (!is_custom() && !std::ranges::includes(certificate_names(), names))
+      if (const auto made = issue(names); !made) log::write(Level::warning, made.error().reason);
+    done();
+  });
 }
 
 /// Extends `names` to all names and addresses by which a browser can reach a host or the cluster. The result is sorted.
 std::vector<std::string> WebCertificate::all_reachable_names(std::vector<std::string> names) const {
-  for (const auto& name : texts_of(shared_data_.store().get("web/names"))) names.push_back(name);
+  for (const auto& name : decode<Strings>(shared_data_.store().get("web/names"))) names.push_back(name);
   for (const auto& name : shared_data_.store().names("host/"))
     names.insert(names.end(), {name, text_of(shared_data_.store().get("host/" + name), "address")});
   names.insert(names.end(), {shared_data_.system_name(), "localhost"});
@@ -125,60 +119,45 @@ Status WebCertificate::issue(const std::vector<std::string>& names) {
   return {};
 }
 
-void WebCertificate::renew(const nlohmann::json& args, const Responder& responder) {
-  const auto names = texts_of(args.value("names", json()));
-  for (const auto& name : names)
+void WebCertificate::renew(const Names& added, const Respond<CertificateState>& respond) {
+  for (const auto& name : added.names)
     if (!is_certificate_name(name) || (name.find(':') != std::string::npos && !parse_ip(name)))
-      return responder.end(error_reply(400, msg::hostd::certificate_name_invalid(name)));
-  if (!names.empty()) shared_data_.write("web/names", names);
-  create([this, responder](const Status& made) {
-    responder.end(made ? certificate_reply() : error_reply(503, made.error().reason));
+      return respond.fail(400, msg::hostd::certificate_name_invalid(name));
+  if (!added.names.empty()) shared_data_.write("web/names", added.names);
+  create([this, respond](const Status& made) {
+    made ? respond({active_certificate_, certificate_names()}) : respond.fail(503, made.error().reason);
   });
 }
 
 /// Returns the names in the current certificate, or none if the administrator installed it.
 std::vector<std::string> WebCertificate::certificate_names() const {
-  const auto& entry = shared_data_.store().get(certificate_entry);
-  return entry.is_object() ? texts_of(entry.value("names", json())) : std::vector<std::string>();
+  return decode<Names>(shared_data_.store().get(certificate_entry)).names;
 }
 
-Reply WebCertificate::certificate_reply() const {
-  return {200, {{"certificate", active_certificate_}, {"names", certificate_names()}}};
+void WebCertificate::describe(const Respond<CertificateState>& respond) {
+  helper_.request(ops.cluster_names, {}, [this, respond](const auto& reply) {
+    CertificateState state{active_certificate_, certificate_names()};
+    if (!state.names.empty())
+      std::ranges::set_difference(all_reachable_names(reply.answer.names), state.names,
+                                  std::back_inserter(state.missing));
+    respond(state);
+  });
 }
 
-void WebCertificate::describe(const Responder& responder) {
-  helper_.request("names", json::object(), {{}, [this, responder](const Reply& reply) {
-                                              const auto wanted =
-                                                  all_reachable_names(texts_of(reply.body.value("names", json())));
-                                              const auto covered = certificate_names();
-                                              std::vector<std::string> missing;
-                                              if (!covered.empty())
-                                                std::set_difference(wanted.begin(), wanted.end(), covered.begin(),
-                                                                    covered.end(), std::back_inserter(missing));
-                                              auto result = certificate_reply();
-                                              result.body["missing"] = missing;
-                                              responder.end(std::move(result));
-                                            }});
+void WebCertificate::install(const CertificateAndKey& files, const Respond<>& respond) {
+  if (!io::read_certificate(files.certificate)) return respond.fail(400, msg::hostd::certificate_not_pem());
+  if (const auto used = activate_({files.certificate, files.key}); !used)
+    return respond.fail(400, msg::hostd::certificate_rejected(used.error().reason));
+  active_certificate_ = files.certificate;
+  shared_data_.write(certificate_entry, encode(files));
+  distribute(respond);
 }
 
-void WebCertificate::install(const nlohmann::json& args, const Responder& responder) {
-  const io::Certificate wanted{text_of(args, "certificate"), text_of(args, "key")};
-  if (!io::read_certificate(wanted.certificate))
-    return responder.end(error_reply(400, msg::hostd::certificate_not_pem()));
-  if (const auto used = activate_(wanted); !used)
-    return responder.end(error_reply(400, msg::hostd::certificate_rejected(used.error().reason)));
-  active_certificate_ = wanted.certificate;
-  shared_data_.write(certificate_entry, {{"certificate", wanted.certificate}, {"key", wanted.key}});
-  distribute(responder);
-}
-
-void WebCertificate::distribute(const Responder& responder) {
-  replicator_.sync_once([responder](const std::map<std::string, Reply>& replies) {
-    std::vector<UserMessage> failures;
-    for (const auto& [name, reply] : replies)
-      if (!reply.ok()) failures.push_back(reply.message_of(name));
-    if (failures.empty()) return responder.end({});
-    responder.end(error_reply(503, msg::hostd::certificate_partly_distributed(join_messages(failures, "\n"))));
+void WebCertificate::distribute(const Respond<>& respond) {
+  replicator_.sync_once([respond](const ByHost<Reply>& replies) {
+    const auto failures = errors_of(replies);
+    if (failures.empty()) return respond();
+    respond.fail(503, msg::hostd::certificate_partly_distributed(join_messages(failures, "\n")));
   });
 }
 

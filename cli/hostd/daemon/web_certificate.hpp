@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
-#include "cli/hostd/core/reply.hpp"
 #include "cli/hostd/daemon/replicator.hpp"
 #include "cli/hostd/daemon/shared_data.hpp"
-#include "cli/hostd/helper/helper.hpp"
+#include "cli/hostd/helper/helper_client.hpp"
+#include "cli/hostd/protocol/handlers.hpp"
 #include "common/io/certificate.hpp"
 #include "common/io/loop.hpp"
 
@@ -44,14 +44,14 @@ class WebCertificate {
 
   /// Replies with the certificate, and in `missing` with the names that it lacks. A name that appears later does not
   /// cause a renewal, because each new certificate makes browsers warn again.
-  void describe(const Responder& responder);
-  /// Creates a new self-signed certificate with the names in `args` in addition to the usual ones. Later certificates
+  void describe(const Respond<CertificateState>& respond);
+  /// Creates a new self-signed certificate with the `added` names and the usual ones. Later certificates
   /// also include these names, until a request gives other names.
-  void renew(const nlohmann::json& args, const Responder& responder);
+  void renew(const Names& added, const Respond<CertificateState>& respond);
   /// Installs the administrator's certificate and key on all hosts.
-  void install(const nlohmann::json& args, const Responder& responder);
+  void install(const CertificateAndKey& files, const Respond<>& respond);
   /// Sends the certificate to all other hosts, and fails if one of them cannot be reached.
-  void distribute(const Responder& responder);
+  void distribute(const Respond<>& respond);
 
  private:
   [[nodiscard]] bool needs_certificate() const;
@@ -59,8 +59,6 @@ class WebCertificate {
   Status issue(const std::vector<std::string>& names);
   [[nodiscard]] std::vector<std::string> all_reachable_names(std::vector<std::string> names) const;
   [[nodiscard]] std::vector<std::string> certificate_names() const;
-  /// Returns a reply with the current certificate and its names.
-  [[nodiscard]] Reply certificate_reply() const;
 
   io::Loop& loop_;
   SharedData& shared_data_;

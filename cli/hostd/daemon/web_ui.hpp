@@ -6,11 +6,10 @@
 #include <memory>
 #include <string>
 
-#include <nlohmann/json_fwd.hpp>
-
 #include "cli/hostd/daemon/accounts.hpp"
 #include "cli/hostd/daemon/login_limiter.hpp"
 #include "cli/hostd/daemon/shared_store.hpp"
+#include "cli/hostd/protocol/operations.hpp"
 #include "common/io/http.hpp"
 #include "common/io/loop.hpp"
 #include "common/io/root.hpp"
@@ -37,6 +36,16 @@ struct DaemonServices {
   std::string host_key{};  ///< the public host key, which is unique even if two hosts have the same name
   /// Exchanges the shared data with all other hosts. Calls `done` when each of them has replied or has timed out.
   std::function<void(std::function<void()> done)> synchronize{};
+
+  /// Performs an operation through execute().
+  template <class Op>
+  void request(const std::string& user, const Op& operation, const typename Op::Request& arguments,
+               OnReply<Op> done) const {
+    execute(user, operation.local_name, operation.arguments(arguments),
+            [end = responder_for<Op>(std::move(done)).end](unsigned status, nlohmann::json answer) {
+              end({status, std::move(answer)});
+            });
+  }
 };
 
 /// The HTTP handler of the web UI.

@@ -68,22 +68,22 @@ Status write_initial_cib(const io::Root& root, const std::string& cib) {
   return io::write_file_durably(root.cib_file(), cib, 0600);
 }
 
-Reply sync_pcs_known_hosts(const io::Root& root, const nlohmann::json& args) {
+Result<PcsHosts> sync_pcs_known_hosts(const io::Root& root, const PcsHostsRequest& request) {
   const auto config = supervisor::check_config(root);
-  if (!config || config->totem.cluster_name != resmgr::text_of(args, "cluster"))
-    return error_reply(409, msg::hostd::not_in_named_cluster(resmgr::text_of(args, "cluster")));
+  if (!config || config->totem.cluster_name != request.cluster)
+    return fail(msg::hostd::not_in_named_cluster(request.cluster));
   const auto directory = root.prefix + "/var/lib/pcsd", path = directory + "/known-hosts";
   const auto stored = io::read_file(path, max_known_hosts_size);
-  if (!args.contains("text")) return {200, {{"text", stored.value_or("")}}};
-  const auto text = resmgr::text_of(args, "text");
+  if (!request.text) return PcsHosts{stored.value_or("")};
+  const auto& text = *request.text;
   const auto version = known_hosts_version(text);
-  if (!version || text.size() > max_known_hosts_size) return {200, {{"outcome", "error"}}};
-  if (stored && *stored == text) return {200, {{"outcome", "accepted"}}};
-  if (stored && *version <= known_hosts_version(*stored).value_or(0)) return {200, {{"outcome", "rejected"}}};
+  if (!version || text.size() > max_known_hosts_size) return PcsHosts{.outcome = "error"};
+  if (stored && *stored == text) return PcsHosts{.outcome = "accepted"};
+  if (stored && *version <= known_hosts_version(*stored).value_or(0)) return PcsHosts{.outcome = "rejected"};
   auto written = io::make_directories(directory, 0700);
   if (written) written = io::write_file_durably(path, text, 0600);
   if (!written) log::write(Level::error, written.error().reason);
-  return {200, {{"outcome", written ? "accepted" : "error"}}};
+  return PcsHosts{.outcome = written ? "accepted" : "error"};
 }
 
 }  // namespace relevo::cli::hostd

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <string>
 
-#include "cli/hostd/core/reply.hpp"
+#include "cli/hostd/protocol/messages.hpp"
 #include "common/base/result.hpp"
 #include "common/io/root.hpp"
 
@@ -25,11 +25,10 @@ Result<std::string> put_cluster_file(const io::Root& root, ClusterFile file, con
 /// Writes the initial CIB. Does nothing if `cib` is empty or a CIB file exists.
 Status write_initial_cib(const io::Root& root, const std::string& cib);
 
-/// Reads or replaces the `known-hosts` file of pcs, which holds its hosts and login tokens. `args` is {cluster, text}.
+/// Reads or replaces the `known-hosts` file of pcs, which holds its hosts and login tokens.
 ///
 /// Without `text`, returns the `text` of the stored file. With `text`, returns an `outcome`: `accepted`, `rejected` if
-/// the stored file differs and its version is at least as high, or `error`. Errors: 409, if this host is not in that
-/// cluster.
-[[nodiscard]] Reply sync_pcs_known_hosts(const io::Root& root, const nlohmann::json& args);
+/// the stored file differs and its version is at least as high, or `error`. Errors: this host is not in that cluster.
+Result<PcsHosts> sync_pcs_known_hosts(const io::Root& root, const PcsHostsRequest& request);
 
 }  // namespace relevo::cli::hostd

@@ -9,7 +9,6 @@
 
 #include <nlohmann/json.hpp>
 
-#include "cli/hostd/core/reply.hpp"
 #include "cli/supervisor/running.hpp"
 #include "common/io/file.hpp"
 #include "resmgr/cib/document.hpp"
@@ -56,14 +55,8 @@ std::set<std::string> marked_nodes(const cib::Document& cib, const std::string& 
 
 }  // namespace
 
-nlohmann::json StopGroup::to_json() const { return {{"nodes", nodes}, {"mark", shutdown_value}}; }
-
-StopGroup StopGroup::from_json(const nlohmann::json& args) {
-  return {texts_of(args.value("nodes", nlohmann::json())), resmgr::text_of(args, "mark")};
-}
-
 void drain_nodes(const io::Root& root, const StopGroup& group, Duration limit) {
-  mark(root, group.nodes, group.shutdown_value);
+  mark(root, group.nodes, group.mark);
   if (auto manager = resmgr::Client::connect(root.resmgr_socket())) (void)manager->wait_idle(limit);
 }
 
@@ -83,7 +76,7 @@ CoordinatedStop::CoordinatedStop(io::Loop& loop, io::Root root, std::function<vo
     : loop_(loop), root_(std::move(root)), stop_(std::move(stop)), timer_(loop) {}
 
 Status CoordinatedStop::begin(StopGroup group) {
-  auto written = io::write_file_durably(stop_record_file(root_), resmgr::write_json(group.to_json()), 0600);
+  auto written = io::write_file_durably(stop_record_file(root_), resmgr::write_json(encode(group)), 0600);
   if (!written) return written;
   group_ = std::move(group);
   last_state_ = StopState::unmarked;
@@ -96,7 +89,7 @@ void CoordinatedStop::resume() {
   const auto text = io::read_file(stop_record_file(root_), 1U << 20);
   const auto args = text ? resmgr::read_json(*text) : pass(text.error());
   if (!args || !args->is_object()) return;
-  group_ = StopGroup::from_json(*args);
+  group_ = decode<StopGroup>(*args);
   schedule_query();
 }
 
@@ -113,11 +106,11 @@ CoordinatedStop::StopState CoordinatedStop::query_state(const io::Root& root, co
   if (!snapshot) return supervisor::any_daemon(supervisor::what_runs(root)) ? StopState::busy : StopState::stopped;
   const auto cib = cib::Document::parse(snapshot->cib);
   if (!cib) return StopState::busy;
-  const auto leaving = marked_nodes(*cib, group.shutdown_value);
+  const auto leaving = marked_nodes(*cib, group.mark);
   if (leaving.contains(snapshot->local_node))
     return snapshot->idle || !snapshot->quorate ? StopState::drained : StopState::busy;
   if (leaving.empty()) return StopState::unmarked;
-  mark(root, {snapshot->local_node}, group.shutdown_value);
+  mark(root, {snapshot->local_node}, group.mark);
   return StopState::busy;
 }
 
@@ -125,8 +118,8 @@ void CoordinatedStop::schedule_query() {
   timer_.after(stop_poll_interval, [this] {
     const auto stop_state = std::make_shared<StopState>();
     loop_.offload([stop_state, root = root_, group = *group_] { *stop_state = query_state(root, group); },
-                  [this, stop_state, mark = group_->shutdown_value] {
-                    if (group_ && group_->shutdown_value == mark) handle_state(*stop_state);
+                  [this, stop_state, mark = group_->mark] {
+                    if (group_ && group_->mark == mark) handle_state(*stop_state);
                   },
                   io::Loop::Helping::configuration);
   });

@@ -8,23 +8,12 @@
 #include <string>
 #include <vector>
 
-#include <nlohmann/json_fwd.hpp>
-
+#include "cli/hostd/protocol/messages.hpp"
 #include "common/base/result.hpp"
 #include "common/io/loop.hpp"
 #include "common/io/root.hpp"
 
 namespace relevo::cli::hostd {
-
-/// The nodes that stop together.
-struct StopGroup {
-  std::vector<std::string> nodes;
-  std::string shutdown_value;  ///< identifies this stop: its start time in seconds, used as the value of `shutdown`
-
-  /// Converts to the arguments of a request. from_json() converts back.
-  [[nodiscard]] nlohmann::json to_json() const;
-  static StopGroup from_json(const nlohmann::json& args);
-};
 
 /// Marks the nodes as shutting down, and waits up to `limit` until their resources have stopped or moved. Does not stop
 /// any daemon. Returns immediately if the cluster is not running on this host. Blocks, so call it on a worker thread.

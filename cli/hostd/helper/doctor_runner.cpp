@@ -1,11 +1,8 @@
-// Builds the command lines of the checks, and limits how many of them run at once.
+// Starts the checks, and limits how many of them run at once.
 #include "cli/hostd/helper/doctor_runner.hpp"
 
 #include <algorithm>
 
-#include <nlohmann/json.hpp>
-
-#include "cli/hostd/protocol/doctor_requests.hpp"
 #include "cli/supervisor/running.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/doctor.hpp"
@@ -13,18 +10,8 @@
 #include "resmgr/doctor/judge.hpp"
 
 namespace relevo::cli::hostd {
-namespace {
 
-/// `relevo doctor` prints its findings with any exit code.
-Reply findings_reply(const Reply& child) {
-  const auto text = resmgr::text_of(child.body, "text");
-  if (auto report = resmgr::read_json(text); report && report->is_object()) return {200, std::move(*report)};
-  return error_reply(500, text.empty() && !child.ok() ? child.reason() : msg::doctor::answer_unreadable());
-}
-
-}  // namespace
-
-DoctorRunner::DoctorRunner(io::Loop& loop, io::Root root, RunTool run, Duration interval)
+DoctorRunner::DoctorRunner(io::Loop& loop, io::Root root, RunChild run, Duration interval)
     : root_(std::move(root)), run_(std::move(run)), interval_(interval), timer_(loop) {
   timer_.after(interval_, [this] { run_periodic_checks(); });
 }
@@ -34,53 +21,50 @@ void DoctorRunner::run_periodic_checks() {
   timer_.after(interval_, [this] { run_periodic_checks(); });
   if (is_checking_ || !io::file_exists(root_.resmgr_socket())) return;
   runs_until_full_ = std::max(runs_until_full_ - 1, 0);
-  std::vector<std::string> command{"doctor-node", "--periodic"};
-  if (runs_until_full_ == 0) command.emplace_back("--all");
   is_checking_ = true;
-  run_(std::move(command), 10min, {{}, [this](const Reply& reply) {
-                                     is_checking_ = false;
-                                     // A full check that found the cluster busy is repeated by the next run.
-                                     if (reply.ok() && runs_until_full_ == 0) runs_until_full_ = runs_per_full_check;
-                                   }});
+  run_({ops.run_periodic_checks, encode(PeriodicChecks{runs_until_full_ == 0})},
+       {{}, [this](const Reply& reply) {
+          is_checking_ = false;
+          // A full check that found the cluster busy is repeated by the next run.
+          if (reply.ok() && runs_until_full_ == 0) runs_until_full_ = runs_per_full_check;
+        }});
 }
 
-bool DoctorRunner::serve(const std::string& operation, const nlohmann::json& args, const Responder& responder) {
-  const auto answer = [&](Reply reply) {
-    responder.end(std::move(reply));
-    return true;
-  };
-  if (operation == protocol::doctor_clock_request)
-    return answer({200,
-                   {{"running", supervisor::any_daemon(supervisor::what_runs(root_))},
-                    {"time_ms", std::chrono::system_clock::now().time_since_epoch() / 1ms}}});
-  const bool wants_findings = operation == protocol::doctor_request;
-  if (!wants_findings && operation != protocol::doctor_facts_request) return false;
+void DoctorRunner::add_handlers(Handlers& handlers) {
+  handlers.add(ops.doctor_clock, [this](const Respond<Clock>& respond) {
+    const bool is_running = supervisor::any_daemon(supervisor::what_runs(root_));
+    respond({std::chrono::system_clock::now().time_since_epoch() / 1ms, is_running});
+  });
+  handlers.add(ops.doctor_facts, [this](const CheckSelection& selection, const Responder& responder) {
+    run_checks(ops.gather_facts, selection, 16, responder);
+  });
+  // A viewer may request the findings. That request cannot add to the work that `only` selects, and it must leave room
+  // for the requests of other hosts.
+  handlers.add(ops.doctor, [this](const CheckSelection& selection, const Respond<nlohmann::json>& respond) {
+    run_checks(ops.run_checks, {selection.only}, 4,
+               {{}, [respond](const Reply& child) {
+                  if (!child.ok()) return respond.fail(child.status, child.reason());
+                  const auto findings = resmgr::read_json(decode<Text>(child.body).text);
+                  findings ? respond(*findings) : respond.fail(500, msg::doctor::answer_unreadable());
+                }});
+  });
+}
 
-  const auto only = resmgr::text_of(args, "only");
+void DoctorRunner::run_checks(const OperationRow& operation, const CheckSelection& selection, std::size_t max_runs,
+                              const Responder& responder) {
   if (std::ranges::none_of(relevo::doctor::check_ids(),
-                           [&](const auto& id) { return relevo::doctor::is_selected(id, only); }))
-    return answer(error_reply(400, msg::doctor::request_invalid()));
-  std::vector<std::string> command{wants_findings ? "doctor" : "doctor-node"};
-  if (!only.empty()) command.push_back("--only=" + only);
-  // A viewer may request the findings, so that request cannot add to the work that `only` selects.
-  if (wants_findings)
-    command.emplace_back("--json");
-  else if (resmgr::flag_of(args, "record"))
-    command.emplace_back("--record");
-  // The runs of viewers must leave room for the requests of other hosts.
-  const std::size_t max_runs = wants_findings ? 4 : 16;
-  if (!waiting_.contains(command) && waiting_.size() >= max_runs)
-    return answer(error_reply(503, msg::doctor::too_many_requests()));
-
-  auto& waiting = waiting_[command];
+                           [&](const auto& id) { return relevo::doctor::is_selected(id, selection.only); }))
+    return responder.end(error_reply(400, msg::doctor::request_invalid()));
+  const auto key = fmt::format("{} {} {}", operation.wire.name, selection.record, selection.only);
+  if (!waiting_.contains(key) && waiting_.size() >= max_runs)
+    return responder.end(error_reply(503, msg::doctor::too_many_requests()));
+  auto& waiting = waiting_[key];
   waiting.push_back(responder);
-  if (waiting.size() > 1) return true;
-  run_(command, 60s, {{}, [this, command, wants_findings](const Reply& child) {
-                        const auto reply = wants_findings ? findings_reply(child) : child;
-                        const auto ended = waiting_.extract(command);
-                        for (const auto& one : ended.mapped()) one.end(reply);
-                      }});
-  return true;
+  if (waiting.size() > 1) return;
+  run_({operation, encode(selection)}, {{}, [this, key](const Reply& reply) {
+                                          const auto ended = waiting_.extract(key);
+                                          for (const auto& one : ended.mapped()) one.end(reply);
+                                        }});
 }
 
 }  // namespace relevo::cli::hostd

@@ -3,7 +3,8 @@
 
 #include <map>
 
-#include "cli/hostd/core/reply.hpp"
+#include "cli/hostd/helper/child_request.hpp"
+#include "cli/hostd/protocol/handlers.hpp"
 #include "common/io/loop.hpp"
 #include "common/io/root.hpp"
 
@@ -12,30 +13,28 @@ namespace relevo::cli::hostd {
 /// A request can only select a check. Agents, files and addresses come from this host's own configuration.
 class DoctorRunner {
  public:
-  /// Runs the `relevo` tool. The reply has its standard output in `text`, even if the exit code is not 0.
-  using RunTool = std::function<void(std::vector<std::string> args, Duration limit, Responder)>;
-
   /// Starts the periodic checks. The first run is after one `interval`, and every sixth run checks all resources.
-  DoctorRunner(io::Loop& loop, io::Root root, RunTool run, Duration interval = std::chrono::minutes(10));
+  DoctorRunner(io::Loop& loop, io::Root root, RunChild run, Duration interval = std::chrono::minutes(10));
   DoctorRunner(const DoctorRunner&) = delete;
   DoctorRunner& operator=(const DoctorRunner&) = delete;
 
-  /// Handles the requests of protocol/doctor_requests.hpp, and returns false for any other one.
-  /// Equal requests that overlap share one run.
-  bool serve(const std::string& operation, const nlohmann::json& args, const Responder& responder);
+  void add_handlers(Handlers& handlers);
   /// Returns the number of commands that have not ended.
   [[nodiscard]] std::size_t running_commands() const { return waiting_.size() + (is_checking_ ? 1 : 0); }
 
  private:
   void run_periodic_checks();
+  /// Equal requests that overlap share one run. At most `max_runs` different ones run at once.
+  void run_checks(const OperationRow& operation, const CheckSelection& selection, std::size_t max_runs,
+                  const Responder& responder);
 
   io::Root root_;
-  RunTool run_;
+  RunChild run_;
   Duration interval_;
   io::Timer timer_;
   int runs_until_full_ = 0;
   bool is_checking_ = false;
-  std::map<std::vector<std::string>, std::vector<Responder>> waiting_;  ///< by the arguments of the running command
+  std::map<std::string, std::vector<Responder>> waiting_;  ///< by the operation and the selection
 };
 
 }  // namespace relevo::cli::hostd

@@ -3,10 +3,8 @@
 #pragma once
 
 #include <memory>
-#include <string>
-#include <vector>
 
-#include "cli/hostd/core/reply.hpp"
+#include "cli/hostd/protocol/handlers.hpp"
 #include "common/io/loop.hpp"
 #include "common/io/root.hpp"
 #include "resmgr/events/log/file/indexed_file.hpp"
@@ -18,19 +16,13 @@ class HistoryRequests {
  public:
   HistoryRequests(io::Loop& loop, io::Root root);
 
-  /// Handles a history request. Returns false if `operation` is not one of these:
-  ///
-  /// - `history` {before, limit}: returns the newest lines. With `before`, also returns enough lines before that time.
-  /// - `known-past` {since}: returns a digest of each hour from that time on, the cluster name and the node names.
-  /// - `seen` {cluster, since, hours}: returns the local lines of the hours whose digests differ from `hours`. The
-  ///   reply has `more` if the size limit was reached.
-  /// - `learn-past` {texts}: merges lines from other hosts. The reply has `new` if the history changed.
-  bool serve(const std::string& operation, const nlohmann::json& args, const Responder& responder);
+  void add_handlers(Handlers& handlers);
 
  private:
-  void send_summary(const nlohmann::json& args, const Responder& responder);
-  void send_delta(const nlohmann::json& args, const Responder& responder);
-  void merge(std::vector<std::string> texts, const Responder& responder);
+  void send_summary(const HistorySummary& request, const Respond<HistorySummary>& respond);
+  /// Answers with the local lines of the hours whose digests differ from those of the other host.
+  void send_delta(const HistorySummary& summary, const Respond<HistoryDelta>& respond);
+  void merge(const HistoryTexts& fetched, const Respond<HistoryMerge>& respond);
 
   io::Loop& loop_;
   io::Root root_;

@@ -3,7 +3,7 @@
 
 #include <memory>
 
-#include "cli/hostd/core/reply.hpp"
+#include "cli/hostd/protocol/reply.hpp"
 #include "common/io/loop.hpp"
 #include "common/io/root.hpp"
 

@@ -5,28 +5,23 @@
 
 #include <memory>
 
-#include <nlohmann/json.hpp>
-
 #include "cli/supervisor/ring.hpp"
 #include "cli/support/replaced_program.hpp"
 #include "cli/support/resolve.hpp"
-#include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hostd {
 
-void add_node_info(io::Loop& loop, const io::Root& root, const nlohmann::json& request, Reply reply,
-                   const Responder& responder) {
-  reply.body["outdated"] = runs_replaced_program(::getpid());
-  const auto names = texts_of(request.value("resolve", nlohmann::json()));
-  const bool wants_ring = resmgr::flag_of(request, "ring");
-  if (names.empty() && !wants_ring) return responder.end(std::move(reply));
-  const auto shared = std::make_shared<Reply>(std::move(reply));
-  const auto collect_info = [shared, names, wants_ring, root] {
-    for (const auto& name : names) shared->body["resolved"][name] = resolve_name(name);
-    if (!wants_ring) return;
-    if (auto report = supervisor::ask_ring(root, std::chrono::seconds(2))) shared->body["ring"] = std::move(*report);
+void add_node_info(io::Loop& loop, const io::Root& root, const NodeQuery& query, NodeState state,
+                   const Respond<NodeState>& respond) {
+  state.outdated = runs_replaced_program(::getpid());
+  if (query.resolve.empty() && !query.ring) return respond(state);
+  const auto shared = std::make_shared<NodeState>(std::move(state));
+  const auto collect_info = [shared, query, root] {
+    for (const auto& name : query.resolve) shared->resolved[name] = resolve_name(name);
+    if (query.ring) shared->ring = supervisor::ask_ring(root, 2s).value_or(nlohmann::json());
   };
-  loop.offload(collect_info, [shared, responder] { responder.end(std::move(*shared)); }, io::Loop::Helping::names);
+  loop.offload(
+      collect_info, [shared, respond] { respond(*shared); }, io::Loop::Helping::names);
 }
 
 void report_membership(io::Loop& loop, const io::Root& root, const Responder& responder) {

@@ -13,8 +13,7 @@
 #include <cstdlib>
 #include <cstring>
 
-#include <nlohmann/json.hpp>
-
+#include "cli/hostd/protocol/messages.hpp"
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
 #include "common/io/child.hpp"
@@ -134,7 +133,7 @@ Reply verify_account(const std::string& user, const std::string& password, bool 
     if (with_password) refusal.body["reason"] = std::string(trim(done.out));
     return refusal;
   }
-  return {200, {{"groups", words(done.out)}}};
+  return {200, encode(Groups{words(done.out)})};
 }
 
 }  // namespace relevo::cli::hostd

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "cli/hostd/core/reply.hpp"
+#include "cli/hostd/protocol/reply.hpp"
 #include "common/base/result.hpp"
 
 namespace relevo::cli::hostd {

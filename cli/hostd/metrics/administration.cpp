@@ -1,48 +1,35 @@
 // Changes and reports the settings on all hosts. A change is stored only if each reachable host can open the port.
-#include <nlohmann/json.hpp>
-
 #include "cli/hostd/metrics/service.hpp"
 #include "common/message/codes/metrics.hpp"
-#include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hostd::metrics {
 namespace {
-constexpr Duration host_request_timeout = 5s;
 constexpr unsigned cannot_listen_status = 409;
 }  // namespace
 
-bool Service::execute(const std::string& operation, const nlohmann::json& args, const Responder& responder) {
-  if (operation != "metrics-status" && operation != "metrics-set") return false;
-  if (operation == "metrics-status") {
-    report_status(responder);
-  } else if (const auto settings = object_of(args, "settings"); settings.empty()) {
-    store_settings(nullptr, responder);
-  } else {
-    ask_all_hosts("metrics-check", settings, [this, settings, responder](const std::map<std::string, Reply>& replies) {
-      std::vector<UserMessage> refusals;
-      for (const auto& [name, reply] : replies)
-        if (reply.status == cannot_listen_status)
-          refusals.push_back(msg::metrics::enable_refused(name, reply.reason()));
-      if (refusals.empty()) return store_settings(settings, responder);
-      responder.end(error_reply(cannot_listen_status, join_messages(refusals, "\n")));
-    });
-  }
-  return true;
+void Service::add_handlers() {
+  auto& handlers = host_.handlers();
+  handlers.add(ops.metrics_status, &Service::report_status, this);
+  handlers.add(ops.set_metrics, &Service::change_settings, this);
+  handlers.add(ops.check_metrics, &Service::check_settings, this);
+  handlers.add(ops.metrics_address, [this](const Respond<MetricsAddress>& respond) {
+    problem_.empty() ? respond({address_}) : respond.fail(cannot_listen_status, problem_);
+  });
 }
 
-bool Service::serve_host(const std::string& operation, const nlohmann::json& args, const Responder& responder) {
-  if (operation == "metrics-check") {
-    const auto checked = check_settings(args);
-    responder.end(checked ? Reply{} : error_reply(cannot_listen_status, checked.error().reason));
-  } else if (operation == "metrics-state") {
-    responder.end(problem_.empty() ? Reply{200, {{"address", address_}}} : error_reply(cannot_listen_status, problem_));
-  } else {
-    return false;
-  }
-  return true;
+void Service::change_settings(const MetricsChange& change, const Respond<MetricsStatus>& respond) {
+  const auto settings = change.settings.value_or(MetricsSettings{});
+  if (settings.listen.empty()) return store_settings(nullptr, respond);
+  host_.host_client().request_each(all_hosts(), ops.check_metrics, settings, [=, this](const auto& replies) {
+    std::vector<UserMessage> refusals;
+    for (const auto& [name, reply] : replies)
+      if (reply.status == cannot_listen_status) refusals.push_back(msg::metrics::enable_refused(name, reply.reason()));
+    if (refusals.empty()) return store_settings(encode(settings), respond);
+    respond.fail(cannot_listen_status, join_messages(refusals, "\n"));
+  });
 }
 
-Status Service::check_settings(const nlohmann::json& settings) {
+void Service::check_settings(const MetricsSettings& settings, const Respond<>& respond) {
   const auto address = first_usable_address(settings, [this](Address candidate) -> Status {
     // Port 0 is always free, so this tests only the address.
     auto any_port = candidate;
@@ -52,40 +39,31 @@ Status Service::check_settings(const nlohmann::json& settings) {
     if (const auto opened = Listener::open(services_.loop, candidate, false, {}); !opened) return pass(opened.error());
     return {};
   });
-  if (!address) return pass(address.error());
-  return {};
+  address ? respond() : respond.fail(cannot_listen_status, address.error().reason);
 }
 
-void Service::store_settings(const nlohmann::json& settings, const Responder& responder) {
+void Service::store_settings(const nlohmann::json& settings, const Respond<MetricsStatus>& respond) {
   services_.write(settings_entry, settings);
-  host_.replicator().sync_once([this, responder](const std::map<std::string, Reply>&) { report_status(responder); });
+  host_.replicator().sync_once([this, respond](const auto&) { report_status(respond); });
 }
 
-void Service::report_status(const Responder& responder) {
-  ask_all_hosts("metrics-state", nlohmann::json::object(), [this, responder](const std::map<std::string, Reply>& all) {
-    auto hosts = nlohmann::json::array();
-    for (const auto& [name, reply] : all) {
-      const auto address = resmgr::text_of(reply.body, "address");
-      const auto* state = address.empty() ? "disabled" : "listening";
+void Service::report_status(const Respond<MetricsStatus>& respond) {
+  host_.host_client().request_each(all_hosts(), ops.metrics_address, {}, [this, respond](const auto& replies) {
+    const auto settings = decode<MetricsSettings>(settings_);
+    MetricsStatus status{!settings_.is_null(), settings.tls, settings.token};
+    for (const auto& [name, reply] : replies) {
+      const auto* state = reply.answer.address.empty() ? "disabled" : "listening";
       if (!reply.ok()) state = reply.status == cannot_listen_status ? "failed" : "unknown";
-      hosts.push_back({{"name", name}, {"state", state}, {"address", address}, {"problem", reply.message()}});
+      status.hosts.push_back({name, state, reply.answer.address, reply.message()});
     }
-    responder.end({200,
-                   {{"enabled", !settings_.is_null()},
-                    {"tls", resmgr::flag_of(settings_, "tls")},
-                    {"token", resmgr::flag_of(settings_, "token")},
-                    {"hosts", std::move(hosts)}}});
+    respond(status);
   });
 }
 
-void Service::ask_all_hosts(const std::string& operation, const nlohmann::json& args,
-                            std::function<void(std::map<std::string, Reply>)> done) {
+Strings Service::all_hosts() {
   auto names = host_.shared_data().other_hosts();
   names.push_back(host_.shared_data().own_name());
-  const auto ask = [&](const std::string& name, std::function<void(Reply)> end) {
-    host_.host_client().request(name, operation, args, host_request_timeout, {{}, std::move(end)});
-  };
-  request_all(names, ask, std::move(done));
+  return names;
 }
 
 }  // namespace relevo::cli::hostd::metrics

@@ -105,7 +105,7 @@ void Collector::collect() {
     collection->scrape.host_time = loop_.now() - collection->began;
     on_part(collection);
   };
-  host_.helper().request("metrics", nlohmann::json::object(), {{}, on_host});
+  host_.helper().request(ops.collect_metrics, {}, on_host);
   host_.read_history([this, collection](std::string text) {
     collection->history_text = std::move(text);
     on_part(collection);
@@ -157,7 +157,8 @@ void Collector::on_part(const std::shared_ptr<Collection>& collection) {
     }
     collection->rendered = render(scrape);
   };
-  loop_.offload(work, [this, collection] { finish(*collection); }, io::Loop::Helping::configuration);
+  loop_.offload(
+      work, [this, collection] { finish(*collection); }, io::Loop::Helping::configuration);
 }
 
 void Collector::finish(const Collection& collection) {

@@ -3,7 +3,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "cli/hostd/core/reply.hpp"
+#include "cli/hostd/protocol/messages.hpp"
 #include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hostd::metrics {
@@ -25,7 +25,7 @@ void HealthChecker::send() {
                   [this, sent = loop_.now(), callbacks = std::exchange(callbacks_, {})](Result<nlohmann::json> reply) {
                     // If this process was paused, an old reply can be handled before the timeout.
                     const bool is_current = reply && loop_.now() < sent + health_timeout;
-                    auto words = is_current ? texts_of((*reply)["results"]) : std::vector<std::string>();
+                    auto words = is_current ? decode<Strings>((*reply)["results"]) : std::vector<std::string>();
                     words.resize(callbacks.size());
                     for (std::size_t i = 0; i < words.size(); ++i) callbacks[i](model::health_from_word(words[i]));
                   });

@@ -33,16 +33,16 @@ Service::Service(DaemonServices services, Host& host)
       collector_(services_.loop, services_.root, host),
       health_(services_.loop, services_.root.resmgr_socket()),
       retry_timer_(services_.loop) {
-  host_.add_extension({std::bind_front(&Service::execute, this), std::bind_front(&Service::serve_host, this),
-                       [this] { apply_settings(); }});
+  add_handlers();
+  host_.observe_shared_data([this] { apply_settings(); });
   // The port opens at once, because load balancers treat a closed port as a failure.
   apply_settings();
 }
 
-Result<std::string> Service::first_usable_address(const nlohmann::json& settings,
+Result<std::string> Service::first_usable_address(const MetricsSettings& settings,
                                                   const std::function<Status(Address)>& use) {
   std::vector<UserMessage> problems;
-  for (const auto& text : texts_of(settings.contains("listen") ? settings["listen"] : nlohmann::json())) {
+  for (const auto& text : settings.listen) {
     const auto address = protocol::parse_metrics_address(text);
     if (!address) return fail(ErrorKind::invalid, msg::metrics::address_invalid(text));
     const auto used = use(*address);
@@ -63,12 +63,13 @@ void Service::apply_settings() {
   if (settings_.is_null()) return;
   const bool tls = resmgr::flag_of(settings_, "tls");
   if (!listener_) {
-    const auto address = first_usable_address(settings_, [&](const Address& candidate) -> Status {
-      auto listener = Listener::open(services_.loop, candidate, tls, std::bind_front(&Service::handle, this));
-      if (!listener) return pass(listener.error());
-      listener_ = std::move(*listener);
-      return {};
-    });
+    const auto address =
+        first_usable_address(decode<MetricsSettings>(settings_), [&](const Address& candidate) -> Status {
+          auto listener = Listener::open(services_.loop, candidate, tls, std::bind_front(&Service::handle, this));
+          if (!listener) return pass(listener.error());
+          listener_ = std::move(*listener);
+          return {};
+        });
     if (!address) {
       if (problem_.empty()) log::write(Level::error, msg::metrics::listen_failed(address.error().reason));
       problem_ = address.error().reason;

@@ -1,9 +1,8 @@
 // Serves metrics and health checks as the shared data says, and implements `relevo metrics` on all hosts.
 //
-// The entry `metrics` of the shared data is null, or {"listen": [ADDRESS, ...], "tls": BOOL, "token": BOOL}.
+// The entry `metrics` of the shared data is null, or has the MetricsSettings.
 #pragma once
 
-#include <map>
 #include <memory>
 #include <string>
 
@@ -29,22 +28,19 @@ class Service {
   /// Opens, reopens or closes the port to match the shared data.
   void apply_settings();
   /// Calls `use` for the configured addresses until it succeeds, and returns that address.
-  static Result<std::string> first_usable_address(const nlohmann::json& settings,
+  static Result<std::string> first_usable_address(const MetricsSettings& settings,
                                                   const std::function<Status(Address)>& use);
   void handle(const io::HttpRequest& request, const io::HttpExchange& exchange);
   void serve_metrics(const io::HttpRequest& request, const io::HttpExchange& exchange);
 
   // ---- the commands (administration.cpp)
-  /// Handles `metrics-set` and `metrics-status` from a local command. Returns false for other operations.
-  bool execute(const std::string& operation, const nlohmann::json& args, const Responder& responder);
-  /// Handles `metrics-check` and `metrics-state` from a trusted host. Returns false for other operations.
-  bool serve_host(const std::string& operation, const nlohmann::json& args, const Responder& responder);
+  void add_handlers();
+  void change_settings(const MetricsChange& change, const Respond<MetricsStatus>& respond);
   /// Checks whether this host could listen with these settings.
-  Status check_settings(const nlohmann::json& settings);
-  void store_settings(const nlohmann::json& settings, const Responder& responder);
-  void report_status(const Responder& responder);
-  void ask_all_hosts(const std::string& operation, const nlohmann::json& args,
-                     std::function<void(std::map<std::string, Reply>)> done);
+  void check_settings(const MetricsSettings& settings, const Respond<>& respond);
+  void store_settings(const nlohmann::json& settings, const Respond<MetricsStatus>& respond);
+  void report_status(const Respond<MetricsStatus>& respond);
+  [[nodiscard]] Strings all_hosts();
 
   static constexpr const char* settings_entry = "metrics";
   DaemonServices services_;

@@ -116,9 +116,8 @@ void PcsdHandler::serve_if_allowed(const Route& route, const std::string& user, 
 
 void PcsdHandler::serve(const Route& route, const std::string& user, const Form& form, const Respond& respond) {
   if (route.role == Role::admin) log::write(Level::notice, msg::hostd::pcsd_request(user, route.name));
-  const auto node = [&](json (*build_body)(const json&)) {
-    call_helper_("node", json::object(),
-                 [respond, build_body](const Reply& reply) { respond(json_response(build_body(reply.body))); });
+  const auto node = [&](json (*build_body)(const NodeState&)) {
+    ask_helper(ops.node_state, {}, [=](const auto& reply) { respond(json_response(build_body(reply.answer))); });
   };
   switch (route.operation) {
     case Operation::login:
@@ -132,14 +131,15 @@ void PcsdHandler::serve(const Route& route, const std::string& user, const Form&
     case Operation::node_status:
       return get_node_status(respond);
     case Operation::quorum:
-      return call_helper_("quorum", json::object(), [respond](const Reply& reply) {
-        const auto found = text_of(reply.body, "text");
+      return ask_helper(ops.quorum_report, {}, [respond](const Reply& reply) {
+        // The tool prints its report also without quorum, when its exit code is not 0.
+        const auto found = decode<Text>(reply.body).text;
         // pcs matches this text of corosync-quorumtool, so it is not in the catalogue.
         respond(text_response(found.empty() ? "Cannot initialize CMAP service" : found));
       });
     case Operation::read_config:
-      return call_helper_("config", json::object(), [respond](const Reply& reply) {
-        respond(reply.ok() ? text_response(text_of(reply.body, "text")) : error_text_response(reply.reason(), 400));
+      return ask_helper(ops.read_config, {}, [respond](const auto& reply) {
+        respond(reply.ok() ? text_response(reply.answer.text) : error_text_response(reply.reason(), 400));
       });
     case Operation::check_peer_hosts:
       return check_peer_hosts(user, member(data_of(form), "known_hosts_add"), respond);
@@ -155,43 +155,41 @@ void PcsdHandler::serve(const Route& route, const std::string& user, const Form&
     case Operation::put_file:
       return put_files(data_of(form), respond);
     case Operation::write_config:
-      return call_helper_("put",
-                          {{"file", "config"}, {"content", to_base64(form.value("corosync_conf"))}, {"replace", true}},
-                          [respond](const Reply& reply) {
-                            respond(reply.ok() ? text_response("Succeeded") : error_text_response(reply.reason(), 400));
-                          });
+      return ask_helper(ops.write_config, {.content = to_base64(form.value("corosync_conf")), .replace = true},
+                        [respond](const Reply& reply) {
+                          respond(reply.ok() ? text_response("Succeeded") : error_text_response(reply.reason(), 400));
+                        });
     case Operation::reload:
       return reload(respond);
     case Operation::remove_nodes:
-      return remove_nodes(texts_of(member(data_of(form), "node_list")), respond);
+      return remove_nodes(decode<Strings>(member(data_of(form), "node_list")), respond);
     case Operation::start:
-      return run_cluster_command("start", "Starting Cluster...", respond);
+      return run_cluster_command(ops.start, "Starting Cluster...", respond);
     case Operation::stop:
       // pcs stops Pacemaker and Corosync with two requests. The first stops both daemons, in the correct order, and the
       // second has no effect. DLM needs quorum until all nodes have unmounted, so a node with lockspaces keeps its
       // membership daemon until the second request.
       return run_cluster_command(
-          "stop",
+          ops.stop,
           fmt::format("Stopping Cluster ({})...", form.value("component") == "corosync" ? "corosync" : "pacemaker"),
           respond, form.value("component") == "pacemaker");
     case Operation::enable:
-      return run_cluster_command("enable", "Cluster Enabled", respond);
+      return run_cluster_command(ops.enable, "Cluster Enabled", respond);
     case Operation::disable:
-      return run_cluster_command("disable", "Cluster Disabled", respond);
+      return run_cluster_command(ops.disable, "Cluster Disabled", respond);
     case Operation::destroy:
-      return run_cluster_command("destroy", "Successfully destroyed cluster", respond);
+      return run_cluster_command(ops.destroy, "Successfully destroyed cluster", respond);
     case Operation::disable_sbd:
-      return call_helper_("config", json::object(), [respond](const Reply& reply) {
-        const auto config = config::parse_cluster_config(text_of(reply.body, "text"), "cluster.conf");
+      return ask_helper(ops.read_config, {}, [respond](const auto& reply) {
+        const auto config = config::parse_cluster_config(reply.answer.text, "cluster.conf");
         respond(config && config::fencing_of(*config).watchdog
                     ? error_text_response(msg::sbd_command::pcsd_cannot_disable(), 400)
                     : text_response("SBD is not in use on this node"));
       });
     case Operation::certificate:
-      return services_.execute(
-          user, "certificate", {{"certificate", form.value("ssl_cert")}, {"key", form.value("ssl_key")}},
-          [respond](unsigned status, const json& body) {
-            const Reply reply{status, body};
+      return services_.request(
+          user, ops.install_certificate, {form.value("ssl_cert"), form.value("ssl_key")},
+          [respond](const Reply& reply) {
             respond(reply.ok() ? text_response("success") : error_text_response(reply.reason(), 400));
           });
     case Operation::get_known_hosts:
@@ -210,30 +208,27 @@ void PcsdHandler::store_known_hosts(const json& sent, const Respond& respond) {
   for (const auto& [name, file] : configs.items()) results[name] = "not_supported";
   const auto end = [respond](const json& all) { respond(json_response({{"status", "ok"}, {"result", all}})); };
   if (!configs.contains(known_hosts_file)) return end(results);
-  call_helper_(
-      "client-hosts",
-      {{"cluster", text_of(sent, "cluster_name")}, {"text", text_of(member(configs, known_hosts_file), "text")}},
-      [respond, end, results](const Reply& reply) {
-        if (!reply.ok()) return respond(error_text_response(reply.reason(), 400));
-        auto all = results;
-        all[known_hosts_file] = text_of(reply.body, "outcome");
-        end(all);
-      });
+  ask_helper(ops.sync_pcs_hosts, {text_of(sent, "cluster_name"), text_of(member(configs, known_hosts_file), "text")},
+             [respond, end, results](const auto& reply) {
+               if (!reply.ok()) return respond(error_text_response(reply.reason(), 400));
+               auto all = results;
+               all[known_hosts_file] = reply.answer.outcome;
+               end(all);
+             });
 }
 
 void PcsdHandler::get_known_hosts(const std::string& cluster, const Respond& respond) {
-  call_helper_("client-hosts", {{"cluster", cluster}}, [cluster, respond](const Reply& reply) {
+  ask_helper(ops.sync_pcs_hosts, {cluster}, [cluster, respond](const Answered<PcsHosts>& reply) {
     if (!reply.ok()) return respond(error_text_response(reply.reason(), 400));
     auto files = json::object();
-    if (const auto found = text_of(reply.body, "text"); !found.empty())
-      files[known_hosts_file] = {{"type", "file"}, {"text", found}};
+    if (!reply.answer.text.empty()) files[known_hosts_file] = {{"type", "file"}, {"text", reply.answer.text}};
     respond(json_response({{"status", "ok"}, {"cluster_name", cluster}, {"configs", files}}));
   });
 }
 
-void PcsdHandler::run_cluster_command(const std::string& verb, std::string done, const Respond& respond,
-                                      bool keeps_membership) {
-  call_helper_(verb, {{"keep_membership", keeps_membership}}, [respond, done = std::move(done)](const Reply& reply) {
+void PcsdHandler::run_cluster_command(const hostd::Operation<ClusterCommand, Nothing>& verb, std::string done,
+                                      const Respond& respond, bool keeps_membership) {
+  ask_helper(verb, {.keep_membership = keeps_membership}, [respond, done = std::move(done)](const Reply& reply) {
     respond(reply.ok() ? text_response(done) : error_text_response(reply.reason(), 400));
   });
 }
@@ -241,19 +236,18 @@ void PcsdHandler::run_cluster_command(const std::string& verb, std::string done,
 /// Checks that relevo-hostd answers on all other members. pcs sends this list to a new member before it changes
 /// anything there. A mix of Relevo and Pacemaker hosts could never form a cluster, so it is refused at this point.
 void PcsdHandler::check_peer_hosts(const std::string& user, const json& hosts, const Respond& respond) {
-  auto wanted = json::object();
+  HostLogin wanted;
   if (hosts.is_object())
     for (const auto& [name, host] : hosts.items()) {
       const auto destinations = member(host, "dest_list");
       const auto first = destinations.is_array() && !destinations.empty() ? destinations[0] : json::object();
-      wanted[name] = {{"address", text_of(first, "addr", name)},
-                      {"port", resmgr::number_of(first, "port", protocol::default_port)}};
+      wanted.hosts[name] = {text_of(first, "addr", name), "", decode<HostAddress>(first).port.value_or(default_port)};
     }
-  services_.execute(user, "look", {{"hosts", wanted}}, [respond](unsigned status, const json& found) {
-    if (const Reply reply{status, found}; !reply.ok()) return respond(error_text_response(reply.reason(), 400));
+  services_.request(user, ops.fetch_host_keys, wanted, [respond](const auto& reply) {
+    if (!reply.ok()) return respond(error_text_response(reply.reason(), 400));
     std::vector<UserMessage> errors;
-    for (const auto& [name, host] : found.items())
-      if (const auto error = stored_message(host, "error"); !error.empty()) errors.push_back(error);
+    for (const auto& [name, host] : reply.answer)
+      if (!host.error.empty()) errors.push_back(host.error);
     if (errors.empty()) return respond(text_response(""));
     respond(error_text_response(msg::hostd::pcsd_peers_without_hostd(join_messages(errors, "; ")), 400));
   });
@@ -277,25 +271,22 @@ void PcsdHandler::put_files(const json& files, const Respond& respond) {
       if (type != "corosync_authkey" && type != "corosync_conf") continue;
       const bool is_key = type == "corosync_authkey";
       ++progress->pending;
-      call_helper_("put",
-                   {{"file", is_key ? "key" : "config"},
-                    {"content", is_key ? content : to_base64(content)},
-                    {"cib", is_key ? std::string() : initial_cib(services_.host)},
-                    {"replace", resmgr::flag_of(file, "rewrite_existing")}},
-                   [progress, finish_one, label = label](const Reply& reply) {
-                     progress->files[label] = {{"code", text_of(reply.body, "outcome", "unexpected")},
-                                               {"message", reply.message()}};
-                     finish_one();
-                   });
+      const ClusterFileContent sent{is_key ? content : to_base64(content), is_key ? "" : initial_cib(services_.host),
+                                    resmgr::flag_of(file, "rewrite_existing")};
+      ask_helper(is_key ? ops.write_key : ops.write_config, sent,
+                 [progress, finish_one, label = label](const Answered<Outcome>& reply) {
+                   progress->files[label] = {{"code", reply.ok() ? reply.answer.outcome : "unexpected"},
+                                             {"message", reply.message()}};
+                   finish_one();
+                 });
     }
   finish_one();
 }
 
 void PcsdHandler::reload(const Respond& respond) {
-  call_helper_("node", json::object(), [this, respond](const Reply& node) {
-    if (!resmgr::flag_of(node.body, "running"))
-      return respond(json_response({{"code", "not_running"}, {"message", ""}}));
-    call_helper_("reload", json::object(), [respond](const Reply& reply) {
+  ask_helper(ops.node_state, {}, [this, respond](const Answered<NodeState>& node) {
+    if (!node.answer.running) return respond(json_response({{"code", "not_running"}, {"message", ""}}));
+    ask_helper(ops.reload_config, {}, [respond](const Reply& reply) {
       respond(json_response({{"code", reply.ok() ? "reloaded" : "failed"}, {"message", reply.message()}}));
     });
   });
@@ -304,7 +295,7 @@ void PcsdHandler::reload(const Respond& respond) {
 /// Removes nodes from the CIB one at a time, because each removal changes the same configuration.
 void PcsdHandler::remove_nodes(const std::vector<std::string>& names, const Respond& respond) {
   if (names.empty()) return respond(json_response({{"code", "success"}, {"message", ""}}));
-  call_helper_("forget", {{"node", names.front()}}, [this, respond, names](const Reply& reply) {
+  ask_helper(ops.forget_node, {names.front()}, [this, respond, names](const Reply& reply) {
     if (!reply.ok()) return respond(json_response({{"code", "failed"}, {"message", reply.message()}}));
     remove_nodes({names.begin() + 1, names.end()}, respond);
   });

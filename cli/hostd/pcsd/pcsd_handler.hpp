@@ -7,7 +7,6 @@
 #include <string>
 
 #include "cli/hostd/api/resmgr_connection.hpp"
-#include "cli/hostd/core/reply.hpp"
 #include "cli/hostd/daemon/web_ui.hpp"
 #include "cli/hostd/pcsd/routes.hpp"
 #include "cli/hostd/settings/settings.hpp"
@@ -37,8 +36,12 @@ class PcsdHandler {
   void serve_if_allowed(const Route& route, const std::string& user, const Form& form, const Respond& respond);
   void serve(const Route& route, const std::string& user, const Form& form, const Respond& respond);
   /// Runs a cluster command on this host. `done` is the response text after success.
-  void run_cluster_command(const std::string& verb, std::string done, const Respond& respond,
-                           bool keeps_membership = false);
+  void run_cluster_command(const hostd::Operation<ClusterCommand, Nothing>& verb, std::string done,
+                           const Respond& respond, bool keeps_membership = false);
+  template <class Op>
+  void ask_helper(const Op& operation, const typename Op::Request& request, OnReply<Op> done) {
+    call_helper_(operation.wire.name, operation.arguments(request), responder_for<Op>(std::move(done)).end);
+  }
   void check_peer_hosts(const std::string& user, const nlohmann::json& hosts, const Respond& respond);
   void put_files(const nlohmann::json& files, const Respond& respond);
   void store_known_hosts(const nlohmann::json& sent, const Respond& respond);

@@ -1,27 +1,23 @@
 // Converts the state of this host to the JSON formats of pcsd.
 #include "cli/hostd/pcsd/responses.hpp"
 
-#include <nlohmann/json.hpp>
-
 #include "cli/hostd/api/responses.hpp"
-#include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hostd::pcsd {
 namespace {
 
 using nlohmann::json;
-using resmgr::flag_of;
 
 /// Reports the membership daemon as `corosync` and the resource manager as `pacemaker`. pcs refuses to create a cluster
 /// from hosts with different versions, so the version `relevo X.Y.Z` prevents a mix with Pacemaker hosts.
-json services_of(const json& node) {
+json services_of(const NodeState& node) {
   const auto service = [](bool is_installed, bool is_enabled, bool is_running) {
     return json{{"installed", is_installed},
                 {"enabled", is_enabled},
                 {"running", is_running},
                 {"version", is_installed ? json("relevo " RELEVO_VERSION) : json()}};
   };
-  const bool is_enabled = flag_of(node, "enabled"), is_running = flag_of(node, "running");
+  const bool is_enabled = node.enabled, is_running = node.running;
   json out{{"corosync", service(true, is_enabled, is_running)},
            {"pacemaker", service(true, is_enabled, is_running)},
            {"pcsd", service(true, true, true)}};
@@ -43,12 +39,12 @@ io::HttpResponse json_response(const json& value, unsigned status) { return api:
 
 io::HttpResponse unauthorized_response() { return json_response({{"notauthorized", "true"}}, 401); }
 
-json check_host_body(const json& node) {
-  return {{"services", services_of(node)}, {"cluster_configuration_exists", flag_of(node, "configured")}};
+json check_host_body(const NodeState& node) {
+  return {{"services", services_of(node)}, {"cluster_configuration_exists", node.configured}};
 }
 
-json host_status(const json& node) {
-  return {{"node", {{"corosync", flag_of(node, "running")}, {"services", services_of(node)}}}};
+json host_status(const NodeState& node) {
+  return {{"node", {{"corosync", node.running}, {"services", services_of(node)}}}};
 }
 
 json node_flags(const status::NodeLine* node) {

@@ -3,9 +3,7 @@
 
 #include <string>
 
-#include <nlohmann/json_fwd.hpp>
-
-#include "cli/hostd/core/reply.hpp"
+#include "cli/hostd/protocol/messages.hpp"
 #include "common/io/http.hpp"
 #include "resmgr/status/cluster_view.hpp"
 
@@ -20,10 +18,10 @@ namespace relevo::cli::hostd::pcsd {
 /// Returns the 401 response that makes the client log in again. It gives no reason.
 [[nodiscard]] io::HttpResponse unauthorized_response();
 
-/// Returns the body for `check_host`. `node` is the helper's answer to a `node` request.
-[[nodiscard]] nlohmann::json check_host_body(const nlohmann::json& node);
-/// Returns the body for `status`, from the same answer.
-[[nodiscard]] nlohmann::json host_status(const nlohmann::json& node);
+/// Returns the body for `check_host`.
+[[nodiscard]] nlohmann::json check_host_body(const NodeState& node);
+/// Returns the body for `status`.
+[[nodiscard]] nlohmann::json host_status(const NodeState& node);
 /// Returns the body for `pacemaker_node_status`. `node` is null if the cluster is not running on this host.
 [[nodiscard]] nlohmann::json node_flags(const status::NodeLine* node);
 

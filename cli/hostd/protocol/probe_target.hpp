@@ -10,8 +10,6 @@
 
 namespace relevo::cli::hostd::protocol {
 
-/// The name of the request that starts, reads and stops a probe.
-inline constexpr const char* probe_request = "drill-probe";
 /// The size limit of a probe, in bytes.
 inline constexpr std::size_t max_probe_size = 1024;
 

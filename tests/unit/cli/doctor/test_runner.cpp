@@ -9,8 +9,6 @@
 namespace relevo::cli::hostd {
 namespace {
 
-using Words = std::vector<std::string>;
-
 TEST_CASE("every sixth periodic run is a full check, and a refused one is repeated") {
   const PrivateTempDir directory;
   const io::Root root{directory.path()};
@@ -18,8 +16,8 @@ TEST_CASE("every sixth periodic run is a full check, and a refused one is repeat
   REQUIRE(io::write_file_durably(root.resmgr_socket(), "", 0600));
   io::Loop loop;
   std::string runs;
-  const auto run = [&](const Words& args, Duration, const Responder& responder) {
-    runs += args.back() == "--all" ? 'F' : '.';
+  const auto run = [&](const ChildRequest& request, const Responder& responder) {
+    runs += decode<PeriodicChecks>(request.args).all ? 'F' : '.';
     responder.end({runs.size() == 1 ? 500U : 200U});
     if (runs.size() == 9) loop.stop();
   };
@@ -31,16 +29,20 @@ TEST_CASE("every sixth periodic run is a full check, and a refused one is repeat
 
 TEST_CASE("equal requests share a run, and a request can only select a check") {
   io::Loop loop;
-  std::vector<std::pair<Words, Responder>> runs;
-  DoctorRunner runner(loop, {}, [&](const Words& args, Duration, const Responder& to) { runs.emplace_back(args, to); });
+  std::vector<std::pair<ChildRequest, Responder>> runs;
+  DoctorRunner runner(loop, {},
+                      [&](const ChildRequest& request, const Responder& to) { runs.emplace_back(request, to); });
+  Handlers handlers;
+  runner.add_handlers(handlers);
   std::vector<unsigned> statuses;
   const Responder responder{{}, [&](const Reply& reply) { statuses.push_back(reply.status); }};
-  runner.serve("doctor-facts", {{"only", "/etc/passwd"}}, responder);
-  runner.serve("doctor", {{"only", "hosts"}, {"record", true}}, responder);
-  runner.serve("doctor", {{"only", "hosts"}}, responder);
+  handlers.run(ops.doctor_facts, {{"only", "/etc/passwd"}}, responder);
+  handlers.run(ops.doctor, {{"only", "hosts"}, {"record", true}}, responder);
+  handlers.run(ops.doctor, {{"only", "hosts"}}, responder);
   REQUIRE(runs.size() == 1);
-  CHECK(runs[0].first == Words{"doctor", "--only=hosts", "--json"});
-  runs[0].second.end({500, {{"text", R"({"status": "WARN"})"}}});
+  CHECK(runs[0].first.operation.index == ops.run_checks.index);
+  CHECK(runs[0].first.args == encode(CheckSelection{"hosts", false}));
+  runs[0].second.end({200, {{"text", R"({"status": "WARN"})"}}});
   CHECK(statuses == std::vector<unsigned>{400, 200, 200});
   CHECK(runner.running_commands() == 0);
 }

@@ -39,10 +39,18 @@ TEST_CASE("a node changes only the files below its root") {
     REQUIRE(restore_local_files(root, "1"));
   }
   SECTION("an invalid request is refused") {
-    for (const auto* request : {"", "[]", R"({"action":"change"})", R"({"action":"inspect","level":99})",
-                                R"({"action":"change","id":"1","variables":{"PATH":"/tmp"}})",
-                                R"({"action":"change","id":"1","enabled":true,"variables":{"SBD_STARTMODE":"x"}})"})
-      CHECK_FALSE(serve_node_request(root, request));
+    cli::hostd::Handlers handlers;
+    add_handlers(handlers, root);
+    for (const auto* text : {R"({"action":"change"})", R"({"action":"restore"})", R"({"action":"inspect","level":99})",
+                             R"({"action":"change","id":"1","variables":{"PATH":"/tmp"}})",
+                             R"({"action":"change","id":"1","enabled":true,"variables":{"SBD_STARTMODE":"x"}})"}) {
+      const auto request = nlohmann::json::parse(text);
+      const auto* operation = find_operation(cli::hostd::Channel::helper_socket, "sbd", request);
+      REQUIRE(operation != nullptr);
+      unsigned status = 0;
+      handlers.run(*operation, request, {{}, [&](const cli::hostd::Reply& reply) { status = reply.status; }});
+      CHECK(status >= 400);
+    }
   }
   SECTION("a watchdog without an entry in sysfs, such as ipmi_watchdog, is listed") {
     REQUIRE(io::make_directories(root.prefix + "/dev"));

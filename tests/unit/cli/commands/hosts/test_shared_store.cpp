@@ -1,8 +1,8 @@
 // Tests for the shared data of relevo-hostd. All copies must converge, regardless of the order of the merges.
 #include <catch2/catch.hpp>
 
-#include "cli/hostd/core/reply.hpp"
 #include "cli/hostd/daemon/shared_store.hpp"
+#include "cli/hostd/protocol/reply.hpp"
 #include "common/base/rng.hpp"
 #include "resmgr/client/protocol.hpp"
 

@@ -53,7 +53,7 @@ TEST_CASE("helper: rejects unknown requests, and paths, shell syntax or options 
   hostd::HelperClient hands(world.loop, world.root.hostd_helper_socket());
   const auto status = [&](const std::string& what, const json& words) {
     std::optional<hostd::Reply> end;
-    hands.request(what, words, {{}, [&](hostd::Reply reply) { end = std::move(reply); }});
+    hands.send(what, words, {{}, [&](hostd::Reply reply) { end = std::move(reply); }});
     run_until(world.loop, [&] { return end.has_value(); });
     return end->status;
   };
@@ -65,7 +65,7 @@ TEST_CASE("helper: rejects unknown requests, and paths, shell syntax or options 
     CHECK(status("adopt", {{"name", "a"}, {"address", name}}) == 400);
     CHECK(status("release", {{"name", name}}) == 400);
   }
-  CHECK(status("forget", {{"node", "--force"}}) == 404);
+  CHECK(status("forget", {{"node", "--force"}}) == 400);
   CHECK(status("node", json::object()) == 200);
 }
 
@@ -75,8 +75,8 @@ TEST_CASE("helper: every failed login takes at least one second and returns the 
   for (const auto* user : {"root", "nobody-of-that-name", ""}) {
     const auto begun = world.loop.now();
     std::optional<hostd::Reply> end;
-    hands.request("account", {{"user", user}, {"password", "wrong"}},
-                  {{}, [&](hostd::Reply reply) { end = std::move(reply); }});
+    hands.send("account", {{"user", user}, {"password", "wrong"}},
+               {{}, [&](hostd::Reply reply) { end = std::move(reply); }});
     run_until(world.loop, [&] { return end.has_value(); });
     CHECK(end->message() == "Username and/or password is incorrect");
     CHECK(world.loop.now() - begun >= 1s);

@@ -1,5 +1,5 @@
 // Tests that errors keep their code and arguments in replies, and that earlier releases can still exchange them.
-#include "cli/hostd/core/reply.hpp"
+#include "cli/hostd/protocol/reply.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/hostd.hpp"
 #include "tests/unit/cli/hostd/daemon/neighbour.hpp"

@@ -9,7 +9,7 @@ namespace {
 hostd::Reply ask(io::Loop& loop, hostd::Peers& peers, const hostd::Destination& to, const std::string& what,
                  const json& words) {
   std::optional<hostd::Reply> got;
-  peers.request(to, what, words, 20s, {{}, [&](hostd::Reply reply) { got = std::move(reply); }});
+  peers.send(to, what, words, 20s, {{}, [&](hostd::Reply reply) { got = std::move(reply); }});
   run_until(loop, [&] { return got.has_value(); });
   return *got;
 }

@@ -76,22 +76,22 @@ TEST_CASE("cluster files: the pcs known-hosts file is replaced only by a newer v
           "[hostd_compat]") {
   const Disk disk;
   const auto share = [&](const std::string& cluster, const std::string& text) {
-    return cli::hostd::sync_pcs_known_hosts(disk.root, {{"cluster", cluster}, {"text", text}});
+    return cli::hostd::sync_pcs_known_hosts(disk.root, {cluster, text});
   };
   const auto hosts = [](int number, const std::string& name) {
     return nlohmann::json{{"format_version", 1}, {"data_version", number}, {"known_hosts", {{name, {{"token", "x"}}}}}}
         .dump();
   };
-  CHECK(share("a", hosts(1, "n")).status == 409);
+  CHECK_FALSE(share("a", hosts(1, "n")));
   REQUIRE(put_cluster_file(disk.root, ClusterFile::config, config_a, false));
-  CHECK(share("b", hosts(1, "n")).status == 409);
-  CHECK(share("a", hosts(1, "n")).body["outcome"] == "accepted");
-  CHECK(share("a", hosts(1, "n")).body["outcome"] == "accepted");
-  CHECK(share("a", hosts(1, "m")).body["outcome"] == "rejected");
-  CHECK(share("a", "{\"data_version\": 9}").body["outcome"] == "error");
-  CHECK(share("a", "no file").body["outcome"] == "error");
-  CHECK(cli::hostd::sync_pcs_known_hosts(disk.root, {{"cluster", "a"}}).body["text"] == hosts(1, "n"));
-  CHECK(share("a", hosts(2, "m")).body["outcome"] == "accepted");
+  CHECK_FALSE(share("b", hosts(1, "n")));
+  CHECK(share("a", hosts(1, "n")).value().outcome == "accepted");
+  CHECK(share("a", hosts(1, "n")).value().outcome == "accepted");
+  CHECK(share("a", hosts(1, "m")).value().outcome == "rejected");
+  CHECK(share("a", "{\"data_version\": 9}").value().outcome == "error");
+  CHECK(share("a", "no file").value().outcome == "error");
+  CHECK(cli::hostd::sync_pcs_known_hosts(disk.root, {"a"}).value().text == hosts(1, "n"));
+  CHECK(share("a", hosts(2, "m")).value().outcome == "accepted");
   const auto path = disk.root.prefix + "/var/lib/pcsd/known-hosts";
   CHECK(io::read_file(path) == hosts(2, "m"));
   CHECK(fs::status(path).permissions() == (fs::perms::owner_read | fs::perms::owner_write));

@@ -1,1 +1,1 @@
-relevo_test(unit_hostd_protocol SOURCES test_stored_message.cpp DEPS relevo_cli_hostd_protocol)
+relevo_test(unit_hostd_protocol SOURCES test_operations.cpp test_stored_message.cpp DEPS relevo_cli_hostd_protocol)

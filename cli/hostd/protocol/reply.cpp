@@ -1,5 +1,5 @@
 // Builds error replies, and reads and validates the arguments of requests.
-#include "cli/hostd/core/reply.hpp"
+#include "cli/hostd/protocol/reply.hpp"
 
 #include <algorithm>
 #include <string_view>
@@ -48,14 +48,6 @@ nlohmann::json object_of(const nlohmann::json& from, const char* name) {
   return found != from.end() && found->is_object() ? *found : nlohmann::json::object();
 }
 
-std::vector<std::string> texts_of(const nlohmann::json& list) {
-  std::vector<std::string> out;
-  if (list.is_array())
-    for (const auto& item : list)
-      if (item.is_string()) out.push_back(item.get<std::string>());
-  return out;
-}
-
 bool is_host_name(const std::string& text) {
   return !text.empty() && text.size() <= 255 && text.front() != '-' &&
          std::all_of(text.begin(), text.end(), [](char c) {
@@ -63,7 +55,5 @@ bool is_host_name(const std::string& text) {
                   std::string_view("-_.:").find(c) != std::string_view::npos;
          });
 }
-
-UserMessage invalid_host_name_message(const std::string& text) { return msg::hostd::invalid_host_name(text); }
 
 }  // namespace relevo::cli::hostd

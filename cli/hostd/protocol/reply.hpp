@@ -4,7 +4,6 @@
 
 #include <functional>
 #include <string>
-#include <vector>
 
 #include <nlohmann/json.hpp>
 
@@ -40,14 +39,16 @@ struct Reply {
 
 /// Returns the member `name`, or an empty object if it is missing or not an object. Safe for untrusted input.
 [[nodiscard]] nlohmann::json object_of(const nlohmann::json& from, const char* name);
-/// Returns the strings in a JSON array. Ignores other elements, and any value that is not an array.
-[[nodiscard]] std::vector<std::string> texts_of(const nlohmann::json& list);
 
 /// Returns whether the text is acceptable as a host name or an address. Such text comes from users and other hosts, and
 /// becomes an argument of commands, including commands that users paste into a shell.
 [[nodiscard]] bool is_host_name(const std::string& text);
-/// Returns the error message for a text that is_host_name() rejects.
-[[nodiscard]] UserMessage invalid_host_name_message(const std::string& text);
+
+/// The origin of a request.
+struct Sender {
+  std::string key{}, address{};  ///< of a host. It has proved that it owns the key, which is not necessarily trusted.
+  std::string user{};            ///< of a local command or of the web UI
+};
 
 /// The callbacks through which a handler responds to one request.
 struct Responder {
@@ -55,6 +56,7 @@ struct Responder {
   std::function<void(Reply)> end;                    ///< sends the final reply; must be called exactly once
   /// Reports an error on one host while the others continue. Can be empty, because the final reply repeats the error.
   std::function<void(const UserMessage&)> host_error = {};
+  Sender sender = {};
 
   /// Sends a progress line that starts with `Warning: `. Does nothing if `progress` is empty.
   void warn(const UserMessage& message) const;

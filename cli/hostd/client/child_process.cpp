@@ -1,0 +1,39 @@
+// Reads the request of a child process, and prints its reply.
+#include "cli/hostd/client/child_process.hpp"
+
+#include <unistd.h>
+
+#include "cli/support/exit_codes.hpp"
+#include "cli/support/options.hpp"
+#include "cli/support/output.hpp"
+#include "cli/support/prompt.hpp"
+#include "common/message/codes/hostd_client.hpp"
+#include "resmgr/client/protocol.hpp"
+
+namespace relevo::cli::hostd::client {
+
+int perform(const Handlers& handlers, std::string_view name, const nlohmann::json& args) {
+  if (::geteuid() != 0) return print_error({msg::hostd_client::child_needs_root(), ErrorKind::permission});
+  int code = exit_failed;
+  const Responder print{{}, [&code](const Reply& reply) {
+                          code = reply.ok() ? exit_ok : print_error(Error(reply.reason()));
+                          const bool is_text = reply.body.size() == 1 && reply.body.contains("text");
+                          if (reply.ok())
+                            print_line(is_text ? decode<Text>(reply.body).text : resmgr::write_json(reply.body));
+                        }};
+  const auto* operation = find_operation(Channel::helper_socket, name, args);
+  if (operation == nullptr || !handlers.run(*operation, args, print))
+    return print_error(Error(msg::hostd_client::child_operation_unknown(name)));
+  return code;
+}
+
+int host_operation_main(const Handlers& handlers, const Strings& args) {
+  handlers.assert_complete(Process::child);
+  Options options("relevo host-operation NAME", "Perform the request on standard input for relevo-hostd.");
+  Strings names;
+  if (const auto ended = options.words(1, 1).parse_or_end(args, names)) return *ended;
+  const auto request = resmgr::read_json(prompt_line("", false));
+  return request ? perform(handlers, names[0], *request) : print_error(request.error());
+}
+
+}  // namespace relevo::cli::hostd::client
