@@ -1,11 +1,14 @@
 // Stores the options that common/args has parsed, and reports errors in the words of the relevo commands.
 #include "cli/support/options.hpp"
 
+#include <map>
+
 #include "cli/support/completion.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/output.hpp"
 #include "cli/support/typed_name.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/args.hpp"
 #include "common/message/codes/cli.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/pcs_options.hpp"
@@ -94,8 +97,14 @@ UserMessage Options::describe(const args::ParseError& error) const {
 
 Result<std::vector<std::string>> Options::parse(const std::vector<std::string>& args) {
   auto parsed = args::parse(args, table_, syntax_);
-  for (const auto& match : parsed.options)
+  std::map<std::size_t, std::string> first_values;
+  for (const auto& match : parsed.options) {
+    // Only one value would be used. The user may have expected both, as with two addresses.
+    if (match.value && targets_[match.option].texts == nullptr &&
+        first_values.try_emplace(match.option, *match.value).first->second != *match.value)
+      return fail(ErrorKind::invalid, msg::args::repeated_option(match.name));
     if (auto stored = store(match); !stored) return pass(stored.error());
+  }
   if (parsed.error) return fail(ErrorKind::invalid, describe(*parsed.error));
   auto found = std::move(parsed.operands);
   if (help_wanted_) return found;

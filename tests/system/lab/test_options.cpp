@@ -102,3 +102,12 @@ TEST_CASE("options: a value may follow its letter at once, a longer word that is
   CHECK_FALSE(options.parse({"-sx"}));
   CHECK_FALSE(options.parse({"-x128"}));
 }
+
+TEST_CASE("options: two different values for one option are refused, even under different names", "[cli]") {
+  for (const auto& args : {std::vector<std::string>{"-n", "x", "--name=y"}, {"--nodes=2", "--nodes=3"}}) {
+    const auto words = Sample().options.parse(args);
+    REQUIRE_FALSE(words);
+    CHECK(words.error().message.ends_with("was specified more than once"));
+  }
+  CHECK(Sample().options.parse({"-n", "x", "--name=x", "--bare", "--bare"}));
+}
