@@ -62,9 +62,17 @@ std::optional<ActiveInstance> certainly_active(ResourceEntries resource) {
   return instance;
 }
 
+bool has_inconclusive_probe(ResourceEntries resource) {
+  const auto last = resource.last();
+  if (last.task() != "monitor" || last.is_pending() || may_be_active_after(last)) return false;
+  // The scheduler takes these three results of a probe as proof that the resource is not running.
+  return !last.has_rc(model::ocf_not_running) && !last.has_rc(model::ocf_not_installed) &&
+         !last.has_rc(model::ocf_invalid_parameter);
+}
+
 bool may_be_active(ResourceEntries resource) {
   const auto last = resource.last();
-  if (last && may_be_active_after(last)) return true;
+  if (last && (may_be_active_after(last) || has_inconclusive_probe(resource))) return true;
   // A live migration to this node does not replace the entry of the last operation. If migrate_from has not succeeded,
   // the resource may still have arrived.
   const auto arrival = resource.find(operation_key(resource.id(), "migrate_from", {}));

@@ -90,7 +90,8 @@ class Checker {
   /// A node that has left is not fenced for a failure that has expired. Every start then waits until the history of
   /// that node changes, so the two copies cannot overlap.
   [[nodiscard]] bool blocks_all_starts(const Period& period) const {
-    return !period.begins && !cluster_.node(period.node).online &&
+    const ClusterNode& node = cluster_.node(period.node);
+    return !period.begins && !node.online && !node.lost && !node.joining &&
            std::ranges::none_of(graph_.steps(),
                                 [&](const Step& one) {
                                   return one.runnable && !one.awaits_absent_node &&

@@ -99,7 +99,10 @@ void clean_node(NodeId node, const NamedResource& named, bool refresh, SharedCib
       cleaned.items.push_back({resource, nodes.name_of(node)});
       continue;
     }
-    if (const auto entries = history.find(uuid, resource); !entries.last() || op_history::may_be_active(entries)) {
+    const auto entries = history.find(uuid, resource);
+    // Every member must make the same change, also one of release 0.3.0.
+    const bool counts_as_stopped = nodes.level() < recovery_level && op_history::has_inconclusive_probe(entries);
+    if (!entries.last() || (op_history::may_be_active(entries) && !counts_as_stopped)) {
       // A cleanup of a failed stop is the way to repeat that stop, which a node that is leaving still needs.
       if (may_leave && entries.last().task() != "stop") continue;
       if (awaits_unfencing) attributes::set_transient(document, uuid, model::unknown_resources_attribute, "true");

@@ -13,13 +13,15 @@ namespace {
 std::string_view new_count(const cib::Document& cib, const executor::Operation& op) {
   if (op.task == "stop") return "INFINITY";
   if (op.task == "start") return cib::bool_option(cib, "start-failure-is-fatal") ? "INFINITY" : "value++";
-  const bool counted = op.interval.count() > 0 || op.task == "promote" || op.task == "demote" || model::is_reload(op.task);
+  const bool counted =
+      op.interval.count() > 0 || op.task == "promote" || op.task == "demote" || model::is_reload(op.task);
   return counted ? "value++" : "";
 }
 
 }  // namespace
 
-bool count_failure(cib::Document& cib, std::string_view uuid, const executor::OperationResult& result) {
+bool count_failure(cib::Document& cib, std::string_view uuid, const executor::OperationResult& result,
+                   std::chrono::milliseconds ran_for) {
   const auto& op = result.operation;
   const auto count = new_count(cib, op);
   if (count.empty() || !is_failure(result)) return false;
@@ -28,7 +30,8 @@ bool count_failure(cib::Document& cib, std::string_view uuid, const executor::Op
   // An ignored failure is remembered by its time only.
   if (on_fail == op.meta.end() || on_fail->second != "ignore")
     attributes::set_transient(cib, uuid, "fail-count-" + suffix, count);
-  attributes::set_transient(cib, uuid, "last-failure-" + suffix, fmt::format("{}", result.last_rc_change.seconds));
+  const auto ended_at = result.last_rc_change.seconds + ran_for.count() / 1000;
+  attributes::set_transient(cib, uuid, "last-failure-" + suffix, fmt::format("{}", ended_at));
   return true;
 }
 

@@ -83,7 +83,9 @@ struct LinkFailure {
 
 /// Fail count and last failure of an unexpected result: `fail-count-R#monitor_10000`, `last-failure-R#...`.
 /// True when the status changed.
-bool count_failure(cib::Document& cib, std::string_view uuid, const executor::OperationResult& result);
+/// `last-failure` becomes the time of the result plus `ran_for`.
+bool count_failure(cib::Document& cib, std::string_view uuid, const executor::OperationResult& result,
+                   std::chrono::milliseconds ran_for = {});
 /// Removes the fail counts and failure times of a resource; true when there were any.
 bool forget_failures(cib::Document& cib, std::string_view uuid, std::string_view resource);
 

@@ -68,17 +68,18 @@ Answer Replica::run(const cib::Change& change, bool& configuration_changed) {
   const bool has_full_rights = may_change();
   if (!has_full_rights && !(takes_only_attributes() && changes_only_attributes(cib(), change)) &&
       revocations_without_votes(change).empty()) {
-    return Error{misses_memory()   ? msg::controller::absent_node_may_be_newer()
-                 : unfenced_peer() ? msg::controller::peer_not_fenced_yet(name_of(*unfenced_peer()))
+    return Error{misses_memory()    ? msg::controller::absent_node_may_be_newer()
+                 : unfenced_peer()  ? msg::controller::peer_not_fenced_yet(name_of(*unfenced_peer()))
                  : quorum().quorate ? msg::controller::too_few_resource_managers()
-                                   : msg::controller::no_quorum(quorum_reason()),
+                                    : msg::controller::no_quorum(quorum_reason()),
                  ErrorKind::no_quorum};
   }
   auto applied = cib::try_change(cib(), change);
   if (!applied) return applied.error();
   // The sender has checked this too, but a node may have been lost since.
   if (level() >= recovery_level)
-    if (auto kept = check_unclean_nodes_kept(applied->document, !cib::ignores_status(change)); !kept) return kept.error();
+    if (auto kept = check_unclean_nodes_kept(applied->document, !cib::ignores_status(change)); !kept)
+      return kept.error();
   const auto before = cib().version();
   configuration_changed = applied->configuration_changed;
   cib_.commit(change, std::move(*applied), partition_hash(ring().ring, partition_.together));
@@ -98,9 +99,9 @@ Answer Replica::run(const AttributeRequest& attribute) {
   const auto uuid = uuid_of(*node);
   // A control character would make the CIB unreadable for every tool.
   const auto name = model::replace_invalid_bytes(attribute.name);
-  const bool changed = attribute.value
-                           ? attributes::set_transient(cib_.document(), uuid, name, model::replace_invalid_bytes(*attribute.value))
-                           : attributes::remove_transient(cib_.document(), uuid, name);
+  const bool changed = attribute.value ? attributes::set_transient(cib_.document(), uuid, name,
+                                                                   model::replace_invalid_bytes(*attribute.value))
+                                       : attributes::remove_transient(cib_.document(), uuid, name);
   if (changed && !attributes::is_private_name(name)) cib_.touch();
   return Done{};
 }
@@ -110,7 +111,8 @@ bool Replica::apply(const OpRequest& request) {
   const auto& op = request.operation;
   if (!node) return false;
   const bool starts = op.task == "start" || op.task == "promote" || op.task == "migrate_from";
-  const bool is_leaving = op.task == "migrate_from" ? !may_complete_migration(request.node, op.resource) : is_shutting_down(*node);
+  const bool is_leaving =
+      op.task == "migrate_from" ? !may_complete_migration(request.node, op.resource) : is_shutting_down(*node);
   // It was ordered after something that its sender did not know yet.
   if (starts && (is_leaving || (!may_act() && !may_start_without_quorum(op.resource)))) return false;
   if (starts && is_being_fenced(request.node)) return false;
@@ -150,8 +152,11 @@ bool Replica::accepts_migration(const std::string& target) const {
 // A new DC repeats a pending stop. If the first one has ended, the node may leave before it answers again, and a
 // pending entry would get it fenced.
 bool Replica::is_repeated_last_stop(const OpRequest& request, const std::string& uuid) {
-  return request.operation.task == "stop" && is_shutting_down(*node_of(request.node)) &&
-         !op_history::may_be_active(history().find(uuid, request.operation.resource));
+  if (request.operation.task != "stop" || !is_shutting_down(*node_of(request.node))) return false;
+  const auto entries = history().find(uuid, request.operation.resource);
+  // Every member must make the same change, also one of release 0.3.0.
+  return !op_history::may_be_active(entries) ||
+         (level() < recovery_level && op_history::has_inconclusive_probe(entries));
 }
 
 void Replica::write_down(const OpRequest& request, const std::string& uuid) {
@@ -197,19 +202,24 @@ bool Replica::apply(const OpResult& message) {
   }
   for (const auto& id : obsolete_migration_entries(message.result)) {
     auto entries = history().find(uuid, op.resource);
-    if (const auto entry = entries.find(id); entry.status() == model::OpStatus::done && entry.rc() == model::ocf_ok) entries.remove(entry);
+    if (const auto entry = entries.find(id); entry.status() == model::OpStatus::done && entry.rc() == model::ocf_ok)
+      entries.remove(entry);
   }
   const auto arrival = arrival_attribute(op.resource);
   if (const auto source = attributes::transient(cib(), uuid, arrival);
       source && settles_arrival(history(), message.result) && !is_source_unknown(*source))
     attributes::remove_transient(cib_.document(), uuid, arrival);
-  const bool counted = count_failure(cib_.document(), uuid, message.result);
+  // failure-timeout counts from the end of an operation. One that has hung for longer would otherwise be forgotten at
+  // once, and its resource would never move.
+  const auto ran_for = level() >= recovery_level ? message.result.exec_time : std::chrono::milliseconds(0);
+  const bool counted = count_failure(cib_.document(), uuid, message.result, ran_for);
   cib_.touch();
   return counted || is_failure(message.result);
 }
 
 void Replica::apply(const NodeShutdown& shutdown) {
-  attributes::set_transient(cib_.document(), uuid_of(shutdown.node), "shutdown", fmt::format("{}", shutdown.at.seconds));
+  attributes::set_transient(cib_.document(), uuid_of(shutdown.node), "shutdown",
+                            fmt::format("{}", shutdown.at.seconds));
   cib_.touch();
 }
 

@@ -103,8 +103,11 @@ bool HistoryReplay::is_expired(const HistoryEntry& entry) const {
     const auto& op = cluster_.operations[o];
     return op.blocks && op.name == entry.operation && op.interval == entry.interval;
   });
-  return timeout > Milliseconds(0) && !blocks &&
-         entry.changed_at.seconds + timeout.count() / 1000 <= cluster_.now.seconds;
+  if (timeout <= Milliseconds(0) || blocks) return false;
+  // The time of an entry is that of its beginning. An operation that has hung for longer than failure-timeout would be
+  // expired when it ends, so it would be repeated forever instead of being recovered.
+  const auto ran_for = std::clamp<std::int64_t>(parse_int(entry.text("exec-time")).value_or(0), 0, INT32_MAX) / 1000;
+  return entry.changed_at.seconds + ran_for + timeout.count() / 1000 <= cluster_.now.seconds;
 }
 
 /// Applies one history entry to the record. The results of notifications are ignored.
@@ -225,8 +228,7 @@ void HistoryReplay::apply_failure(EntryIndex at, int code) {
   // on-fail=ignore does not apply to an operation that could not be executed, because the resource cannot be assumed
   // to work.
   if (response == OnFail::ignore && op_history::could_not_execute(entry.status)) response = OnFail::restart;
-  // The time of an entry is that of its beginning, so a long migration can have expired when it fails. It may still
-  // have reached its target.
+  // A migration whose failure has expired may still have reached its target.
   if (entry.task == AgentTask::migrate_to) history_.migrate_to = at;
   if (is_expired(entry)) return expire(entry);
   if (response != OnFail::ignore) {

@@ -315,36 +315,56 @@ TEST_CASE("controller: VIPs are not removed directly if their stop completes bef
   CHECK_FALSE(node.dropped_addresses);
 }
 
-TEST_CASE("leaving: the history shows a failed start while the probe after its expiry is pending", "[controller]") {
-  auto node = with(document(""), {});
-  ApplyRequest create;
-  create.change.operations.push_back({cib::Verb::create, "resources",
-                                      fmt::format(R"(<primitive id="db" {}>
-    <meta_attributes id="m"><nvpair id="t" name="failure-timeout" value="60s"/></meta_attributes></primitive>)",
-                                                  dummy)});
-  node.ask(1, create);
-  node.stored();
-  const auto take = [&](const std::string& task) {
+namespace {
+
+/// A node with the resource `db`, whose failures expire after a minute. Its first start has begun.
+struct ExpiringFailures {
+  ExpiringFailures() {
+    ApplyRequest create;
+    create.change.operations.push_back({cib::Verb::create, "resources",
+                                        fmt::format(R"(<primitive id="db" {}><meta_attributes id="m">
+      <nvpair id="t" name="failure-timeout" value="60s"/></meta_attributes></primitive>)",
+                                                    dummy)});
+    node.ask(1, create);
+    node.stored();
+    node.feed(done(take("monitor"), 7));
+    failure = done(take("start"), 1);
+    failure.last_rc_change = failure.last_run = WallTime{1700000000 - 120};
+  }
+  /// Returns the operation that the node has begun since the last call. Its task is empty if there is none.
+  executor::Operation take(const std::string& task) {
     node.pass(5s);
     executor::Operation found;
     for (const auto& command : std::exchange(node.commands, {}))
       if (const auto* order = std::get_if<Execute>(&command); order && order->operation.task == task)
         found = order->operation;
-    REQUIRE(found.task == task);
     return found;
-  };
-  const auto last_task = [&] {
-    const auto cib = cib::Document::parse(node.core.snapshot().cib).value();
-    const auto history = op_history::NodeHistory(cib.section("status").child("node_state"));
-    return std::string(history.find("db").last().task());
-  };
-  node.feed(done(take("monitor"), 7));
-  // The time of an entry is that of its beginning, so a start that hangs has expired when it fails.
-  auto failure = done(take("start"), 1);
-  failure.last_rc_change = failure.last_run = WallTime{1700000000 - 120};
+  }
+
+  Alone node = with(document(""), {});
+  executor::OperationResult failure;  ///< of that start, which began two minutes ago
+};
+
+}  // namespace
+
+TEST_CASE_METHOD(ExpiringFailures, "leaving: the history shows a failed start while the probe after its expiry runs",
+                 "[controller]") {
   node.feed(failure);
   const auto probe = take("monitor");
-  CHECK(last_task() == "start");
+  REQUIRE(probe.resource == "db");
+  const auto cib = cib::Document::parse(node.core.snapshot().cib).value();
+  CHECK(op_history::NodeHistory(cib.section("status").child("node_state")).find("db").last().task() == "start");
   node.feed(done(probe, 7));
   CHECK(take("start").resource == "db");
+}
+
+TEST_CASE_METHOD(ExpiringFailures, "leaving: a start that has hung for longer than failure-timeout is recovered",
+                 "[controller]") {
+  failure.exec_time = 120s;
+  node.feed(failure);
+  const auto stop = take("stop");
+  REQUIRE(stop.resource == "db");
+  node.feed(done(stop, 0));
+  // The fail count keeps the resource away from this node.
+  CHECK(take("start").task.empty());
 }

@@ -80,6 +80,14 @@ TEST_CASE("A monitor that found the resource stopped counts only if it ran after
   CHECK_FALSE(newest_entry_shows_active(later.resource()));
 }
 
+TEST_CASE("A probe that cannot tell the state does not prove a stop") {
+  for (const int rc : {1, 2, 3, 4, 5, 6, 7}) {
+    INFO(rc);
+    const SampleHistory probed(entry_xml("A_last_0", "monitor", 5, rc));
+    CHECK(may_be_active(probed.resource()) == (rc != 2 && rc != 5 && rc != 7));
+  }
+}
+
 TEST_CASE("A resource may be active unless its history proves a stop") {
   const auto stopped = entry_xml("A_last_0", "stop", 5, 0);
   CHECK_FALSE(may_be_active(SampleHistory("").resource()));
