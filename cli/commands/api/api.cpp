@@ -46,7 +46,8 @@ int create_token(const Args& args) {
   if (const auto ended = options.words(1, 1).parse_or_end(args, names)) return *ended;
   if (role.empty()) return print_usage_error(msg::http_api::token_role_invalid());
   hostd::ApiTokenRequest request{names.front(), role};
-  if (lifetimes.size() > 1) return print_usage_error(msg::args::repeated_option("--expires"));
+  if (std::ranges::adjacent_find(lifetimes, std::not_equal_to()) != lifetimes.end())
+    return print_usage_error(msg::args::repeated_option("--expires"));
   if (!lifetimes.empty()) request.expires = lifetimes.back();
   const auto answer = hostd::client::request(io::find_root(root), hostd::ops.create_api_token, request);
   if (!answer) return print_error(answer.error());

@@ -157,16 +157,19 @@ void Host::serve_host(const std::string& name, const nlohmann::json& args, const
   const auto sender = shared_data_.name_of(responder.sender.key);
   if (!is_own && sender.empty() && (operation == nullptr || operation->callers != Callers::strangers))
     return responder.end(error_reply(401, msg::hostd::requester_not_trusted(shared_data_.own_name())));
+  if (!is_own && (operation == nullptr || operation->is_logged))
+    log::write(Level::notice, msg::hostd::remote_request(sender, fmt::format("{:.60}", name)));
   if (operation == nullptr) return responder.end(error_reply(404, msg::hostd::unknown_request()));
-  if (operation->is_logged && !is_own) log::write(Level::notice, msg::hostd::remote_request(sender, name));
   perform(*operation, args, responder);
 }
 
 void Host::execute(const std::string& name, const nlohmann::json& args, const Responder& responder) {
   const auto* operation = find_operation(Channel::local_socket, name, args);
+  if (operation == nullptr || operation->is_logged) {
+    const auto* verb = operation == nullptr || args.contains("requests") ? "" : operation->wire.value;
+    log::write(Level::notice, msg::hostd::local_request(fmt::format("{:.60}", name), verb));
+  }
   if (operation == nullptr) return responder.end(error_reply(404, msg::hostd::unsupported_operation(name)));
-  if (operation->is_logged)
-    log::write(Level::notice, msg::hostd::local_request(name, args.contains("requests") ? "" : operation->wire.value));
   if (operation->callers != Callers::relayed) return perform(*operation, args, responder);
   if (!args.contains("requests")) return hosts_.send(decode<Name>(args).name, *operation, args, responder);
   hosts_.send_to_each(

@@ -103,7 +103,9 @@ void MultiHostCommands::drain_nodes(const ClusterCommand& command, const Strings
 void MultiHostCommands::query_host_states(const NodeQuery& query, const Responder& responder) {
   const bool query_all = query.hosts.empty();
   const auto names = query_all ? shared_data_.store().names("host/") : query.hosts;
-  hosts_.request_each(names, ops.node_state, query, [this, responder, query_all](const auto& states) {
+  // A viewer may send this request, and must not make the helpers bind ports.
+  const NodeQuery forwarded{.ring = query.ring, .dlm = query.dlm, .resolve = query.resolve};
+  hosts_.request_each(names, ops.node_state, forwarded, [this, responder, query_all](const auto& states) {
     ByHost<Reply> replies(states.begin(), states.end());
     if (query_all) {
       std::set<std::string> nodes;

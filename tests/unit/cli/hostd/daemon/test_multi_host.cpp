@@ -180,3 +180,13 @@ TEST_CASE("multi-host: a host rejects an invitation from another host with the s
   CHECK(ask(copy, "accept", {{"line", invited.body["line"]}}).message().starts_with("both hosts are named debian"));
   CHECK(first.host->shared_data().store().get("host/debian").dump().find(copy.key) == std::string::npos);
 }
+
+TEST_CASE("multi-host: a query of the host states cannot make a helper test a port", "[hostd]") {
+  io::Loop loop;
+  Neighbour host(loop, "nodo1");
+  host.start();
+  const hostd::NodeQuery query{.hosts = {"nodo1"}, .ring = true, .ports = {{"127.0.0.1", 5405}}};
+  host.host->execute("states", hostd::encode(query), {{}, [](const hostd::Reply&) {}});
+  run_until(loop, [&] { return host.told["node"]["ring"] == true; });
+  CHECK(host.told["node"]["ports"].empty());
+}
