@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "cli/support/deferred_signals.hpp"
-#include "common/io/local_time.hpp"
+#include "cli/support/process.hpp"
 #include "common/message/codes/client.hpp"
 
 namespace relevo::cli::resource_admin {
@@ -18,9 +18,9 @@ using procedure::Step;
 /// A signal does not end a request to the resource manager, so a wait consists of requests of at most this length.
 constexpr Duration signal_check_interval = std::chrono::seconds(1);
 
-Outcome wait_for_idle_cluster(resmgr::Client& client, Duration limit) {
+Outcome wait_for_idle_cluster(resmgr::Client& client, Duration limit, bool is_interruptible) {
   const auto deadline = std::chrono::steady_clock::now() + limit;
-  for (Duration left = limit; DeferredSignals::received() == 0;) {
+  for (Duration left = limit; !is_interruptible || DeferredSignals::received() == 0;) {
     const auto idle = client.wait_idle(std::min(left, signal_check_interval));
     if (idle || idle.error().kind != ErrorKind::timeout) return Outcome::of(idle);
     left = deadline - std::chrono::steady_clock::now();
@@ -30,19 +30,26 @@ Outcome wait_for_idle_cluster(resmgr::Client& client, Duration limit) {
   return {Outcome::Kind::interrupted};
 }
 
-Status run_steps(session::Session& session, procedure::Procedure& procedure, const ProcedureOptions& options) {
+Status run_steps(session::Session& session, procedure::StepMachine& procedure, const ProcedureOptions& options) {
   const auto next = [&](const Outcome& outcome) {
-    auto step = procedure.next(session.document(), io::local_now(), outcome);
-    if (options.before_step && (step.kind == Step::Kind::commit || step.kind == Step::Kind::wait))
-      options.before_step(step);
+    auto step = procedure.next(session.document(), session.conditions(), outcome);
+    if (options.before_step) options.before_step(step);
     return step;
   };
-  for (auto step = next({});;) {
-    if (step.kind == Step::Kind::done) return {};
-    if (step.kind == Step::Kind::failed) return pass(step.error);
+  // The waits of the revert that a signal causes must not be interrupted by that same signal.
+  bool is_interruptible = options.defers_signals;
+  auto step = next({});
+  while (!step.is_last()) {
     Outcome outcome;
     if (step.kind == Step::Kind::wait) {
-      outcome = wait_for_idle_cluster(session.client(), options.wait_limit);
+      outcome =
+          wait_for_idle_cluster(session.client(), step.time == 0s ? options.wait_limit : step.time, is_interruptible);
+      is_interruptible = is_interruptible && outcome.kind != Outcome::Kind::interrupted;
+    } else if (step.kind == Step::Kind::pause) {
+      pause_for(std::chrono::duration_cast<std::chrono::milliseconds>(step.time));
+    } else if (step.kind == Step::Kind::ask_nodes) {
+      const auto answer = options.ask_nodes(step.request);
+      outcome = answer ? Outcome{.answer = *answer} : Outcome::of(pass(answer.error()));
     } else {
       // After a conflict, update() pauses, reads the CIB and asks for the edit again.
       outcome = Outcome::of(session.update(options.client, [&, is_retry = false]() mutable -> Result<cib::Edit> {
@@ -50,16 +57,18 @@ Status run_steps(session::Session& session, procedure::Procedure& procedure, con
         return step.kind == Step::Kind::commit ? step.edit : cib::Edit{};
       }));
       if (step.kind != Step::Kind::commit) continue;
-      if (outcome.kind == Outcome::Kind::succeeded && options.after_commit) options.after_commit(step);
+      if (outcome.has_succeeded() && options.after_commit) options.after_commit(step);
     }
-    if (const auto read = session.refresh(); !read) return procedure.abandon(outcome, read.error());
+    if (const auto read = session.refresh(); !read) outcome.read_error = read.error();
     step = next(outcome);
   }
+  return step.result();
 }
 
 }  // namespace
 
-Status run_procedure(session::Session& session, procedure::Procedure& procedure, const ProcedureOptions& options) {
+Status run_procedure(session::Session& session, procedure::StepMachine& procedure, const ProcedureOptions& options) {
+  if (!options.defers_signals) return run_steps(session, procedure, options);
   auto result = [&] {
     const DeferredSignals signals;
     return run_steps(session, procedure, options);

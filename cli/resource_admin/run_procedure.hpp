@@ -1,4 +1,4 @@
-// Performs the steps of a restart, a move or a deletion (resmgr/procedure) for a command, and blocks until the end.
+// Performs the steps of a procedure (resmgr/procedure/step.hpp) for a command, and blocks until the end.
 #pragma once
 
 #include <functional>
@@ -12,20 +12,23 @@ namespace relevo::cli::resource_admin {
 /// The options of run_procedure().
 struct ProcedureOptions {
   std::string client;     ///< the tool that is recorded as the author of the changes
-  Duration wait_limit{};  ///< limits each wait for an idle cluster
-  /// Optional. It is called before each commit and each wait, and again for a commit that is repeated.
+  Duration wait_limit{};  ///< for each wait that has no limit of its own
+  /// Optional. It is called with each step, including the last, and again for a commit that is repeated.
   std::function<void(const procedure::Step&)> before_step{};
   /// Optional. It is called after each successful commit.
   std::function<void(const procedure::Step&)> after_commit{};
+  /// Sends the request of an `ask_nodes` step, and returns the answer.
+  std::function<Result<std::string>(const std::string&)> ask_nodes{};
+  bool defers_signals = true;  ///< otherwise a signal terminates the process at once
 };
 
-/// Runs a procedure on a running cluster, starting from the CIB that the session has read. After a success, the session
+/// Runs a procedure, starting from the CIB that the session has read. After a success, the session
 /// has the CIB with the result.
 ///
-/// On SIGINT or SIGTERM, the function reverts the temporary edit, prints the error, and terminates the process with
-/// that signal. A second signal terminates the process at once. SIGHUP and SIGPIPE are ignored during the run, because
-/// a move or a restart of a virtual IP can disconnect the terminal.
-Status run_procedure(session::Session& session, procedure::Procedure& procedure, const ProcedureOptions& options);
+/// On SIGINT or SIGTERM, the function lets the procedure revert its edits, prints the error, and terminates the process
+/// with that signal. A second signal terminates the process at once. SIGHUP and SIGPIPE are ignored during the run,
+/// because a move or a restart of a virtual IP can disconnect the terminal.
+Status run_procedure(session::Session& session, procedure::StepMachine& procedure, const ProcedureOptions& options);
 
 /// Writes a progress text to standard error. Unlike fmt::print(), it does not abort a procedure if the write fails.
 void print_progress(const std::string& text);

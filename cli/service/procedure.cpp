@@ -10,10 +10,9 @@
 #include "cli/service/status.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/doctor.hpp"
-#include "common/message/codes/procedure.hpp"
 #include "common/message/codes/service.hpp"
-#include "common/message/codes/session.hpp"
 #include "resmgr/procedure/failed_action.hpp"
+#include "resmgr/procedure/procedure.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
 
 namespace relevo::cli::service {
@@ -23,22 +22,14 @@ namespace {
 constexpr std::chrono::seconds transition_limit = 6min;
 
 Step failed_step(Error error) { return {.kind = Step::Kind::failed, .error = std::move(error)}; }
-Step wait_step() { return {.kind = Step::Kind::wait}; }
+/// The limit is short, so that a procedure notices a failure while the cluster is still busy.
+Step wait_step() { return {.kind = Step::Kind::wait, .time = 1s}; }
 Step commit_step(std::vector<cib::Operation> operations) {
   return {.kind = Step::Kind::commit, .edit = {std::move(operations), cib::Guard::configuration}};
 }
 
-bool has_succeeded(const Outcome& outcome) { return outcome.kind == Outcome::Kind::succeeded; }
-
-/// After a wait, a timeout means that the cluster is still busy. After a commit, the change may have been applied.
-bool has_timed_out(const Outcome& outcome) {
-  return outcome.kind == Outcome::Kind::failed && outcome.error.kind == ErrorKind::timeout;
-}
-
-Error error_of(const Outcome& outcome) {
-  if (outcome.kind == Outcome::Kind::interrupted) return Error(msg::procedure::interrupted());
-  if (outcome.kind == Outcome::Kind::conflict) return {msg::session::concurrent_change(), ErrorKind::try_again};
-  return outcome.error;
+Step unknown_outcome(const Error& read_error, const std::string& name) {
+  return failed_step({msg::service::outcome_unknown(read_error.reason, name), read_error.kind});
 }
 
 /// Counts the conflicts with other changes, and returns whether the commit should be derived again.
@@ -63,26 +54,29 @@ UserMessage first_failure(const cib::Document& document, LocalTime now, const Se
   return {};
 }
 
-class Removal final : public Procedure {
+class Removal final : public procedure::StepMachine {
  public:
   /// Whether the removal reverts an addition, whose own messages then describe the result.
   enum class Purpose : std::uint8_t { request, revert };
 
   Removal(std::string name, Purpose purpose) : name_(std::move(name)), purpose_(purpose) {}
 
-  Step next(const cib::Document& document, LocalTime now, const Outcome& outcome, const std::string&) override {
+  Step next(const cib::Document& document, const forecast::Conditions& conditions, const Outcome& outcome) override {
+    if (outcome.read_error) return unknown_outcome(*outcome.read_error, name_);
+    const auto now = conditions.now;
     const bool repeats = should_retry(outcome, conflicts_);
-    const bool is_busy = (stage_ == Stage::stopping || stage_ == Stage::settling) && has_timed_out(outcome);
+    const bool is_busy = (stage_ == Stage::stopping || stage_ == Stage::settling) && outcome.has_timed_out();
     if (stage_ == Stage::settling) return is_busy && now.at < deadline_ ? wait_step() : Step{.info = result_};
-    if (stage_ == Stage::deleting && has_succeeded(outcome)) {
+    if (stage_ == Stage::deleting && outcome.has_succeeded()) {
       // The cluster now clears the fail counts, which would otherwise apply to a new service of the same name.
       stage_ = Stage::settling;
       deadline_ = WallTime{now.at.seconds + 10};
       return wait_step();
     }
-    if (stage_ != Stage::beginning && !has_succeeded(outcome) && !repeats && !is_busy) {
-      if (has_timed_out(outcome)) return failed_step(Error(msg::service::outcome_unknown(outcome.error.reason, name_)));
-      return stage_ == Stage::disabling ? failed_step(error_of(outcome)) : give_up(error_of(outcome));
+    if (stage_ != Stage::beginning && !outcome.has_succeeded() && !repeats && !is_busy) {
+      if (outcome.has_timed_out())
+        return failed_step(Error(msg::service::outcome_unknown(outcome.error.reason, name_)));
+      return stage_ == Stage::disabling ? failed_step(outcome.cause()) : give_up(outcome.cause());
     }
     const auto service = find_service(document, name_);
     if (!service) return failed_step(service.error());
@@ -138,13 +132,15 @@ class Removal final : public Procedure {
   std::vector<UserMessage> result_;
 };
 
-class Addition final : public Procedure {
+class Addition final : public procedure::StepMachine {
  public:
   Addition(Request request, Environment environment, Mode mode)
       : request_(std::move(request)), environment_(std::move(environment)), mode_(mode) {}
 
-  Step next(const cib::Document& document, LocalTime now, const Outcome& outcome, const std::string& answer) override {
-    auto step = advance(document, now, outcome, answer);
+  Step next(const cib::Document& document, const forecast::Conditions& conditions, const Outcome& outcome) override {
+    if (outcome.read_error) return unknown_outcome(*outcome.read_error, wanted_.name);
+    conditions_ = conditions;
+    auto step = advance(document, conditions.now, outcome);
     step.info = std::exchange(info_, {});
     step.warnings = std::exchange(warnings_, {});
     return step;
@@ -162,36 +158,35 @@ class Addition final : public Procedure {
     restoring
   };
 
-  Step advance(const cib::Document& document, LocalTime now, const Outcome& outcome, const std::string& answer) {
+  Step advance(const cib::Document& document, LocalTime now, const Outcome& outcome) {
     switch (stage_) {
       case Stage::beginning:
-        return begin(document, now);
+        return begin(document);
       case Stage::checking:
-        return has_succeeded(outcome) ? after_check(document, reports_of(outcome, answer))
-                                      : failed_step(error_of(outcome));
+        return outcome.has_succeeded() ? after_check(document, reports_of(outcome)) : failed_step(outcome.cause());
       case Stage::preparing:
-        return after_prepare(document, now, reports_of(outcome, answer));
+        return after_prepare(document, now, reports_of(outcome));
       case Stage::committing:
         return after_commit(document, now, outcome);
       case Stage::starting:
         return after_wait(document, now, outcome);
       case Stage::inspecting:
-        return after_inspection(document, now, reports_of(outcome, answer));
+        return after_inspection(document, now, reports_of(outcome));
       case Stage::removing:
-        return continue_removal(document, now, outcome);
+        return continue_removal(document, outcome);
       case Stage::restoring:
         break;
     }
-    const auto problems = reported_problems(reports_of(outcome, answer));
+    const auto problems = reported_problems(reports_of(outcome));
     return failed_step(Error(problems.empty()
                                  ? msg::service::reverted(wanted_.name, failure_)
                                  : msg::service::not_restored(wanted_.name, failure_, join_messages(problems, "\n"))));
   }
 
-  [[nodiscard]] NodeReports reports_of(const Outcome& outcome, const std::string& answer) const {
-    auto reports = decode_reports(answer, prediction_.nodes);
-    if (!has_succeeded(outcome))
-      for (auto& [node, report] : reports) report = {{error_of(outcome).reason}};
+  [[nodiscard]] NodeReports reports_of(const Outcome& outcome) const {
+    auto reports = decode_reports(outcome.answer, prediction_.nodes);
+    if (!outcome.has_succeeded())
+      for (auto& [node, report] : reports) report = {{outcome.cause().reason}};
     return reports;
   }
 
@@ -234,14 +229,13 @@ class Addition final : public Procedure {
     return std::move(change.operations);
   }
 
-  Step begin(const cib::Document& document, LocalTime now) {
+  Step begin(const cib::Document& document) {
     auto change = add_service(document, request_, environment_.load_metadata, environment_.probe_address);
     if (!change.errors.empty()) return failed_step({join_messages(change.errors, "\n"), ErrorKind::invalid});
     wanted_ = parse_request(request_, change);
     warnings_ = std::move(change.warnings);
     exists_ = change.operations.empty();
-    environment_.conditions.now = now;
-    auto prediction = check_cluster(document, wanted_, change.operations, environment_.conditions);
+    auto prediction = check_cluster(document, wanted_, change.operations, *conditions_);
     if (!prediction) return failed_step(prediction.error());
     prediction_ = std::move(*prediction);
     if (exists_) info_.push_back(msg::service::already_added(wanted_.name));
@@ -296,14 +290,14 @@ class Addition final : public Procedure {
   Step after_commit(const cib::Document& document, LocalTime now, const Outcome& outcome) {
     if (should_retry(outcome, conflicts_)) return commit(document, now);
     const auto service = find_service(document, wanted_.name);
-    if (service && (has_succeeded(outcome) || has_timed_out(outcome))) {
+    if (service && (outcome.has_succeeded() || outcome.has_timed_out())) {
       info_.push_back(msg::service::created(join(service->primitives, ", ")));
       return begin_waiting(now);
     }
     // The change can still be applied later, so the units must not be started again.
-    if (has_timed_out(outcome))
+    if (outcome.has_timed_out())
       return failed_step({msg::service::outcome_unknown(outcome.error.reason, wanted_.name), ErrorKind::timeout});
-    return restore_units(has_succeeded(outcome) ? service.error().reason : error_of(outcome).reason);
+    return restore_units(outcome.has_succeeded() ? service.error().reason : outcome.cause().reason);
   }
 
   Step begin_waiting(LocalTime now) {
@@ -323,15 +317,13 @@ class Addition final : public Procedure {
   }
 
   Step after_wait(const cib::Document& document, LocalTime now, const Outcome& outcome) {
-    if (!has_succeeded(outcome) && !has_timed_out(outcome)) return revert(document, now, error_of(outcome).reason);
+    if (!outcome.has_succeeded() && !outcome.has_timed_out()) return revert(document, outcome.cause().reason);
     const auto service = find_service(document, wanted_.name);
     if (!service) return failed_step(service.error());
-    if (const auto failure = failure_of(document, now, *service); !failure.empty())
-      return revert(document, now, failure);
-    if (has_timed_out(outcome) && now.at < deadline_) return wait_step();
+    if (const auto failure = failure_of(document, now, *service); !failure.empty()) return revert(document, failure);
+    if (outcome.has_timed_out() && now.at < deadline_) return wait_step();
     const auto status = status_of({document, now}, *service);
-    if (!status.stopped_resource.empty())
-      return revert(document, now, msg::service::not_started(status.stopped_resource));
+    if (!status.stopped_resource.empty()) return revert(document, msg::service::not_started(status.stopped_resource));
     address_node_ = status.node;
     return ask_nodes(Stage::inspecting, NodeAction::inspect);
   }
@@ -342,7 +334,7 @@ class Addition final : public Procedure {
     // The ports of a unit that was not running before are known only now.
     auto failure = failure_of(document, now, *service);
     if (failure.empty()) failure = join_messages(compare_nodes(wanted_, reports), "\n");
-    if (!failure.empty()) return revert(document, now, failure);
+    if (!failure.empty()) return revert(document, failure);
     const auto status = status_of({document, now}, *service);
     // Another event has moved the service during the inspection.
     if (!status.stopped_resource.empty() || status.node != address_node_) {
@@ -377,17 +369,17 @@ class Addition final : public Procedure {
     if (prediction_.lacks_fencing && !wanted_.everywhere) warnings_.push_back(msg::service::unfenced());
   }
 
-  Step revert(const cib::Document& document, LocalTime now, const UserMessage& cause) {
+  Step revert(const cib::Document& document, const UserMessage& cause) {
     if (exists_) return failed_step(Error(msg::service::not_running(wanted_.name, cause)));
     failure_ = cause;
     stage_ = Stage::removing;
     removal_.emplace(wanted_.name, Removal::Purpose::revert);
     info_.push_back(msg::service::reverting());
-    return continue_removal(document, now, {});
+    return continue_removal(document, {});
   }
 
-  Step continue_removal(const cib::Document& document, LocalTime now, const Outcome& outcome) {
-    auto step = removal_->next(document, now, outcome, "");
+  Step continue_removal(const cib::Document& document, const Outcome& outcome) {
+    auto step = removal_->next(document, *conditions_, outcome);
     if (step.kind == Step::Kind::failed)
       return failed_step(Error(msg::service::not_reverted(wanted_.name, failure_, step.error.reason)));
     return step.kind == Step::Kind::done ? restore_units(failure_) : step;
@@ -401,6 +393,7 @@ class Addition final : public Procedure {
   Request request_;
   Environment environment_;
   Mode mode_;
+  std::optional<forecast::Conditions> conditions_;  ///< of the current call of next()
   Stage stage_ = Stage::beginning;
   Definition wanted_;
   bool exists_ = false;  ///< the service was configured before this run, which therefore must not remove it
@@ -416,11 +409,11 @@ class Addition final : public Procedure {
 
 }  // namespace
 
-std::unique_ptr<Procedure> addition(Request request, Environment environment, Mode mode) {
+std::unique_ptr<procedure::StepMachine> addition(Request request, Environment environment, Mode mode) {
   return std::make_unique<Addition>(std::move(request), std::move(environment), mode);
 }
 
-std::unique_ptr<Procedure> removal(std::string name) {
+std::unique_ptr<procedure::StepMachine> removal(std::string name) {
   return std::make_unique<Removal>(std::move(name), Removal::Purpose::request);
 }
 

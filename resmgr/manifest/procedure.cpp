@@ -15,7 +15,7 @@
 namespace relevo::manifest {
 namespace {
 
-using StepAction = ProcedureStep::Action;
+using procedure::Step;
 
 /// Agents can write at any time, so a guard can fail several times although the configuration stays the same.
 constexpr int max_guard_conflicts = 10;
@@ -30,22 +30,28 @@ ApplyProcedure::ApplyProcedure(Planner planner, ProcedureOptions options, cib::D
   if (plan_.differences.empty()) options_.rollback_after.reset();
 }
 
-ProcedureStep ApplyProcedure::start(const forecast::Conditions& conditions) {
+Step ApplyProcedure::next(const cib::Document& current, const forecast::Conditions& conditions,
+                          const procedure::Outcome& outcome) {
   // The user may have taken long to confirm the plan. The failures of that time must be in the baseline.
-  return options_.live && !plan_.operations.empty() ? enter(Phase::checking, StepAction::read)
-                                                    : begin_change(conditions);
+  if (!kind_)
+    return options_.live && !plan_.operations.empty() ? enter(Phase::checking, Step::Kind::pause)
+                                                      : begin_change(conditions);
+  if (outcome.kind == procedure::Outcome::Kind::conflict) return advance(concurrent_change(), current, conditions);
+  if (!outcome.has_succeeded()) return advance(pass(outcome.cause()), current, conditions);
+  // The step after a commit does not use the CIB, and a failed read must not hide that the change was applied.
+  const bool lacks_cib = outcome.read_error && kind_ != Step::Kind::commit;
+  return advance(lacks_cib ? Status(pass(*outcome.read_error)) : Status(), current, conditions);
 }
 
-ProcedureStep ApplyProcedure::next(const Status& outcome, const cib::Document& current,
-                                   const forecast::Conditions& conditions) {
+Step ApplyProcedure::advance(const Status& outcome, const cib::Document& current,
+                             const forecast::Conditions& conditions) {
   const auto now = conditions.now;
   switch (phase_) {
     case Phase::checking:
       return outcome ? after_check(current, conditions) : finish(outcome);
     case Phase::disabling:
-      if (outcome)
-        return enter(Phase::stopping, StepAction::wait_idle, options_.rollback_after.value_or(options_.limit));
-      return may_retry(outcome) ? enter(Phase::checking, StepAction::read) : finish(outcome);
+      if (outcome) return enter(Phase::stopping, Step::Kind::wait, options_.rollback_after.value_or(options_.limit));
+      return may_retry(outcome) ? enter(Phase::checking, Step::Kind::pause) : finish(outcome);
     case Phase::stopping:
       return outcome ? after_stop(current, conditions) : abandon(outcome.error());
     case Phase::applying:
@@ -53,7 +59,7 @@ ProcedureStep ApplyProcedure::next(const Status& outcome, const cib::Document& c
     case Phase::inspecting:
       return after_inspection(outcome, current);
     case Phase::enabling:
-      return may_retry(outcome) ? enter(Phase::inspecting, StepAction::read) : finish_abandoned(outcome);
+      return may_retry(outcome) ? enter(Phase::inspecting, Step::Kind::pause) : finish_abandoned(outcome);
     case Phase::starting:
       return outcome ? judge_resources(current, now) : finish(outcome);
     case Phase::deciding:
@@ -65,23 +71,23 @@ ProcedureStep ApplyProcedure::next(const Status& outcome, const cib::Document& c
   return finish(outcome);
 }
 
-ProcedureStep ApplyProcedure::finish(Status result) {
+Step ApplyProcedure::finish(const Status& result) {
   phase_ = Phase::finished;
-  return {.result = std::move(result)};
+  return Step::ending(result);
 }
 
-ProcedureStep ApplyProcedure::enter(Phase phase, StepAction action, Duration time) {
+Step ApplyProcedure::enter(Phase phase, Step::Kind kind, Duration time) {
   phase_ = phase;
-  return {action, time};
+  kind_ = kind;
+  return {.kind = kind, .edit = {{}, cib::Guard::configuration}, .time = time};
 }
 
-ProcedureStep ApplyProcedure::send(Phase phase, const cib::Document& current, const cib::Document& result,
-                                   LocalTime now) {
-  auto step = enter(phase, StepAction::send);
+Step ApplyProcedure::send(Phase phase, const cib::Document& current, const cib::Document& result, LocalTime now) {
+  auto step = enter(phase, Step::Kind::commit);
   const bool is_main_step = phase == Phase::applying;
   if (is_main_step && !expected_.resources.empty()) baseline_ = failure_baseline(current, result, now);
   if (!options_.rollback_after) {
-    step.operations = {replace_configuration(result)};
+    step.edit.operations = {replace_configuration(result)};
     return step;
   }
   // The current second is partly over, so it does not count.
@@ -97,7 +103,7 @@ ProcedureStep ApplyProcedure::send(Phase phase, const cib::Document& current, co
   rollback.changes = changed_objects(base_, result);
   auto with_record = result.clone();
   store_rollback(with_record, rollback);
-  step.operations = {replace_configuration(with_record)};
+  step.edit.operations = {replace_configuration(with_record)};
   return step;
 }
 
@@ -105,7 +111,7 @@ bool ApplyProcedure::may_retry(const Status& outcome) {
   return !outcome && outcome.error().reason.is(msg::manifest::concurrent_change) && ++conflicts_ <= max_guard_conflicts;
 }
 
-ProcedureStep ApplyProcedure::after_check(const cib::Document& current, const forecast::Conditions& conditions) {
+Step ApplyProcedure::after_check(const cib::Document& current, const forecast::Conditions& conditions) {
   if (cib::configuration_version(current.version()) != cib::configuration_version(base_.version())) {
     if (!has_same_configuration(base_, current)) return finish(concurrent_change());
     // The old plan has the old state, and would write it back.
@@ -118,7 +124,7 @@ ProcedureStep ApplyProcedure::after_check(const cib::Document& current, const fo
   return begin_change(conditions);
 }
 
-ProcedureStep ApplyProcedure::begin_change(const forecast::Conditions& conditions) {
+Step ApplyProcedure::begin_change(const forecast::Conditions& conditions) {
   const auto now = conditions.now;
   first_version_ = next_version(base_);
   stop_.reset();
@@ -147,7 +153,7 @@ Status ApplyProcedure::expect_resources(const forecast::Conditions& conditions) 
   return {};
 }
 
-ProcedureStep ApplyProcedure::after_stop(const cib::Document& current, const forecast::Conditions& conditions) {
+Step ApplyProcedure::after_stop(const cib::Document& current, const forecast::Conditions& conditions) {
   const auto now = conditions.now;
   auto main = stop_->plan_main_step(without_own_rollback(current), planner_, now);
   if (!main) return abandon(main.error());
@@ -157,27 +163,27 @@ ProcedureStep ApplyProcedure::after_stop(const cib::Document& current, const for
   return send(Phase::applying, current, plan_.document, now);
 }
 
-ProcedureStep ApplyProcedure::after_apply(const Status& outcome, LocalTime now) {
+Step ApplyProcedure::after_apply(const Status& outcome, LocalTime now) {
   is_applied_ = outcome.has_value();
   if (outcome) return begin_waiting(now);
-  if (may_retry(outcome)) return enter(stop_ ? Phase::stopping : Phase::checking, StepAction::read);
+  if (may_retry(outcome)) return enter(stop_ ? Phase::stopping : Phase::checking, Step::Kind::pause);
   // Without an answer, the change may have been applied.
   return !stop_ || outcome.error().kind == ErrorKind::timeout ? finish(outcome) : abandon(outcome.error());
 }
 
-ProcedureStep ApplyProcedure::begin_waiting(LocalTime now) {
+Step ApplyProcedure::begin_waiting(LocalTime now) {
   if (options_.rollback_after) {
     decision_deadline_ = {now.at.seconds + (*options_.rollback_after + options_.limit).count()};
-    return enter(Phase::deciding, StepAction::read, decision_poll_interval);
+    return enter(Phase::deciding, Step::Kind::pause, decision_poll_interval);
   }
   if (!options_.wait && expected_.resources.empty()) return finish({});
-  return enter(Phase::starting, StepAction::wait_idle, options_.limit);
+  return enter(Phase::starting, Step::Kind::wait, options_.limit);
 }
 
-ProcedureStep ApplyProcedure::after_poll(const cib::Document& current, LocalTime now) {
+Step ApplyProcedure::after_poll(const cib::Document& current, LocalTime now) {
   if (is_pending(current))
     return now.at > decision_deadline_ ? finish(fail(ErrorKind::timeout, msg::manifest::rollback_undecided()))
-                                       : enter(Phase::deciding, StepAction::read, decision_poll_interval);
+                                       : enter(Phase::deciding, Step::Kind::pause, decision_poll_interval);
   if (last_apply(current) == last_apply(base_)) {
     is_applied_ = false;
     return finish(fail(msg::manifest::rolled_back()));
@@ -189,29 +195,29 @@ ProcedureStep ApplyProcedure::after_poll(const cib::Document& current, LocalTime
   return judge_resources(current, now);
 }
 
-ProcedureStep ApplyProcedure::judge_resources(const cib::Document& current, LocalTime now) {
+Step ApplyProcedure::judge_resources(const cib::Document& current, LocalTime now) {
   const auto missing =
       missing_resources(current, expected_, failed_since(current, baseline_, now), Evidence::started, now);
   if (!missing.empty()) return finish(fail(msg::manifest::not_started(join(missing, ", "))));
   return finish({});
 }
 
-ProcedureStep ApplyProcedure::abandon(const Error& error) {
+Step ApplyProcedure::abandon(const Error& error) {
   failure_ = pass(error);
   conflicts_ = 0;
-  return enter(Phase::inspecting, StepAction::read);
+  return enter(Phase::inspecting, Step::Kind::pause);
 }
 
-ProcedureStep ApplyProcedure::after_inspection(const Status& outcome, const cib::Document& current) {
+Step ApplyProcedure::after_inspection(const Status& outcome, const cib::Document& current) {
   if (!outcome) return finish_abandoned(outcome);
   const auto enabled = stop_->reverted(without_own_rollback(current));
   if (!enabled) return finish_abandoned(pass(enabled.error()));
-  auto step = enter(Phase::enabling, StepAction::send);
-  step.operations = {replace_configuration(*enabled)};
+  auto step = enter(Phase::enabling, Step::Kind::commit);
+  step.edit.operations = {replace_configuration(*enabled)};
   return step;
 }
 
-ProcedureStep ApplyProcedure::finish_abandoned(const Status& enabled) {
+Step ApplyProcedure::finish_abandoned(const Status& enabled) {
   if (!enabled) enable_error_ = enabled.error();
   return finish(failure_);
 }

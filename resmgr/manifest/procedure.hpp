@@ -5,9 +5,9 @@
 #include <chrono>
 #include <optional>
 
-#include "resmgr/forecast/conditions.hpp"
 #include "resmgr/manifest/state/rollback.hpp"
 #include "resmgr/manifest/stop_step.hpp"
+#include "resmgr/procedure/step.hpp"
 
 namespace relevo::manifest {
 
@@ -21,25 +21,8 @@ struct ProcedureOptions {
   std::string user{};  ///< the author of a rollback
 };
 
-/// What the driver of the procedure must do next.
-struct ProcedureStep {
-  enum class Action : std::uint8_t {
-    read,       ///< pause for `time`, and then read the CIB
-    wait_idle,  ///< wait at most `time` for the cluster to become idle, and then read the CIB
-    /// Send `operations`, guarded by the configuration version of the CIB that was read last. If the guard fails,
-    /// report msg::manifest::concurrent_change.
-    send,
-    finish,  ///< report `result`
-  };
-
-  Action action = Action::finish;
-  Duration time{};
-  std::vector<cib::Operation> operations{};
-  Status result{};
-};
-
 /// Applies one plan that the user has confirmed. A change by anyone else aborts it, unless only state has changed.
-class ApplyProcedure {
+class ApplyProcedure final : public procedure::StepMachine {
  public:
   /// The purpose of the current step.
   enum class Phase : std::uint8_t {
@@ -57,11 +40,8 @@ class ApplyProcedure {
   /// `planner` must have derived `plan` from `base`.
   ApplyProcedure(Planner planner, ProcedureOptions options, cib::Document base, ApplyPlan plan);
 
-  /// Returns the first step.
-  [[nodiscard]] ProcedureStep start(const forecast::Conditions& conditions);
-  /// Takes the outcome of the last step and the CIB that was read last with its conditions, and returns the next step.
-  [[nodiscard]] ProcedureStep next(const Status& outcome, const cib::Document& current,
-                                   const forecast::Conditions& conditions);
+  [[nodiscard]] procedure::Step next(const cib::Document& current, const forecast::Conditions& conditions,
+                                     const procedure::Outcome& outcome) override;
 
   [[nodiscard]] Phase phase() const { return phase_; }
   /// Returns the removed resources that had to stop first.
@@ -74,24 +54,27 @@ class ApplyProcedure {
   [[nodiscard]] const std::optional<Error>& enable_error() const { return enable_error_; }
 
  private:
-  ProcedureStep finish(Status result);
-  ProcedureStep enter(Phase phase, ProcedureStep::Action action, Duration time = {});
-  ProcedureStep send(Phase phase, const cib::Document& current, const cib::Document& result, LocalTime now);
+  using Step = procedure::Step;
+
+  Step advance(const Status& outcome, const cib::Document& current, const forecast::Conditions& conditions);
+  Step finish(const Status& result);
+  Step enter(Phase phase, Step::Kind kind, Duration time = {});
+  Step send(Phase phase, const cib::Document& current, const cib::Document& result, LocalTime now);
   /// Returns whether the outcome is a failed guard, and the procedure may read the CIB and try again.
   bool may_retry(const Status& outcome);
 
-  ProcedureStep after_check(const cib::Document& current, const forecast::Conditions& conditions);
-  ProcedureStep begin_change(const forecast::Conditions& conditions);
+  Step after_check(const cib::Document& current, const forecast::Conditions& conditions);
+  Step begin_change(const forecast::Conditions& conditions);
   Status expect_resources(const forecast::Conditions& conditions);
-  ProcedureStep after_stop(const cib::Document& current, const forecast::Conditions& conditions);
-  ProcedureStep after_apply(const Status& outcome, LocalTime now);
-  ProcedureStep begin_waiting(LocalTime now);
-  ProcedureStep after_poll(const cib::Document& current, LocalTime now);
-  ProcedureStep judge_resources(const cib::Document& current, LocalTime now);
+  Step after_stop(const cib::Document& current, const forecast::Conditions& conditions);
+  Step after_apply(const Status& outcome, LocalTime now);
+  Step begin_waiting(LocalTime now);
+  Step after_poll(const cib::Document& current, LocalTime now);
+  Step judge_resources(const cib::Document& current, LocalTime now);
   /// Begins to enable the disabled resources again. The procedure then fails with `error`.
-  ProcedureStep abandon(const Error& error);
-  ProcedureStep after_inspection(const Status& outcome, const cib::Document& current);
-  ProcedureStep finish_abandoned(const Status& enabled);
+  Step abandon(const Error& error);
+  Step after_inspection(const Status& outcome, const cib::Document& current);
+  Step finish_abandoned(const Status& enabled);
 
   [[nodiscard]] bool is_pending(const cib::Document& current) const;
   [[nodiscard]] cib::Document without_own_rollback(const cib::Document& current) const;
@@ -109,6 +92,7 @@ class ApplyProcedure {
   WallTime decision_deadline_{};
   Status failure_;  ///< the error for which the procedure was abandoned
   std::optional<Error> enable_error_;
+  std::optional<Step::Kind> kind_;  ///< of the current step; empty before the first one
   int conflicts_ = 0;
   bool has_other_change_ = false;  ///< another change came between the two steps
   bool is_applied_ = false;

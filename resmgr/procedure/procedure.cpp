@@ -13,23 +13,15 @@ namespace {
 
 Step failed_step(Error error) { return {.kind = Step::Kind::failed, .error = std::move(error)}; }
 
-/// Returns why a step has not succeeded.
-Error error_of(const Outcome& outcome) {
-  if (outcome.kind == Outcome::Kind::interrupted) return Error(msg::procedure::interrupted());
-  if (outcome.kind == Outcome::Kind::conflict) return {msg::session::concurrent_change(), ErrorKind::try_again};
-  return outcome.error;
-}
-
-bool has_succeeded(const Outcome& outcome) { return outcome.kind == Outcome::Kind::succeeded; }
-
-/// Returns whether a commit has failed in a way that leaves open whether it was applied.
-bool is_in_doubt(const Outcome& outcome) {
-  return outcome.kind == Outcome::Kind::failed && outcome.error.kind == ErrorKind::timeout;
-}
-
 Error refusal_of(const edit::EditResult& change) { return {join_messages(change.errors, "\n"), ErrorKind::invalid}; }
 
 }  // namespace
+
+Error Outcome::cause() const {
+  if (kind == Kind::interrupted) return Error(msg::procedure::interrupted());
+  if (kind == Kind::conflict) return {msg::session::concurrent_change(), ErrorKind::try_again};
+  return error;
+}
 
 edit::EditResult Rules::final_edit(const cib::Document& document, const TemporaryEdit& temporary) const {
   edit::EditResult change;
@@ -51,7 +43,9 @@ Result<PlannedEdits> Procedure::planned_edits(const cib::Document& document, Loc
   return PlannedEdits{temporary.operations(), std::move(change.operations), std::move(change.warnings)};
 }
 
-Step Procedure::next(const cib::Document& document, LocalTime now, const Outcome& outcome) {
+Step Procedure::next(const cib::Document& document, const forecast::Conditions& conditions, const Outcome& outcome) {
+  if (outcome.read_error) return Step::ending(abandon(outcome, *outcome.read_error));
+  const auto now = conditions.now;
   if (!kind_) return begin(document, now);
   if (outcome.kind == Outcome::Kind::conflict) ++conflicts_;
   const bool was_commit = kind_ == Step::Kind::commit;
@@ -86,9 +80,9 @@ Step Procedure::begin(const cib::Document& document, LocalTime now) {
 }
 
 Step Procedure::after_temporary_commit(const cib::Document& document, LocalTime now, const Outcome& outcome) {
-  if (has_succeeded(outcome)) return issue(Step::Kind::wait, Step::Stage::temporary_edit);
+  if (outcome.has_succeeded()) return issue(Step::Kind::wait, Step::Stage::temporary_edit);
   if (outcome.kind == Outcome::Kind::conflict && conflicts_ < conflict_limit) return begin(document, now);
-  if (!is_in_doubt(outcome)) return failed_step(error_of(outcome));
+  if (!outcome.has_timed_out()) return failed_step(outcome.cause());
   // An edit that this CIB does not show can still be applied later.
   if (temporary_->removal(document).empty())
     return failed_step(temporary_->with_remaining_settings(outcome.error, /*is_certain=*/false));
@@ -96,11 +90,11 @@ Step Procedure::after_temporary_commit(const cib::Document& document, LocalTime 
 }
 
 Step Procedure::after_first_wait(const cib::Document& document, LocalTime now, const Outcome& outcome) {
-  if (has_succeeded(outcome)) return finish({document, now});
+  if (outcome.has_succeeded()) return finish({document, now});
   if (outcome.kind == Outcome::Kind::failed && rules_->keeps_edit_after_timeout() &&
       !temporary_->removal(document).empty())
     return failed_step(temporary_->with_remaining_settings(outcome.error, /*is_certain=*/true));
-  return fail_and_revert(document, error_of(outcome), /*waits=*/false);
+  return fail_and_revert(document, outcome.cause(), /*waits=*/false);
 }
 
 Step Procedure::finish(const Observation& state) {
@@ -122,17 +116,17 @@ Step Procedure::finish(const Observation& state) {
 }
 
 Step Procedure::after_final_commit(const cib::Document& document, LocalTime now, const Outcome& outcome) {
-  if (has_succeeded(outcome))
+  if (outcome.has_succeeded())
     return rules_->deletes_resources() ? Step{} : issue(Step::Kind::wait, Step::Stage::final_edit);
   const bool may_repeat = conflicts_ < conflict_limit || !rules_->deletes_resources();
   // Without a temporary edit, nothing has kept the resource stopped. The other change may have started it.
   if (outcome.kind == Outcome::Kind::conflict && may_repeat)
     return temporary_ ? finish({document, now}) : begin(document, now);
-  return fail_and_revert(document, error_of(outcome), /*waits=*/false);
+  return fail_and_revert(document, outcome.cause(), /*waits=*/false);
 }
 
 Step Procedure::after_last_wait(const cib::Document& document, LocalTime now, const Outcome& outcome) {
-  if (!has_succeeded(outcome)) return failed_step(error_of(outcome));
+  if (!outcome.has_succeeded()) return failed_step(outcome.cause());
   const auto result = rules_->check_result({document, now});
   return result ? Step{} : failed_step(result.error());
 }
@@ -151,25 +145,26 @@ Step Procedure::revert(const cib::Document& document) {
 
 Step Procedure::after_revert(const cib::Document& document, const Outcome& outcome) {
   if (outcome.kind == Outcome::Kind::conflict) return revert(document);
-  if (has_succeeded(outcome) || temporary_->removal(document).empty()) {
+  if (outcome.has_succeeded() || temporary_->removal(document).empty()) {
     failure_ = {msg::procedure::reverted(failure_.reason), failure_.kind};
     return waits_after_revert_ ? issue(Step::Kind::wait, Step::Stage::revert) : failed_step(failure_);
   }
   // A refused final edit and its revert usually have the same cause, such as a loss of quorum.
   if (outcome.error.reason != failure_.reason)
     failure_ = {msg::procedure::revert_failed(failure_.reason, outcome.error.reason), failure_.kind};
-  return failed_step(temporary_->with_remaining_settings(failure_, !is_in_doubt(outcome)));
+  return failed_step(temporary_->with_remaining_settings(failure_, !outcome.has_timed_out()));
 }
 
 Status Procedure::abandon(const Outcome& outcome, const Error& read_error) const {
-  if (stage_ == Step::Stage::final_edit && has_succeeded(outcome) && rules_->deletes_resources()) return {};
-  auto error = has_succeeded(outcome) ? read_error : error_of(outcome);
+  if (stage_ == Step::Stage::final_edit && outcome.has_succeeded() && rules_->deletes_resources()) return {};
+  auto error = outcome.has_succeeded() ? read_error : outcome.cause();
   if (stage_ == Step::Stage::revert) error = failure_;
   if (!temporary_) return pass(error);
   const bool was_commit = kind_ == Step::Kind::commit;
-  if (was_commit && is_in_doubt(outcome)) return pass(temporary_->with_remaining_settings(error, /*is_certain=*/false));
+  if (was_commit && outcome.has_timed_out())
+    return pass(temporary_->with_remaining_settings(error, /*is_certain=*/false));
   // The commit of the first stage adds the temporary edit, and the commit of each other stage removes it.
-  const bool is_committed = !was_commit || has_succeeded(outcome);
+  const bool is_committed = !was_commit || outcome.has_succeeded();
   const bool remains = (stage_ == Step::Stage::temporary_edit) == is_committed;
   return pass(remains ? temporary_->with_remaining_settings(error, /*is_certain=*/true) : error);
 }

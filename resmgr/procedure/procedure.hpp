@@ -1,5 +1,4 @@
-// The step machine behind a restart, a move and a deletion. It performs no I/O. A driver reads the CIB, asks for the
-// next step, performs it, and reports the outcome. docs/internals/cib.md lists the rules.
+// The step machine behind a restart, a move and a deletion. docs/internals/cib.md lists the rules.
 //
 // Every procedure has the same sequence:
 //
@@ -18,46 +17,13 @@
 
 #include "common/base/local_time.hpp"
 #include "common/base/result.hpp"
-#include "resmgr/cib/guarded_change.hpp"
 #include "resmgr/edit/change.hpp"
+#include "resmgr/procedure/step.hpp"
 #include "resmgr/procedure/temporary_edit.hpp"
 
 namespace relevo::procedure {
 
 class Observation;
-
-/// What the driver must do next.
-struct Step {
-  enum class Kind : std::uint8_t {
-    commit,  ///< commit `edit`, which was derived from the CIB that was passed to Procedure::next()
-    wait,    ///< wait until the cluster is idle
-    done,    ///< the result is verified
-    failed,  ///< report `error`
-  };
-  /// The part of the sequence to which a commit or a wait belongs.
-  enum class Stage : std::uint8_t { temporary_edit, final_edit, revert };
-
-  Kind kind = Kind::done;
-  Stage stage = Stage::temporary_edit;
-  cib::Edit edit{};
-  Error error{};
-  std::vector<UserMessage> info{}, warnings{};  ///< what the step does, for a driver that shows progress
-};
-
-/// How the previous step ended.
-struct Outcome {
-  enum class Kind : std::uint8_t {
-    succeeded,
-    conflict,     ///< the guard of the commit failed, so nothing was applied
-    interrupted,  ///< the user canceled the wait
-    failed,       ///< see `error`; a commit that fails with a timeout may have been applied
-  };
-  Kind kind = Kind::succeeded;
-  Error error{};
-
-  /// Converts the result of a commit or of a wait.
-  static Outcome of(const Status& status) { return status ? Outcome{} : Outcome{Kind::failed, status.error()}; }
-};
 
 /// The edits of a procedure in which nothing fails.
 struct PlannedEdits {
@@ -90,7 +56,7 @@ class Rules {
 };
 
 /// One run of a procedure. restart.hpp, move.hpp and deletion.hpp create it.
-class Procedure {
+class Procedure final : public StepMachine {
  public:
   /// The number of conflicts with other changes after which a step is no longer repeated with its guard.
   static constexpr int conflict_limit = 50;
@@ -100,12 +66,8 @@ class Procedure {
 
   /// Validates the request and returns its edits, for a preview. Call it only before next().
   Result<PlannedEdits> planned_edits(const cib::Document& document, LocalTime now);
-  /// Returns the next step. `document` must have been read after the previous step ended.
-  /// The first call ignores `outcome`. Do not call it again after `done` or `failed`.
-  [[nodiscard]] Step next(const cib::Document& document, LocalTime now, const Outcome& outcome = {});
-  /// Ends the run because the driver cannot read the CIB after a step. Returns the result to report, which is a success
-  /// only if that step has completed a deletion.
-  Status abandon(const Outcome& outcome, const Error& read_error) const;
+  [[nodiscard]] Step next(const cib::Document& document, const forecast::Conditions& conditions,
+                          const Outcome& outcome) override;
 
  private:
   Step begin(const cib::Document& document, LocalTime now);
@@ -118,6 +80,9 @@ class Procedure {
   Step fail_and_revert(const cib::Document& document, Error error, bool waits);
   Step revert(const cib::Document& document);
   Step after_revert(const cib::Document& document, const Outcome& outcome);
+  /// Ends the run because the driver cannot read the CIB after a step. The result is a success only if that step has
+  /// completed a deletion.
+  Status abandon(const Outcome& outcome, const Error& read_error) const;
   /// Records the step as the current one, and returns it.
   Step issue(Step::Kind kind, Step::Stage stage, Operations operations = {});
 

@@ -1,9 +1,9 @@
-// The blocking driver of manifest::ApplyProcedure. It also prints the progress.
+// Runs manifest::ApplyProcedure, and prints its progress.
 #include "cli/commands/apply/commit.hpp"
 
+#include "cli/resource_admin/run_procedure.hpp"
 #include "cli/support/interrupt.hpp"
 #include "cli/support/output.hpp"
-#include "cli/support/process.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/manifest.hpp"
 #include "resmgr/cib/patch.hpp"
@@ -13,26 +13,8 @@ namespace relevo::cli::apply_commands {
 namespace {
 
 using Phase = manifest::ApplyProcedure::Phase;
-using StepAction = manifest::ProcedureStep::Action;
 
 constexpr const char* apply_client = "apply";
-
-Status send_guarded(session::Session& session, std::vector<cib::Operation> operations, const std::string& client) {
-  operations.insert(operations.begin(), cib::version_guard(session.document()));
-  auto done = session.apply(std::move(operations), client);
-  if (!done && done.error().kind == ErrorKind::not_found && session.live())
-    return fail(ErrorKind::try_again, msg::manifest::concurrent_change());
-  return done;
-}
-
-Status perform(session::Session& session, const manifest::ProcedureStep& step) {
-  if (step.action == StepAction::send) return send_guarded(session, step.operations, apply_client);
-  if (step.action == StepAction::read)
-    pause_for(std::chrono::duration_cast<std::chrono::milliseconds>(step.time));
-  else if (auto idle = session.client().wait_idle(step.time); !idle)
-    return idle;
-  return session.refresh();
-}
 
 /// Tells the user what the procedure waits for, and what an interruption would leave behind.
 class Progress {
@@ -80,23 +62,27 @@ CommitResult commit(session::Session& session, const manifest::Planner& planner,
   if (!plan) return {pass(plan.error())};
   Progress progress(options, !plan->differences.empty(), is_quiet);
   manifest::ApplyProcedure procedure(planner, options, session.document().clone(), std::move(*plan));
-  auto step = procedure.start(session.conditions());
-  progress.show(procedure, step.result);
-  while (step.action != StepAction::finish) {
-    const auto outcome = perform(session, step);
-    step = procedure.next(outcome, session.document(), session.conditions());
-    progress.show(procedure, step.result);
-  }
+  // An apply reverts nothing after a signal. The progress says what remains, and `--rollback-after` survives the
+  // command.
+  const auto result =
+      resource_admin::run_procedure(session, procedure,
+                                    {.client = apply_client,
+                                     .before_step = [&](const auto& step) { progress.show(procedure, step.result()); },
+                                     .defers_signals = false});
   if (const auto& error = procedure.enable_error())
     print_warning(msg::manifest::left_disabled(join(procedure.stopped_resources(), ", "), error->reason));
-  return {step.result, procedure.is_applied() || step.result.has_value()};
+  return {result, procedure.is_applied() || result.has_value()};
 }
 
 Status cancel_rollback(session::Session& session) {
   const auto rollback = manifest::pending_rollback(session.document());
   if (!rollback) return fail(ErrorKind::not_found, msg::manifest::no_rollback());
-  return send_guarded(session, {manifest::replace_configuration(manifest::without_rollback(session.document()))},
-                      to_string(cib::ClientName{apply_client, rollback->last_version}));
+  auto done = session.apply({cib::version_guard(session.document()),
+                             manifest::replace_configuration(manifest::without_rollback(session.document()))},
+                            to_string(cib::ClientName{apply_client, rollback->last_version}));
+  if (!done && done.error().kind == ErrorKind::not_found && session.live())
+    return fail(ErrorKind::try_again, msg::manifest::concurrent_change());
+  return done;
 }
 
 }  // namespace relevo::cli::apply_commands

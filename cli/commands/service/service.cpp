@@ -1,4 +1,4 @@
-// The subcommands of `relevo service`, and the blocking driver of the procedures in cli/service.
+// The subcommands of `relevo service`. cli/service has their procedures.
 #include "cli/commands/service/service.hpp"
 
 #include <unistd.h>
@@ -9,17 +9,16 @@
 #include "cli/commands/service/node_checks.hpp"
 #include "cli/commands/service/unit_control.hpp"
 #include "cli/hostd/client/client.hpp"
+#include "cli/resource_admin/run_procedure.hpp"
 #include "cli/service/procedure.hpp"
 #include "cli/service/removal.hpp"
 #include "cli/service/status.hpp"
 #include "cli/session/address_conflicts.hpp"
 #include "cli/support/commands.hpp"
-#include "cli/support/deferred_signals.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
 #include "common/io/local_time.hpp"
-#include "common/message/codes/service.hpp"
 #include "common/message/codes/vip_command.hpp"
 #include "resmgr/client/protocol.hpp"
 #include "resmgr/metadata/resource_agents.hpp"
@@ -28,7 +27,6 @@ namespace relevo::cli::service_command {
 namespace {
 
 using Words = std::vector<std::string>;
-using service::Outcome;
 using service::Step;
 
 /// The tool that the history names as the author of the changes.
@@ -41,55 +39,22 @@ void print_messages(const Step& step) {
   for (const auto& warning : step.warnings) (void)std::fputs(fmt::format("Warning: {}\n", warning).c_str(), stderr);
 }
 
-Outcome ask_nodes(const std::string& request, std::string& answer) {
-  const auto reply = resmgr::read_json(request).and_then(
-      [](const nlohmann::json& args) { return hostd::client::send(io::find_root(""), hostd::ops.service, args); });
-  if (!reply) return {Outcome::Kind::failed, reply.error()};
-  answer = resmgr::write_json(*reply);
-  return {};
+Result<std::string> ask_nodes(const std::string& request) {
+  return resmgr::read_json(request)
+      .and_then([](const auto& args) { return hostd::client::send(io::find_root(""), hostd::ops.service, args); })
+      .map(resmgr::write_json);
 }
 
-Outcome commit(session::Session& session, const cib::Edit& edit) {
-  // After a conflict, update() reads the CIB and asks for the edit again. The procedure must derive that edit.
-  bool is_conflict = false;
-  const auto done = session.update(client_name, [&, is_first = true]() mutable -> Result<cib::Edit> {
-    is_conflict = !std::exchange(is_first, false);
-    return is_conflict ? cib::Edit{} : edit;
-  });
-  return is_conflict ? Outcome{Outcome::Kind::conflict} : Outcome::of(done);
-}
-
-/// Performs the steps, and returns the last one. A signal interrupts the next wait.
-Step run_steps(session::Session& session, service::Procedure& procedure, const std::string& name) {
-  Outcome outcome;
-  std::string answer;
-  for (bool was_interrupted = false;;) {
-    auto step = procedure.next(session.document(), io::local_now(), outcome, answer);
+/// Runs a procedure, and returns the exit code. For a preview, `planned` receives the change.
+int run_procedure(session::Session& session, procedure::StepMachine& procedure, cib::Edit* planned = nullptr) {
+  const auto show = [planned](const Step& step) {
     print_messages(step);
-    if (step.kind == Step::Kind::done || step.kind == Step::Kind::failed) return step;
-    if (step.kind == Step::Kind::ask_nodes)
-      outcome = ask_nodes(step.request, answer);
-    else if (step.kind == Step::Kind::commit)
-      outcome = commit(session, step.edit);
-    else if (DeferredSignals::received() != 0 && !std::exchange(was_interrupted, true))
-      outcome = {Outcome::Kind::interrupted};
-    else
-      outcome = Outcome::of(session.client().wait_idle(service::wait_limit));
-    if (const auto read = session.refresh(); !read)
-      return {.kind = Step::Kind::failed,
-              .error = {msg::service::outcome_unknown(read.error().reason, name), read.error().kind}};
-  }
-}
-
-/// Runs a procedure that changes the cluster. Returns the exit code.
-int run_procedure(session::Session& session, service::Procedure& procedure, const std::string& name) {
-  const auto last = [&] {
-    const DeferredSignals signals;
-    return run_steps(session, procedure, name);
-  }();
-  const int code = last.kind == Step::Kind::done ? exit_ok : print_error(last.error);
-  DeferredSignals::raise_received();
-  return code;
+    if (planned != nullptr) *planned = step.edit;
+  };
+  const auto done = resource_admin::run_procedure(
+      session, procedure,
+      {.client = client_name, .before_step = show, .ask_nodes = ask_nodes, .defers_signals = planned == nullptr});
+  return done ? exit_ok : print_error(done.error());
 }
 
 int show_plan(session::Session& session, std::vector<cib::Operation> operations) {
@@ -128,18 +93,17 @@ int add(const Words& args) {
   if (const auto early_exit = options.words(1, 1).parse_or_end(args, words)) return *early_exit;
   request.unit = words[0];
   edit::EditResult mistakes;
-  const auto name = service::parse_request(request, mistakes).name;
+  (void)service::parse_request(request, mistakes);
   for (const auto& mistake : mistakes.errors) (void)print_usage_error(mistake);
   if (!mistakes.errors.empty()) return exit_usage;
 
   auto session = cluster_admin::open_cluster();
   if (!session) return print_error(session.error());
-  const auto procedure =
-      service::addition(request, {metadata::ask_agent, session::address_checker(""), session->conditions()},
-                        plan ? service::Mode::preview : service::Mode::apply);
-  if (!plan) return run_procedure(*session, *procedure, name);
-  auto last = run_steps(*session, *procedure, name);
-  return last.kind == Step::Kind::done ? show_plan(*session, std::move(last.edit.operations)) : print_error(last.error);
+  const auto procedure = service::addition(request, {metadata::ask_agent, session::address_checker("")},
+                                           plan ? service::Mode::preview : service::Mode::apply);
+  cib::Edit planned;
+  const int code = run_procedure(*session, *procedure, plan ? &planned : nullptr);
+  return plan && code == exit_ok ? show_plan(*session, std::move(planned.operations)) : code;
 }
 
 int remove(const Words& args) {
@@ -154,7 +118,7 @@ int remove(const Words& args) {
   if (const auto early_exit = options.words(1, 1).parse_or_end(args, words)) return *early_exit;
   auto session = cluster_admin::open_cluster();
   if (!session) return print_error(session.error());
-  if (!plan) return run_procedure(*session, *service::removal(words[0]), words[0]);
+  if (!plan) return run_procedure(*session, *service::removal(words[0]));
   const auto found = service::find_service(session->document(), words[0]);
   return found ? show_plan(*session, service::delete_service(session->document(), *found)) : print_error(found.error());
 }

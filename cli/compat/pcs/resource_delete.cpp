@@ -26,6 +26,7 @@ Status stop_and_delete(Session& session, const Arguments& arguments) {
   using resource_admin::print_progress;
   bool is_stopping = false;
   const auto before_step = [&](const Step& step) {
+    if (step.is_last()) return;
     if (step.stage == Step::Stage::temporary_edit && !step.info.empty() && !std::exchange(is_stopping, true))
       print_progress(fmt::format("{} ", step.info.front()));
     if (step.stage == Step::Stage::final_edit && std::exchange(is_stopping, false))

@@ -96,7 +96,8 @@ Status check_forecast(const Session& session, const Arguments& arguments, const 
   if (session.live())
     if (auto ok = session::check_move(session.document(), move, session.conditions()); !ok) return ok;
   if (!arguments.has("--strict")) return {};
-  const auto others = session::others_affected(session.document(), move.add_constraint, {move.resource}, false, session.conditions());
+  const auto others =
+      session::others_affected(session.document(), move.add_constraint, {move.resource}, false, session.conditions());
   if (!others) return pass(others.error());
   return others->empty() ? Status{} : fail(msg::pcs::move_affects_others(move.resource, join(*others, "', '")));
 }
@@ -114,6 +115,7 @@ Status move_with_temporary_constraint(Session& session, const Arguments& argumen
   if (arguments.plan) return session.commit(edits->temporary, arguments);
   const auto print_line = [](const UserMessage& line) { resource_admin::print_progress(line.text() + "\n"); };
   const auto before_step = [&](const Step& step) {
+    if (step.is_last()) return;
     if (step.kind == Step::Kind::wait) print_line(msg::pcs::waiting_for_cluster());
   };
   const auto after_commit = [&](const Step& step) {

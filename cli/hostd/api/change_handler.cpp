@@ -14,6 +14,7 @@
 #include "common/message/codes/api.hpp"
 #include "common/message/codes/procedure.hpp"
 #include "resmgr/client/protocol.hpp"
+#include "resmgr/procedure/procedure.hpp"
 #include "resmgr/status/conditions.hpp"
 #include "resmgr/status/text.hpp"
 
@@ -59,7 +60,7 @@ struct ChangeHandler::Job {
   ChangeRequest request;
   PlannedChange planned;
   Preview preview;
-  std::shared_ptr<const cib::Document> read;  ///< the CIB against which the change was planned
+  Reading read;  ///< the CIB against which the change was planned
 };
 
 void ChangeHandler::wait_until_idle(ResmgrConnection::Done done, Duration limit) {
@@ -104,8 +105,10 @@ void ChangeHandler::plan_with(const ChangeRequest& request, const resmgr::Snapsh
     if (!planned) return tl::unexpected(planned.error());
     auto preview = preview_of(request, parsed->document, *planned, conditions, address, certificate_names, history);
     if (!preview) return pass(preview.error());
-    return std::make_shared<Job>(Job{request, std::move(*planned), std::move(*preview),
-                                     std::make_shared<const cib::Document>(std::move(parsed->document))});
+    return std::make_shared<Job>(Job{request,
+                                     std::move(*planned),
+                                     std::move(*preview),
+                                     {std::make_shared<const cib::Document>(std::move(parsed->document)), conditions}});
   };
   offload<JobResult>(work, done);
 }
@@ -173,7 +176,7 @@ void ChangeHandler::execute(const AuthenticatedUser& caller, const ResponseChann
   const auto& request = job.request;
   if (job.planned.procedure) return run_procedure(caller, channel, job, address, wait);
   publisher_.announce_moves(moved_by(job.preview.body["actions"]));
-  const auto on_answer = [=, this, read_version = job.read->version()](const Result<json>& answer) {
+  const auto on_answer = [=, this, read_version = job.read.document->version()](const Result<json>& answer) {
     if (!answer) {
       // Withdraw the moves that were announced above.
       publisher_.refresh();
@@ -206,8 +209,8 @@ void ChangeHandler::execute(const AuthenticatedUser& caller, const ResponseChann
   };
   // An undo reverts the latest change, so any other change conflicts with it. Other requests have the guard of pcs.
   const auto guard = request.action == "undo" ? cib::Guard::configuration : cib::Guard::rewrites;
-  send(caller, {caller.client_name(), "", job.planned.reverts}, job.read, {job.planned.operations, guard}, on_answer,
-       on_conflict);
+  send(caller, {caller.client_name(), "", job.planned.reverts}, job.read.document, {job.planned.operations, guard},
+       on_answer, on_conflict);
 }
 
 void ChangeHandler::respond_with_new_preview(const AuthenticatedUser& caller, const ResponseChannel& channel,
@@ -235,7 +238,8 @@ void ChangeHandler::run_procedure(const AuthenticatedUser& caller, const Respons
       run_procedure(caller, channel, **again, address, wait, conflicts + 1);
     });
   };
-  const auto on_end = [=, this, command = job.planned.equivalent_command](const Status& result) {
+  const auto on_end = [=, this, command = job.planned.equivalent_command](const ProcedureResult& ended) {
+    const auto result = ended.last.result();
     if (result) return (*response)->finish(cluster_);
     publisher_.refresh();
     if (!*response) return channel.answer(error_response(result.error()));
@@ -243,8 +247,8 @@ void ChangeHandler::run_procedure(const AuthenticatedUser& caller, const Respons
     log::write(Level::error, msg::procedure::log_failed(command, result.error().reason));
     (*response)->report_incomplete(result.error().reason);
   };
-  std::make_shared<ProcedureRunner>(*this, services_.loop, caller, job.planned.procedure,
-                                    ProcedureRunner::Callbacks{on_accepted, on_outdated, on_end})
+  std::make_shared<ProcedureRunner>(*this, services_, caller, job.planned.procedure,
+                                    ProcedureRunner::Callbacks{on_end, on_accepted, on_outdated})
       ->start(job.read);
 }
 

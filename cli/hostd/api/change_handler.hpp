@@ -57,8 +57,8 @@ class ChangeHandler {
 
   /// Requests a new snapshot from the resource manager.
   void fetch_snapshot(std::function<void(Result<resmgr::Snapshot>)> done);
-  /// Waits until the cluster is idle, for at most `limit`. The default allows the slowest resource to stop and start.
-  void wait_until_idle(ResmgrConnection::Done done, Duration limit = std::chrono::minutes(30));
+  /// Waits until the cluster is idle, for at most `limit`.
+  void wait_until_idle(ResmgrConnection::Done done, Duration limit);
   /// Sends an edit with its guard against concurrent changes. `read` is the CIB from which the edit was derived.
   /// Calls `on_conflict` if the guard has failed, in which case nothing was applied. Otherwise it calls `done`.
   void send(const AuthenticatedUser& caller, const cib::ClientName& client,

@@ -1,4 +1,4 @@
-// `PUT config` is the asynchronous driver of manifest::ApplyProcedure.
+// Exports the configuration, and previews or applies one with manifest::ApplyProcedure.
 #include "cli/hostd/api/config_handler.hpp"
 
 #include <algorithm>
@@ -6,6 +6,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "cli/hostd/api/procedure_runner.hpp"
 #include "cli/hostd/api/responses.hpp"
 #include "cli/session/address_conflicts.hpp"
 #include "common/base/text.hpp"
@@ -13,10 +14,8 @@
 #include "common/log/log.hpp"
 #include "common/message/codes/http_api.hpp"
 #include "common/message/codes/manifest.hpp"
-#include "resmgr/client/protocol.hpp"
 #include "resmgr/manifest/forecast.hpp"
 #include "resmgr/manifest/procedure.hpp"
-#include "resmgr/status/conditions.hpp"
 #include "resmgr/status/plan_text.hpp"
 
 namespace relevo::cli::hostd::api {
@@ -58,30 +57,19 @@ struct UpdateState {
   std::string if_match;
   bool is_preview = false, prune = false;
   bool tracks_ownership = false;
-  json summary{};                               ///< the response body, from the first plan
-  std::shared_ptr<const cib::Document> read{};  ///< the CIB that was read last
-  cib::Version version{};                       ///< the newest version that was read or made
-  cib::CommandSteps steps{};                    ///< links the changes, so that one undo reverts all of them
-  std::optional<manifest::ApplyProcedure> procedure{};
-  manifest::ProcedureStep step{};
-  std::optional<forecast::Conditions> conditions{};  ///< those of `read`
+  json summary{};                    ///< the response body, from the first plan
+  std::optional<Reading> reading{};  ///< the basis of that plan
+  std::shared_ptr<manifest::ApplyProcedure> procedure{};
 
-  Status take(const Result<resmgr::Snapshot>& snapshot, const io::Root& root) {
-    auto parsed = snapshot.and_then(parse_snapshot);
-    if (!parsed) return pass(parsed.error());
-    read = std::make_shared<const cib::Document>(std::move(parsed->document));
-    version = read->version();
-    conditions = status::conditions_of(*snapshot, root, io::local_now());
-    return {};
-  }
-
-  /// Makes the summary, and starts the procedure unless the request is a preview.
-  Status start(manifest::ApplyOptions options) {
-    if (!matches_etag(if_match, etag_of(version))) return pass(conflict_error());
+  /// Makes the summary, and creates the procedure unless the request is a preview.
+  Status prepare(const Reading& current, manifest::ApplyOptions options) {
+    reading = current;
+    const auto& [read, conditions] = current;
+    if (!matches_etag(if_match, etag_of(read->version()))) return pass(conflict_error());
     const auto now = options.now;
     auto planned = planner_of(text, options)(*read);
     if (!planned) return pass(planned.error());
-    const auto effects = forecast::effects_of(*read, planned->document, *conditions);
+    const auto effects = forecast::effects_of(*read, planned->document, conditions);
     if (!effects) return pass(effects.error());
     std::vector<UserMessage> actions;
     for (const auto& change : effects->changes) actions.push_back(status::change_message(change));
@@ -90,17 +78,19 @@ struct UpdateState {
     summary = summary_of(*planned, actions);
     // Refuse before the first step if a removed resource cannot stop, for example because it is unmanaged.
     if (!manifest::resources_to_stop(*read, *planned, now).empty())
-      if (const auto simulated = manifest::forecast(*read, *planned, *conditions); !simulated)
+      if (const auto simulated = manifest::forecast(*read, *planned, conditions); !simulated)
         return pass(simulated.error());
     if (is_preview) return {};
     options.probe = {};
-    procedure.emplace(planner_of(text, options), manifest::ProcedureOptions(), read->clone(), std::move(*planned));
-    step = procedure->start(*conditions);
+    procedure = std::make_shared<manifest::ApplyProcedure>(planner_of(text, options), manifest::ProcedureOptions(),
+                                                           read->clone(), std::move(*planned));
     return {};
   }
 
-  void respond(const ResponseChannel& channel, const Status& result) {
+  /// The tag must not cover a change that another client has made after the last commit.
+  void respond(const ResponseChannel& channel, const Status& result, std::optional<cib::Version> committed = {}) {
     if (result) {
+      const auto version = committed.value_or(reading->document->version());
       summary.update({{"applied", !is_preview}, {"version", cib::to_string(version)}, {"etag", etag_of(version)}});
       auto response = json_response(summary);
       response.headers.emplace_back("ETag", etag_of(version));
@@ -177,59 +167,19 @@ void ConfigHandler::plan(const std::shared_ptr<Update>& update) {
     options.probe = session::address_checker(services_.root.prefix);
     options.now = io::local_time(services_.loop.wall());
     const auto work = [state = update->state, snapshot, options, root = services_.root] {
-      const auto taken = state->take(snapshot, root);
-      return taken ? state->start(options) : taken;
+      return Reading::of(snapshot, root, options.now.at).and_then([&](const Reading& current) {
+        return state->prepare(current, options);
+      });
     };
-    changes_.offload<Status>(work, [this, update](const Status& started) {
-      if (!started || update->state->is_preview) return update->state->respond(update->channel, started);
-      perform(update);
+    changes_.offload<Status>(work, [this, update](const Status& prepared) {
+      if (!prepared || update->state->is_preview) return update->state->respond(update->channel, prepared);
+      const auto on_end = [update](const ProcedureResult& ended) {
+        update->state->respond(update->channel, ended.last.result(), ended.committed);
+      };
+      std::make_shared<ProcedureRunner>(changes_, services_, update->caller, update->state->procedure,
+                                        ProcedureRunner::Callbacks{on_end})
+          ->start(update->state->reading);
     });
-  });
-}
-
-void ConfigHandler::perform(const std::shared_ptr<Update>& update) {
-  using StepAction = manifest::ProcedureStep::Action;
-  const auto report = [this, update](const Status& outcome) { advance(update, [outcome] { return outcome; }); };
-  const auto state = update->state;
-  const auto on_sent = [state, report](const Result<json>& answer) {
-    if (!answer) return report(pass(answer.error()));
-    state->version = resmgr::version_from(answer->value("version", json::object()));
-    state->steps.record(state->read->version(), state->version);
-    report({});
-  };
-  // The procedure pauses only while it waits for a rollback, which the API does not offer. The API has its own limit
-  // for an idle cluster.
-  switch (state->step.action) {
-    case StepAction::read:
-      return read(update);
-    case StepAction::wait_idle:
-      return changes_.wait_until_idle(
-          [this, update, report](const Result<json>& idle) { idle ? read(update) : report(pass(idle.error())); });
-    case StepAction::send:
-      return changes_.send(update->caller,
-                           cib::parse_client_name(state->steps.client_name(update->caller.client_name())), state->read,
-                           {std::move(state->step.operations), cib::Guard::configuration}, on_sent,
-                           [report] { report(pass(conflict_error())); });
-    case StepAction::finish:
-      return state->respond(update->channel, state->step.result);
-  }
-}
-
-void ConfigHandler::read(const std::shared_ptr<Update>& update) {
-  changes_.fetch_snapshot([this, update](const Result<resmgr::Snapshot>& snapshot) {
-    advance(update, [state = update->state, snapshot, root = services_.root] { return state->take(snapshot, root); });
-  });
-}
-
-void ConfigHandler::advance(const std::shared_ptr<Update>& update, std::function<Status()> outcome) {
-  const auto work = [state = update->state, outcome = std::move(outcome), now = io::local_time(services_.loop.wall())] {
-    const auto result = outcome();
-    state->conditions->now = now;
-    return state->procedure->next(result, *state->read, *state->conditions);
-  };
-  changes_.offload<manifest::ProcedureStep>(work, [this, update](manifest::ProcedureStep step) {
-    update->state->step = std::move(step);
-    perform(update);
   });
 }
 

@@ -1,7 +1,6 @@
 // Handles `GET config` and `PUT config`, which use the file format of `relevo export` and `relevo apply`.
 #pragma once
 
-#include <functional>
 #include <memory>
 #include <string>
 
@@ -25,12 +24,6 @@ class ConfigHandler {
   struct Update;
   /// Plans the update against a new snapshot, and then responds with the preview or starts the procedure.
   void plan(const std::shared_ptr<Update>& update);
-  /// Performs the current step of the procedure, or responds with its result.
-  void perform(const std::shared_ptr<Update>& update);
-  /// Reads the CIB, and then calls advance().
-  void read(const std::shared_ptr<Update>& update);
-  /// Passes the outcome of a step to the procedure on the worker thread, and then performs the next step.
-  void advance(const std::shared_ptr<Update>& update, std::function<Status()> outcome);
 
   const DaemonServices& services_;
   ChangeHandler& changes_;

@@ -1,4 +1,4 @@
-// Parses service requests, drives their procedures without blocking, and builds their previews.
+// Parses service requests, runs their procedures, and builds their previews.
 #include "cli/hostd/api/service_handler.hpp"
 
 #include <algorithm>
@@ -7,8 +7,8 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/hostd/api/preview.hpp"
+#include "cli/hostd/api/procedure_runner.hpp"
 #include "cli/hostd/api/responses.hpp"
-#include "cli/hostd/protocol/reply.hpp"
 #include "cli/service/preconditions.hpp"
 #include "cli/service/procedure.hpp"
 #include "cli/service/removal.hpp"
@@ -19,9 +19,7 @@
 #include "common/message/codes/api.hpp"
 #include "common/message/codes/http_api.hpp"
 #include "common/message/codes/procedure.hpp"
-#include "common/message/codes/service.hpp"
 #include "common/message/codes/service_api.hpp"
-#include "resmgr/client/protocol.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/status/conditions.hpp"
 
@@ -77,113 +75,28 @@ std::string addition_command(const Request& request) {
 
 std::string removal_command(const std::string& name) { return "relevo service remove " + shell_argument(name); }
 
-/// The result of a procedure.
-struct ServiceResult {
-  service::Step last;                          ///< its `info` and `warnings` have the messages of all steps
-  std::shared_ptr<const ParsedSnapshot> read;  ///< the CIB from which the last step was derived; null if unreadable
-  std::string node_answer;                     ///< the latest answer of the nodes, or empty if none was asked
-};
+using OnEnd = std::function<void(const ProcedureResult&)>;
 
-/// One run of a procedure. Its pending request keeps the object alive, so the run continues if the client disconnects.
-class ServiceRunner : public std::enable_shared_from_this<ServiceRunner> {
- public:
-  using OnEnd = std::function<void(const ServiceResult&)>;
-
-  ServiceRunner(ServiceCall call, std::string name, std::unique_ptr<service::Procedure> procedure, OnEnd on_end)
-      : call_(std::move(call)), name_(std::move(name)), procedure_(std::move(procedure)), on_end_(std::move(on_end)) {}
-
-  /// Reads the CIB, and performs the next step.
-  void advance(const service::Outcome& outcome) {
-    call_.changes.fetch_snapshot([self = shared_from_this(), outcome](const Result<resmgr::Snapshot>& snapshot) {
-      // The procedure reads agent metadata and probes the network, so it runs on the worker thread.
-      const auto derive = [self, outcome, snapshot, now = io::local_time(self->call_.services.loop.wall())] {
-        auto parsed = snapshot.and_then(parse_snapshot);
-        if (!parsed) return self->unreadable(parsed.error());
-        self->read_ = std::make_shared<const ParsedSnapshot>(std::move(*parsed));
-        return self->procedure_->next(self->read_->document, now, outcome, self->answer_);
-      };
-      self->call_.changes.offload<service::Step>(derive,
-                                                 [self](service::Step step) { self->perform(std::move(step)); });
-    });
-  }
-
- private:
-  service::Step unreadable(const Error& error) {
-    const bool has_begun = std::exchange(read_, nullptr) != nullptr;
-    return {.kind = service::Step::Kind::failed,
-            .error = has_begun ? Error(msg::service::outcome_unknown(error.reason, name_), error.kind) : error};
-  }
-
-  void perform(service::Step step) {
-    using Kind = service::Step::Kind;
-    info_.insert(info_.end(), step.info.begin(), step.info.end());
-    warnings_.insert(warnings_.end(), step.warnings.begin(), step.warnings.end());
-    if (step.kind == Kind::ask_nodes) return ask_nodes(step.request);
-    if (step.kind == Kind::commit) return commit(std::move(step.edit));
-    if (step.kind == Kind::wait)
-      return call_.changes.wait_until_idle(
-          [self = shared_from_this()](const Result<json>& idle) {
-            self->advance(service::Outcome::of(idle ? Status{} : Status(pass(idle.error()))));
-          },
-          service::wait_limit);
-    step.info = std::move(info_);
-    step.warnings = std::move(warnings_);
-    on_end_({std::move(step), read_, answer_});
-  }
-
-  void ask_nodes(const std::string& request) {
-    const auto args = resmgr::read_json(request);
-    if (!args) return advance(service::Outcome::of(pass(args.error())));
-    call_.services.execute(call_.caller.session.user, ops.service.local_name, *args,
-                           [self = shared_from_this()](unsigned status, const json& answer) {
-                             if (status != 200)
-                               return self->advance(service::Outcome::of(fail(Reply{status, answer}.reason())));
-                             self->answer_ = resmgr::write_json(answer);
-                             self->advance({});
-                           });
-  }
-
-  void commit(cib::Edit edit) {
-    const auto self = shared_from_this();
-    const auto on_answer = [self, read_version = read_->document.version()](const Result<json>& answer) {
-      if (!answer) return self->advance(service::Outcome::of(pass(answer.error())));
-      self->steps_.record(read_version, resmgr::version_from(answer->value("version", json::object())));
-      self->advance({});
-    };
-    call_.changes.send(call_.caller, cib::parse_client_name(steps_.client_name(call_.caller.client_name())),
-                       {read_, &read_->document}, std::move(edit), on_answer,
-                       [self] { self->advance({service::Outcome::Kind::conflict}); });
-  }
-
-  ServiceCall call_;
-  std::string name_;
-  std::unique_ptr<service::Procedure> procedure_;
-  OnEnd on_end_;
-  std::shared_ptr<const ParsedSnapshot> read_;
-  std::string answer_;
-  cib::CommandSteps steps_;  ///< links the commits, so that one undo reverts all of them
-  std::vector<UserMessage> info_, warnings_;
-};
+/// The run continues if the client disconnects.
+void run_procedure(const ServiceCall& call, std::unique_ptr<procedure::StepMachine> procedure, OnEnd on_end) {
+  std::make_shared<ProcedureRunner>(call.changes, call.services, call.caller, std::move(procedure),
+                                    ProcedureRunner::Callbacks{std::move(on_end)})
+      ->start();
+}
 
 /// Validates the request, and runs an addition.
-void run_addition(const ServiceCall& call, const Request& request, service::Mode mode, ServiceRunner::OnEnd on_end) {
+void run_addition(const ServiceCall& call, const Request& request, service::Mode mode, OnEnd on_end) {
   edit::EditResult mistakes;
-  const auto name = service::parse_request(request, mistakes).name;
+  (void)service::parse_request(request, mistakes);
   if (!mistakes.errors.empty())
     return call.channel.answer(error_response(Error(join_messages(mistakes.errors, "\n"), ErrorKind::invalid)));
-  call.changes.fetch_snapshot([=, on_end = std::move(on_end)](const Result<resmgr::Snapshot>& snapshot) {
-    if (!snapshot) return call.channel.answer(error_response(snapshot.error()));
-    const auto& root = call.services.root;
-    service::Environment environment{call.changes.agents(), session::address_checker(root.prefix),
-                                     status::conditions_of(*snapshot, root, io::local_time(call.services.loop.wall()))};
-    std::make_shared<ServiceRunner>(call, name, service::addition(request, std::move(environment), mode), on_end)
-        ->advance({});
-  });
+  service::Environment environment{call.changes.agents(), session::address_checker(call.services.root.prefix)};
+  run_procedure(call, service::addition(request, std::move(environment), mode), std::move(on_end));
 }
 
 /// Returns the function that sends the result of an addition or a removal.
-ServiceRunner::OnEnd result_sender(const ResponseChannel& channel, const std::string& command) {
-  return [channel, command](const ServiceResult& result) {
+OnEnd result_sender(const ResponseChannel& channel, const std::string& command) {
+  return [channel, command](const ProcedureResult& result) {
     if (result.last.kind == service::Step::Kind::failed) {
       // The client may have lost its connection with the virtual IP, so the error is also logged.
       log::write(Level::error, msg::procedure::log_failed(command, result.last.error.reason));
@@ -195,19 +108,19 @@ ServiceRunner::OnEnd result_sender(const ResponseChannel& channel, const std::st
   };
 }
 
-Result<Preview> service_preview(const ServiceCall& call, const ParsedSnapshot& read, LocalTime now,
-                                const std::vector<cib::Operation>& operations, PlannedChange planned) {
-  auto applied = cib::apply(read.document, {operations, "", "", "", now.at});
+Result<Preview> service_preview(const ServiceCall& call, const cib::Document& document,
+                                const forecast::Conditions& conditions, const std::vector<cib::Operation>& operations,
+                                PlannedChange planned) {
+  auto applied = cib::apply(document, {operations, "", "", "", conditions.now.at});
   if (!applied) return pass(applied.error());
   planned.after = std::move(applied->document);
-  return preview_of({"service", json::object()}, read.document, planned,
-                    status::conditions_of(read.snapshot, call.services.root, now), call.address);
+  return preview_of({"service", json::object()}, document, planned, conditions, call.address);
 }
 
 /// Returns whether each node has passed its checks.
-json node_checks_json(const Request& request, const ServiceResult& result) {
+json node_checks_json(const Request& request, const ProcedureResult& result) {
   edit::EditResult ignored;
-  const auto reports = service::decode_reports(result.node_answer, edit::node_names(result.read->document));
+  const auto reports = service::decode_reports(result.node_answer, edit::node_names(*result.read->document));
   const auto differences = service::compare_nodes(service::parse_request(request, ignored), reports);
   auto checks = json::array();
   for (const auto& [node, report] : reports) {
@@ -218,14 +131,14 @@ json node_checks_json(const Request& request, const ServiceResult& result) {
   return checks;
 }
 
-Result<json> addition_preview(const ServiceCall& call, const Request& request, const ServiceResult& result,
-                              LocalTime now) {
+Result<json> addition_preview(const ServiceCall& call, const Request& request, const ProcedureResult& result) {
   const bool has_failed = result.last.kind == service::Step::Kind::failed;
-  if (has_failed && (result.node_answer.empty() || !result.read)) return pass(result.last.error);
+  if (has_failed && result.node_answer.empty()) return pass(result.last.error);
   PlannedChange planned;
   planned.equivalent_command = addition_command(request);
   planned.warnings = result.last.warnings;
-  auto preview = service_preview(call, *result.read, now, result.last.edit.operations, std::move(planned));
+  auto preview = service_preview(call, *result.read->document, result.read->conditions, result.last.edit.operations,
+                                 std::move(planned));
   if (!preview) return pass(preview.error());
   auto& body = preview->body;
   body["checks"] = node_checks_json(request, result);
@@ -247,10 +160,8 @@ void get_services(const ServiceCall& call) {
 void plan_service_addition(const ServiceCall& call, const json& body) {
   const auto request = service_request_of(body);
   if (!request) return call.channel.answer(error_response(request.error()));
-  run_addition(call, *request, service::Mode::preview, [call, request = *request](const ServiceResult& result) {
-    call.changes.answer_without_cluster(call.channel, [=, now = io::local_time(call.services.loop.wall())] {
-      return addition_preview(call, request, result, now);
-    });
+  run_addition(call, *request, service::Mode::preview, [call, request = *request](const ProcedureResult& result) {
+    call.changes.answer_without_cluster(call.channel, [=] { return addition_preview(call, request, result); });
   });
 }
 
@@ -270,7 +181,8 @@ void plan_service_removal(const ServiceCall& call, const json& body) {
     if (!found) return pass(found.error());
     PlannedChange planned;
     planned.equivalent_command = removal_command(name);
-    auto preview = service_preview(call, read, now, service::delete_service(read.document, *found), std::move(planned));
+    auto preview = service_preview(call, read.document, status::conditions_of(read.snapshot, call.services.root, now),
+                                   service::delete_service(read.document, *found), std::move(planned));
     return preview ? Result<json>(std::move(preview->body)) : pass(preview.error());
   });
 }
@@ -278,9 +190,7 @@ void plan_service_removal(const ServiceCall& call, const json& body) {
 void apply_service_removal(const ServiceCall& call, const json& body) {
   const auto name = service_name_of(body);
   if (!name) return call.channel.answer(error_response(name.error()));
-  std::make_shared<ServiceRunner>(call, *name, service::removal(*name),
-                                  result_sender(call.channel, removal_command(*name)))
-      ->advance({});
+  run_procedure(call, service::removal(*name), result_sender(call.channel, removal_command(*name)));
 }
 
 }  // namespace relevo::cli::hostd::api

@@ -129,10 +129,9 @@ TEST_CASE("An address that a service has created is deleted with its last servic
 
 TEST_CASE("An addition of a service changes units only between its checks and its commit") {
   const auto document = cluster_with_address();
-  const auto run = addition({.unit = "nginx", .vip = "192.0.2.20"},
-                            {address_metadata, {}, forecast::Conditions::of_file(test_time)});
+  const auto run = addition({.unit = "nginx", .vip = "192.0.2.20"}, {address_metadata, {}});
   const auto next = [&](const std::string& answer, const Outcome& outcome = {}) {
-    return run->next(document, test_time, outcome, answer);
+    return run->next(document, forecast::Conditions::of_file(test_time), {outcome.kind, outcome.error, answer});
   };
   REQUIRE(request_for(next(""), "n2").action == NodeAction::check);
   SECTION("the addition fails if a node runs an earlier release") {

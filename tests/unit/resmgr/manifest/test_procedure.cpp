@@ -19,28 +19,31 @@ struct DrivenCluster : Cluster {
 
   /// Applies `with_new`. Calls `interfere` before the first step of the phase `when`.
   Status run(Phase when = Phase::finished, const std::function<void()>& interfere = {}) {
-    using StepAction = ProcedureStep::Action;
+    using Kind = procedure::Step::Kind;
+    const auto conditions = forecast::Conditions::of_file(start_time);
     const auto planner = [&](const cib::Document& current) {
       return plan_apply(current, std::string("relevo: 1\n") + with_new, options);
     };
     auto read = cib.clone();
     procedure.emplace(planner, ProcedureOptions{.wait_for_renamed = true}, cib.clone(), plan(with_new));
-    auto step = procedure->start(forecast::Conditions::of_file(start_time));
-    while (step.action != StepAction::finish) {
+    auto step = procedure->next(read, conditions, {});
+    while (!step.is_last()) {
       const bool interferes = procedure->phase() == when && std::ranges::count(phases, when) == 0;
       phases.push_back(procedure->phase());
-      if (step.action == StepAction::wait_idle) run_actions();
+      if (step.kind == Kind::wait) run_actions();
       if (interferes) interfere();
-      Status outcome;
-      if (step.action != StepAction::send)
+      procedure::Outcome outcome;
+      if (step.kind != Kind::commit)
         read = cib.clone();
       else if (read.version().epoch == cib.version().epoch)
-        change(step.operations);
+        change(step.edit.operations);
       else
-        outcome = relevo::fail(ErrorKind::try_again, msg::manifest::concurrent_change());
-      step = procedure->next(outcome, read, forecast::Conditions::of_file(start_time));
+        outcome.kind = procedure::Outcome::Kind::conflict;
+      // Only the step that follows a commit can do without the CIB.
+      if (step.kind == Kind::commit) outcome.read_error = Error(verbatim("no answer"));
+      step = procedure->next(read, conditions, outcome);
     }
-    return step.result;
+    return step.result();
   }
 
   std::optional<ApplyProcedure> procedure;

@@ -98,7 +98,9 @@ class ProcedureRun {
   }
 
   /// Ends the current step, or begins the run.
-  void advance(const Outcome& outcome = {}) { step = procedure.next(document, now, outcome); }
+  void advance(const Outcome& outcome = {}) {
+    step = procedure.next(document, forecast::Conditions::of_file(now), outcome);
+  }
   void fail_step(ErrorKind kind) { advance({Outcome::Kind::failed, {verbatim("refused"), kind}}); }
   /// Applies the edit of the current step, which must be a commit.
   void commit() {

@@ -220,7 +220,9 @@ TEST_CASE("restart: if the CIB cannot be read, the error names the target-role o
   const Error lost{verbatim("connection lost"), ErrorKind::not_connected};
   ProcedureRun run(procedure::restart("web"));
   const auto names_role = [&](const ProcedureRun::Outcome& outcome) {
-    return run.procedure.abandon(outcome, lost).error().reason.is(msg::procedure::remains);
+    const procedure::Outcome unread{outcome.kind, outcome.error, "", lost};
+    const auto step = run.procedure.next(run.document, forecast::Conditions::of_file(run.now), unread);
+    return step.error.reason.is(msg::procedure::remains);
   };
   const ProcedureRun::Outcome refused{ProcedureRun::Outcome::Kind::failed, lost};
   run.advance();
