@@ -89,6 +89,8 @@ bool may_be_promoted(ResourceEntries resource) {
   // A failed stop replaces the entry of the demote before it, so the role is unknown.
   if (last.task() == "promote" || last.task() == "stop" || reports_promoted(last)) return true;
   if (last.task() == "demote" && last.rc().value_or(model::ocf_ok) != model::ocf_ok) return true;
+  // A failed probe does not show the role.
+  if (has_inconclusive_probe(resource) || (last.task() == "monitor" && last.has_rc(model::ocf_error))) return true;
   const auto failure = resource.last_failure();
   return reports_promoted(failure) && is_later(failure, last);
 }

@@ -64,7 +64,8 @@ struct UpdateState {
   /// Makes the summary, and creates the procedure unless the request is a preview.
   Status prepare(const Reading& current, manifest::ApplyOptions options) {
     reading = current;
-    const auto& [read, conditions] = current;
+    const auto& read = current.document;
+    const auto& conditions = current.conditions;
     if (!matches_etag(if_match, etag_of(read->version()))) return pass(conflict_error());
     const auto now = options.now;
     auto planned = planner_of(text, options)(*read);

@@ -55,6 +55,7 @@ void ProcedureRunner::derive_next(Outcome outcome, std::optional<Result<resmgr::
       read = std::move(*current);
     else
       outcome.read_error = current.error();
+    read->is_outdated = outcome.read_error.has_value();
     return {procedure->next(*read->document, read->conditions, outcome), read};
   };
   changes_.offload<Derived>(std::move(derive), [self = shared_from_this()](Derived derived) {

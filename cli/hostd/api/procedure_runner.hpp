@@ -17,6 +17,7 @@ class ChangeHandler;
 struct Reading {
   std::shared_ptr<const cib::Document> document;
   forecast::Conditions conditions;
+  bool is_outdated = false;  ///< a later attempt to read the CIB has failed
 
   /// Parses a snapshot. That is slow for a large CIB, so call it on the worker thread.
   static Result<Reading> of(const Result<resmgr::Snapshot>& snapshot, const io::Root& root, WallTime now);

@@ -133,7 +133,7 @@ json node_checks_json(const Request& request, const ProcedureResult& result) {
 
 Result<json> addition_preview(const ServiceCall& call, const Request& request, const ProcedureResult& result) {
   const bool has_failed = result.last.kind == service::Step::Kind::failed;
-  if (has_failed && result.node_answer.empty()) return pass(result.last.error);
+  if (has_failed && (result.node_answer.empty() || result.read->is_outdated)) return pass(result.last.error);
   PlannedChange planned;
   planned.equivalent_command = addition_command(request);
   planned.warnings = result.last.warnings;

@@ -10,7 +10,6 @@
 #include "resmgr/controller/replica/erased_history.hpp"
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/controller/replica/migrations.hpp"
-#include "resmgr/history/resource_state.hpp"
 #include "resmgr/model/fence_agent_traits.hpp"
 #include "resmgr/model/instance_name.hpp"
 #include "resmgr/model/unfencing_attributes.hpp"
@@ -99,10 +98,8 @@ void clean_node(NodeId node, const NamedResource& named, bool refresh, SharedCib
       cleaned.items.push_back({resource, nodes.name_of(node)});
       continue;
     }
-    const auto entries = history.find(uuid, resource);
-    // Every member must make the same change, also one of release 0.3.0.
-    const bool counts_as_stopped = nodes.level() < recovery_level && op_history::has_inconclusive_probe(entries);
-    if (!entries.last() || (op_history::may_be_active(entries) && !counts_as_stopped)) {
+    if (const auto entries = history.find(uuid, resource);
+        !entries.last() || may_be_active_at(nodes.level(), entries)) {
       // A cleanup of a failed stop is the way to repeat that stop, which a node that is leaving still needs.
       if (may_leave && entries.last().task() != "stop") continue;
       if (awaits_unfencing) attributes::set_transient(document, uuid, model::unknown_resources_attribute, "true");

@@ -8,6 +8,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/controller/replica/history_entry.hpp"
+#include "resmgr/controller/replica/messages.hpp"
 #include "resmgr/history/entry_id.hpp"
 #include "resmgr/history/node_history.hpp"
 #include "resmgr/history/resource_state.hpp"
@@ -73,6 +74,11 @@ bool is_recorded(std::string_view task) { return task != "notify" && !is_record_
 std::string cancelled_task(const executor::Operation& cancel) {
   const auto named = cancel.meta.find("operation");
   return named != cancel.meta.end() ? named->second : "monitor";
+}
+
+bool may_be_active_at(std::uint8_t level, op_history::ResourceEntries entries) {
+  return op_history::may_be_active(entries) &&
+         (level >= recovery_level || !op_history::has_inconclusive_probe(entries));
 }
 
 bool is_failure(const OperationResult& result) {

@@ -17,7 +17,6 @@
 #include "resmgr/controller/replica/shutdown_locks.hpp"
 #include "resmgr/executor/core.hpp"
 #include "resmgr/history/entry_id.hpp"
-#include "resmgr/history/resource_state.hpp"
 #include "resmgr/model/ocf.hpp"
 #include "resmgr/model/text_validation.hpp"
 
@@ -153,10 +152,7 @@ bool Replica::accepts_migration(const std::string& target) const {
 // pending entry would get it fenced.
 bool Replica::is_repeated_last_stop(const OpRequest& request, const std::string& uuid) {
   if (request.operation.task != "stop" || !is_shutting_down(*node_of(request.node))) return false;
-  const auto entries = history().find(uuid, request.operation.resource);
-  // Every member must make the same change, also one of release 0.3.0.
-  return !op_history::may_be_active(entries) ||
-         (level() < recovery_level && op_history::has_inconclusive_probe(entries));
+  return !may_be_active_at(level(), history().find(uuid, request.operation.resource));
 }
 
 void Replica::write_down(const OpRequest& request, const std::string& uuid) {
@@ -189,7 +185,7 @@ bool Replica::apply(const OpResult& message) {
   // A fenced node may still be reporting. Its history must stay empty, or its resources would not be recovered.
   if (!is_member(*node) && standing(cib(), uuid) == Standing::left) return false;
   record(history(), uuid, message.node, message.result);
-  update_shutdown_locks(history(), uuid, message.result);
+  update_shutdown_locks(history(), uuid, message.result, level());
   const auto& op = message.result.operation;
   // The entry of the canceled start had replaced that of the stop. Without either, an earlier failure or migration
   // would show the resource as active, and get a node fenced that is leaving.
@@ -210,8 +206,9 @@ bool Replica::apply(const OpResult& message) {
       source && settles_arrival(history(), message.result) && !is_source_unknown(*source))
     attributes::remove_transient(cib_.document(), uuid, arrival);
   // failure-timeout counts from the end of an operation. One that has hung for longer would otherwise be forgotten at
-  // once, and its resource would never move.
-  const auto ran_for = level() >= recovery_level ? message.result.exec_time : std::chrono::milliseconds(0);
+  // once, and its resource would never move. The result of a recurring operation has the time of its end already.
+  const bool adds_run_time = level() >= recovery_level && op.interval.count() == 0;
+  const auto ran_for = adds_run_time ? message.result.exec_time : std::chrono::milliseconds(0);
   const bool counted = count_failure(cib_.document(), uuid, message.result, ran_for);
   cib_.touch();
   return counted || is_failure(message.result);

@@ -81,7 +81,8 @@ class LimitCheck {
       if (placement_.nodes[history.node].fence || is_extra) continue;
       add({i, history.node}, Role::started);
       const bool is_demoted = history.role == Role::promoted && changes_[promoted_state(i)].ends;
-      if (history.may_be_promoted() && !is_demoted) add({i, history.node}, Role::promoted);
+      if ((history.may_be_promoted() && !is_demoted) || has_unknown_role(cluster_, history))
+        add({i, history.node}, Role::promoted);
     }
   }
 

@@ -245,6 +245,7 @@ struct ResourceHistory {
   bool agent_changed = false;   ///< The history is of another class, provider or type than the configured one.
   /// A demote has failed and no stop has succeeded since. It is recovered like an unpromoted instance, by a stop.
   bool demote_failed = false;
+  std::optional<WallTime> next_expiry{};  ///< When failure-timeout next ends for one of the failed entries.
   WallTime locked_at{};  ///< The time of the shutdown lock, or 0. Instance::lock says whether it still applies.
 
   /// Returns whether a failure needs recovery. Failures with on-fail=ignore do not.

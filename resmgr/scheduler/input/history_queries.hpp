@@ -35,6 +35,9 @@ enum class ParameterChange : std::uint8_t { none, reload, restart };
 [[nodiscard]] constexpr bool may_run(const ResourceHistory& history) {
   return is_active(history.role) || history.pending == AgentTask::start;
 }
+/// Returns whether an active copy of a promotable resource is taken as unpromoted although nothing has shown its role.
+/// A failed probe does not show it. A failed stop can hide such a probe, and so can a pending stop.
+[[nodiscard]] bool has_unknown_role(const ClusterState& cluster, const ResourceHistory& copy);
 /// Returns true if the last non-recurring operation is a successful stop, or a probe that found the resource stopped.
 [[nodiscard]] bool is_known_stopped(const ClusterState& cluster, const ResourceHistory* history);
 /// Returns the target of a live migration that has left this record's node and has no result yet.

@@ -67,7 +67,7 @@ class HistoryReplay {
   }
   [[nodiscard]] OnFail response_to(const HistoryEntry& entry) const;
   [[nodiscard]] OnFail configured_response_to(const HistoryEntry& entry) const;
-  [[nodiscard]] bool is_expired(const HistoryEntry& entry) const;
+  [[nodiscard]] std::optional<WallTime> expiry_of(const HistoryEntry& entry) const;
 
   ClusterState& cluster_;
   ResourceHistory& history_;
@@ -96,18 +96,19 @@ OnFail HistoryReplay::configured_response_to(const HistoryEntry& entry) const {
   return implicit_operation(cluster_, resource_, entry.operation, entry.interval).on_fail;
 }
 
-/// Returns true if a failure is older than failure-timeout. One with an explicit on-fail=block never expires.
-bool HistoryReplay::is_expired(const HistoryEntry& entry) const {
+/// Returns when failure-timeout ends for a failure. One with an explicit on-fail=block never expires.
+std::optional<WallTime> HistoryReplay::expiry_of(const HistoryEntry& entry) const {
   const auto timeout = resource_.options.failure_timeout;
   const bool blocks = std::any_of(resource_.operations.begin(), resource_.operations.end(), [&](OperationIndex o) {
     const auto& op = cluster_.operations[o];
     return op.blocks && op.name == entry.operation && op.interval == entry.interval;
   });
-  if (timeout <= Milliseconds(0) || blocks) return false;
-  // The time of an entry is that of its beginning. An operation that has hung for longer than failure-timeout would be
-  // expired when it ends, so it would be repeated forever instead of being recovered.
-  const auto ran_for = std::clamp<std::int64_t>(parse_int(entry.text("exec-time")).value_or(0), 0, INT32_MAX) / 1000;
-  return entry.changed_at.seconds + ran_for + timeout.count() / 1000 <= cluster_.now.seconds;
+  if (timeout <= Milliseconds(0) || blocks) return std::nullopt;
+  // The entry of a non-recurring operation has the time of its beginning. One that has hung for longer than
+  // failure-timeout would be expired when it ends, so it would be repeated forever instead of being recovered.
+  const auto exec_time = entry.interval == Milliseconds(0) ? parse_int(entry.text("exec-time")).value_or(0) : 0;
+  const auto ran_for = std::clamp<std::int64_t>(exec_time, 0, INT32_MAX) / 1000;
+  return WallTime{entry.changed_at.seconds + ran_for + timeout.count() / 1000};
 }
 
 /// Applies one history entry to the record. The results of notifications are ignored.
@@ -230,7 +231,10 @@ void HistoryReplay::apply_failure(EntryIndex at, int code) {
   if (response == OnFail::ignore && op_history::could_not_execute(entry.status)) response = OnFail::restart;
   // A migration whose failure has expired may still have reached its target.
   if (entry.task == AgentTask::migrate_to) history_.migrate_to = at;
-  if (is_expired(entry)) return expire(entry);
+  if (const auto expiry = expiry_of(entry)) {
+    if (*expiry <= cluster_.now) return expire(entry);
+    history_.next_expiry = std::min(history_.next_expiry.value_or(*expiry), *expiry);
+  }
   if (response != OnFail::ignore) {
     // A failed stop or a hard error bans this node, and "not configured" bans all nodes. "Unimplemented" is a hard
     // error only for a non-recurring operation.

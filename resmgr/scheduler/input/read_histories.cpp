@@ -262,11 +262,8 @@ void HistoryReader::expire_fail_counts() {
 
 /// A failed probe has no fail count, and neither has an operation that failed while its node was disconnected.
 void HistoryReader::recheck_when_failures_expire() {
-  for (const ResourceHistory& history : cluster_.histories) {
-    const auto timeout = cluster_.resources[history.resource].options.failure_timeout;
-    if (history.failed() && timeout > Milliseconds(0))
-      in_.sets.may_change_at({cluster_.entries[*history.failure].changed_at.seconds + timeout.count() / 1000});
-  }
+  for (const ResourceHistory& history : cluster_.histories)
+    if (history.next_expiry) in_.sets.may_change_at(*history.next_expiry);
 }
 
 // ---- instances

@@ -24,15 +24,6 @@ struct Limit {
   bool is_met_by_demote = false;  ///< A demote removes a copy from the count. A stop always does.
 };
 
-/// A probe without storage access often fails, and then does not show the role of the copy. A failed stop can hide
-/// such a probe, and so can a pending stop once the failure has expired.
-bool has_unknown_role(const ClusterState& cluster, const ResourceHistory& copy) {
-  if (copy.may_be_promoted() || !cluster.resources[copy.resource].has_roles()) return false;
-  if (!copy.failed()) return copy.pending == AgentTask::stop;
-  const HistoryEntry& failure = cluster.entries[*copy.failure];
-  return is_probe(failure) || failure.task == AgentTask::stop;
-}
-
 /// Makes `unfence` wait for the stop of the copy. Returns false if none is planned.
 bool wait_for_stop(const ResourceHistory& copy, ActionId unfence, ActionGraph& graph) {
   const ActionId stop = action_on(graph, graph.instances[*copy.instance].stops, copy.node);

@@ -88,6 +88,14 @@ TEST_CASE("A probe that cannot tell the state does not prove a stop") {
   }
 }
 
+TEST_CASE("A failed probe does not prove that an instance is unpromoted") {
+  for (const int rc : {0, 1, 3, 4, 6}) {
+    INFO(rc);
+    const SampleHistory probed(entry_xml("A_last_0", "monitor", 5, rc));
+    CHECK(may_be_promoted(probed.resource()) == (rc != 0));
+  }
+}
+
 TEST_CASE("A resource may be active unless its history proves a stop") {
   const auto stopped = entry_xml("A_last_0", "stop", 5, 0);
   CHECK_FALSE(may_be_active(SampleHistory("").resource()));

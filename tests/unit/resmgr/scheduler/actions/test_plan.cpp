@@ -443,6 +443,44 @@ TEST_CASE("plan: the reason for a blocked promotion names the colocation, and th
   CHECK(text_of(plan, promoted->because) == "colocation with B");
 }
 
+TEST_CASE("plan: an instance with a failed probe that cannot be stopped blocks a promotion, but causes no demote") {
+  const auto actions = [](int probe_result, const std::string& last_task) {
+    Cluster c{.options = no_fencing};
+    c.resources =
+        "<clone id='C'><meta_attributes id='cm'><nvpair id='cm1' name='promotable' value='true'/></meta_attributes>"
+        "<primitive id='P' class='ocf' provider='pacemaker' type='Dummy'/></clone>";
+    c.attributes["n1"] = "<nvpair id='score' name='master-P' value='5'/>";
+    c.attributes["n2"] = "<nvpair id='m' name='maintenance' value='true'/>";
+    c.result("P", "n1", last_task, 0, 0);
+    c.result("P", "n2", "monitor", probe_result, 7);
+    return done(c.plan());
+  };
+  CHECK(actions(0, "start") == Names{"P promote n1"});
+  for (const int rc : {1, 4}) {
+    INFO(rc);
+    CHECK(actions(rc, "start").empty());
+    CHECK(actions(rc, "promote").empty());
+  }
+}
+
+TEST_CASE("plan: a failure expires failure-timeout after the end of its operation") {
+  const auto recheck = [](const std::string& interval, int rc) {
+    Cluster c{.options = no_fencing};
+    c.primitive("A", "<meta_attributes id='am'><nvpair id='am1' name='failure-timeout' value='60'/></meta_attributes>");
+    c.histories["n1"] =
+        "<lrm_resource id='A' class='ocf' provider='pacemaker' type='Dummy'><lrm_rsc_op id='A_last_failure_0' "
+        "operation='monitor' call-id='1' op-status='0' transition-key='1:1:0:x' last-rc-change='1699999970' "
+        "exec-time='20000' interval='" +
+        interval + "' rc-code='" + std::to_string(rc) + "'/></lrm_resource>";
+    return c.plan().recheck_at;
+  };
+  CHECK(recheck("0", 1) == WallTime{1'700'000'050});
+  // "Not installed" needs no recovery, but bans the node until it expires.
+  CHECK(recheck("0", 5) == WallTime{1'700'000'050});
+  // The entry of a recurring operation has the time of its end.
+  CHECK(recheck("10000", 1) == WallTime{1'700'000'030});
+}
+
 TEST_CASE("plan: priority-fencing-delay applies only if the target runs the resources with the higher priority") {
   const auto delay = [](const std::string& node) {
     Cluster c;
