@@ -149,7 +149,8 @@ const std::vector<ClusterOption>& cluster_options() {
        "fence race."},
       {"relevo-guard-time", duration, "300ms", "",
        "How long the cluster waits before it recovers a lost node's resources when fencing is disabled. This gives an "
-       "isolated node time to stop its resources."},
+       "isolated node time to stop its resources. Other starts wait too. Change it while all nodes are online, because "
+       "an absent node keeps the old value."},
       {"relevo-process-grace", duration, "3s", "",
        "How long the cluster waits for a crashed 'relevo-resmgrd' to restart before it recovers the resources of "
        "that node."},
@@ -164,7 +165,8 @@ const std::vector<ClusterOption>& cluster_options() {
       {"start-failure-is-fatal", boolean, "true", "",
        "If true, one failed start bans the resource from that node until you clear the failure."},
       {"startup-fencing", boolean, "true", "",
-       "Whether the cluster fences nodes that fail to join at cluster startup."},
+       "Whether the cluster fences nodes that fail to join at cluster startup. If false, the cluster only "
+       "waits for the grace period, so a node that hangs can keep a second copy."},
       {"stonith-action", choice, "reboot", "reboot|off|poweroff",
        "The action that the cluster asks a fence device to perform."},
       {"stonith-enabled", boolean, "true", "",
