@@ -70,13 +70,16 @@ bool has_inconclusive_probe(ResourceEntries resource) {
          !last.has_rc(model::ocf_invalid_parameter);
 }
 
-bool may_be_active(ResourceEntries resource) {
+bool may_have_arrived(ResourceEntries resource) {
+  // A live migration to this node does not replace the entry of the last operation.
   const auto last = resource.last();
-  if (last && (may_be_active_after(last) || has_inconclusive_probe(resource))) return true;
-  // A live migration to this node does not replace the entry of the last operation. If migrate_from has not succeeded,
-  // the resource may still have arrived.
   const auto arrival = resource.find(operation_key(resource.id(), "migrate_from", {}));
   return arrival && (arrival.is_pending() || !last || is_later(arrival, last));
+}
+
+bool may_be_active(ResourceEntries resource) {
+  const auto last = resource.last();
+  return (last && (may_be_active_after(last) || has_inconclusive_probe(resource))) || may_have_arrived(resource);
 }
 
 bool has_failed_last(ResourceEntries resource) {

@@ -33,6 +33,10 @@ struct ActiveInstance {
 /// instance.
 [[nodiscard]] bool may_be_active(ResourceEntries resource);
 
+/// Returns whether a live migration to this node is pending, or is later than the last operation. The resource may
+/// have arrived even if migrate_from has not succeeded.
+[[nodiscard]] bool may_have_arrived(ResourceEntries resource);
+
 /// Returns whether the last operation is a probe that could not tell the state, for example for lack of permissions.
 /// may_be_active() is then true. Release 0.3.0 takes such a resource as stopped.
 [[nodiscard]] bool has_inconclusive_probe(ResourceEntries resource);

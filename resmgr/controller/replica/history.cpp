@@ -77,8 +77,9 @@ std::string cancelled_task(const executor::Operation& cancel) {
 }
 
 bool may_be_active_at(std::uint8_t level, op_history::ResourceEntries entries) {
-  return op_history::may_be_active(entries) &&
-         (level >= recovery_level || !op_history::has_inconclusive_probe(entries));
+  if (level < recovery_level && op_history::has_inconclusive_probe(entries))
+    return op_history::may_have_arrived(entries);
+  return op_history::may_be_active(entries);
 }
 
 bool is_failure(const OperationResult& result) {

@@ -245,6 +245,8 @@ struct ResourceHistory {
   bool agent_changed = false;   ///< The history is of another class, provider or type than the configured one.
   /// A demote has failed and no stop has succeeded since. It is recovered like an unpromoted instance, by a stop.
   bool demote_failed = false;
+  /// A probe or a stop has failed, and no operation has shown the role since. That outlasts the expiry of a stop.
+  bool role_in_doubt = false;
   std::optional<WallTime> next_expiry{};  ///< When failure-timeout next ends for one of the failed entries.
   WallTime locked_at{};  ///< The time of the shutdown lock, or 0. Instance::lock says whether it still applies.
 

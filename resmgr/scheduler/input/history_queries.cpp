@@ -83,9 +83,7 @@ ParameterChange parameter_change(const ClusterState& cluster, const HistoryEntry
 
 bool has_unknown_role(const ClusterState& cluster, const ResourceHistory& copy) {
   if (copy.may_be_promoted() || !cluster.resources[copy.resource].has_roles()) return false;
-  if (!copy.failed()) return copy.pending == AgentTask::stop;
-  const HistoryEntry& failure = cluster.entries[*copy.failure];
-  return is_probe(failure) || failure.task == AgentTask::stop;
+  return copy.role_in_doubt || (!copy.failed() && copy.pending == AgentTask::stop);
 }
 
 bool is_known_stopped(const ClusterState& cluster, const ResourceHistory* history) {

@@ -118,6 +118,8 @@ void HistoryReplay::apply(EntryIndex at) {
   if (resource_.has_roles() && op_history::is_last_parameters_id(entry.text("id"))) return;
   // An earlier migration away from this node says nothing about a later start here, even if that start has failed.
   if (entry.task == AgentTask::start || entry.task == AgentTask::migrate_from) history_.migrate_to.reset();
+  // A start follows a stop, whose entry it has replaced.
+  if (entry.task == AgentTask::start) history_.role_in_doubt = false;
   using Kind = op_history::Outcome::Kind;
   const auto outcome = op_history::outcome_of(entry, entry.task == AgentTask::monitor);
   if (entry.task == AgentTask::other) {
@@ -159,6 +161,7 @@ void HistoryReplay::apply_pending(const HistoryEntry& entry) {
 /// Applies an operation that returned the expected exit code.
 void HistoryReplay::apply_success(EntryIndex at, int code) {
   const auto& entry = cluster_.entries[at];
+  if (entry.task != AgentTask::reload) history_.role_in_doubt = false;
   switch (entry.task) {
     case AgentTask::start:
     case AgentTask::migrate_from:
@@ -219,6 +222,7 @@ void HistoryReplay::apply_failure(EntryIndex at, int code) {
   auto& entry = cluster_.entries[at];
   const bool probe = is_probe(entry);
   // An unexpected probe result is not a failure if it reports a valid state. The resource is adopted in that state.
+  if (probe && code == model::ocf_ok) history_.role_in_doubt = false;
   if (probe && code == model::ocf_ok) return set_role(running_role_);
   if (probe && code == model::ocf_promoted) return set_role(Role::promoted);
   if (probe && code == model::ocf_not_running) return apply_success(at, code);
@@ -231,6 +235,7 @@ void HistoryReplay::apply_failure(EntryIndex at, int code) {
   if (response == OnFail::ignore && op_history::could_not_execute(entry.status)) response = OnFail::restart;
   // A migration whose failure has expired may still have reached its target.
   if (entry.task == AgentTask::migrate_to) history_.migrate_to = at;
+  history_.role_in_doubt |= response != OnFail::ignore && (probe || entry.task == AgentTask::stop);
   if (const auto expiry = expiry_of(entry)) {
     if (*expiry <= cluster_.now) return expire(entry);
     history_.next_expiry = std::min(history_.next_expiry.value_or(*expiry), *expiry);
@@ -345,7 +350,7 @@ void replay_history(ClusterState& cluster, HistoryIndex at) {
   // Failures there need no recovery of their own. Fencing the node recovers all its resources.
   history.failure.reset();
   history.response = OnFail::ignore;
-  history.fence = history.standby = false;
+  history.fence = history.standby = history.role_in_doubt = false;
   if (!cluster.options.fencing) discard_state(history);
 }
 

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "resmgr/scheduler/input/attribute_sets.hpp"
+#include "resmgr/scheduler/input/history_queries.hpp"
 #include "resmgr/scheduler/placement/resource_queries.hpp"
 #include "resmgr/scheduler/scores/instance_scores.hpp"
 
@@ -208,22 +209,31 @@ void PromotionSelector::promote_within_limits(const std::vector<Candidate>& cand
   std::uint32_t remaining = role == Role::unpromoted || role == Role::stopped ? 0 : row.clone.promoted_max;
   // A held instance that may be promoted counts against both limits.
   std::vector<std::uint32_t> at_node(ctx_.cluster.nodes.size());
+  std::ptrdiff_t unknown = 0;  // Held instances whose role is unknown.
   for (const auto i : ctx_.cluster.resources[primitives_.front()].instances) {
     std::set<NodeIndex> nodes;
+    bool is_unknown = false;
     for (const auto p : primitives_) {
       const auto member = ctx_.cluster.resources[p].instances[ctx_.cluster.instances[i].number];
-      for (const auto r : ctx_.cluster.instances[member].active)
-        if (ctx_.assignments[member].is_held() && ctx_.cluster.histories[r].may_be_promoted())
-          nodes.insert(ctx_.cluster.histories[r].node);
+      if (!ctx_.assignments[member].is_held()) continue;
+      for (const auto r : ctx_.cluster.instances[member].active) {
+        const ResourceHistory& history = ctx_.cluster.histories[r];
+        if (history.may_be_promoted()) nodes.insert(history.node);
+        is_unknown |= has_unknown_role(ctx_.cluster, history);
+      }
     }
+    if (is_unknown && nodes.empty()) ++unknown;
     for (const auto node : nodes) {
       ++at_node[node.value];
       if (remaining > 0) --remaining;
     }
   }
   const bool no_new_promotions = lacks_quorum(ctx_.cluster, row.options) || lacks_ticket(ctx_.cluster, clone_);
+  // An unknown role prevents new promotions only. An instance that is promoted stays so, because none could replace it.
+  auto free_places = remaining - unknown - std::ranges::count(candidates, true, &Candidate::is_promoted);
   for (const auto& c : candidates) {
     if (remaining == 0) break;
+    if (unknown > 0 && !c.is_promoted && free_places-- <= 0) continue;
     if (no_new_promotions && !(c.is_promoted && keeps_promoted(ctx_.cluster, clone_))) continue;
     if (at_node[c.node.value]++ >= row.clone.promoted_node_max) continue;
     --remaining;
