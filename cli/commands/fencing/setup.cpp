@@ -146,7 +146,7 @@ class Setup {
     for (auto& access : plan_.devices.nodes) {
       // The cluster trusts the power status of a Redfish device only if the device names its system.
       const auto systems =
-          doctor::candidate_redfish_systems(root_, query_of(plan_.devices, access), doctor::Clock::now() + 15s);
+          doctor::candidate_redfish_systems(root_, query_of(plan_.devices, access), doctor::Clock::now() + 60s);
       if (systems.size() > 1)
         return in_context(Error(msg::fencing_setup::several_redfish_systems(join(systems, ", "))), access.address);
       if (!systems.empty()) access.system = systems.front();
