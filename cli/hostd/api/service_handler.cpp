@@ -33,7 +33,7 @@ using service::Request;
 struct ServiceMember {
   const char* name;
   const char* option;
-  std::string Request::*value;
+  std::string Request::* value;
 };
 constexpr std::array service_members{ServiceMember{"unit", "", &Request::unit},
                                      ServiceMember{"vip", "--vip ", &Request::vip},

@@ -101,9 +101,8 @@ void ClusterKeyAuth::handle_request(const KeyLogin& login, const Respond<KeyProo
       shared_data_.write("host/" + login.name, encode(HostAddress{from.address, from.key, login.port}),
                          SharedData::Change::discovered);
     if (shared_data_.name_of(from.key).empty()) return respond.fail(403, msg::hostd::requester_deauthenticated());
-    helper_.request(ops.prove_cluster_key, {shared_data_.own_key()}, [this, respond](const auto& proof) {
-      respond({proof.answer.word, shared_data_.store().text()});
-    });
+    helper_.request(ops.prove_cluster_key, {shared_data_.own_key()},
+                    [this, respond](const auto& proof) { respond({proof.answer.word, shared_data_.store().text()}); });
   });
 }
 

@@ -73,9 +73,7 @@ void LocalServer::serve(std::unique_ptr<io::Connection> made) {
         const auto send_frame = [weak](std::uint16_t type, const nlohmann::json& args) {
           if (const auto locked = weak.lock()) locked->send(type, as_bytes(resmgr::write_json(args)));
         };
-        Responder responder{[send_frame](const std::string& line) {
-                              send_frame(frame_progress, {{"line", line}});
-                            },
+        Responder responder{[send_frame](const std::string& line) { send_frame(frame_progress, {{"line", line}}); },
                             [send_frame](const Reply& reply) {
                               send_frame(frame_reply, {{"status", reply.status}, {"answer", reply.body}});
                             },

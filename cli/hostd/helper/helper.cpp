@@ -260,9 +260,7 @@ void Helper::on_frame(const std::shared_ptr<io::Connection>& from, const io::Fra
   const auto send_frame = [to](std::uint16_t type, const nlohmann::json& args) {
     if (const auto alive = to.lock()) alive->send(type, as_bytes(resmgr::write_json(args)));
   };
-  const Responder responder{[send_frame](const std::string& line) {
-                              send_frame(frame_progress, {{"line", line}});
-                            },
+  const Responder responder{[send_frame](const std::string& line) { send_frame(frame_progress, {{"line", line}}); },
                             [send_frame](const Reply& reply) {
                               send_frame(frame_reply, {{"status", reply.status}, {"answer", reply.body}});
                             }};

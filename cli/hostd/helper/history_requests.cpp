@@ -74,9 +74,7 @@ void HistoryRequests::send_delta(const HistorySummary& summary, const Respond<Hi
   const auto delta = std::make_shared<events::LogDelta>();
   loop_.offload([delta, theirs = std::move(theirs), file = file_,
                  now = loop_.wall()] { *delta = file->delta_for(theirs, max_history_reply_size, now); },
-                [delta, respond] {
-                  respond({std::move(delta->text), delta->has_more});
-                });
+                [delta, respond] { respond({std::move(delta->text), delta->has_more}); });
 }
 
 void HistoryRequests::merge(const HistoryTexts& fetched, const Respond<HistoryMerge>& respond) {

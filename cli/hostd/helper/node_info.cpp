@@ -20,8 +20,7 @@ void add_node_info(io::Loop& loop, const io::Root& root, const NodeQuery& query,
     for (const auto& name : query.resolve) shared->resolved[name] = resolve_name(name);
     if (query.ring) shared->ring = supervisor::ask_ring(root, 2s).value_or(nlohmann::json());
   };
-  loop.offload(
-      collect_info, [shared, respond] { respond(*shared); }, io::Loop::Helping::names);
+  loop.offload(collect_info, [shared, respond] { respond(*shared); }, io::Loop::Helping::names);
 }
 
 void report_membership(io::Loop& loop, const io::Root& root, const Responder& responder) {

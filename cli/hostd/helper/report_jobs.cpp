@@ -30,11 +30,11 @@ void ReportJobs::start(const ReportRange& range, const Respond<ReportJob>& respo
   if (jobs_.size() >= max_jobs) return respond.fail(409, msg::cluster_report::busy());
   const auto id = ++last_id_;
   jobs_[id] = {};
-  run_({ops.collect_report, encode(range), max_encoded_report(range.max_bytes)},
-       {{}, [this, id](Reply reply) {
-          jobs_[id] = {std::move(reply), 0, loop_.now()};
-          expire();
-        }});
+  const auto on_end = [this, id](Reply reply) {
+    jobs_[id] = {std::move(reply), 0, loop_.now()};
+    expire();
+  };
+  run_({ops.collect_report, encode(range), max_encoded_report(range.max_bytes)}, {{}, on_end});
   respond({id});
 }
 

@@ -157,8 +157,7 @@ void Collector::on_part(const std::shared_ptr<Collection>& collection) {
     }
     collection->rendered = render(scrape);
   };
-  loop_.offload(
-      work, [this, collection] { finish(*collection); }, io::Loop::Helping::configuration);
+  loop_.offload(work, [this, collection] { finish(*collection); }, io::Loop::Helping::configuration);
 }
 
 void Collector::finish(const Collection& collection) {

@@ -32,9 +32,7 @@ concept IsOptional = std::same_as<T, std::optional<typename T::value_type>>;
 template <class T>
 concept IsList = std::same_as<T, std::vector<typename T::value_type>>;
 template <class T>
-concept IsMap = requires {
-  typename T::mapped_type;
-};
+concept IsMap = requires { typename T::mapped_type; };
 
 /// Returns `value` as JSON. An empty optional member and a null member are left out.
 template <class T>

@@ -265,7 +265,7 @@ def lone_node(r: Round) -> None:
 def outages_for(nodes: int, has_power_device: bool, has_stallable_disk: bool) -> list[Fault]:
     """Returns the faults that apply to a cluster. A fault that is listed twice is chosen twice as often."""
     # A crash has a case for each daemon, and an outage has one for each way to lose a node.
-    faults: list[Fault] = [carrier_flaps, stop_during_outage] + [daemon_crash, node_outage] * 3
+    faults: list[Fault] = [carrier_flaps, stop_during_outage, *[daemon_crash, node_outage] * 3]
     faults += [stalled_disk] if has_stallable_disk else []
     faults += [device_outage, device_outage, wrong_power_status] if has_power_device else []
     return faults + ([lone_node] * 4 if nodes == 2 else [])
