@@ -33,7 +33,8 @@ class Handlers {
   /// Registers a handler. It receives `bound`, then the request unless that is Nothing, and then a Respond<Answer>.
   template <class Request, class Answer, class Handler, class... Bound>
   void add(const Operation<Request, Answer>& operation, Handler handler, Bound... bound) {
-    by_index_[operation.index] = [=](const nlohmann::json& args, const Responder& responder) {
+    by_index_[operation.index] = [handler = std::move(handler), ... bound = std::move(bound)](
+                                     const nlohmann::json& args, const Responder& responder) {
       if constexpr (std::same_as<Request, Nothing>)
         std::invoke(handler, bound..., Respond<Answer>{responder});
       else
