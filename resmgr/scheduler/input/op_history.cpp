@@ -222,7 +222,8 @@ void HistoryReplay::apply_failure(EntryIndex at, int code) {
   auto& entry = cluster_.entries[at];
   const bool probe = is_probe(entry);
   // An unexpected probe result is not a failure if it reports a valid state. The resource is adopted in that state.
-  if (probe && code == model::ocf_ok) history_.role_in_doubt = false;
+  if (entry.task == AgentTask::monitor && (code == model::ocf_ok || code == model::ocf_not_running))
+    history_.role_in_doubt = false;
   if (probe && code == model::ocf_ok) return set_role(running_role_);
   if (probe && code == model::ocf_promoted) return set_role(Role::promoted);
   if (probe && code == model::ocf_not_running) return apply_success(at, code);
@@ -274,7 +275,9 @@ void HistoryReplay::apply_failure(EntryIndex at, int code) {
 /// An expired failure no longer needs recovery. It does not prove that the operation had no effect.
 void HistoryReplay::expire(HistoryEntry& entry) {
   entry.expired = true;
-  if (entry.task == AgentTask::start || is_probe(entry))
+  // The entry of a stop has replaced those that showed the role, and no promotion is possible until a probe shows it.
+  const bool hides_role = entry.task == AgentTask::stop && resource_.has_roles() && history_.role_in_doubt;
+  if (entry.task == AgentTask::start || is_probe(entry) || hides_role)
     set_role(Role::unknown);
   else if (entry.task == AgentTask::promote || entry.task == AgentTask::demote)
     set_role(Role::promoted);

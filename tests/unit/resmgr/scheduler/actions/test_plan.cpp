@@ -463,23 +463,21 @@ TEST_CASE("plan: an instance with a failed probe that cannot be stopped blocks a
   }
 }
 
-TEST_CASE("plan: the promoted role does not move while another instance has an unknown role") {
+TEST_CASE("plan: the promoted role does not move until another instance has shown its role") {
   Cluster c{.options = no_fencing, .histories = {{"n1", ""}, {"n2", ""}, {"n3", ""}}};
   c.resources =
-      "<clone id='C'><meta_attributes id='cm'><nvpair id='cm1' name='promotable' value='true'/>"
-      "<nvpair id='cm2' name='failure-timeout' value='60'/></meta_attributes>"
+      "<clone id='C'><meta_attributes id='cm'><nvpair id='cm1' name='promotable' value='true'/></meta_attributes>"
       "<primitive id='P' class='ocf' provider='pacemaker' type='Dummy'/></clone>";
   c.attributes["n1"] = "<nvpair id='high' name='master-P' value='500'/>";
   c.attributes["n2"] = "<nvpair id='m' name='maintenance' value='true'/>";
   c.attributes["n3"] = "<nvpair id='low' name='master-P' value='5'/>";
   c.result("P", "n1", "start", 0, 0);
-  // The entry has no time, so this failure has expired.
   c.result("P", "n2", "stop", 1, 0);
   c.result("P", "n3", GENERATE("start", "promote"), 0, 0);
   for (const auto& action : done(c.plan())) CHECK(action.find("mote") == std::string::npos);
-  c.histories["n2"].clear();
-  c.result("P", "n2", "stop", 0, 0);
-  CHECK(std::ranges::count(done(c.plan()), "P promote n1") == 1);
+  // The entry has no time, so any failure-timeout makes it expire.
+  c.resources.insert(c.resources.find("</meta_attributes>"), "<nvpair id='cm2' name='failure-timeout' value='60'/>");
+  CHECK(waits(c.plan(), "P promote n1", "P probe n2"));
 }
 
 TEST_CASE("plan: a failure expires failure-timeout after the end of its operation") {
