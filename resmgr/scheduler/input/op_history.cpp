@@ -275,9 +275,15 @@ void HistoryReplay::apply_failure(EntryIndex at, int code) {
 /// An expired failure no longer needs recovery. It does not prove that the operation had no effect.
 void HistoryReplay::expire(HistoryEntry& entry) {
   entry.expired = true;
+  // Nothing waits for a probe on a node that is joining or leaving, so the resource counts as active there.
+  const Node& node = cluster_.nodes[history_.node];
+  const bool is_changing = node.pending || (node.online && node.shutdown);
+  const bool shows_stopped = entry.result == model::ocf_invalid_parameter || entry.result == model::ocf_not_installed;
+  const bool needs_probe = (entry.task == AgentTask::start || is_probe(entry)) && (!is_changing || shows_stopped);
   // The entry of a stop has replaced those that showed the role, and no promotion is possible until a probe shows it.
-  const bool hides_role = entry.task == AgentTask::stop && resource_.has_roles() && history_.role_in_doubt;
-  if (entry.task == AgentTask::start || is_probe(entry) || hides_role)
+  const bool hides_role =
+      entry.task == AgentTask::stop && resource_.has_roles() && history_.role_in_doubt && node.online && !is_changing;
+  if (needs_probe || hides_role)
     set_role(Role::unknown);
   else if (entry.task == AgentTask::promote || entry.task == AgentTask::demote)
     set_role(Role::promoted);

@@ -480,6 +480,14 @@ TEST_CASE("plan: the promoted role does not move until another instance has show
   CHECK(waits(c.plan(), "P promote n1", "P probe n2"));
 }
 
+TEST_CASE("plan: a resource whose failure has expired on a joining node does not start elsewhere") {
+  Cluster c{.options = no_fencing, .joining = "n2"};
+  c.primitive("A", "<meta_attributes id='am'><nvpair id='am1' name='failure-timeout' value='60'/></meta_attributes>");
+  c.result("A", "n1", "monitor", 7, 7);
+  c.result("A", "n2", GENERATE("start", "monitor", "stop"), 1, 0);
+  CHECK(std::ranges::count(done(c.plan()), "A start n1") == 0);
+}
+
 TEST_CASE("plan: a failure expires failure-timeout after the end of its operation") {
   const auto recheck = [](const std::string& interval, int rc) {
     Cluster c{.options = no_fencing};
