@@ -481,7 +481,7 @@ TEST_CASE("plan: the promoted role does not move until another instance has show
 }
 
 TEST_CASE("plan: a resource whose failure has expired on a joining node does not start elsewhere") {
-  Cluster c{.options = no_fencing, .joining = "n2"};
+  Cluster c{.resources = fence_device, .joining = "n2"};
   c.primitive("A", "<meta_attributes id='am'><nvpair id='am1' name='failure-timeout' value='60'/></meta_attributes>");
   c.result("A", "n1", "monitor", 7, 7);
   c.result("A", "n2", GENERATE("start", "monitor", "stop"), 1, 0);
