@@ -278,7 +278,8 @@ void HistoryReplay::expire(HistoryEntry& entry) {
   // Nothing waits for a probe on a node that is joining or leaving, so the resource counts as active there.
   const Node& node = cluster_.nodes[history_.node];
   const bool is_changing = node.pending || (node.online && node.shutdown);
-  const bool shows_stopped = entry.result == model::ocf_invalid_parameter || entry.result == model::ocf_not_installed;
+  const bool shows_stopped =
+      is_probe(entry) && (entry.result == model::ocf_invalid_parameter || entry.result == model::ocf_not_installed);
   const bool needs_probe = (entry.task == AgentTask::start || is_probe(entry)) && (!is_changing || shows_stopped);
   // The entry of a stop has replaced those that showed the role, and no promotion is possible until a probe shows it.
   const bool hides_role =

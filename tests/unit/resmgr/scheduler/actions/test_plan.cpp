@@ -484,7 +484,9 @@ TEST_CASE("plan: a resource whose failure has expired on a joining node does not
   Cluster c{.resources = fence_device, .joining = "n2"};
   c.primitive("A", "<meta_attributes id='am'><nvpair id='am1' name='failure-timeout' value='60'/></meta_attributes>");
   c.result("A", "n1", "monitor", 7, 7);
-  c.result("A", "n2", GENERATE("start", "monitor", "stop"), 1, 0);
+  const std::string task = GENERATE("start", "monitor", "stop");
+  // "Not installed" proves a stop only as the result of a probe.
+  c.result("A", "n2", task, task == "start" ? 5 : 1, 0);
   CHECK(std::ranges::count(done(c.plan()), "A start n1") == 0);
 }
 
