@@ -106,9 +106,12 @@ void Core::learn(Resource& resource, const OperationResult& result, Turn& turn) 
       // A monitor that cannot tell leaves the doubt: it may run, so an emergency stop must not pass it by.
       // What it was started with stays known: a stop needs it.
       if (!nothing_there && result.status != model::OpStatus::cancelled && !had) resource.active = op;
+      if (op.interval.count() == 0 && result.status == model::OpStatus::done && model::means_running(result.rc))
+        adopt_definition(*resource.active, op);
     }
   } else if (op.task == "start" || op.task == "migrate_from") {
-    if (!nothing_there) resource.active = op;  // also when it failed: half of it may be there
+    // A start that has failed with any exit code may have left a part of the service running.
+    if (result.status != model::OpStatus::not_installed) resource.active = op;
   } else if (model::is_reload(op.task) && result.status == model::OpStatus::done && result.rc == model::ocf_ok) {
     resource.active = op;
   }

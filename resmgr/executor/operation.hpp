@@ -37,6 +37,13 @@ struct OperationResult {
   bool first = true;  ///< recurring: first result or changed (only those are reported)
 };
 
+/// Gives the record of an active resource the agent and the parameters with which a probe has found it running.
+/// Returns whether the record has changed.
+///
+/// The definition can change in maintenance mode. A stop with the old one would succeed without stopping what the
+/// probe has found, and the resource would then start on a second node.
+bool adopt_definition(Operation& active, const Operation& probe);
+
 [[nodiscard]] Bytes encode(const Operation& operation);
 Result<Operation> decode_operation(BytesView bytes);
 /// The encoding holds only the English text of the exit reason. decode_result() returns that text verbatim.

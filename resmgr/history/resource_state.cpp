@@ -23,7 +23,18 @@ bool may_be_active_after(Entry last) {
   if (last.task() == "monitor")
     return !pending &&
            (rc == model::ocf_ok || rc == model::ocf_error || rc == model::ocf_degraded || reports_promoted(last));
-  return pending || (rc != model::ocf_not_running && rc != model::ocf_not_installed);
+  // No exit code of these operations proves a stop. An agent can return "not running" while its service is still
+  // starting, and "not installed" after a package was removed under a running service.
+  return last.task() != "start" || last.status() != model::OpStatus::not_installed;
+}
+
+/// Returns whether the last operation is a probe that could not tell the state, for example for lack of permissions.
+bool has_inconclusive_probe(ResourceEntries resource) {
+  const auto last = resource.last();
+  if (last.task() != "monitor" || last.is_pending() || may_be_active_after(last)) return false;
+  // The scheduler takes these three results of a probe as proof that the resource is not running.
+  return !last.has_rc(model::ocf_not_running) && !last.has_rc(model::ocf_not_installed) &&
+         !last.has_rc(model::ocf_invalid_parameter);
 }
 
 }  // namespace
@@ -62,12 +73,11 @@ std::optional<ActiveInstance> certainly_active(ResourceEntries resource) {
   return instance;
 }
 
-bool has_inconclusive_probe(ResourceEntries resource) {
+bool has_inconclusive_result(ResourceEntries resource) {
   const auto last = resource.last();
-  if (last.task() != "monitor" || last.is_pending() || may_be_active_after(last)) return false;
-  // The scheduler takes these three results of a probe as proof that the resource is not running.
-  return !last.has_rc(model::ocf_not_running) && !last.has_rc(model::ocf_not_installed) &&
-         !last.has_rc(model::ocf_invalid_parameter);
+  if (last.task() == "monitor") return has_inconclusive_probe(resource);
+  return last.task() != "stop" && !last.is_pending() &&
+         (last.has_rc(model::ocf_not_running) || last.has_rc(model::ocf_not_installed));
 }
 
 bool may_have_arrived(ResourceEntries resource) {

@@ -167,8 +167,8 @@ void LocalHistory::learn(const executor::OperationResult& result) {
     assume_active(op);
     // After a refresh, the DC takes the parameters of the probe for those of the running resource. The probe after a
     // restart of this process must report the same ones, or the DC would restart the resource.
-    auto& known = actives_.at(op.resource).operation.parameters;
-    if (!is_recurring(op) && !is_starting(op.resource) && std::exchange(known, op.parameters) != op.parameters)
+    auto& known = actives_.at(op.resource).operation;
+    if (!is_recurring(op) && !is_starting(op.resource) && executor::adopt_definition(known, op))
       changed_.insert(op.resource);
     if (!is_in_flight(op.resource, "promote")) set_promoted(op.resource, model::means_promoted(result.rc));
   } else if (model::is_reload(op.task) && !is_failure(result)) {

@@ -105,7 +105,7 @@ void clean_node(NodeId node, const NamedResource& named, bool refresh, SharedCib
       if (awaits_unfencing) attributes::set_transient(document, uuid, model::unknown_resources_attribute, "true");
       has_erased_active = true;
     }
-    if (is_member) erased.add(history.find(uuid, resource));
+    if (is_member) erased.add(nodes.level(), history.find(uuid, resource));
     forget_resource(history, uuid, resource);
     forget_failures(document, uuid, resource);
     cleaned.items.push_back({resource, nodes.name_of(node)});

@@ -7,7 +7,7 @@
 
 #include "common/base/text.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
-#include "resmgr/history/resource_state.hpp"
+#include "resmgr/controller/replica/history.hpp"
 #include "resmgr/model/fence_agent_traits.hpp"
 #include "resmgr/model/ocf.hpp"
 #include "resmgr/model/unfencing_attributes.hpp"
@@ -16,9 +16,9 @@ namespace relevo::controller {
 namespace {
 
 /// A probe that is pending or has failed proves nothing, because a node without storage access often has one.
-bool proves_stop(op_history::ResourceEntries entries) {
+bool proves_stop(std::uint8_t level, op_history::ResourceEntries entries) {
   const auto last = entries.last();
-  if (!last || op_history::may_be_active(entries)) return false;
+  if (!last || may_be_active_at(level, entries)) return false;
   const auto rc = last.rc();
   return last.task() != "monitor" ||
          (!last.is_pending() && (rc == model::ocf_not_running || rc == model::ocf_not_installed));
@@ -33,9 +33,9 @@ void add_to_list(cib::Document& cib, std::string_view uuid, std::string_view att
 
 }  // namespace
 
-void ErasedHistory::add(op_history::ResourceEntries entries) {
+void ErasedHistory::add(std::uint8_t level, op_history::ResourceEntries entries) {
   const auto word = fmt::format(" {}", entries.id());
-  if (!proves_stop(entries)) resources_ += word;
+  if (!proves_stop(level, entries)) resources_ += word;
   for (const auto entry : entries.entries())
     if (entry.exit_reason() == model::automatic_unfencing_reason) unfencing_devices_ += word;
 }
@@ -46,7 +46,7 @@ void ErasedHistory::store(cib::Document& cib, std::string_view uuid) const {
 }
 
 bool outlasts_pending_probe(std::string_view task, int rc, const executor::Operation& next) {
-  const bool shows_stopped = task != "stop" && (rc == model::ocf_not_running || rc == model::ocf_not_installed);
+  const bool shows_stopped = task == "monitor" && (rc == model::ocf_not_running || rc == model::ocf_not_installed);
   return next.task == "monitor" && next.interval.count() == 0 && rc != model::ocf_ok && !shows_stopped;
 }
 

@@ -77,7 +77,7 @@ std::string cancelled_task(const executor::Operation& cancel) {
 }
 
 bool may_be_active_at(std::uint8_t level, op_history::ResourceEntries entries) {
-  if (level < recovery_level && op_history::has_inconclusive_probe(entries))
+  if (level < recovery_level && op_history::has_inconclusive_result(entries))
     return op_history::may_have_arrived(entries);
   return op_history::may_be_active(entries);
 }

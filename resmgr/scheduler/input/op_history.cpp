@@ -279,7 +279,8 @@ void HistoryReplay::expire(HistoryEntry& entry) {
   const Node& node = cluster_.nodes[history_.node];
   const bool is_changing = node.pending || (node.online && node.shutdown);
   const bool shows_stopped =
-      is_probe(entry) && (entry.result == model::ocf_invalid_parameter || entry.result == model::ocf_not_installed);
+      entry.status == model::OpStatus::not_installed ||
+      (is_probe(entry) && (entry.result == model::ocf_invalid_parameter || entry.result == model::ocf_not_installed));
   const bool needs_probe = (entry.task == AgentTask::start || is_probe(entry)) && (!is_changing || shows_stopped);
   // The entry of a stop has replaced those that showed the role, and no promotion is possible until a probe shows it.
   const bool hides_role =

@@ -70,6 +70,21 @@ TEST_CASE("a cleanup names the recurring operations that have to be cancelled wi
   }
 }
 
+TEST_CASE("the saved record of an active resource has the agent with which a probe has last found it") {
+  LocalHistory local;
+  for (const auto* task : {"start", "monitor"}) {
+    executor::OperationResult result;
+    result.operation = operation(task, 0);
+    result.operation.type = fmt::format("AgentOf{}", task);
+    result.rc = 0;
+    result.status = OpStatus::done;
+    local.began(result.operation, {});
+    local.ended(result);
+  }
+  REQUIRE(local.actives().size() == 1);
+  CHECK(local.actives().front().type == "AgentOfmonitor");
+}
+
 TEST_CASE("an address whose monitor reports it as not running stays active until its stop") {
   auto monitor = operation("monitor", 10000);
   monitor.klass = "ocf";

@@ -349,6 +349,7 @@ struct ExpiringFailures {
 
 TEST_CASE_METHOD(ExpiringFailures, "leaving: the history shows a failed start while the probe after its expiry runs",
                  "[controller]") {
+  failure.rc = GENERATE(1, 5, 7);
   node.feed(failure);
   const auto probe = take("monitor");
   REQUIRE(probe.resource == "db");

@@ -31,16 +31,32 @@ TEST_CASE("executor: active is what was started or seen running and not stopped 
   s.done(1);
   s.execute(operation("e", "start"));
   s.done(5);
-  CHECK(active_names(s.core) == "acd");  // d failed half-way and may hold something; e has no agent that could
+  CHECK(active_names(s.core) == "acde");  // a failed start may have had an effect, whatever its exit code
   s.execute(operation("a", "stop"));
   s.done(1);
-  CHECK(active_names(s.core) == "acd");
+  CHECK(active_names(s.core) == "acde");
   s.execute(operation("a", "stop"));
   s.done(0);
-  CHECK(active_names(s.core) == "cd");
+  CHECK(active_names(s.core) == "cde");
   s.execute(operation("c", "monitor"));
   s.done(7);
-  CHECK(active_names(s.core) == "d");
+  CHECK(active_names(s.core) == "de");
+}
+
+TEST_CASE("executor: a stop uses the definition with which a probe has last found the resource", "[executor]") {
+  Script s;
+  auto start = operation("a", "start");
+  start.parameters = {{"password", "plain"}, {"port", "1"}};
+  s.execute(start);
+  s.done(GENERATE(0, 1, 5));
+  auto probe = operation("a", "monitor");
+  probe.parameters = {{"password", "lrm://"}, {"port", "2"}};
+  probe.type = "Corrected";
+  s.execute(probe);
+  s.done(0);
+  REQUIRE(s.core.actives().size() == 1);
+  CHECK(s.core.actives().front().type == "Corrected");
+  CHECK(s.core.actives().front().parameters == decltype(start.parameters){{"password", "plain"}, {"port", "2"}});
 }
 
 TEST_CASE("executor: an urgent stop kills what runs and drops what waits", "[executor]") {

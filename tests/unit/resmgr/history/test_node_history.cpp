@@ -88,6 +88,17 @@ TEST_CASE("A probe that cannot tell the state does not prove a stop") {
   }
 }
 
+TEST_CASE("No exit code of an operation that changes the state proves a stop") {
+  const auto* task = GENERATE("start", "promote", "demote", "reload", "migrate_to");
+  const int rc = GENERATE(5, 7);
+  CAPTURE(task, rc);
+  const SampleHistory failed(entry_xml("A_last_0", task, 5, rc));
+  CHECK(may_be_active(failed.resource()));
+  CHECK(has_inconclusive_result(failed.resource()));
+  const SampleHistory without_agent(entry_xml("A_last_0", task, 5, 5, 7));
+  CHECK(may_be_active(without_agent.resource()) == (std::string_view(task) != "start"));
+}
+
 TEST_CASE("A failed probe does not prove that an instance is unpromoted") {
   for (const int rc : {0, 1, 3, 4, 6}) {
     INFO(rc);
