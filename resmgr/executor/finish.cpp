@@ -5,6 +5,7 @@
 #include "resmgr/executor/outcome.hpp"
 #include "resmgr/executor/services.hpp"
 #include "resmgr/model/ocf.hpp"
+#include "resmgr/model/stored_secret.hpp"
 
 namespace relevo::executor {
 namespace {
@@ -106,8 +107,14 @@ void Core::learn(Resource& resource, const OperationResult& result, Turn& turn) 
       // A monitor that cannot tell leaves the doubt: it may run, so an emergency stop must not pass it by.
       // What it was started with stays known: a stop needs it.
       if (!nothing_there && result.status != model::OpStatus::cancelled && !had) resource.active = op;
-      if (op.interval.count() == 0 && result.status == model::OpStatus::done && model::means_running(result.rc))
-        adopt_definition(*resource.active, op);
+      if (op.interval.count() == 0 && result.status == model::OpStatus::done && model::means_running(result.rc)) {
+        // A probe does not show that a changed secret works, so the stop keeps the one of the start.
+        auto found = op;
+        for (auto& [name, value] : found.parameters)
+          if (model::needs_decryption(value) && resource.active->parameters.contains(name))
+            value = resource.active->parameters.at(name);
+        adopt_definition(*resource.active, found);
+      }
     }
   } else if (op.task == "start" || op.task == "migrate_from") {
     // A start that has failed with any exit code may have left a part of the service running.

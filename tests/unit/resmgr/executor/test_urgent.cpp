@@ -50,7 +50,7 @@ TEST_CASE("executor: a stop uses the definition with which a probe has last foun
   s.execute(start);
   s.done(GENERATE(0, 1, 5));
   auto probe = operation("a", "monitor");
-  probe.parameters = {{"password", "lrm://"}, {"port", "2"}};
+  probe.parameters = {{"password", GENERATE("lrm://", "lrm://1/changed")}, {"port", "2"}};
   probe.type = "Corrected";
   s.execute(probe);
   s.done(0);
