@@ -216,6 +216,8 @@ def read_only_disk(r: Round) -> None:
         r.run(node, "mount", "--bind", "-o", "ro", state, state, check=False)
         time.sleep(r.outage_time())
         r.run(node, "sh", "-c", f"! mountpoint -q {state} || {{ mount -o remount,bind,rw {state}; umount --lazy {state}; }}", check=False)
+        # A daemon that systemd has started in the meantime has its own copy of the mount in its sandbox.
+        r.run(node, "sh", "-c", f"nsenter --mount --target $(pidof -s relevo-membershipd) mount -o remount,bind,rw {state}", check=False)
 
 
 def short_disturbance(r: Round) -> None:
