@@ -113,10 +113,6 @@ Operations set_cluster_property(const Document& document, std::string_view name,
   return set_pair(document, section_pairs(document, "crm_config"), name, value);
 }
 
-Operations unset_cluster_property(const Document& document, std::string_view name) {
-  return unset_pair(section_pairs(document, "crm_config"), name);
-}
-
 Operations set_node_attribute(const Document& document, std::string_view node_id, std::string_view name,
                               std::string_view value) {
   return set_pair(document, node_pairs(document, node_id, "instance_attributes"), name, value);
@@ -147,26 +143,6 @@ Operations set_instance_attributes(const Document& document, std::string_view re
 
 Operations set_default(const Document& document, std::string_view section, std::string_view name, std::string_view value) {
   return set_pair(document, section_pairs(document, section), name, value);
-}
-
-Operations unset_default(const Document& document, std::string_view section, std::string_view name) {
-  return unset_pair(section_pairs(document, section), name);
-}
-
-Operations add_location(const Document& document, std::string_view resource, std::string_view node, model::Score score) {
-  const auto text = model::to_string(score);
-  const auto id = free_id(document, fmt::format("location-{}-{}-{}", resource, node, text));
-  return {Operation{Verb::create, "constraints",
-                    fmt::format("<rsc_location id=\"{}\" rsc=\"{}\" node=\"{}\" score=\"{}\"/>", xml::escape(id),
-                                xml::escape(resource), xml::escape(node), text)}};
-}
-
-Operations remove_constraint(const Document& document, std::string_view id) {
-  std::string tag = "rsc_location";
-  const auto constraints = document.section("constraints");
-  for (auto constraint = xml::first_element(constraints); constraint; constraint = xml::next_element(constraint))
-    if (xml::attribute(constraint, "id") == id) tag = constraint.name();
-  return {Operation{Verb::remove, "constraints", fmt::format("<{} id=\"{}\"/>", tag, xml::escape(id))}};
 }
 
 }  // namespace relevo::cib::edit

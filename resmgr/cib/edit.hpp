@@ -18,8 +18,6 @@ using Pairs = std::vector<std::pair<std::string, std::string>>;
 
 /// A cluster option, in the first property set or in a new `cib-bootstrap-options`.
 [[nodiscard]] Operations set_cluster_property(const Document& document, std::string_view name, std::string_view value);
-/// Empty when it is not set.
-[[nodiscard]] Operations unset_cluster_property(const Document& document, std::string_view name);
 
 /// A permanent attribute of the node with this `id` (not its name), such as standby=on, in `nodes-ID`.
 [[nodiscard]] Operations set_node_attribute(const Document& document, std::string_view node_id, std::string_view name,
@@ -37,7 +35,6 @@ using Pairs = std::vector<std::pair<std::string, std::string>>;
 /// A default; `section` is rsc_defaults or op_defaults.
 [[nodiscard]] Operations set_default(const Document& document, std::string_view section, std::string_view name,
                                      std::string_view value);
-[[nodiscard]] Operations unset_default(const Document& document, std::string_view section, std::string_view name);
 
 /// An element whose blocks of name and value pairs are edited. The functions above are made of it; programs that name
 /// the block use it themselves.
@@ -59,12 +56,6 @@ struct PairOwner {
 [[nodiscard]] Operations set_pair(const Document& document, const PairOwner& owner, std::string_view name,
                                   std::string_view value);
 [[nodiscard]] Operations unset_pair(const PairOwner& owner, std::string_view name);
-
-/// `location-RESOURCE-NODE-SCORE`.
-[[nodiscard]] Operations add_location(const Document& document, std::string_view resource, std::string_view node,
-                                      model::Score score);
-/// Any constraint by its id; when there is none, an operation that fails with not_found.
-[[nodiscard]] Operations remove_constraint(const Document& document, std::string_view id);
 
 /// `wanted` made fit for an id (other characters become '.'), with -1, -2, ... when it is taken in the configuration.
 [[nodiscard]] std::string free_id(const Document& document, std::string_view wanted);

@@ -83,10 +83,4 @@ std::vector<UserMessage> unsafe_watchdog_properties(const Document& document, st
   return errors;
 }
 
-Status check_watchdog_properties(const Document& document, std::chrono::seconds timeout, bool has_disks) {
-  const auto errors = unsafe_watchdog_properties(document, timeout, has_disks);
-  if (errors.empty()) return {};
-  return fail(errors.front());
-}
-
 }  // namespace relevo::cib

@@ -70,7 +70,5 @@ struct NodeWatchdog {
 /// `timeout` is the longest watchdog timeout of any node.
 [[nodiscard]] std::vector<UserMessage> unsafe_watchdog_properties(const Document& document,
                                                                   std::chrono::seconds timeout, bool has_disks);
-/// Fails with the first of those messages.
-Status check_watchdog_properties(const Document& document, std::chrono::seconds timeout, bool has_disks);
 
 }  // namespace relevo::cib

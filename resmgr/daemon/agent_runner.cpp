@@ -105,7 +105,6 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
   std::set<RunToken> missing_units;  ///< runs of the class `service` that need the init script
   OnResult on_result;
   std::function<void(const Note&)> on_note;
-  std::function<void()> on_actives_changed;
 
   void step(const executor::Input& input) {
     auto out = core.step(input, loop.now(), loop.wall());
@@ -115,10 +114,6 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
     for (auto& note : out.notes) say(std::move(note));
     if (out.ended && options.on_run_ended) options.on_run_ended(out.ended->operation, out.ended->started);
     if (out.ended) services->step(std::move(*out.ended));
-    if (out.actives_changed && on_actives_changed)
-      deliver([](Impl& self) {
-        if (self.on_actives_changed) self.on_actives_changed();
-      });
     if (const auto next = core.next_deadline()) alarm.set(*next);
   }
 
@@ -244,7 +239,6 @@ AgentRunner::~AgentRunner() { impl_->children.clear(); }
 
 void AgentRunner::on_result(OnResult handler) { impl_->on_result = std::move(handler); }
 void AgentRunner::on_note(std::function<void(const Note&)> handler) { impl_->on_note = std::move(handler); }
-void AgentRunner::on_actives_changed(std::function<void()> handler) { impl_->on_actives_changed = std::move(handler); }
 
 int AgentRunner::execute(executor::Operation operation, bool urgent) {
   // A stop cancels a blocked start. Otherwise the stop would be delayed, and the obsolete start would still run.
@@ -281,15 +275,11 @@ void AgentRunner::set_unmanaged(std::set<std::string> resources) {
 void AgentRunner::set_secret_keys(std::set<std::string> keys) { impl_->step(executor::SetSecretKeys{std::move(keys)}); }
 
 std::vector<executor::Operation> AgentRunner::actives() const { return impl_->core.actives(); }
-std::vector<executor::Operation> AgentRunner::recurring() const { return impl_->core.recurring(); }
 std::vector<executor::Operation> AgentRunner::recurring(const std::string& resource) const {
   return impl_->core.recurring(resource);
 }
 
-void AgentRunner::restore(const std::vector<executor::Operation>& actives,
-                          const std::vector<executor::Operation>& recurring) {
-  impl_->step(executor::Restore{actives, recurring});
-}
+void AgentRunner::restore(const std::vector<executor::Operation>& actives) { impl_->step(executor::Restore{actives}); }
 
 std::size_t AgentRunner::busy() const { return impl_->core.busy(); }
 const std::string& AgentRunner::state_folder() const { return impl_->state_folder; }

@@ -54,8 +54,6 @@ class AgentRunner {
   /// each changed one.
   void on_result(OnResult handler);
   void on_note(std::function<void(const Note&)> handler);
-  /// Called after actives() or recurring() changed (to save them).
-  void on_actives_changed(std::function<void()> handler);
 
   /// Queues an operation and gives its call id. Task `cancel` ends the recurring operation that
   /// `meta["operation"]` (default: monitor) and `interval` name; its result is always 0.
@@ -82,12 +80,10 @@ class AgentRunner {
 
   /// What was started or seen running and was not stopped since: the operation that said so, with its parameters.
   [[nodiscard]] std::vector<executor::Operation> actives() const;
-  /// The recurring operations at work.
-  [[nodiscard]] std::vector<executor::Operation> recurring() const;
   /// Returns the recurring operations of one resource.
   [[nodiscard]] std::vector<executor::Operation> recurring(const std::string& resource) const;
-  /// After a restart of the daemon: what an earlier run had. Recurring operations run again at once.
-  void restore(const std::vector<executor::Operation>& actives, const std::vector<executor::Operation>& recurring);
+  /// After a restart of the daemon: what an earlier run had.
+  void restore(const std::vector<executor::Operation>& actives);
   /// Operations queued or running, recurring ones that only wait for their time not counted.
   [[nodiscard]] std::size_t busy() const;
 

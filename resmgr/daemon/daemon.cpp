@@ -140,7 +140,7 @@ void Daemon::take_over(controller::Started& started) {
   std::erase_if(unprobed, [&](const auto& active) {
     return std::ranges::find(unsettled, active.resource, &executor::Operation::resource) == unsettled.end();
   });
-  runner_->restore(unprobed, {});
+  runner_->restore(unprobed);
   started.remembered = std::move(actives->operations);
 }
 

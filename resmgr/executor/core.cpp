@@ -191,13 +191,8 @@ void Core::on(const Cancel& in, Turn& turn) {
   std::erase_if(resource.queue, is_dropped);
 }
 
-void Core::on(const Restore& in, Turn& turn) {
+void Core::on(const Restore& in, Turn& /*turn*/) {
   for (const auto& op : in.actives) resources_[op.resource].active = op;
-  for (const auto& op : in.recurring) {
-    if (op.interval.count() <= 0 || !is_supported(op)) continue;
-    add_recurring(touch(op.resource), Job{op, ++call_id_, {}, turn.now}, turn);
-  }
-  turn.out.actives_changed = true;
 }
 
 void Core::execute_cancel(Resource& resource, Job job, Turn& turn) {
@@ -230,13 +225,11 @@ void Core::add_recurring(Resource& resource, Job job, Turn& turn) {
   // The transition waits for the first result. With `interval-origin`, that could block other actions for a day.
   if (waits && job.operation.start_delay > longest_awaited_delay)
     answer(job, job.operation.expected_rc, model::OpStatus::done, {}, turn);
-  turn.out.actives_changed = true;
 }
 
 void Core::end_recurring(Resource& resource, const Key& key, std::optional<Job> waiting, Turn& turn) {
   const auto it = resource.recurring.find(key);
   if (it != resource.recurring.end()) {
-    turn.out.actives_changed = true;
     if (resource.run && resource.run->job.recurring == key) {
       it->second.cancelled = true;
       if (waiting) it->second.waiting_cancels.push_back(std::move(*waiting));

@@ -74,7 +74,7 @@ struct Observe {
 };
 /// What an earlier run of the daemon had.
 struct Restore {
-  std::vector<Operation> actives, recurring;
+  std::vector<Operation> actives;
 };
 /// An event suggests that the state of a resource has changed. Its recurring monitor runs early, if it has one.
 struct TriggerMonitor {
@@ -135,7 +135,6 @@ struct Output {
   std::vector<Effect> effects;
   std::vector<Note> notes;
   std::optional<RunEnded> ended;
-  bool actives_changed = false;  ///< actives() or recurring() answers otherwise than before
 };
 
 /// Limits on the operations of all resources together. Fence calls are exempt.
@@ -345,7 +344,7 @@ class Core {
   static OperationResult result_of(const Run& run, const ChildDone& done, Outcome outcome);
   void finish(Resource& resource, const Run& run, OperationResult result, Turn& turn);
   void finish_recurring(Resource& resource, const Key& key, OperationResult result, Turn& turn);
-  void learn(Resource& resource, const OperationResult& result, Turn& turn);
+  void learn(Resource& resource, const OperationResult& result);
   void answer(const Job& job, int rc, model::OpStatus status, UserMessage reason, Turn& turn);
   /// Such a task is queued or running.
   static bool has(const Resource& resource, std::string_view task);

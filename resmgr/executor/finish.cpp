@@ -62,7 +62,7 @@ void Core::on(const ChildDone& child, Turn& turn) {
 }
 
 void Core::finish(Resource& resource, const Run& run, OperationResult result, Turn& turn) {
-  learn(resource, result, turn);
+  learn(resource, result);
   note_automatic_unfencing(result);
   note_reload_support(result);
   finish_trigger(resource, run, result, turn);
@@ -94,7 +94,7 @@ void Core::finish_recurring(Resource& resource, const Key& key, OperationResult 
   }
 }
 
-void Core::learn(Resource& resource, const OperationResult& result, Turn& turn) {
+void Core::learn(Resource& resource, const OperationResult& result) {
   const auto& op = result.operation;
   const bool had = resource.active.has_value();
   const bool nothing_there = result.status == model::OpStatus::not_installed || result.rc == model::ocf_not_installed;
@@ -122,7 +122,6 @@ void Core::learn(Resource& resource, const OperationResult& result, Turn& turn) 
   } else if (model::is_reload(op.task) && result.status == model::OpStatus::done && result.rc == model::ocf_ok) {
     resource.active = op;
   }
-  if (had != resource.active.has_value()) turn.out.actives_changed = true;
 }
 
 void Core::answer(const Job& job, int rc, model::OpStatus status, UserMessage reason, Turn& turn) {

@@ -70,7 +70,7 @@ void Core::on(const Observe& in, Turn& turn) {
     result.operation.transition_key.clear();
     result.call_id = ++call_id_;
   }
-  learn(resource, result, turn);
+  learn(resource, result);
   turn.out.effects.emplace_back(std::move(result));
 }
 

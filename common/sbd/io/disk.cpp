@@ -117,14 +117,6 @@ Result<std::size_t> Disk::allocate(std::string_view node) const {
   return fail(msg::sbd::no_free_slot(path_, node));
 }
 
-Result<Mailbox> Disk::read_mailbox(std::size_t slot) const {
-  const auto sector = read_sectors(mailbox_sector(slot), 1);
-  if (!sector) return pass(sector.error());
-  auto mailbox = decode_mailbox(*sector);
-  if (!mailbox) return in_context(mailbox.error(), path_);
-  return mailbox;
-}
-
 Result<Mailbox> Disk::read_mailbox(std::size_t slot, std::string_view node) const {
   const auto sectors = read_sectors(name_sector(slot), 2);
   if (!sectors) return pass(sectors.error());

@@ -40,8 +40,6 @@ class Disk {
   /// to detect another node that claims the same slot.
   Result<std::size_t> allocate(std::string_view node) const;
 
-  /// Reads one sector. It does not check the header or the owner of the slot.
-  Result<Mailbox> read_mailbox(std::size_t slot) const;
   /// Reads the mailbox of a slot, and fails unless the slot still belongs to `node`.
   Result<Mailbox> read_mailbox(std::size_t slot, std::string_view node) const;
   /// Writes one sector, and returns when the device has stored it.

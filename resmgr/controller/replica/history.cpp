@@ -195,10 +195,6 @@ bool forget_resource(HistoryView view, std::string_view uuid, std::string_view r
 
 bool has_pending(const cib::Document& cib, std::string_view uuid) { return HistoryView(cib).node(uuid).has_pending(); }
 
-bool is_known(const cib::Document& cib, std::string_view uuid, std::string_view resource) {
-  return op_history::has_known_state(HistoryView(cib).node(uuid).find(resource));
-}
-
 std::vector<std::string> recorded_resources(const cib::Document& cib, std::string_view uuid) {
   std::vector<std::string> names;
   for (const auto resource : HistoryView(cib).node(uuid).resources()) names.emplace_back(resource.id());

@@ -59,8 +59,6 @@ bool forget_last_failure(HistoryView view, std::string_view uuid, std::string_vi
 bool forget_resource(HistoryView view, std::string_view uuid, std::string_view resource);
 /// Whether any operation on the node is recorded as pending.
 [[nodiscard]] bool has_pending(const cib::Document& cib, std::string_view uuid);
-/// The history tells whether the resource runs on the node: a probe that has not ended tells nothing.
-[[nodiscard]] bool is_known(const cib::Document& cib, std::string_view uuid, std::string_view resource);
 /// The resources in the node's history, in document order.
 [[nodiscard]] std::vector<std::string> recorded_resources(const cib::Document& cib, std::string_view uuid);
 

@@ -18,9 +18,9 @@ TEST_CASE("edit: a cluster property makes the bootstrap set, changes it, and goe
         "name=\"stonith-enabled\" value=\"false\"/></cluster_property_set></crm_config>");
   const auto two = after(one, edit::set_cluster_property(one, "stonith-enabled", "true"));
   CHECK(xml::attribute(xml::find(two.root(), "nvpair"), "value") == "true");
-  const auto gone = after(two, edit::unset_cluster_property(two, "stonith-enabled"));
+  const auto gone = after(two, edit::unset_pair(edit::section_pairs(two, "crm_config"), "stonith-enabled"));
   CHECK(section_text(gone, "crm_config") == "<crm_config><cluster_property_set id=\"cib-bootstrap-options\"/></crm_config>");
-  CHECK(edit::unset_cluster_property(gone, "stonith-enabled").empty());
+  CHECK(edit::unset_pair(edit::section_pairs(gone, "crm_config"), "stonith-enabled").empty());
 }
 
 TEST_CASE("edit: an option keeps the ids that it has, and rule sets are left alone", "[cib]") {
@@ -58,30 +58,24 @@ TEST_CASE("edit: meta attributes and parameters of a resource inside a group", "
   CHECK(xml::attribute(xml::find(state.root(), "nvpair", "VIP-instance_attributes-nic"), "value") == "eth1");
 }
 
-TEST_CASE("edit: a resource or constraint that is not there makes a change that fails", "[cib]") {
+TEST_CASE("edit: a resource that is not there makes a change that fails", "[cib]") {
   const auto start = document();
   CHECK(sample::run(start, edit::set_meta_attribute(start, "none", "a", "b")).error().kind == ErrorKind::not_found);
-  CHECK(sample::run(start, edit::remove_constraint(start, "none")).error().kind == ErrorKind::not_found);
 }
 
 TEST_CASE("edit: defaults make their section", "[cib]") {
   const auto start = document();
   const auto end = after(start, edit::set_default(start, "op_defaults", "timeout", "20s"));
   CHECK(section_text(end, "op_defaults") ==
-        "<op_defaults><meta_attributes id=\"op_defaults-meta_attributes\"><nvpair id=\"op_defaults-meta_attributes-timeout\" "
+        "<op_defaults><meta_attributes id=\"op_defaults-meta_attributes\"><nvpair "
+        "id=\"op_defaults-meta_attributes-timeout\" "
         "name=\"timeout\" value=\"20s\"/></meta_attributes></op_defaults>");
-  CHECK(edit::unset_default(end, "op_defaults", "timeout").size() == 1);
-  CHECK(edit::unset_default(end, "rsc_defaults", "timeout").empty());
 }
 
-TEST_CASE("edit: a location constraint has pcs's id, and another when that is taken", "[cib]") {
-  const auto start = document();
-  const auto one = after(start, edit::add_location(start, "VIP", "n1", model::Score(model::Score::infinity)));
-  CHECK(section_text(one, "constraints") ==
-        "<constraints><rsc_location id=\"location-VIP-n1-INFINITY\" rsc=\"VIP\" node=\"n1\" score=\"INFINITY\"/></constraints>");
-  CHECK(edit::free_id(one, "location-VIP-n1-INFINITY") == "location-VIP-n1-INFINITY-1");
-  const auto none = after(one, edit::remove_constraint(one, "location-VIP-n1-INFINITY"));
-  CHECK(section_text(none, "constraints") == "<constraints/>");
+TEST_CASE("edit: an ID that is taken gets a number", "[cib]") {
+  const auto start = document(sample::wrap(sample::configuration(sample::primitive)));
+  CHECK(edit::free_id(start, "VIP") == "VIP-1");
+  CHECK(edit::free_id(start, "other") == "other");
 }
 
 TEST_CASE("edit: names and values from people cannot break out of the XML", "[cib]") {

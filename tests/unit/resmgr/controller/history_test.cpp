@@ -6,6 +6,7 @@
 #include "resmgr/controller/local/local.hpp"
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/controller/replica/status.hpp"
+#include "resmgr/history/resource_state.hpp"
 #include "resmgr/model/ocf.hpp"
 
 using namespace relevo;
@@ -199,11 +200,12 @@ TEST_CASE("history: a stop ends the recurring entries and keeps the failure", "[
 
 TEST_CASE("history: a probe that has not ended tells nothing of the resource", "[controller]") {
   auto cib = with_member();
-  CHECK_FALSE(is_known(cib, "1", "VIP"));
+  const auto is_known = [&] { return op_history::has_known_state(HistoryView(cib).node("1").find("VIP")); };
+  CHECK_FALSE(is_known());
   record(cib, "1", "nodo1", pending(operation("monitor", 0, 7), {}));
-  CHECK_FALSE(is_known(cib, "1", "VIP"));
+  CHECK_FALSE(is_known());
   record(cib, "1", "nodo1", ended(operation("monitor", 0, 7), 7));
-  CHECK(is_known(cib, "1", "VIP"));
+  CHECK(is_known());
 }
 
 TEST_CASE("history: the late answer of a probe does not hide a start in flight", "[controller]") {

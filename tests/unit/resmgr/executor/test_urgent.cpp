@@ -22,7 +22,6 @@ TEST_CASE("executor: active is what was started or seen running and not stopped 
   s.execute(operation("a", "start"));
   CHECK(active_names(s.core) == "");
   s.done(0);
-  CHECK(s.last.actives_changed);
   s.execute(operation("b", "monitor"));
   s.done(7);
   s.execute(operation("c", "monitor"));
@@ -116,15 +115,11 @@ TEST_CASE("executor: without a recurring monitor an observation is a monitor of 
   CHECK(s.results.back().operation.interval == 0s);
 }
 
-TEST_CASE("executor: after a restart of the daemon what it had is active and watched again", "[executor]") {
+TEST_CASE("executor: after a restart of the daemon what it had is active again", "[executor]") {
   Script before;
   before.execute(operation("a", "start"));
   before.done(0);
-  before.execute(operation("a", "monitor", 10s));
-  before.done(0);
   Script after;
-  CHECK(after.feed(Restore{before.core.actives(), before.core.recurring()}) == "run a monitor");
+  after.feed(Restore{before.core.actives()});
   CHECK(active_names(after.core) == "a");
-  CHECK(after.done(0) == "a monitor rc=0 status=0");
-  CHECK(after.after(10s) == "run a monitor");
 }

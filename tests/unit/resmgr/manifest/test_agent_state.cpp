@@ -78,7 +78,7 @@ struct AgentCluster : Cluster {
 
   void replace_constraint(const std::string& prefix, const std::string& value) {
     if (const auto id = prefix + "-r0-db-clone"; xml::find(cib.section("constraints"), "rsc_location", id))
-      change(cib::edit::remove_constraint(cib, id));
+      change({{cib::Verb::remove, "constraints", fmt::format(R"(<rsc_location id="{}"/>)", id)}});
     if (!value.empty()) create(drbd_constraint(prefix, value));
   }
 
