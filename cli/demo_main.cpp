@@ -12,11 +12,11 @@
 // NOLINTNEXTLINE(bugprone-exception-escape): an exception of a library ends the demonstration with its message
 int main(int argc, char** argv) {
   using namespace relevo::cli;
-  if (argc < 2) return lab::run_demo({});
+  if (argc < 2) return lab::demo_command().run("relevo demo", {});
   const std::string command = argv[1];
   const std::vector<std::string> args(argv + 2, argv + argc);
-  if (command == "demo") return lab::run_demo(args);
-  if (command == "lab") return lab::run(args);
+  if (command == "demo") return lab::demo_command().run("relevo demo", args);
+  if (command == "lab") return run_command("relevo lab", lab::commands(), args);
   if (command == "cluster") return run_command("relevo cluster", cluster::commands(), args);
   return pcs::run({argv + 1, argv + argc});
 }

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "cli/cluster_admin/dlm_stop.hpp"
+#include "cli/cluster_report/report.hpp"
 #include "cli/commands/api/api.hpp"
 #include "cli/commands/apply/apply.hpp"
 #include "cli/commands/cluster/cluster.hpp"
@@ -93,16 +94,17 @@ int run_pcs(const Args& args, bool is_pcs = false) {
   const bool asks_hosts = args.size() > 1 && args[0] == "status" && args[1] == "pcsd" &&
                           io::file_exists(io::find_root("").hostd_socket()) &&
                           !select_options(args, {}, {"--root"}).has("--root");
-  return asks_hosts ? hosts::pcsd_main(with_word("status", without_ignored_options({args.begin() + 2, args.end()})))
+  return asks_hosts ? run_command("relevo pcsd", hosts::pcsd_commands(),
+                                  with_word("status", without_ignored_options({args.begin() + 2, args.end()})))
                     : pcs::run(args, is_pcs);
 }
 
 /// `quorum status` is an alias of corosync-quorumtool, and accepts all of its options.
-int run_quorum(const Args& args) {
+CommandTable quorum_commands() {
   auto table = quorum::commands();
   table.insert(table.begin(),
                Command{"status", "Show the votes and members in corosync-quorumtool format", corosync::quorumtool});
-  return run_command("relevo quorum", table, args);
+  return table;
 }
 
 /// Dispatches a command line of pcs. `args` starts with the command name.
@@ -110,11 +112,12 @@ int dispatch_pcs(const Args& args) {
   if (args.empty()) return run_pcs(args);
   const Args rest(args.begin() + 1, args.end());
   if (args[0] == "cluster") return run_cluster(rest, true);
-  if (args[0] == "host") return hosts::host_main(without_ignored_options(rest));
-  if (args[0] == "pcsd") return hosts::pcsd_main(without_ignored_options(rest));
+  if (args[0] == "host") return run_command("relevo host", hosts::host_commands(), without_ignored_options(rest));
+  if (args[0] == "pcsd") return run_command("relevo pcsd", hosts::pcsd_commands(), without_ignored_options(rest));
   if (args[0] != "quorum") return run_pcs(args, true);
   const bool has_subcommand = !rest.empty() && (!rest[0].starts_with("--") || rest[0] == "--help");
-  return run_quorum(without_ignored_options(has_subcommand ? rest : with_word("config", rest)));
+  return run_command("relevo quorum", quorum_commands(),
+                     without_ignored_options(has_subcommand ? rest : with_word("config", rest)));
 }
 
 int run_as_pcs(const Args& args) {
@@ -154,18 +157,19 @@ int live_view(const Args& args) {
                                                                                      : crm_mon::run(args);
 }
 
-int run_vip(const Args& args) {
-  const bool brings_files = !args.empty() && args[0] == "apply";
-  return brings_files ? keepalived::import_main(with_word("keepalived", {args.begin() + 1, args.end()}))
-                      : vip::run(args);
+CommandTable vip_commands() {
+  auto table = vip::commands();
+  table.emplace_back("apply", "Import keepalived files (alias of 'relevo import keepalived')",
+                     [](const Args& args) { return keepalived::import_main(with_word("keepalived", args)); });
+  return table;
 }
 
-int run_host_operation(const Args& args) {
+int run_host_operation(const Arguments& args) {
   hostd::Handlers handlers;
   for (const auto add : {cluster_admin::add_dlm_handler, doctor::add_handlers, fencing::add_handlers,
                          report_command::add_handlers, service_command::add_handlers})
     add(handlers);
-  return hostd::client::host_operation_main(handlers, args);
+  return hostd::client::perform_from_input(handlers, args.words().front());
 }
 
 CommandTable verbs();
@@ -189,8 +193,8 @@ std::vector<CommandGroup> command_groups() {
   return {
       {"Common tasks",
        {pcs_command("status", "Show the status of the cluster, its nodes and its resources"),
-        {"vip", "Create and manage virtual IPs", run_vip},
-        {"service", "Make systemd services highly available behind virtual IPs", service_command::run},
+        {"vip", "Create and manage virtual IPs", vip_commands, "list"},
+        {"service", "Make systemd services highly available behind virtual IPs", service_command::commands, "list"},
         pcs_command("resource", "Create, move, clean up and delete resources"),
         pcs_command("node", "Put nodes in standby or maintenance mode, and set node attributes"),
         {"cluster", "Create, start, stop and administer the cluster",
@@ -200,39 +204,40 @@ std::vector<CommandGroup> command_groups() {
        {pcs_command("config", "Show, back up or restore the configuration"),
         pcs_command("constraint", "Manage resource location, colocation and ordering constraints"),
         pcs_command("stonith", "Configure fence devices, or fence a node"),
-        {"fencing", "Set up and test fencing, or show how each node is fenced", fencing::run},
+        {"fencing", "Set up and test fencing, or show how each node is fenced", fencing::commands, "status"},
         pcs_command("property", "Show or set cluster properties"),
-        {"secret", "Store passwords and other secret parameters in encrypted form", secret::run},
+        {"secret", "Store passwords and other secret parameters in encrypted form", secret::commands},
         pcs_command("alert", "Manage alert agents and their recipients"),
         pcs_command("tag", "Manage tags (named sets of resources)"),
         pcs_command("cib", "Set the descriptions of configuration elements"),
         pcs_command("acl", "Manage access control lists"),
-        {"export", "Print the configuration as a YAML file", apply_commands::run_export},
-        {"apply", "Change the configuration to match a YAML file", apply_commands::run_apply},
-        {"undo", "Revert the last configuration change", history::undo}}},
+        apply_commands::export_command(),
+        apply_commands::apply_command(),
+        history::undo_command()}},
       {"Diagnosis and planning",
-       {{"explain", "Show why a resource runs where it does, or why an action is planned", explain::explain},
-        {"doctor", "Check all hosts for problems that could prevent a failover", doctor::run},
-        {"drill", "Test the failover of a resource and measure the gap", drill::run},
-        {"history", "List configuration changes and cluster events", history::show},
-        {"report", "Collect the status, configuration and logs of all hosts in an archive", report_command::run},
-        {"simulate", "Show what the cluster would do after an event, such as a node failure", explain::simulate},
-        {"health", "Check whether this node or a resource on it can serve clients", metrics::run_health},
-        {"metrics", "Serve Prometheus metrics, and health checks for load balancers", metrics::run},
-        {"membership", "Show the cluster membership and network links, or reload cluster.conf", membership_view::run}}},
+       {explain::explain_command(),
+        doctor::command(),
+        drill::command(),
+        history::history_command(),
+        cluster_report::report_command(),
+        explain::simulate_command(),
+        metrics::health_command(),
+        {"metrics", "Serve Prometheus metrics, and health checks for load balancers", metrics::commands, "status"},
+        {"membership", "Show the cluster membership and network links, or reload cluster.conf",
+         membership_view::commands}}},
       {"Hosts and quorum",
-       {{"host", "Authenticate hosts to each other, and manage certificates and tokens", hosts::host_main},
-        {"quorum", "Show quorum status, recover from quorum loss, or manage the quorum device", run_quorum},
-        {"keygen", "Create a cluster key file", cluster::keygen}}},
+       {{"host", "Authenticate hosts to each other, and manage certificates and tokens", hosts::host_commands},
+        {"quorum", "Show quorum status, recover from quorum loss, or manage the quorum device", quorum_commands},
+        cluster::keygen_command()}},
       {"HTTP API",
-       {{"token", "Create, list and revoke API tokens", api_commands::run_token},
-        {"api", "Print the OpenAPI document of the HTTP API", api_commands::run_api}}},
+       {{"token", "Create, list and revoke API tokens", api_commands::token_commands},
+        {"api", "Print the OpenAPI document of the HTTP API", api_commands::commands}}},
       {"Migration to Relevo",
        {{"import", "Import keepalived configuration files", keepalived::import_main},
-        {"migrate", "Migrate from Pacemaker, or roll back, without stopping resources", migrate::run}}},
+        {"migrate", "Migrate from Pacemaker, or roll back, without stopping resources", migrate::commands}}},
       {"Testing and shell integration",
-       {{"demo", "Demonstrate a failover in a temporary three-node lab", lab::run_demo},
-        {"lab", "Create and control a simulated cluster on this machine", lab::run},
+       {lab::demo_command(),
+        {"lab", "Create and control a simulated cluster on this machine", lab::commands},
         {"completion", "Print a completion script for bash, zsh or fish", pcs::print_completion}}},
   };
 }
@@ -241,15 +246,14 @@ std::vector<CommandGroup> command_groups() {
 CommandTable verbs() {
   CommandTable table;
   for (const auto& group : command_groups()) table.insert(table.end(), group.commands.begin(), group.commands.end());
-  table.push_back({"pcsd", "", hosts::pcsd_main});
+  table.push_back({"pcsd", "", hosts::pcsd_commands});
   // The remaining pcs commands are unsupported, and print the Relevo equivalent. An earlier row takes precedence.
   for (const auto& name : pcs::verbs()) table.push_back(pcs_command(name, ""));
   table.push_back({"complete", "", complete});
-  table.push_back({"host-operation", "", run_host_operation});
+  table.push_back(Command("host-operation", "", run_host_operation,
+                          Usage("NAME", 1, 1, "Perform the request on standard input for relevo-hostd.")));
   // A helper of release 0.3.0 that is still running after an upgrade starts these commands.
-  table.push_back({"doctor-node", "", doctor::run_on_node});
-  table.push_back({"service-node", "", service_command::run_on_node});
-  table.push_back({"report-node", "", report_command::run_on_node});
+  table.insert(table.end(), {doctor::node_command(), service_command::node_command(), report_command::node_command()});
   for (const auto& name : field_names())
     table.push_back({name, "", [name](const Args& args) { return run_as(name, args); }});
   return table;

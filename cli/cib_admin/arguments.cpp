@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "cli/support/options.hpp"
+#include "cli/support/output.hpp"
 #include "common/args/parser.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/cli.hpp"
@@ -131,6 +133,7 @@ Result<Arguments> parse_arguments(const std::vector<std::string>& args, const ar
                                   const std::vector<std::string>* effective) {
   auto parsed = args::parse(args, table, {.is_operand = is_negative_score});
   Arguments arguments;
+  for (const auto& name : repeated_options(parsed, {})) print_warning(msg::cli::last_value_used(name));
   for (const auto& match : parsed.options) {
     if (effective != nullptr && std::ranges::count(*effective, match.name) == 0)
       arguments.ignored.push_back(match.name);

@@ -6,18 +6,14 @@
 #include <fmt/format.h>
 
 #include "cli/session/resource_location.hpp"
-#include "resmgr/edit/lookup.hpp"
 
 namespace relevo::cli::cib_admin {
 namespace {
 
 /// Returns where the primitives and instances run. Groups and clones would only repeat their members.
 edit::ResourceLocations primitive_locations(const session::Session& session) {
-  auto locations = session::running_on(session);
-  std::erase_if(locations, [&](const auto& location) {
-    const auto found = edit::find_resource(session.document(), location.first);
-    return found && std::string_view(found->name()) != "primitive";
-  });
+  edit::ResourceLocations locations;
+  for (const auto& instance : session::active_instances(session)) locations.emplace(instance.name, instance.node);
   return locations;
 }
 

@@ -52,6 +52,12 @@ Status check_can_release(const io::Root& root) {
   return {};
 }
 
+int release_dlm(const Arguments& args) {
+  const auto root = io::find_root(args.value("root"));
+  const auto done = args.has("check") ? check_can_release(root) : release_lockspaces(root);
+  return done ? exit_ok : print_error(done.error());
+}
+
 }  // namespace
 
 Status check_no_lockspaces(const io::Root& root) {
@@ -73,17 +79,11 @@ void add_dlm_handler(hostd::Handlers& handlers) {
   });
 }
 
-int release_dlm_main(const std::vector<std::string>& args) {
-  std::string prefix;
-  bool only_checks = false;
-  Options options("relevo cluster release-dlm [--check] [--root DIR]",
-                  "Stop the resource manager of this node if the node has DLM lockspaces.");
-  options.flag("--check", "Only check that the stop would release the lockspaces", only_checks);
-  options.value("--root", "DIR", "Use DIR instead of / as the root directory", prefix);
-  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
-  const auto root = io::find_root(prefix);
-  const auto done = only_checks ? check_can_release(root) : release_lockspaces(root);
-  return done ? exit_ok : print_error(done.error());
+Command release_dlm_command() {
+  return Command(
+      "release-dlm", "", release_dlm,
+      Usage("[--check] [--root DIR]", 0, 0, "Stop the resource manager of this node if the node has DLM lockspaces.",
+            {{"--check", "Only check that the stop would release the lockspaces"}, root_option}));
 }
 
 }  // namespace relevo::cli::cluster_admin

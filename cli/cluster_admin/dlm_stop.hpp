@@ -2,10 +2,8 @@
 // abandon them, and the node would have to be fenced. All functions succeed if relevo-membershipd is not running.
 #pragma once
 
-#include <string>
-#include <vector>
-
 #include "cli/hostd/protocol/handlers.hpp"
+#include "cli/support/commands.hpp"
 #include "common/base/result.hpp"
 #include "common/io/root.hpp"
 
@@ -20,7 +18,8 @@ namespace relevo::cli::cluster_admin {
 
 /// Adds the handler through which relevo-hostd calls release_lockspaces().
 void add_dlm_handler(hostd::Handlers& handlers);
-/// Implements `relevo cluster release-dlm`, which the helper of release 0.3.0 runs instead.
-int release_dlm_main(const std::vector<std::string>& args);
+
+/// Returns the hidden command `relevo cluster release-dlm`, which the helper of release 0.3.0 runs instead.
+[[nodiscard]] Command release_dlm_command();
 
 }  // namespace relevo::cli::cluster_admin

@@ -19,7 +19,6 @@
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
-#include "cli/support/selected_options.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/hosts.hpp"
@@ -30,94 +29,7 @@ namespace {
 
 using Args = std::vector<std::string>;
 
-/// The name of an action, and its help for this node.
-struct ActionText {
-  const char *name, *synopsis, *about;
-};
-
-const ActionText& action_text(NodeAction action) {
-  // The rows are in the order of NodeAction.
-  static constexpr std::array<ActionText, 6> texts{{
-      {"start", " [--no-wait | --wait-limit N] [--root DIR]",
-       "Start the cluster daemons on this node, and wait until they are ready.\n"
-       "To start other nodes, pass their names or --all.\n\n"
-       "Examples:\n  relevo cluster start\n  relevo cluster start node1 node2\n  relevo cluster start --all"},
-      {"stop", " [--if-running] [--force] [--root DIR]",
-       "Move the resources off this node, and then stop its cluster daemons.\n"
-       "To stop other nodes, pass their names or --all.\n\n"
-       "Examples:\n  relevo cluster stop\n  relevo cluster stop node2\n  relevo cluster stop --all"},
-      {"enable", "",
-       "Enable the cluster to start at boot on this node.\n"
-       "To do this on other nodes, pass their names or --all.\n\n"
-       "Example:\n  relevo cluster enable --all"},
-      {"disable", "",
-       "Disable cluster startup at boot on this node. This does not stop a running cluster.\n"
-       "To do this on other nodes, pass their names or --all.\n\n"
-       "Example:\n  relevo cluster disable node2"},
-      {"destroy", "",
-       "Stop the cluster on this node, and remove its configuration, key and state.\n"
-       "To destroy the cluster on other nodes, pass their names or --all.\n"
-       "The removed files are kept in /var/lib/relevo/destroyed until the next time you run this command.\n"
-       "Warning: this command stops all resources on the affected nodes, and does not ask for confirmation.\n\n"
-       "Examples:\n  relevo cluster destroy\n  relevo cluster destroy --all"},
-      {"status", " [--json] [--root DIR]",
-       "Show the daemon status, cluster membership and quorum state on this node.\n"
-       "To see which nodes the cluster is running on, use --all.\n\n"
-       "Example:\n  relevo cluster status"},
-  }};
-  return texts.at(static_cast<std::size_t>(action));
-}
-
 bool stops_nodes(NodeAction action) { return action == NodeAction::stop || action == NodeAction::destroy; }
-
-/// Parses the form of a command that acts on this node. Returns an exit code if the command must not run.
-std::optional<int> parse_for_this_node(const Args& args, NodeRequest& request) {
-  const auto& text = action_text(request.action);
-  Options options(fmt::format("relevo cluster {}{}", text.name, text.synopsis), text.about);
-  bool wait = false;
-  if (request.action == NodeAction::destroy) {
-    options.flag("--force", "Continue even if the remaining nodes lose quorum, or DLM is in use", request.force);
-    options.ignored("--yes", "this command does not ask for confirmation");
-  }
-  options.value("--root", "DIR", "Use DIR instead of / as the root directory", request.root);
-  if (request.action == NodeAction::start) {
-    options.flag("--wait", "Wait until the daemons are ready (default); --wait=N waits at most N seconds", wait,
-                 request.wait_s, 1, longest_start_wait_s);
-    options.flag("--no-wait", "Do not wait for the daemons to become ready", request.no_wait);
-    options.number("--wait-limit", "Wait at most N seconds (default: 60)", request.wait_s, 1, longest_start_wait_s);
-  } else if (request.action == NodeAction::stop) {
-    options.flag("--if-running", "Do not fail if the cluster is already stopped on this node", request.if_running);
-    options.flag("--force", "Stop this node even if the remaining nodes lose quorum, or it is reset or fenced",
-                 request.force);
-  } else if (request.action == NodeAction::status) {
-    options.flag("--json", "Print the result as JSON", request.json);
-  }
-  const auto ended = options.words(0, 0).parse_or_end(args);
-  if (!ended && request.no_wait && (wait || request.wait_s != 0)) warn_no_effect(wait ? "--wait" : "--wait-limit");
-  return ended;
-}
-
-/// Parses the form of a command that has node names or --all. Returns an exit code if the command must not run.
-std::optional<int> parse_for_named_nodes(const Args& args, NodeRequest& request) {
-  const auto* name = action_text(request.action).name;
-  Options options(fmt::format("relevo cluster {} [--all | <node>...]", name),
-                  fmt::format("Run 'relevo cluster {0}' on the named nodes, or on all nodes.\n\n"
-                              "Examples:\n  relevo cluster {0} --all",
-                              name));
-  bool wait = false;
-  options.flag("--all", "Run the command on all nodes of the cluster", request.all);
-  if (stops_nodes(request.action))
-    options.flag("--force", "Stop the nodes even if the remaining nodes lose quorum, or DLM is in use", request.force);
-  if (request.action != NodeAction::stop)
-    options.ignored(stops_nodes(request.action) ? "--yes" : "--force", "this command does not ask for confirmation");
-  options.flag("--wait", "Wait for completion (default); for 'start', --wait=N waits up to N seconds", wait,
-               request.wait_s, 1, longest_start_wait_s);
-  options.value("--root", "DIR", "Use DIR instead of / as the root directory", request.root);
-  const auto ended = options.parse_or_end(args, request.nodes);
-  if (!ended && request.wait_s != 0 && request.action != NodeAction::start)
-    warn_no_effect(fmt::format("--wait={}", request.wait_s));
-  return ended;
-}
 
 int refuse_quorum_loss() {
   return print_error(Error(msg::hosts::stop_loses_quorum()), msg::hosts::stop_loses_quorum_hint());
@@ -188,6 +100,26 @@ int show_clusters(const io::Root& root, const Args& names) {
   return code;
 }
 
+int run_node_command(NodeRequest request, const Arguments& args) {
+  request.nodes = args.words();
+  request.all = args.has("all");
+  request.root = args.value("root");
+  request.wait_s = args.number("wait-limit", args.number("wait"));
+  request.force = args.has("force");
+  request.if_running = request.if_running || args.has("if-running");
+  request.no_wait = args.has("no-wait");
+  request.json = args.has("json");
+  if (request.action != NodeAction::start && request.wait_s != 0)
+    warn_no_effect(fmt::format("--wait={}", request.wait_s));
+  if (request.all || !request.nodes.empty()) {
+    for (const std::string option : {"if-running", "no-wait", "json"})
+      if (args.has(option)) return print_usage_error(msg::hosts::option_needs_this_node("--" + option));
+  } else if (request.no_wait && (args.has("wait") || args.has("wait-limit"))) {
+    warn_no_effect(args.has("wait") ? "--wait" : "--wait-limit");
+  }
+  return control_nodes(request);
+}
+
 }  // namespace
 
 int control_nodes(const NodeRequest& request) {
@@ -212,14 +144,68 @@ int control_nodes(const NodeRequest& request) {
                                      {*names, request.wait_s, request.force});
 }
 
-int control_nodes(NodeRequest request, const Args& args) {
-  // The two forms have different options. The value of an option must not count as a node name.
-  const auto found = select_options(args, {"--all"}, {"--root", "--wait-limit"});
-  const bool names_nodes = request.action != NodeAction::status &&
-                           std::ranges::any_of(found.others, [](const auto& word) { return !word.starts_with('-'); });
-  const auto parse = names_nodes || found.has("--all") ? parse_for_named_nodes : parse_for_this_node;
-  const auto ended = parse(args, request);
-  return ended ? *ended : control_nodes(request);
+Command node_command(const NodeRequest& defaults) {
+  constexpr auto unused_force = Option{"--force", "Ignored; this command does not ask for confirmation"};
+  const auto row = [&](const char* name, const char* summary, const char* about, std::vector<Option> options) {
+    const bool is_status = defaults.action == NodeAction::status;
+    options.insert(
+        options.end(),
+        {{"--all", "Run the command on all nodes of the cluster"},
+         number_option("--wait[=N]", "Wait for completion (default); for 'start', --wait=N waits up to N seconds", 1,
+                       longest_start_wait_s),
+         root_option});
+    return Command(
+        name, summary, [defaults](const Arguments& args) { return run_node_command(defaults, args); },
+        Usage(is_status ? "[--all | --json]" : "[--all | NODE...]", 0, is_status ? 0 : any_number, about,
+              std::move(options)));
+  };
+  switch (defaults.action) {
+    case NodeAction::start:
+      return row("start", "Start the cluster on this node, on the named nodes, or on all nodes",
+                 "Start the cluster daemons on this node, and wait until they are ready.\n"
+                 "To start other nodes, pass their names or --all.\n\n"
+                 "Examples:\n  relevo cluster start\n  relevo cluster start node1 node2\n  relevo cluster start --all",
+                 {{"--no-wait", "Do not wait for the daemons of this node to become ready"},
+                  number_option("--wait-limit N", "Wait at most N seconds (default: 60)", 1, longest_start_wait_s),
+                  unused_force});
+    case NodeAction::stop:
+      return row(
+          "stop", "Stop the cluster on this node, on the named nodes, or on all nodes",
+          "Move the resources off this node, and then stop its cluster daemons.\n"
+          "To stop other nodes, pass their names or --all.\n\n"
+          "Examples:\n  relevo cluster stop\n  relevo cluster stop node2\n  relevo cluster stop --all",
+          {{"--if-running", "Do not fail if the cluster is already stopped on this node"},
+           {"--force", "Stop even if the remaining nodes lose quorum, DLM is in use, or the node is reset or fenced"}});
+    case NodeAction::enable:
+      return row("enable", "Start the cluster automatically at boot",
+                 "Enable the cluster to start at boot on this node.\n"
+                 "To do this on other nodes, pass their names or --all.\n\n"
+                 "Example:\n  relevo cluster enable --all",
+                 {unused_force});
+    case NodeAction::disable:
+      return row("disable", "Do not start the cluster at boot",
+                 "Disable cluster startup at boot on this node. This does not stop a running cluster.\n"
+                 "To do this on other nodes, pass their names or --all.\n\n"
+                 "Example:\n  relevo cluster disable node2",
+                 {unused_force});
+    case NodeAction::destroy:
+      return row(
+          "destroy", "Stop the cluster and remove its configuration, key and state",
+          "Stop the cluster on this node, and remove its configuration, key and state.\n"
+          "To destroy the cluster on other nodes, pass their names or --all.\n"
+          "The removed files are kept in /var/lib/relevo/destroyed until the next time you run this command.\n"
+          "Warning: this command stops all resources on the affected nodes, and does not ask for confirmation.\n\n"
+          "Examples:\n  relevo cluster destroy\n  relevo cluster destroy --all",
+          {{"--force", "Continue even if the remaining nodes lose quorum, or DLM is in use"},
+           {"--yes", unused_force.help}});
+    case NodeAction::status:
+      break;
+  }
+  return row("status", "Show the daemons, membership and quorum of this node",
+             "Show the daemon status, cluster membership and quorum state on this node.\n"
+             "To see which nodes the cluster is running on, use --all.\n\n"
+             "Example:\n  relevo cluster status",
+             {{"--json", "Print the result as JSON"}, unused_force});
 }
 
 }  // namespace relevo::cli::cluster_admin

@@ -6,6 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "cli/support/commands.hpp"
+
 namespace relevo::cli::cluster_admin {
 
 /// What control_nodes() does on each node.
@@ -28,7 +30,7 @@ struct NodeRequest {
 /// Performs the action and prints the result. relevo-hostd acts on other nodes. Returns the exit code.
 int control_nodes(const NodeRequest& request);
 
-/// Adds the node names and options in `args` to the request, and performs it. Returns the exit code.
-int control_nodes(NodeRequest request, const std::vector<std::string>& args);
+/// Returns the command for the action of `defaults`. It adds its node names and options to that request.
+[[nodiscard]] Command node_command(const NodeRequest& defaults);
 
 }  // namespace relevo::cli::cluster_admin

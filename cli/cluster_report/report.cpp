@@ -188,24 +188,26 @@ Status write_archive(const std::string& file, const Collection& all) {
 
 }  // namespace
 
-std::optional<int> parse_request(const std::string& usage, const std::vector<std::string>& args, Request& request) {
-  Options options(usage,
-                  "Write the status, configuration and logs of all hosts to FILE.tar.bz2 for troubleshooting.\n"
-                  "Passwords and keys are omitted. A host that is silent for 30 seconds is listed as missing.\n\n"
-                  "Example:\n"
-                  "  relevo report /var/tmp/outage --from '2026-12-24 18:00'");
-  options.value("-f,--from", "TIME", "Include logs from TIME (default: 24 hours before --to)", request.from);
-  options.value("-t,--to", "TIME", "Include logs up to TIME (default: now)", request.to);
-  options.value("--incident", "ID", "Include logs from 5 minutes before to 5 minutes after an incident",
-                request.incident);
-  options.flag("-S,--local", "Collect only the data of this host", request.local);
-  options.value("--max-size", "MB", "Limit the uncompressed size (default: 100, maximum: 500)", request.max_size);
-  options.flag("-Z,--overwrite", "Replace the file if it exists", request.overwrite);
-  options.value("--root", "DIR", "Use DIR instead of / as the root directory", request.root);
-  std::vector<std::string> operands;
-  const auto ended = options.words(request.file.empty() ? 1 : 0, 1).parse_or_end(args, operands);
-  if (!operands.empty()) request.file = operands.front();
-  return ended;
+Command report_command(const std::string& default_file) {
+  const auto run = [default_file](const Arguments& args) {
+    const auto done = write_report({args.words().empty() ? default_file : args.words().front(), args.value("root"),
+                                    args.value("from"), args.value("to"), args.value("incident"),
+                                    args.value("max-size"), args.has("local"), args.has("overwrite")});
+    return done ? exit_ok : print_error(done.error());
+  };
+  return Command("report", "Collect the status, configuration and logs of all hosts in an archive", run,
+                 Usage(default_file.empty() ? "FILE [OPTIONS]" : "[OPTIONS] [FILE]", default_file.empty() ? 1U : 0U, 1,
+                       "Write the status, configuration and logs of all hosts to FILE.tar.bz2 for troubleshooting.\n"
+                       "Passwords and keys are omitted. A host that is silent for 30 seconds is listed as missing.\n\n"
+                       "Example:\n"
+                       "  relevo report /var/tmp/outage --from '2026-12-24 18:00'",
+                       {{"-f, --from TIME", "Include logs from TIME (default: 24 hours before --to)"},
+                        {"-t, --to TIME", "Include logs up to TIME (default: now)"},
+                        {"--incident ID", "Include logs from 5 minutes before to 5 minutes after an incident"},
+                        {"-S, --local", "Collect only the data of this host"},
+                        {"--max-size MB", "Limit the uncompressed size (default: 100, maximum: 500)"},
+                        {"-Z, --overwrite", "Replace the file if it exists"},
+                        root_option}));
 }
 
 Status write_report(const Request& request) {

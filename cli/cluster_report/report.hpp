@@ -1,10 +1,9 @@
 // Writes the status, configuration and logs of all hosts to one archive for troubleshooting.
 #pragma once
 
-#include <optional>
 #include <string>
-#include <vector>
 
+#include "cli/support/commands.hpp"
 #include "common/base/result.hpp"
 
 namespace relevo::cli::cluster_report {
@@ -15,10 +14,8 @@ struct Request {
   bool local = false, overwrite = false;
 };
 
-/// Parses the arguments of `relevo report` and `crm report`. FILE is optional if `request` already has one.
-/// Returns an exit code after it has printed the help or a usage error.
-[[nodiscard]] std::optional<int> parse_request(const std::string& usage, const std::vector<std::string>& args,
-                                               Request& request);
+/// Returns the command behind `relevo report` and `crm report`. With `default_file`, FILE is optional.
+[[nodiscard]] Command report_command(const std::string& default_file = "");
 
 /// Writes the archive, and prints a summary to standard error. A missing host causes only a warning.
 /// Errors: invalid, permission, not_found (the incident); those of writing the file.

@@ -179,15 +179,7 @@ void run_again_in_user_namespace() {
                                         "mount -t tmpfs tmpfs /run && exec \"$0\" demo", self_path()}});
 }
 
-}  // namespace
-
-int run_demo(const std::vector<std::string>& args) {
-  Options options("relevo demo",
-                  "Create a temporary three-node lab, power off the active node, and print the downtime.\n"
-                  "The demo also shows failback and standby. It removes the lab when it finishes.\n\n"
-                  "Example:\n"
-                  "  relevo demo");
-  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
+int run_demo(const Arguments& /*args*/) {
   if (!check_rights()) run_again_in_user_namespace();
   defer_interrupts();
   Status told;
@@ -200,6 +192,17 @@ int run_demo(const std::vector<std::string>& args) {
   if (!told) return print_error(told.error(), msg::lab::demo_removed());
   print_line("The demo lab was removed.");
   return exit_ok;
+}
+
+}  // namespace
+
+Command demo_command() {
+  return Command("demo", "Demonstrate a failover in a temporary three-node lab", run_demo,
+                 Usage("", 0, 0,
+                       "Create a temporary three-node lab, power off the active node, and print the downtime.\n"
+                       "The demo also shows failback and standby. It removes the lab when it finishes.\n\n"
+                       "Example:\n"
+                       "  relevo demo"));
 }
 
 }  // namespace relevo::cli::lab

@@ -91,6 +91,20 @@ std::size_t remove_folder(const std::string& lab) {
   return removed;
 }
 
+int run_down(const Arguments& args) {
+  const auto name = lab_name(args);
+  if (auto rights = check_rights(); !rights) return print_error(rights.error());
+  if (auto named = check_lab_name(name); !named) return print_usage_error(named.error().reason);
+  auto lock = Lock::take(name, std::chrono::seconds(60));
+  if (!lock) return print_error(lock.error());
+  const auto removed = take_down(name);
+  if (!removed) return print_error(removed.error());
+  lock->remove();
+  sweep();
+  say("Lab '{}' {}", name, *removed == 0 ? "does not exist, so there is nothing to remove" : "was removed");
+  return exit_ok;
+}
+
 }  // namespace
 
 bool is_orphan(const std::string& name) {
@@ -127,24 +141,13 @@ void sweep() {
   ::rmdir(base_folder().c_str());
 }
 
-int down_main(const std::vector<std::string>& args) {
-  std::string name = "lab";
-  auto options = lab_options({"relevo lab down",
-                              "Remove a lab, including its hosts, processes, networks and files.\n\n"
-                              "Example:\n"
-                              "  relevo lab down --name test"},
-                             name);
-  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
-  if (auto rights = check_rights(); !rights) return print_error(rights.error());
-  if (auto named = check_lab_name(name); !named) return print_usage_error(named.error().reason);
-  auto lock = Lock::take(name, std::chrono::seconds(60));
-  if (!lock) return print_error(lock.error());
-  const auto removed = take_down(name);
-  if (!removed) return print_error(removed.error());
-  lock->remove();
-  sweep();
-  say("Lab '{}' {}", name, *removed == 0 ? "does not exist, so there is nothing to remove" : "was removed");
-  return exit_ok;
+Command down_command() {
+  return Command("down", "Remove a lab", run_down,
+                 Usage("", 0, 0,
+                       "Remove a lab, including its hosts, processes, networks and files.\n\n"
+                       "Example:\n"
+                       "  relevo lab down --name test",
+                       {name_option}));
 }
 
 }  // namespace relevo::cli::lab

@@ -156,27 +156,24 @@ Result<Captured> capture_in(const Lab& lab, const Host& host, const std::vector<
 }
 
 int exec_main(const std::vector<std::string>& args) {
-  std::string name = "lab";
-  auto options = lab_options({"relevo lab exec NODE -- CMD [ARG...]",
-                              "Run a command on a lab host, and exit with the status of that command.\n\n"
-                              "Example:\n"
-                              "  relevo lab exec nodo1 -- relevo status"},
-                             name);
   // Both `exec NODE -- CMD` and `exec NODE CMD`: what follows the host's name is never taken for our own options,
   // except --name before the two dashes.
   const auto dashes = std::find(args.begin(), args.end(), "--");
-  if (dashes == args.end()) options.stop_after(1);
-  std::vector<std::string> words;
-  if (const auto ended = options.parse_or_end({args.begin(), dashes}, words)) return *ended;
-  if (dashes != args.end()) words.insert(words.end(), dashes + 1, args.end());
-  if (words.size() < 2) return print_usage_error(msg::lab::exec_arguments_missing());
-  if (auto rights = check_rights(); !rights) return print_error(rights.error());
-  const auto lab = load(name);
-  if (!lab) return print_error(lab.error());
-  const auto host = find_host(*lab, words.front());
-  if (!host) return print_error(host.error());
-  const auto code = exec_in(*lab, *host, {words.begin() + 1, words.end()});
-  return code ? *code : print_error(code.error());
+  const Usage usage("NODE -- CMD [ARG...]", 0, any_number,
+                    "Run a command on a lab host, and exit with the status of that command.\n\n"
+                    "Example:\n"
+                    "  relevo lab exec nodo1 -- relevo status",
+                    {name_option}, exit_usage, dashes == args.end() ? 1 : any_number);
+  const auto run = [&](const Arguments& parsed) {
+    auto words = parsed.words();
+    if (dashes != args.end()) words.insert(words.end(), dashes + 1, args.end());
+    if (words.size() < 2) return print_usage_error(msg::lab::exec_arguments_missing());
+    const auto lab = check_rights().and_then([&] { return load(lab_name(parsed)); });
+    const auto host = lab ? find_host(*lab, words.front()) : pass(lab.error());
+    const auto code = host ? exec_in(*lab, *host, {words.begin() + 1, words.end()}) : pass(host.error());
+    return code ? *code : print_error(code.error());
+  };
+  return run_with_usage("relevo lab exec", usage, run, {args.begin(), dashes});
 }
 
 }  // namespace relevo::cli::lab

@@ -29,9 +29,8 @@ Status change_faults(const Lab& lab, const std::vector<std::string>& words, cons
   return applied;
 }
 
-int fault_verb(const VerbText& text, std::size_t least, std::size_t most, const std::vector<std::string>& args,
-               const Change& change) {
-  return run_verb(text, least, most, args, [&](const Lab& lab, const std::vector<std::string>& words) {
+Command fault_command(const char* name, const char* summary, Usage usage, const Change& change) {
+  return lab_command(name, summary, std::move(usage), [change](const Lab& lab, const std::vector<std::string>& words) {
     return change_faults(lab, words, change);
   });
 }
@@ -50,112 +49,102 @@ Result<std::vector<std::string>> ports_meant(const Lab& lab, const std::vector<s
 
 }  // namespace
 
-int link_down_main(const std::vector<std::string>& args) {
-  return fault_verb({"relevo lab link-down NODE [LINK]",
-                     "Disconnect all network links of a host, or only LINK. Links are numbered from 0.\n\n"
-                     "Example:\n"
-                     "  relevo lab link-down nodo1"},
-                    1, 2, args, [](const Lab& lab, Faults& faults, const auto& words) -> Status {
-                      const auto ports = ports_meant(lab, words);
-                      if (!ports) return pass(ports.error());
-                      faults.down.insert(ports->begin(), ports->end());
-                      return {};
-                    });
-}
-
-int link_up_main(const std::vector<std::string>& args) {
-  return fault_verb({"relevo lab link-up NODE [LINK]",
-                     "Reconnect all network links of a host, or only LINK. Links are numbered from 0.\n\n"
-                     "Example:\n"
-                     "  relevo lab link-up nodo1"},
-                    1, 2, args, [](const Lab& lab, Faults& faults, const auto& words) -> Status {
-                      const auto ports = ports_meant(lab, words);
-                      if (!ports) return pass(ports.error());
-                      for (const auto& port : *ports) faults.down.erase(port);
-                      return {};
-                    });
-}
-
-int partition_main(const std::vector<std::string>& args) {
-  return fault_verb({"relevo lab partition GROUP:GROUP[:GROUP...]",
-                     "Block all traffic between groups of hosts.\n"
-                     "A GROUP is a comma-separated list of host names or node numbers.\n"
-                     "Hosts that are not in any group can still reach every host.\n\n"
-                     "Example:\n"
-                     "  relevo lab partition 1:2,3"},
-                    1, 1, args, [](const Lab& lab, Faults& faults, const auto& words) -> Status {
-                      const auto sides = parse_sides(lab, words[0]);
-                      if (!sides) return pass(sides.error());
-                      for (const auto& a : *sides)
-                        for (const auto& b : *sides)
-                          for (const auto& from : a)
-                            for (const auto& to : b)
-                              if (&a != &b) faults.cuts.emplace(from.name, to.name);
-                      return {};
-                    });
-}
-
-int one_way_main(const std::vector<std::string>& args) {
-  return fault_verb({"relevo lab one-way FROM:TO",
-                     "Drop all packets from one group of hosts to another.\n"
-                     "The opposite direction is not affected.\n"
-                     "FROM and TO are comma-separated lists of host names or node numbers.\n\n"
-                     "Example:\n"
-                     "  relevo lab one-way 1:2"},
-                    1, 1, args, [](const Lab& lab, Faults& faults, const auto& words) -> Status {
-                      const auto sides = parse_sides(lab, words[0]);
-                      if (!sides) return pass(sides.error());
-                      if (sides->size() != 2) return fail(ErrorKind::invalid, msg::lab::one_way_needs_two_sides());
-                      for (const auto& from : sides->at(0))
-                        for (const auto& to : sides->at(1)) faults.cuts.emplace(from.name, to.name);
-                      return {};
-                    });
-}
-
-int loss_main(const std::vector<std::string>& args) {
-  return fault_verb({"relevo lab loss NODE PERCENT",
-                     "Drop a percentage of a host's packets in each direction.\n"
-                     "Specify 0% to stop dropping packets.\n\n"
-                     "Example:\n"
-                     "  relevo lab loss nodo1 10%"},
-                    2, 2, args, [](const Lab& lab, Faults& faults, const auto& words) -> Status {
-                      const auto host = find_host(lab, words[0]);
-                      if (!host) return pass(host.error());
-                      const auto share = parse_loss(words[1]);
-                      if (!share) return pass(share.error());
-                      faults.loss.erase(host->name);
-                      if (*share > 0) faults.loss[host->name] = *share;
-                      return {};
-                    });
-}
-
-int delay_main(const std::vector<std::string>& args) {
-  return fault_verb({"relevo lab delay NODE TIME",
-                     "Delay a host's incoming and outgoing packets by TIME. The maximum is 10s.\n"
-                     "This requires the sch_netem kernel module.\n\n"
-                     "Example:\n"
-                     "  relevo lab delay nodo1 5ms"},
-                    2, 2, args, [](const Lab& lab, Faults& faults, const auto& words) -> Status {
-                      const auto host = find_host(lab, words[0]);
-                      if (!host) return pass(host.error());
-                      const auto time = parse_duration(words[1]);
-                      if (!time || *time <= 0ms || *time > 10s)
-                        return fail(ErrorKind::invalid, msg::lab::invalid_delay(words[1]));
-                      faults.delay_us[host->name] = static_cast<std::uint32_t>(time->count() * 1000);
-                      return {};
-                    });
-}
-
-int heal_main(const std::vector<std::string>& args) {
-  return run_verb({"relevo lab heal",
-                   "Remove all simulated network faults: partitions, packet loss, delays and disconnected links.\n\n"
-                   "Example:\n"
-                   "  relevo lab heal"},
-                  0, 0, args, [](const Lab& lab, const std::vector<std::string>&) -> Status {
-                    auto lock = Lock::take(lab.name, std::chrono::seconds(30));
-                    if (!lock) return pass(lock.error());
-                    return heal(lab);
-                  });
+CommandTable fault_commands() {
+  return {fault_command("link-down", "Disconnect the network links of a host",
+                        Usage("NODE [LINK]", 1, 2,
+                              "Disconnect all network links of a host, or only LINK. Links are numbered from 0.\n\n"
+                              "Example:\n"
+                              "  relevo lab link-down nodo1"),
+                        [](const Lab& lab, Faults& faults, const auto& words) -> Status {
+                          const auto ports = ports_meant(lab, words);
+                          if (!ports) return pass(ports.error());
+                          faults.down.insert(ports->begin(), ports->end());
+                          return {};
+                        }),
+          fault_command("link-up", "Reconnect the network links of a host",
+                        Usage("NODE [LINK]", 1, 2,
+                              "Reconnect all network links of a host, or only LINK. Links are numbered from 0.\n\n"
+                              "Example:\n"
+                              "  relevo lab link-up nodo1"),
+                        [](const Lab& lab, Faults& faults, const auto& words) -> Status {
+                          const auto ports = ports_meant(lab, words);
+                          if (!ports) return pass(ports.error());
+                          for (const auto& port : *ports) faults.down.erase(port);
+                          return {};
+                        }),
+          fault_command("partition", "Block all traffic between groups of hosts",
+                        Usage("GROUP:GROUP[:GROUP...]", 1, 1,
+                              "Block all traffic between groups of hosts.\n"
+                              "A GROUP is a comma-separated list of host names or node numbers.\n"
+                              "Hosts that are not in any group can still reach every host.\n\n"
+                              "Example:\n"
+                              "  relevo lab partition 1:2,3"),
+                        [](const Lab& lab, Faults& faults, const auto& words) -> Status {
+                          const auto sides = parse_sides(lab, words[0]);
+                          if (!sides) return pass(sides.error());
+                          for (const auto& a : *sides)
+                            for (const auto& b : *sides)
+                              for (const auto& from : a)
+                                for (const auto& to : b)
+                                  if (&a != &b) faults.cuts.emplace(from.name, to.name);
+                          return {};
+                        }),
+          fault_command("one-way", "Drop all packets from one group of hosts to another",
+                        Usage("FROM:TO", 1, 1,
+                              "Drop all packets from one group of hosts to another.\n"
+                              "The opposite direction is not affected.\n"
+                              "FROM and TO are comma-separated lists of host names or node numbers.\n\n"
+                              "Example:\n"
+                              "  relevo lab one-way 1:2"),
+                        [](const Lab& lab, Faults& faults, const auto& words) -> Status {
+                          const auto sides = parse_sides(lab, words[0]);
+                          if (!sides) return pass(sides.error());
+                          if (sides->size() != 2) return fail(ErrorKind::invalid, msg::lab::one_way_needs_two_sides());
+                          for (const auto& from : sides->at(0))
+                            for (const auto& to : sides->at(1)) faults.cuts.emplace(from.name, to.name);
+                          return {};
+                        }),
+          fault_command("loss", "Drop a percentage of a host's packets",
+                        Usage("NODE PERCENT", 2, 2,
+                              "Drop a percentage of a host's packets in each direction.\n"
+                              "Specify 0% to stop dropping packets.\n\n"
+                              "Example:\n"
+                              "  relevo lab loss nodo1 10%"),
+                        [](const Lab& lab, Faults& faults, const auto& words) -> Status {
+                          const auto host = find_host(lab, words[0]);
+                          if (!host) return pass(host.error());
+                          const auto share = parse_loss(words[1]);
+                          if (!share) return pass(share.error());
+                          faults.loss.erase(host->name);
+                          if (*share > 0) faults.loss[host->name] = *share;
+                          return {};
+                        }),
+          fault_command("delay", "Delay a host's packets",
+                        Usage("NODE TIME", 2, 2,
+                              "Delay a host's incoming and outgoing packets by TIME. The maximum is 10s.\n"
+                              "This requires the sch_netem kernel module.\n\n"
+                              "Example:\n"
+                              "  relevo lab delay nodo1 5ms"),
+                        [](const Lab& lab, Faults& faults, const auto& words) -> Status {
+                          const auto host = find_host(lab, words[0]);
+                          if (!host) return pass(host.error());
+                          const auto time = parse_duration(words[1]);
+                          if (!time || *time <= 0ms || *time > 10s)
+                            return fail(ErrorKind::invalid, msg::lab::invalid_delay(words[1]));
+                          faults.delay_us[host->name] = static_cast<std::uint32_t>(time->count() * 1000);
+                          return {};
+                        }),
+          lab_command(
+              "heal", "Remove all network faults",
+              Usage("", 0, 0,
+                    "Remove all simulated network faults: partitions, packet loss, delays and disconnected links.\n\n"
+                    "Example:\n"
+                    "  relevo lab heal"),
+              [](const Lab& lab, const std::vector<std::string>&) -> Status {
+                auto lock = Lock::take(lab.name, std::chrono::seconds(30));
+                if (!lock) return pass(lock.error());
+                return heal(lab);
+              })};
 }
 
 }  // namespace relevo::cli::lab

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "cli/lab/topology.hpp"
+#include "cli/support/commands.hpp"
 
 namespace relevo::cli::lab {
 
@@ -38,13 +39,7 @@ Result<std::vector<std::vector<Host>>> parse_sides(const Lab& lab, const std::st
 /// `10%`, `2.5%`, `10` -> of 10000.
 Result<std::uint32_t> parse_loss(const std::string& text);
 
-// The verbs. Each takes the words after its name.
-int link_down_main(const std::vector<std::string>& args);
-int link_up_main(const std::vector<std::string>& args);
-int partition_main(const std::vector<std::string>& args);
-int one_way_main(const std::vector<std::string>& args);
-int loss_main(const std::vector<std::string>& args);
-int delay_main(const std::vector<std::string>& args);
-int heal_main(const std::vector<std::string>& args);
+/// Returns the commands that cause and remove network faults.
+[[nodiscard]] CommandTable fault_commands();
 
 }  // namespace relevo::cli::lab

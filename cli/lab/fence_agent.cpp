@@ -4,8 +4,8 @@
 #include <algorithm>
 
 #include "cli/lab/power_switch.hpp"
+#include "cli/support/commands.hpp"
 #include "cli/support/exit_codes.hpp"
-#include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
 #include "common/io/unix_path.hpp"
@@ -59,19 +59,10 @@ int fail_with_usage(const UserMessage& message) {
   return exit_failed;
 }
 
-}  // namespace
-
-int fence_agent_main(const std::vector<std::string>& args) {
-  std::string action, node;
-  Options options("fence_relevo_lab -o ACTION [-n NODE]",
-                  "Power a lab node on or off, or show its power state.\n\n"
-                  "Example:\n"
-                  "  fence_relevo_lab -o status -n nodo2");
-  options.value("-o,--action", "ACTION", "Perform this action: on, off, reboot, status, list, monitor or metadata",
-                action);
-  options.value("-n,--plug", "NODE", "Specify the node to fence or query", node);
-  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended == exit_ok ? exit_ok : exit_failed;
-  if (args.empty()) read_stdin_parameters(action, node);
+int run_fence_agent(const Arguments& args) {
+  auto action = args.value("action");
+  auto node = args.value("plug");
+  if (!args.has("action") && !args.has("plug")) read_stdin_parameters(action, node);
   if (action == "metadata") {
     fmt::print("{}", metadata);
     return exit_ok;
@@ -87,6 +78,21 @@ int fence_agent_main(const std::vector<std::string>& args) {
   }
   if (action == "list" || action == "status") fmt::print("{}", *answer);
   return action == "status" && trim(*answer).ends_with(",OFF") ? exit_off : exit_ok;
+}
+
+}  // namespace
+
+int fence_agent_main(const std::vector<std::string>& args) {
+  return run_with_usage(
+      "fence_relevo_lab",
+      Usage("-o ACTION [-n NODE]", 0, 0,
+            "Power a lab node on or off, or show its power state.\n\n"
+            "Example:\n"
+            "  fence_relevo_lab -o status -n nodo2",
+            {{"-o, --action ACTION", "Perform this action: on, off, reboot, status, list, monitor or metadata"},
+             {"-n, --plug NODE", "Specify the node to fence or query"}},
+            exit_failed),
+      run_fence_agent, args);
 }
 
 }  // namespace relevo::cli::lab

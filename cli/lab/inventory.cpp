@@ -23,22 +23,11 @@ std::string ssh_wrapper_script(const Lab& lab) {
       bin_dir(), lab.name);
 }
 
-}  // namespace
-
-int inventory_main(const std::vector<std::string>& args) {
-  std::string name = "lab";
-  auto options = lab_options({"relevo lab inventory > hosts.json",
-                              "Print an Ansible inventory of the lab hosts, as JSON.\n"
-                              "If a playbook starts services, create the lab with --systemd.\n\n"
-                              "Examples:\n"
-                              "  relevo lab inventory > hosts.json\n"
-                              "  ansible-playbook -i hosts.json site.yml"},
-                             name);
-  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
+int run_inventory(const Arguments& args) {
   if (auto permitted = check_rights(); !permitted) return print_error(permitted.error());
-  const auto lab = load(name);
+  const auto lab = load(lab_name(args));
   if (!lab) return print_error(lab.error());
-  const auto script = folder_of(name) + "/ssh";
+  const auto script = folder_of(lab_name(args)) + "/ssh";
   if (const auto written = io::write_file_durably(script, ssh_wrapper_script(*lab), 0755); !written)
     return print_error(written.error());
   nlohmann::json groups;
@@ -57,6 +46,19 @@ int inventory_main(const std::vector<std::string>& args) {
                   {"virtual_ip_prefix", prefix_of(*lab)}}},
                 {"children", groups}}}});
   return exit_ok;
+}
+
+}  // namespace
+
+Command inventory_command() {
+  return Command("inventory", "Print an Ansible inventory of the hosts", run_inventory,
+                 Usage("> hosts.json", 0, 0,
+                       "Print an Ansible inventory of the lab hosts, as JSON.\n"
+                       "If a playbook starts services, create the lab with --systemd.\n\n"
+                       "Examples:\n"
+                       "  relevo lab inventory > hosts.json\n"
+                       "  ansible-playbook -i hosts.json site.yml",
+                       {name_option}));
 }
 
 }  // namespace relevo::cli::lab

@@ -1,12 +1,11 @@
 // `relevo lab inventory`, which prints the hosts of a lab as an Ansible inventory.
 #pragma once
 
-#include <string>
-#include <vector>
+#include "cli/support/commands.hpp"
 
 namespace relevo::cli::lab {
 
-/// Runs the command and returns its exit code.
-int inventory_main(const std::vector<std::string>& args);
+/// Returns the command `relevo lab inventory`.
+[[nodiscard]] Command inventory_command();
 
 }  // namespace relevo::cli::lab

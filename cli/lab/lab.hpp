@@ -1,14 +1,13 @@
 // `relevo lab`: whole clusters on one machine, in namespaces, with faults on demand. The one header for main.
 #pragma once
 
-#include <string>
-#include <vector>
+#include "cli/support/commands.hpp"
 
 namespace relevo::cli::lab {
 
-/// Everything after `relevo lab`.
-int run(const std::vector<std::string>& args);
-/// Everything after `relevo demo`.
-int run_demo(const std::vector<std::string>& args);
+/// Returns the subcommands of `relevo lab`.
+[[nodiscard]] CommandTable commands();
+/// Returns the command `relevo demo`.
+[[nodiscard]] Command demo_command();
 
 }  // namespace relevo::cli::lab

@@ -3,9 +3,9 @@
 
 #include <functional>
 #include <string>
-#include <vector>
 
 #include "cli/lab/topology.hpp"
+#include "cli/support/commands.hpp"
 
 namespace relevo::cli::lab {
 
@@ -23,7 +23,9 @@ Result<std::size_t> take_down(const std::string& name);
 /// Removes what labs left behind whose command was killed: half made, or owned by a process that is dead.
 void sweep();
 
-int up_main(const std::vector<std::string>& args);
-int down_main(const std::vector<std::string>& args);
+/// Returns the command `relevo lab up`.
+[[nodiscard]] Command up_command();
+/// Returns the command `relevo lab down`.
+[[nodiscard]] Command down_command();
 
 }  // namespace relevo::cli::lab

@@ -21,8 +21,9 @@ Result<Machine> running_machine(const Lab& lab, const Host& host) {
 }
 
 /// One host named by the first word, under the lab's lock.
-int host_verb(const VerbText& text, const Words& args, const std::function<Status(const Lab&, const Host&)>& work) {
-  return run_verb(text, 1, 1, args, [&](const Lab& lab, const Words& words) -> Status {
+Command host_command(const char* name, const char* summary, Usage usage,
+                     const std::function<Status(const Lab&, const Host&)>& work) {
+  return lab_command(name, summary, std::move(usage), [work](const Lab& lab, const Words& words) -> Status {
     const auto host = find_host(lab, words[0]);
     if (!host) return pass(host.error());
     auto lock = Lock::take(lab.name, std::chrono::seconds(60));
@@ -39,51 +40,47 @@ bool is_paused(const Machine& machine) {
          std::all_of(inmates.begin(), inmates.end(), [](const auto& inmate) { return inmate.state == 'T'; });
 }
 
-int power_off_main(const Words& args) {
-  return host_verb({"relevo lab power-off NODE",
-                    "Simulate a power failure: disconnect a host and kill all its processes.\n\n"
-                    "Example:\n"
-                    "  relevo lab power-off nodo1"},
-                   args, switch_off);
-}
-
-int power_on_main(const Words& args) {
-  return host_verb({"relevo lab power-on NODE",
-                    "Power a host on. The host keeps its files in /etc and /var.\n"
-                    "If the host is a node, the cluster starts on it, unless the lab was created with --bare.\n\n"
-                    "Example:\n"
-                    "  relevo lab power-on nodo1"},
-                   args, [](const Lab& lab, const Host& host) -> Status {
+CommandTable power_commands() {
+  return {
+      host_command("power-off", "Simulate a power failure of a host",
+                   Usage("NODE", 1, 1,
+                         "Simulate a power failure: disconnect a host and kill all its processes.\n\n"
+                         "Example:\n"
+                         "  relevo lab power-off nodo1"),
+                   switch_off),
+      host_command("power-on", "Power a host on",
+                   Usage("NODE", 1, 1,
+                         "Power a host on. The host keeps its files in /etc and /var.\n"
+                         "If the host is a node, the cluster starts on it, unless the lab was created with --bare.\n\n"
+                         "Example:\n"
+                         "  relevo lab power-on nodo1"),
+                   [](const Lab& lab, const Host& host) -> Status {
                      if (auto done = switch_on(lab, host); !done) return done;
                      if (lab.bare || host.role != Host::Role::node) return {};
                      return start_cluster_on(lab, host);
-                   });
-}
-
-int pause_main(const Words& args) {
-  return host_verb({"relevo lab pause NODE",
-                    "Suspend all processes of a host with SIGSTOP.\n"
-                    "The host keeps its addresses and still responds to ping.\n\n"
-                    "Example:\n"
-                    "  relevo lab pause nodo1"},
-                   args, [](const Lab& lab, const Host& host) -> Status {
+                   }),
+      host_command("pause", "Suspend all processes of a host",
+                   Usage("NODE", 1, 1,
+                         "Suspend all processes of a host with SIGSTOP.\n"
+                         "The host keeps its addresses and still responds to ping.\n\n"
+                         "Example:\n"
+                         "  relevo lab pause nodo1"),
+                   [](const Lab& lab, const Host& host) -> Status {
                      const auto machine = running_machine(lab, host);
                      if (!machine) return pass(machine.error());
                      return stop_all(machine->init);
-                   });
-}
-
-int resume_main(const Words& args) {
-  return host_verb({"relevo lab resume NODE",
-                    "Resume all processes of a paused host with SIGCONT.\n\n"
-                    "Example:\n"
-                    "  relevo lab resume nodo1"},
-                   args, [](const Lab& lab, const Host& host) -> Status {
+                   }),
+      host_command("resume", "Resume the processes of a paused host",
+                   Usage("NODE", 1, 1,
+                         "Resume all processes of a paused host with SIGCONT.\n\n"
+                         "Example:\n"
+                         "  relevo lab resume nodo1"),
+                   [](const Lab& lab, const Host& host) -> Status {
                      const auto machine = running_machine(lab, host);
                      if (!machine) return pass(machine.error());
                      continue_all(machine->init);
                      return {};
-                   });
+                   })};
 }
 
 }  // namespace relevo::cli::lab

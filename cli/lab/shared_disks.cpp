@@ -142,17 +142,19 @@ Result<std::vector<io::Fd>> attach_disks(const Lab& lab) {
   return devices;
 }
 
-int set_disk_fault(const VerbText& text, const std::vector<std::string>& args, std::string_view fault) {
-  return run_verb(text, 2, 2, args, [&](const Lab& lab, const std::vector<std::string>& words) -> Status {
-    const auto host = find_host(lab, words[0]);
-    if (!host) return pass(host.error());
-    if (lab.disks == 0 || host->role != Host::Role::node)
-      return fail(ErrorKind::not_found, msg::lab::no_shared_disks(host->name));
-    const auto disk = parse_uint(words[1]).value_or(0);
-    if (disk == 0 || disk > lab.disks) return fail(ErrorKind::invalid, msg::lab::unknown_disk(words[1], lab.disks));
-    return io::write_file_durably(DiskAttachment{lab, *host, static_cast<std::uint32_t>(disk)}.fault_file(), fault,
-                                  0600);
-  });
+Command disk_command(const char* name, const char* summary, Usage usage, std::string_view fault) {
+  return lab_command(name, summary, std::move(usage),
+                     [fault](const Lab& lab, const std::vector<std::string>& words) -> Status {
+                       const auto host = find_host(lab, words[0]);
+                       if (!host) return pass(host.error());
+                       if (lab.disks == 0 || host->role != Host::Role::node)
+                         return fail(ErrorKind::not_found, msg::lab::no_shared_disks(host->name));
+                       const auto disk = parse_uint(words[1]).value_or(0);
+                       if (disk == 0 || disk > lab.disks)
+                         return fail(ErrorKind::invalid, msg::lab::unknown_disk(words[1], lab.disks));
+                       return io::write_file_durably(
+                           DiskAttachment{lab, *host, static_cast<std::uint32_t>(disk)}.fault_file(), fault, 0600);
+                     });
 }
 
 }  // namespace
@@ -194,28 +196,25 @@ std::vector<std::string> describe_disk_faults(const Lab& lab) {
   return lines;
 }
 
-int disk_fail_main(const std::vector<std::string>& args) {
-  return set_disk_fault({"relevo lab disk-fail NODE DISK",
-                         "Simulate I/O errors between one node and a shared disk. Disks are numbered from 1.\n\n"
-                         "Example:\n"
-                         "  relevo lab disk-fail nodo1 1"},
-                        args, failed_word);
-}
-
-int disk_hang_main(const std::vector<std::string>& args) {
-  return set_disk_fault({"relevo lab disk-hang NODE DISK",
-                         "Simulate hung I/O between one node and a shared disk. Disks are numbered from 1.\n\n"
-                         "Example:\n"
-                         "  relevo lab disk-hang nodo1 1"},
-                        args, hung_word);
-}
-
-int disk_repair_main(const std::vector<std::string>& args) {
-  return set_disk_fault({"relevo lab disk-repair NODE DISK",
-                         "Restore a node's access to a shared disk. Blocked reads and writes then complete.\n\n"
-                         "Example:\n"
-                         "  relevo lab disk-repair nodo1 1"},
-                        args, "");
+CommandTable disk_commands() {
+  return {disk_command("disk-fail", "Simulate I/O errors between one node and a shared disk",
+                       Usage("NODE DISK", 2, 2,
+                             "Simulate I/O errors between one node and a shared disk. Disks are numbered from 1.\n\n"
+                             "Example:\n"
+                             "  relevo lab disk-fail nodo1 1"),
+                       failed_word),
+          disk_command("disk-hang", "Simulate hung I/O between one node and a shared disk",
+                       Usage("NODE DISK", 2, 2,
+                             "Simulate hung I/O between one node and a shared disk. Disks are numbered from 1.\n\n"
+                             "Example:\n"
+                             "  relevo lab disk-hang nodo1 1"),
+                       hung_word),
+          disk_command("disk-repair", "Restore a node's access to a shared disk",
+                       Usage("NODE DISK", 2, 2,
+                             "Restore a node's access to a shared disk. Blocked reads and writes then complete.\n\n"
+                             "Example:\n"
+                             "  relevo lab disk-repair nodo1 1"),
+                       "")};
 }
 
 }  // namespace relevo::cli::lab

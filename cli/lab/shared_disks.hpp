@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "cli/lab/topology.hpp"
+#include "cli/support/commands.hpp"
 
 namespace relevo::cli::lab {
 
@@ -20,9 +21,8 @@ Result<std::vector<dev_t>> shared_disk_devices(const Lab& lab, const Host& host)
 
 /// The hidden command `relevo lab disk-holder LAB`, which attaches the loop devices and keeps them open.
 int disk_holder_main(const std::vector<std::string>& args);
-/// The commands `disk-fail`, `disk-hang` and `disk-repair`. Each returns its exit code.
-int disk_fail_main(const std::vector<std::string>& args);
-int disk_hang_main(const std::vector<std::string>& args);
-int disk_repair_main(const std::vector<std::string>& args);
+
+/// Returns the commands `disk-fail`, `disk-hang` and `disk-repair`.
+[[nodiscard]] CommandTable disk_commands();
 
 }  // namespace relevo::cli::lab

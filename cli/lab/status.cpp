@@ -52,6 +52,34 @@ void print_host(const nlohmann::json& host) {
       host["holds_vip"].get<bool>() ? "  <- virtual IP" : "");
 }
 
+int run_status(const Arguments& args) {
+  if (auto rights = check_rights(); !rights) return print_error(rights.error());
+  const auto lab = load(lab_name(args));
+  if (!lab) return print_error(lab.error());
+  nlohmann::json json = {{"name", lab->name},
+                         {"links", lab->links},
+                         {"bare", lab->bare},
+                         {"vip", vip_address(*lab)},
+                         {"nodes", nlohmann::json::array()},
+                         {"others", nlohmann::json::array()},
+                         {"vip_holders", vip_holders(*lab)},
+                         {"faults", nlohmann::json::array()}};
+  for (const auto& host : hosts_of(*lab))
+    json[host.role == Host::Role::node ? "nodes" : "others"].push_back(host_json(*lab, host));
+  if (const auto faults = load_faults(*lab)) json["faults"] = describe(*faults);
+  for (const auto& fault : describe_disk_faults(*lab)) json["faults"].push_back(fault);
+  if (args.has("json")) {
+    print_json(json);
+    return exit_ok;
+  }
+  for (const auto* group : {"nodes", "others"})
+    for (const auto& host : json[group]) print_host(host);
+  for (const auto& node : json["nodes"])
+    if (node["resets"] > 0) say("resets of {}: {}", node["name"].get<std::string>(), node["resets"].get<std::uint64_t>());
+  for (const auto& fault : json["faults"]) say("fault: {}", fault.get<std::string>());
+  return exit_ok;
+}
+
 }  // namespace
 
 std::vector<std::string> vip_holders(const Lab& lab) {
@@ -69,42 +97,14 @@ std::vector<std::string> vip_holders(const Lab& lab) {
   return holders;
 }
 
-int status_main(const std::vector<std::string>& args) {
-  std::string name = "lab";
-  bool as_json = false;
-  auto options = lab_options({"relevo lab status [--json]",
-                              "Show each host's power state and addresses, the node that holds the virtual IP,\n"
-                              "and the active network faults.\n\n"
-                              "Example:\n"
-                              "  relevo lab status"},
-                             name);
-  options.flag("--json", "Print the status as JSON", as_json);
-  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
-  if (auto rights = check_rights(); !rights) return print_error(rights.error());
-  const auto lab = load(name);
-  if (!lab) return print_error(lab.error());
-  nlohmann::json json = {{"name", lab->name},
-                         {"links", lab->links},
-                         {"bare", lab->bare},
-                         {"vip", vip_address(*lab)},
-                         {"nodes", nlohmann::json::array()},
-                         {"others", nlohmann::json::array()},
-                         {"vip_holders", vip_holders(*lab)},
-                         {"faults", nlohmann::json::array()}};
-  for (const auto& host : hosts_of(*lab))
-    json[host.role == Host::Role::node ? "nodes" : "others"].push_back(host_json(*lab, host));
-  if (const auto faults = load_faults(*lab)) json["faults"] = describe(*faults);
-  for (const auto& fault : describe_disk_faults(*lab)) json["faults"].push_back(fault);
-  if (as_json) {
-    print_json(json);
-    return exit_ok;
-  }
-  for (const auto* group : {"nodes", "others"})
-    for (const auto& host : json[group]) print_host(host);
-  for (const auto& node : json["nodes"])
-    if (node["resets"] > 0) say("resets of {}: {}", node["name"].get<std::string>(), node["resets"].get<std::uint64_t>());
-  for (const auto& fault : json["faults"]) say("fault: {}", fault.get<std::string>());
-  return exit_ok;
+Command status_command() {
+  return Command("status", "Show the hosts, their addresses and the network faults", run_status,
+                 Usage("[--json]", 0, 0,
+                       "Show each host's power state and addresses, the node that holds the virtual IP,\n"
+                       "and the active network faults.\n\n"
+                       "Example:\n"
+                       "  relevo lab status",
+                       {name_option, {"--json", "Print the status as JSON"}}));
 }
 
 }  // namespace relevo::cli::lab

@@ -5,12 +5,14 @@
 #include <vector>
 
 #include "cli/lab/topology.hpp"
+#include "cli/support/commands.hpp"
 
 namespace relevo::cli::lab {
 
 /// The nodes whose kernel has the virtual IP now, in the order of their numbers.
 [[nodiscard]] std::vector<std::string> vip_holders(const Lab& lab);
 
-int status_main(const std::vector<std::string>& args);
+/// Returns the command `relevo lab status`.
+[[nodiscard]] Command status_command();
 
 }  // namespace relevo::cli::lab

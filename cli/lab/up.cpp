@@ -62,6 +62,27 @@ Status check(const Lab& lab) {
   return check_vip(lab);
 }
 
+int run_up(const Arguments& args) {
+  Lab lab;
+  lab.name = lab_name(args);
+  lab.nodes = args.number("nodes", lab.nodes);
+  lab.links = args.number("links", lab.links);
+  lab.vip = args.value("vip");
+  lab.bare = args.has("bare");
+  lab.systemd = args.has("systemd");
+  lab.dns = args.has("dns");
+  lab.disks = args.number("disk", lab.disks);
+  if (args.has("watchdog")) lab.watchdog = args.number("watchdog", 1);
+  if (lab.bare && !lab.vip.empty()) return print_usage_error(msg::lab::vip_needs_cluster());
+  defer_interrupts();
+  const auto up = bring_up(lab, [](const std::string& line) { print_line(line); });
+  if (interrupted() && !up) return print_error(Error(msg::lab::creation_interrupted()));
+  if (!up) return print_error(up.error());
+  say("Lab '{}' is up. Try: relevo lab exec{} nodo1 -- {}", lab.name, lab.name == "lab" ? "" : " --name " + lab.name,
+      lab.bare ? "ip address" : "relevo status");
+  return exit_ok;
+}
+
 }  // namespace
 
 Status bring_up(Lab lab, const std::function<void(const std::string&)>& tell) {
@@ -81,40 +102,28 @@ Status bring_up(Lab lab, const std::function<void(const std::string&)>& tell) {
   return built;
 }
 
-int up_main(const std::vector<std::string>& args) {
-  Lab lab;
-  auto options = lab_options({"relevo lab up [--nodes N] [--links N] [--vip ADDR/PREFIX] [--bare] [--dns] [--systemd]"
-                              " [--watchdog[=MIN]] [--disk N]",
-                              "Create simulated nodes and a client on this machine, and start a cluster on the nodes.\n"
-                              "The nodes are named nodo1, nodo2, and so on. The lab does not change the network\n"
-                              "of this machine.\n\n"
-                              "Example:\n"
-                              "  relevo lab up --vip 172.31.0.100/16"},
-                             lab.name);
-  options.number("--nodes", "Create N nodes (default: 3)", lab.nodes, 1, max_nodes);
-  options.number("--links", "Connect the hosts with N separate networks (default: 1)", lab.links, 1, max_lab_links);
-  options.value("--vip", "ADDR/PREFIX", "Create a virtual IP resource named VIP", lab.vip);
-  options.flag("--bare", "Create only the hosts, without configuring or starting a cluster", lab.bare);
-  options.flag("--systemd", "Use systemd as the init system of each lab node, and install Relevo's unit files",
-               lab.systemd);
-  options.flag("--dns", "Add a name server that resolves www.example.com to the virtual IP", lab.dns);
-  bool has_watchdog = false;
-  std::uint32_t shortest_timeout = 1;
-  options.flag("--watchdog",
-               "Add simulated watchdogs; --watchdog=N sets their minimum timeout to N seconds (default: 1)",
-               has_watchdog, shortest_timeout, 1, max_lab_watchdog_timeout);
-  options.number("--disk", "Attach N shared disks to the nodes (/dev/lab-disk1, /dev/lab-disk2, and so on)", lab.disks,
-                 1, max_lab_disks);
-  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
-  if (has_watchdog) lab.watchdog = shortest_timeout;
-  if (lab.bare && !lab.vip.empty()) return print_usage_error(msg::lab::vip_needs_cluster());
-  defer_interrupts();
-  const auto up = bring_up(lab, [](const std::string& line) { print_line(line); });
-  if (interrupted() && !up) return print_error(Error(msg::lab::creation_interrupted()));
-  if (!up) return print_error(up.error());
-  say("Lab '{}' is up. Try: relevo lab exec{} nodo1 -- {}", lab.name, lab.name == "lab" ? "" : " --name " + lab.name,
-      lab.bare ? "ip address" : "relevo status");
-  return exit_ok;
+Command up_command() {
+  return Command(
+      "up", "Create a simulated cluster and a client on this machine", run_up,
+      Usage("[--nodes N] [--links N] [--vip ADDR/PREFIX] [--bare] [--dns] [--systemd] [--watchdog[=MIN]] [--disk N]", 0,
+            0,
+            "Create simulated nodes and a client on this machine, and start a cluster on the nodes.\n"
+            "The nodes are named nodo1, nodo2, and so on. The lab does not change the network\n"
+            "of this machine.\n\n"
+            "Example:\n"
+            "  relevo lab up --vip 172.31.0.100/16",
+            {name_option,
+             number_option("--nodes N", "Create N nodes (default: 3)", 1, max_nodes),
+             number_option("--links N", "Connect the hosts with N separate networks (default: 1)", 1, max_lab_links),
+             {"--vip ADDR/PREFIX", "Create a virtual IP resource named VIP"},
+             {"--bare", "Create only the hosts, without configuring or starting a cluster"},
+             {"--systemd", "Use systemd as the init system of each lab node, and install Relevo's unit files"},
+             {"--dns", "Add a name server that resolves www.example.com to the virtual IP"},
+             number_option("--watchdog[=N]",
+                           "Add simulated watchdogs; --watchdog=N sets their minimum timeout to N seconds (default: 1)",
+                           1, max_lab_watchdog_timeout),
+             number_option("--disk N", "Attach N shared disks to the nodes (/dev/lab-disk1, /dev/lab-disk2, and so on)",
+                           1, max_lab_disks)}));
 }
 
 }  // namespace relevo::cli::lab

@@ -15,23 +15,15 @@ Status check_rights() {
   return fail(ErrorKind::permission, msg::lab::root_required());
 }
 
-Options lab_options(const VerbText& text, std::string& name) {
-  Options options(text.usage, text.about);
-  options.value("--name", "LAB", "Specify the lab name (default: lab)", name);
-  return options;
-}
-
-int run_verb(const VerbText& text, std::size_t least, std::size_t most, const std::vector<std::string>& args,
-             const std::function<Status(const Lab& lab, const std::vector<std::string>& words)>& work) {
-  std::string name = "lab";
-  auto options = lab_options(text, name);
-  std::vector<std::string> words;
-  if (const auto ended = options.words(least, most).parse_or_end(args, words)) return *ended;
-  if (auto rights = check_rights(); !rights) return print_error(rights.error());
-  const auto lab = load(name);
-  if (!lab) return print_error(lab.error());
-  if (auto done = work(*lab, words); !done) return print_error(done.error());
-  return exit_ok;
+Command lab_command(const char* name, const char* summary, Usage usage,
+                    const std::function<Status(const Lab& lab, const std::vector<std::string>& words)>& work) {
+  usage.options.push_back(name_option);
+  const auto run = [work](const Arguments& args) {
+    const auto lab = check_rights().and_then([&] { return load(lab_name(args)); });
+    const auto done = lab ? work(*lab, args.words()) : pass(lab.error());
+    return done ? exit_ok : print_error(done.error());
+  };
+  return {name, summary, run, std::move(usage)};
 }
 
 }  // namespace relevo::cli::lab

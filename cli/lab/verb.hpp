@@ -6,21 +6,19 @@
 #include <vector>
 
 #include "cli/lab/topology.hpp"
-#include "cli/support/options.hpp"
+#include "cli/support/commands.hpp"
 
 namespace relevo::cli::lab {
 
-struct VerbText {
-  std::string usage;
-  std::string about;
-};
+/// The option that selects the lab, and the name that it gives.
+inline constexpr Option name_option{"--name LAB", "Specify the lab name (default: lab)"};
+[[nodiscard]] inline std::string lab_name(const Arguments& args) { return args.value("name", "lab"); }
 
-/// Reads the options, loads the lab, runs the work with the words. Gives the exit code.
-int run_verb(const VerbText& text, std::size_t least, std::size_t most, const std::vector<std::string>& args,
-             const std::function<Status(const Lab& lab, const std::vector<std::string>& words)>& work);
+/// Returns a command that loads the lab and calls `work` with the operands. It adds --name to the options.
+[[nodiscard]] Command lab_command(
+    const char* name, const char* summary, Usage usage,
+    const std::function<Status(const Lab& lab, const std::vector<std::string>& words)>& work);
 
-/// Options with --name already in them.
-[[nodiscard]] Options lab_options(const VerbText& text, std::string& name);
 /// A lab needs root: namespaces, mounts, network. Errors: permission, with what to do.
 Status check_rights();
 

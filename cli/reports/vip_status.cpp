@@ -11,6 +11,7 @@
 #include "common/io/local_time.hpp"
 #include "common/message/codes/vip_command.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/vip/checks.hpp"
 #include "resmgr/edit/vip/elements.hpp"
@@ -99,7 +100,7 @@ std::vector<VipStatus> vip_statuses(session::Session& session) {
       continue;
     const auto addresses = edit::virtual_addresses_in(*resource);
     VipStatus one{addresses.empty() ? row.id : addresses.front().text, row.id, row.node, row.state, row.since};
-    if (is_copy) one.address = edit::vip::parameter_of(*resource, "ip");
+    if (is_copy) one.address = cib::ResourceView(*resource).parameter("ip");
     one.unit_id = edit::vip::failover_unit_id(document, row.id);
     for (const auto& script : edit::vip::checks_of(document, one.unit_id))
       one.checks.push_back(edit::vip::check_display_name(script));

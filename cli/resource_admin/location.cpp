@@ -17,9 +17,9 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/move_constraints.hpp"
+#include "resmgr/forecast/active_instances.hpp"
 #include "resmgr/model/instance_name.hpp"
 #include "resmgr/rules/iso8601.hpp"
-#include "resmgr/status/pacemaker/instance_state.hpp"
 
 namespace relevo::cli::resource_admin {
 namespace {
@@ -86,14 +86,6 @@ std::vector<ActiveAt> source_nodes(const session::Session& session, const std::s
   return nodes;
 }
 
-/// Returns the cluster node on which a bundle node runs. Any other node is returned unchanged.
-scheduler::NodeIndex host_of(const scheduler::ClusterState& cluster, scheduler::NodeIndex index) {
-  const auto& node = cluster.nodes[index];
-  if (node.kind != scheduler::NodeKind::bundle || !node.container) return index;
-  const auto hosts = status::pacemaker::state_of(cluster, *node.container).nodes;
-  return hosts.empty() ? index : hosts.front();
-}
-
 /// Applies the move or ban that `build` returns, and prints its warnings once. Returns the exit code.
 int apply_move(session::Session& session, const LocationRequest& request, const edit::MoveRequest& constraint,
                const std::function<edit::EditResult()>& build) {
@@ -151,19 +143,9 @@ std::vector<ActiveAt> active_nodes(const session::Session& session, const std::s
   const auto named = scheduler::find_resource(cluster, resource);
   const bool is_bundle = named && cluster.resources[*named].kind == scheduler::ResourceKind::bundle;
   std::vector<ActiveAt> locations;
-  for (std::uint32_t i = 0; i < cluster.instances.size(); ++i) {
-    const scheduler::InstanceIndex at(i);
-    const auto& instance = cluster.instances[at];
-    bool matches = instance.name == resource;
-    for (std::optional ancestor = instance.resource; ancestor; ancestor = cluster.resources[*ancestor].parent)
-      matches = matches || cluster.resources[*ancestor].id == resource ||
-                (!named && fmt::format("{}:{}", cluster.resources[*ancestor].id, instance.number) == resource);
-    if (!matches || instance.active.empty()) continue;
-    const auto state = status::pacemaker::state_of(cluster, at);
-    for (const auto node : state.nodes)
-      locations.push_back(
-          {std::string(cluster.nodes[is_bundle ? host_of(cluster, node) : node].name), state.role == "Promoted"});
-  }
+  if (resource.empty()) return locations;
+  for (const auto& instance : forecast::active_instances(cluster, resource))
+    locations.push_back({is_bundle ? instance.host : instance.node, instance.has_promoted_role});
   return locations;
 }
 

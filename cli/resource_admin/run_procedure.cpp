@@ -5,7 +5,7 @@
 #include <cstdio>
 #include <utility>
 
-#include "cli/support/deferred_signals.hpp"
+#include "cli/support/interrupt.hpp"
 #include "cli/support/process.hpp"
 #include "common/message/codes/client.hpp"
 
@@ -41,10 +41,15 @@ Status run_steps(session::Session& session, procedure::StepMachine& procedure, c
   auto step = next({});
   while (!step.is_last()) {
     Outcome outcome;
-    if (step.kind == Step::Kind::wait) {
+    // A machine that has committed an edit expects its interruption in the wait that follows.
+    if (is_interruptible && DeferredSignals::received() != 0 && step.stage != Step::Stage::revert &&
+        (step.kind == Step::Kind::pause || step.kind == Step::Kind::perform)) {
+      outcome.kind = Outcome::Kind::interrupted;
+    } else if (step.kind == Step::Kind::perform) {
+      outcome = Outcome::of(step.perform());
+    } else if (step.kind == Step::Kind::wait) {
       outcome =
           wait_for_idle_cluster(session.client(), step.time == 0s ? options.wait_limit : step.time, is_interruptible);
-      is_interruptible = is_interruptible && outcome.kind != Outcome::Kind::interrupted;
     } else if (step.kind == Step::Kind::pause) {
       pause_for(std::chrono::duration_cast<std::chrono::milliseconds>(step.time));
     } else if (step.kind == Step::Kind::ask_nodes) {
@@ -59,6 +64,7 @@ Status run_steps(session::Session& session, procedure::StepMachine& procedure, c
       if (step.kind != Step::Kind::commit) continue;
       if (outcome.has_succeeded() && options.after_commit) options.after_commit(step);
     }
+    is_interruptible = is_interruptible && outcome.kind != Outcome::Kind::interrupted;
     if (const auto read = session.refresh(); !read) outcome.read_error = read.error();
     step = next(outcome);
   }
@@ -70,7 +76,7 @@ Status run_steps(session::Session& session, procedure::StepMachine& procedure, c
 Status run_procedure(session::Session& session, procedure::StepMachine& procedure, const ProcedureOptions& options) {
   if (!options.defers_signals) return run_steps(session, procedure, options);
   auto result = [&] {
-    const DeferredSignals signals;
+    const DeferredSignals signals(options.interrupt_notice);
     return run_steps(session, procedure, options);
   }();
   if (DeferredSignals::received() == 0) return result;

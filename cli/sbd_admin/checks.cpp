@@ -9,10 +9,9 @@
 #include "common/message/codes/sbd_command.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/properties.hpp"
-#include "resmgr/cib/templates.hpp"
+#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/cib/watchdog.hpp"
 #include "resmgr/edit/lookup.hpp"
-#include "resmgr/edit/resource_settings.hpp"
 #include "resmgr/model/agent_class.hpp"
 
 namespace relevo::cli::sbd_admin {
@@ -112,7 +111,7 @@ FenceDevices fence_devices(const cib::Document& cib) {
       devices.disk.push_back(id);
     else if (agent.type == "fence_watchdog")
       devices.watchdog.push_back(id);
-    else if (!edit::is_disabled_resource(primitive) && agent.type != "fence_kdump" &&
+    else if (!cib::ResourceView(primitive).is_disabled() && agent.type != "fence_kdump" &&
              !agent.type.starts_with("fence_heuristics"))
       devices.other.push_back(id);
   }

@@ -5,6 +5,7 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/service.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/addresses.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/vip/elements.hpp"
@@ -16,7 +17,6 @@ namespace relevo::cli::service {
 namespace {
 
 using edit::vip::id_of;
-using edit::vip::parameter_of;
 
 /// Returns the address that is in the service's group, or that a colocation ties to the group or the clone.
 pugi::xml_node address_of(const cib::Document& document, const Service& service) {
@@ -32,7 +32,7 @@ pugi::xml_node address_of(const cib::Document& document, const Service& service)
 void add_part(Service& service, const pugi::xml_node& primitive) {
   auto& definition = service.definition;
   const auto id = id_of(primitive);
-  const auto value = [&](const char* name) { return parameter_of(primitive, name); };
+  const auto value = [&](const char* name) { return cib::ResourceView(primitive).parameter(name); };
   const auto agent = edit::agent_of(primitive);
   service.primitives.push_back(id);
   if (agent.type == "healthcheck" && agent.standard == "ocf") {
@@ -52,7 +52,7 @@ Service read_service(const cib::Document& document, const pugi::xml_node& unit) 
   Service service;
   auto& definition = service.definition;
   definition.name = owner_of(unit);
-  definition.unit = model::full_unit_name(xml::attribute_or(unit, "type"));
+  definition.unit = model::full_unit_name(cib::ResourceView(unit).type());
   definition.start_timeout = parse_duration(
       xml::attribute_or(unit.child("operations").find_child_by_attribute("op", "name", "start"), "timeout"));
   service.unit_id = id_of(unit);
@@ -73,12 +73,14 @@ Service read_service(const cib::Document& document, const pugi::xml_node& unit) 
 
 }  // namespace
 
-std::string owner_of(const pugi::xml_node& resource) { return edit::vip::meta_of(resource, model::service_attribute); }
+std::string owner_of(const pugi::xml_node& resource) {
+  return cib::ResourceView(resource).own_meta(model::service_attribute);
+}
 
 std::vector<Service> find_services(const cib::Document& document) {
   std::vector<Service> services;
   for (const auto& primitive : edit::primitives_in(document.section("resources")))
-    if (xml::attribute_or(primitive, "class") == "systemd" && !owner_of(primitive).empty())
+    if (cib::ResourceView(primitive).agent_class() == "systemd" && !owner_of(primitive).empty())
       services.push_back(read_service(document, primitive));
   return services;
 }

@@ -9,6 +9,7 @@
 #include "common/message/codes/vip_command.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/properties.hpp"
+#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/constraint_checks.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/vip/checks.hpp"
@@ -52,7 +53,7 @@ void check_conflicts(const cib::Document& document, const Definition& wanted, ed
     if (agent.type != "Filesystem" || !wanted.file_system) continue;
     for (const auto& [name, path] :
          Pairs{{"device", wanted.file_system->device}, {"directory", wanted.file_system->directory}})
-      if (const auto used = edit::vip::parameter_of(primitive, name); used == path || used == path + "/")
+      if (const auto used = cib::ResourceView(primitive).parameter(name); used == path || used == path + "/")
         result.add_error(msg::service::storage_in_use(id, path), name);
   }
 }
@@ -62,7 +63,7 @@ void check_existing_address(const pugi::xml_node& address, const edit::vip::Addr
   for (auto parent = edit::parent_resource(address); parent; parent = edit::parent_resource(parent))
     if (std::string_view(parent.name()) != "group")
       result.add_error(msg::service::address_is_cloned(wanted.text, edit::vip::id_of(parent)), "vip");
-  if (!wanted.prefix.empty() && edit::vip::parameter_of(address, "cidr_netmask") != wanted.prefix)
+  if (!wanted.prefix.empty() && cib::ResourceView(address).parameter("cidr_netmask") != wanted.prefix)
     result.add_error(msg::service::prefix_differs(wanted.text, wanted.prefix), "vip");
 }
 
@@ -75,8 +76,8 @@ class ServiceWriter {
     // service with a file system.
     if (wanted.file_system) return;
     const std::string start_alone(model::start_alone_attribute);
-    if (const auto need = edit::vip::meta_of(address, "requires"); need.empty()) {
-      if (auto value = edit::vip::meta_of(address, start_alone); !value.empty())
+    if (const auto need = cib::ResourceView(address).own_meta("requires"); need.empty()) {
+      if (auto value = cib::ResourceView(address).own_meta(start_alone); !value.empty())
         quorum_.emplace_back(start_alone, std::move(value));
     } else if (need == "nothing" && !cib::bool_option(draft.document(), "stonith-enabled")) {
       // The exemption ends when fencing is enabled; see cib::is_service_member().

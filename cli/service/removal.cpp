@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/references.hpp"
 #include "resmgr/edit/vip/checks.hpp"
@@ -30,7 +31,7 @@ void delete_element(edit::Draft& draft, pugi::xml_node element) {
 }
 
 void delete_gateway_rule(edit::Draft& draft, const pugi::xml_node& ping) {
-  const auto attribute = edit::vip::parameter_of(ping, "name");
+  const auto attribute = cib::ResourceView(ping).parameter("name");
   const auto tests_gateway = [&](const pugi::xml_node& location) {
     return !location.child("rule").find_child_by_attribute("expression", "attribute", attribute.c_str()).empty();
   };

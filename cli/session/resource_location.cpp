@@ -19,34 +19,16 @@ UserMessage on_nodes(const std::vector<std::string>& nodes) {
 
 }  // namespace
 
-std::map<std::string, std::string> running_on(const Session& session) {
-  std::map<std::string, std::string> places;
+forecast::ActiveInstances active_instances(const Session& session, const std::string& resource) {
   const auto now = io::local_now();
-  const auto facts = scheduler::read_cluster_state(session.document(), now.at, now.utc_offset);
-  for (const auto& instance : facts.instances) {
-    if (instance.active.empty()) continue;
-    const std::string node(facts.nodes[facts.histories[instance.active.front()].node].name);
-    places.emplace(instance.name, node);
-    // A group or clone is where the first of it is.
-    for (auto parent = facts.resources[instance.resource].parent; parent; parent = facts.resources[*parent].parent)
-      places.emplace(facts.resources[*parent].id, node);
-  }
-  return places;
+  return forecast::active_instances(scheduler::read_cluster_state(session.document(), now.at, now.utc_offset),
+                                    resource);
 }
 
 std::vector<std::string> nodes_of(const Session& session, const std::string& resource, bool promoted) {
   std::set<std::string> nodes;
-  const auto now = io::local_now();
-  const auto facts = scheduler::read_cluster_state(session.document(), now.at, now.utc_offset);
-  for (const auto& instance : facts.instances) {
-    bool is_part = facts.resources[instance.resource].id == resource;
-    for (auto parent = facts.resources[instance.resource].parent; parent; parent = facts.resources[*parent].parent)
-      is_part = is_part || facts.resources[*parent].id == resource;
-    if (!is_part) continue;
-    for (const auto& record : instance.active)
-      if (!promoted || facts.histories[record].role == scheduler::Role::promoted)
-        nodes.emplace(facts.nodes[facts.histories[record].node].name);
-  }
+  for (const auto& instance : active_instances(session, resource))
+    if (!promoted || instance.has_promoted_role) nodes.insert(instance.node);
   return {nodes.begin(), nodes.end()};
 }
 

@@ -1,17 +1,16 @@
 // Where resources run, read from the status that a session holds.
 #pragma once
 
-#include <map>
 #include <string>
 #include <vector>
 
 #include "cli/session/session.hpp"
+#include "resmgr/forecast/active_instances.hpp"
 
 namespace relevo::cli::session {
 
-/// resource -> node name, for those that run on at least one node (the first one named by the status). Collections are
-/// where any part of them is; instances have their number (`web:0`).
-[[nodiscard]] std::map<std::string, std::string> running_on(const Session& session);
+/// Returns the instances of a resource that are or may be active, or those of all resources.
+[[nodiscard]] forecast::ActiveInstances active_instances(const Session& session, const std::string& resource = {});
 
 /// Every node on which the resource, or a part of it, runs; or only those where it is promoted. Sorted.
 [[nodiscard]] std::vector<std::string> nodes_of(const Session& session, const std::string& resource,

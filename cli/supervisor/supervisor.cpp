@@ -358,25 +358,9 @@ class Supervisor {
   int stops_left_ = 3;  ///< resource managers that are started to end what one before them left
 };
 
-}  // namespace
-
-std::chrono::milliseconds restart_delay(std::uint32_t quick_deaths) {
-  const auto doublings = std::min(quick_deaths > 0 ? quick_deaths - 1 : 0U, 7U);
-  return std::min(std::chrono::milliseconds(50U << doublings), std::chrono::milliseconds(5000));
-}
-
-std::chrono::seconds patience(std::uint32_t hangs) { return longest_silence * (1 << std::min(hangs, 4U)); }
-
-int supervise_main(const std::vector<std::string>& args) {
-  std::string prefix;
-  bool stand_in = false, stop = false;
-  Options options("relevo cluster supervise [--root DIR]",
-                  "Run the cluster daemons of this node, and restart them if they fail.");
-  options.value("--root", "DIR", "Use DIR instead of / as the root directory", prefix);
-  options.flag("--stand-in", "Wait, and supervise the daemons if the running supervisor process fails", stand_in);
-  options.flag("--stop", "Stop cluster daemons that are running without a supervisor process", stop);
-  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
-  const auto root = io::find_root(prefix);
+int supervise(const Arguments& args) {
+  const bool stand_in = args.has("stand-in");
+  const auto root = io::find_root(args.value("root"));
   ::prctl(PR_SET_NAME, stand_in ? "relevo-standin" : "relevo-super");
   ::umask(022);
   for (const auto& folder : {root.run_dir(), root.log_dir()})
@@ -387,7 +371,24 @@ int supervise_main(const std::vector<std::string>& args) {
     return print_error({msg::supervisor::already_running(), ErrorKind::exists});
   if (stand_in && !io::file_exists(supervisor_file(root))) return exit_ok;  // it ended in order
   ::prctl(PR_SET_NAME, "relevo-super");
-  return Supervisor(root, stop).run();
+  return Supervisor(root, args.has("stop")).run();
+}
+
+}  // namespace
+
+std::chrono::milliseconds restart_delay(std::uint32_t quick_deaths) {
+  const auto doublings = std::min(quick_deaths > 0 ? quick_deaths - 1 : 0U, 7U);
+  return std::min(std::chrono::milliseconds(50U << doublings), std::chrono::milliseconds(5000));
+}
+
+std::chrono::seconds patience(std::uint32_t hangs) { return longest_silence * (1 << std::min(hangs, 4U)); }
+
+Command supervise_command() {
+  return Command("supervise", "", supervise,
+                 Usage("[--root DIR]", 0, 0, "Run the cluster daemons of this node, and restart them if they fail.",
+                       {root_option,
+                        {"--stand-in", "Wait, and supervise the daemons if the running supervisor process fails"},
+                        {"--stop", "Stop cluster daemons that are running without a supervisor process"}}));
 }
 
 }  // namespace relevo::cli::supervisor

@@ -3,10 +3,9 @@
 #pragma once
 
 #include <chrono>
-#include <string>
-#include <vector>
 
 #include "cli/supervisor/running.hpp"
+#include "cli/support/commands.hpp"
 
 namespace relevo::cli::supervisor {
 
@@ -28,7 +27,7 @@ constexpr std::chrono::seconds membership_stop_limit{10};
 /// And for one that is started to end what its predecessor left: until it is up.
 constexpr std::chrono::seconds start_limit{20};
 
-/// The hidden verb `relevo cluster supervise`: runs in the foreground until it is told to stop.
-int supervise_main(const std::vector<std::string>& args);
+/// Returns the hidden command `relevo cluster supervise`, which runs in the foreground until it is told to stop.
+[[nodiscard]] Command supervise_command();
 
 }  // namespace relevo::cli::supervisor

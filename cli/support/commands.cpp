@@ -1,14 +1,15 @@
-// Looks up a subcommand in a table, and prints the list of subcommands.
+// Looks up a command in a table, parses its arguments, and prints its help.
 #include "cli/support/commands.hpp"
 
 #include <algorithm>
 
 #include "cli/support/completion.hpp"
-#include "cli/support/exit_codes.hpp"
 #include "cli/support/output.hpp"
 #include "cli/support/typed_name.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/args.hpp"
 #include "common/message/codes/cli.hpp"
+#include "common/message/codes/pcs_options.hpp"
 
 namespace relevo::cli {
 namespace {
@@ -19,7 +20,68 @@ void list(const std::string& program, const CommandTable& table, const std::stri
              {});
 }
 
+Status check_arguments(const Arguments& parsed, const Usage& usage, const std::string& usage_line) {
+  // Only one value would be used. The user may have expected both, as with two addresses.
+  if (!parsed.repeated().empty()) return fail(msg::args::repeated_option(parsed.repeated().front()));
+  for (const auto& option : usage.options) {
+    const auto key = option.key(), name = (key.size() > 1 ? "--" : "-") + key;
+    if (parsed.has(key) && option.help.starts_with("Ignored")) warn_no_effect(name);
+    // An empty file name, as from an unset shell variable, must not select the running cluster instead.
+    if (parsed.has(key) && option.synopsis.ends_with(" FILE") && parsed.value(key).empty())
+      return fail(msg::pcs_options::empty_value(name));
+  }
+  const auto& operands = parsed.words();
+  if (parsed.has("help")) return {};
+  if (operands.size() < usage.least) return fail(msg::cli::argument_missing(usage_line));
+  if (operands.size() > usage.most) return fail(msg::cli::extra_argument(operands[usage.most], usage_line));
+  return {};
+}
+
 }  // namespace
+
+Usage::Usage(std::string_view syntax, std::size_t least_operands, std::size_t most_operands, std::string description,
+             std::vector<Option> declared, int usage_error_code, std::size_t last_operand)
+    : arguments(syntax),
+      least(least_operands),
+      most(most_operands),
+      about(std::move(description)),
+      options(std::move(declared)),
+      error_code(usage_error_code),
+      stop_after(last_operand) {}
+
+int run_with_usage(const std::string& program, const Usage& usage, const CommandHandler& handler,
+                   const std::vector<std::string>& args) {
+  std::vector<Option> options{{"--help, -h", "Show this help and exit"}};
+  options.insert(options.end(), usage.options.begin(), usage.options.end());
+  const auto line = with_typed_names(trim(fmt::format("{} {}", program, usage.arguments)));
+  const auto parsed = Arguments::parse(
+      args, options, {.short_options = args::ShortOptions::attached_value, .stop_after_operands = usage.stop_after});
+  if (const auto valid = parsed ? check_arguments(*parsed, usage, line) : pass(parsed.error()); !valid) {
+    (void)print_usage_error(valid.error().reason);
+    return usage.error_code;
+  }
+  if (!parsed->has("help")) return handler(*parsed);
+  const auto table = table_of(options);
+  print_help(fmt::format("Usage: {}\n\n{}\n\nOptions:\n{}", line, usage.about, args::help_lines(table)), table);
+  return exit_ok;
+}
+
+Command::Command(std::string_view names, std::string_view help, CommandHandler handler, Usage usage)
+    : CommandDeclaration(names, "", "", help),
+      run([handler = std::move(handler), usage = std::move(usage)](const auto& program, const auto& args) {
+        return run_with_usage(program, usage, handler, args);
+      }) {}
+
+Command::Command(std::string_view names, std::string_view help, CommandTable (*table)(), const char* default_name)
+    : CommandDeclaration(names, "", "", help), run([=](const std::string& program, std::vector<std::string> args) {
+        if (default_name != nullptr && (args.empty() || (args[0].starts_with("--") && args[0] != "--help")))
+          args.emplace(args.begin(), default_name);
+        return run_command(program, table(), args);
+      }) {}
+
+Command::Command(std::string_view names, std::string_view help, CommandFunction function)
+    : CommandDeclaration(names, "", "", help),
+      run([function = std::move(function)](const auto& /*program*/, const auto& args) { return function(args); }) {}
 
 CommandDeclaration::CommandDeclaration(std::string_view names, std::string_view syntax, std::string_view option_names,
                                        std::string_view help)
@@ -77,7 +139,8 @@ int run_command(const std::string& program, const CommandTable& table, const std
   }
   for (const auto& command : table)
     if (const auto matched = command.matched_words(args); matched != 0)
-      return command.run({args.begin() + static_cast<std::ptrdiff_t>(matched), args.end()});
+      return command.run(program + " " + command.name,
+                         {args.begin() + static_cast<std::ptrdiff_t>(matched), args.end()});
   const auto known = listed_commands(table);
   const auto near = did_you_mean(args[0], known);
   const auto typed = with_typed_names(program);

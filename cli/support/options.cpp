@@ -1,132 +1,107 @@
-// Stores the options that common/args has parsed, and reports errors in the words of the relevo commands.
+// Derives the parser's table from the declarations, and stores the parsed options by key.
 #include "cli/support/options.hpp"
 
-#include <map>
+#include <algorithm>
 
-#include "cli/support/completion.hpp"
-#include "cli/support/exit_codes.hpp"
 #include "cli/support/output.hpp"
-#include "cli/support/typed_name.hpp"
 #include "common/base/text.hpp"
-#include "common/message/codes/args.hpp"
 #include "common/message/codes/cli.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/pcs_options.hpp"
 
 namespace relevo::cli {
+namespace {
 
-void warn_no_effect(const std::string& option) { print_warning(msg::pcs_options::no_effect(option)); }
-
-Options::Options(std::string usage, std::string about) : usage_(std::move(usage)), about_(std::move(about)) {
-  usage_ = with_typed_names(usage_);
-  flag("--help,-h", "Show this help and exit", help_wanted_);
+args::Option row_of(const Option& option) {
+  args::Option row{.names = {}, .help = std::string(option.help)};
+  const auto equals = option.synopsis.find("[=");
+  if (equals != std::string_view::npos) row.value = args::Value::after_equals;
+  for (auto& word : words(fmt::format("{} {}", option.synopsis.substr(0, equals), option.aliases))) {
+    if (word.starts_with('-')) {
+      row.names.push_back(word.substr(0, word.find(',')));
+    } else {
+      row.value = word.starts_with('[') && word.ends_with(']') ? args::Value::optional : args::Value::required;
+      row.placeholder = std::move(word);
+    }
+  }
+  return row;
 }
 
-Options& Options::add(const std::string& names, args::Value value, std::string placeholder, std::string help,
-                      Target target) {
-  table_.push_back({split(names, ','), value, std::move(placeholder), std::move(help)});
-  targets_.push_back(target);
-  return *this;
-}
-
-Options& Options::flag(const std::string& names, std::string help, bool& target) {
-  return add(names, args::Value::none, "", std::move(help), {.flag = &target});
-}
-
-Options& Options::flag(const std::string& names, std::string help, bool& target, std::uint32_t& number,
-                       std::uint32_t low, std::uint32_t high) {
-  return add(names, args::Value::after_equals, "", std::move(help),
-             {.flag = &target, .number = &number, .low = low, .high = high});
-}
-
-Options& Options::value(const std::string& names, std::string placeholder, std::string help, std::string& target) {
-  return add(names, args::Value::required, std::move(placeholder), std::move(help), {.text = &target});
-}
-
-Options& Options::values(const std::string& names, std::string placeholder, std::string help,
-                         std::vector<std::string>& target) {
-  return add(names, args::Value::required, std::move(placeholder), std::move(help), {.texts = &target});
-}
-
-Options& Options::number(const std::string& names, std::string help, std::uint32_t& target, std::uint32_t low,
-                         std::uint32_t high) {
-  return add(names, args::Value::required, "N", std::move(help), {.number = &target, .low = low, .high = high});
-}
-
-Options& Options::ignored(const std::string& names, const std::string& why) {
-  return add(names, args::Value::none, "", "Ignored; " + why, {.is_ignored = true});
-}
-
-Options& Options::stop_after(std::size_t words) {
-  syntax_.stop_after_operands = words;
-  return *this;
-}
-
-Options& Options::words(std::size_t least, std::size_t most) {
-  least_ = least;
-  most_ = most;
-  return *this;
-}
-
-Status Options::store(const args::Match& match) const {
-  const auto& target = targets_[match.option];
-  if (target.is_ignored) warn_no_effect(match.name);
-  if (target.flag != nullptr) *target.flag = true;
-  if (!match.value) return {};
-  const auto& value = *match.value;
-  // An empty file name, as from an unset shell variable, must not select the running cluster instead.
-  if (value.empty() && table_[match.option].placeholder == "FILE")
-    return fail(ErrorKind::invalid, msg::pcs_options::empty_value(match.name));
-  if (target.text != nullptr) *target.text = value;
-  if (target.texts != nullptr) target.texts->push_back(value);
-  if (target.number == nullptr) return {};
-  const auto number = parse_uint(value);
-  if (!number || *number < target.low || *number > target.high)
-    return fail(ErrorKind::invalid, msg::cli::number_out_of_range(match.name, target.low, target.high, value));
-  *target.number = static_cast<std::uint32_t>(*number);
-  return {};
-}
-
-UserMessage Options::describe(const args::ParseError& error) const {
+UserMessage describe(const args::ParseError& error, const args::Table& table) {
   using Kind = args::ParseError::Kind;
   if (error.kind == Kind::unexpected_value) return msg::cli::flag_takes_no_value(error.name);
-  if (error.kind == Kind::missing_value) return msg::cli::value_missing(error.name, table_[error.option].placeholder);
-  const auto near = did_you_mean(error.name, args::all_names(table_));
+  if (error.kind == Kind::missing_value) return msg::cli::value_missing(error.name, table[error.option].placeholder);
+  if (error.kind == Kind::ambiguous_option)
+    return msg::cli::ambiguous_option(error.name.substr(2), error.candidates[0].substr(2),
+                                      error.candidates[1].substr(2));
+  // Every letter is similar to every other one.
+  const auto near = error.name.size() > 2 ? did_you_mean(error.name, args::all_names(table)) : std::nullopt;
   return msg::cli::unknown_option(error.name, near ? msg::general::did_you_mean(*near) : UserMessage());
 }
 
-Result<std::vector<std::string>> Options::parse(const std::vector<std::string>& args) {
-  auto parsed = args::parse(args, table_, syntax_);
+}  // namespace
+
+std::string Option::key() const {
+  const auto dashes = synopsis.find("--");
+  const auto name = synopsis.substr(dashes == std::string_view::npos ? 1 : dashes + 2);
+  return std::string(name.substr(0, name.find_first_of(" ,[")));
+}
+
+args::Table table_of(std::span<const Option> options) {
+  args::Table table;
+  for (const auto& option : options) table.push_back(row_of(option));
+  return table;
+}
+
+std::vector<std::string> repeated_options(const args::Parsed& parsed, std::span<const Option> options) {
   std::map<std::size_t, std::string> first_values;
-  for (const auto& match : parsed.options) {
-    // Only one value would be used. The user may have expected both, as with two addresses.
-    if (match.value && targets_[match.option].texts == nullptr &&
-        first_values.try_emplace(match.option, *match.value).first->second != *match.value)
-      return fail(ErrorKind::invalid, msg::args::repeated_option(match.name));
-    if (auto stored = store(match); !stored) return pass(stored.error());
-  }
-  if (parsed.error) return fail(ErrorKind::invalid, describe(*parsed.error));
-  auto found = std::move(parsed.operands);
-  if (help_wanted_) return found;
-  if (found.size() < least_) return fail(ErrorKind::invalid, msg::cli::argument_missing(usage_));
-  if (found.size() > most_) return fail(ErrorKind::invalid, msg::cli::extra_argument(found[most_], usage_));
-  return found;
+  std::vector<std::string> names;
+  for (const auto& [index, name, value] : parsed.options)
+    if (value && (options.empty() || !options[index].is_repeatable) &&
+        first_values.try_emplace(index, *value).first->second != *value)
+      names.push_back(name);
+  return names;
 }
 
-std::optional<int> Options::parse_or_end(const std::vector<std::string>& args, std::vector<std::string>& words) {
-  auto parsed = parse(args);
-  if (!parsed) return print_usage_error(parsed.error().reason);
-  if (help_wanted_) {
-    print_help(fmt::format("Usage: {}\n\n{}\n\nOptions:\n{}", usage_, about_, args::help_lines(table_)), table_);
-    return exit_ok;
+void warn_no_effect(const std::string& option) { print_warning(msg::pcs_options::no_effect(option)); }
+
+Result<Arguments> Arguments::parse(const std::vector<std::string>& args, std::span<const Option> options,
+                                   const args::Syntax& syntax) {
+  const auto table = table_of(options);
+  auto parsed = args::parse(args, table, syntax);
+  Arguments result;
+  result.repeated_ = repeated_options(parsed, options);
+  for (const auto& [index, name, value] : parsed.options) {
+    const auto& option = options[index];
+    if (const auto number = parse_uint(value.value_or(""));
+        value && option.high != 0 && (!number || *number < option.low || *number > option.high))
+      return fail(ErrorKind::invalid, msg::cli::number_out_of_range(name, option.low, option.high, *value));
+    result.values_[option.key()].push_back(value.value_or(""));
+    result.order_.push_back(option.key());
   }
-  words = std::move(*parsed);
-  return std::nullopt;
+  if (parsed.error) return fail(ErrorKind::invalid, describe(*parsed.error, table));
+  result.words_ = std::move(parsed.operands);
+  return result;
 }
 
-std::optional<int> Options::parse_or_end(const std::vector<std::string>& args) {
-  std::vector<std::string> words;
-  return parse_or_end(args, words);
+std::vector<std::string> Arguments::values(const std::string& key) const {
+  const auto found = values_.find(key);
+  return found == values_.end() ? std::vector<std::string>() : found->second;
+}
+
+std::string Arguments::value(const std::string& key, const std::string& fallback) const {
+  return has(key) ? values(key).back() : fallback;
+}
+
+std::uint32_t Arguments::number(const std::string& key, std::uint32_t fallback) const {
+  // `--wait=5 --wait` keeps the 5.
+  for (const auto& text : values(key)) fallback = static_cast<std::uint32_t>(parse_uint(text).value_or(fallback));
+  return fallback;
+}
+
+std::string Arguments::last_of(const std::vector<std::string>& keys) const {
+  const auto found = std::find_first_of(order_.rbegin(), order_.rend(), keys.begin(), keys.end());
+  return found == order_.rend() ? std::string() : *found;
 }
 
 }  // namespace relevo::cli

@@ -1,9 +1,12 @@
-// Binds the options of a relevo command to its variables, and provides --help. commands.hpp handles subcommands.
+// The options of a command or a tool: their declaration, and their values after parsing. common/args splits the
+// arguments, and commands.hpp has the table of commands.
 #pragma once
 
 #include <cstdint>
-#include <optional>
+#include <map>
+#include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "common/args/parser.hpp"
@@ -11,64 +14,69 @@
 
 namespace relevo::cli {
 
+/// The declaration of one option.
+struct Option {
+  /// For example `--all`, `-N, --node NODE`, `--validate [LEVEL]` for an optional value, or `--wait[=N]`.
+  std::string_view synopsis;
+  std::string_view help;       ///< one or more lines; empty if the option has no effect
+  std::string_view aliases{};  ///< further names, which the help omits, such as `-U --uname`
+  bool is_repeatable = false;
+  std::uint32_t low = 0, high = 0;  ///< if `high` is set, the value must be a number in this range
+
+  /// Returns the first long name without its dashes, or else the letter. Arguments stores the option under this key.
+  [[nodiscard]] std::string key() const;
+};
+
+/// Declares an option that can have several values.
+constexpr Option repeatable_option(std::string_view synopsis, std::string_view help) {
+  return {synopsis, help, "", true};
+}
+/// Declares an option whose value is a whole number from `low` to `high`.
+constexpr Option number_option(std::string_view synopsis, std::string_view help, std::uint32_t low,
+                               std::uint32_t high) {
+  return {synopsis, help, "", false, low, high};
+}
+/// The option that selects another root directory.
+inline constexpr Option root_option{"--root DIR", "Use DIR instead of / as the root directory"};
+
+/// Returns the table for the parser and for completion. It has the same indexes as `options`.
+[[nodiscard]] args::Table table_of(std::span<const Option> options);
+/// Returns the options that have several different values, although only one of them is used.
+/// `options` says which of them are repeatable. If it is empty, none is.
+[[nodiscard]] std::vector<std::string> repeated_options(const args::Parsed& parsed, std::span<const Option> options);
 /// Prints the warning for an option that was given but has no effect.
 void warn_no_effect(const std::string& option);
 
-/// `--name VALUE`, `--name=VALUE`, `-n VALUE`, flags, and words. Unknown options name the nearest known one.
-class Options {
+/// The options and the operands of one command line.
+class Arguments {
  public:
-  /// `usage` is the line after "Usage: "; `about` one sentence.
-  Options(std::string usage, std::string about);
+  /// The syntax of getopt_long: `-Ql`, `-oNAME`, `--scope=NAME`, and unambiguous prefixes of long names.
+  static constexpr args::Syntax getopt_syntax{.short_options = args::ShortOptions::bundled, .abbreviations = true};
 
-  Options& flag(const std::string& names, std::string help, bool& target);
-  /// A flag that may bear a number, behind `=` only: --wait, --wait=60.
-  Options& flag(const std::string& names, std::string help, bool& target, std::uint32_t& number, std::uint32_t low,
-                std::uint32_t high);
-  Options& value(const std::string& names, std::string placeholder, std::string help, std::string& target);
-  /// The same, any number of times.
-  Options& values(const std::string& names, std::string placeholder, std::string help,
-                  std::vector<std::string>& target);
-  /// A whole number from `low` to `high`.
-  Options& number(const std::string& names, std::string help, std::uint32_t& target, std::uint32_t low,
-                  std::uint32_t high);
-  /// Accepts a flag that has no effect, and prints a warning if it is given. `why` appears in the help.
-  Options& ignored(const std::string& names, const std::string& why);
-  /// After this many words everything that follows is taken as it stands (also what looks like an option).
-  Options& stop_after(std::size_t words);
-  /// Fewer or more words than this are an error that shows the usage.
-  Options& words(std::size_t least, std::size_t most);
+  /// Parses a command line. Errors: invalid, with the option and a similar name if it is unknown.
+  static Result<Arguments> parse(const std::vector<std::string>& args, std::span<const Option> options,
+                                 const args::Syntax& syntax = getopt_syntax);
 
-  /// The words in order. `--` ends the options and is dropped. Errors: kind invalid, for print_usage_error.
-  Result<std::vector<std::string>> parse(const std::vector<std::string>& args);
-  /// For a verb: parses, and says itself what ends the verb at once. A number is the exit code to end with: --help was
-  /// among the options, or the words are wrong. The words go to `words`.
-  [[nodiscard]] std::optional<int> parse_or_end(const std::vector<std::string>& args, std::vector<std::string>& words);
-  /// The same for a verb without words.
-  [[nodiscard]] std::optional<int> parse_or_end(const std::vector<std::string>& args);
+  /// Returns whether the option was given.
+  [[nodiscard]] bool has(const std::string& key) const { return !values(key).empty(); }
+  /// Returns how often the option was given.
+  [[nodiscard]] int count(const std::string& key) const { return static_cast<int>(values(key).size()); }
+  /// Returns the last value of the option.
+  [[nodiscard]] std::string value(const std::string& key, const std::string& fallback = "") const;
+  /// Returns the value of a number_option().
+  [[nodiscard]] std::uint32_t number(const std::string& key, std::uint32_t fallback = 0) const;
+  /// Returns all values of the option, in the order of the command line.
+  [[nodiscard]] std::vector<std::string> values(const std::string& key) const;
+  /// Returns which of these options was given last, or an empty string.
+  [[nodiscard]] std::string last_of(const std::vector<std::string>& keys) const;
+  /// Returns the operands.
+  [[nodiscard]] const std::vector<std::string>& words() const { return words_; }
+  /// Returns the repeated_options() of the command line.
+  [[nodiscard]] const std::vector<std::string>& repeated() const { return repeated_; }
 
  private:
-  /// The variables that one option sets.
-  struct Target {
-    bool* flag = nullptr;
-    std::string* text = nullptr;
-    std::vector<std::string>* texts = nullptr;
-    std::uint32_t* number = nullptr;
-    std::uint32_t low = 0;
-    std::uint32_t high = 0;
-    bool is_ignored = false;
-  };
-  Options& add(const std::string& names, args::Value value, std::string placeholder, std::string help, Target target);
-  Status store(const args::Match& match) const;
-  [[nodiscard]] UserMessage describe(const args::ParseError& error) const;
-
-  std::string usage_;
-  std::string about_;
-  args::Table table_;
-  std::vector<Target> targets_;  ///< one for each row of `table_`
-  args::Syntax syntax_{.short_options = args::ShortOptions::attached_value};
-  std::size_t least_ = 0;
-  std::size_t most_ = SIZE_MAX;
-  bool help_wanted_ = false;
+  std::map<std::string, std::vector<std::string>> values_;
+  std::vector<std::string> order_, words_, repeated_;
 };
 
 }  // namespace relevo::cli

@@ -46,10 +46,6 @@ class Parser {
 
   [[nodiscard]] Value value_kind(const Match& match) const { return table_[match.option].value; }
 
-  [[nodiscard]] bool are_aliases(std::size_t a, std::size_t b) const {
-    return a == b || (!table_[a].key.empty() && table_[a].key == table_[b].key);
-  }
-
   void reject(Kind kind, std::string name, std::size_t option = 0) {
     result_.error = ParseError{kind, at_, std::move(name), option};
   }
@@ -70,7 +66,7 @@ class Parser {
     for (std::size_t i = 0; syntax_.abbreviations && i < table_.size(); ++i) {
       for (const auto& name : table_[i].names) {
         if (!name.starts_with(typed)) continue;
-        if (found && !are_aliases(found->option, i)) {
+        if (found && found->option != i) {
           result_.error = ParseError{Kind::ambiguous_option, at_, typed, 0, {found->name, name}};
           return std::nullopt;
         }

@@ -22,8 +22,6 @@ struct Option {
   std::string placeholder{};  ///< stands for the value in the help, such as FILE
   std::string help{};
   bool hidden = false;  ///< The parser accepts the option, but the help and completion omit it.
-  /// Rows with the same non-empty key are aliases. An abbreviation that matches only aliases is not ambiguous.
-  std::string key{};
 };
 
 /// The options of a program. If two rows have the same name, the first one applies.

@@ -7,6 +7,7 @@
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/properties.hpp"
+#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/service_attribute.hpp"
 #include "resmgr/model/start_alone.hpp"
@@ -38,9 +39,7 @@ void visit_exemptions(const Document& document, bool two_node, const Visit& visi
   std::vector<pugi::xml_node> primitives;
   collect_primitives(resources, primitives);
   for (const auto& primitive : primitives) {
-    const auto template_id = xml::attribute(primitive, "template");
-    const auto base = template_id ? xml::child(resources, "template", template_id) : primitive;
-    if (model::is_fence_class(xml::attribute_or(base, "class"))) continue;
+    if (ResourceView(primitive).is_fence_device()) continue;
     auto meta = reader.inherited_meta(primitive, "requires").value_or(rules::Setting());
     bool is_exempt = meta.value == "nothing" && !(has_fencing && is_service_member(primitive));
     if (meta.value.empty() && may_start_alone) {

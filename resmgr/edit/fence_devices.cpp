@@ -8,6 +8,7 @@
 #include "common/message/codes/model.hpp"
 #include "common/message/codes/resource_edit.hpp"
 #include "resmgr/cib/properties.hpp"
+#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/resource_settings.hpp"
 #include "resmgr/model/agent_class.hpp"
@@ -37,7 +38,7 @@ Status check_device_option(const model::ClusterOption& option, const std::string
 
 bool has_enabled_fence_device(const cib::Document& document) {
   return std::ranges::any_of(primitives_in(document.section("resources")), [](const auto& primitive) {
-    return model::is_fence_class(agent_of(primitive).standard) && !is_disabled_resource(primitive);
+    return model::is_fence_class(agent_of(primitive).standard) && !cib::ResourceView(primitive).is_disabled();
   });
 }
 

@@ -8,7 +8,7 @@
 #include "common/message/codes/edit.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/xml/tree.hpp"
-#include "resmgr/cib/templates.hpp"
+#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/history/node_history.hpp"
 #include "resmgr/model/instance_name.hpp"
 
@@ -66,9 +66,8 @@ std::vector<pugi::xml_node> primitives_in(const pugi::xml_node& resource) {
 }
 
 Agent agent_of(const pugi::xml_node& primitive) {
-  const auto element = cib::agent_element_of(primitive);
-  return {std::string(xml::attribute_or(element, "class")), std::string(xml::attribute_or(element, "provider")),
-          std::string(xml::attribute_or(element, "type"))};
+  const cib::ResourceView view(primitive);
+  return {std::string(view.agent_class()), std::string(view.provider()), std::string(view.type())};
 }
 
 bool has_history(const cib::Document& document, std::string_view id) {

@@ -7,9 +7,9 @@
 #include "common/message/codes/cluster_config.hpp"
 #include "common/message/codes/pcs_cluster.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/removal.hpp"
-#include "resmgr/rules/attribute_reader.hpp"
 
 namespace relevo::edit {
 namespace {
@@ -20,19 +20,15 @@ struct RemoteNode {
   bool is_guest = false;
 };
 
-std::string nvpair_in(const pugi::xml_node& primitive, const char* set, const char* name) {
-  return std::string(rules::AttributeReader(primitive).preferred_value({primitive}, set, name));
-}
-
 std::vector<RemoteNode> configured_remote_nodes(const cib::Document& document) {
   std::vector<RemoteNode> nodes;
   for (const auto& found : document.section("resources").select_nodes(".//primitive")) {
     const auto primitive = found.node();
     const std::string id(xml::attribute_or(primitive, "id"));
     if (to_string(agent_of(primitive)) == "ocf:pacemaker:remote")
-      nodes.push_back({id, id, nvpair_in(primitive, "instance_attributes", "server"), false});
-    if (const auto name = nvpair_in(primitive, "meta_attributes", "remote-node"); !name.empty())
-      nodes.push_back({id, name, nvpair_in(primitive, "meta_attributes", "remote-addr"), true});
+      nodes.push_back({id, id, cib::ResourceView(primitive).parameter("server"), false});
+    if (const auto name = cib::ResourceView(primitive).own_meta("remote-node"); !name.empty())
+      nodes.push_back({id, name, cib::ResourceView(primitive).own_meta("remote-addr"), true});
   }
   return nodes;
 }
@@ -110,7 +106,7 @@ EditResult add_guest_node(const EditContext& context, const std::string& name, c
     change.add_error(primitive.error().reason);
   else if (std::string_view(primitive->name()) != "primitive")
     change.add_error(msg::pcs_cluster::guest_needs_primitive(resource));
-  else if (!nvpair_in(*primitive, "meta_attributes", "remote-node").empty())
+  else if (!cib::ResourceView(*primitive).own_meta("remote-node").empty())
     change.add_error(msg::pcs_cluster::already_guest(resource));
   if (!change.errors.empty()) return change;
   options.emplace_back("remote-node", name);

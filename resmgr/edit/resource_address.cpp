@@ -9,7 +9,7 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/resource_address.hpp"
 #include "common/xml/tree.hpp"
-#include "resmgr/cib/templates.hpp"
+#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/model/address_agent.hpp"
 #include "resmgr/model/agent_class.hpp"
@@ -42,8 +42,8 @@ Result<std::string> resolve_resource(const cib::Document& document, const std::s
     // The `ip` of a fence device is the address of a BMC or of a hypervisor.
     if (model::is_fence_class(agent.standard)) continue;
     const auto name = model::address_parameter(agent.standard, agent.provider, agent.type);
-    const auto values = reader.possible_values({primitive, cib::template_of(primitive)}, "instance_attributes",
-                                               name.empty() ? "ip" : name);
+    const auto values = reader.possible_values({primitive, cib::ResourceView(primitive).template_element()},
+                                               "instance_attributes", name.empty() ? "ip" : name);
     if (std::ranges::any_of(values, [&](const auto& one) { return parse_address_word(one.value) == address; }))
       (name.empty() ? others : virtual_ips).emplace_back(xml::attribute_or(primitive, "id"));
   }

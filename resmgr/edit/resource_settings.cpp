@@ -24,11 +24,6 @@ Pairs merged_pairs(Pairs pairs, const Pairs& changes) {
   return pairs;
 }
 
-bool is_disabled_resource(pugi::xml_node resource) {
-  const auto role = rules::AttributeReader(resource).inherited_meta(resource, "target-role");
-  return role && equals_ignoring_case(role->value, "Stopped");
-}
-
 pugi::xml_node enclosing_clone_or_bundle(const pugi::xml_node& resource) {
   const auto parent = parent_resource(resource);
   return std::string_view(parent.name()) == "group" ? parent_resource(parent) : parent;

@@ -14,9 +14,6 @@ namespace relevo::edit {
 [[nodiscard]] Pairs configured_pairs(const pugi::xml_node& owner, const char* tag);
 /// Returns `pairs` with `changes` applied. A change with an empty value removes the name.
 [[nodiscard]] Pairs merged_pairs(Pairs pairs, const Pairs& changes);
-/// Returns whether the resource has or inherits target-role=Stopped. A value that depends on a rule is assumed to
-/// apply.
-[[nodiscard]] bool is_disabled_resource(pugi::xml_node resource);
 /// Returns the clone or bundle that contains the resource, directly or in a group. The node is empty if there is none.
 [[nodiscard]] pugi::xml_node enclosing_clone_or_bundle(const pugi::xml_node& resource);
 /// Replaces each tag in `ids` by the resources in it. Other IDs are kept.

@@ -1,7 +1,7 @@
 // Resolves the agent and the address of each primitive, with its template and its rules.
 #include "resmgr/edit/virtual_addresses.hpp"
 
-#include "resmgr/cib/templates.hpp"
+#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/model/address_agent.hpp"
 #include "resmgr/rules/attribute_reader.hpp"
@@ -23,8 +23,8 @@ std::vector<VirtualAddress> virtual_addresses_in(const pugi::xml_node& resource)
   rules::AttributeReader reader(resource);
   for (const auto& primitive : primitives_in(resource))
     if (const auto name = address_parameter_of(primitive); !name.empty())
-      for (const auto& one :
-           reader.possible_values({primitive, cib::template_of(primitive)}, "instance_attributes", name))
+      for (const auto& one : reader.possible_values({primitive, cib::ResourceView(primitive).template_element()},
+                                                    "instance_attributes", name))
         addresses.push_back({primitive, std::string(one.value), parse_ip(one.value)});
   return addresses;
 }

@@ -9,7 +9,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/cib/quorum_exemptions.hpp"
-#include "resmgr/cib/templates.hpp"
+#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/model/address_agent.hpp"
 #include "resmgr/model/vip_score.hpp"
 
@@ -18,7 +18,7 @@ namespace {
 
 bool belongs_to_address(const pugi::xml_node& resources, const std::string& id) {
   if (id == vip_score::import_tracker || id == vip_score::vip_check_tracker || id == vip_score::balancer) return true;
-  const auto type = xml::attribute_or(cib::agent_element_of(xml::find(resources, "primitive", id)), "type");
+  const auto type = cib::ResourceView(xml::find(resources, "primitive", id)).type();
   if (!model::address_parameter("ocf", "heartbeat", type).empty() || type == "Route" || type == "ping") return true;
   // The keepalived import creates a Dummy resource for an instance whose notify scripts move the address.
   const auto is_instance = [name = "instance-" + id](const pugi::xml_node& pair) {

@@ -8,7 +8,7 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/explain.hpp"
 #include "common/xml/tree.hpp"
-#include "resmgr/cib/templates.hpp"
+#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/forecast/status_writer.hpp"
 #include "resmgr/model/instance_name.hpp"
 #include "resmgr/model/ocf.hpp"
@@ -112,12 +112,12 @@ Status inject_result(cib::Document& document, const OperationSpec& spec, WallTim
   const auto primitive = find_primitive(document, spec.resource);
   if (!primitive) return fail(ErrorKind::not_found, msg::explain::invalid_resource_name(spec.resource));
   if (!is_known(document, spec.node)) return fail(ErrorKind::not_found, msg::explain::node_not_found(spec.node));
-  const auto agent = cib::agent_element_of(primitive);
+  const cib::ResourceView agent(primitive);
   StatusWriter writer(document.root(), now);
   OperationResult result{std::string(xml::attribute_or(primitive, "id")),
-                         std::string(xml::attribute_or(agent, "class")),
-                         std::string(xml::attribute_or(agent, "provider")),
-                         std::string(xml::attribute_or(agent, "type")),
+                         std::string(agent.agent_class()),
+                         std::string(agent.provider()),
+                         std::string(agent.type()),
                          spec.operation,
                          spec.interval,
                          spec.rc};

@@ -1,5 +1,6 @@
 // Groups the active instances by resource and role.
 #include "resmgr/forecast/positions.hpp"
+#include "resmgr/forecast/active_instances.hpp"
 
 #include <algorithm>
 #include <functional>
@@ -70,15 +71,10 @@ std::vector<Position> effective_positions(const ClusterState& cluster) { return 
 
 Running running_in(const ClusterState& cluster) {
   Running all;
-  for (const auto& instance : cluster.instances)
-    for (const auto at : instance.active) {
-      const auto& history = cluster.histories[at];
-      const auto& node = cluster.nodes[history.node];
-      if (!node.online || history.failed() || !is_active(history.role)) continue;
-      auto& locations = all[std::string(cluster.resources[instance.resource].id)];
-      locations.active.emplace(node.name);
-      if (history.role == Role::promoted) locations.promoted.emplace(node.name);
-    }
+  for (const auto& instance : active_instances(cluster)) {
+    if (instance.is_serving) all[instance.primitive].active.insert(instance.node);
+    if (instance.is_serving && instance.has_promoted_role) all[instance.primitive].promoted.insert(instance.node);
+  }
   return all;
 }
 

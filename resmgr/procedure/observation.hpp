@@ -8,25 +8,12 @@
 #include "common/base/local_time.hpp"
 #include "common/base/result.hpp"
 #include "resmgr/cib/document.hpp"
+#include "resmgr/forecast/active_instances.hpp"
 
 namespace relevo::procedure {
 
-/// One instance of a primitive that is or may be active on one node. It may be starting, stopping or failed.
-struct ActiveInstance {
-  std::string primitive;
-  std::vector<std::string> parents;  ///< the groups, clones and bundles that contain the primitive
-  std::string node;
-  std::string host;          ///< for a bundle node, the node that runs its container; otherwise `node`
-  bool is_running = false;   ///< it has started, has not failed and is not stopping
-  bool is_promoted = false;  ///< it is running in the promoted role
-  bool is_managed = false;
-  bool is_disabled = false;  ///< its effective target-role is Stopped
-
-  /// Returns whether the instance is on this node, directly or in a container.
-  [[nodiscard]] bool is_on(std::string_view name) const { return node == name || host == name; }
-};
-/// A list of instances, in configuration order.
-using ActiveInstances = std::vector<ActiveInstance>;
+using forecast::ActiveInstance;
+using forecast::ActiveInstances;
 
 /// The state of the resources in one CIB. The CIB must outlive this object.
 class Observation {

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -22,6 +23,7 @@ struct Step {
     wait,       ///< wait until the cluster is idle, and report a timeout as a failure
     pause,      ///< only let `time` pass
     ask_nodes,  ///< perform the host operation `service` with the JSON arguments in `request`
+    perform,    ///< call `perform`, which blocks; only the driver for commands supports this
     done,       ///< the result is verified
     failed,     ///< report `error`
   };
@@ -33,6 +35,7 @@ struct Step {
   cib::Edit edit{};
   Duration time{};  ///< the length of a pause, or the limit of a wait; zero selects the driver's limit
   std::string request{};
+  std::function<Status()> perform{};
   Error error{};
   std::vector<UserMessage> info{}, warnings{};  ///< for the user, before the step is performed
 
@@ -50,7 +53,7 @@ struct Outcome {
   enum class Kind : std::uint8_t {
     succeeded,
     conflict,     ///< the guard of the commit failed, so nothing was applied
-    interrupted,  ///< the user canceled the wait; a driver reports this only once
+    interrupted,  ///< the user canceled the step; a driver reports this only once
     failed,       ///< see `error`
   };
   Kind kind = Kind::succeeded;

@@ -10,18 +10,13 @@
 #include "resmgr/cib/client_name.hpp"
 #include "resmgr/cib/configuration_only.hpp"
 #include "resmgr/cib/edit.hpp"
+#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/model/agent_class.hpp"
 #include "resmgr/rules/attribute_reader.hpp"
 #include "resmgr/secrets/cipher.hpp"
 
 namespace relevo::secrets {
 namespace {
-
-pugi::xml_node template_of(pugi::xml_node primitive) {
-  const auto id = xml::attribute(primitive, "template");
-  return id ? xml::child(primitive.root().first_element_by_path("cib/configuration/resources"), "template", id)
-            : pugi::xml_node();
-}
 
 void add_secret_parameters(pugi::xml_node owner, std::set<std::string>& names) {
   rules::AttributeReader reader(owner);
@@ -61,7 +56,7 @@ bool is_read_by_fencer(std::string_view name) {
 
 std::set<std::string> secret_parameters(pugi::xml_node primitive) {
   std::set<std::string> names;
-  add_secret_parameters(template_of(primitive), names);
+  add_secret_parameters(cib::ResourceView(primitive).template_element(), names);
   for (auto owner = primitive; owner.attribute("id"); owner = owner.parent()) add_secret_parameters(owner, names);
   return names;
 }
@@ -83,8 +78,7 @@ std::map<std::string, std::string> encrypted_values(pugi::xml_node primitive) {
 Status check_secret(pugi::xml_node primitive, std::string_view parameter, std::string_view value) {
   // The name becomes a file name after a migration to Pacemaker.
   if (!xml::is_ncname(parameter)) return fail(ErrorKind::invalid, msg::secret::invalid_parameter_name());
-  if (model::is_fence_class(
-          xml::attribute_or(primitive, "class", xml::attribute_or(template_of(primitive), "class")))) {
+  if (cib::ResourceView(primitive).is_fence_device()) {
     if (is_read_by_fencer(parameter))
       return fail(ErrorKind::invalid, msg::secret::parameter_read_by_cluster(parameter));
     if (value.find_first_of("\r\n") != std::string_view::npos)

@@ -9,9 +9,9 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/status.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/model/instance_name.hpp"
 #include "resmgr/model/ocf.hpp"
-#include "resmgr/rules/attribute_reader.hpp"
 
 namespace relevo::status {
 namespace {
@@ -97,9 +97,8 @@ UserMessage failure_of(const ClusterView& cluster, const ResourceLine& line) {
 
 /// Returns the resource's `ip` parameter with its netmask, or else the agent type.
 std::string address_or_agent(const ResourceLine& resource, const pugi::xml_node& element) {
-  rules::AttributeReader reader(element);
-  const std::string ip(reader.preferred_value({element}, "instance_attributes", "ip"));
-  const auto prefix = reader.preferred_value({element}, "instance_attributes", "cidr_netmask");
+  const cib::ResourceView view(element);
+  const auto ip = view.parameter("ip"), prefix = view.parameter("cidr_netmask");
   if (!ip.empty()) return prefix.empty() ? ip : fmt::format("{}/{}", ip, prefix);
   const auto last = resource.agent.rfind(':');
   return last == std::string::npos ? resource.agent : resource.agent.substr(last + 1);

@@ -3,8 +3,8 @@
 usage: native_options.py BIN
 
 The commands and their options come from the tables behind shell completion and --help. Every command line ends with
---help, so the options are parsed but the command does not run. A check of the source then confirms that some code
-uses the variable of each option.
+--help, so the options are parsed but the command does not run. A check of the source then confirms that the module
+of each command reads exactly the options that it declares.
 """
 import os
 import re
@@ -19,8 +19,9 @@ SOURCES = Path(__file__).resolve().parents[2] / "cli"
 # Users expect these options everywhere, so a command without them must refuse them.
 COMMON_OPTIONS = {"--plan", "--json", "--force", "--wait", "--file", "--no-such-option"}
 HELP_LINE = re.compile(r"^  (-[\w-]+(?:, -[\w-]+)*)(\[=\S*\]| \[?[A-Z][^ a-z]*(?= ))? +(.*)", re.M)
-# A call such as `options.flag("--json", "Print JSON", as_json)`. The groups are the names, the help and the variable.
-BINDING = re.compile(r'\.(?:flag|values?|number)\(\s*"(-[^"]*)",((?:\s*"(?:[^"\\]|\\.)*",?)+(?:\s*\w+_help,)?|\s*\w+,)\s*([\w.]+)')
+# The groups are the synopsis and the start of the help, as in `{"--json", "Print JSON"}`.
+DECLARATION = re.compile(r'(?:\{|_option\()\s*"(-[^"]*)",\s*((?:"[A-Z][a-z]+[ ;][^"]*"\s*)+|[\w.]*help)')
+READ = re.compile(r'\b(?:args|parsed)\.(?:has|values?|number)\("([\w-]+)"')
 
 
 def ask_for_help(*words: str, **variables: str) -> subprocess.CompletedProcess[str]:
@@ -59,37 +60,36 @@ def is_completed(command: tuple[str, ...]) -> bool:
     return command[-1] in done.stdout.split()
 
 
-def is_used(variable: str, following_code: str, other_code: str) -> bool:
-    """Looks for a local variable in the rest of its function, and for a member of a struct in all files."""
-    if "." in variable:
-        return bool(re.search(rf"[.>]{variable.split('.')[-1]}\b", other_code))
-    function = re.sub(r'"(?:[^"\\]|\\.)*"', "", following_code.split("\n}\n")[0])
-    return bool(re.search(rf"\b{variable}\b", function))
+def key_of(synopsis: str) -> str:
+    """Returns the first long name of an option, or else its letter."""
+    found = re.search(r"--([\w-]+)", synopsis)
+    return found[1] if found else synopsis[1]
 
 
-def bindings() -> Iterator[tuple[str, bool]]:
-    """Yields each option in the source, and whether it has an effect. An option may also just name the default."""
-    sources = {path: path.read_text(encoding="utf-8") for path in sorted(SOURCES.rglob("*.[ch]pp"))}
-    other_code = BINDING.sub("", "".join(sources.values()))
-    for path, code in sources.items():
-        for found in BINDING.finditer(code):
-            names, text, variable = found.groups()
-            # A helper can bind a member of its struct, or a reference parameter. Its callers use the value.
-            if path.suffix == ".hpp" or f"& {variable})" in code[:found.start()].split("\n}\n")[-1]:
-                variable = "caller." + variable
-            yield f"{path.relative_to(SOURCES)}: {names}", "(default)" in text or is_used(variable, code[found.end():], other_code)
+def source_mistakes() -> Iterator[str]:
+    """Compares the options that each module declares with those that it reads. An option may also just name the default."""
+    for module in sorted({path.parent for path in SOURCES.rglob("*.cpp")}):
+        code = "".join(path.read_text(encoding="utf-8") for path in sorted(module.glob("*.[ch]pp")))
+        if not re.search(r"\bUsage[ (]", code) or module.name == "support":
+            continue
+        declared = {key_of(synopsis): text for synopsis, text in DECLARATION.findall(code)} | ({"root": ""} if "root_option" in code else {})
+        read = set(READ.findall(code))
+        yield from (f"{module.name} reads the undeclared option {key}" for key in sorted(read - declared.keys()))
+        for key, text in declared.items():
+            if key not in read and not text.startswith(('"Ignored', "unused")) and "(default)" not in text:
+                yield f"{module.name} never reads its option {key}"
 
 
 def main() -> int:
-    commands, options = list(native_commands()), list(bindings())
+    commands = list(native_commands())
     mistakes = [f"{' '.join(command)}: {mistake}" for command, lines in commands for mistake in parser_mistakes(command, lines)]
     # `relevo import` has no table: `keepalived` is its first operand.
     mistakes += [f"{' '.join(command)} is not completed" for command, _ in commands if command[0] != "import" and not is_completed(command)]
-    mistakes += [f"{option} sets a variable that no code uses" for option, has_effect in options if not has_effect]
+    mistakes += source_mistakes()
     for mistake in mistakes:
         print(f"FAIL {mistake}")
-    print(f"{len(commands)} commands, {len(options)} options, {len(mistakes)} mistakes")
-    return int(bool(mistakes) or len(commands) < 50 or len(options) < 100)
+    print(f"{len(commands)} commands, {len(mistakes)} mistakes")
+    return int(bool(mistakes) or len(commands) < 50)
 
 
 if __name__ == "__main__":

@@ -30,8 +30,7 @@ Syntax syntax_of(std::uint8_t bits) {
 void check_parser(const Arguments& arguments, const Syntax& syntax) {
   static const Table table{{{"-l", "--list"}},
                            {{"--list-raw"}},
-                           {.names = {"-n", "--node"}, .value = Value::required, .key = "node"},
-                           {.names = {"--node-uname"}, .value = Value::required, .key = "node"},
+                           {.names = {"-n", "--node", "--node-uname"}, .value = Value::required},
                            {{"-m", "--fence-history"}, Value::optional},
                            {{"-w", "--wait"}, Value::after_equals}};
   const auto first = parse(arguments, table, syntax);

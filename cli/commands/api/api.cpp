@@ -16,7 +16,6 @@
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
-#include "common/message/codes/args.hpp"
 #include "common/message/codes/http_api.hpp"
 #include "resmgr/client/protocol.hpp"
 
@@ -27,32 +26,18 @@ using Args = std::vector<std::string>;
 using nlohmann::json;
 using resmgr::text_of;
 
-constexpr const char* root_help = "Use DIR instead of / as the root directory";
-
 std::string time_text(std::int64_t seconds) {
   return seconds == 0 ? "never" : fmt::format("{:%Y-%m-%d %H:%M}", io::local_calendar({seconds}));
 }
 
-int create_token(const Args& args) {
-  std::string root, role;
-  Args names, lifetimes;
-  Options options("relevo token create NAME --role ROLE [--expires DURATION]",
-                  "Create a token for the HTTP API, and print it. The token cannot be shown again.\n\n"
-                  "Example:\n"
-                  "  relevo token create deploy --role operating --expires 30d");
-  options.value("--role", "ROLE", "Give the token the role viewer, operating or admin", role);
-  options.values("--expires", "DURATION", "Set the lifetime, such as 12h or 30d, or 'never' (default: 90d)", lifetimes);
-  options.value("--root", "DIR", root_help, root);
-  if (const auto ended = options.words(1, 1).parse_or_end(args, names)) return *ended;
-  if (role.empty()) return print_usage_error(msg::http_api::token_role_invalid());
-  hostd::ApiTokenRequest request{names.front(), role};
-  if (std::ranges::adjacent_find(lifetimes, std::not_equal_to()) != lifetimes.end())
-    return print_usage_error(msg::args::repeated_option("--expires"));
-  if (!lifetimes.empty()) request.expires = lifetimes.back();
-  const auto answer = hostd::client::request(io::find_root(root), hostd::ops.create_api_token, request);
+int create_token(const Arguments& args) {
+  if (args.value("role").empty()) return print_usage_error(msg::http_api::token_role_invalid());
+  hostd::ApiTokenRequest request{args.words().front(), args.value("role")};
+  if (args.has("expires")) request.expires = args.value("expires");
+  const auto answer = hostd::client::request(io::find_root(args.value("root")), hostd::ops.create_api_token, request);
   if (!answer) return print_error(answer.error());
   print_line(answer->token);
-  if (std::ferror(stdout) != 0) return print_error(Error(msg::http_api::token_not_printed(names.front())));
+  if (std::ferror(stdout) != 0) return print_error(Error(msg::http_api::token_not_printed(args.words().front())));
   if (::isatty(STDERR_FILENO) == 1) fmt::print(stderr, "Expires: {}\n", time_text(answer->expires));
   if (!answer->unreachable.empty())
     print_warning(msg::http_api::token_not_distributed(join(answer->unreachable, ", ")));
@@ -71,64 +56,62 @@ void print_token_table(const json& tokens) {
         time_text(resmgr::signed_of(token, "last_used")), text_of(token, "created_by"));
 }
 
-int list_tokens(const Args& args) {
-  std::string root;
-  bool as_json = false;
-  Options options("relevo token list [--json]",
-                  "List the API tokens with their role, expiry and last use.\n\n"
-                  "Example:\n"
-                  "  relevo token list");
-  options.flag("--json", "Print the list as JSON", as_json);
-  options.value("--root", "DIR", root_help, root);
-  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
-  const auto answer = hostd::client::request(io::find_root(root), hostd::ops.list_api_tokens);
+int list_tokens(const Arguments& args) {
+  const auto answer = hostd::client::request(io::find_root(args.value("root")), hostd::ops.list_api_tokens);
   if (!answer) return print_error(answer.error());
-  if (as_json)
+  if (args.has("json"))
     print_json(hostd::encode(*answer));
   else
     print_token_table(answer->tokens);
   return exit_ok;
 }
 
-int revoke_token(const Args& args) {
-  std::string root;
-  Args names;
-  Options options("relevo token revoke NAME",
-                  "Revoke an API token on all hosts.\n\n"
-                  "Example:\n"
-                  "  relevo token revoke deploy");
-  options.value("--root", "DIR", root_help, root);
-  if (const auto ended = options.words(1, 1).parse_or_end(args, names)) return *ended;
-  const auto answer = hostd::client::request(io::find_root(root), hostd::ops.revoke_api_token, {names.front()});
+int revoke_token(const Arguments& args) {
+  const auto answer =
+      hostd::client::request(io::find_root(args.value("root")), hostd::ops.revoke_api_token, {args.words().front()});
   if (!answer) return print_error(answer.error());
-  say("Revoked the token '{}'.", names.front());
+  say("Revoked the token '{}'.", args.words().front());
   if (const auto hosts = join(answer->unreachable.value_or(Args()), ", "); !hosts.empty())
     print_warning(msg::http_api::token_still_accepted(hosts));
   return exit_ok;
 }
 
-int print_schema(const Args& args) {
-  Options options("relevo api schema",
-                  "Print the OpenAPI 3.1 document of the HTTP API. The command needs no running daemon.\n\n"
-                  "Example:\n"
-                  "  relevo api schema > openapi.json");
-  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
+int print_schema(const Arguments& /*args*/) {
   print_line(trim(hostd::api::openapi_document()));
   return exit_ok;
 }
 
 }  // namespace
 
-int run_token(const Args& args) {
-  return run_command("relevo token",
-                     {{"create", "Create an API token, and print it once", create_token},
-                      {"list", "List the API tokens and their last use", list_tokens},
-                      {"revoke", "Revoke an API token on all hosts", revoke_token}},
-                     args);
+CommandTable token_commands() {
+  return {Command("create", "Create an API token, and print it once", create_token,
+                  Usage("NAME --role ROLE [--expires DURATION]", 1, 1,
+                        "Create a token for the HTTP API, and print it. The token cannot be shown again.\n\n"
+                        "Example:\n"
+                        "  relevo token create deploy --role operating --expires 30d",
+                        {{"--role ROLE", "Give the token the role viewer, operating or admin"},
+                         {"--expires DURATION", "Set the lifetime, such as 12h or 30d, or 'never' (default: 90d)"},
+                         root_option})),
+          Command("list", "List the API tokens and their last use", list_tokens,
+                  Usage("[--json]", 0, 0,
+                        "List the API tokens with their role, expiry and last use.\n\n"
+                        "Example:\n"
+                        "  relevo token list",
+                        {{"--json", "Print the list as JSON"}, root_option})),
+          Command("revoke", "Revoke an API token on all hosts", revoke_token,
+                  Usage("NAME", 1, 1,
+                        "Revoke an API token on all hosts.\n\n"
+                        "Example:\n"
+                        "  relevo token revoke deploy",
+                        {root_option}))};
 }
 
-int run_api(const Args& args) {
-  return run_command("relevo api", {{"schema", "Print the OpenAPI document of the HTTP API", print_schema}}, args);
+CommandTable commands() {
+  return {Command("schema", "Print the OpenAPI document of the HTTP API", print_schema,
+                  Usage("", 0, 0,
+                        "Print the OpenAPI 3.1 document of the HTTP API. The command needs no running daemon.\n\n"
+                        "Example:\n"
+                        "  relevo api schema > openapi.json"))};
 }
 
 }  // namespace relevo::cli::api_commands

@@ -41,10 +41,7 @@ struct Request {
   std::uint32_t wait_seconds = 600;
 };
 
-void add_source_options(Options& options, session::CibSource& source) {
-  options.value("-f,--cib-file", "FILE", "Use a CIB file instead of the running cluster", source.file);
-  options.value("--root", "DIR", "Use DIR instead of / as the root directory", source.root);
-}
+constexpr Option file_option{"-f, --cib-file FILE", "Use a CIB file instead of the running cluster"};
 
 Result<session::Session> open_session(const session::CibSource& source) {
   return session::Session::open({session::selected_file(source.file), source.root});
@@ -187,54 +184,69 @@ int run_request(Request& request, const std::vector<std::string>& files, Report&
   return code ? *code : report_errors(code.error(), report);
 }
 
-}  // namespace
-
-int run_apply(const std::vector<std::string>& args) {
+int run_apply(const Arguments& args) {
   Request request;
-  Options options("relevo apply FILE [--plan | --check] [--prune] [--yes] [--wait] [--rollback-after TIME] [--json]",
-                  "Change the cluster configuration to match a YAML or JSON file. Use - for standard input.\n"
-                  "Objects that were in the export or in the last applied file are removed if the file lacks them.\n\n"
-                  "Examples:\n"
-                  "  relevo apply cluster.yaml --plan\n"
-                  "  relevo apply cluster.yaml --yes --rollback-after 2m");
-  options.flag("--plan", "Preview the differences and their effect on resources", request.plan);
-  options.flag("--check", "Show what differs and who changed it; exit with 2 if anything differs", request.check);
-  options.flag("--prune", "Also remove the objects and settings that the file has never listed", request.prune);
-  options.flag("-y,--yes", "Stop, restart or move resources without asking", request.yes);
-  options.flag("--force", "Accept unknown agents, parameters and properties", request.force);
-  options.flag("--wait", "Wait for the resources to start; --wait=SECONDS sets the limit (default: 600)", request.wait,
-               request.wait_seconds, 1, 86400);
-  options.value("--rollback-after", "TIME",
-                "Revert the change unless its resources start and pass a monitor within TIME, without a failure",
-                request.rollback_after);
-  options.flag("--cancel-rollback", "Cancel a pending rollback and keep the change; omit FILE",
-               request.cancel_rollback);
-  options.flag("--json", "Print the result as JSON; a change that stops resources then needs --yes", request.json);
-  add_source_options(options, request.source);
-  std::vector<std::string> files;
-  // A usage error must not look like the result of --check.
-  if (const auto ended = options.words(0, 1).parse_or_end(args, files))
-    return *ended == exit_usage ? exit_failed : *ended;
+  request.source = {args.value("cib-file"), args.value("root")};
+  request.plan = args.has("plan");
+  request.check = args.has("check");
+  request.prune = args.has("prune");
+  request.yes = args.has("yes");
+  request.force = args.has("force");
+  request.wait = args.has("wait");
+  request.wait_seconds = args.number("wait", request.wait_seconds);
+  request.rollback_after = args.value("rollback-after");
+  request.cancel_rollback = args.has("cancel-rollback");
+  request.json = args.has("json");
   Report report;
-  const int code = run_request(request, files, report);
+  const int code = run_request(request, args.words(), report);
   if (request.json) print_json_report(report);
   return code;
 }
 
-int run_export(const std::vector<std::string>& args) {
-  session::CibSource source;
-  Options options("relevo export",
-                  "Print the cluster configuration as a YAML file for 'relevo apply'.\n"
-                  "Warning: the output contains all passwords that are not stored with 'relevo secret'.\n\n"
-                  "Examples:\n"
-                  "  relevo export > cluster.yaml");
-  add_source_options(options, source);
-  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
-  auto session = open_session(source);
+int run_export(const Arguments& args) {
+  auto session = open_session({args.value("cib-file"), args.value("root")});
   if (!session) return print_error(session.error(), start_hint(session.error()));
   if (session->live()) session::warn_about_partial_view(session->client());
   const auto written = session::write_output("-", manifest::export_manifest(session->document()));
   return written ? exit_ok : print_error(written.error());
+}
+
+}  // namespace
+
+Command apply_command() {
+  return Command(
+      "apply", "Change the configuration to match a YAML file", run_apply,
+      Usage("FILE [--plan | --check] [--prune] [--yes] [--wait] [--rollback-after TIME] [--json]", 0, 1,
+            "Change the cluster configuration to match a YAML or JSON file. Use - for standard input.\n"
+            "Objects that were in the export or in the last applied file are removed if the file lacks them.\n\n"
+            "Examples:\n"
+            "  relevo apply cluster.yaml --plan\n"
+            "  relevo apply cluster.yaml --yes --rollback-after 2m",
+            {{"--plan", "Preview the differences and their effect on resources"},
+             {"--check", "Show what differs and who changed it; exit with 2 if anything differs"},
+             {"--prune", "Also remove the objects and settings that the file has never listed"},
+             {"-y, --yes", "Stop, restart or move resources without asking"},
+             {"--force", "Accept unknown agents, parameters and properties"},
+             number_option("--wait[=N]",
+                           "Wait for the resources to start; --wait=SECONDS sets the limit (default: 600)", 1, 86400),
+             {"--rollback-after TIME",
+              "Revert the change unless its resources start and pass a monitor within TIME, without a failure"},
+             {"--cancel-rollback", "Cancel a pending rollback and keep the change; omit FILE"},
+             {"--json", "Print the result as JSON; a change that stops resources then needs --yes"},
+             file_option,
+             root_option},
+            // A usage error must not look like the result of --check.
+            exit_failed));
+}
+
+Command export_command() {
+  return Command("export", "Print the configuration as a YAML file", run_export,
+                 Usage("", 0, 0,
+                       "Print the cluster configuration as a YAML file for 'relevo apply'.\n"
+                       "Warning: the output contains all passwords that are not stored with 'relevo secret'.\n\n"
+                       "Examples:\n"
+                       "  relevo export > cluster.yaml",
+                       {file_option, root_option}));
 }
 
 }  // namespace relevo::cli::apply_commands

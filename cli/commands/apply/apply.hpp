@@ -1,14 +1,13 @@
 // The commands `relevo apply` and `relevo export`. resmgr/manifest converts between the file and the CIB.
 #pragma once
 
-#include <string>
-#include <vector>
+#include "cli/support/commands.hpp"
 
 namespace relevo::cli::apply_commands {
 
-/// Runs `relevo apply`, and returns its exit code.
-int run_apply(const std::vector<std::string>& args);
-/// Runs `relevo export`, and returns its exit code.
-int run_export(const std::vector<std::string>& args);
+/// Returns the command `relevo apply`.
+[[nodiscard]] Command apply_command();
+/// Returns the command `relevo export`.
+[[nodiscard]] Command export_command();
 
 }  // namespace relevo::cli::apply_commands

@@ -11,8 +11,8 @@ namespace relevo::cli::cluster {
 /// Returns the subcommands of `relevo cluster` that this module implements, such as start, stop and key.
 /// With `is_pcs`, `start`, `stop` and `status` treat a node that runs or is stopped as scripts for pcs expect.
 [[nodiscard]] CommandTable commands(bool is_pcs = false);
-/// Everything after `relevo keygen`.
-int keygen(const std::vector<std::string>& args);
+/// Returns the command `relevo keygen`.
+[[nodiscard]] Command keygen_command();
 /// Everything after `corosync-keygen`: the options and lines of that program.
 int corosync_keygen(const std::vector<std::string>& args);
 

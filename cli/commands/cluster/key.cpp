@@ -64,21 +64,10 @@ std::string holders_text(const nlohmann::json& key, const nlohmann::json& report
   return join(have, ", ") + (unknown.empty() ? "" : "; not confirmed on " + join(unknown, ", "));
 }
 
-int list_keys(const std::vector<std::string>& args) {
-  std::string prefix;
-  bool as_json = false;
-  Options options(
-      "relevo cluster key list [--json]",
-      "List the ID, state, creation date and fingerprint of each cluster key, and which nodes have the key.\n"
-      "Key secrets are not shown.\n\n"
-      "Example:\n"
-      "  relevo cluster key list");
-  options.value("--root", "DIR", "Use DIR instead of / as the root directory", prefix);
-  options.flag("--json", "Print the result as JSON", as_json);
-  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
-  const auto report = ask_keys(io::find_root(prefix));
+int list_keys(const Arguments& args) {
+  const auto report = ask_keys(io::find_root(args.value("root")));
   if (!report) return print_error(report.error());
-  if (as_json) {
+  if (args.has("json")) {
     print_json(*report);
     return exit_ok;
   }
@@ -119,55 +108,55 @@ int wait_for_retirement(const io::Root& root) {
   return code;
 }
 
-int rotate_key(const std::vector<std::string>& args) {
-  std::string prefix;
-  bool wait = false;
-  bool force = false;
-  Options options("relevo cluster key rotate [--wait] [--force]",
-                  "Create a new cluster key and distribute it to all nodes. The cluster keeps running.\n"
-                  "The new key is used for encryption once every node has saved it.\n"
-                  "See \"Rotate the cluster key\" in the manual.\n\n"
-                  "Example:\n"
-                  "  relevo cluster key rotate --wait");
-  options.value("--root", "DIR", "Use DIR instead of / as the root directory", prefix);
-  options.flag("--wait", "Wait until the cluster no longer accepts the old key", wait);
-  options.flag("--force", "Rotate the key even if nodes are offline; they get the new key when they rejoin", force);
-  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
-  const auto root = io::find_root(prefix);
-  if (const auto done = tell(root, force ? "key-rotate force" : "key-rotate"); !done) return print_error(done.error());
+int rotate_key(const Arguments& args) {
+  const auto root = io::find_root(args.value("root"));
+  if (const auto done = tell(root, args.has("force") ? "key-rotate force" : "key-rotate"); !done)
+    return print_error(done.error());
   say("All online nodes now use the new key. The old key is accepted until it is retired.");
-  return wait ? wait_for_retirement(root) : exit_ok;
+  return args.has("wait") ? wait_for_retirement(root) : exit_ok;
 }
 
-int retire_key(const std::vector<std::string>& args) {
-  std::string prefix;
-  bool force = false;
-  Options options("relevo cluster key retire [--force] ID",
-                  "Stop accepting an old cluster key, and erase it on all nodes.\n"
-                  "Warning: an offline node that has only the retired key cannot rejoin.\n"
-                  "To recover that node, copy the key file to it from an online node.\n\n"
-                  "Example:\n"
-                  "  relevo cluster key retire 7");
-  options.value("--root", "DIR", "Use DIR instead of / as the root directory", prefix);
-  options.flag("--force", "Retire the key even if offline nodes might still need it", force);
-  std::vector<std::string> words;
-  if (const auto ended = options.words(1, 1).parse_or_end(args, words)) return *ended;
-  const auto id = parse_uint(words.front());
-  if (!id || *id < 1 || *id > 255) return print_usage_error(msg::cluster::invalid_key_id(words.front()));
-  if (const auto done = tell(io::find_root(prefix), fmt::format("key-retire {}{}", *id, force ? " force" : "")); !done) return print_error(done.error());
+int retire_key(const Arguments& args) {
+  const auto id = parse_uint(args.words().front());
+  if (!id || *id < 1 || *id > 255) return print_usage_error(msg::cluster::invalid_key_id(args.words().front()));
+  if (const auto done = tell(io::find_root(args.value("root")),
+                             fmt::format("key-retire {}{}", *id, args.has("force") ? " force" : ""));
+      !done)
+    return print_error(done.error());
   say("Key {} is retired.", *id);
   return exit_ok;
 }
 
 }  // namespace
 
-int key_main(const std::vector<std::string>& args) {
-  static const CommandTable table = {
-      {"list", "List the cluster keys and the nodes that have them", list_keys},
-      {"rotate", "Create a new key and activate it on all nodes", rotate_key},
-      {"retire", "Stop accepting an old key", retire_key},
-  };
-  return run_command("relevo cluster key", table, args);
+CommandTable key_commands() {
+  return {
+      Command(
+          "list", "List the cluster keys and the nodes that have them", list_keys,
+          Usage("[--json]", 0, 0,
+                "List the ID, state, creation date and fingerprint of each cluster key, and which nodes have the key.\n"
+                "Key secrets are not shown.\n\n"
+                "Example:\n"
+                "  relevo cluster key list",
+                {root_option, {"--json", "Print the result as JSON"}})),
+      Command("rotate", "Create a new key and activate it on all nodes", rotate_key,
+              Usage("[--wait] [--force]", 0, 0,
+                    "Create a new cluster key and distribute it to all nodes. The cluster keeps running.\n"
+                    "The new key is used for encryption once every node has saved it.\n"
+                    "See \"Rotate the cluster key\" in the manual.\n\n"
+                    "Example:\n"
+                    "  relevo cluster key rotate --wait",
+                    {root_option,
+                     {"--wait", "Wait until the cluster no longer accepts the old key"},
+                     {"--force", "Rotate the key even if nodes are offline; they get the new key when they rejoin"}})),
+      Command("retire", "Stop accepting an old key", retire_key,
+              Usage("[--force] ID", 1, 1,
+                    "Stop accepting an old cluster key, and erase it on all nodes.\n"
+                    "Warning: an offline node that has only the retired key cannot rejoin.\n"
+                    "To recover that node, copy the key file to it from an online node.\n\n"
+                    "Example:\n"
+                    "  relevo cluster key retire 7",
+                    {root_option, {"--force", "Retire the key even if offline nodes might still need it"}}))};
 }
 
 }  // namespace relevo::cli::cluster

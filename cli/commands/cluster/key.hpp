@@ -1,12 +1,11 @@
 // `relevo cluster key`: the keys of the running cluster, for people. The daemon decides; nothing secret is shown.
 #pragma once
 
-#include <string>
-#include <vector>
+#include "cli/support/commands.hpp"
 
 namespace relevo::cli::cluster {
 
-/// Everything after `relevo cluster key`: list, rotate, retire.
-int key_main(const std::vector<std::string>& args);
+/// Returns the subcommands of `relevo cluster key`.
+[[nodiscard]] CommandTable key_commands();
 
 }  // namespace relevo::cli::cluster

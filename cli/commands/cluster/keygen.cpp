@@ -100,63 +100,67 @@ Status make_key(const std::string& path, const Result<seal::Secret>& key, bool f
   return force ? io::write_file_durably(path, content, key_mode) : write_new(path, content);
 }
 
-}  // namespace
-
-int keygen(const std::vector<std::string>& args) {
-  std::string root;
-  std::string file;
-  std::uint32_t size = 0;
-  bool force = false;
-  Options options("relevo keygen [--force] [FILE]",
-                  "Create a cluster key file. All nodes of a cluster need the same file.\n"
-                  "The default file is /etc/relevo/authkey, or /etc/corosync/authkey if this node uses corosync.conf.\n"
-                  "Warning: if you replace the key on only one node, that node cannot rejoin the cluster.\n\n"
-                  "Examples:\n"
-                  "  relevo keygen\n"
-                  "  relevo keygen --size 256 cluster.key");
-  options.value("--root", "DIR", "Use DIR instead of / as the root directory", root);
-  options.value("-k,--key-file", "FILE", "Write the key to FILE (default: authkey in the configuration directory)",
-                file);
-  options.number("-s,--size", "Create a raw N-byte key in Corosync's format instead of Relevo's", size, 128, 4096);
-  options.flag("--force", "Replace an existing key file", force);
-  std::vector<std::string> words;
-  if (const auto ended = options.words(0, 1).parse_or_end(args, words)) return *ended;
+int keygen(const Arguments& args) {
+  const auto file = args.value("key-file");
+  const auto& words = args.words();
   if (!words.empty() && !file.empty()) return print_usage_error(msg::cluster::key_file_given_twice());
   const auto path = !words.empty()  ? words.front()
                     : !file.empty() ? file
-                                    : supervisor::usual_key_path(io::find_root(root));
-  if (auto made = make_key(path, size == 0 ? new_keyring() : new_raw_key(size), force); !made) return print_error(made.error());
+                                    : supervisor::usual_key_path(io::find_root(args.value("root")));
+  if (auto made = make_key(path, args.number("size") == 0 ? new_keyring() : new_raw_key(args.number("size")),
+                           args.has("force"));
+      !made)
+    return print_error(made.error());
   say("Created the cluster key {}. Copy it to the other nodes, and keep its mode 0400.", path);
   return exit_ok;
 }
 
-int corosync_keygen(const std::vector<std::string>& args) {
-  std::string root;
-  std::string file;
-  std::uint32_t size = 256;
-  bool force = false;
-  std::string source;
-  Options options("corosync-keygen [-k FILE] [-s SIZE] [-r FILE] [-l]",
-                  "Create a raw cluster key in Corosync's format. All nodes of a cluster need the same file.\n\n"
-                  "Example:\n"
-                  "  corosync-keygen -k cluster.key");
-  options.value("--root", "DIR", "Use DIR instead of / as the root directory", root);
-  options.value("-k,--key-file", "FILE", "Write the key to FILE (default: authkey in the configuration directory)",
-                file);
-  options.number("-s,--size", "Set the key size in bytes (default: 256)", size, 128, 4096);
-  options.value("-r,--random-file", "FILE",
-                "Read random bytes from FILE (default: the kernel's random number generator)", source);
-  options.ignored("-l,--less-secure", "accepted for compatibility");
-  options.flag("--force", "Replace an existing key file", force);
-  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
-  const auto path = !file.empty() ? file : supervisor::usual_key_path(io::find_root(root));
+int make_corosync_key(const Arguments& args) {
+  const auto source = args.value("random-file");
+  const auto path = !args.value("key-file").empty() ? args.value("key-file")
+                                                    : supervisor::usual_key_path(io::find_root(args.value("root")));
   say("Corosync Cluster Engine Authentication key generator.");
-  say("Gathering {} bits for key from {}.", std::size_t{size} * 8, source.empty() ? "/dev/urandom" : source);
-  const auto key = new_raw_key(size, source);
+  say("Gathering {} bits for key from {}.", std::size_t{args.number("size", 256)} * 8,
+      source.empty() ? "/dev/urandom" : source);
+  const auto key = new_raw_key(args.number("size", 256), source);
   if (!key) return print_error(key.error());
   say("Writing corosync key to {}.", path);
-  if (auto made = make_key(path, key, force); !made) return print_error(made.error());
+  if (auto made = make_key(path, key, args.has("force")); !made) return print_error(made.error());
   return exit_ok;
+}
+
+}  // namespace
+
+Command keygen_command() {
+  return {"keygen", "Create a cluster key file", keygen,
+          Usage("[--force] [FILE]", 0, 1,
+                "Create a cluster key file. All nodes of a cluster need the same file.\n"
+                "The default file is /etc/relevo/authkey, or /etc/corosync/authkey if this node uses corosync.conf.\n"
+                "Warning: if you replace the key on only one node, that node cannot rejoin the cluster.\n\n"
+                "Examples:\n"
+                "  relevo keygen\n"
+                "  relevo keygen --size 256 cluster.key",
+                {root_option,
+                 {"-k, --key-file FILE", "Write the key to FILE (default: authkey in the configuration directory)"},
+                 number_option("-s, --size N", "Create a raw N-byte key in Corosync's format instead of Relevo's", 128,
+                               4096),
+                 {"--force", "Replace an existing key file"}})};
+}
+
+int corosync_keygen(const std::vector<std::string>& args) {
+  return run_with_usage(
+      "corosync-keygen",
+      Usage("[-k FILE] [-s SIZE] [-r FILE] [-l]", 0, 0,
+            "Create a raw cluster key in Corosync's format. All nodes of a cluster need the same file.\n\n"
+            "Example:\n"
+            "  corosync-keygen -k cluster.key",
+            {root_option,
+             {"-k, --key-file FILE", "Write the key to FILE (default: authkey in the configuration directory)"},
+             number_option("-s, --size N", "Set the key size in bytes (default: 256)", 128, 4096),
+             {"-r, --random-file FILE", "Read random bytes from FILE (default: the kernel's random number generator)"},
+             {"-l, --less-secure", "Ignored; accepted for compatibility"},
+             {"--force", "Replace an existing key file"}}),
+      make_corosync_key, args);
 }
 
 }  // namespace relevo::cli::cluster

@@ -36,29 +36,11 @@ void print_findings(const nlohmann::json& report) {
   for (const auto& warning : report.value("warnings", std::vector<std::string>())) print_warning(verbatim(warning));
 }
 
-}  // namespace
-
-int run(const std::vector<std::string>& args) {
-  std::string root;
-  std::vector<std::string> only;
-  bool as_json = false, record = false;
-  Options options("relevo doctor [--only ID] [--json] [--record]",
-                  "Check all hosts for problems that could prevent a failover.\n"
-                  "The exit status is 0 if all checks pass, 1 after a warning, and 2 after a failure.\n\n"
-                  "Example:\n"
-                  "  relevo doctor --only takeover");
-  options.values("--only", "ID",
-                 "Run one check, or one area: hosts, network, cluster, takeover, storage, fencing or configuration",
-                 only);
-  options.flag("--json", "Print the findings as JSON", as_json);
-  options.flag("--record", "Fail if a node cannot publish its takeover results for the status", record);
-  options.value("--root", "DIR", "Use DIR instead of / as the root directory", root);
-  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
-  if (only.size() > 1) return print_usage_error(msg::doctor::only_repeated());
-  auto report = run_checks(io::find_root(root), only.empty() ? "" : only.front(), record);
+int run(const Arguments& args) {
+  auto report = run_checks(io::find_root(args.value("root")), args.value("only"), args.has("record"));
   // An error must not have the exit code of a warning.
   if (!report) return std::max(print_error(report.error()), static_cast<int>(Grade::fail));
-  if (as_json)
+  if (args.has("json"))
     print_json(*report);
   else
     print_findings(*report);
@@ -66,6 +48,22 @@ int run(const std::vector<std::string>& args) {
     if (text_of(*report, "status") == grade_name(grade)) return static_cast<int>(grade);
   return static_cast<int>(Grade::fail);
 }
+
+int run_on_node(const Arguments& args) {
+  Selection selection;
+  selection.only = args.value("only");
+  selection.record = args.has("record");
+  if (::geteuid() != 0) return print_error({msg::doctor::node_command_needs_root(), ErrorKind::permission});
+  const auto root = io::find_root("");
+  if (args.has("periodic")) {
+    const auto done = run_periodic_checks(root, args.has("all"));
+    return done ? exit_ok : print_error(done.error());
+  }
+  print_line(encode_facts(gather_facts(root, list_hosts(root), selection)));
+  return exit_ok;
+}
+
+}  // namespace
 
 void add_handlers(hostd::Handlers& handlers) {
   using hostd::ops, hostd::Respond;
@@ -81,24 +79,29 @@ void add_handlers(hostd::Handlers& handlers) {
   });
 }
 
-int run_on_node(const std::vector<std::string>& args) {
-  Selection selection;
-  bool periodic = false, all = false;
-  Options options("relevo doctor-node [OPTIONS]", "Print the facts of this host for relevo-hostd.");
-  options.value("--only", "ID", "Gather only the facts for this check or area", selection.only);
-  options.flag("--record", "Publish the results of the takeover checks", selection.record);
-  options.flag("--periodic", "Repeat and publish the takeover checks that have not passed, and print nothing",
-               periodic);
-  options.flag("--all", "With --periodic, repeat all takeover checks", all);
-  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
-  if (::geteuid() != 0) return print_error({msg::doctor::node_command_needs_root(), ErrorKind::permission});
-  const auto root = io::find_root("");
-  if (periodic) {
-    const auto done = run_periodic_checks(root, all);
-    return done ? exit_ok : print_error(done.error());
-  }
-  print_line(encode_facts(gather_facts(root, list_hosts(root), selection)));
-  return exit_ok;
+Command command() {
+  return Command(
+      "doctor", "Check all hosts for problems that could prevent a failover", run,
+      Usage("[--only ID] [--json] [--record]", 0, 0,
+            "Check all hosts for problems that could prevent a failover.\n"
+            "The exit status is 0 if all checks pass, 1 after a warning, and 2 after a failure.\n\n"
+            "Example:\n"
+            "  relevo doctor --only takeover",
+            {{"--only ID",
+              "Run one check, or one area: hosts, network, cluster, takeover, storage, fencing or configuration"},
+             {"--json", "Print the findings as JSON"},
+             {"--record", "Fail if a node cannot publish its takeover results for the status"},
+             root_option}));
+}
+
+Command node_command() {
+  return Command(
+      "doctor-node", "", run_on_node,
+      Usage("[OPTIONS]", 0, 0, "Print the facts of this host for relevo-hostd.",
+            {{"--only ID", "Gather only the facts for this check or area"},
+             {"--record", "Publish the results of the takeover checks"},
+             {"--periodic", "Repeat and publish the takeover checks that have not passed, and print nothing"},
+             {"--all", "With --periodic, repeat all takeover checks"}}));
 }
 
 }  // namespace relevo::cli::doctor

@@ -10,9 +10,9 @@
 #include "cli/commands/drill/runner.hpp"
 #include "cli/doctor/doctor.hpp"
 #include "cli/hostd/protocol/probe_target.hpp"
+#include "cli/resource_admin/run_procedure.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/support/exit_codes.hpp"
-#include "cli/support/interrupt.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
 #include "cli/support/process.hpp"
@@ -25,6 +25,7 @@
 #include "resmgr/events/log/file/file.hpp"
 #include "resmgr/events/log/journal_fields.hpp"
 #include "resmgr/model/digest.hpp"
+#include "resmgr/procedure/sequence.hpp"
 
 namespace relevo::cli::drill {
 namespace {
@@ -112,36 +113,48 @@ void clean_up_after_kill(const Request& request, const Plan& plan) {
 }
 
 int perform(session::Session& session, const Request& request, const Plan& plan) {
-  ExitGuard guard;
-  if (auto armed = guard.arm([&] { clean_up_after_kill(request, plan); }); !armed) return refuse(armed.error().reason);
-  print_on_interrupt(msg::drill::interrupt_note());
+  std::optional<ExitGuard> guard(std::in_place);
+  if (auto armed = guard->arm([&] { clean_up_after_kill(request, plan); }); !armed) return refuse(armed.error().reason);
   Runner runner(session, request, plan);
-  if (const auto ready = runner.prepare(); !ready) {
-    if (const auto cleaned = runner.clean_up(false); !cleaned) print_warning(cleaned.error().reason);
-    return refuse(ready.error().reason);
-  }
-  say("Failing over to {}...", plan.target);
-  std::vector<UserMessage> failures;
-  const auto result = runner.fail_over();
-  if (result) {
-    print_measurement(*result, plan);
-    if (const auto limit = to_ms(request.max_gap); limit != 0 && result->gap_ms() > limit)
-      failures.push_back(msg::drill::gap_over_limit(result->gap_ms(), limit));
-  } else {
-    failures.push_back(result.error().reason);
-  }
-  // A service that does not answer on the target must go back. After any other error, the cluster decides.
-  if (result || result.error().reason.is(msg::drill::probe_silent)) {
+  procedure::Sequence steps;
+  std::optional<Result<Measurement>> result;  // empty until the drill has caused its failover
+  std::vector<UserMessage> failures;          // of the steps after which the drill continues
+  const auto fail_over = [&]() -> Status {
+    say("Failing over to {}...", plan.target);
+    const auto& measured = result.emplace(runner.fail_over());
+    // A service that does not answer on the target must go back. After any other error, the cluster decides.
+    if (!measured && !measured.error().reason.is(msg::drill::probe_silent)) return pass(measured.error());
+    if (measured) print_measurement(*measured, plan);
+    if (!measured)
+      failures.push_back(measured.error().reason);
+    else if (const auto limit = to_ms(request.max_gap); limit != 0 && measured->gap_ms() > limit)
+      failures.push_back(msg::drill::gap_over_limit(measured->gap_ms(), limit));
+    return {};
+  };
+  const auto move_back = [&] {
     say("Moving back to {}...", plan.source);
-    if (const auto restored = runner.restore(); !restored)
-      failures.push_back(msg::drill::not_restored(request.resource, plan.source, restored.error().reason));
-  }
-  if (const auto cleaned = runner.clean_up(!result); !cleaned) failures.push_back(cleaned.error().reason);
-  record(request, plan, result ? &*result : nullptr, join_messages(failures, "; "));
-  int code = exit_ok;
-  for (const auto& failure : failures) code = print_error(Error(failure));
+    return runner.restore().map_error([&](const Error& error) {
+      return Error(msg::drill::not_restored(request.resource, plan.source, error.reason));
+    });
+  };
+  const auto clean_up = [&]() -> Status {
+    if (const auto cleaned = runner.clean_up(result && !*result); !cleaned) failures.push_back(cleaned.error().reason);
+    guard.reset();
+    for (const auto& failure : failures) (void)print_error(Error(failure));
+    if (steps.cause()) failures.push_back(steps.cause()->reason);
+    if (result) record(request, plan, *result ? &**result : nullptr, join_messages(failures, "; "));
+    return {};
+  };
+  steps.add(nullptr, procedure::action(clean_up));
+  steps.add(procedure::action([&] { return runner.prepare(); }));
+  steps.add(procedure::action(fail_over));
+  steps.add(procedure::action(move_back));
+  steps.add(procedure::action(clean_up));
+  const auto done = resource_admin::run_procedure(
+      session, steps, {.client = "drill", .interrupt_notice = msg::drill::interrupt_note()});
+  if (!done) return result ? print_error(Error(done.error().reason)) : refuse(done.error().reason);
   if (failures.empty()) say("The drill passed. {} is back on {}.", request.resource, plan.source);
-  return code;
+  return failures.empty() ? exit_ok : exit_failed;
 }
 
 int plan_and_perform(Request request, bool only_plan, bool skip_question) {
@@ -166,39 +179,42 @@ int plan_and_perform(Request request, bool only_plan, bool skip_question) {
   return perform(*session, request, *plan);
 }
 
-}  // namespace
-
-int run(const std::vector<std::string>& args) {
+int run(const Arguments& args) {
   Request request;
-  std::string kind = "move", max_gap, timeout;
-  bool only_plan = false, skip_question = false;
-  Options options("relevo drill RESOURCE [--to NODE] [--kind KIND] [--probe PROBE] [--max-gap TIME] [--yes]",
-                  "Fail a resource over, measure the gap in its service, and move it back.\n"
-                  "Warning: a drill interrupts the service twice.\n\n"
-                  "Examples:\n"
-                  "  relevo drill VIP --probe tcp:192.0.2.20:443 --max-gap 2s\n"
-                  "  relevo drill db-clone --kind fence");
-  options.value("--to", "NODE", "Fail over to this node (default: the choice of the cluster)", request.to);
-  options.value("--kind", "KIND", "Select the cause of the failover: move (default), fail or fence", kind);
-  options.value("--probe", "PROBE", "Measure the gap by probing tcp:HOST:PORT or a URL", request.probe);
-  options.value("--max-gap", "TIME", "Exit with status 1 if the gap is longer than this", max_gap);
-  options.value("--timeout", "TIME", "Wait at most this long for each step (default: 5m)", timeout);
-  options.flag("--plan", "Show the plan without running the drill", only_plan);
-  options.flag("-y,--yes", "Do not ask for confirmation", skip_question);
-  options.value("--root", "DIR", "Use DIR instead of / as the root directory", request.root);
-  std::vector<std::string> operands;
-  if (const auto ended = options.words(1, 1).parse_or_end(args, operands)) return *ended;
-  request.resource = operands.front();
-  const auto* name = std::ranges::find(kind_names, kind);
-  if (name == std::end(kind_names)) return print_usage_error(msg::drill::kind_invalid(kind));
+  request.to = args.value("to");
+  request.probe = args.value("probe");
+  request.root = args.value("root");
+  request.resource = args.words().front();
+  const auto* name = std::ranges::find(kind_names, args.value("kind", "move"));
+  if (name == std::end(kind_names)) return print_usage_error(msg::drill::kind_invalid(args.value("kind", "move")));
   request.kind = static_cast<Kind>(name - std::begin(kind_names));
-  for (const auto& read :
-       {read_duration("--max-gap", max_gap, request.max_gap), read_duration("--timeout", timeout, request.timeout)})
+  for (const auto& read : {read_duration("--max-gap", args.value("max-gap"), request.max_gap),
+                           read_duration("--timeout", args.value("timeout"), request.timeout)})
     if (!read) return print_usage_error(read.error().reason);
   if (!request.probe.empty())
     if (const auto target = hostd::protocol::parse_probe_target(request.probe); !target)
       return print_usage_error(target.error().reason);
-  return plan_and_perform(std::move(request), only_plan, skip_question);
+  return plan_and_perform(std::move(request), args.has("plan"), args.has("yes"));
+}
+
+}  // namespace
+
+Command command() {
+  return Command("drill", "Test the failover of a resource and measure the gap", run,
+                 Usage("RESOURCE [--to NODE] [--kind KIND] [--probe PROBE] [--max-gap TIME] [--yes]", 1, 1,
+                       "Fail a resource over, measure the gap in its service, and move it back.\n"
+                       "Warning: a drill interrupts the service twice.\n\n"
+                       "Examples:\n"
+                       "  relevo drill VIP --probe tcp:192.0.2.20:443 --max-gap 2s\n"
+                       "  relevo drill db-clone --kind fence",
+                       {{"--to NODE", "Fail over to this node (default: the choice of the cluster)"},
+                        {"--kind KIND", "Select the cause of the failover: move (default), fail or fence"},
+                        {"--probe PROBE", "Measure the gap by probing tcp:HOST:PORT or a URL"},
+                        {"--max-gap TIME", "Exit with status 1 if the gap is longer than this"},
+                        {"--timeout TIME", "Wait at most this long for each step (default: 5m)"},
+                        {"--plan", "Show the plan without running the drill"},
+                        {"-y, --yes", "Do not ask for confirmation"},
+                        root_option}));
 }
 
 }  // namespace relevo::cli::drill

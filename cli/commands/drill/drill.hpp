@@ -1,12 +1,11 @@
 // `relevo drill`, which tests the failover of a resource on the running cluster.
 #pragma once
 
-#include <string>
-#include <vector>
+#include "cli/support/commands.hpp"
 
 namespace relevo::cli::drill {
 
-/// Runs the command and returns its exit code.
-int run(const std::vector<std::string>& args);
+/// Returns the command `relevo drill`.
+[[nodiscard]] Command command();
 
 }  // namespace relevo::cli::drill

@@ -5,7 +5,7 @@
 
 #include "common/message/codes/drill.hpp"
 #include "common/xml/tree.hpp"
-#include "resmgr/cib/templates.hpp"
+#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/forecast/forecast.hpp"
 #include "resmgr/forecast/simulated_event.hpp"
@@ -74,7 +74,7 @@ Result<std::vector<std::string>> plan_failure(const cib::Document& document, con
                                               const status::ClusterView& view, Duration timeout, Plan& plan) {
   const auto primitive = edit::primitives_in(resource).back();
   const auto& id = plan.failing_primitive = xml::attribute_or(primitive, "id");
-  const auto base = cib::template_of(primitive);
+  const auto base = cib::ResourceView(primitive).template_element();
   for (const auto& element : {primitive, base, document.configuration().child("op_defaults")})
     if (const auto value = unusual_on_fail(element); !value.empty())
       return fail(msg::drill::fail_needs_restart(id, value));

@@ -7,6 +7,7 @@
 #include "cli/hostd/client/client.hpp"
 #include "cli/node_admin/fence.hpp"
 #include "cli/supervisor/preflight.hpp"
+#include "cli/support/interrupt.hpp"
 #include "cli/support/process.hpp"
 #include "common/config/detection_time.hpp"
 #include "common/io/local_time.hpp"
@@ -54,6 +55,7 @@ Status Runner::set_scores(NodeScores scores) {
 Status Runner::wait_for(const Condition& is_done, const UserMessage& timeout_reason, Duration limit) {
   for (const auto end = SteadyClock::now() + limit;;) {
     pause_for(poll_interval);
+    if (DeferredSignals::received() != 0) return fail(msg::drill::interrupted());
     if (fault_.valid() && fault_.wait_for(Duration{}) == std::future_status::ready)
       if (auto caused = fault_.get(); !caused) return caused;
     if (auto read = session_.refresh(); !read) return read;

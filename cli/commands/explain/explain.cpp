@@ -113,46 +113,47 @@ int print(const std::vector<Answer>& explanations, bool as_json, const More&... 
   return exit_ok;
 }
 
-}  // namespace
-
-int explain(const std::vector<std::string>& args) {
-  InputOptions input;
-  std::string node, action;
-  Options options("relevo explain RESOURCE [--node NODE] | --action KEY[@NODE]",
-                  "Show why a resource runs where it does, or why an action is planned and what it waits for.\n"
-                  "See 'Explain and preview decisions' (explain.md) in the manual.\n\n"
-                  "Examples:\n"
-                  "  relevo explain web\n"
-                  "  relevo explain web --node node2\n"
-                  "  relevo explain --action web_start@node1");
-  options.value("--node,-n", "NODE", "Limit the output to NODE, and suggest how to move the resource there", node)
-      .value("--action,-a", "KEY[@NODE]", "Explain this action, for example web_start_0@node1", action)
-      .words(0, 1);
-  input.declare(options);
-  std::vector<std::string> words;
-  if (const auto end = options.parse_or_end(args, words)) return *end;
-  if (words.empty() == action.empty()) return print_usage_error(msg::command::explain_subject_required());
+int explain(const Arguments& args) {
+  auto node = args.value("node");
+  const auto action = args.value("action");
+  if (args.words().empty() == action.empty()) return print_usage_error(msg::command::explain_subject_required());
   if (!action.empty() && !node.empty()) warn_no_effect("--node");
 
-  const auto read = read_input(input);
+  const auto read = read_input(args);
   if (!read) return print_error(read.error());
   const auto scheduler_run = relevo::explain::run_scheduler(read->document, read->conditions);
   if (!scheduler_run) return print_error(scheduler_run.error());
   if (!action.empty()) {
     const auto explanations = explain_action(*scheduler_run, action);
-    return explanations ? print(*explanations, input.json) : print_error(explanations.error());
+    return explanations ? print(*explanations, args.has("json")) : print_error(explanations.error());
   }
   if (!node.empty()) {
     const auto known = find_node(scheduler_run->cluster, node);
     if (!known) return print_error({msg::explain::node_not_found(node), ErrorKind::not_found});
     node = scheduler_run->cluster.nodes[*known].name;
   }
-  const auto resource = edit::resolve_resource(read->document, words.front());
+  const auto resource = edit::resolve_resource(read->document, args.words().front());
   if (!resource) return print_error(resource.error());
   auto explanation = relevo::explain::explain(*scheduler_run, *resource);
   if (!explanation) return print_error(explanation.error());
   add_remedies(*scheduler_run, *explanation, node);
-  return print(*explanation, input.json, node);
+  return print(*explanation, args.has("json"), node);
+}
+
+}  // namespace
+
+Command explain_command() {
+  Usage usage("RESOURCE [--node NODE] | --action KEY[@NODE]", 0, 1,
+              "Show why a resource runs where it does, or why an action is planned and what it waits for.\n"
+              "See 'Explain and preview decisions' (explain.md) in the manual.\n\n"
+              "Examples:\n"
+              "  relevo explain web\n"
+              "  relevo explain web --node node2\n"
+              "  relevo explain --action web_start@node1",
+              {{"--node, -n NODE", "Limit the output to NODE, and suggest how to move the resource there"},
+               {"--action, -a KEY[@NODE]", "Explain this action, for example web_start_0@node1"}});
+  usage.options.insert(usage.options.end(), input_options.begin(), input_options.end());
+  return {"explain", "Show why a resource runs where it does, or why an action is planned", explain, std::move(usage)};
 }
 
 }  // namespace relevo::cli::explain

@@ -2,14 +2,13 @@
 // computes the results. docs/guide/explain.md describes both commands.
 #pragma once
 
-#include <string>
-#include <vector>
+#include "cli/support/commands.hpp"
 
 namespace relevo::cli::explain {
 
-/// Explains the placement of a resource, or why an action is planned. Returns the exit code.
-int explain(const std::vector<std::string>& args);
-/// Shows the actions and the final placement that simulated events would cause. Returns the exit code.
-int simulate(const std::vector<std::string>& args);
+/// Returns the command `relevo explain`.
+[[nodiscard]] Command explain_command();
+/// Returns the command `relevo simulate`.
+[[nodiscard]] Command simulate_command();
 
 }  // namespace relevo::cli::explain

@@ -11,23 +11,23 @@
 
 namespace relevo::cli::explain {
 
-Result<Input> read_input(const InputOptions& options) {
+Result<Input> read_input(const Arguments& args) {
+  const auto file = args.value("file"), root = args.value("root"), time = args.value("at");
   auto now = io::local_now();
-  if (!options.at.empty()) {
-    const auto at = rules::parse_date(options.at);
-    if (!at) return fail(ErrorKind::invalid, msg::command::invalid_date(options.at));
+  if (!time.empty()) {
+    const auto at = rules::parse_date(time);
+    if (!at) return fail(ErrorKind::invalid, msg::command::invalid_date(time));
     now = io::local_time(*at);
   }
-  auto snapshot = session::read_snapshot({options.file, options.root});
+  auto snapshot = session::read_snapshot({file, root});
   if (!snapshot) return pass(snapshot.error());
-  if (options.file.empty())
-    if (auto client = session::connect_to_cluster(options.root)) session::warn_about_partial_view(*client);
+  if (file.empty())
+    if (auto client = session::connect_to_cluster(root)) session::warn_about_partial_view(*client);
   auto document = cib::Document::parse(snapshot->cib);
-  if (!document)
-    return in_context(document.error(), options.file.empty() ? msg::session::live_cib() : verbatim(options.file));
-  auto conditions = options.file.empty() ? status::conditions_of(*snapshot, io::find_root(options.root), now)
-                                         : forecast::Conditions::of_file(now);
-  conditions.is_saved = !options.file.empty();
+  if (!document) return in_context(document.error(), file.empty() ? msg::session::live_cib() : verbatim(file));
+  auto conditions =
+      file.empty() ? status::conditions_of(*snapshot, io::find_root(root), now) : forecast::Conditions::of_file(now);
+  conditions.is_saved = !file.empty();
   return Input{std::move(*document), now, std::move(*snapshot), std::move(conditions)};
 }
 

@@ -1,7 +1,7 @@
 // The input of `relevo explain` and `relevo simulate`: the CIB, and the time for which the scheduler plans.
 #pragma once
 
-#include <string>
+#include <array>
 
 #include "cli/support/options.hpp"
 #include "common/base/local_time.hpp"
@@ -13,19 +13,11 @@
 namespace relevo::cli::explain {
 
 /// The options that both commands have.
-struct InputOptions {
-  std::string file, root, at;
-  bool json = false;
-
-  void declare(Options& options) {
-    options
-        .value("--file,-f", "FILE", "Read a CIB or saved scheduler input instead of the live cluster ('-' for stdin)",
-               file)
-        .value("--root", "DIR", "Use DIR instead of / as the root directory", root)
-        .value("--at", "TIME", "Evaluate date rules at this time (ISO 8601, UTC)", at)
-        .flag("--json", "Print the result as JSON", json);
-  }
-};
+inline constexpr std::array<Option, 4> input_options{
+    {{"--file, -f FILE", "Read a CIB or saved scheduler input instead of the live cluster ('-' for stdin)"},
+     root_option,
+     {"--at TIME", "Evaluate date rules at this time (ISO 8601, UTC)"},
+     {"--json", "Print the result as JSON"}}};
 
 /// The parsed CIB and the time for which to plan.
 struct Input {
@@ -34,7 +26,7 @@ struct Input {
   resmgr::Snapshot snapshot;  ///< the state of the running cluster; for a file, only the CIB text is set
   forecast::Conditions conditions;
 };
-/// Reads the CIB from the file in `options`, or from the running cluster if no file is given.
-Result<Input> read_input(const InputOptions& options);
+/// Reads the CIB from the file that `args` names, or from the running cluster if no file is given.
+Result<Input> read_input(const Arguments& args);
 
 }  // namespace relevo::cli::explain

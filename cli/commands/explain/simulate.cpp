@@ -165,42 +165,23 @@ void print(const std::vector<std::string>& descriptions, const std::vector<Compa
   print_line(text + "This was a simulation. Nothing was changed.");
 }
 
-}  // namespace
-
-int simulate(const std::vector<std::string>& args) {
-  const auto kinds = forecast::event_options();
-  std::vector<std::vector<std::string>> event_arguments(kinds.size());
-  InputOptions input;
-  Options options("relevo simulate [--standby NODE] [--kill NODE] [--delete CONSTRAINT] ...",
-                  "Show what the cluster would do after the given events, without changing anything.\n"
-                  "You can repeat and combine the event options. All events are applied together.\n"
-                  "See 'Simulate a failure' (explain.md) in the manual.\n\n"
-                  "Examples:\n"
-                  "  relevo simulate --kill node1\n"
-                  "  relevo simulate --standby node1 --disable web");
-  for (std::size_t i = 0; i < kinds.size(); ++i)
-    options.values(fmt::format("--{}", kinds[i].name), std::string(kinds[i].subject), std::string(kinds[i].help),
-                   event_arguments[i]);
-  input.declare(options);
-  options.words(0, 0);
-  if (const auto end = options.parse_or_end(args)) return *end;
-
-  auto read = read_input(input);
+int simulate(const Arguments& args) {
+  auto read = read_input(args);
   if (!read) return print_error(read.error());
   const auto before = forecast::positions(read->document, read->now);
   std::vector<forecast::SimulatedEvent> events;
-  for (std::size_t i = 0; i < kinds.size(); ++i)
-    for (const auto& subject : event_arguments[i]) {
-      if (const auto valid = check_property(kinds[i].kind, subject); !valid) return print_error(valid.error());
-      const auto resolved = with_resource_id(read->document, kinds[i], subject);
+  for (const auto& option : forecast::event_options())
+    for (const auto& subject : args.values(std::string(option.name))) {
+      if (const auto valid = check_property(option.kind, subject); !valid) return print_error(valid.error());
+      const auto resolved = with_resource_id(read->document, option, subject);
       if (!resolved) return print_error(resolved.error());
-      events.push_back({kinds[i].kind, *resolved});
+      events.push_back({option.kind, *resolved});
     }
   const auto simulation = forecast::predict(read->document, read->conditions, events);
   if (!simulation) return print_error(simulation.error());
   const auto descriptions = texts_of(simulation->descriptions);
   const auto rows = compare(before, simulation->positions);
-  if (!input.json) {
+  if (!args.has("json")) {
     print(descriptions, rows, *simulation);
     return exit_ok;
   }
@@ -222,6 +203,25 @@ int simulate(const std::vector<std::string>& args) {
               {"warnings", texts_of(forecast::warnings_of(*simulation))},
               {"transitions", std::move(transitions)}});
   return exit_ok;
+}
+
+}  // namespace
+
+Command simulate_command() {
+  Usage usage("[--standby NODE] [--kill NODE] [--delete CONSTRAINT] ...", 0, 0,
+              "Show what the cluster would do after the given events, without changing anything.\n"
+              "You can repeat and combine the event options. All events are applied together.\n"
+              "See 'Simulate a failure' (explain.md) in the manual.\n\n"
+              "Examples:\n"
+              "  relevo simulate --kill node1\n"
+              "  relevo simulate --standby node1 --disable web");
+  static std::set<std::string> synopses;  // An Option does not own its text.
+  for (const auto& event : forecast::event_options())
+    usage.options.push_back(
+        repeatable_option(*synopses.insert(fmt::format("--{} {}", event.name, event.subject)).first, event.help));
+  usage.options.insert(usage.options.end(), input_options.begin(), input_options.end());
+  return {"simulate", "Show what the cluster would do after an event, such as a node failure", simulate,
+          std::move(usage)};
 }
 
 }  // namespace relevo::cli::explain

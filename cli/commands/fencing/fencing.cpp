@@ -24,87 +24,60 @@ namespace {
 
 using Args = std::vector<std::string>;
 
-int show_status(const Args& args) {
-  std::string root;
-  bool as_json = false;
-  Options options("relevo fencing status [--json]",
-                  "Show each node's fencing method and watchdog, and how long failover waits for a watchdog reset.\n\n"
-                  "Example:\n"
-                  "  relevo fencing status");
-  options.flag("--json", "Print the status as JSON", as_json);
-  options.value("--root", "DIR", "Use DIR instead of / as the root directory", root);
-  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
-  const auto shown = sbd_admin::print_fencing(io::find_root(root), as_json);
+int show_status(const Arguments& args) {
+  const auto shown = sbd_admin::print_fencing(io::find_root(args.value("root")), args.has("json"));
   return shown ? exit_ok : print_error(shown.error());
 }
 
-int run_setup(const Args& args) {
-  SetupOptions setup;
-  Options options("relevo fencing setup [OPTION...]",
-                  "Examine the nodes, recommend a way to fence them, and configure and test it.\n"
-                  "On a terminal, the command asks for what it needs. All nodes must be online.\n\n"
-                  "Examples:\n"
-                  "  relevo fencing setup\n"
-                  "  relevo fencing setup --device ipmi --user admin --password-file /root/bmc --yes\n"
-                  "  relevo fencing setup --disk /dev/disk/by-id/wwn-0x5000 --test --yes");
-  declare_options(options, setup);
-  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
-  const auto done = set_up_fencing(setup);
+int run_setup(const Arguments& args) {
+  const auto done = set_up_fencing({.root = args.value("root"),
+                                    .device = args.value("device"),
+                                    .ssh_key = args.value("ssh-key"),
+                                    .disk = args.value("disk"),
+                                    .arbiter = args.value("arbiter"),
+                                    .arbiter_token_file = args.value("arbiter-token-file"),
+                                    .preferred_node = args.value("prefer"),
+                                    .addresses = args.values("address"),
+                                    .users = args.values("user"),
+                                    .password_files = args.values("password-file"),
+                                    .machines = args.values("vm"),
+                                    .agent_options = args.values("option"),
+                                    .watchdog = args.has("watchdog"),
+                                    .softdog = args.has("softdog"),
+                                    .insecure = args.has("insecure"),
+                                    .reboots = args.has("test"),
+                                    .yes = args.has("yes"),
+                                    .plan = args.has("plan")});
   return done ? exit_ok : print_error(done.error());
 }
 
-int run_test(const Args& args) {
-  std::string root;
-  bool yes = false;
-  Args nodes;
-  Options options("relevo fencing test NODE [--yes]",
-                  "Move the resources off another node, fence it, and check that it really reboots and rejoins.\n\n"
-                  "Example:\n"
-                  "  relevo fencing test node2");
-  options.flag("--yes", "Do not ask for confirmation", yes);
-  options.value("--root", "DIR", "Use DIR instead of / as the root directory", root);
-  if (const auto ended = options.words(1, 1).parse_or_end(args, nodes)) return *ended;
-  const auto cluster = read_complete_cluster(io::find_root(root));
-  const auto node = cluster ? sbd_admin::find_node_name(nodes.front(), cluster->node_names()) : pass(cluster.error());
+int run_test(const Arguments& args) {
+  const auto cluster = read_complete_cluster(io::find_root(args.value("root")));
+  const auto node =
+      cluster ? sbd_admin::find_node_name(args.words().front(), cluster->node_names()) : pass(cluster.error());
   if (!node) return print_error(node.error());
   if (*node == cluster->live->local_node)
     return print_error({msg::fencing_setup::local_node(*node), ErrorKind::failed});
-  const auto done = sbd_admin::confirm(msg::fencing_setup::confirm_test(*node), yes, "--yes").and_then([&] {
+  const auto done = sbd_admin::confirm(msg::fencing_setup::confirm_test(*node), args.has("yes"), "--yes").and_then([&] {
     return test_by_reboot(cluster->root, *node);
   });
   return done ? exit_ok : print_error(done.error());
 }
 
-int start_pause(const Args& args) {
-  std::string root, text;
-  Options options(
-      "relevo fencing pause --for DURATION",
-      "Disarm the watchdogs of all nodes, for example during network maintenance.\n"
-      "Warning: during the pause, the resources of a failed node are recovered only if a fence device can fence it.\n\n"
-      "Example:\n"
-      "  relevo fencing pause --for 30m");
-  options.value("--for", "DURATION", "Resume watchdog fencing after DURATION, such as 30m (at most 24h)", text);
-  options.value("--root", "DIR", "Use DIR instead of / as the root directory", root);
-  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
-  const auto duration = parse_duration(text);
+int start_pause(const Arguments& args) {
+  const auto duration = parse_duration(args.value("for"));
   if (!duration || *duration < 1s || *duration > sbd_admin::max_pause)
     return print_usage_error(msg::sbd_command::pause_duration_invalid());
-  const auto paused = sbd_admin::pause_fencing(io::find_root(root), std::chrono::ceil<std::chrono::seconds>(*duration));
+  const auto paused =
+      sbd_admin::pause_fencing(io::find_root(args.value("root")), std::chrono::ceil<std::chrono::seconds>(*duration));
   if (!paused) return print_error(paused.error());
-  say("Watchdog fencing is paused for {}. To end the pause earlier, run 'relevo fencing resume'.", text);
+  say("Watchdog fencing is paused for {}. To end the pause earlier, run 'relevo fencing resume'.", args.value("for"));
   print_warning(msg::sbd_command::pause_risk());
   return exit_ok;
 }
 
-int end_pause(const Args& args) {
-  std::string root;
-  Options options("relevo fencing resume",
-                  "Resume watchdog fencing on all nodes after 'relevo fencing pause'.\n\n"
-                  "Example:\n"
-                  "  relevo fencing resume");
-  options.value("--root", "DIR", "Use DIR instead of / as the root directory", root);
-  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
-  if (const auto resumed = sbd_admin::resume_fencing(io::find_root(root)); !resumed)
+int end_pause(const Arguments& args) {
+  if (const auto resumed = sbd_admin::resume_fencing(io::find_root(args.value("root"))); !resumed)
     return print_error(resumed.error());
   say("Watchdog fencing is active.");
   return exit_ok;
@@ -123,16 +96,65 @@ int serve_request(const Args& args) {
 
 }  // namespace
 
-int run(const Args& args) {
-  if (args.empty() || (args[0].starts_with("--") && args[0] != "--help")) return show_status(args);
-  return run_command("relevo fencing",
-                     {{"status", "Show how each node is fenced (default)", show_status},
-                      {"setup,enable", "Find, configure and test a way to fence the nodes", run_setup},
-                      {"test", "Reboot another node by fencing it, and check that it returns", run_test},
-                      {"pause", "Pause watchdog fencing on all nodes for a limited time", start_pause},
-                      {"resume", "Resume watchdog fencing on all nodes", end_pause},
-                      {"node-request", "", serve_request}},
-                     args);
+CommandTable commands() {
+  return {
+      Command(
+          "status", "Show how each node is fenced (default)", show_status,
+          Usage("[--json]", 0, 0,
+                "Show each node's fencing method and watchdog, and how long failover waits for a watchdog reset.\n\n"
+                "Example:\n"
+                "  relevo fencing status",
+                {{"--json", "Print the status as JSON"}, root_option})),
+      Command("setup,enable", "Find, configure and test a way to fence the nodes", run_setup,
+              Usage("[OPTION...]", 0, 0,
+                    "Examine the nodes, recommend a way to fence them, and configure and test it.\n"
+                    "On a terminal, the command asks for what it needs. All nodes must be online.\n\n"
+                    "Examples:\n"
+                    "  relevo fencing setup\n"
+                    "  relevo fencing setup --device ipmi --user admin --password-file /root/bmc --yes\n"
+                    "  relevo fencing setup --disk /dev/disk/by-id/wwn-0x5000 --test --yes",
+                    {{"--device TYPE", "Power off a failed node through ipmi, redfish, libvirt, proxmox or vmware"},
+                     repeatable_option("--address [NODE=]HOST", "Reach the BMC or hypervisor at HOST"),
+                     repeatable_option("--user [NODE=]NAME", "Log in to the BMC or hypervisor as NAME"),
+                     repeatable_option("--password-file [NODE=]FILE",
+                                       "Read the password from FILE, or from standard input with -"),
+                     {"--ssh-key FILE", "Log in to libvirt's host with this private key, which every node must have"},
+                     repeatable_option("--vm NODE=NAME", "Name the virtual machine of a node (for Proxmox, its ID)"),
+                     {"--insecure", "Do not verify the TLS certificate of the BMC or hypervisor"},
+                     repeatable_option("--option NAME=VALUE", "Set another parameter of the fence agent"),
+                     {"--prefer NODE",
+                      "Let NODE continue if two nodes lose contact (default: the node with the most resources)"},
+                     {"--watchdog", "Use the watchdogs; with a device, use them if the device fails"},
+                     {"--softdog", "Use the watchdogs, and load the software watchdog on nodes that have none"},
+                     {"--disk PATH", "Use the watchdogs and this shared disk (SBD); the disk is overwritten"},
+                     {"--arbiter HOST", "Use the arbiter on HOST, and the watchdogs if there is no device"},
+                     {"--arbiter-token-file FILE", "Read the arbiter's token from FILE"},
+                     {"--test", "Also reboot each of the other nodes by fencing it"},
+                     {"--yes", "Accept the recommendation, and do not ask for confirmation"},
+                     {"--plan", "Show the arrangement, and change nothing"},
+                     root_option})),
+      Command("test", "Reboot another node by fencing it, and check that it returns", run_test,
+              Usage("NODE [--yes]", 1, 1,
+                    "Move the resources off another node, fence it, and check that it really reboots and rejoins.\n\n"
+                    "Example:\n"
+                    "  relevo fencing test node2",
+                    {{"--yes", "Do not ask for confirmation"}, root_option})),
+      Command("pause", "Pause watchdog fencing on all nodes for a limited time", start_pause,
+              Usage("--for DURATION", 0, 0,
+                    "Disarm the watchdogs of all nodes, for example during network maintenance.\n"
+                    "Warning: during the pause, the resources of a failed node are recovered only if a fence device "
+                    "can fence it.\n\n"
+                    "Example:\n"
+                    "  relevo fencing pause --for 30m",
+                    {{"--for DURATION", "Resume watchdog fencing after DURATION, such as 30m (at most 24h)"},
+                     root_option})),
+      Command("resume", "Resume watchdog fencing on all nodes", end_pause,
+              Usage("", 0, 0,
+                    "Resume watchdog fencing on all nodes after 'relevo fencing pause'.\n\n"
+                    "Example:\n"
+                    "  relevo fencing resume",
+                    {root_option})),
+      {"node-request", "", serve_request}};
 }
 
 }  // namespace relevo::cli::fencing

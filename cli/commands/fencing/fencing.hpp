@@ -1,12 +1,11 @@
 // `relevo fencing`: sets up, tests and shows fencing, and pauses or resumes watchdog fencing.
 #pragma once
 
-#include <string>
-#include <vector>
+#include "cli/support/commands.hpp"
 
 namespace relevo::cli::fencing {
 
-/// Runs the command with the arguments after `fencing`, and returns the exit code.
-int run(const std::vector<std::string>& args);
+/// Returns the subcommands of `relevo fencing`.
+[[nodiscard]] CommandTable commands();
 
 }  // namespace relevo::cli::fencing

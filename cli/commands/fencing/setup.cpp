@@ -5,13 +5,13 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <ranges>
 
 #include "cli/cib_admin/run_edit.hpp"
 #include "cli/commands/fencing/reboot_test.hpp"
 #include "cli/commands/fencing/setup_requests.hpp"
 #include "cli/doctor/agents.hpp"
 #include "cli/fencing_plan/edits.hpp"
+#include "cli/resource_admin/run_procedure.hpp"
 #include "cli/sbd_admin/checks.hpp"
 #include "cli/sbd_admin/confirm.hpp"
 #include "cli/sbd_admin/devices.hpp"
@@ -19,7 +19,6 @@
 #include "cli/sbd_admin/report.hpp"
 #include "cli/sbd_admin/settings.hpp"
 #include "cli/session/stored_secrets.hpp"
-#include "cli/support/interrupt.hpp"
 #include "cli/support/process.hpp"
 #include "common/base/text.hpp"
 #include "common/config/edit/quorum_device.hpp"
@@ -33,6 +32,7 @@
 #include "resmgr/explain/fencing_exemptions.hpp"
 #include "resmgr/metadata/resource_agents.hpp"
 #include "resmgr/model/redfish.hpp"
+#include "resmgr/procedure/sequence.hpp"
 
 namespace relevo::cli::fencing {
 namespace {
@@ -49,28 +49,37 @@ class Setup {
         before_(session_.document().clone()) {}
 
   Status run() {
-    if (auto prepared =
-            run_steps({&Setup::examine, &Setup::keep_existing, &Setup::check_new_devices, &Setup::check_new_disk});
-        !prepared)
-      return prepared;
+    for (const auto check : {&Setup::examine, &Setup::keep_existing, &Setup::check_new_devices, &Setup::check_new_disk})
+      if (auto passed = (this->*check)(); !passed) return passed;
     print_plan();
     if (options_.plan) return {};
     if (auto confirmed = confirm(); !confirmed) return confirmed;
-    print_on_interrupt(msg::fencing_setup::interrupted());
-    if (auto done = run_steps(
-            {&Setup::add_arbiter, &Setup::check_arbiter, &Setup::add_devices, &Setup::add_watchdogs, &Setup::enable});
-        !done)
-      return revert(done.error());
-    if (auto tested = reboot_other_nodes(); !tested)
-      return shows_broken_fencing(tested.error()) ? revert(tested.error()) : tested;
+    procedure::Sequence steps(&msg::fencing_setup::reverted, &msg::fencing_setup::revert_failed);
+    const auto part = [this](Status (Setup::*step)()) {
+      return procedure::action([this, step] { return (this->*step)(); });
+    };
+    steps.add(part(&Setup::add_arbiter), part(&Setup::remove_arbiter));
+    steps.add(part(&Setup::check_arbiter));
+    steps.add(part(&Setup::add_devices), part(&Setup::revert_devices));
+    steps.add(part(&Setup::query_all_devices));
+    steps.add(part(&Setup::add_watchdogs), part(&Setup::revert_watchdogs));
+    steps.add(part(&Setup::enable), part(&Setup::revert_fencing));
+    if (auto done = perform(steps); !done) return done;
+    // The test asks questions and waits for a reboot, so Ctrl-C ends it at once and leaves fencing enabled.
+    if (auto tested = reboot_other_nodes(); !tested) {
+      if (!shows_broken_fencing(tested.error())) return tested;
+      steps.revert(tested.error());
+      return perform(steps);
+    }
     return report();
   }
 
  private:
-  Status run_steps(std::initializer_list<Status (Setup::*)()> steps) {
-    for (const auto step : steps)
-      if (auto done = (this->*step)(); !done) return done;
-    return {};
+  /// Every failure after the confirmation has the same exit code.
+  Status perform(procedure::Sequence& steps) {
+    const auto done = resource_admin::run_procedure(
+        session_, steps, {.client = "relevo", .interrupt_notice = msg::fencing_setup::interrupted()});
+    return done ? done : fail(done.error().reason);
   }
 
   Status edit_cib(const cib_admin::EditFunction& verb) {
@@ -210,22 +219,18 @@ class Setup {
                                           {.device = {}, .net = {{"host", plan_.arbiter}, {"algorithm", "ffsplit"}}});
     auto done = added ? store_arbiter_token(root_, nodes_, plan_.arbiter_token) : pass(added.error());
     if (done) done = sbd_admin::reload_with(cluster_, added->text);
-    if (!done) return done;
-    reverts_.emplace_back([this, removed = added->removed]() -> Status {
-      const auto now = sbd_admin::read_cluster(root_);
-      auto text = now ? config::remove_device(now->file.text, now->file.path) : pass(now.error());
-      for (const auto& line : removed)
-        if (const auto parts = split(line, ':'); text && parts.size() == 2)
-          text = config::set_options(*text, "quorum", {{parts[0], std::string(trim(parts[1]))}});
-      return text ? sbd_admin::reload_with(*now, text) : pass(text.error());
-    });
-    return {};
+    if (done) removed_options_ = added->removed;
+    return done;
   }
 
-  Status query_all_devices() {
-    const auto runners = session_.refresh().and_then(
-        [this] { return fencing_plan::select_runners(session_.document(), io::local_now().at); });
-    return runners ? query_devices(root_, *runners) : pass(runners.error());
+  Status remove_arbiter() {
+    if (!plan_.arrangement.arbiter) return {};
+    const auto now = sbd_admin::read_cluster(root_);
+    auto text = now ? config::remove_device(now->file.text, now->file.path) : pass(now.error());
+    for (const auto& line : removed_options_)
+      if (const auto parts = split(line, ':'); text && parts.size() == 2)
+        text = config::set_options(*text, "quorum", {{parts[0], std::string(trim(parts[1]))}});
+    return text ? sbd_admin::reload_with(*now, text) : pass(text.error());
   }
 
   Status add_devices() {
@@ -233,24 +238,32 @@ class Setup {
       return session::encrypt_secret(session_, root_, device, "password", password);
     };
     const fencing_plan::DeviceChange change{plan_.devices, metadata_, encrypt, plan_.preferred_node};
-    if (auto added = edit_cib(
-            [&](const auto& context) { return fencing_plan::add_devices(context, change, io::local_now().at); });
-        !added)
-      return added;
-    reverts_.emplace_back([this] {
-      return edit_cib(
-          [this](const auto& context) { return fencing_plan::revert_devices(context, before_, plan_.devices); });
-    });
+    return edit_cib(
+        [&](const auto& context) { return fencing_plan::add_devices(context, change, io::local_now().at); });
+  }
+
+  Status revert_devices() {
+    return edit_cib(
+        [this](const auto& context) { return fencing_plan::revert_devices(context, before_, plan_.devices); });
+  }
+
+  Status query_all_devices() {
     if (plan_.arrangement.device == nullptr && situation_.devices.empty()) return {};
     // Some devices allow only one session, so the queries wait for the start of the devices.
     (void)session_.client().wait_idle(2min);
-    if (auto answered = query_all_devices(); !answered) return answered;
+    const auto runners = session_.refresh().and_then(
+        [this] { return fencing_plan::select_runners(session_.document(), io::local_now().at); });
+    if (auto answered = runners ? query_devices(root_, *runners) : pass(runners.error()); !answered) return answered;
     say("Each node's device answers another node, and reports that the machine is on.");
     return {};
   }
 
+  [[nodiscard]] bool changes_watchdogs() const {
+    return situation_.uses_watchdog ? plan_.arrangement.disk : plan_.arrangement.watchdog;
+  }
+
   Status add_watchdogs() {
-    if (situation_.uses_watchdog ? !plan_.arrangement.disk : !plan_.arrangement.watchdog) return {};
+    if (!changes_watchdogs()) return {};
     const auto cluster = sbd_admin::read_cluster(root_);
     if (!cluster) return pass(cluster.error());
     if (overwrites_disk_) {
@@ -266,29 +279,29 @@ class Setup {
     variables["SBD_DEVICE"] = plan_.arrangement.disk ? plan_.disk : "";
     const auto level = plan_.arrangement.softdog ? sbd_admin::Inspection::softdog : sbd_admin::Inspection::probe;
     auto reports = sbd_admin::activate_changes(*cluster, sbd_admin::for_nodes(nodes_, variables), level);
-    print_on_interrupt(msg::fencing_setup::interrupted());
     if (!reports) return pass(reports.error());
     watchdogs_ = std::move(*reports);
-    reverts_.emplace_back([this]() -> Status {
-      const auto now = sbd_admin::read_cluster(root_);
-      if (!now) return pass(now.error());
-      if (!situation_.uses_watchdog) return sbd_admin::disable_everywhere(*now);
-      const auto restored = sbd_admin::activate_changes(*now, sbd_admin::for_nodes(nodes_, {{"SBD_DEVICE", ""}}));
-      return restored ? Status() : pass(restored.error());
-    });
     say("Every node has armed its watchdog.");
     return {};
   }
 
+  Status revert_watchdogs() {
+    if (!changes_watchdogs()) return {};
+    const auto now = sbd_admin::read_cluster(root_);
+    if (!now) return pass(now.error());
+    if (!situation_.uses_watchdog) return sbd_admin::disable_everywhere(*now);
+    const auto restored = sbd_admin::activate_changes(*now, sbd_admin::for_nodes(nodes_, {{"SBD_DEVICE", ""}}));
+    return restored ? Status() : pass(restored.error());
+  }
+
   Status enable() {
-    auto done = edit_cib([&](const auto& context) {
+    return edit_cib([&](const auto& context) {
       return fencing_plan::enable_fencing(context, plan_.arrangement.watchdog, io::local_now().at);
     });
-    if (done)
-      reverts_.emplace_back([this] {
-        return edit_cib([this](const auto& context) { return fencing_plan::revert_fencing(context, before_); });
-      });
-    return done;
+  }
+
+  Status revert_fencing() {
+    return edit_cib([this](const auto& context) { return fencing_plan::revert_fencing(context, before_); });
   }
 
   Status reboot_other_nodes() {
@@ -326,14 +339,6 @@ class Setup {
     return {};
   }
 
-  Status revert(const Error& cause) {
-    for (const auto& step : reverts_ | std::views::reverse)
-      // The earlier steps must stay if a later one remains. Watchdog fencing, for example, needs its arbiter.
-      if (const auto done = step(); !done)
-        return fail(msg::fencing_setup::revert_failed(cause.reason, done.error().reason));
-    return fail(msg::fencing_setup::reverted(cause.reason));
-  }
-
   const SetupOptions& options_;
   io::Root root_;
   sbd_admin::Cluster cluster_;  ///< as it was at the start
@@ -346,7 +351,7 @@ class Setup {
   edit::AgentMetadata metadata_;
   bool overwrites_disk_ = false;
   sbd_admin::NodeReports watchdogs_;
-  std::vector<std::function<Status()>> reverts_;
+  std::vector<std::string> removed_options_;  ///< the quorum options that conflicted with the new arbiter
   std::vector<std::string> untested_;
 };
 

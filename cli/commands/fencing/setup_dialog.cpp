@@ -287,33 +287,6 @@ Status collect_arbiter(const Situation& situation, const SetupOptions& options, 
 
 }  // namespace
 
-void declare_options(Options& options, SetupOptions& setup) {
-  options
-      .value("--device", "TYPE", "Power off a failed node through ipmi, redfish, libvirt, proxmox or vmware",
-             setup.device)
-      .values("--address", "[NODE=]HOST", "Reach the BMC or hypervisor at HOST", setup.addresses)
-      .values("--user", "[NODE=]NAME", "Log in to the BMC or hypervisor as NAME", setup.users)
-      .values("--password-file", "[NODE=]FILE", "Read the password from FILE, or from standard input with -",
-              setup.password_files)
-      .value("--ssh-key", "FILE", "Log in to libvirt's host with this private key, which every node must have",
-             setup.ssh_key)
-      .values("--vm", "NODE=NAME", "Name the virtual machine of a node (for Proxmox, its ID)", setup.machines)
-      .flag("--insecure", "Do not verify the TLS certificate of the BMC or hypervisor", setup.insecure)
-      .values("--option", "NAME=VALUE", "Set another parameter of the fence agent", setup.agent_options)
-      .value("--prefer", "NODE",
-             "Let NODE continue if two nodes lose contact (default: the node with the most resources)",
-             setup.preferred_node)
-      .flag("--watchdog", "Use the watchdogs; with a device, use them if the device fails", setup.watchdog)
-      .flag("--softdog", "Use the watchdogs, and load the software watchdog on nodes that have none", setup.softdog)
-      .value("--disk", "PATH", "Use the watchdogs and this shared disk (SBD); the disk is overwritten", setup.disk)
-      .value("--arbiter", "HOST", "Use the arbiter on HOST, and the watchdogs if there is no device", setup.arbiter)
-      .value("--arbiter-token-file", "FILE", "Read the arbiter's token from FILE", setup.arbiter_token_file)
-      .flag("--test", "Also reboot each of the other nodes by fencing it", setup.reboots)
-      .flag("--yes", "Accept the recommendation, and do not ask for confirmation", setup.yes)
-      .flag("--plan", "Show the arrangement, and change nothing", setup.plan)
-      .value("--root", "DIR", "Use DIR instead of / as the root directory", setup.root);
-}
-
 relevo::doctor::FenceQuery query_of(const fencing_plan::Devices& devices, const Access& access) {
   const auto parameters = fencing_plan::device_parameters(devices, access);
   return {fencing_plan::device_id(devices, access.node),

@@ -5,7 +5,6 @@
 #include <vector>
 
 #include "cli/fencing_plan/arrangement.hpp"
-#include "cli/support/options.hpp"
 #include "common/io/root.hpp"
 #include "resmgr/doctor/work.hpp"
 
@@ -17,9 +16,6 @@ struct SetupOptions {
   std::vector<std::string> addresses, users, password_files, machines, agent_options;
   bool watchdog = false, softdog = false, insecure = false, reboots = false, yes = false, plan = false;
 };
-
-/// Binds the members of `setup` to their options.
-void declare_options(Options& options, SetupOptions& setup);
 
 /// Everything that the setup needs.
 struct SetupPlan {

@@ -170,26 +170,13 @@ Status print_consequences(const cib::Document& before, const cib::Document& afte
   return {};
 }
 
-}  // namespace
-
-int show(const std::vector<std::string>& args) {
-  std::string prefix;
-  std::uint32_t max_entries = 20;
-  bool only_changes = false, only_incidents = false, as_json = false;
-  Options options("relevo history [-n NUMBER] [--changes | --incidents] [--json]",
-                  "List configuration changes and cluster events, oldest first.\n"
-                  "If relevo-hostd is running, the list includes events that occurred while this node was offline.\n\n"
-                  "Examples:\n"
-                  "  relevo history -n 50\n"
-                  "  relevo history --changes");
-  options.number("-n,--lines", "Show only the last N entries (default: 20)", max_entries, 1, 100000);
-  options.flag("--changes", "Show only configuration changes", only_changes);
-  options.flag("--incidents", "Show only the faults, with their IDs for 'relevo report --incident'", only_incidents);
-  options.flag("--json", "Print the entries as JSON", as_json);
-  options.value("--root", "DIR", "Use DIR instead of / as the root directory", prefix);
-  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
+int show(const Arguments& args) {
+  const auto max_entries = args.number("lines", 20);
+  const bool only_changes = args.has("changes");
+  const bool only_incidents = args.has("incidents");
+  const bool as_json = args.has("json");
   if (only_changes && only_incidents) return print_usage_error(msg::journal::filters_conflict());
-  auto entries = read_history(io::find_root(prefix), [&](std::string_view text) {
+  auto entries = read_history(io::find_root(args.value("root")), [&](std::string_view text) {
     auto part = events::decode(text);
     // The oldest incident of a part may lack its first event, which has the ID.
     if (only_incidents) return events::analyze_history(part).incidents.size() > max_entries;
@@ -200,7 +187,7 @@ int show(const std::vector<std::string>& args) {
   if (only_changes) keep_changes(*entries);
   const auto first = entries->size() > max_entries ? entries->size() - max_entries : 0;
   auto list = nlohmann::json::array();
-  const auto stored = current_cib(prefix);
+  const auto stored = current_cib(args.value("root"));
   const auto is_private = session::secrets_in(session::with_metadata_cache(metadata::ask_agent), &stored, *entries);
   if (only_incidents) {
     print_incidents(*entries, max_entries, is_private, as_json);
@@ -217,18 +204,9 @@ int show(const std::vector<std::string>& args) {
   return exit_ok;
 }
 
-int undo(const std::vector<std::string>& args) {
+int undo(const Arguments& args) {
   session::CibSource source;
-  bool plan = false, force = false;
-  Options options("relevo undo [--plan] [--force]",
-                  "Revert the last configuration change. Run the command again to revert the change before that.\n\n"
-                  "Examples:\n"
-                  "  relevo undo --plan\n"
-                  "  relevo undo --yes");
-  options.flag("--plan", "Preview the change without applying it", plan);
-  options.flag("-y,--yes,--force", "Do not ask for confirmation", force);
-  options.value("--root", "DIR", "Use DIR instead of / as the root directory", source.root);
-  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
+  source.root = args.value("root");
 
   auto session = session::Session::open(source);
   if (!session) return print_error(session.error(), start_hint(session.error()));
@@ -248,7 +226,8 @@ int undo(const std::vector<std::string>& args) {
     say("That command did not change the configuration. The next undo reverts the change before it.");
   if (const auto shown = print_consequences(session->document(), applied->document, session->conditions()); !shown)
     return print_error(shown.error());
-  if (plan || (!force && ::isatty(STDIN_FILENO) == 1 && !says_yes("Revert this change? [y/N] "))) {
+  if (args.has("plan") ||
+      (!args.has("yes") && ::isatty(STDIN_FILENO) == 1 && !says_yes("Revert this change? [y/N] "))) {
     session::print_plan_footer();
     return exit_ok;
   }
@@ -257,6 +236,37 @@ int undo(const std::vector<std::string>& args) {
   if (!done && done.error().kind == ErrorKind::not_found)
     return print_error({msg::history::configuration_changed(), ErrorKind::try_again});
   return done ? exit_ok : print_error(done.error());
+}
+
+}  // namespace
+
+Command history_command() {
+  return Command(
+      "history", "List configuration changes and cluster events", show,
+      Usage("[-n NUMBER] [--changes | --incidents] [--json]", 0, 0,
+            "List configuration changes and cluster events, oldest first.\n"
+            "If relevo-hostd is running, the list includes events that occurred while this node was offline.\n\n"
+            "Examples:\n"
+            "  relevo history -n 50\n"
+            "  relevo history --changes",
+            {number_option("-n, --lines N", "Show only the last N entries (default: 20)", 1, 100000),
+             {"--changes", "Show only configuration changes"},
+             {"--incidents", "Show only the faults, with their IDs for 'relevo report --incident'"},
+             {"--json", "Print the entries as JSON"},
+             root_option}));
+}
+
+Command undo_command() {
+  return Command(
+      "undo", "Revert the last configuration change", undo,
+      Usage("[--plan] [--force]", 0, 0,
+            "Revert the last configuration change. Run the command again to revert the change before that.\n\n"
+            "Examples:\n"
+            "  relevo undo --plan\n"
+            "  relevo undo --yes",
+            {{"--plan", "Preview the change without applying it"},
+             {"-y, --yes, --force", "Do not ask for confirmation"},
+             root_option}));
 }
 
 }  // namespace relevo::cli::history

@@ -17,17 +17,9 @@ namespace relevo::cli::hosts {
 namespace {
 using hostd::ops;
 constexpr std::int64_t day = std::int64_t{24} * 3600;
-}  // namespace
 
-int invite_main(const std::vector<std::string>& args) {
-  Options options("relevo host invite [addr=ADDRESS]",
-                  "Print an invitation command. Run it on another host to authenticate that host without a password.\n"
-                  "The command is single-use and expires in 10 minutes.\n"
-                  "Use addr= to set the address that the other host connects to.\n\n"
-                  "Examples:\n"
-                  "  relevo host invite");
-  std::vector<std::string> words;
-  if (const auto ended = options.words(0, 1).parse_or_end(args, words)) return *ended;
+int invite_main(const Arguments& args) {
+  const auto& words = args.words();
   hostd::InvitationRequest request;
   if (!words.empty() && !words[0].starts_with("addr="))
     return print_usage_error(msg::hosts::invite_option_invalid(words[0]));
@@ -39,32 +31,15 @@ int invite_main(const std::vector<std::string>& args) {
   return exit_ok;
 }
 
-int join_main(const std::vector<std::string>& args) {
-  Options options("relevo host join INVITATION",
-                  "Accept an invitation from 'relevo host invite'. Run this command on the invited host.\n"
-                  "The two hosts are then authenticated to each other.\n\n"
-                  "Examples:\n"
-                  "  relevo host join INVITATION");
-  std::vector<std::string> words;
-  if (const auto ended = options.words(1, 1).parse_or_end(args, words)) return *ended;
-  const auto joined = hostd::client::request(io::find_root(""), ops.accept_invitation, {words[0]});
+int join_main(const Arguments& args) {
+  const auto joined = hostd::client::request(io::find_root(""), ops.accept_invitation, {args.words()[0]});
   if (!joined) return hostd::client::print_errors(joined.error());
   say("{}: Authorized", joined->name);
   return exit_ok;
 }
 
-int certificate_main(const std::vector<std::string>& args) {
-  Options options(
-      "relevo host certificate [new [NAME|ADDRESS]...]",
-      "Print the TLS certificate of the web UI. Its subject alternative names are printed to standard error.\n"
-      "With 'new', create a new certificate and install it on all hosts.\n"
-      "The new certificate covers the names and addresses of all hosts, the virtual IPs, and any names that you add.\n"
-      "The added names are also included in future certificates.\n\n"
-      "Examples:\n"
-      "  relevo host certificate > cluster.crt\n"
-      "  relevo host certificate new cluster.example.com");
-  std::vector<std::string> words;
-  if (const auto ended = options.parse_or_end(args, words)) return *ended;
+int certificate_main(const Arguments& args) {
+  auto words = args.words();
   const bool is_new = !words.empty() && words[0] == "new";
   if (!words.empty() && !is_new)
     return print_usage_error(msg::command::usage("relevo host certificate [new [NAME|ADDRESS]...]"));
@@ -81,16 +56,8 @@ int certificate_main(const std::vector<std::string>& args) {
   return exit_ok;
 }
 
-int tokens_main(const std::vector<std::string>& args) {
-  Options options(
-      "relevo host tokens [end NAME|all]",
-      "List the login tokens of external pcs clients, which connect through the pcsd-compatible API (compat-pcsd).\n"
-      "With 'end', revoke the named token, or all tokens.\n\n"
-      "Examples:\n"
-      "  relevo host tokens\n"
-      "  relevo host tokens end all");
-  std::vector<std::string> words;
-  if (const auto ended = options.words(0, 2).parse_or_end(args, words)) return *ended;
+int tokens_main(const Arguments& args) {
+  const auto& words = args.words();
   const auto root = io::find_root("");
   if (!words.empty()) {
     if (words.size() != 2 || words[0] != "end")
@@ -106,6 +73,46 @@ int tokens_main(const std::vector<std::string>& args) {
   }
   if (tokens->empty()) say("No login tokens");
   return exit_ok;
+}
+
+}  // namespace
+
+CommandTable credential_commands() {
+  return {
+      Command(
+          "invite", "Print a command that authenticates another host without a password", invite_main,
+          Usage("[addr=ADDRESS]", 0, 1,
+                "Print an invitation command. Run it on another host to authenticate that host without a password.\n"
+                "The command is single-use and expires in 10 minutes.\n"
+                "Use addr= to set the address that the other host connects to.\n\n"
+                "Examples:\n"
+                "  relevo host invite")),
+      Command("join", "Accept an invitation from 'relevo host invite'", join_main,
+              Usage("INVITATION", 1, 1,
+                    "Accept an invitation from 'relevo host invite'. Run this command on the invited host.\n"
+                    "The two hosts are then authenticated to each other.\n\n"
+                    "Examples:\n"
+                    "  relevo host join INVITATION")),
+      Command(
+          "certificate", "Print or replace the TLS certificate of the web UI", certificate_main,
+          Usage(
+              "[new [NAME|ADDRESS]...]", 0, any_number,
+              "Print the TLS certificate of the web UI. Its subject alternative names are printed to standard error.\n"
+              "With 'new', create a new certificate and install it on all hosts.\n"
+              "The new certificate covers the names and addresses of all hosts, the virtual IPs, and any names that "
+              "you add.\n"
+              "The added names are also included in future certificates.\n\n"
+              "Examples:\n"
+              "  relevo host certificate > cluster.crt\n"
+              "  relevo host certificate new cluster.example.com")),
+      Command("tokens", "List or revoke the login tokens of external pcs clients", tokens_main,
+              Usage("[end NAME|all]", 0, 2,
+                    "List the login tokens of external pcs clients, which connect through the pcsd-compatible API "
+                    "(compat-pcsd).\n"
+                    "With 'end', revoke the named token, or all tokens.\n\n"
+                    "Examples:\n"
+                    "  relevo host tokens\n"
+                    "  relevo host tokens end all"))};
 }
 
 }  // namespace relevo::cli::hosts

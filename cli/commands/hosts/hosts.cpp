@@ -22,7 +22,6 @@
 #include "cli/sbd_admin/new_nodes.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/support/commands.hpp"
-#include "cli/support/completion.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
@@ -124,27 +123,25 @@ Status show_keys(const FoundKeys& found, Addresses& hosts, const std::string& ex
   return errors.empty() ? Status{} : fail(join_messages(errors, "\n"));
 }
 
-int auth(const Args& args) {
-  std::string user, password, prefix, expected;
-  Options options("relevo host auth (<host name> [addr=<address>[:<port>]])... [-u <username>] [-p <password>]",
-                  "Authenticate the named hosts, so that they and this host can manage each other.\n"
-                  "The command logs in to each named host with a user name and password.\n\n"
-                  "Examples:\n"
-                  "  relevo host auth node1 node2 -u hacluster\n"
-                  "  relevo host auth node1 addr=192.168.1.11 node2 addr=192.168.1.12");
-  options.value("-u", "NAME", "Log in as this user (default: prompt for the name)", user);
-  options.value("-p", "PASSWORD", "Log in with this password (default: prompt for it)", password);
-  options.value("--fingerprint", "KEY", "Require the relevo-hostd host key to have this fingerprint", expected);
-  options.value("--root", "DIR", "Use DIR instead of / as the root directory", prefix);
-  Args words;
-  if (const auto ended = options.parse_or_end(args, words)) return *ended;
+const std::vector<Option>& login_options() {
+  static const std::vector<Option> options{
+      {"-u NAME", "Log in as this user (default: prompt for the name)"},
+      {"-p PASSWORD", "Log in with this password (default: prompt for it)"},
+      {"--fingerprint KEY", "Require the relevo-hostd host key to have this fingerprint"},
+      root_option};
+  return options;
+}
+
+int authenticate(const Args& words, const Arguments& args) {
+  auto user = args.value("u");
+  auto password = args.value("p");
   auto hosts = read_hosts(words);
   if (!hosts) return print_usage_error(hosts.error().reason);
-  const auto root = io::find_root(prefix);
+  const auto root = io::find_root(args.value("root"));
   const auto found = hostd::client::request(root, ops.fetch_host_keys, {*hosts});
   if (!found) return hostd::client::print_errors(found.error());
   if (const auto valid = check_addresses(*found, *hosts); !valid) return hostd::client::print_errors(valid.error());
-  const auto keys_checked = show_keys(*found, *hosts, expected);
+  const auto keys_checked = show_keys(*found, *hosts, args.value("fingerprint"));
   if (!keys_checked && keys_checked.error().kind == ErrorKind::permission)
     return hostd::client::print_errors(keys_checked.error());
   // An unreachable host makes the command fail, but the other hosts are still authenticated.
@@ -163,35 +160,21 @@ int auth(const Args& args) {
   return code;
 }
 
+int auth(const Arguments& args) { return authenticate(args.words(), args); }
+
 /// `pcs cluster auth`: authenticates the named hosts, or all configured nodes if none is named.
-int auth_nodes(const Args& args) {
-  if (!args.empty() && !args[0].starts_with('-')) return auth(args);
-  if (std::any_of(args.begin(), args.end(), [](const auto& word) { return word == "--help" || word == "-h"; })) {
-    print_help(
-        "Usage: relevo cluster auth [-u <username>] [-p <password>]\n\n"
-        "Authenticate all nodes of the cluster to each other.\n\n"
-        "Examples:\n"
-        "  relevo cluster auth -u hacluster\n",
-        {});
-    return exit_ok;
-  }
+int auth_nodes(const Arguments& args) {
+  if (!args.words().empty()) return auth(args);
   if (const auto names = configured_nodes(io::find_root("")); !names) return hostd::client::print_errors(names.error());
   const auto config = supervisor::check_config(io::find_root(""));
   if (!config) return hostd::client::print_errors(config.error());
   Args words;
   for (const auto& node : config->nodes) words.insert(words.end(), {node.name, "addr=" + config::first_address(node)});
-  words.insert(words.end(), args.begin(), args.end());
-  return auth(words);
+  return authenticate(words, args);
 }
 
-int deauth(const Args& args) {
-  Options options("relevo host deauth [<host name>...]",
-                  "Deauthenticate the named hosts, or all hosts if none are specified.\n"
-                  "The change is propagated to all other authenticated hosts.\n\n"
-                  "Examples:\n"
-                  "  relevo host deauth node3");
-  Args names;
-  if (const auto ended = options.parse_or_end(args, names)) return *ended;
+int deauth(const Arguments& args) {
+  auto names = args.words();
   const auto root = io::find_root("");
   if (const auto all_known = expand_host_names(root, names); !all_known)
     return hostd::client::print_errors(all_known.error());
@@ -199,89 +182,49 @@ int deauth(const Args& args) {
   return done ? exit_ok : hostd::client::print_errors(done.error());
 }
 
-/// The options of `pcs cluster setup`, and the remaining arguments.
-struct SetupOptions {
-  bool force = false, start = false, enable = false, wait = false, overwrite = false, no_uuid = false;
-  std::uint32_t seconds = 0;
-  std::string file, prefix, fencing = "auto";
-  Args words;
-};
-
-/// Parses the options. Returns nothing and sets `code` if the command must exit, for example after --help.
-std::optional<SetupOptions> parse_setup_options(const Args& args, int& code) {
-  SetupOptions out;
-  Options options(
-      "relevo cluster setup <cluster name> (<node name> [addr=<address>]...)... [transport ...] [totem ...] [quorum "
-      "...]",
-      "Create a cluster on authenticated hosts. Run 'relevo host auth' first.\n"
-      "If setup fails on any host, no hosts are changed.\n"
-      "By default, watchdog fencing is enabled if there are at least three nodes and each has a watchdog.\n"
-      "Warning: --force destroys any existing cluster on these hosts.\n\n"
-      "Examples:\n"
-      "  relevo cluster setup mycluster node1 node2 --start --enable");
-  options.flag("--force", "Destroy any existing cluster on these hosts first", out.force);
-  options.flag("--start", "Start the cluster after creating it", out.start);
-  options.flag("--enable", "Enable the cluster to start at boot", out.enable);
-  options.value("--fencing", "METHOD", "Set the fencing method: auto (default), watchdog, softdog or none",
-                out.fencing);
-  options.flag("--wait", "Wait for the cluster to start (default); --wait=N waits up to N seconds", out.wait,
-               out.seconds, 1, 3600);
-  options.ignored("--no-keys-sync", "all nodes always receive the cluster key");
-  options.flag("--no-cluster-uuid", "Do not generate a cluster UUID", out.no_uuid);
-  options.flag("--overwrite", "With --corosync_conf, overwrite the file if it exists", out.overwrite);
-  options.value("--corosync_conf", "FILE", "Write the configuration to FILE instead of creating the cluster", out.file);
-  options.value("--root", "DIR", "Use DIR instead of / as the root directory", out.prefix);
-  if (const auto ended = options.parse_or_end(args, out.words)) {
-    code = *ended;
-    return std::nullopt;
-  }
-  return out;
-}
-
 /// Rejects options that contradict each other, and warns about those that have no effect.
-Status check_setup_options(const SetupOptions& options) {
-  if (options.file.empty() && options.overwrite)
+Status check_setup_options(const Arguments& args) {
+  const bool writes_file = args.has("corosync_conf");
+  if (!writes_file && args.has("overwrite"))
     return fail(ErrorKind::invalid, msg::cluster_config::option_needs_option("--overwrite", "--corosync_conf"));
-  if (!options.file.empty() && (options.start || options.enable))
+  if (writes_file && (args.has("start") || args.has("enable")))
     return fail(ErrorKind::invalid,
-                msg::cluster_config::options_conflict(options.start ? "--start" : "--enable", "--corosync_conf"));
-  if (options.wait && !options.start) warn_no_effect("--wait");
-  if (options.force && !options.file.empty()) warn_no_effect("--force");
+                msg::cluster_config::options_conflict(args.has("start") ? "--start" : "--enable", "--corosync_conf"));
+  if (args.has("wait") && !args.has("start")) warn_no_effect("--wait");
+  if (args.has("force") && writes_file) warn_no_effect("--force");
   return {};
 }
 
 /// Runs `pcs cluster setup --corosync_conf`. The same cluster keeps its UUID, so a second run writes the same file.
-Status write_setup_file(const SetupOptions& options, cluster_admin::NewCluster cluster) {
+Status write_setup_file(const Arguments& args, cluster_admin::NewCluster cluster) {
+  const auto file = args.value("corosync_conf");
   if (auto valid = validate_setup_file(cluster); !valid) return valid;
-  if (io::file_exists(options.file) && !options.overwrite)
-    return fail(ErrorKind::exists, msg::cluster_config::file_exists(options.file));
-  const cluster_admin::ConfigTarget target{.file = options.file};
-  if (const auto previous = cluster_admin::read_config(target); previous && !options.no_uuid) {
+  if (io::file_exists(file) && !args.has("overwrite"))
+    return fail(ErrorKind::exists, msg::cluster_config::file_exists(file));
+  const cluster_admin::ConfigTarget target{.file = file};
+  if (const auto previous = cluster_admin::read_config(target); previous && !args.has("no-cluster-uuid")) {
     auto totem = config::options_at(previous->sections, "totem");
     if (totem["cluster_name"] == cluster.name && totem.contains("cluster_uuid")) cluster.uuid = totem["cluster_uuid"];
   }
-  return cluster_admin::write_config(target, {options.file, ""}, cluster_admin::config_text(cluster));
+  return cluster_admin::write_config(target, {file, ""}, cluster_admin::config_text(cluster));
 }
 
-int setup(const Args& args) {
-  int code = exit_ok;
-  const auto opts = parse_setup_options(args, code);
-  if (!opts) return code;
-  if (const auto valid = check_setup_options(*opts); !valid) return print_error(valid.error());
-  auto cluster = read_setup(opts->words);
+int setup(const Arguments& args) {
+  if (const auto valid = check_setup_options(args); !valid) return print_error(valid.error());
+  auto cluster = read_setup(args.words());
   if (!cluster) return print_usage_error(cluster.error().reason);
-  const auto fencing = sbd_admin::parse_fencing_choice(opts->fencing);
+  const auto fencing = sbd_admin::parse_fencing_choice(args.value("fencing", "auto"));
   if (!fencing) return print_usage_error(fencing.error().reason);
-  if (!opts->file.empty() &&
+  if (args.has("corosync_conf") &&
       (*fencing == sbd_admin::FencingChoice::watchdog || *fencing == sbd_admin::FencingChoice::softdog))
-    return print_error(Error(msg::sbd_command::fencing_needs_hosts(opts->fencing)));
-  const auto root = io::find_root(opts->prefix);
+    return print_error(Error(msg::sbd_command::fencing_needs_hosts(args.value("fencing", "auto"))));
+  const auto root = io::find_root(args.value("root"));
   // A node without addr= gets the address that was used for `pcs host auth`.
   const auto known =
-      opts->file.empty() ? hostd::client::request(root, ops.known_hosts) : hostd::ByHost<hostd::KnownHost>();
+      !args.has("corosync_conf") ? hostd::client::request(root, ops.known_hosts) : hostd::ByHost<hostd::KnownHost>();
   if (!known) return hostd::client::print_errors(known.error());
   // A cluster name that is also a host name usually means that the user forgot the cluster name.
-  if (const auto host = full_name(cluster->name, names_in(*known)); known->contains(host) && !opts->force) {
+  if (const auto host = full_name(cluster->name, names_in(*known)); known->contains(host) && !args.has("force")) {
     const auto is_same_host = [&](const auto& node) { return full_name(node.name, names_in(*known)) == host; };
     if (std::none_of(cluster->nodes.begin(), cluster->nodes.end(), is_same_host))
       return print_usage_error(msg::hosts::cluster_name_is_host(cluster->name),
@@ -297,14 +240,14 @@ int setup(const Args& args) {
     if (!node.addresses.empty()) continue;
     // A misspelled keyword is parsed as a node name.
     if (const auto word = did_you_mean(node.name, {"transport", "totem", "quorum"});
-        word && opts->file.empty() && !known->contains(node.name))
+        word && !args.has("corosync_conf") && !known->contains(node.name))
       return print_usage_error(msg::hosts::host_unknown(node.name), msg::hosts::suggestion(*word));
     node.addresses.push_back(address.empty() ? node.name : default_node_address(root, node.name, address, names));
     say("No addresses specified for host '{}', using '{}'", node.name, node.addresses.back());
   }
-  if (!opts->no_uuid) cluster->uuid = cluster_admin::generate_cluster_uuid();
-  if (!opts->file.empty()) {
-    const auto written = write_setup_file(*opts, *cluster);
+  if (!args.has("no-cluster-uuid")) cluster->uuid = cluster_admin::generate_cluster_uuid();
+  if (args.has("corosync_conf")) {
+    const auto written = write_setup_file(args, *cluster);
     return written ? exit_ok : print_error(written.error());
   }
   if (const auto valid = validate_setup_option_names(*cluster); !valid) return print_error(valid.error());
@@ -313,28 +256,22 @@ int setup(const Args& args) {
     return hostd::client::print_errors(valid.error());
   cluster_admin::warn_about_ignored_options("", text);
   const auto done = sbd_admin::create_with_fencing(root, text, *fencing, [&](const std::string& final_text) {
-    const auto created = hostd::client::request(root, ops.set_up, {names, final_text, opts->force});
+    const auto created = hostd::client::request(root, ops.set_up, {names, final_text, args.has("force")});
     return created ? Status() : pass(created.error());
   });
   if (!done) return hostd::client::print_errors(done.error());
   if (cluster->transport != "knet")
     say("Note: Relevo always encrypts cluster traffic, even with 'transport {}'.", cluster->transport);
-  if (opts->enable) code = std::max(code, hostd::client::run_on_hosts(root, ops.enable_hosts, {names}));
-  if (opts->start) code = std::max(code, cluster_admin::start_and_verify(root, names, opts->seconds));
-  if (opts->start && code == exit_ok)
+  int code = args.has("enable") ? hostd::client::run_on_hosts(root, ops.enable_hosts, {names}) : exit_ok;
+  if (args.has("start")) code = std::max(code, cluster_admin::start_and_verify(root, names, args.number("wait")));
+  if (args.has("start") && code == exit_ok)
     if (const auto armed = sbd_admin::verify_started(root); !armed) return hostd::client::print_errors(armed.error());
   return code;
 }
 
 /// `pcs pcsd status`. Returns 2 if any host is offline, which scripts rely on.
-int show_hosts(const Args& args) {
-  Options options("relevo pcsd status [<host name>...]",
-                  "Show whether relevo-hostd is reachable on the named hosts, or on all known hosts.\n"
-                  "The exit status is 2 if any host is offline.\n\n"
-                  "Examples:\n"
-                  "  relevo pcsd status node1 node2");
-  Args names;
-  if (const auto ended = options.parse_or_end(args, names)) return *ended;
+int show_hosts(const Arguments& args) {
+  auto names = args.words();
   const auto root = io::find_root("");
   if (const auto all_known = expand_host_names(root, names); !all_known)
     return hostd::client::print_errors(all_known.error());
@@ -351,42 +288,24 @@ int show_hosts(const Args& args) {
   return code;
 }
 
-int pcsd_deauth(const Args& args) {
-  Options options("relevo pcsd deauth [<name>...]",
-                  "Revoke the named login tokens of external pcs clients, or all tokens if you name none.\n"
-                  "Run 'relevo host tokens' to list the tokens.\n\n"
-                  "Examples:\n"
-                  "  relevo pcsd deauth");
-  Args names;
-  if (const auto ended = options.parse_or_end(args, names)) return *ended;
+int pcsd_deauth(const Arguments& args) {
+  auto names = args.words();
   int code = exit_ok;
-  for (const auto& name : names.empty() ? Args{"all"} : names) code = std::max(code, tokens_main({"end", name}));
+  for (const auto& name : names.empty() ? Args{"all"} : names)
+    if (const auto done = hostd::client::request(io::find_root(""), ops.revoke_login_token, {name}); !done)
+      code = hostd::client::print_errors(done.error());
   return code;
 }
 
-int sync_certificates(const Args& args) {
-  Options options("relevo pcsd sync-certificates",
-                  "Send the TLS certificate of the web UI to all hosts.\n\n"
-                  "Examples:\n"
-                  "  relevo pcsd sync-certificates");
-  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
+int sync_certificates(const Arguments& /*args*/) {
   const auto done = hostd::client::request(io::find_root(""), ops.distribute_certificate);
   if (!done) return hostd::client::print_errors(done.error());
   say("All hosts have the same certificate.");
   return exit_ok;
 }
 
-int install_certificate(const Args& args) {
-  Options options(
-      "relevo pcsd certkey <certificate file> <key file>",
-      "Install a TLS certificate and its key for the web UI on all hosts. Both files must be in PEM format.\n\n"
-      "Examples:\n"
-      "  relevo pcsd certkey cluster.crt cluster.key");
-  Args files;
-  if (const auto ended = options.parse_or_end(args, files)) return *ended;
-  if (files.size() != 2)
-    return print_usage_error(msg::command::usage("relevo pcsd certkey <certificate file> <key file>"));
-  const auto certificate = io::read_file(files[0], 1U << 20), key = io::read_file(files[1], 1U << 20);
+int install_certificate(const Arguments& args) {
+  const auto certificate = io::read_file(args.words()[0], 1U << 20), key = io::read_file(args.words()[1], 1U << 20);
   if (!certificate || !key) return hostd::client::print_errors(certificate ? key.error() : certificate.error());
   const auto done = hostd::client::request(io::find_root(""), ops.install_certificate, {*certificate, *key});
   if (!done) return hostd::client::print_errors(done.error());
@@ -394,36 +313,97 @@ int install_certificate(const Args& args) {
   return exit_ok;
 }
 
+Command status_command(const char* name, const char* summary) {
+  return Command(name, summary, show_hosts,
+                 Usage("[<host name>...]", 0, any_number,
+                       "Show whether relevo-hostd is reachable on the named hosts, or on all known hosts.\n"
+                       "The exit status is 2 if any host is offline.\n\n"
+                       "Examples:\n"
+                       "  relevo pcsd status node1 node2"));
+}
+
+Command certkey_command(const char* summary) {
+  return Command(
+      "certkey", summary, install_certificate,
+      Usage("<certificate file> <key file>", 2, 2,
+            "Install a TLS certificate and its key for the web UI on all hosts. Both files must be in PEM format.\n\n"
+            "Examples:\n"
+            "  relevo pcsd certkey cluster.crt cluster.key"));
+}
+
 }  // namespace
 
-int host_main(const Args& args) {
-  return run_command("relevo host",
-                     {{"auth", "Authenticate hosts to each other with a password", auth},
-                      {"deauth", "Deauthenticate the named hosts, or all hosts", deauth},
-                      {"invite", "Print a command that authenticates another host without a password", invite_main},
-                      {"join", "Accept an invitation from 'relevo host invite'", join_main},
-                      {"certificate", "Print or replace the TLS certificate of the web UI", certificate_main},
-                      {"tokens", "List or revoke the login tokens of external pcs clients", tokens_main}},
-                     args);
+CommandTable host_commands() {
+  auto table = credential_commands();
+  table.insert(
+      table.begin(),
+      {Command("auth", "Authenticate hosts to each other with a password", auth,
+               Usage("(<host name> [addr=<address>[:<port>]])... [-u <username>] [-p <password>]", 0, any_number,
+                     "Authenticate the named hosts, so that they and this host can manage each other.\n"
+                     "The command logs in to each named host with a user name and password.\n\n"
+                     "Examples:\n"
+                     "  relevo host auth node1 node2 -u hacluster\n"
+                     "  relevo host auth node1 addr=192.168.1.11 node2 addr=192.168.1.12",
+                     login_options())),
+       Command("deauth", "Deauthenticate the named hosts, or all hosts", deauth,
+               Usage("[<host name>...]", 0, any_number,
+                     "Deauthenticate the named hosts, or all hosts if none are specified.\n"
+                     "The change is propagated to all other authenticated hosts.\n\n"
+                     "Examples:\n"
+                     "  relevo host deauth node3"))});
+  return table;
 }
 
 CommandTable cluster_commands() {
-  return {{"setup", "Create a cluster on authenticated hosts", setup},
-          {"node", "Add or remove a node while the cluster is running", node_main},
-          {"link", "Add, remove or change a network link between the nodes", link_main},
-          {"auth", "Authenticate all nodes of the cluster to each other", auth_nodes},
-          {"renew", "Restart the cluster daemons after an upgrade, without stopping resources", renew_main},
-          {"pcsd-status", "", show_hosts},
-          {"certkey", "", install_certificate}};
+  return {
+      Command(
+          "setup", "Create a cluster on authenticated hosts", setup,
+          Usage("<cluster name> (<node name> [addr=<address>]...)... [transport ...] [totem ...] [quorum ...]", 0,
+                any_number,
+                "Create a cluster on authenticated hosts. Run 'relevo host auth' first.\n"
+                "If setup fails on any host, no hosts are changed.\n"
+                "By default, watchdog fencing is enabled if there are at least three nodes and each has a watchdog.\n"
+                "Warning: --force destroys any existing cluster on these hosts.\n\n"
+                "Examples:\n"
+                "  relevo cluster setup mycluster node1 node2 --start --enable",
+                {{"--force", "Destroy any existing cluster on these hosts first"},
+                 {"--start", "Start the cluster after creating it"},
+                 {"--enable", "Enable the cluster to start at boot"},
+                 {"--fencing METHOD", "Set the fencing method: auto (default), watchdog, softdog or none"},
+                 number_option("--wait[=N]", "Wait for the cluster to start (default); --wait=N waits up to N seconds",
+                               1, 3600),
+                 {"--no-keys-sync", "Ignored; all nodes always receive the cluster key"},
+                 {"--no-cluster-uuid", "Do not generate a cluster UUID"},
+                 {"--overwrite", "With --corosync_conf, overwrite the file if it exists"},
+                 {"--corosync_conf FILE", "Write the configuration to FILE instead of creating the cluster"},
+                 root_option})),
+      {"node", "Add or remove a node while the cluster is running", node_commands},
+      {"link", "Add, remove or change a network link between the nodes", link_commands},
+      Command("auth", "Authenticate all nodes of the cluster to each other", auth_nodes,
+              Usage("[-u <username>] [-p <password>]", 0, any_number,
+                    "Authenticate all nodes of the cluster to each other.\n\n"
+                    "Examples:\n"
+                    "  relevo cluster auth -u hacluster",
+                    login_options())),
+      renew_command(),
+      status_command("pcsd-status", ""),
+      certkey_command("")};
 }
 
-int pcsd_main(const Args& args) {
-  return run_command("relevo pcsd",
-                     {{"status", "Show which hosts are reachable", show_hosts},
-                      {"certkey", "Install your own TLS certificate for the web UI on all hosts", install_certificate},
-                      {"deauth", "Revoke the login tokens of external pcs clients", pcsd_deauth},
-                      {"sync-certificates", "", sync_certificates}},
-                     args);
+CommandTable pcsd_commands() {
+  return {status_command("status", "Show which hosts are reachable"),
+          certkey_command("Install your own TLS certificate for the web UI on all hosts"),
+          Command("deauth", "Revoke the login tokens of external pcs clients", pcsd_deauth,
+                  Usage("[<name>...]", 0, any_number,
+                        "Revoke the named login tokens of external pcs clients, or all tokens if you name none.\n"
+                        "Run 'relevo host tokens' to list the tokens.\n\n"
+                        "Examples:\n"
+                        "  relevo pcsd deauth")),
+          Command("sync-certificates", "", sync_certificates,
+                  Usage("", 0, 0,
+                        "Send the TLS certificate of the web UI to all hosts.\n\n"
+                        "Examples:\n"
+                        "  relevo pcsd sync-certificates"))};
 }
 
 }  // namespace relevo::cli::hosts

@@ -2,20 +2,16 @@
 // relevo-hostd performs the operations.
 #pragma once
 
-#include <string>
-#include <vector>
-
 #include "cli/support/commands.hpp"
 
 namespace relevo::cli::hosts {
 
-/// Runs `pcs host` with the arguments that follow it: auth, deauth, invite, join, certificate or tokens.
-int host_main(const std::vector<std::string>& args);
-
 /// Returns the subcommands of `pcs cluster` that this module implements: setup, node, link, auth and renew.
 [[nodiscard]] CommandTable cluster_commands();
 
-/// Runs `pcs pcsd` with the arguments that follow it: status, certkey, deauth or sync-certificates.
-int pcsd_main(const std::vector<std::string>& args);
+/// Returns the subcommands of `relevo host`.
+[[nodiscard]] CommandTable host_commands();
+/// Returns the subcommands of `relevo pcsd`.
+[[nodiscard]] CommandTable pcsd_commands();
 
 }  // namespace relevo::cli::hosts

@@ -1,12 +1,11 @@
 // `pcs cluster link add|delete|remove|update`: manages the networks over which the nodes communicate.
 #pragma once
 
-#include <string>
-#include <vector>
+#include "cli/support/commands.hpp"
 
 namespace relevo::cli::hosts {
 
-/// Runs the command with the arguments after `link`, and returns the exit code.
-int link_main(const std::vector<std::string>& args);
+/// Returns the subcommands of `relevo cluster link`.
+[[nodiscard]] CommandTable link_commands();
 
 }  // namespace relevo::cli::hosts

@@ -123,28 +123,11 @@ Status join_cluster(const io::Root& root, const std::string& name, const session
   return pass(done.error());
 }
 
-int add(const Args& args) {
-  std::string prefix;
-  bool start = false, enable = false, force = false, wait = false, skips_probe = false;
-  std::uint32_t seconds = 0;
-  Options options(
-      "relevo cluster node add <node name> [addr=<node address>]... [watchdog=<path>] [device=<path>]... [--start] "
-      "[--enable]",
-      "Add a node to the running cluster. Authenticate the host with 'relevo host auth' first.\n"
-      "If watchdog fencing is enabled, the new node defaults to /dev/watchdog and the existing SBD devices.\n"
-      "Warning: --force destroys any existing cluster on that host.\n\n"
-      "Examples:\n"
-      "  relevo cluster node add node3 --start --enable");
-  options.flag("--start", "Start the cluster on the new node", start);
-  options.flag("--enable", "Enable the cluster to start at boot on the new node", enable);
-  options.flag("--force", "Destroy any existing cluster on the host first", force);
-  options.flag("--wait", "Wait for the cluster to start (default); --wait=N waits up to N seconds", wait, seconds, 1,
-               3600);
-  options.flag("--no-watchdog-validation", "Skip the test of the new node's watchdog device", skips_probe);
-  options.value("--root", "DIR", "Use DIR instead of / as the root directory", prefix);
-  Args words, addresses, sbd_words;
-  if (const auto ended = options.words(1, 99).parse_or_end(args, words)) return *ended;
-  if (wait && !start) warn_no_effect("--wait");
+int add(const Arguments& args) {
+  Args addresses, sbd_words;
+  const bool start = args.has("start");
+  const auto& words = args.words();
+  if (args.has("wait") && !start) warn_no_effect("--wait");
   auto name = words[0];
   for (std::size_t i = 1; i < words.size(); ++i) {
     if (words[i].starts_with("addr="))
@@ -154,7 +137,7 @@ int add(const Args& args) {
     else
       return print_usage_error(msg::sbd_command::node_option_invalid(words[i]));
   }
-  const auto root = io::find_root(prefix);
+  const auto root = io::find_root(args.value("root"));
   if (const auto configured = configured_nodes(root); !configured)
     return hostd::client::print_errors(configured.error());
   if (const auto runs = check_membership_running(root); !runs) return hostd::client::print_errors(runs.error());
@@ -173,31 +156,22 @@ int add(const Args& args) {
   if (!text && text.error().kind == ErrorKind::exists)
     return hostd::client::print_errors({msg::hosts::node_exists_remove_first(name), ErrorKind::exists});
   if (!text) return hostd::client::print_errors(text.error());
-  const auto joined = sbd_admin::add_with_fencing(root, {name, *text, sbd_words, !skips_probe},
-                                                  [&] { return join_cluster(root, name, *file, *text, force); });
+  const auto joined =
+      sbd_admin::add_with_fencing(root, {name, *text, sbd_words, !args.has("no-watchdog-validation")},
+                                  [&] { return join_cluster(root, name, *file, *text, args.has("force")); });
   if (!joined) return hostd::client::print_errors(joined.error());
   say("{}: added to the cluster", name);
-  int code = enable ? hostd::client::run_on_hosts(root, ops.enable_hosts, {.hosts = {name}}) : exit_ok;
-  if (start) code = std::max(code, cluster_admin::start_and_verify(root, {name}, seconds));
+  int code = args.has("enable") ? hostd::client::run_on_hosts(root, ops.enable_hosts, {.hosts = {name}}) : exit_ok;
+  if (start) code = std::max(code, cluster_admin::start_and_verify(root, {name}, args.number("wait")));
   if (start && code == exit_ok)
     if (const auto armed = sbd_admin::verify_started(root); !armed) return hostd::client::print_errors(armed.error());
   return code;
 }
 
-int remove(const Args& args) {
-  std::string prefix;
-  bool skip = false, force = false;
-  Options options("relevo cluster node remove <node name>... [--skip-offline]",
-                  "Remove nodes from the running cluster, and delete the cluster configuration on them.\n"
-                  "Their resources move to the remaining nodes first.\n"
-                  "Warning: a node that you remove with --skip-offline may still be running resources.\n\n"
-                  "Examples:\n"
-                  "  relevo cluster node remove node3");
-  options.flag("--skip-offline", "Remove a node even if it is unreachable", skip);
-  options.flag("--force", "Remove a node even if it is unreachable, or DLM is in use on it", force);
-  options.value("--root", "DIR", "Use DIR instead of / as the root directory", prefix);
-  Args names;
-  if (const auto ended = options.words(1, 99).parse_or_end(args, names)) return *ended;
+int remove(const Arguments& args) {
+  const bool force = args.has("force");
+  const auto prefix = args.value("root");
+  auto names = args.words();
   const auto root = io::find_root(prefix);
   const auto configured = configured_nodes(root);
   const auto known = configured ? hostd::client::request(root, ops.known_hosts) : pass(configured.error());
@@ -223,11 +197,11 @@ int remove(const Args& args) {
     if (!ring) return hostd::client::print_errors(ring.error());
     if (const auto quorate = check_quorum_for_removal(*ring, name); !quorate)
       return hostd::client::print_errors(quorate.error());
-    if (const auto safe = skip && !force ? check_dlm_can_stop(root, name) : Status{}; !safe)
+    if (const auto safe = args.has("skip-offline") && !force ? check_dlm_can_stop(root, name) : Status{}; !safe)
       return hostd::client::print_errors(safe.error());
     if (const int code = hostd::client::run_on_hosts(root, ops.destroy_hosts, {.hosts = {name}, .force = force});
         code != exit_ok) {
-      if (!skip && !force) {
+      if (!args.has("skip-offline") && !force) {
         print_warning(msg::hosts::removal_aborted());
         return code;
       }
@@ -244,11 +218,33 @@ int remove(const Args& args) {
 
 }  // namespace
 
-int node_main(const Args& args) {
-  return run_command("relevo cluster node",
-                     {{"add", "Add a node to the running cluster", add},
-                      {"remove,delete", "Move the resources off nodes and remove the nodes from the cluster", remove}},
-                     args);
+CommandTable node_commands() {
+  return {
+      Command(
+          "add", "Add a node to the running cluster", add,
+          Usage("<node name> [addr=<node address>]... [watchdog=<path>] [device=<path>]... [--start] [--enable]", 1, 99,
+                "Add a node to the running cluster. Authenticate the host with 'relevo host auth' first.\n"
+                "If watchdog fencing is enabled, the new node defaults to /dev/watchdog and the existing SBD devices.\n"
+                "Warning: --force destroys any existing cluster on that host.\n\n"
+                "Examples:\n"
+                "  relevo cluster node add node3 --start --enable",
+                {{"--start", "Start the cluster on the new node"},
+                 {"--enable", "Enable the cluster to start at boot on the new node"},
+                 {"--force", "Destroy any existing cluster on the host first"},
+                 number_option("--wait[=N]", "Wait for the cluster to start (default); --wait=N waits up to N seconds",
+                               1, 3600),
+                 {"--no-watchdog-validation", "Skip the test of the new node's watchdog device"},
+                 root_option})),
+      Command("remove,delete", "Move the resources off nodes and remove the nodes from the cluster", remove,
+              Usage("<node name>... [--skip-offline]", 1, 99,
+                    "Remove nodes from the running cluster, and delete the cluster configuration on them.\n"
+                    "Their resources move to the remaining nodes first.\n"
+                    "Warning: a node that you remove with --skip-offline may still be running resources.\n\n"
+                    "Examples:\n"
+                    "  relevo cluster node remove node3",
+                    {{"--skip-offline", "Remove a node even if it is unreachable"},
+                     {"--force", "Remove a node even if it is unreachable, or DLM is in use on it"},
+                     root_option}))};
 }
 
 }  // namespace relevo::cli::hosts

@@ -1,12 +1,11 @@
 // `pcs cluster node add|remove`: adds nodes to a running cluster, and removes nodes from it.
 #pragma once
 
-#include <string>
-#include <vector>
+#include "cli/support/commands.hpp"
 
 namespace relevo::cli::hosts {
 
-/// Runs the command with the arguments after `node`, and returns the exit code.
-int node_main(const std::vector<std::string>& args);
+/// Returns the subcommands of `relevo cluster node`.
+[[nodiscard]] CommandTable node_commands();
 
 }  // namespace relevo::cli::hosts

@@ -14,8 +14,8 @@
 #include "cli/supervisor/membership_query.hpp"
 #include "cli/supervisor/ring.hpp"
 #include "cli/supervisor/running.hpp"
-#include "cli/support/deferred_signals.hpp"
 #include "cli/support/exit_codes.hpp"
+#include "cli/support/interrupt.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
@@ -141,22 +141,11 @@ Status renew_local_node(const io::Root& root) {
   return sbd_admin::with_fencing_paused(root, [&] { return restart_in_maintenance_mode(root, *keeps_tenure); });
 }
 
-}  // namespace
-
-int renew_main(const Args& args) {
-  bool all = false;
-  Options options("relevo cluster renew [--all | <node>...]",
-                  "Restart the cluster daemons after an upgrade, without stopping resources.\n"
-                  "By default, only this node's daemons are restarted. Multiple nodes are handled one at a time.\n"
-                  "Resource monitoring, recovery and watchdog fencing pause for a few seconds during each restart.\n\n"
-                  "Examples:\n"
-                  "  relevo cluster renew --all");
-  options.flag("--all", "Restart the daemons on all nodes of the cluster", all);
-  Args names;
-  if (const auto ended = options.words(0, 99).parse_or_end(args, names)) return *ended;
-  if (all && !names.empty()) return print_usage_error(msg::hosts::all_with_nodes());
+int renew(const Arguments& args) {
+  auto names = args.words();
+  if (args.has("all") && !names.empty()) return print_usage_error(msg::hosts::all_with_nodes());
   const auto root = io::find_root("");
-  if (all) {
+  if (args.has("all")) {
     const auto configured = configured_nodes(root);
     if (!configured) return hostd::client::print_errors(configured.error());
     names = *configured;
@@ -181,6 +170,20 @@ int renew_main(const Args& args) {
       say("{}: Now running the installed version", name);
   }
   return code;
+}
+
+}  // namespace
+
+Command renew_command() {
+  return Command(
+      "renew", "Restart the cluster daemons after an upgrade, without stopping resources", renew,
+      Usage("[--all | <node>...]", 0, 99,
+            "Restart the cluster daemons after an upgrade, without stopping resources.\n"
+            "By default, only this node's daemons are restarted. Multiple nodes are handled one at a time.\n"
+            "Resource monitoring, recovery and watchdog fencing pause for a few seconds during each restart.\n\n"
+            "Examples:\n"
+            "  relevo cluster renew --all",
+            {{"--all", "Restart the daemons on all nodes of the cluster"}}));
 }
 
 }  // namespace relevo::cli::hosts

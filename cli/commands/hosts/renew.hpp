@@ -1,12 +1,11 @@
 // `relevo cluster renew`: restarts the cluster daemons after an upgrade, without stopping any resource.
 #pragma once
 
-#include <string>
-#include <vector>
+#include "cli/support/commands.hpp"
 
 namespace relevo::cli::hosts {
 
-/// Runs the command with the arguments after `renew`, and returns the exit code.
-int renew_main(const std::vector<std::string>& args);
+/// Returns the command `relevo cluster renew`.
+[[nodiscard]] Command renew_command();
 
 }  // namespace relevo::cli::hosts

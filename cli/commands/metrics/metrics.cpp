@@ -46,58 +46,27 @@ int change_settings(const std::string& root, const hostd::MetricsChange& change)
   return has_host_in(*status, "failed") ? exit_failed : exit_ok;
 }
 
-int enable(const Args& args) {
-  std::string root;
-  Args listen;
-  bool tls = false, token = false;
-  Options options("relevo metrics enable [--listen ADDRESS:PORT]... [--tls] [--token]",
-                  "Serve Prometheus metrics and health checks on all hosts. This replaces any earlier settings.\n"
-                  "If --listen is repeated, each host uses the first address on which it can listen.\n\n"
-                  "Example:\n"
-                  "  relevo metrics enable --tls --token");
-  options.values("--listen", "ADDRESS:PORT", "Listen on this address (default: all addresses, port 9664)", listen);
-  options.flag("--tls", "Use HTTPS with the certificate of the web UI", tls);
-  options.flag("--token", "Require an API token for the metrics", token);
-  options.value("--root", "DIR", "Use DIR instead of / as the root directory", root);
-  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
+int enable(const Arguments& args) {
+  auto listen = args.values("listen");
+  const bool token = args.has("token");
   if (listen.empty()) listen.push_back(fmt::format(":{}", hostd::protocol::default_metrics_port));
   for (auto& text : listen) {
     const auto address = hostd::protocol::parse_metrics_address(text);
     if (!address) return print_usage_error(msg::metrics::address_invalid(text));
     if (address->family != Address::Family::none) text = to_string(*address);
   }
-  const int code = change_settings(root, {hostd::MetricsSettings{listen, tls, token}});
-  if (code == exit_ok && !(tls && token))
+  const int code = change_settings(args.value("root"), {hostd::MetricsSettings{listen, args.has("tls"), token}});
+  if (code == exit_ok && !(args.has("tls") && token))
     print_warning(token ? msg::metrics::token_without_tls() : msg::metrics::anonymous_access());
   return code;
 }
 
-int disable(const Args& args) {
-  std::string root;
-  Options options("relevo metrics disable",
-                  "Stop serving metrics and health checks on all hosts.\n"
-                  "Warning: a load balancer that uses the health checks will treat all nodes as failed.\n\n"
-                  "Example:\n"
-                  "  relevo metrics disable");
-  options.value("--root", "DIR", "Use DIR instead of / as the root directory", root);
-  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
-  return change_settings(root, {});
-}
+int disable(const Arguments& args) { return change_settings(args.value("root"), {}); }
 
-int show_status(const Args& args) {
-  std::string root;
-  bool as_json = false;
-  Options options("relevo metrics status [--json]",
-                  "Show where each host serves metrics and health checks.\n"
-                  "The exit status is 1 if a host cannot open the port or does not answer.\n\n"
-                  "Example:\n"
-                  "  relevo metrics status");
-  options.flag("--json", "Print the status as JSON", as_json);
-  options.value("--root", "DIR", "Use DIR instead of / as the root directory", root);
-  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
-  const auto status = hostd::client::request(io::find_root(root), hostd::ops.metrics_status);
+int show_status(const Arguments& args) {
+  const auto status = hostd::client::request(io::find_root(args.value("root")), hostd::ops.metrics_status);
   if (!status) return hostd::client::print_errors(status.error());
-  if (as_json)
+  if (args.has("json"))
     print_json(hostd::encode(*status));
   else
     print_status(*status);
@@ -106,13 +75,32 @@ int show_status(const Args& args) {
 
 }  // namespace
 
-int run(const Args& args) {
-  if (args.empty() || (args[0].starts_with("--") && args[0] != "--help")) return show_status(args);
-  return run_command("relevo metrics",
-                     {{"status", "Show where each host serves metrics and health checks (default)", show_status},
-                      {"enable", "Serve metrics and health checks on all hosts", enable},
-                      {"disable", "Stop serving metrics and health checks on all hosts", disable}},
-                     args);
+CommandTable commands() {
+  return {Command("status", "Show where each host serves metrics and health checks (default)", show_status,
+                  Usage("[--json]", 0, 0,
+                        "Show where each host serves metrics and health checks.\n"
+                        "The exit status is 1 if a host cannot open the port or does not answer.\n\n"
+                        "Example:\n"
+                        "  relevo metrics status",
+                        {{"--json", "Print the status as JSON"}, root_option})),
+          Command("enable", "Serve metrics and health checks on all hosts", enable,
+                  Usage("[--listen ADDRESS:PORT]... [--tls] [--token]", 0, 0,
+                        "Serve Prometheus metrics and health checks on all hosts. This replaces any earlier settings.\n"
+                        "If --listen is repeated, each host uses the first address on which it can listen.\n\n"
+                        "Example:\n"
+                        "  relevo metrics enable --tls --token",
+                        {repeatable_option("--listen ADDRESS:PORT",
+                                           "Listen on this address (default: all addresses, port 9664)"),
+                         {"--tls", "Use HTTPS with the certificate of the web UI"},
+                         {"--token", "Require an API token for the metrics"},
+                         root_option})),
+          Command("disable", "Stop serving metrics and health checks on all hosts", disable,
+                  Usage("", 0, 0,
+                        "Stop serving metrics and health checks on all hosts.\n"
+                        "Warning: a load balancer that uses the health checks will treat all nodes as failed.\n\n"
+                        "Example:\n"
+                        "  relevo metrics disable",
+                        {root_option}))};
 }
 
 }  // namespace relevo::cli::metrics

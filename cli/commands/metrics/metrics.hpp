@@ -1,14 +1,13 @@
 // `relevo metrics` and `relevo health`.
 #pragma once
 
-#include <string>
-#include <vector>
+#include "cli/support/commands.hpp"
 
 namespace relevo::cli::metrics {
 
-/// Runs `relevo metrics` with the arguments after `metrics`, and returns the exit code.
-int run(const std::vector<std::string>& args);
-/// Runs `relevo health`. Returns 0 if the check passes, 1 if it fails, and 2 for an unknown resource.
-int run_health(const std::vector<std::string>& args);
+/// Returns the subcommands of `relevo metrics`.
+[[nodiscard]] CommandTable commands();
+/// Returns the command `relevo health`.
+[[nodiscard]] Command health_command();
 
 }  // namespace relevo::cli::metrics

@@ -21,11 +21,15 @@ void warn_if_both_nodes_are_needed(const std::string& path, const std::string& t
 
 }  // namespace
 
-void declare_target(Options& options, cluster_admin::ConfigTarget& target, const char* force_help) {
-  options.value("--root", "DIR", "Use DIR instead of / as the root directory", target.root);
-  options.value("--corosync_conf", "FILE", "Edit FILE instead of the live cluster configuration", target.file);
-  options.flag("--force", force_help, target.force);
-  options.ignored("--skip-offline", "offline nodes do not prevent the change");
+std::vector<Option> target_options(const char* force_help) {
+  return {root_option,
+          {"--corosync_conf FILE", "Edit FILE instead of the live cluster configuration"},
+          {"--force", force_help},
+          {"--skip-offline", "Ignored; offline nodes do not prevent the change"}};
+}
+
+cluster_admin::ConfigTarget target_of(const Arguments& args) {
+  return {.root = args.value("root"), .file = args.value("corosync_conf"), .force = args.has("force")};
 }
 
 int change_quorum(const cluster_admin::ConfigTarget& target, const QuorumEdit& edit) {

@@ -9,9 +9,11 @@
 
 namespace relevo::cli::quorum {
 
-/// Declares --root, --corosync_conf, --force and --skip-offline.
-void declare_target(Options& options, cluster_admin::ConfigTarget& target,
-                    const char* force_help = "If the cluster is stopped, change only this node's configuration file");
+/// Returns --root, --corosync_conf, --force and --skip-offline.
+[[nodiscard]] std::vector<Option> target_options(
+    const char* force_help = "If the cluster is stopped, change only this node's configuration file");
+/// Returns the configuration that those options select.
+[[nodiscard]] cluster_admin::ConfigTarget target_of(const Arguments& args);
 
 /// Returns the new text of a configuration.
 using QuorumEdit = std::function<Result<std::string>(const cluster_admin::ParsedConfig&)>;

@@ -26,24 +26,11 @@ Status check_token(const io::Root& root, const session::ConfigFile& file) {
               msg::quorum_command::token_missing(token, config ? config->totem.cluster_name : "CLUSTER"));
 }
 
-}  // namespace
-
-int device_add(const std::vector<std::string>& args) {
-  cluster_admin::ConfigTarget target;
-  Options options(
-      "relevo quorum device add [timeout=MS] [sync_timeout=MS] model net host=HOST [algorithm=ffsplit|lms] "
-      "[port=N] [tie_breaker=lowest|highest|NODE_ID]",
-      "Add a quorum device (arbiter) to the cluster. The change is applied atomically on all online nodes.\n"
-      "See \"Add a quorum device\" in the manual.\n\n"
-      "Example:\n"
-      "  relevo quorum device add model net host=192.0.2.7 algorithm=ffsplit");
-  declare_target(options, target,
-                 "Proceed without a valid arbiter.token file. If the cluster is stopped, change only this node");
-  std::vector<std::string> words;
-  if (const auto ended = options.parse_or_end(args, words)) return *ended;
+int device_add(const Arguments& args) {
+  const auto target = target_of(args);
   if (!target.file.empty())
-    return change_quorum(target, [&](const auto& file) { return with_new_device(file, words, target.force); });
-  const auto device = read_device_words(words);
+    return change_quorum(target, [&](const auto& file) { return with_new_device(file, args.words(), target.force); });
+  const auto device = read_device_words(args.words());
   if (!device && device.error().kind == ErrorKind::invalid) return print_usage_error(device.error().reason);
   if (!device) return print_error(device.error());
   const auto root = io::find_root(target.root);
@@ -62,44 +49,61 @@ int device_add(const std::vector<std::string>& args) {
   return exit_ok;
 }
 
-int device_remove(const std::vector<std::string>& args) {
-  cluster_admin::ConfigTarget target;
-  Options options(
-      "relevo quorum device remove",
-      "Remove the quorum device (arbiter) from the cluster. The change is applied atomically on all online nodes.\n\n"
-      "Example:\n"
-      "  relevo quorum device remove");
-  declare_target(options, target);
-  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
+int device_remove(const Arguments& args) {
+  const auto target = target_of(args);
   return change_quorum(target, [](const auto& file) { return config::remove_device(file.text, file.path); });
 }
 
-int device_update(const std::vector<std::string>& args) {
-  cluster_admin::ConfigTarget target;
-  Options options("relevo quorum device update [OPTION...] [model OPTION...] [heuristics OPTION...] --corosync_conf FILE",
-                  "Change the quorum device settings in a configuration file.\n"
-                  "Specify each option as NAME=VALUE. An empty value removes the option.\n\n"
-                  "Example:\n"
-                  "  relevo quorum device update model algorithm=lms --corosync_conf corosync.conf");
-  declare_target(options, target, "Accept unknown options and invalid values");
-  std::vector<std::string> words;
-  if (const auto ended = options.parse_or_end(args, words)) return *ended;
+int device_update(const Arguments& args) {
+  const auto target = target_of(args);
   if (target.file.empty()) return print_error({msg::quorum_command::device_update_unsupported(), ErrorKind::unsupported});
-  return change_quorum(target, [&](const auto& file) { return with_updated_device(file, words, target.force); });
+  return change_quorum(target, [&](const auto& file) { return with_updated_device(file, args.words(), target.force); });
 }
 
-int device_heuristics(const std::vector<std::string>& args) {
-  cluster_admin::ConfigTarget target;
-  Options options("relevo quorum device heuristics delete|remove",
-                  "Remove quorum device heuristics from the configuration. Relevo does not support heuristics.\n\n"
-                  "Example:\n"
-                  "  relevo quorum device heuristics remove --corosync_conf corosync.conf");
-  declare_target(options, target);
-  std::vector<std::string> words;
-  if (const auto ended = options.parse_or_end(args, words)) return *ended;
+int device_heuristics(const Arguments& args) {
+  const auto target = target_of(args);
+  const auto& words = args.words();
   if (words.size() != 1 || (words[0] != "delete" && words[0] != "remove"))
     return print_error({msg::quorum_command::heuristics_unsupported(), ErrorKind::unsupported});
   return change_quorum(target, without_heuristics);
+}
+
+}  // namespace
+
+CommandTable device_commands() {
+  return {
+      Command(
+          "add", "Add a quorum device (arbiter) to the cluster", device_add,
+          Usage("[timeout=MS] [sync_timeout=MS] model net host=HOST [algorithm=ffsplit|lms] [port=N] "
+                "[tie_breaker=lowest|highest|NODE_ID]",
+                0, any_number,
+                "Add a quorum device (arbiter) to the cluster. The change is applied atomically on all online nodes.\n"
+                "See \"Add a quorum device\" in the manual.\n\n"
+                "Example:\n"
+                "  relevo quorum device add model net host=192.0.2.7 algorithm=ffsplit",
+                target_options(
+                    "Proceed without a valid arbiter.token file. If the cluster is stopped, change only this node"))),
+      Command("remove,delete", "Remove the quorum device from the cluster", device_remove,
+              Usage("", 0, 0,
+                    "Remove the quorum device (arbiter) from the cluster. The change is applied atomically on all "
+                    "online nodes.\n\n"
+                    "Example:\n"
+                    "  relevo quorum device remove",
+                    target_options())),
+      device_status_command(),
+      Command("update", "", device_update,
+              Usage("[OPTION...] [model OPTION...] [heuristics OPTION...] --corosync_conf FILE", 0, any_number,
+                    "Change the quorum device settings in a configuration file.\n"
+                    "Specify each option as NAME=VALUE. An empty value removes the option.\n\n"
+                    "Example:\n"
+                    "  relevo quorum device update model algorithm=lms --corosync_conf corosync.conf",
+                    target_options("Accept unknown options and invalid values"))),
+      Command("heuristics", "", device_heuristics,
+              Usage("delete|remove", 0, any_number,
+                    "Remove quorum device heuristics from the configuration. Relevo does not support heuristics.\n\n"
+                    "Example:\n"
+                    "  relevo quorum device heuristics remove --corosync_conf corosync.conf",
+                    target_options()))};
 }
 
 }  // namespace relevo::cli::quorum

@@ -1,4 +1,4 @@
-// The tables of `relevo quorum` and `relevo quorum device`.
+// The table of `relevo quorum`.
 #include "cli/commands/quorum/quorum.hpp"
 
 #include "cli/commands/quorum/change.hpp"
@@ -14,42 +14,13 @@
 namespace relevo::cli::quorum {
 namespace {
 
-using Args = std::vector<std::string>;
-
-int update(const Args& args) {
-  cluster_admin::ConfigTarget target;
-  Options options("relevo quorum update OPTION=VALUE...",
-                  "Change quorum options on all online nodes. An empty value removes an option.\n"
-                  "The options are auto_tie_breaker, last_man_standing, last_man_standing_window and wait_for_all.\n\n"
-                  "Example:\n"
-                  "  relevo quorum update wait_for_all=1");
-  declare_target(options, target);
-  Args words;
-  if (const auto ended = options.parse_or_end(args, words)) return *ended;
-  return change_quorum(target, [&](const auto& file) { return with_quorum_options(file, words); });
+int update(const Arguments& args) {
+  const auto target = target_of(args);
+  return change_quorum(target, [&](const auto& file) { return with_quorum_options(file, args.words()); });
 }
 
-int device(const Args& args) {
-  static const CommandTable table = {
-      {"add", "Add a quorum device (arbiter) to the cluster", device_add},
-      {"remove,delete", "Remove the quorum device from the cluster", device_remove},
-      {"status", "Show the connection to the quorum device, and its vote", device_status},
-      {"update", "", device_update},
-      {"heuristics", "", device_heuristics},
-  };
-  return run_command("relevo quorum device", table, args);
-}
-
-int config(const Args& args) {
-  cluster_admin::ConfigTarget target;
-  Options options("relevo quorum config",
-                  "Show the quorum options in the configuration file of this node.\n\n"
-                  "Example:\n"
-                  "  relevo quorum config");
-  options.value("--root", "DIR", "Use DIR instead of / as the root directory", target.root);
-  options.value("--corosync_conf", "FILE", "Read FILE instead of the configuration of this node", target.file);
-  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
-  const auto file = cluster_admin::read_config(target);
+int config(const Arguments& args) {
+  const auto file = cluster_admin::read_config(target_of(args));
   if (!file) return print_error(file.error());
   fmt::print("{}", reports::quorum_config_text(file->sections));
   return exit_ok;
@@ -59,11 +30,23 @@ int config(const Args& args) {
 
 CommandTable commands() {
   return {
-      {"config", "Show the quorum options in the configuration file of this node", config},
-      {"update", "Change the quorum options", update},
-      {"expected-votes", "Set the number of expected votes in the running cluster", expected_votes},
-      {"unblock", "Cancel wait_for_all, so that the cluster can gain quorum before all nodes have joined", unblock},
-      {"device", "Add or remove the quorum device (arbiter), or show its status", device},
+      Command("config", "Show the quorum options in the configuration file of this node", config,
+              Usage("", 0, 0,
+                    "Show the quorum options in the configuration file of this node.\n\n"
+                    "Example:\n"
+                    "  relevo quorum config",
+                    {root_option, {"--corosync_conf FILE", "Read FILE instead of the configuration of this node"}})),
+      Command(
+          "update", "Change the quorum options", update,
+          Usage("OPTION=VALUE...", 0, any_number,
+                "Change quorum options on all online nodes. An empty value removes an option.\n"
+                "The options are auto_tie_breaker, last_man_standing, last_man_standing_window and wait_for_all.\n\n"
+                "Example:\n"
+                "  relevo quorum update wait_for_all=1",
+                target_options())),
+      expected_votes_command(),
+      unblock_command(),
+      {"device", "Add or remove the quorum device (arbiter), or show its status", device_commands},
   };
 }
 

@@ -28,28 +28,29 @@ Result<DeviceFacts> ask(const std::string& root) {
   return device_facts(*report, value("host", ""), value("port", "5403"), value("algorithm", "ffsplit"), value("tie_breaker", "lowest"));
 }
 
-}  // namespace
-
-int device_status(const std::vector<std::string>& args) {
-  std::string root;
-  bool as_json = false;
-  Options options("relevo quorum device status [--json]",
-                  "Show whether this node is connected to the quorum device (arbiter), and whether its partition has "
-                  "the device's vote.\n\n"
-                  "Example:\n"
-                  "  relevo quorum device status");
-  options.value("--root", "DIR", "Use DIR instead of / as the root directory", root);
-  options.flag("--json", "Print the result as JSON", as_json);
-  options.ignored("--full", "accepted for compatibility with pcs");
-  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
-  const auto facts = ask(root);
+int device_status(const Arguments& args) {
+  const auto facts = ask(args.value("root"));
   if (!facts)
     return print_error(facts.error(), start_hint(facts.error()));
-  if (as_json)
+  if (args.has("json"))
     print_json(device_json(*facts));
   else
     fmt::print("{}", device_text(*facts));
   return exit_ok;
+}
+
+}  // namespace
+
+Command device_status_command() {
+  return Command("status", "Show the connection to the quorum device, and its vote", device_status,
+                 Usage("[--json]", 0, 0,
+                       "Show whether this node is connected to the quorum device (arbiter), and whether its partition "
+                       "has the device's vote.\n\n"
+                       "Example:\n"
+                       "  relevo quorum device status",
+                       {root_option,
+                        {"--json", "Print the result as JSON"},
+                        {"--full", "Ignored; accepted for compatibility with pcs"}}));
 }
 
 }  // namespace relevo::cli::quorum

@@ -57,42 +57,19 @@ Result<Json> report_after_wait(RingDaemon& daemon) {
   }
 }
 
-}  // namespace
-
-int expected_votes(const std::vector<std::string>& args) {
-  std::string root;
-  std::vector<std::string> words;
-  Options options(
-      "relevo quorum expected-votes VOTES",
-      "Set the number of expected votes in the running cluster. The change is not saved in the configuration file.\n"
-      "Warning: before you lower the value, power off the missing nodes. Otherwise a split-brain can corrupt data.\n"
-      "See \"Recover from quorum loss\" in the manual.\n\n"
-      "Example:\n"
-      "  relevo quorum expected-votes 1");
-  options.value("--root", "DIR", "Use DIR instead of / as the root directory", root);
-  if (const auto ended = options.words(1, 1).parse_or_end(args, words)) return *ended;
+int expected_votes(const Arguments& args) {
+  const auto& words = args.words();
   if (const auto votes = parse_uint(words[0]); !votes || *votes == 0)
     return print_error({msg::quorum_command::expected_votes_invalid(words[0]), ErrorKind::invalid});
-  const auto daemon = RingDaemon::connect(root);
+  const auto daemon = RingDaemon::connect(args.value("root"));
   if (!daemon) return not_there(daemon.error());
   const auto done = (*daemon)->command("expected-votes " + words[0]);
   return done ? exit_ok
               : print_error({msg::quorum_command::expected_votes_failed(done.error().reason), done.error().kind});
 }
 
-int unblock(const std::vector<std::string>& args) {
-  std::string root;
-  bool force = false;
-  Options options(
-      "relevo quorum unblock [--force]",
-      "Cancel wait_for_all, so that the cluster can gain quorum before all nodes have joined.\n"
-      "Warning: power off the missing nodes first. Otherwise a resource can run on two nodes and corrupt data.\n\n"
-      "Example:\n"
-      "  relevo quorum unblock");
-  options.value("--root", "DIR", "Use DIR instead of / as the root directory", root);
-  options.flag("--force,--yes", "Do not ask for confirmation", force);
-  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
-  const auto daemon = RingDaemon::connect(root);
+int unblock(const Arguments& args) {
+  const auto daemon = RingDaemon::connect(args.value("root"));
   if (!daemon) return not_there(daemon.error());
   const auto report = (*daemon)->report("status");
   if (!report) return not_there(report.error());
@@ -100,7 +77,7 @@ int unblock(const std::vector<std::string>& args) {
   const auto missing = missing_nodes(*report);
   if (missing.empty()) return print_error(Error(msg::quorum_command::no_missing_nodes()));
   const auto danger = msg::quorum_command::unblock_warning(join(missing, "', '"));
-  if (const auto ended = ended_by_operator(danger, force)) return *ended;
+  if (const auto ended = ended_by_operator(danger, args.has("force"))) return *ended;
   if (const auto done = (*daemon)->command("cancel-wait-for-all"); !done) return print_error(done.error());
   const auto after = report_after_wait(**daemon);
   if (!after) return print_error(after.error());
@@ -113,6 +90,33 @@ int unblock(const std::vector<std::string>& args) {
                                                            ? verbatim(quorum.value("reason", std::string()))
                                                            : msg::quorum_command::too_few_votes()));
   return exit_ok;
+}
+
+}  // namespace
+
+Command expected_votes_command() {
+  return {"expected-votes", "Set the number of expected votes in the running cluster", expected_votes,
+          Usage("VOTES", 1, 1,
+                "Set the number of expected votes in the running cluster. The change is not saved in the configuration "
+                "file.\n"
+                "Warning: before you lower the value, power off the missing nodes. Otherwise a split-brain can corrupt "
+                "data.\n"
+                "See \"Recover from quorum loss\" in the manual.\n\n"
+                "Example:\n"
+                "  relevo quorum expected-votes 1",
+                {root_option})};
+}
+
+Command unblock_command() {
+  return Command(
+      "unblock", "Cancel wait_for_all, so that the cluster can gain quorum before all nodes have joined", unblock,
+      Usage(
+          "[--force]", 0, 0,
+          "Cancel wait_for_all, so that the cluster can gain quorum before all nodes have joined.\n"
+          "Warning: power off the missing nodes first. Otherwise a resource can run on two nodes and corrupt data.\n\n"
+          "Example:\n"
+          "  relevo quorum unblock",
+          {root_option, {"--force, --yes", "Do not ask for confirmation"}}));
 }
 
 }  // namespace relevo::cli::quorum

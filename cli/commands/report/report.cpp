@@ -12,13 +12,19 @@
 #include "common/message/codes/cluster_report.hpp"
 
 namespace relevo::cli::report_command {
+namespace {
 
-int run(const std::vector<std::string>& args) {
-  cluster_report::Request request;
-  if (const auto ended = cluster_report::parse_request("relevo report FILE [OPTIONS]", args, request)) return *ended;
-  const auto done = cluster_report::write_report(request);
-  return done ? exit_ok : print_error(done.error());
+int run_on_node(const Arguments& args) {
+  const auto& operands = args.words();
+  if (::geteuid() != 0) return print_error({msg::cluster_report::needs_root(), ErrorKind::permission});
+  const auto from = parse_int(operands[0]), to = parse_int(operands[1]);
+  const auto max_bytes = parse_uint(operands[2]);
+  if (!from || !to || !max_bytes) return print_usage_error(msg::cluster_report::request_invalid());
+  print_line(cluster_report::encode(cluster_report::collect_local(io::find_root(""), {*from, *to, *max_bytes}, false)));
+  return exit_ok;
 }
+
+}  // namespace
 
 void add_handlers(hostd::Handlers& handlers) {
   handlers.add(hostd::ops.collect_report,
@@ -28,16 +34,9 @@ void add_handlers(hostd::Handlers& handlers) {
                });
 }
 
-int run_on_node(const std::vector<std::string>& args) {
-  Options options("relevo report-node FROM_MS TO_MS MAX_BYTES", "Print this host's part of a report for relevo-hostd.");
-  std::vector<std::string> operands;
-  if (const auto ended = options.words(3, 3).parse_or_end(args, operands)) return *ended;
-  if (::geteuid() != 0) return print_error({msg::cluster_report::needs_root(), ErrorKind::permission});
-  const auto from = parse_int(operands[0]), to = parse_int(operands[1]);
-  const auto max_bytes = parse_uint(operands[2]);
-  if (!from || !to || !max_bytes) return print_usage_error(msg::cluster_report::request_invalid());
-  print_line(cluster_report::encode(cluster_report::collect_local(io::find_root(""), {*from, *to, *max_bytes}, false)));
-  return exit_ok;
+Command node_command() {
+  return Command("report-node", "", run_on_node,
+                 Usage("FROM_MS TO_MS MAX_BYTES", 3, 3, "Print this host's part of a report for relevo-hostd."));
 }
 
 }  // namespace relevo::cli::report_command

@@ -1,18 +1,15 @@
-// The command `relevo report`.
+// The part of `relevo report` that runs on each host. cli/cluster_report has the command.
 #pragma once
 
-#include <string>
-#include <vector>
-
 #include "cli/hostd/protocol/handlers.hpp"
+#include "cli/support/commands.hpp"
 
 namespace relevo::cli::report_command {
 
-/// Runs `relevo report`, and returns the exit code.
-int run(const std::vector<std::string>& args);
 /// Adds the handlers of the operations that this command needs on each host.
 void add_handlers(hostd::Handlers& handlers);
-/// Runs the hidden command `relevo report-node`, which the helper of release 0.3.0 runs instead.
-int run_on_node(const std::vector<std::string>& args);
+
+/// Returns the hidden command `relevo report-node`, which the helper of release 0.3.0 runs instead of those operations.
+[[nodiscard]] Command node_command();
 
 }  // namespace relevo::cli::report_command

@@ -46,7 +46,6 @@ constexpr std::array<Subcommand, 9> subcommands{{
 }};
 
 constexpr const char* value_only_help = "Use only the stored value, and do not check or change the parameter";
-constexpr const char* root_help = "Use DIR instead of / as the root directory";
 
 /// The file modes and the resource manager enforce this rule. The check only gives an early and clear error.
 Status require_root(const Request& request) {
@@ -65,23 +64,17 @@ Result<std::string> read_value() {
   return session::secret_from_file(std::move(value));
 }
 
-int run_subcommand(const Subcommand& command, const Words& args) {
+int run_subcommand(const Subcommand& command, const Arguments& args) {
   const bool takes_value = command.action == set_secret;
-  const auto program = fmt::format("relevo secret {}", command.name);
   Request request;
-  Options options(
-      program + (command.names_parameter ? " RESOURCE PARAMETER" : ""),
-      fmt::format("{}.{}", command.summary,
-                  takes_value ? "\nThe value is read from standard input. A new value restarts the resource." : ""));
-  if (takes_value) options.flag("--force", "Accept a parameter that the agent does not list", request.force);
-  if (command.accepts_value_only) options.flag("-C,--value-only", value_only_help, request.value_only);
-  options.value("--root", "DIR", root_help, request.root);
-  Words words;
-  if (const auto early_exit = options.parse_or_end(args, words)) return *early_exit;
+  request.root = args.value("root");
+  request.force = args.has("force");
+  request.value_only = args.has("value-only");
+  auto words = args.words();
   if (takes_value && words.size() == 3) return print_usage_error(msg::secret::value_as_argument());
   // The error does not quote the words, because an extra one may be a secret.
   if (words.size() != (command.names_parameter ? 2 : 0))
-    return print_usage_error(msg::secret::wrong_arguments(program));
+    return print_usage_error(msg::secret::wrong_arguments(fmt::format("relevo secret {}", command.name)));
   words.resize(2);
   request.resource = words[0];
   request.parameter = words[1];
@@ -98,34 +91,13 @@ int run_subcommand(const Subcommand& command, const Words& args) {
   return done ? exit_ok : print_error(done.error());
 }
 
-CommandTable command_table() {
-  CommandTable table;
-  for (const auto& command : subcommands)
-    table.push_back(
-        {command.name, command.summary, [command](const Words& args) { return run_subcommand(command, args); }});
-  return table;
-}
-
-}  // namespace
-
-int run(const Words& args) { return run_command("relevo secret", command_table(), args); }
-
-int run_cibsecret(const Words& args) {
+int run_as_cibsecret(const Arguments& args) {
   Request request;
   request.force = true;  // Pacemaker's tool accepts any parameter
-  bool wants_version = false;
-  Options options(
-      "cibsecret [-C] COMMAND [RESOURCE PARAMETER [VALUE]]",
-      "Manage the secret parameters of resources and fence devices.\n\nCommands:\n" + command_lines(command_table()) +
-          "\nWarning: other users can see the VALUE of 'set' in the process list. Prefer 'relevo secret set'.");
-  options.flag("-C", value_only_help, request.value_only);
-  options.flag("--version", "Print the version", wants_version);
-  options.value("--root", "DIR", root_help, request.root);
-  Words words;
-  // A value may start with a hyphen.
-  if (const auto early_exit = options.stop_after(3).parse_or_end(args, words))
-    return *early_exit == exit_ok ? pacemaker::exit_ok : pacemaker::exit_usage;
-  if (wants_version) {
+  request.root = args.value("root");
+  request.value_only = args.has("C");
+  auto words = args.words();
+  if (args.has("version")) {
     say("cibsecret (relevo {})", RELEVO_VERSION);
     return exit_ok;
   }
@@ -143,6 +115,39 @@ int run_cibsecret(const Words& args) {
   auto done = require_root(request);
   if (done) done = command->action(request);
   return done ? exit_ok : pacemaker::report("cibsecret", done.error());
+}
+
+}  // namespace
+
+CommandTable commands() {
+  CommandTable table;
+  for (const auto& command : subcommands) {
+    Usage usage(command.names_parameter ? "RESOURCE PARAMETER" : "", 0, any_number,
+                fmt::format("{}.", command.summary));
+    if (command.action == set_secret) {
+      usage.about += "\nThe value is read from standard input. A new value restarts the resource.";
+      usage.options.push_back({"--force", "Accept a parameter that the agent does not list"});
+    }
+    if (command.accepts_value_only) usage.options.push_back({"-C, --value-only", value_only_help});
+    usage.options.push_back(root_option);
+    table.emplace_back(
+        command.name, command.summary, [command](const Arguments& args) { return run_subcommand(command, args); },
+        std::move(usage));
+  }
+  return table;
+}
+
+int run_cibsecret(const Words& args) {
+  const Usage usage{
+      "[-C] COMMAND [RESOURCE PARAMETER [VALUE]]",
+      0,
+      any_number,
+      "Manage the secret parameters of resources and fence devices.\n\nCommands:\n" + command_lines(commands()) +
+          "\nWarning: other users can see the VALUE of 'set' in the process list. Prefer 'relevo secret set'.",
+      {{"-C", value_only_help}, {"--version", "Print the version"}, root_option},
+      pacemaker::exit_usage,
+      3};  // A value may start with a hyphen.
+  return run_with_usage("cibsecret", usage, run_as_cibsecret, args);
 }
 
 }  // namespace relevo::cli::secret

@@ -4,11 +4,14 @@
 #include <string>
 #include <vector>
 
+#include "cli/support/commands.hpp"
+
 namespace relevo::cli::secret {
 
-/// Runs `relevo secret` with the arguments after `secret`, and returns the exit code.
-int run(const std::vector<std::string>& args);
 /// Runs `cibsecret`, which takes the value as an argument and has Pacemaker's exit codes.
 int run_cibsecret(const std::vector<std::string>& args);
+
+/// Returns the subcommands of `relevo secret`.
+[[nodiscard]] CommandTable commands();
 
 }  // namespace relevo::cli::secret

@@ -62,36 +62,21 @@ int show_plan(session::Session& session, std::vector<cib::Operation> operations)
   return shown ? exit_ok : print_error(shown.error());
 }
 
-int add(const Words& args) {
+int add(const Arguments& args) {
   service::Request request;
-  bool plan = false;
-  Options options(
-      "relevo service add UNIT --vip ADDRESS",
-      "Make a systemd service highly available behind a virtual IP.\n"
-      "The command checks every node, disables the unit at boot, creates the resources, and waits until\n"
-      "the service runs. If the service does not start, the command reverts its changes.\n\n"
-      "Examples:\n"
-      "  relevo service add nginx --vip 192.168.1.20 --http /\n"
-      "  relevo service add haproxy --vip 192.168.1.20 --everywhere\n"
-      "  relevo service add smbd --vip 192.168.1.21 --device /dev/sdb1 --directory /srv/share --fstype xfs");
-  options.value("--vip", "ADDRESS", "Use this virtual IP, and create it if it does not exist", request.vip);
-  options.flag("--everywhere", "Run the unit on all nodes, and move only the virtual IP", request.everywhere);
-  options.value("--http", "PATH|URL", "Fail over if this HTTP request does not return a 2xx or 3xx status",
-                request.http);
-  options.value("--tcp", "PORT", "Fail over if this TCP port does not accept connections", request.tcp);
-  options.value("--gateway", "ADDRESS", "Fail over if the node cannot ping this address", request.gateway);
-  options.value("--device", "DEVICE", "Mount this shared disk before the unit starts (requires fencing)",
-                request.device);
-  options.value("--directory", "DIR", "Mount the shared disk on this directory", request.directory);
-  options.value("--fstype", "TYPE", "Set the type of the file system on the shared disk, such as ext4", request.fstype);
-  options.value("--start-timeout", "TIME", "Allow the unit this long to start (default: 100s) and to answer (30s)",
-                request.start_timeout);
-  options.value("--name", "NAME", "Name the service and its resources (default: the name of the unit)", request.name);
-  options.flag("--force", "Create the virtual IP even if another host is already using it", request.force);
-  options.flag("--plan", "Check the nodes, and preview the change without applying it", plan);
-  Words words;
-  if (const auto early_exit = options.words(1, 1).parse_or_end(args, words)) return *early_exit;
-  request.unit = words[0];
+  request.vip = args.value("vip");
+  request.everywhere = args.has("everywhere");
+  request.http = args.value("http");
+  request.tcp = args.value("tcp");
+  request.gateway = args.value("gateway");
+  request.device = args.value("device");
+  request.directory = args.value("directory");
+  request.fstype = args.value("fstype");
+  request.start_timeout = args.value("start-timeout");
+  request.name = args.value("name");
+  request.force = args.has("force");
+  const bool plan = args.has("plan");
+  request.unit = args.words()[0];
   edit::EditResult mistakes;
   (void)service::parse_request(request, mistakes);
   for (const auto& mistake : mistakes.errors) (void)print_usage_error(mistake);
@@ -106,35 +91,19 @@ int add(const Words& args) {
   return plan && code == exit_ok ? show_plan(*session, std::move(planned.operations)) : code;
 }
 
-int remove(const Words& args) {
-  bool plan = false;
-  Options options("relevo service remove NAME",
-                  "Stop a service, and delete the resources that 'relevo service add' created.\n"
-                  "A virtual IP that existed before the service keeps running. The unit remains disabled at boot.\n\n"
-                  "Examples:\n"
-                  "  relevo service remove nginx");
-  options.flag("--plan", "Preview the change without applying it", plan);
-  Words words;
-  if (const auto early_exit = options.words(1, 1).parse_or_end(args, words)) return *early_exit;
+int remove(const Arguments& args) {
   auto session = cluster_admin::open_cluster();
   if (!session) return print_error(session.error());
-  if (!plan) return run_procedure(*session, *service::removal(words[0]));
-  const auto found = service::find_service(session->document(), words[0]);
+  if (!args.has("plan")) return run_procedure(*session, *service::removal(args.words()[0]));
+  const auto found = service::find_service(session->document(), args.words()[0]);
   return found ? show_plan(*session, service::delete_service(session->document(), *found)) : print_error(found.error());
 }
 
-int list(const Words& args) {
-  bool as_json = false;
-  Options options("relevo service list [--json]",
-                  "Show the state of each service, and the node that serves it.\n\n"
-                  "Examples:\n"
-                  "  relevo service list --json");
-  options.flag("--json", "Print the services as JSON", as_json);
-  if (const auto early_exit = options.words(0, 0).parse_or_end(args)) return *early_exit;
+int list(const Arguments& args) {
   auto session = cluster_admin::open_cluster();
   if (!session) return print_error(session.error());
   const auto services = service::list_services(session->document(), io::local_now());
-  if (as_json) {
+  if (args.has("json")) {
     auto all = nlohmann::json::array();
     for (const auto& one : services) all.push_back(service::to_json(one));
     print_json(all);
@@ -165,15 +134,51 @@ std::string report_for(std::string_view request) {
   return service::encode_report(report ? *report : service::NodeReport{{report.error().reason}});
 }
 
+int run_on_node(const Arguments& args) {
+  if (::geteuid() != 0) return print_error({msg::vip_command::root_required(), ErrorKind::permission});
+  print_line(report_for(args.words()[0]));
+  return exit_ok;
+}
+
 }  // namespace
 
-int run(const Words& args) {
-  if (args.empty() || args[0] == "--json") return list(args);
-  return run_command("relevo service",
-                     {{"add", "Make a systemd service highly available behind a virtual IP", add},
-                      {"list", "Show the services and where they run (the default)", list},
-                      {"remove", "Stop a service and delete its resources", remove}},
-                     args);
+CommandTable commands() {
+  return {
+      Command(
+          "add", "Make a systemd service highly available behind a virtual IP", add,
+          Usage("UNIT --vip ADDRESS", 1, 1,
+                "Make a systemd service highly available behind a virtual IP.\n"
+                "The command checks every node, disables the unit at boot, creates the resources, and waits until\n"
+                "the service runs. If the service does not start, the command reverts its changes.\n\n"
+                "Examples:\n"
+                "  relevo service add nginx --vip 192.168.1.20 --http /\n"
+                "  relevo service add haproxy --vip 192.168.1.20 --everywhere\n"
+                "  relevo service add smbd --vip 192.168.1.21 --device /dev/sdb1 --directory /srv/share --fstype xfs",
+                {{"--vip ADDRESS", "Use this virtual IP, and create it if it does not exist"},
+                 {"--everywhere", "Run the unit on all nodes, and move only the virtual IP"},
+                 {"--http PATH|URL", "Fail over if this HTTP request does not return a 2xx or 3xx status"},
+                 {"--tcp PORT", "Fail over if this TCP port does not accept connections"},
+                 {"--gateway ADDRESS", "Fail over if the node cannot ping this address"},
+                 {"--device DEVICE", "Mount this shared disk before the unit starts (requires fencing)"},
+                 {"--directory DIR", "Mount the shared disk on this directory"},
+                 {"--fstype TYPE", "Set the type of the file system on the shared disk, such as ext4"},
+                 {"--start-timeout TIME", "Allow the unit this long to start (default: 100s) and to answer (30s)"},
+                 {"--name NAME", "Name the service and its resources (default: the name of the unit)"},
+                 {"--force", "Create the virtual IP even if another host is already using it"},
+                 {"--plan", "Check the nodes, and preview the change without applying it"}})),
+      Command("list", "Show the services and where they run (the default)", list,
+              Usage("[--json]", 0, 0,
+                    "Show the state of each service, and the node that serves it.\n\n"
+                    "Examples:\n"
+                    "  relevo service list --json",
+                    {{"--json", "Print the services as JSON"}})),
+      Command("remove", "Stop a service and delete its resources", remove,
+              Usage("NAME", 1, 1,
+                    "Stop a service, and delete the resources that 'relevo service add' created.\n"
+                    "A virtual IP that existed before the service keeps running. The unit remains disabled at boot.\n\n"
+                    "Examples:\n"
+                    "  relevo service remove nginx",
+                    {{"--plan", "Preview the change without applying it"}}))};
 }
 
 void add_handlers(hostd::Handlers& handlers) {
@@ -182,13 +187,9 @@ void add_handlers(hostd::Handlers& handlers) {
   });
 }
 
-int run_on_node(const Words& args) {
-  Options options("relevo service-node REQUEST", "Check or change a unit on this host for relevo-hostd.");
-  Words words;
-  if (const auto early_exit = options.words(1, 1).parse_or_end(args, words)) return *early_exit;
-  if (::geteuid() != 0) return print_error({msg::vip_command::root_required(), ErrorKind::permission});
-  print_line(report_for(words[0]));
-  return exit_ok;
+Command node_command() {
+  return Command("service-node", "", run_on_node,
+                 Usage("REQUEST", 1, 1, "Check or change a unit on this host for relevo-hostd."));
 }
 
 }  // namespace relevo::cli::service_command

@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/cluster_admin/vip_cluster.hpp"
+#include "cli/commands/vip/procedures.hpp"
 #include "cli/hostd/client/client.hpp"
 #include "cli/hostd/protocol/loopback.hpp"
 #include "cli/reports/vip_status.hpp"
@@ -16,7 +17,6 @@
 #include "cli/session/address_conflicts.hpp"
 #include "cli/session/session.hpp"
 #include "cli/support/commands.hpp"
-#include "cli/support/completion.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
@@ -28,9 +28,9 @@
 #include "common/message/codes/vip_command.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/properties.hpp"
+#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/create.hpp"
 #include "resmgr/edit/enable_manage.hpp"
-#include "resmgr/edit/location.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/move_constraints.hpp"
 #include "resmgr/edit/removal.hpp"
@@ -50,17 +50,10 @@ namespace {
 
 using Words = std::vector<std::string>;
 
-int show(const Words& args) {
-  bool as_json = false;
-  Options options("relevo vip [--json]",
-                  "Show which node holds each virtual IP, and which health checks are failing.\n\n"
-                  "Examples:\n"
-                  "  relevo vip --json");
-  options.flag("--json", "Print the status as JSON", as_json);
-  if (const auto early_exit = options.words(0, 0).parse_or_end(args)) return *early_exit;
+int show(const Arguments& args) {
   auto session = cluster_admin::open_cluster();
   if (!session) return print_error(session.error());
-  if (as_json) {
+  if (args.has("json")) {
     auto list = nlohmann::json::array();
     for (const auto& one : reports::vip_statuses(*session)) list.push_back(reports::to_json(one));
     print_json(list);
@@ -98,12 +91,7 @@ Words online_nodes(session::Session& session) {
   return out;
 }
 
-int invite(const Words& args) {
-  Options options("relevo vip invite",
-                  "Print a join command for a new node. The command is single-use and expires in 10 minutes.\n\n"
-                  "Examples:\n"
-                  "  relevo vip invite");
-  if (const auto early_exit = options.words(0, 0).parse_or_end(args)) return *early_exit;
+int invite(const Arguments& /*args*/) {
   if (!cluster_admin::has_cluster_config())
     return print_error({msg::vip_command::not_configured(), ErrorKind::not_found});
   const auto line = cluster_admin::create_join_command();
@@ -112,34 +100,6 @@ int invite(const Words& args) {
       "{}",
       *line);
   return exit_ok;
-}
-
-/// Returns the change that prefers the nodes in `list`, in that order. Other nodes get the score 0.
-/// With `no_failback`, the stickiness exceeds every preference, so the address does not fail back.
-edit::EditResult prefer_nodes(session::Session& session, const std::string& id, const Words& list, bool no_failback) {
-  constexpr int step = 100;
-  const edit::EditContext asked{session.document(), false, true};
-  edit::EditResult failure;
-  Words wanted;
-  for (const auto& server : edit::without_duplicates(list))
-    if (const auto node = edit::find_node(asked.document, server))
-      wanted.emplace_back(xml::attribute_or(*node, "uname"));
-    else
-      failure.add_error(
-          msg::vip_command::node_unknown(server, edit::suggestion_suffix(server, edit::node_names(asked.document))));
-  if (!failure.errors.empty()) return failure;
-  std::vector<edit::Preference> preferences;
-  auto score = step * static_cast<int>(wanted.size());
-  const auto stickiness = std::to_string(no_failback ? score + step : 0);
-  for (const auto& node : wanted) {
-    preferences.push_back({node, std::to_string(score)});
-    score -= step;
-  }
-  for (const auto& node : edit::node_names(asked.document))
-    if (std::find(wanted.begin(), wanted.end(), node) == wanted.end()) preferences.push_back({node, "0"});
-  auto change = edit::prefer(asked, {id}, preferences, false);
-  change.add(edit::update_meta(asked, id, {{"resource-stickiness", stickiness}}).operations);
-  return change;
 }
 
 Result<Words> scripts_for(const Words& inputs) {
@@ -152,39 +112,18 @@ Result<Words> scripts_for(const Words& inputs) {
   return out;
 }
 
-/// Waits until every online node has published a score for the resource, or for about 13 s at most.
-void wait_for_scores(session::Session& session, const std::string& id) {
-  constexpr int tries = 120;
-  constexpr auto poll_period = std::chrono::milliseconds(100), initial_delay = std::chrono::milliseconds(1500);
-  pause_for(initial_delay);
-  for (int i = 0; i < tries; ++i) {
-    pause_for(poll_period);
-    if (!session.refresh()) return;
-    if (edit::vip::transient_attribute_values(session.document(), vip_score::attribute_of(id)).size() >=
-        online_nodes(session).size())
-      return;
-  }
+/// Runs a procedure. Prints any error, and returns the exit code.
+int run_steps(session::Session& session, procedure::StepMachine&& steps) {
+  const auto done = resource_admin::run_procedure(session, steps, {"vip", std::chrono::seconds(30)});
+  if (!done && done.error().kind == ErrorKind::no_quorum && done.error().reason.find(msg::procedure::remains).empty() &&
+      done.error().reason.find(msg::vip_command::addition_not_reverted).empty())
+    return print_error({msg::vip_command::too_few_nodes(), ErrorKind::no_quorum});
+  return done ? exit_ok : print_error(done.error());
 }
-
-/// Replaces the checks of a resource. Returns the exit code.
-/// The location rule is added after the nodes have published their results, to avoid a needless failover.
-int apply_checks(session::Session& session, const std::string& id, const Words& scripts) {
-  edit::Draft first(session.document());
-  edit::vip::set_checks(first, id, scripts);
-  if (const int code = commit_and_wait(session, first); code != exit_ok || scripts.empty()) return code;
-  wait_for_scores(session, id);
-  edit::Draft second(session.document());
-  edit::vip::add_check_constraint(second, id);
-  return commit_and_wait(session, second);
-}
-
-/// An address has this meta attribute from its creation until `vip add` has finished. A second `vip add` then
-/// continues the first one instead of reporting a duplicate.
-constexpr const char* incomplete_marker = "relevo-vip-incomplete";
 
 bool is_incomplete(const cib::Document& document, const std::string& id) {
   const auto found = edit::find_resource(document, id);
-  return found && !edit::vip::meta_of(*found, incomplete_marker).empty();
+  return found && !cib::ResourceView(*found).own_meta(incomplete_marker).empty();
 }
 
 /// Returns the exit code.
@@ -203,53 +142,28 @@ int plan_first_address(const Address& address) {
   return exit_ok;
 }
 
-/// Prints what `vip add` would do in the existing cluster, where `creation` is its first step. Returns the exit code.
-int plan_address(session::Session& session, edit::EditResult creation, const std::string& node_list,
-                 const Words& checks) {
-  for (const auto& server : node_list.empty() ? Words{} : split(node_list, ','))
-    if (!edit::find_node(session.document(), server))
-      creation.add_error(msg::vip_command::node_unknown(server, UserMessage()));
-  for (const auto& refusal : creation.errors) (void)print_error({refusal, ErrorKind::invalid});
-  if (!creation.errors.empty()) return exit_failed;
-  if (!node_list.empty() || !checks.empty())
-    say("This plan shows only the initial start. --prefer and --check apply afterwards and can move the address.");
+/// Prints what `vip add` would do in the existing cluster. Returns the exit code.
+int plan_address(session::Session& session, const Addition& request) {
+  auto step = first_step(session.document(), request);
+  if (step.is_last()) return print_error(step.error);
+  if (!request.scripts.empty()) say("This plan omits the results of the checks, which can move the address.");
   session::CommitOptions commit_options;
   commit_options.plan = true;
-  const auto shown = session.commit(std::move(creation.operations), commit_options);
+  const auto shown = session.commit(std::move(step.edit.operations), commit_options);
   return shown ? exit_ok : print_error(shown.error());
 }
 
 /// Runs `relevo vip add`. Creates a one-node cluster first if this host has none.
-int add(const Words& args) {
-  bool plan = false, force = false, no_failback = false, without_quorum = false;
-  std::string node_list;
-  Words checks;
-  Options options(
-      "relevo vip add ADDRESS",
-      "Create a virtual IP that fails over between the nodes of the cluster.\n"
-      "If this host is not in a cluster, also create the cluster and print a join command for the next node.\n"
-      "Warning: with --without-quorum, the address is active on both sides of a network partition (split-brain).\n\n"
-      "Examples:\n"
-      "  relevo vip add 192.168.1.20\n"
-      "  relevo vip add 192.168.1.21/24 --prefer node1,node2 --check 'process nginx'");
-  options.flag("--plan", "Preview the change without applying it", plan);
-  options.flag("--force", "Add the address even if another host is already using it", force);
-  options.value("--prefer", "NODE,NODE", "Set the preferred nodes, highest priority first", node_list);
-  options.flag("--stay", "Do not fail back when a preferred node returns", no_failback);
-  options.flag("--without-quorum", "Keep the address active even if quorum is lost", without_quorum);
-  options.values("--check", "CHECK",
-                 "Fail over if this health check fails: 'process NAME', 'file PATH' or 'command COMMAND'", checks);
-  Words words;
-  if (const auto early_exit = options.words(1, 1).parse_or_end(args, words)) return *early_exit;
-  const auto scripts = scripts_for(checks);
+int add(const Arguments& args) {
+  const auto scripts = scripts_for(args.values("check"));
   if (!scripts) return print_error(scripts.error());
-  const auto address = edit::vip::parse_address_argument(words[0]);
+  const auto address = edit::vip::parse_address_argument(args.words()[0]);
   if (!address) return print_error(address.error());
   const auto& text = address->text;
   if (hostd::protocol::is_loopback_address(ip_text(address->ip)))
     return print_error({msg::vip_command::address_is_loopback(text), ErrorKind::invalid});
   const bool is_first = cluster_admin::needs_setup();
-  if (is_first && plan) return plan_first_address(address->ip);
+  if (is_first && args.has("plan")) return plan_first_address(address->ip);
   if (is_first && ::geteuid() != 0) return print_error({msg::vip_command::root_required(), ErrorKind::permission});
   if (is_first)
     if (const auto created = cluster_admin::create_cluster(address->ip); !created)
@@ -257,36 +171,26 @@ int add(const Words& args) {
   auto session = cluster_admin::open_cluster();
   if (!session) return print_error(session.error());
   auto wanted = edit::vip::new_address(
-      *address, without_quorum ? edit::vip::QuorumNeed::never : edit::vip::QuorumNeed::from_three_nodes);
+      *address, args.has("without-quorum") ? edit::vip::QuorumNeed::never : edit::vip::QuorumNeed::from_three_nodes);
   wanted.meta.emplace_back(incomplete_marker, "true");
   const bool is_resumed = is_incomplete(session->document(), wanted.id);
   if (!is_resumed && reports::find_address(reports::vip_statuses(*session), text) != nullptr)
     return print_error({msg::vip_command::address_exists(text), ErrorKind::exists});
-  const edit::EditContext asked{session->document(), force, true};
-  auto creation = is_resumed ? edit::update(asked, wanted.id, {wanted.parameters, wanted.meta}, metadata::ask_agent)
-                             : edit::create(asked, wanted, metadata::ask_agent, session::address_checker(""));
-  if (plan) return plan_address(*session, std::move(creation), node_list, checks);
-  const int code = commit_and_wait(*session, std::move(creation));
-  if (code != exit_ok) {
+  const auto create = [&](const cib::Document& document) {
+    const edit::EditContext asked{document, args.has("force"), true};
+    return is_resumed ? edit::update(asked, wanted.id, {wanted.parameters, wanted.meta}, metadata::ask_agent)
+                      : edit::create(asked, wanted, metadata::ask_agent, session::address_checker(""));
+  };
+  const auto nodes = args.value("prefer");
+  const Addition request{wanted.id, create,          is_resumed, nodes.empty() ? Words{} : split(nodes, ','),
+                         *scripts,  args.has("stay")};
+  if (args.has("plan")) return plan_address(*session, request);
+  if (const int code = run_steps(*session, addition(request)); code != exit_ok) {
     // Destroy the cluster that this command created, so that the host can still join another one.
     if (is_first) cluster_admin::destroy_cluster();
-    if (is_first && !force) print_warning(msg::vip_command::address_in_use_hint());
+    if (is_first && !args.has("force")) print_warning(msg::vip_command::address_in_use_hint());
     return code;
   }
-  (void)session->refresh();
-  const auto preferred = node_list.empty() ? Words{} : split(node_list, ',');
-  if (!preferred.empty() || no_failback)
-    if (const int failure = commit_and_wait(*session, prefer_nodes(*session, wanted.id, preferred, no_failback));
-        failure != exit_ok) {
-      print_warning(msg::vip_command::added_without_preference(text));
-      return failure;
-    }
-  (void)session->refresh();
-  if (!scripts->empty())
-    if (const int failure = apply_checks(*session, wanted.id, *scripts); failure != exit_ok) {
-      print_warning(msg::vip_command::added_without_checks(text));
-      return failure;
-    }
   for (const auto& one : reports::vip_statuses(*session)) {
     if (one.address != text) continue;
     say("{}: {}", text, one.node.empty() ? "not yet active on any node" : one.node + " holds the virtual IP");
@@ -302,13 +206,7 @@ int add(const Words& args) {
   return mark_complete(*session, wanted.id);
 }
 
-int repair(const Words& args) {
-  Options options("relevo vip repair",
-                  "Remove unsafe cluster properties that 'vip add' and 'import keepalived' set in earlier releases.\n"
-                  "The properties are replaced with per-resource settings on each virtual IP.\n\n"
-                  "Examples:\n"
-                  "  relevo vip repair");
-  if (const auto early_exit = options.words(0, 0).parse_or_end(args)) return *early_exit;
+int repair(const Arguments& /*args*/) {
   auto session = cluster_admin::open_cluster();
   if (!session) return print_error(session.error());
   edit::Draft draft(session->document());
@@ -335,14 +233,8 @@ void print_next_steps(const cib::Document& document) {
         addresses.size() == 1 ? addresses.front() : "ADDRESS");
 }
 
-int join_cluster(const Words& args) {
-  Options options("relevo vip join TOKEN",
-                  "Join this host to an existing cluster.\n"
-                  "To get the full command with its token, run 'relevo vip invite' on a node of that cluster.\n\n"
-                  "Examples:\n"
-                  "  relevo vip join TOKEN");
-  Words words;
-  if (const auto early_exit = options.words(1, 1).parse_or_end(args, words)) return *early_exit;
+int join_cluster(const Arguments& args) {
+  const auto& words = args.words();
   // The argument has five comma-separated fields. Checking its shape detects an incomplete copy and paste.
   constexpr std::size_t secret_length = 64;  // the length of the last field
   if (std::count(words[0].begin(), words[0].end(), ',') != 4 ||
@@ -400,17 +292,8 @@ int change_addresses(const Words& words,
 }
 
 /// Runs `relevo vip release`, which bans addresses from a node. Refuses if no other online node could take over.
-int release(const Words& args) {
-  Options options(
-      "relevo vip release [ADDRESS] [NODE]",
-      "Move a virtual IP away from this node, or from the named node. Without ADDRESS, move all virtual IPs.\n"
-      "The virtual IP is banned from the node until you run 'relevo vip return'.\n\n"
-      "Examples:\n"
-      "  relevo vip release\n"
-      "  relevo vip release 192.168.1.20 node1");
-  Words words;
-  if (const auto early_exit = options.words(0, 2).parse_or_end(args, words)) return *early_exit;
-  return change_addresses(words,
+int release(const Arguments& args) {
+  return change_addresses(args.words(),
                           [](session::Session& session, const reports::VipStatus& one, const std::string& server) {
                             edit::EditResult refused;
                             refused.add_error(msg::vip_command::no_takeover_node(one.address));
@@ -424,16 +307,8 @@ int release(const Words& args) {
 }
 
 /// Runs `relevo vip take`, which moves addresses to a node by a location constraint.
-int take(const Words& args) {
-  Options options("relevo vip take [ADDRESS] [NODE]",
-                  "Move a virtual IP to this node, or to the named node. Without ADDRESS, move all virtual IPs.\n"
-                  "The address still fails over if that node fails. Run 'relevo vip return' to undo this command.\n\n"
-                  "Examples:\n"
-                  "  relevo vip take\n"
-                  "  relevo vip take 192.168.1.20 node2");
-  Words words;
-  if (const auto early_exit = options.words(0, 2).parse_or_end(args, words)) return *early_exit;
-  return change_addresses(words,
+int take(const Arguments& args) {
+  return change_addresses(args.words(),
                           [](session::Session& session, const reports::VipStatus& one, const std::string& server) {
                             const auto online = online_nodes(session);
                             if (std::find(online.begin(), online.end(), server) == online.end())
@@ -442,16 +317,8 @@ int take(const Words& args) {
                           });
 }
 
-int prefer(const Words& args) {
-  bool no_failback = false;
-  Options options("relevo vip prefer ADDRESS NODE[,NODE]...",
-                  "Set the preferred nodes of a virtual IP, highest priority first.\n"
-                  "The address runs on the first available node in the list.\n\n"
-                  "Examples:\n"
-                  "  relevo vip prefer 192.168.1.20 node1,node2");
-  options.flag("--stay", "Do not fail back when a preferred node returns", no_failback);
-  Words words;
-  if (const auto early_exit = options.words(2, 2).parse_or_end(args, words)) return *early_exit;
+int prefer(const Arguments& args) {
+  auto words = args.words();
   const auto is_ip = [](const std::string& word) { return parse_ip(word.substr(0, word.find('/'))).has_value(); };
   if (is_ip(words[1])) std::swap(words[0], words[1]);
   if (!is_ip(words[0])) return print_error({msg::vip_command::address_invalid(words[0]), ErrorKind::invalid});
@@ -461,20 +328,13 @@ int prefer(const Words& args) {
                             refused.add_error(msg::vip_command::priorities_imported(one.address));
                             return edit::vip::is_imported(session.document(), one.unit_id)
                                        ? std::move(refused)
-                                       : prefer_nodes(session, one.id, split(words[1], ','), no_failback);
+                                       : prefer_nodes(session.document(), one.id, split(words[1], ','),
+                                                      args.has("stay"));
                           });
 }
 
-int check(const Words& args) {
-  Options options("relevo vip check ADDRESS CHECK...|none",
-                  "Replace the health checks of a virtual IP. 'none' removes all checks.\n"
-                  "A check is 'process NAME', 'file PATH' or 'command COMMAND'.\n"
-                  "If a check fails on the active node, the address moves to a node on which all checks pass.\n\n"
-                  "Examples:\n"
-                  "  relevo vip check 192.168.1.20 'process nginx' 'file /run/ready'\n"
-                  "  relevo vip check 192.168.1.20 none");
-  Words words;
-  if (const auto early_exit = options.words(2, 20).parse_or_end(args, words)) return *early_exit;
+int check(const Arguments& args) {
+  const auto& words = args.words();
   Words inputs(words.begin() + 1, words.end());
   // Treat an unquoted `process nginx` as one check.
   for (const auto* kind : {"process", "file", "command"})
@@ -490,22 +350,16 @@ int check(const Words& args) {
   if (edit::vip::is_imported(session->document(), id))
     return print_error({msg::vip_command::checks_imported(words[0]), ErrorKind::invalid},
                        msg::vip_command::checks_imported_hint());
-  if (const int code = apply_checks(*session, id, *scripts); code != exit_ok) return code;
+  if (const int code = run_steps(*session, check_replacement(id, *scripts)); code != exit_ok) return code;
   return show({});
 }
 
 /// Runs `relevo vip return`, which removes the constraints of `release` and `take`.
-int clear_moves(const Words& args) {
-  Options options("relevo vip return [ADDRESS]",
-                  "Remove the constraints that 'vip release' and 'vip take' created.\n"
-                  "Without ADDRESS, remove them for all virtual IPs.\n\n"
-                  "Examples:\n"
-                  "  relevo vip return 192.168.1.20");
-  Words words;
-  if (const auto early_exit = options.words(0, 1).parse_or_end(args, words)) return *early_exit;
-  return change_addresses(words, [](session::Session& session, const reports::VipStatus& one, const std::string&) {
-    return edit::clear_move_constraints({session.document(), false, true}, {one.id});
-  });
+int clear_moves(const Arguments& args) {
+  return change_addresses(args.words(),
+                          [](session::Session& session, const reports::VipStatus& one, const std::string&) {
+                            return edit::clear_move_constraints({session.document(), false, true}, {one.id});
+                          });
 }
 
 /// Stops and deletes a virtual IP. `is_last` means that its group has no other address. Returns the exit code.
@@ -523,18 +377,11 @@ int remove_address(session::Session& session, const reports::VipStatus& status, 
     edit(draft);
     return commit_and_wait(session, draft);
   };
-  const auto stop_and_delete = [&] {
-    auto steps = procedure::deletion({id});
-    const auto done = resource_admin::run_procedure(session, steps, {"vip", std::chrono::seconds(30)});
-    if (!done && done.error().kind == ErrorKind::no_quorum && done.error().reason.find(msg::procedure::remains).empty())
-      return print_error({msg::vip_command::too_few_nodes(), ErrorKind::no_quorum});
-    return done ? exit_ok : print_error(done.error());
-  };
   int code = exit_ok;
   // A single group member is not disabled, because that would also stop the later members. The cluster stops it as an
   // orphan after it is deleted.
   if (id == status.unit_id) {
-    code = step(stop_and_delete);
+    code = run_steps(session, procedure::deletion({id}));
   } else {
     if (!instance.empty())
       code = step(
@@ -543,24 +390,18 @@ int remove_address(session::Session& session, const reports::VipStatus& status, 
       code = step([&] { return commit_and_wait(session, edit::remove({session.document(), false, true}, {id})); });
   }
   if (code == exit_ok && is_last && !status.checks.empty())
-    code = step([&] { return apply_checks(session, status.unit_id, {}); });
+    code = run_steps(session, check_replacement(status.unit_id, {}));
   if (code == exit_ok && is_last && !instance.empty())
     code = write([&](edit::Draft& draft) { edit::vip::remove_imported_instance(draft, instance); });
   return code;
 }
 
-int remove(const Words& args) {
-  Options options("relevo vip remove ADDRESS",
-                  "Stop a virtual IP and delete it from the cluster.\n\n"
-                  "Examples:\n"
-                  "  relevo vip remove 192.168.1.20");
-  Words words;
-  if (const auto early_exit = options.words(1, 1).parse_or_end(args, words)) return *early_exit;
+int remove(const Arguments& args) {
   auto session = cluster_admin::open_cluster();
   if (!session) return print_error(session.error());
   const auto all = reports::vip_statuses(*session);
-  const auto* found = reports::find_address(all, words[0]);
-  if (found == nullptr) return print_error({msg::vip_command::address_unknown(words[0]), ErrorKind::not_found});
+  const auto* found = reports::find_address(all, args.words()[0]);
+  if (found == nullptr) return print_error({msg::vip_command::address_unknown(args.words()[0]), ErrorKind::not_found});
   for (const auto& one : service::find_services(session->document()))
     if (one.address_id == found->id)
       return print_error({msg::service::address_has_service(one.definition.name, found->address), ErrorKind::invalid});
@@ -570,41 +411,94 @@ int remove(const Words& args) {
   return code;
 }
 
-CommandTable commands() {
-  return {{"add", "ADDRESS", "", add, "Create a virtual IP, and a cluster if this host has none"},
-          {"invite", "", "", invite, "Print a join command for one more node"},
-          {"join", "TOKEN", "", join_cluster, "Join this host to the cluster that printed the join command"},
-          {"release", "[ADDRESS] [NODE]", "", release, "Move virtual IPs away from a node"},
-          {"take", "[ADDRESS] [NODE]", "", take, "Move virtual IPs to a node"},
-          {"return", "[ADDRESS]", "", clear_moves, "Undo 'release' and 'take'"},
-          {"prefer", "ADDRESS NODE,NODE", "", prefer, "Set the preferred nodes, highest priority first"},
-          {"check", "ADDRESS CHECK...|none", "", check, "Replace or remove the health checks of a virtual IP"},
-          {"remove", "ADDRESS", "", remove, "Delete a virtual IP"},
-          {"repair", "", "", repair, "Remove the unsafe cluster properties that earlier releases set"}};
-}
-
 }  // namespace
 
-int run(const Words& args) {
-  if (args.empty() || args[0].starts_with("--json")) return show(args);
-  const auto table = commands();
-  std::string lines;
-  for (const auto& command : table) {
-    if (command.matched_words(args) != 0) return command.run({args.begin() + 1, args.end()});
-    lines += fmt::format("       relevo vip {:<29} {}\n", command.name + " " + command.arguments, command.summary);
-  }
-  const bool wants_help = is_choice(args[0], "--help|-h|help");
-  const auto known = listed_commands(table);
-  if (wants_help && list_for_completion(known)) return exit_ok;
-  if (!wants_help)
-    (void)print_usage_error(msg::vip_command::unknown_command(args[0], edit::suggestion_suffix(args[0], known)));
-  say("Usage: relevo vip [--json]                      Show which node holds each virtual IP, and which health checks "
-      "fail\n{}"
-      "       relevo vip apply [NODE=]FILE...          Import keepalived files (alias of 'relevo import "
-      "keepalived')\n\n"
-      "Run 'relevo vip COMMAND --help' for options and examples.",
-      lines);
-  return wants_help ? exit_ok : exit_usage;
+CommandTable commands() {
+  return {
+      Command("list", "Show which node holds each virtual IP, and which health checks fail (default)", show,
+              Usage("[--json]", 0, 0,
+                    "Show which node holds each virtual IP, and which health checks are failing.\n\n"
+                    "Examples:\n"
+                    "  relevo vip --json",
+                    {{"--json", "Print the status as JSON"}})),
+      Command(
+          "add", "Create a virtual IP, and a cluster if this host has none", add,
+          Usage(
+              "ADDRESS", 1, 1,
+              "Create a virtual IP that fails over between the nodes of the cluster.\n"
+              "If this host is not in a cluster, also create the cluster and print a join command for the next node.\n"
+              "Warning: with --without-quorum, the address is active on both sides of a network partition "
+              "(split-brain).\n\n"
+              "Examples:\n"
+              "  relevo vip add 192.168.1.20\n"
+              "  relevo vip add 192.168.1.21/24 --prefer node1,node2 --check 'process nginx'",
+              {{"--plan", "Preview the change without applying it"},
+               {"--force", "Add the address even if another host is already using it"},
+               {"--prefer NODE,NODE", "Set the preferred nodes, highest priority first"},
+               {"--stay", "Do not fail back when a preferred node returns"},
+               {"--without-quorum", "Keep the address active even if quorum is lost"},
+               repeatable_option(
+                   "--check CHECK",
+                   "Fail over if this health check fails: 'process NAME', 'file PATH' or 'command COMMAND'")})),
+      Command("invite", "Print a join command for one more node", invite,
+              Usage("", 0, 0,
+                    "Print a join command for a new node. The command is single-use and expires in 10 minutes.\n\n"
+                    "Examples:\n"
+                    "  relevo vip invite")),
+      Command("join", "Join this host to the cluster that printed the join command", join_cluster,
+              Usage("TOKEN", 1, 1,
+                    "Join this host to an existing cluster.\n"
+                    "To get the full command with its token, run 'relevo vip invite' on a node of that cluster.\n\n"
+                    "Examples:\n"
+                    "  relevo vip join TOKEN")),
+      Command(
+          "release", "Move virtual IPs away from a node", release,
+          Usage(
+              "[ADDRESS] [NODE]", 0, 2,
+              "Move a virtual IP away from this node, or from the named node. Without ADDRESS, move all virtual IPs.\n"
+              "The virtual IP is banned from the node until you run 'relevo vip return'.\n\n"
+              "Examples:\n"
+              "  relevo vip release\n"
+              "  relevo vip release 192.168.1.20 node1")),
+      Command("take", "Move virtual IPs to a node", take,
+              Usage("[ADDRESS] [NODE]", 0, 2,
+                    "Move a virtual IP to this node, or to the named node. Without ADDRESS, move all virtual IPs.\n"
+                    "The address still fails over if that node fails. Run 'relevo vip return' to undo this command.\n\n"
+                    "Examples:\n"
+                    "  relevo vip take\n"
+                    "  relevo vip take 192.168.1.20 node2")),
+      Command("return", "Undo 'release' and 'take'", clear_moves,
+              Usage("[ADDRESS]", 0, 1,
+                    "Remove the constraints that 'vip release' and 'vip take' created.\n"
+                    "Without ADDRESS, remove them for all virtual IPs.\n\n"
+                    "Examples:\n"
+                    "  relevo vip return 192.168.1.20")),
+      Command("prefer", "Set the preferred nodes, highest priority first", prefer,
+              Usage("ADDRESS NODE[,NODE]...", 2, 2,
+                    "Set the preferred nodes of a virtual IP, highest priority first.\n"
+                    "The address runs on the first available node in the list.\n\n"
+                    "Examples:\n"
+                    "  relevo vip prefer 192.168.1.20 node1,node2",
+                    {{"--stay", "Do not fail back when a preferred node returns"}})),
+      Command("check", "Replace or remove the health checks of a virtual IP", check,
+              Usage("ADDRESS CHECK...|none", 2, 20,
+                    "Replace the health checks of a virtual IP. 'none' removes all checks.\n"
+                    "A check is 'process NAME', 'file PATH' or 'command COMMAND'.\n"
+                    "If a check fails on the active node, the address moves to a node on which all checks pass.\n\n"
+                    "Examples:\n"
+                    "  relevo vip check 192.168.1.20 'process nginx' 'file /run/ready'\n"
+                    "  relevo vip check 192.168.1.20 none")),
+      Command("remove", "Delete a virtual IP", remove,
+              Usage("ADDRESS", 1, 1,
+                    "Stop a virtual IP and delete it from the cluster.\n\n"
+                    "Examples:\n"
+                    "  relevo vip remove 192.168.1.20")),
+      Command("repair", "Remove the unsafe cluster properties that earlier releases set", repair,
+              Usage("", 0, 0,
+                    "Remove unsafe cluster properties that 'vip add' and 'import keepalived' set in earlier releases.\n"
+                    "The properties are replaced with per-resource settings on each virtual IP.\n\n"
+                    "Examples:\n"
+                    "  relevo vip repair"))};
 }
 
 }  // namespace relevo::cli::vip

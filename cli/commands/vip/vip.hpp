@@ -2,12 +2,11 @@
 // It creates an ordinary cluster, so all other commands also work on it.
 #pragma once
 
-#include <string>
-#include <vector>
+#include "cli/support/commands.hpp"
 
 namespace relevo::cli::vip {
 
-/// Runs `relevo vip` with the arguments that follow `vip`. Returns the exit code.
-int run(const std::vector<std::string>& args);
+/// Returns the subcommands of `relevo vip` other than `apply`. That one is an alias, which cli/main.cpp adds.
+[[nodiscard]] CommandTable commands();
 
 }  // namespace relevo::cli::vip

@@ -13,15 +13,9 @@ namespace {
 constexpr const char* usage =
     "Usage: corosync-blackbox\n"
     "Print the recent log messages of the membership daemon on this node, oldest first.\n"
-    "The output includes messages below the configured log level.\n"
-    "  --root DIR     Use DIR instead of / as the root directory\n"
-    "  -h             Show this help and exit\n"
-    "  -V             Show the version and exit\n";
+    "The output includes messages below the configured log level.\n";
 
-const std::vector<tool::Option>& options() {
-  static const std::vector<tool::Option> all{{'h', "help"}, {'V', "version"}, {0, "root", true}};
-  return all;
-}
+constexpr Option options[] = {root_option, tool::help_option, tool::version_option};
 
 constexpr tool::CommandLine line{"corosync-blackbox", usage, options, tool::corosync_failed,
                                  "Failed to initialize the cmap API. Error {name}"};
@@ -29,7 +23,7 @@ constexpr tool::CommandLine line{"corosync-blackbox", usage, options, tool::coro
 }  // namespace
 
 int blackbox(const std::vector<std::string>& args) {
-  tool::Arguments arguments;
+  Arguments arguments;
   if (const auto ended = line.begin(args, arguments)) return *ended;
   if (const auto refused = line.refuse_words(arguments)) return *refused;
   const auto daemon = line.connect(arguments);

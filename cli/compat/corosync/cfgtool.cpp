@@ -16,27 +16,22 @@ namespace relevo::cli::corosync {
 namespace {
 
 constexpr const char* cfg_usage =
-    "Usage: corosync-cfgtool [-i LINK] [-b] -s | -n | -R | -L | -k NODEID | -a NODEID | -H [--force]\n"
-    "  -s             Show the links of this node and the nodes that are connected over each link\n"
-    "  -b             With -s, print one character per node (n: this node, 3: connected, 1: disconnected)\n"
-    "  -i LINK        With -s, show only the link with this number or address\n"
-    "  -n             List the reachable nodes and their links\n"
-    "  -R             Apply the configuration file of this node to all nodes\n"
-    "  -L             Reopen the log files on this node\n"
-    "  -k NODEID      Stop the membership daemon on the given node, so that the node leaves the cluster\n"
-    "  -a NODEID      Print the addresses of a node\n"
-    "  -H             Stop the membership daemon on this node (with --force, even if DLM is in use)\n"
-    "  --root DIR     Use DIR instead of / as the root directory\n"
-    "  -h             Show this help and exit\n"
-    "  -V             Show the version and exit\n";
+    "Usage: corosync-cfgtool [-i LINK] [-b] -s | -n | -R | -L | -k NODEID | -a NODEID | -H [--force]\n";
 
-const std::vector<tool::Option>& cfg_options() {
-  static const std::vector<tool::Option> all{
-      {'s', "status"}, {'n', "nodes"}, {'b', "brief"}, {'R', "reload"}, {'L', "reopen"}, {'k', "kill", true},
-      {'a', "address", true}, {'H', "shutdown"}, {0, "force"}, {'i', "interface", true}, {'h', "help"}, {'V', "version"},
-      {0, "root", true}};
-  return all;
-}
+constexpr Option cfg_options[] = {
+    {"-s, --status", "Show the links of this node and the nodes that are connected over each link"},
+    {"-b, --brief", "With -s, print one character per node (n: this node, 3: connected, 1: disconnected)"},
+    {"-i, --interface LINK", "With -s, show only the link with this number or address"},
+    {"-n, --nodes", "List the reachable nodes and their links"},
+    {"-R, --reload", "Apply the configuration file of this node to all nodes"},
+    {"-L, --reopen", "Reopen the log files on this node"},
+    {"-k, --kill NODEID", "Stop the membership daemon on the given node, so that the node leaves the cluster"},
+    {"-a, --address NODEID", "Print the addresses of a node"},
+    {"-H, --shutdown", "Stop the membership daemon on this node"},
+    {"--force", "With -H, stop the daemon even if DLM is in use"},
+    root_option,
+    tool::help_option,
+    tool::version_option};
 
 constexpr tool::CommandLine cfg_command{"corosync-cfgtool", cfg_usage, cfg_options, tool::corosync_failed};
 
@@ -73,7 +68,7 @@ Status command(RingDaemon& daemon, const std::string& words, const std::string& 
 
 int code_of(const Status& done) { return done ? 0 : tool::corosync_failed; }
 
-int act(RingDaemon& daemon, const std::string& action, const tool::Arguments& arguments) {
+int act(RingDaemon& daemon, const std::string& action, const Arguments& arguments) {
   if (action == "reopen") return code_of(command(daemon, "reopen-logs", "", ""));
   if (action == "shutdown") return code_of(command(daemon, "shutdown", "Shutting down corosync", ""));
   if (action == "kill") {
@@ -92,7 +87,7 @@ int act(RingDaemon& daemon, const std::string& action, const tool::Arguments& ar
 }  // namespace
 
 int cfgtool(const std::vector<std::string>& args) {
-  tool::Arguments arguments;
+  Arguments arguments;
   if (const auto ended = cfg_command.parse(args, arguments)) return *ended;
   if (!arguments.has("shutdown")) tool::warn_of_no_effect(arguments, {"force"});
   if (arguments.has("version")) return cfg_command.show_version();

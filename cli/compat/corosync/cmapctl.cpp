@@ -23,40 +23,32 @@ constexpr int look_again_ms = 250;
 constexpr const char* cmap_usage =
     "Usage: corosync-cmapctl [-b] [-q] [-m icmap|stats] [COMMAND | PREFIX...]\n"
     "Without a command, list all keys, or the keys that start with PREFIX.\n"
-    "Commands:\n"
-    "  -g KEY...         Print these keys\n"
-    "  -s KEY TYPE VALUE\n"
-    "                    Set a key; TYPE is i8, i16, i32, i64, u8, u16, u32, u64, flt, dbl or str\n"
-    "  -d KEY...         Delete these keys\n"
-    "  -D PREFIX...      Delete the keys that start with PREFIX\n"
-    "  -p FILE           Apply the lines in FILE: 'KEY TYPE VALUE' sets a key; '^KEY' and '^^PREFIX' delete keys\n"
-    "  -t KEY            Show changes to a key until you type q or the input ends\n"
-    "  -T PREFIX         Show changes to the keys that start with PREFIX\n"
-    "  -C GROUP          Clear statistics; GROUP is knet, ipc, totem, schedmiss or all\n"
-    "Options:\n"
-    "  -m icmap|stats    Select the configuration keys (icmap, default) or the statistics (stats)\n"
-    "  -q                Print only the values\n"
-    "  -b                Ignored; accepted for compatibility\n"
-    "  --root DIR        Use DIR instead of / as the root directory\n"
-    "  -h                Show this help and exit\n"
-    "  -V                Show the version and exit\n"
     "You can set quorum.expected_votes and quorum.cancel_wait_for_all for the whole cluster.\n"
     "You can set logging.debug (on, off or trace), uidgid.uid.NUMBER and uidgid.gid.NUMBER (1) for this node.\n"
     "All other keys are read-only. To change a setting, edit the configuration file.\n";
 
-const std::vector<tool::Option>& cmap_options() {
-  static const std::vector<tool::Option> all{
-      {'g', "get"}, {'s', "set"}, {'d', "delete"}, {'D', "delete-prefix"}, {'t', "track", true}, {'T', "track-prefix", true},
-      {'p', "load", true}, {'m', "map", true}, {'C', "clear", true}, {'b', "binary"}, {'q', "quiet"}, {'h', "help"},
-      {'V', "version"}, {0, "root", true}};
-  return all;
-}
+constexpr Option cmap_options[] = {
+    {"-g, --get", "Print the keys that the operands name"},
+    {"-s, --set",
+     "Set a key from the operands KEY TYPE VALUE\nTYPE is i8, i16, i32, i64, u8, u16, u32, u64, flt, dbl or str"},
+    {"-d, --delete", "Delete the keys that the operands name"},
+    {"-D, --delete-prefix", "Delete the keys that start with one of the operands"},
+    {"-p, --load FILE", "Apply the lines in FILE: 'KEY TYPE VALUE' sets a key; '^KEY' and '^^PREFIX' delete keys"},
+    {"-t, --track KEY", "Show changes to a key until you type q or the input ends"},
+    {"-T, --track-prefix PREFIX", "Show changes to the keys that start with PREFIX"},
+    {"-C, --clear GROUP", "Clear statistics; GROUP is knet, ipc, totem, schedmiss or all"},
+    {"-m, --map icmap|stats", "Select the configuration keys (icmap, default) or the statistics (stats)"},
+    {"-q, --quiet", "Print only the values"},
+    {"-b, --binary", "Ignored; accepted for compatibility"},
+    root_option,
+    tool::help_option,
+    tool::version_option};
 
 constexpr tool::CommandLine cmap_command{"corosync-cmapctl", cmap_usage, cmap_options, tool::corosync_failed};
 
 class CmapTool {
  public:
-  CmapTool(RingDaemon& daemon, const tool::Arguments& arguments)
+  CmapTool(RingDaemon& daemon, const Arguments& arguments)
       : daemon_(daemon), arguments_(arguments), stats_(arguments.value("map", "icmap") == "stats") {}
 
   int run() {
@@ -161,12 +153,12 @@ class CmapTool {
   }
 
   RingDaemon& daemon_;
-  const tool::Arguments& arguments_;
+  const Arguments& arguments_;
   bool stats_;
 };
 
 /// What can be said of the words before the daemon is asked.
-Status check(const tool::Arguments& arguments) {
+Status check(const Arguments& arguments) {
   const auto map = arguments.value("map", "icmap");
   if (map != "icmap" && map != "default" && map != "stats")
     return fail(ErrorKind::invalid, msg::corosync_tool::invalid_map_name());
@@ -187,7 +179,7 @@ Status check(const tool::Arguments& arguments) {
 }  // namespace
 
 int cmapctl(const std::vector<std::string>& args) {
-  tool::Arguments arguments;
+  Arguments arguments;
   if (const auto ended = cmap_command.begin(args, arguments)) return *ended;
   tool::warn_of_no_effect(arguments, {"binary"});
   if (const auto ok = check(arguments); !ok) {

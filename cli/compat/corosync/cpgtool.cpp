@@ -8,20 +8,15 @@
 namespace relevo::cli::corosync {
 namespace {
 
-constexpr const char* cpg_usage =
-    "Usage: corosync-cpgtool [-d DELIMITER] [-e] [-n]\n"
-    "  -d DELIMITER   Print one line per group member, with DELIMITER between the fields\n"
-    "  -e             Do not escape unprintable characters in group names\n"
-    "  -n             List only the group names\n"
-    "  --root DIR     Use DIR instead of / as the root directory\n"
-    "  -h             Show this help and exit\n"
-    "  -V             Show the version and exit\n";
+constexpr const char* cpg_usage = "Usage: corosync-cpgtool [-d DELIMITER] [-e] [-n]\n";
 
-const std::vector<tool::Option>& cpg_options() {
-  static const std::vector<tool::Option> all{{'d', "delimiter", true}, {'e', "raw"}, {'n', "names"}, {'h', "help"},
-                                       {'V', "version"}, {0, "root", true}};
-  return all;
-}
+constexpr Option cpg_options[] = {
+    {"-d, --delimiter DELIMITER", "Print one line per group member, with DELIMITER between the fields"},
+    {"-e, --raw", "Do not escape unprintable characters in group names"},
+    {"-n, --names", "List only the group names"},
+    root_option,
+    tool::help_option,
+    tool::version_option};
 
 constexpr tool::CommandLine cpg_command{"corosync-cpgtool", cpg_usage, cpg_options, tool::corosync_failed,
                                  "Could not initialize corosync cpg API error {code}"};
@@ -29,7 +24,7 @@ constexpr tool::CommandLine cpg_command{"corosync-cpgtool", cpg_usage, cpg_optio
 }  // namespace
 
 int cpgtool(const std::vector<std::string>& args) {
-  tool::Arguments arguments;
+  Arguments arguments;
   if (const auto ended = cpg_command.begin(args, arguments)) return *ended;
   if (const auto refused = cpg_command.refuse_words(arguments)) return *refused;
   const auto daemon = cpg_command.connect(arguments);

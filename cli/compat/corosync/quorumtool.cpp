@@ -18,36 +18,30 @@ constexpr int not_quorate = 2;
 
 constexpr const char* quorum_usage =
     "Usage: corosync-quorumtool [-s | -l | -m | -W q|x | -e VOTES | -v VOTES [-n NODEID] | -f] [-p] [-i] [-a] [-H] [-o "
-    "a|n|i]\n"
-    "  -s             Show quorum and members (default); exit with 0 if quorate, 2 if not, and 1 on error\n"
-    "  -l             List the members\n"
-    "  -p             Include the Qdevice column even if there is no quorum device\n"
-    "  -m             Show the status again after every change, until you press Ctrl-C\n"
-    "  -W q|x         Wait until this partition has quorum (q) or does not have quorum (x)\n"
-    "  -e VOTES       Set the expected votes of the cluster\n"
-    "  -v VOTES       Set the votes of a node, and save them in the configuration of every node\n"
-    "  -f             Not supported; run 'relevo quorum device remove' to remove the quorum device\n"
-    "  -n NODEID      With -v, select the node (default: this node)\n"
-    "  -i             Show addresses instead of node names\n"
-    "  -a             Show all addresses of each node\n"
-    "  -H             Show node IDs in hexadecimal\n"
-    "  -o a|n|i       Sort by address (a), name (n) or node ID (i)\n"
-    "  --root DIR     Use DIR instead of / as the root directory\n"
-    "  -h             Show this help and exit\n"
-    "  -V             Show the version and exit\n";
+    "a|n|i]\n";
 
-const std::vector<tool::Option>& quorum_options() {
-  static const std::vector<tool::Option> all{
-      {'s', "status"}, {'l', "list"}, {'p', "parseable"}, {'m', "monitor"}, {'e', "expected", true}, {'i', "addresses"},
-      {'a', "all"}, {'H', "hex"}, {'o', "order", true}, {'h', "help"}, {'V', "version"}, {0, "root", true},
-      {'v', "votes", true}, {'n', "nodeid", true}, {'f', "force-unregister"}, {'W', "watch", true}};
-  return all;
-}
+constexpr Option quorum_options[] = {
+    {"-s, --status", "Show quorum and members (default); exit with 0 if quorate, 2 if not, and 1 on error"},
+    {"-l, --list", "List the members"},
+    {"-p, --parseable", "Include the Qdevice column even if there is no quorum device"},
+    {"-m, --monitor", "Show the status again after every change, until you press Ctrl-C"},
+    {"-W, --watch q|x", "Wait until this partition has quorum (q) or does not have quorum (x)"},
+    {"-e, --expected VOTES", "Set the expected votes of the cluster"},
+    {"-v, --votes VOTES", "Set the votes of a node, and save them in the configuration of every node"},
+    {"-f, --force-unregister", "Not supported; run 'relevo quorum device remove' to remove the quorum device"},
+    {"-n, --nodeid NODEID", "With -v, select the node (default: this node)"},
+    {"-i, --addresses", "Show addresses instead of node names"},
+    {"-a, --all", "Show all addresses of each node"},
+    {"-H, --hex", "Show node IDs in hexadecimal"},
+    {"-o, --order a|n|i", "Sort by address (a), name (n) or node ID (i)"},
+    root_option,
+    tool::help_option,
+    tool::version_option};
 
 constexpr tool::CommandLine quorum_command{"corosync-quorumtool", quorum_usage, quorum_options, tool::corosync_failed,
                                  "Cannot initialize CMAP service"};
 
-Result<QuorumTextStyle> style_of(const tool::Arguments& arguments) {
+Result<QuorumTextStyle> style_of(const Arguments& arguments) {
   QuorumTextStyle style;
   style.qdevice_column = arguments.has("parseable");
   style.addresses = arguments.has("addresses");
@@ -65,7 +59,7 @@ Result<QuorumTextStyle> style_of(const tool::Arguments& arguments) {
 /// One run against the daemon: asks, prints, ends with an exit code.
 class QuorumTool {
  public:
-  QuorumTool(RingDaemon& daemon, const tool::Arguments& arguments, const QuorumTextStyle& style)
+  QuorumTool(RingDaemon& daemon, const Arguments& arguments, const QuorumTextStyle& style)
       : daemon_(daemon), arguments_(arguments), style_(style) {}
 
   int run() {
@@ -137,12 +131,12 @@ class QuorumTool {
   }
 
   RingDaemon& daemon_;
-  const tool::Arguments& arguments_;
+  const Arguments& arguments_;
   QuorumTextStyle style_;
 };
 
 /// Returns the error for an invalid option value, or an empty message.
-UserMessage mistake(const tool::Arguments& arguments) {
+UserMessage mistake(const Arguments& arguments) {
   const auto is_number = [&](const char* name, std::uint64_t least) {
     const auto value = parse_uint(arguments.value(name));
     return !arguments.has(name) || (value && *value >= least && *value <= UINT32_MAX);
@@ -158,7 +152,7 @@ UserMessage mistake(const tool::Arguments& arguments) {
 }  // namespace
 
 int quorumtool(const std::vector<std::string>& args) {
-  tool::Arguments arguments;
+  Arguments arguments;
   if (const auto ended = quorum_command.begin(args, arguments)) return *ended;
   if (const auto refused = quorum_command.refuse_words(arguments)) return *refused;
   if (const auto wrong = mistake(arguments); !wrong.empty()) {

@@ -12,7 +12,7 @@
 #include "common/message/codes/resource_edit.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/properties.hpp"
-#include "resmgr/cib/templates.hpp"
+#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/fence_devices.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/pairs.hpp"
@@ -122,7 +122,8 @@ void prepare_fence_device(edit::Draft& draft, Element device, bool is_live, edit
 
 std::map<std::string, std::string> parameters_of(const cib::Document& document, Element primitive) {
   std::map<std::string, std::string> values;
-  for (const auto owner : {primitive, cib::template_of(primitive), primitive.parent(), primitive.parent().parent()})
+  for (const auto owner :
+       {primitive, cib::ResourceView(primitive).template_element(), primitive.parent(), primitive.parent().parent()})
     for (const auto set : children_of(owner, "instance_attributes"))
       for (const auto pair : children_of(follow_reference(document, set), "nvpair"))
         if (const auto target = follow_reference(document, pair))

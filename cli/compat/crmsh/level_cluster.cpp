@@ -20,7 +20,8 @@ using cluster_admin::NodeAction;
 
 Command control_command(const char* name, NodeAction action) {
   return {name, "[ARGUMENT...]", "", [action](const Words& words) {
-            return cluster_admin::control_nodes({.action = action}, without_ignored_options(words));
+            const auto command = cluster_admin::node_command({.action = action});
+            return command.run("relevo cluster " + command.name, without_ignored_options(words));
           }};
 }
 

@@ -68,12 +68,7 @@ int verify_cib(const Words& words) {
   return verdict.code != 0 ? verdict.code : simulated;
 }
 
-int write_report(const Words& words) {
-  cluster_report::Request request;
-  request.file = "crm_report";
-  if (const auto ended = cluster_report::parse_request("crm report [OPTIONS] [FILE]", words, request)) return *ended;
-  return report_status(cluster_report::write_report(request));
-}
+int write_report(const Words& words) { return cluster_report::report_command("crm_report").run("crm report", words); }
 
 }  // namespace
 

@@ -40,7 +40,7 @@ std::map<std::string, TransientValues> transient_attributes(const session::Sessi
   return by_node;
 }
 
-Status check_attrd_options(const tool::Arguments& arguments) {
+Status check_attrd_options(const Arguments& arguments) {
   if (arguments.has("pattern") && arguments.has("name")) return fail(msg::pacemaker_tool::name_with_pattern());
   if (!arguments.has("pattern") && arguments.value("name").empty())
     return fail(msg::pacemaker_tool::attribute_name_missing());
@@ -51,7 +51,7 @@ Status check_attrd_options(const tool::Arguments& arguments) {
   return check_attribute_wait(arguments);
 }
 
-int query_transient(const tool::Arguments& arguments) {
+int query_transient(const Arguments& arguments) {
   if (const auto valid = check_attrd_options(arguments); !valid)
     return report_usage_error("attrd_updater", valid.error().reason);
   const auto session = session::Session::open_for_tool(arguments.value("root"));
@@ -76,7 +76,7 @@ int query_transient(const tool::Arguments& arguments) {
 }
 
 /// Returns the attributes of a node that --name or --pattern selects. An existing attribute keeps its kind.
-Result<TransientValues> attributes_to_change(TransientValues existing, const tool::Arguments& arguments) {
+Result<TransientValues> attributes_to_change(TransientValues existing, const Arguments& arguments) {
   if (!arguments.has("pattern"))
     return TransientValues{*existing
                                 .emplace(arguments.value("name"),
@@ -88,7 +88,7 @@ Result<TransientValues> attributes_to_change(TransientValues existing, const too
   return existing;
 }
 
-int update_transient(const tool::Arguments& arguments) {
+int update_transient(const Arguments& arguments) {
   if (const auto valid = check_attrd_options(arguments); !valid)
     return report_usage_error("attrd_updater", valid.error().reason);
   auto session = session::Session::open_for_tool(arguments.value("root"));
@@ -113,7 +113,7 @@ int update_transient(const tool::Arguments& arguments) {
 }
 
 /// Implements --refresh and --update-delay. The CIB always has the current values, and each update has its own delay.
-int warn_of_attrd_command(const tool::Arguments& arguments) {
+int warn_of_attrd_command(const Arguments& arguments) {
   print_warning(msg::tool_option::no_effect(arguments.has("update-delay") ? "--update-delay" : "--refresh"));
   return exit_ok;
 }
@@ -131,7 +131,7 @@ constexpr tool::ToolCommand attrd_commands[] = {
     {{"-Y, --update-delay", ""}, "name pattern delay", warn_of_attrd_command},
     {{"-R, --refresh", ""}, "", warn_of_attrd_command}};
 
-constexpr tool::ToolOption attrd_options[] = {
+constexpr Option attrd_options[] = {
     {"-n, --name NAME", "Select the attribute"},
     {"-P, --pattern REGEX", "With -U or -D, select the attributes whose names match"},
     {"-N, --node NODE", "Select the node (default: this node)"},

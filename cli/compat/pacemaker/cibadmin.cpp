@@ -35,8 +35,6 @@
 namespace relevo::cli::pacemaker {
 namespace {
 
-using tool::Arguments;
-
 /// Prints an error and returns the exit code. `call` is the name that Pacemaker's messages have for the command.
 int call_failed(const char* call, const Error& error) {
   if (error.kind == ErrorKind::not_connected)
@@ -351,22 +349,21 @@ constexpr tool::ToolCommand commands[] = {
      apply_given_patch},
     {{"-u, --upgrade", "Convert the CIB to the current schema (requires --force)"}, "force user sync-call timeout", upgrade}};
 
-constexpr tool::ToolOption options[] = {
-    {"-X, --xml-text XML", "Use XML as the input"},
-    {"-x, --xml-file FILE", "Read the input from FILE"},
-    {"-p, --xml-pipe", "Read the input from standard input"},
-    {"-o, --scope SECTION", "Limit the command to one section of the CIB"},
-    {"-A, --xpath XPATH", "Select elements with an XPath expression"},
-    {"-n, --no-children", "With -Q, omit child elements"},
-    {"-e, --node-path", "With -Q, print the paths of the elements instead of their XML"},
-    {"-c, --allow-create", "With -M, create the element if it does not exist"},
-    {"--score", "With -M, expand NAME++ and NAME+=SCORE only for attributes that exist"},
-    {"-U, --user USER", "Apply the ACLs of USER (requires a CIB file, or --show-access)"},
-    {"-f, --force", "Confirm a dangerous command"},
-    {"-l, --local", "With -Q, read the CIB of this node (default)"},
-    {"-s, --sync-call", "Wait until the command has completed (default)"},
-    {"-N, --node NODE", ""},
-    {"-t, --timeout SECONDS", "Fail if the cluster has not answered within this time"}};
+constexpr Option options[] = {{"-X, --xml-text XML", "Use XML as the input"},
+                              {"-x, --xml-file FILE", "Read the input from FILE"},
+                              {"-p, --xml-pipe", "Read the input from standard input"},
+                              {"-o, --scope SECTION", "Limit the command to one section of the CIB"},
+                              {"-A, --xpath XPATH", "Select elements with an XPath expression"},
+                              {"-n, --no-children", "With -Q, omit child elements"},
+                              {"-e, --node-path", "With -Q, print the paths of the elements instead of their XML"},
+                              {"-c, --allow-create", "With -M, create the element if it does not exist"},
+                              {"--score", "With -M, expand NAME++ and NAME+=SCORE only for attributes that exist"},
+                              {"-U, --user USER", "Apply the ACLs of USER (requires a CIB file, or --show-access)"},
+                              {"-f, --force", "Confirm a dangerous command"},
+                              {"-l, --local", "With -Q, read the CIB of this node (default)"},
+                              {"-s, --sync-call", "Wait until the command has completed (default)"},
+                              {"-N, --node NODE", ""},
+                              {"-t, --timeout SECONDS", "Fail if the cluster has not answered within this time"}};
 
 }  // namespace
 

@@ -15,7 +15,7 @@ namespace relevo::cli::pacemaker {
 namespace {
 
 /// Returns the CIB section that the options select.
-std::string selected_section(const tool::Arguments& arguments) {
+std::string selected_section(const Arguments& arguments) {
   auto type = section_of(arguments.value("type"));
   auto lifetime = section_of(arguments.value("lifetime", arguments.has("promotion") ? "reboot" : ""));
   if (type == "status" || lifetime == "status") return "status";
@@ -24,14 +24,14 @@ std::string selected_section(const tool::Arguments& arguments) {
   return arguments.has("node") || arguments.has("utilization") ? "nodes" : "crm_config";
 }
 
-std::string name_of(const tool::Arguments& arguments) {
+std::string name_of(const Arguments& arguments) {
   if (!arguments.has("promotion")) return arguments.value("name");
   auto resource = arguments.value("promotion");
   if (resource.empty()) resource = environment("OCF_RESOURCE_INSTANCE");
   return resource.empty() ? "" : "master-" + resource;
 }
 
-cib_admin::AttributeRequest attribute_request(const tool::Arguments& arguments) {
+cib_admin::AttributeRequest attribute_request(const Arguments& arguments) {
   return {.section = selected_section(arguments),
           .node = arguments.value("node"),
           .utilization = arguments.has("utilization"),
@@ -45,7 +45,7 @@ cib_admin::AttributeRequest attribute_request(const tool::Arguments& arguments) 
 }
 
 /// Returns what is wrong with the combination of options, or an empty message.
-UserMessage usage_error(const tool::Arguments& arguments) {
+UserMessage usage_error(const Arguments& arguments) {
   const bool has_name = !name_of(arguments).empty();
   if (arguments.has("promotion") && !has_name) return msg::pacemaker_tool::promotion_resource_missing();
   if (arguments.has("pattern") && has_name) return msg::pacemaker_tool::name_with_pattern();
@@ -53,7 +53,7 @@ UserMessage usage_error(const tool::Arguments& arguments) {
   return wait ? UserMessage() : wait.error().reason;
 }
 
-int run_attribute_command(const tool::Arguments& arguments) {
+int run_attribute_command(const Arguments& arguments) {
   if (const auto error = usage_error(arguments); !error.empty()) return report_usage_error("crm_attribute", error);
   const auto request = attribute_request(arguments);
   if (request.section == "tickets") {
@@ -69,7 +69,7 @@ int run_attribute_command(const tool::Arguments& arguments) {
   return cib_admin::show_attribute(request, option_value(arguments, "default"));
 }
 
-int list_options(const tool::Arguments& arguments) {
+int list_options(const Arguments& arguments) {
   if (const auto type = arguments.value("list-options"); type != "cluster")
     return report_usage_error("crm_attribute", msg::pacemaker_tool::invalid_choice("--list-options", type, "cluster"));
   write_option_list(OptionList::cluster, arguments.has("all"));
@@ -88,7 +88,7 @@ constexpr tool::ToolCommand attribute_commands[] = {
      run_attribute_command},
     {{"-L, --list-options TYPE", "List the cluster properties; TYPE must be cluster"}, "all", list_options}};
 
-constexpr tool::ToolOption attribute_options[] = {
+constexpr Option attribute_options[] = {
     {"-n, --name NAME", "Select the attribute by name", "--attr-name"},
     {"-t, --type TYPE",
      "Select the CIB section: crm_config, nodes, status, rsc_defaults or op_defaults\n"

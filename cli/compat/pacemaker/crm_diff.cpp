@@ -16,7 +16,7 @@ using Tree = std::unique_ptr<pugi::xml_document>;
 
 /// Parses the XML that is given as text in `text_option`, or as a file name in `file_option`.
 /// On failure, prints an error that names the input as `which`, and returns null.
-Tree read_tree(const tool::Arguments& arguments, const std::string& file_option, const std::string& text_option,
+Tree read_tree(const Arguments& arguments, const std::string& file_option, const std::string& text_option,
                const char* which) {
   const auto file = arguments.value(file_option);
   auto text = arguments.has(text_option) ? Result<std::string>(arguments.value(text_option))
@@ -30,7 +30,7 @@ Tree read_tree(const tool::Arguments& arguments, const std::string& file_option,
   return nullptr;
 }
 
-int compare_or_patch(const tool::Arguments& arguments) {
+int compare_or_patch(const Arguments& arguments) {
   if (arguments.has("cib") && arguments.has("no-version") && !arguments.has("patch"))
     return report_usage_error("crm_diff", msg::pacemaker_tool::conflicting_commands("cib", "no-version"));
   const auto original = read_tree(arguments, "original", "original-string", "first");
@@ -69,7 +69,7 @@ constexpr tool::ToolCommand diff_commands[] = {
      "original original-string cib no-version",
      compare_or_patch}};
 
-constexpr tool::ToolOption diff_options[] = {
+constexpr Option diff_options[] = {
     {"-o, --original FILE", "Read the original CIB from FILE (- for standard input)"},
     {"-O, --original-string XML", "Use XML as the original CIB"},
     {"-u, --no-version", "Ignore the CIB versions, and create a patch that applies to any version"},

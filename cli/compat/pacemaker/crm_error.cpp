@@ -95,7 +95,7 @@ void add_result_code(const ExitText& code, bool with_name) {
   if (with_name) add_optional_attribute(element, "name", code.name);
 }
 
-int list_codes(const tool::Arguments& arguments) {
+int list_codes(const Arguments& arguments) {
   // Without further options, earlier releases list the exit statuses.
   const bool with_name = arguments.has("name"), are_return_codes = arguments.has("rc");
   for (const auto& code : known_codes(arguments.has("exit") || (!are_return_codes && !with_name), are_return_codes)) {
@@ -114,7 +114,7 @@ ExitText look_up_code(int number, std::string_view kind) {
   return {number, "Unknown", wanted < 0 ? "Unknown return code" : std::strerror(wanted)};
 }
 
-int describe_codes(const tool::Arguments& arguments) {
+int describe_codes(const Arguments& arguments) {
   if (arguments.has("list") || arguments.words().empty()) return list_codes(arguments);
   for (const auto& word : arguments.words()) {
     const auto number = parse_int(word);
@@ -129,9 +129,9 @@ int describe_codes(const tool::Arguments& arguments) {
 
 constexpr tool::ToolCommand error_commands[] = {
     {{"-l, --list", "List all codes (default without CODE)"}, "exit rc name OPERANDS", describe_codes}};
-constexpr tool::ToolOption error_options[] = {{"-X, --exit", "Treat CODE as an exit status of the cluster tools"},
-                                              {"-r, --rc", "Treat CODE as a return code of Pacemaker's libraries"},
-                                              {"-n, --name", "Also print the symbolic name"}};
+constexpr Option error_options[] = {{"-X, --exit", "Treat CODE as an exit status of the cluster tools"},
+                                    {"-r, --rc", "Treat CODE as a return code of Pacemaker's libraries"},
+                                    {"-n, --name", "Also print the symbolic name"}};
 
 }  // namespace
 

@@ -16,7 +16,7 @@ namespace {
 using node_admin::Node;
 
 /// Implements --list and --partition.
-int list_nodes(const tool::Arguments& arguments, bool only_members) {
+int list_nodes(const Arguments& arguments, bool only_members) {
   const auto session = session::Session::open_for_tool(arguments.value("root"));
   if (!session) return report("crm_node", session.error());
   auto nodes = node_admin::cluster_nodes(*session);
@@ -34,7 +34,7 @@ int list_nodes(const tool::Arguments& arguments, bool only_members) {
   return exit_ok;
 }
 
-Result<session::Session> open_live(const tool::Arguments& arguments) {
+Result<session::Session> open_live(const Arguments& arguments) {
   if (!session::selected_file().empty())
     return fail(ErrorKind::unsupported, msg::pacemaker_tool::file_has_no_local_node());
   return session::Session::open_for_tool(arguments.value("root"));
@@ -46,7 +46,7 @@ int write_node(const Node& node, const std::string& text) {
   return exit_ok;
 }
 
-int show_local_node(const tool::Arguments& arguments, bool as_id) {
+int show_local_node(const Arguments& arguments, bool as_id) {
   const auto session = open_live(arguments);
   if (!session) return report("crm_node", session.error());
   const auto& name = session->snapshot().local_node;
@@ -56,7 +56,7 @@ int show_local_node(const tool::Arguments& arguments, bool as_id) {
   return report("crm_node", {msg::pacemaker_tool::node_not_in_cib(name), ErrorKind::not_found});
 }
 
-int show_name_for_id(const tool::Arguments& arguments) {
+int show_name_for_id(const Arguments& arguments) {
   const auto session = session::Session::open_for_tool(arguments.value("root"));
   if (!session) return report("crm_node", session.error());
   const auto id = arguments.value("name-for-id");
@@ -65,7 +65,7 @@ int show_name_for_id(const tool::Arguments& arguments) {
   return report("crm_node", {msg::pacemaker_tool::node_id_not_in_cib(id), ErrorKind::not_found});
 }
 
-int show_quorum(const tool::Arguments& arguments) {
+int show_quorum(const Arguments& arguments) {
   const auto session = open_live(arguments);
   if (!session) return report("crm_node", session.error());
   const bool quorate = session->snapshot().quorate;
@@ -75,7 +75,7 @@ int show_quorum(const tool::Arguments& arguments) {
   return exit_ok;
 }
 
-int remove_node(const tool::Arguments& arguments) {
+int remove_node(const Arguments& arguments) {
   if (!arguments.last_of({"name", "cluster-id", "list", "partition", "quorum", "name-for-id"}).empty())
     return report_usage_error("crm_node", msg::pacemaker_tool::node_command_required());
   return node_admin::remove_node(
@@ -85,26 +85,25 @@ int remove_node(const tool::Arguments& arguments) {
 constexpr tool::ToolCommand node_commands[] = {
     {{"-n, --name", "Print the name of this node"},
      "",
-     [](const tool::Arguments& a) { return show_local_node(a, /*as_id=*/false); }},
+     [](const Arguments& a) { return show_local_node(a, /*as_id=*/false); }},
     {{"-i, --cluster-id", "Print the ID of this node"},
      "",
-     [](const tool::Arguments& a) { return show_local_node(a, /*as_id=*/true); }},
+     [](const Arguments& a) { return show_local_node(a, /*as_id=*/true); }},
     {{"-l, --list", "List all nodes with their ID, name and state (member or lost)"},
      "",
-     [](const tool::Arguments& a) { return list_nodes(a, /*only_members=*/false); }},
+     [](const Arguments& a) { return list_nodes(a, /*only_members=*/false); }},
     // The RabbitMQ agent calls `crm_node -l -p`.
     {{"-p, --partition", "List the members of this partition"},
      "list",
-     [](const tool::Arguments& a) { return list_nodes(a, /*only_members=*/true); }},
+     [](const Arguments& a) { return list_nodes(a, /*only_members=*/true); }},
     {{"-q, --quorum", "Print 1 if this partition has quorum, and 0 otherwise"}, "verbose", show_quorum},
     {{"-N, --name-for-id ID", "Print the name of the node with this ID"}, "", show_name_for_id},
     {{"-R, --remove NAME", "Remove a node that has permanently left the cluster (requires --force)"},
      "force",
      remove_node}};
 
-constexpr tool::ToolOption node_options[] = {{"-f, --force", "Confirm --remove"},
-                                             {"-V, --verbose", "With -q, explain why there is no quorum"},
-                                             quiet_option};
+constexpr Option node_options[] = {
+    {"-f, --force", "Confirm --remove"}, {"-V, --verbose", "With -q, explain why there is no quorum"}, quiet_option};
 
 }  // namespace
 

@@ -19,27 +19,24 @@ namespace {
 constexpr const char* report_usage =
     "Usage: crm_report [options] [DEST]\n"
     "Write the status, configuration, history and logs of this node to DEST.tar.bz2 for troubleshooting.\n"
-    "Passwords in the CIB are omitted.\n"
-    "  -f, --from TIME     Include logs from TIME, such as '2026-12-24 18:00:00' (default: one day ago)\n"
-    "  -t, --to TIME       Include logs up to TIME (default: now)\n"
-    "      --dest DEST     Set the name of the report\n"
-    "  -d, --as-directory  Write a directory instead of an archive\n"
-    "  -S, --single-node   Cover only this node (default)\n"
-    "      --root DIR      Use DIR instead of / as the root directory\n"
-    "  -v, --version       Show the version and exit\n"
-    "  -h, --help          Show this help and exit\n";
+    "Passwords in the CIB are omitted.\n";
 
-const std::vector<tool::Option>& report_options() {
-  static const std::vector<tool::Option> all{
-      {'f', "from", true}, {'t', "to", true},  {0, "dest", true}, {'d', "as-directory"}, {'S', "single-node"},
-      {'V', "verbose"},    {'M', "no-search"}, {0, "root", true}, {'v', "version"},      {'h', "help"}};
-  return all;
-}
+constexpr Option report_options[] = {
+    {"-f, --from TIME", "Include logs from TIME, such as '2026-12-24 18:00:00' (default: one day ago)"},
+    {"-t, --to TIME", "Include logs up to TIME (default: now)"},
+    {"--dest DEST", "Set the name of the report"},
+    {"-d, --as-directory", "Write a directory instead of an archive"},
+    {"-S, --single-node", "Cover only this node (default)"},
+    {"-V, --verbose", ""},
+    {"-M, --no-search", ""},
+    root_option,
+    {"-v, --version", "Show the version and exit"},
+    tool::help_option};
 
 }  // namespace
 
 int crm_report(const std::vector<std::string>& args) {
-  tool::Arguments arguments;
+  Arguments arguments;
   const tool::CommandLine line{"crm_report", report_usage, report_options, exit_usage};
   if (const auto ended = line.begin(args, arguments)) return *ended;
   tool::warn_of_no_effect(arguments, {"verbose", "no-search"});

@@ -27,11 +27,11 @@ namespace {
 using resource_admin::AgentAction;
 using resource_admin::Needs;
 
-resource_admin::Target target_from(const tool::Arguments& arguments) {
+resource_admin::Target target_from(const Arguments& arguments) {
   return resource_admin::target_named(arguments.value("resource"), arguments.value("root"));
 }
 
-resource_admin::ParameterRequest parameter_request(const tool::Arguments& arguments, const char* command) {
+resource_admin::ParameterRequest parameter_request(const Arguments& arguments, const char* command) {
   using resource_admin::ParameterKind;
   return {.target = target_from(arguments),
           .kind = arguments.has("meta")          ? ParameterKind::meta
@@ -47,7 +47,7 @@ resource_admin::ParameterRequest parameter_request(const tool::Arguments& argume
           .recursive = arguments.has("recursive") && arguments.has("set-parameter")};
 }
 
-resource_admin::LocationRequest location_request(const tool::Arguments& arguments) {
+resource_admin::LocationRequest location_request(const Arguments& arguments) {
   return {.target = target_from(arguments),
           .node = arguments.value("node"),
           .lifetime = option_value(arguments, "lifetime"),
@@ -57,18 +57,18 @@ resource_admin::LocationRequest location_request(const tool::Arguments& argument
           .quiet = arguments.has("quiet")};
 }
 
-int list_operations(const tool::Arguments& arguments) {
+int list_operations(const Arguments& arguments) {
   return resource_admin::list_operations(
       {.target = target_from(arguments), .node = arguments.value("node"), .all = arguments.has("list-all-operations")});
 }
 
-int show_constraints(const tool::Arguments& arguments) {
+int show_constraints(const Arguments& arguments) {
   return resource_admin::show_constraints({.target = target_from(arguments),
                                            .recursive = arguments.has("stack") || arguments.has("recursive"),
                                            .only_own = arguments.has("force")});
 }
 
-int set_parameter(const tool::Arguments& arguments) {
+int set_parameter(const Arguments& arguments) {
   if (arguments.has("recursive") && !arguments.has("meta"))
     print_warning(msg::tool_option::requires_option("--recursive", "--meta"));
   if (arguments.has("parameter-value"))
@@ -79,7 +79,7 @@ int set_parameter(const tool::Arguments& arguments) {
   return report_usage_error("crm_resource", msg::tool_option::requires_option("--set-parameter", "-v VALUE"));
 }
 
-int list_resource_options(const tool::Arguments& arguments) {
+int list_resource_options(const Arguments& arguments) {
   const auto type = arguments.value("list-options");
   if (type != "primitive" && type != "fencing")
     return report_usage_error("crm_resource",
@@ -89,7 +89,7 @@ int list_resource_options(const tool::Arguments& arguments) {
 }
 
 /// Returns the agent that --class, --provider and --agent name, or nothing without these options.
-Result<std::optional<metadata::Agent>> named_agent(const tool::Arguments& arguments) {
+Result<std::optional<metadata::Agent>> named_agent(const Arguments& arguments) {
   const auto option = arguments.last_of({"class", "provider", "agent"});
   if (option.empty()) return std::optional<metadata::Agent>();
   if (arguments.has("resource")) return fail(msg::pacemaker_tool::conflicting_commands("resource", option));
@@ -102,7 +102,7 @@ Result<std::optional<metadata::Agent>> named_agent(const tool::Arguments& argume
 }
 
 /// Implements --validate and the --force-* actions.
-int run_agent(const tool::Arguments& arguments, AgentAction action) {
+int run_agent(const Arguments& arguments, AgentAction action) {
   auto assignments = arguments.values("option");
   assignments.insert(assignments.end(), arguments.words().begin(), arguments.words().end());
   const auto overrides = resource::parse_assignments(assignments);
@@ -119,13 +119,13 @@ int run_agent(const tool::Arguments& arguments, AgentAction action) {
                                     .agent = *agent});
 }
 
-int refuse_list_cts(const tool::Arguments& /*arguments*/) {
+int refuse_list_cts(const Arguments& /*arguments*/) {
   return report_usage_error("crm_resource", msg::compat::list_cts_unsupported());
 }
 
 /// Opens the CIB, validates --resource and --node, and runs a command of crm_resource.hpp. Returns the exit code.
 template <int (*command)(resource::Call&), Needs needs = Needs::nothing>
-int with_cib(const tool::Arguments& arguments) {
+int with_cib(const Arguments& arguments) {
   auto session = resource_admin::open_cib(target_from(arguments), needs);
   if (!session) return session.error();
   const auto node = resource_admin::full_node_name(*session, arguments.value("node"));
@@ -134,7 +134,7 @@ int with_cib(const tool::Arguments& arguments) {
   return command(call);
 }
 
-int fail_resource(const tool::Arguments& arguments) {
+int fail_resource(const Arguments& arguments) {
   for (const std::string option : {"resource", "node"})
     if (!arguments.has(option))
       return report_usage_error("crm_resource", msg::tool_option::requires_option("--fail", "--" + option));
@@ -167,18 +167,16 @@ constexpr tool::ToolCommand resource_commands[] = {
      with_cib<resource::show_xml, Needs::resource>},
     {{"-g, --get-parameter NAME", "Print a parameter of the resource"},
      "resource meta utilization element set-name node",
-     [](const tool::Arguments& a) { return resource_admin::show_parameter(parameter_request(a, "get-parameter")); }},
+     [](const Arguments& a) { return resource_admin::show_parameter(parameter_request(a, "get-parameter")); }},
     {{"-p, --set-parameter NAME", "Set a parameter of the resource to the value of -v"},
      "resource parameter-value meta utilization element set-name nvpair recursive force",
      set_parameter},
     {{"-d, --delete-parameter NAME", "Delete a parameter of the resource"},
      "resource meta utilization element set-name nvpair force",
-     [](const tool::Arguments& a) {
-       return resource_admin::delete_parameter(parameter_request(a, "delete-parameter"));
-     }},
+     [](const Arguments& a) { return resource_admin::delete_parameter(parameter_request(a, "delete-parameter")); }},
     {{"-W, --locate", "Show the nodes on which the resource is running"},
      "resource",
-     [](const tool::Arguments& a) { return resource_admin::locate(target_from(a), a.has("quiet")); }},
+     [](const Arguments& a) { return resource_admin::locate(target_from(a), a.has("quiet")); }},
     {{"-A, --stack", "Show the constraints as -a does, and follow colocations recursively"},
      "resource recursive force",
      show_constraints},
@@ -195,13 +193,13 @@ constexpr tool::ToolCommand resource_commands[] = {
     {{"-c, --list-cts", "Report that the list for Pacemaker's test suite is not supported"}, "", refuse_list_cts},
     {{"-M, --move", "Move the resource to the node given by -N, or off its current node"},
      "resource node lifetime promoted force",
-     [](const tool::Arguments& a) { return resource_admin::move(location_request(a)); }},
+     [](const Arguments& a) { return resource_admin::move(location_request(a)); }},
     {{"-B, --ban", "Ban the resource from the node given by -N, or from its current node"},
      "resource node lifetime promoted",
-     [](const tool::Arguments& a) { return resource_admin::ban(location_request(a)); }},
+     [](const Arguments& a) { return resource_admin::ban(location_request(a)); }},
     {{"-U, --clear", "Remove the constraints that -M and -B created"},
      "resource node expired promoted force",
-     [](const tool::Arguments& a) { return resource_admin::clear(location_request(a)); }},
+     [](const Arguments& a) { return resource_admin::clear(location_request(a)); }},
     {{"-C, --cleanup", "Clear failures (default: of all resources on all nodes)"},
      "resource node operation force",
      with_cib<resource::cleanup, Needs::optional_history>},
@@ -217,29 +215,29 @@ constexpr tool::ToolCommand resource_commands[] = {
     {{"--wait", "Wait until the cluster has no pending actions"}, "timeout", with_cib<resource::wait>},
     {{"--validate [LEVEL]", "Run the agent on this node to validate the resource's parameters"},
      agent_options,
-     [](const tool::Arguments& a) { return run_agent(a, AgentAction::validate); }},
+     [](const Arguments& a) { return run_agent(a, AgentAction::validate); }},
     {{"--force-check [LEVEL]", "Run the monitor action on this node"},
      agent_options,
-     [](const tool::Arguments& a) { return run_agent(a, AgentAction::monitor); }},
+     [](const Arguments& a) { return run_agent(a, AgentAction::monitor); }},
     {{"--force-demote", "Run the demote action on this node"},
      agent_options,
-     [](const tool::Arguments& a) { return run_agent(a, AgentAction::demote); }},
+     [](const Arguments& a) { return run_agent(a, AgentAction::demote); }},
     {{"--force-promote", "Run the promote action on this node"},
      agent_options,
-     [](const tool::Arguments& a) { return run_agent(a, AgentAction::promote); }},
+     [](const Arguments& a) { return run_agent(a, AgentAction::promote); }},
     {{"--force-stop", "Run the stop action on this node"},
      agent_options,
-     [](const tool::Arguments& a) { return run_agent(a, AgentAction::stop); }},
+     [](const Arguments& a) { return run_agent(a, AgentAction::stop); }},
     {{"--force-start",
       "Run the start action on this node\n"
       "Warning: the --force-* commands bypass the cluster and can corrupt shared data"},
      agent_options,
-     [](const tool::Arguments& a) { return run_agent(a, AgentAction::start); }},
-    {{"-L, --list", "List all resources and their status (default)"}, "", [](const tool::Arguments& a) {
+     [](const Arguments& a) { return run_agent(a, AgentAction::start); }},
+    {{"-L, --list", "List all resources and their status (default)"}, "", [](const Arguments& a) {
        return resource_admin::list_resources(a.value("root"));
      }}};
 
-constexpr tool::ToolOption resource_options[] = {
+constexpr Option resource_options[] = {
     {"-r, --resource ID", "Select the resource"},
     {"-N, --node NODE", "Select the node", "-H --host-uname"},
     {"-v, --parameter-value VALUE", "With -p, specify the new value"},
@@ -258,7 +256,7 @@ constexpr tool::ToolOption resource_options[] = {
     {"--class STANDARD", "Select an agent instead of a resource, for --validate and --force-*"},
     {"--provider PROVIDER", "With --class, select the OCF provider"},
     {"--agent TYPE", "With --class, select the agent type"},
-    {"--option NAME=VALUE", "Pass a parameter to the agent"},
+    repeatable_option("--option NAME=VALUE", "Pass a parameter to the agent"),
     {"--all", "With --list-options, include the options that have no effect"},
     {"-T, --timeout SECONDS", "Set the timeout for --wait, --restart and agent actions"},
     {"-f, --force",

@@ -6,15 +6,15 @@
 #include <string>
 #include <vector>
 
-#include "cli/compat/tool/arguments.hpp"
 #include "cli/session/session.hpp"
+#include "cli/support/options.hpp"
 
 namespace relevo::cli::pacemaker::resource {
 
 /// The context of a command that needs a CIB.
 struct Call {
   session::Session& session;
-  const tool::Arguments& arguments;
+  const Arguments& arguments;
   std::string id;    ///< the value of --resource; already validated if the command requires it
   std::string node;  ///< the full name of the node that --node selects, or an empty string
 };
@@ -25,11 +25,11 @@ using Assignments = std::map<std::string, std::string>;
 Result<Assignments> parse_assignments(const std::vector<std::string>& words);
 
 // Commands that inspect the agents on this host. They do not read the CIB.
-int list_standards(const tool::Arguments& arguments);
+int list_standards(const Arguments& arguments);
 /// Implements --list-ocf-providers and --list-ocf-alternatives.
-int list_providers(const tool::Arguments& arguments);
-int list_agents(const tool::Arguments& arguments);
-int show_metadata(const tool::Arguments& arguments);
+int list_providers(const Arguments& arguments);
+int list_agents(const Arguments& arguments);
+int show_metadata(const Arguments& arguments);
 
 // Commands that display information from the CIB.
 

@@ -41,7 +41,7 @@ int check_rule(const pugi::xml_node& top, const std::string& id, LocalTime now) 
 }
 
 /// As in Pacemaker, the last rule determines the exit code.
-int check_rules_in(const pugi::xml_node& top, const tool::Arguments& arguments) {
+int check_rules_in(const pugi::xml_node& top, const Arguments& arguments) {
   auto now = io::local_now();
   if (arguments.has("date")) {
     const auto at = rules::parse_date(arguments.value("date"), now.utc_offset);
@@ -56,7 +56,7 @@ int check_rules_in(const pugi::xml_node& top, const tool::Arguments& arguments) 
   return code;
 }
 
-int check_rules(const tool::Arguments& arguments) {
+int check_rules(const Arguments& arguments) {
   if (!arguments.has("rule")) return report_usage_error("crm_rule", msg::pacemaker_tool::rule_options_required());
   if (!arguments.has("xml-text")) {
     const auto opened = session::Session::open_for_tool(arguments.value("root"));
@@ -72,8 +72,8 @@ int check_rules(const tool::Arguments& arguments) {
 
 constexpr tool::ToolCommand rule_commands[] = {{{"-c, --check", "Check the rules"}, "rule xml-text date", check_rules}};
 
-constexpr tool::ToolOption rule_options[] = {
-    {"-r, --rule ID", "Select a rule (can be repeated)"},
+constexpr Option rule_options[] = {
+    repeatable_option("-r, --rule ID", "Select a rule (can be repeated)"),
     {"-X, --xml-text XML", "Use XML as the CIB (- for standard input; default: the running cluster)"},
     {"-d, --date DATE", "Evaluate the rules at DATE instead of the current time"}};
 

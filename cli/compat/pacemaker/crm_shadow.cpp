@@ -21,7 +21,7 @@ constexpr int exit_system_file = 72;
 
 /// Runs a command for the shadow CIB that CIB_shadow names.
 template <int (*command)(const cib_admin::Shadow&)>
-int with_active_shadow(const tool::Arguments& arguments) {
+int with_active_shadow(const Arguments& arguments) {
   if (const auto name = session::selected_shadow(); !name.empty()) return command({name, arguments.value("root")});
   write_error("No active shadow configuration defined");
   return exit_no_such_object;
@@ -76,7 +76,7 @@ int edit_shadow(const cib_admin::Shadow& shadow) {
 }
 
 /// Implements --create, --create-empty and --reset.
-int write_shadow(const tool::Arguments& arguments, const std::string& command) {
+int write_shadow(const Arguments& arguments, const std::string& command) {
   const auto name = arguments.value(command), active = session::selected_shadow();
   if (command == "reset" && !active.empty() && name != active && !arguments.has("force"))
     return report_usage_error("crm_shadow", msg::tool_option::reset_of_inactive_shadow(name, active));
@@ -89,7 +89,7 @@ int write_shadow(const tool::Arguments& arguments, const std::string& command) {
 }
 
 /// Implements --commit and --delete.
-int finish_shadow(const tool::Arguments& arguments) {
+int finish_shadow(const Arguments& arguments) {
   const std::string command = arguments.has("commit") ? "commit" : "delete", name = arguments.value(command);
   if (const auto valid = cib_admin::check_shadow_name(name); !valid) return report("crm_shadow", valid.error());
   if (!arguments.has("force"))
@@ -98,7 +98,7 @@ int finish_shadow(const tool::Arguments& arguments) {
   return check_shadow_exists(name) ? cib_admin::delete_shadow(name) : exit_ok;
 }
 
-int switch_shadow(const tool::Arguments& arguments) {
+int switch_shadow(const Arguments& arguments) {
   const auto exists = check_shadow_exists(arguments.value("switch"));
   return exists ? cib_admin::print_shadow_hint(arguments.value("switch")) : report("crm_shadow", exists.error());
 }
@@ -106,13 +106,13 @@ int switch_shadow(const tool::Arguments& arguments) {
 constexpr tool::ToolCommand shadow_commands[] = {
     {{"-c, --create NAME", "Create a shadow CIB from the configuration of the cluster"},
      "force batch",
-     [](const tool::Arguments& a) { return write_shadow(a, "create"); }},
+     [](const Arguments& a) { return write_shadow(a, "create"); }},
     {{"-e, --create-empty NAME", "Create an empty shadow CIB"},
      "force batch validate-with",
-     [](const tool::Arguments& a) { return write_shadow(a, "create-empty"); }},
+     [](const Arguments& a) { return write_shadow(a, "create-empty"); }},
     {{"-r, --reset NAME", "Overwrite a shadow CIB with the configuration of the cluster"},
      "force batch",
-     [](const tool::Arguments& a) { return write_shadow(a, "reset"); }},
+     [](const Arguments& a) { return write_shadow(a, "reset"); }},
     {{"-C, --commit NAME", "Apply the configuration in a shadow CIB to the cluster (requires --force)"},
      "force batch all",
      finish_shadow},
@@ -128,7 +128,7 @@ constexpr tool::ToolCommand shadow_commands[] = {
      with_active_shadow<show_shadow_content>},
     {{"-E, --edit", "Open the active shadow CIB in $EDITOR"}, "batch", with_active_shadow<edit_shadow>}};
 
-constexpr tool::ToolOption shadow_options[] = {
+constexpr Option shadow_options[] = {
     {"-f, --force", "Confirm --commit or --delete, or overwrite an existing shadow CIB"},
     {"-b, --batch", "Do not start a shell (default)"},
     {"-a, --all", "With -C and CIB_file, also replace the status section"},

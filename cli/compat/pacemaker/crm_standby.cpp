@@ -39,7 +39,7 @@ int query_standby(const session::Session& session, const pugi::xml_node& node, c
   return print_value(quiet, "status", "standby", transient && *transient ? **transient : "off");
 }
 
-int run_standby_command(const tool::Arguments& arguments) {
+int run_standby_command(const Arguments& arguments) {
   if (arguments.has("update") && !parse_bool(arguments.value("update")))
     return report_usage_error("crm_standby", msg::pacemaker_tool::invalid_standby_value(arguments.value("update")));
   const auto lifetime = section_of(arguments.value("lifetime"));
@@ -67,7 +67,7 @@ int run_standby_command(const tool::Arguments& arguments) {
   return done ? exit_ok : report("crm_standby", done.error());
 }
 
-int run_failcount_command(const tool::Arguments& arguments) {
+int run_failcount_command(const Arguments& arguments) {
   const auto resource = resource_admin::target_named(arguments.value("resource"), arguments.value("root")).resource;
   if (arguments.has("delete") && arguments.has("operation")) return refuse_one_operation("crm_failcount");
   const resource_admin::FailCountRequest request{resource, option_value(arguments, "node"), arguments.value("root")};
@@ -77,8 +77,8 @@ int run_failcount_command(const tool::Arguments& arguments) {
                                                    .quiet = arguments.has("quiet")});
 }
 
-constexpr tool::ToolOption node_option{"-N, --node NODE", "Select the node (default: this node)", "-U --uname"};
-constexpr tool::ToolOption value_only_option{"-q, --quiet", "With -G, print only the value", "-Q"};
+constexpr Option node_option{"-N, --node NODE", "Select the node (default: this node)", "-U --uname"};
+constexpr Option value_only_option{"-q, --quiet", "With -G, print only the value", "-Q"};
 
 constexpr tool::ToolCommand standby_commands[] = {
     {{"-G, --query", "Show whether the node is in standby mode (default)", "--get-value"},
@@ -86,7 +86,7 @@ constexpr tool::ToolCommand standby_commands[] = {
      run_standby_command},
     {{"-v, --update on|off", "Turn standby mode on or off", "--attr-value"}, "node lifetime id", run_standby_command},
     {{"-D, --delete", "Delete the standby attribute", "--delete-attr"}, "node lifetime id", run_standby_command}};
-constexpr tool::ToolOption standby_options[] = {
+constexpr Option standby_options[] = {
     node_option,
     {"-l, --lifetime TIME", "Keep the setting permanently (forever) or until the node leaves (reboot)"},
     {"-i, --id ID", "Select the attribute with this XML ID"},
@@ -97,12 +97,11 @@ constexpr tool::ToolCommand failcount_commands[] = {
     {{"-D, --delete", "Clear the failures of the resource on the node", "--delete-attr"},
      "resource node operation",
      run_failcount_command}};
-constexpr tool::ToolOption failcount_options[] = {
-    {"-r, --resource ID", "Select the resource"},
-    {"-n, --operation NAME", "With -G, count only the failures of this operation"},
-    {"-I, --interval TIME", "With -n, select the operation that has this interval"},
-    node_option,
-    value_only_option};
+constexpr Option failcount_options[] = {{"-r, --resource ID", "Select the resource"},
+                                        {"-n, --operation NAME", "With -G, count only the failures of this operation"},
+                                        {"-I, --interval TIME", "With -n, select the operation that has this interval"},
+                                        node_option,
+                                        value_only_option};
 
 }  // namespace
 

@@ -77,7 +77,7 @@ int report_unknown_ticket(const std::string& id) {
   return exit_no_such_object;
 }
 
-int list_tickets(session::Session& session, const tool::Arguments& arguments, const std::string& id) {
+int list_tickets(session::Session& session, const Arguments& arguments, const std::string& id) {
   if (!id.empty() && !is_known_ticket(session, id)) return report_unknown_ticket(id);
   pugi::xml_document tickets;
   for (const auto& ticket : tickets_of(session).children("ticket_state"))
@@ -96,7 +96,7 @@ int list_tickets(session::Session& session, const tool::Arguments& arguments, co
   return exit_ok;
 }
 
-int show_ticket_xml(session::Session& session, const tool::Arguments& /*arguments*/, const std::string& id) {
+int show_ticket_xml(session::Session& session, const Arguments& /*arguments*/, const std::string& id) {
   const auto state = id.empty() ? tickets_of(session) : xml::child(tickets_of(session), "ticket_state", id);
   if (!state && !id.empty()) return report_unknown_ticket(id);
   write_text("State XML:\n\n" + xml::print(state));
@@ -106,7 +106,7 @@ int show_ticket_xml(session::Session& session, const tool::Arguments& /*argument
   return exit_ok;
 }
 
-int show_ticket_constraints(session::Session& session, const tool::Arguments& /*arguments*/, const std::string& id) {
+int show_ticket_constraints(session::Session& session, const Arguments& /*arguments*/, const std::string& id) {
   const auto constraints = ticket_constraints(session, id);
   if (constraints.empty()) {
     write_error("crm_ticket: Could not show ticket constraints: No such device or address");
@@ -126,7 +126,7 @@ int show_ticket_constraints(session::Session& session, const tool::Arguments& /*
   return exit_ok;
 }
 
-int show_ticket_attribute(session::Session& session, const tool::Arguments& arguments, const std::string& id) {
+int show_ticket_attribute(session::Session& session, const Arguments& arguments, const std::string& id) {
   const auto name = arguments.value("get-attr"), fallback = arguments.value("default");
   const auto value = xml::attribute(xml::child(tickets_of(session), "ticket_state", id), name);
   if (!value && !arguments.has("default")) return exit_no_such_object;
@@ -145,7 +145,7 @@ int report_force_required(const std::string& id, bool grants) {
 }
 
 /// Returns whether the command deletes the ticket or one of its existing attributes.
-bool deletes_state(const pugi::xml_node& current, const tool::Arguments& arguments) {
+bool deletes_state(const pugi::xml_node& current, const Arguments& arguments) {
   if (!current) return false;
   if (arguments.has("cleanup")) return true;
   for (const auto& name : arguments.values("delete-attr"))
@@ -159,7 +159,7 @@ bool deletes_state(const pugi::xml_node& current, const tool::Arguments& argumen
 /// Writing back an attribute that the command does not name could undo a concurrent revocation. The edit therefore
 /// contains only the named attributes, and needs no guard. A deletion is the exception: `modify` cannot remove an
 /// attribute, so the edit rewrites the ticket on the condition that this ticket has not changed.
-cib::Edit ticket_edit(const pugi::xml_node& current, const tool::Arguments& arguments, const std::string& id) {
+cib::Edit ticket_edit(const pugi::xml_node& current, const Arguments& arguments, const std::string& id) {
   const bool rewrites = deletes_state(current, arguments);
   pugi::xml_document document;
   auto ticket = rewrites ? document.append_copy(current) : document.append_child("ticket_state");
@@ -188,7 +188,7 @@ cib::Edit ticket_edit(const pugi::xml_node& current, const tool::Arguments& argu
 }
 
 /// Returns whether the command sets or deletes that attribute of the ticket.
-bool names_attribute(const tool::Arguments& arguments, std::string_view attribute) {
+bool names_attribute(const Arguments& arguments, std::string_view attribute) {
   for (const auto* option : {"set-attr", "delete-attr"})
     for (const auto& name : arguments.values(option))
       if (name == attribute) return true;
@@ -196,7 +196,7 @@ bool names_attribute(const tool::Arguments& arguments, std::string_view attribut
 }
 
 /// Runs a command that changes the ticket. Returns the exit code.
-int change(session::Session& session, const tool::Arguments& arguments, const std::string& id) {
+int change(session::Session& session, const Arguments& arguments, const std::string& id) {
   if (names_attribute(arguments, "id"))
     return report_usage_error("crm_ticket", msg::pacemaker_tool::ticket_id_read_only());
   if (arguments.count("set-attr") != arguments.count("attr-value"))
@@ -221,8 +221,8 @@ int change(session::Session& session, const tool::Arguments& arguments, const st
 }
 
 /// Opens the CIB and runs a command for the ticket that --ticket names.
-template <int (*command)(session::Session&, const tool::Arguments&, const std::string&), bool needs_id = false>
-int with_ticket(const tool::Arguments& arguments) {
+template <int (*command)(session::Session&, const Arguments&, const std::string&), bool needs_id = false>
+int with_ticket(const Arguments& arguments) {
   const auto id = arguments.value("ticket");
   if (needs_id && id.empty()) {
     write_error(fmt::format("crm_ticket: {}", msg::tool_input::ticket_missing()));
@@ -261,17 +261,17 @@ constexpr tool::ToolCommand ticket_commands[] = {
      ticket_changes,
      change_ticket},
     {{"-a, --activate", "Take the ticket out of standby"}, ticket_changes, change_ticket},
-    {{"-S, --set-attr NAME", "Set an attribute of the ticket to the value of -v"}, ticket_changes, change_ticket},
-    {{"-D, --delete-attr NAME", "Delete an attribute of the ticket"}, ticket_changes, change_ticket}};
+    {repeatable_option("-S, --set-attr NAME", "Set an attribute of the ticket to the value of -v"), ticket_changes,
+     change_ticket},
+    {repeatable_option("-D, --delete-attr NAME", "Delete an attribute of the ticket"), ticket_changes, change_ticket}};
 
-constexpr tool::ToolOption ticket_options[] = {
-    {"-t, --ticket TICKET", "Select the ticket"},
-    {"-v, --attr-value VALUE", "With -S, specify the new value"},
-    {"-d, --default VALUE", "With -G, print VALUE if the attribute is not set"},
-    {"-f, --force", "Confirm a command that grants or revokes the ticket"},
-    {"-n, --set-name ID", ""},
-    {"-i, --nvpair ID", ""},
-    quiet_option};
+constexpr Option ticket_options[] = {{"-t, --ticket TICKET", "Select the ticket"},
+                                     repeatable_option("-v, --attr-value VALUE", "With -S, specify the new value"),
+                                     {"-d, --default VALUE", "With -G, print VALUE if the attribute is not set"},
+                                     {"-f, --force", "Confirm a command that grants or revokes the ticket"},
+                                     {"-n, --set-name ID", ""},
+                                     {"-i, --nvpair ID", ""},
+                                     quiet_option};
 
 }  // namespace
 

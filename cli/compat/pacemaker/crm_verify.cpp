@@ -18,7 +18,7 @@ namespace {
 using cib_admin::Verdict;
 
 /// Returns the verdict for input that is unreadable or is not XML. The summary names the source of the input.
-Verdict unreadable(const tool::Arguments& arguments, UserMessage why) {
+Verdict unreadable(const Arguments& arguments, UserMessage why) {
   auto sentence = msg::tool_input::standard_input_unreadable().text();
   if (arguments.has("live-check")) sentence = "CIB query failed";
   else if (arguments.has("xml-file") && arguments.value("xml-file") != "-") sentence = msg::tool_input::file_unreadable(arguments.value("xml-file")).text();
@@ -27,7 +27,7 @@ Verdict unreadable(const tool::Arguments& arguments, UserMessage why) {
 }
 
 /// What is to be checked, or how it ends without it. Of several sources the first one here counts, as in the field's program.
-tl::expected<std::string, Verdict> text_of(const tool::Arguments& arguments) {
+tl::expected<std::string, Verdict> text_of(const Arguments& arguments) {
   if (arguments.has("live-check")) return cib_admin::read_cib_to_verify(arguments.value("root"));
   const auto file = arguments.value("xml-file");
   const bool is_file = arguments.has("xml-file") && file != "-";
@@ -39,7 +39,7 @@ tl::expected<std::string, Verdict> text_of(const tool::Arguments& arguments) {
   return std::move(*text);
 }
 
-Verdict check(const std::string& text, const tool::Arguments& arguments) {
+Verdict check(const std::string& text, const Arguments& arguments) {
   const auto tree = xml::parse(text);
   if (!tree) return unreadable(arguments, tree.error().reason);
   if (!(*tree)->child("cib"))
@@ -51,7 +51,7 @@ Verdict check(const std::string& text, const tool::Arguments& arguments) {
                                      : cib_admin::verify_text(text);
 }
 
-int verify(const tool::Arguments& arguments) {
+int verify(const Arguments& arguments) {
   const auto text = text_of(arguments);
   const auto verdict = text ? check(*text, arguments) : text.error();
   if (!arguments.has("quiet")) cib_admin::print_verdict(verdict, arguments.count("verbose"));
@@ -72,7 +72,7 @@ constexpr tool::ToolCommand verify_commands[] = {
     {{"-X, --xml-text XML", "Check the given XML"}, "save-xml verbose", verify},
     {{"-p, --xml-pipe", "Read the CIB from standard input"}, "save-xml verbose", verify}};
 
-constexpr tool::ToolOption verify_options[] = {
+constexpr Option verify_options[] = {
     {"-S, --save-xml FILE", "Save the checked CIB to FILE"},
     {"-V, --verbose", "Show the errors; specify twice to also show warnings"},
     {"-q, --quiet", "Report the result only in the exit status"},

@@ -40,7 +40,7 @@ int print_state(session::Session& session, const std::string& requested, bool qu
   return report("crmadmin", {msg::pacemaker_tool::cluster_not_running_on_node(node), ErrorKind::timeout});
 }
 
-int print_nodes(const session::Session& session, const tool::Arguments& arguments) {
+int print_nodes(const session::Session& session, const Arguments& arguments) {
   const auto wanted = split(arguments.value("nodes"), ',');
   const auto now = io::local_now();
   const auto cluster = scheduler::read_cluster_state(session.document(), now.at, now.utc_offset);
@@ -63,7 +63,7 @@ int print_nodes(const session::Session& session, const tool::Arguments& argument
   return exit_ok;
 }
 
-int run_admin_command(const tool::Arguments& arguments) {
+int run_admin_command(const Arguments& arguments) {
   constexpr auto default_timeout = std::chrono::seconds(30);
   auto session = open_with_timeout(arguments, default_timeout);
   if (!session) return report("crmadmin", session.error());
@@ -97,7 +97,7 @@ constexpr tool::ToolCommand admin_commands[] = {
      run_admin_command},
     {{"-P, --pacemakerd", "Show whether the cluster is running on this node"}, "timeout", run_admin_command}};
 
-constexpr tool::ToolOption admin_options[] = {
+constexpr Option admin_options[] = {
     {"-B, --bash-export", "With -N, print each node as 'export NAME=ID'"},
     {"-q, --quiet", "Print only the result"},
     {"-t, --timeout TIME", "Fail if there is no answer within this time (default: 30s)"},

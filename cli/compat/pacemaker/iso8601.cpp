@@ -19,7 +19,7 @@ constexpr int exit_invalid_time = 2;
 /// Writes the results that the options request.
 class TimeWriter {
  public:
-  explicit TimeWriter(const tool::Arguments& arguments) : arguments_(arguments) {}
+  explicit TimeWriter(const Arguments& arguments) : arguments_(arguments) {}
 
   /// Returns the time that --expected applies to: the date plus the duration.
   Result<std::optional<LocalTime>> write_all() {
@@ -84,13 +84,13 @@ class TimeWriter {
     return write_value("Duration ends at", "duration_ends", text_of(*end, true));
   }
 
-  const tool::Arguments& arguments_;
+  const Arguments& arguments_;
   LocalTime now_ = io::local_now();
   std::optional<LocalTime> time_;
   std::optional<rules::Span> span_;
 };
 
-int show_times(const tool::Arguments& arguments) {
+int show_times(const Arguments& arguments) {
   TimeWriter writer(arguments);
   const auto time = writer.write_all();
   if (!time) {
@@ -113,13 +113,12 @@ constexpr tool::ToolCommand time_commands[] = {
      show_times},
     {{"-D, --duration DURATION", "Show a duration, such as P1M or PT90S, and add it to the date"}, "", show_times}};
 
-constexpr tool::ToolOption time_options[] = {
-    {"-E, --expected TEXT", "Exit with status 1 unless the resulting date is TEXT"},
-    {"-s, --seconds", "Show times as seconds since the start of the year 1"},
-    {"-S, --epoch", "Show times as seconds since the start of 1970"},
-    {"-L, --local", "Keep the UTC offset of a time instead of converting it to UTC"},
-    {"-O, --ordinal", "Show dates as a year and a day of the year"},
-    {"-W, --week", "Show dates as a year, a week and a day of the week"}};
+constexpr Option time_options[] = {{"-E, --expected TEXT", "Exit with status 1 unless the resulting date is TEXT"},
+                                   {"-s, --seconds", "Show times as seconds since the start of the year 1"},
+                                   {"-S, --epoch", "Show times as seconds since the start of 1970"},
+                                   {"-L, --local", "Keep the UTC offset of a time instead of converting it to UTC"},
+                                   {"-O, --ordinal", "Show dates as a year and a day of the year"},
+                                   {"-W, --week", "Show dates as a year, a week and a day of the week"}};
 
 }  // namespace
 

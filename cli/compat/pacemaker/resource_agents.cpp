@@ -23,14 +23,14 @@ int nothing_found(const std::string& what, int code, const char* code_text) {
 
 }  // namespace
 
-int list_standards(const tool::Arguments& /*arguments*/) {
+int list_standards(const Arguments& /*arguments*/) {
   const auto names = metadata::standards();
   return print_names(
       names, add_element(xml_result(), "list", {{"name", "standards"}, {"count", std::to_string(names.size())}}),
       "item");
 }
 
-int list_providers(const tool::Arguments& arguments) {
+int list_providers(const Arguments& arguments) {
   const auto type = arguments.value("list-ocf-alternatives");
   const auto found = metadata::providers(type);
   if (found.empty())
@@ -41,7 +41,7 @@ int list_providers(const tool::Arguments& arguments) {
   return print_names(found, list, "provider");
 }
 
-int list_agents(const tool::Arguments& arguments) {
+int list_agents(const Arguments& arguments) {
   const auto wanted = arguments.value("list-agents");
   const auto colon = wanted.find(':');
   const auto standard = wanted.substr(0, colon);
@@ -56,7 +56,7 @@ int list_agents(const tool::Arguments& arguments) {
   return print_names(found, list, "agent");
 }
 
-int show_metadata(const tool::Arguments& arguments) {
+int show_metadata(const Arguments& arguments) {
   const auto name = arguments.value("show-metadata");
   const auto agent = metadata::parse_agent(name);
   if (!agent) return nothing_found(agent.error().message, exit_no_such_object, "No such object");

@@ -18,7 +18,7 @@ namespace {
 using fencing::CommandOutput;
 
 /// Parses a duration option. Returns 0 if it is missing. `--delay -1`, which disables all fencing delays, gives -1 ms.
-Result<std::chrono::milliseconds> duration_option(const tool::Arguments& arguments, const std::string& name) {
+Result<std::chrono::milliseconds> duration_option(const Arguments& arguments, const std::string& name) {
   if (!arguments.has(name)) return std::chrono::milliseconds(0);
   const auto text = arguments.value(name);
   if (name == "delay" && text == "-1") return std::chrono::milliseconds(-1);
@@ -27,7 +27,7 @@ Result<std::chrono::milliseconds> duration_option(const tool::Arguments& argumen
 }
 
 /// Completes a fencing request from the options, sends it to the cluster and waits for the result.
-Status request_fencing(const tool::Arguments& arguments, resmgr::FenceOrder request) {
+Status request_fencing(const Arguments& arguments, resmgr::FenceOrder request) {
   for (const auto& [name, member] : {std::pair("timeout", &resmgr::FenceOrder::timeout),
                                      {"delay", &resmgr::FenceOrder::delay},
                                      {"tolerance", &resmgr::FenceOrder::tolerance}}) {
@@ -40,21 +40,21 @@ Status request_fencing(const tool::Arguments& arguments, resmgr::FenceOrder requ
   return node_admin::fence_node(std::move(request), arguments.value("root"));
 }
 
-Status fence(const tool::Arguments& arguments, const std::string& node, CommandOutput&) {
+Status fence(const Arguments& arguments, const std::string& node, CommandOutput&) {
   return request_fencing(arguments, {.node = node, .action = "off"});
 }
-Status reboot(const tool::Arguments& arguments, const std::string& node, CommandOutput&) {
+Status reboot(const Arguments& arguments, const std::string& node, CommandOutput&) {
   return request_fencing(arguments, {.node = node, .action = "reboot"});
 }
-Status unfence(const tool::Arguments& arguments, const std::string& node, CommandOutput&) {
+Status unfence(const Arguments& arguments, const std::string& node, CommandOutput&) {
   return request_fencing(arguments, {.node = node, .action = "on"});
 }
-Status confirm(const tool::Arguments& arguments, const std::string& node, CommandOutput&) {
+Status confirm(const Arguments& arguments, const std::string& node, CommandOutput&) {
   return request_fencing(arguments, {.node = node, .action = "off", .confirm = true});
 }
 
 /// Rejects --register and --deregister. In Relevo, fence devices exist only as resources in the CIB.
-Status refuse_registration(const tool::Arguments&, const std::string& device, CommandOutput&) {
+Status refuse_registration(const Arguments&, const std::string& device, CommandOutput&) {
   return fail(ErrorKind::unsupported, msg::pacemaker_tool::registration_unsupported(device));
 }
 
@@ -68,7 +68,7 @@ edit::FenceTarget target_of(const std::string& word) {
 }
 
 /// Adds or removes a fencing level in the CIB. `word` is its target.
-Status change_level(const tool::Arguments& arguments, const std::string& word, bool adds) {
+Status change_level(const Arguments& arguments, const std::string& word, bool adds) {
   const auto devices = arguments.values("device");
   if (!arguments.has("index") || (adds && devices.empty()))
     return fail(ErrorKind::invalid, adds ? msg::pacemaker_tool::level_index_and_devices_required()
@@ -86,17 +86,17 @@ Status change_level(const tool::Arguments& arguments, const std::string& word, b
     return cib::Edit{std::move(change.operations)};
   });
 }
-Status add_level(const tool::Arguments& arguments, const std::string& target, CommandOutput&) {
+Status add_level(const Arguments& arguments, const std::string& target, CommandOutput&) {
   return change_level(arguments, target, true);
 }
-Status remove_level(const tool::Arguments& arguments, const std::string& target, CommandOutput&) {
+Status remove_level(const Arguments& arguments, const std::string& target, CommandOutput&) {
   return change_level(arguments, target, false);
 }
 
 /// Runs a command with the value of its option, and writes its result. Returns the exit code.
-int run_command(fencing::Command command, const tool::Arguments& arguments) {
+int run_command(fencing::Command command, const Arguments& arguments) {
   std::string value;
-  for (const auto& known : stonith_admin_tool.commands) value = arguments.value(tool::long_name(known.option), value);
+  for (const auto& known : stonith_admin_tool.commands) value = arguments.value(known.option.key(), value);
   CommandOutput result{"", xml_result()};
   const auto done = command(arguments, value, result);
   write_text(result.text);
@@ -106,7 +106,7 @@ int run_command(fencing::Command command, const tool::Arguments& arguments) {
 }
 
 template <fencing::Command command>
-int with_output_of(const tool::Arguments& arguments) {
+int with_output_of(const Arguments& arguments) {
   return run_command(command, arguments);
 }
 
@@ -154,7 +154,7 @@ constexpr tool::ToolCommand fence_commands[] = {
     {{"-h, --last NODE", "Show when the node was last fenced"}, "as-node-id", with_output_of<fencing::last_fenced>}};
 
 // pcs looks for --history, --broadcast and --cleanup in the help.
-constexpr tool::ToolOption fence_options[] = {
+constexpr Option fence_options[] = {
     {"-t, --timeout SECONDS", "Set the fencing timeout for each device (default: the stonith-timeout property)"},
     {"-y, --delay SECONDS", "Wait before fencing; -1 also disables the delays of the devices"},
     {"--tolerance SECONDS", "Skip the action if it has succeeded within this time"},
@@ -165,10 +165,11 @@ constexpr tool::ToolOption fence_options[] = {
     {"-b, --broadcast", "With -H, use the history of all nodes (default)"},
     {"-n, --as-node-id", "With -h, treat NODE as a node ID"},
     {"-a, --agent AGENT", "Select the fence agent"},
-    {"-o, --option NAME=VALUE", "With -K, specify a device parameter"},
-    {"-e, --env-option NAME", "With -K, read a device parameter from $OCF_RESKEY_NAME"},
+    repeatable_option("-o, --option NAME=VALUE", "With -K, specify a device parameter"),
+    repeatable_option("-e, --env-option NAME", "With -K, read a device parameter from $OCF_RESKEY_NAME"),
     {"-i, --index LEVEL", "With -r or -d, select the fencing level"},
-    {"-v, --device DEVICE", "With -r or -d, specify a device of the level; repeat it for several devices"}};
+    repeatable_option("-v, --device DEVICE",
+                      "With -r or -d, specify a device of the level; repeat it for several devices")};
 
 }  // namespace
 
@@ -182,7 +183,7 @@ const tool::Tool stonith_admin_tool{.name = "stonith_admin",
 
 int stonith_admin(const std::vector<std::string>& args) {
   // The other tools report an unknown format with exit code 1.
-  const auto format = tool::parse(stonith_admin_tool, args).value_or(tool::Arguments()).value("output-as", "text");
+  const auto format = tool::parse(stonith_admin_tool, args).value_or(Arguments()).value("output-as", "text");
   if (format != "text" && format != "xml" && format != "none")
     return report_usage_error("stonith_admin", msg::pacemaker_tool::invalid_fencing_output_format(format));
   return tool::run(stonith_admin_tool, args);

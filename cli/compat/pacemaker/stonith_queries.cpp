@@ -102,7 +102,7 @@ std::vector<resmgr::Fence> fences_of(const session::Session& session, const std:
 }
 
 /// Returns the device parameters from --option and --env-option.
-Result<edit::Pairs> options_of(const tool::Arguments& arguments) {
+Result<edit::Pairs> options_of(const Arguments& arguments) {
   edit::Pairs pairs;
   for (const auto& word : arguments.values("option")) {
     const auto equals = word.find('=');
@@ -115,14 +115,14 @@ Result<edit::Pairs> options_of(const tool::Arguments& arguments) {
   return pairs;
 }
 
-Result<std::string> agent_of(const tool::Arguments& arguments) {
+Result<std::string> agent_of(const Arguments& arguments) {
   if (auto type = arguments.value("agent"); !type.empty()) return type;
   return fail(ErrorKind::invalid, msg::pacemaker_tool::fence_agent_required());
 }
 
 }  // namespace
 
-Status list_devices(const tool::Arguments& arguments, const std::string&, CommandOutput& result) {
+Status list_devices(const Arguments& arguments, const std::string&, CommandOutput& result) {
   const auto session = session::Session::open_for_tool(arguments.value("root"));
   if (!session) return pass(session.error());
   const FencingConfig config(*session);
@@ -133,7 +133,7 @@ Status list_devices(const tool::Arguments& arguments, const std::string&, Comman
   return {};
 }
 
-Status list_devices_for(const tool::Arguments& arguments, const std::string& word, CommandOutput& result) {
+Status list_devices_for(const Arguments& arguments, const std::string& word, CommandOutput& result) {
   const auto session = session::Session::open_for_tool(arguments.value("root"));
   if (!session) return pass(session.error());
   const auto node = full_name(*session, word);
@@ -145,7 +145,7 @@ Status list_devices_for(const tool::Arguments& arguments, const std::string& wor
   return {};
 }
 
-Status list_targets(const tool::Arguments& arguments, const std::string& id, CommandOutput& result) {
+Status list_targets(const Arguments& arguments, const std::string& id, CommandOutput& result) {
   const auto session = session::Session::open_for_tool(arguments.value("root"));
   if (!session) return pass(session.error());
   const FencingConfig config(*session);
@@ -158,12 +158,12 @@ Status list_targets(const tool::Arguments& arguments, const std::string& id, Com
   return {};
 }
 
-Status list_agents(const tool::Arguments&, const std::string&, CommandOutput& result) {
+Status list_agents(const Arguments&, const std::string&, CommandOutput& result) {
   put_list(result, installed, metadata::types("stonith"));
   return {};
 }
 
-Status show_metadata(const tool::Arguments& arguments, const std::string&, CommandOutput& result) {
+Status show_metadata(const Arguments& arguments, const std::string&, CommandOutput& result) {
   const auto type = agent_of(arguments);
   if (!type) return pass(type.error());
   auto text = metadata::metadata({"stonith", "", *type});
@@ -173,7 +173,7 @@ Status show_metadata(const tool::Arguments& arguments, const std::string&, Comma
   return {};
 }
 
-Status validate(const tool::Arguments& arguments, const std::string&, CommandOutput& result) {
+Status validate(const Arguments& arguments, const std::string&, CommandOutput& result) {
   const auto type = agent_of(arguments);
   if (!type) return pass(type.error());
   const auto options = options_of(arguments);
@@ -204,7 +204,7 @@ Status validate(const tool::Arguments& arguments, const std::string&, CommandOut
   return {};
 }
 
-Status query(const tool::Arguments& arguments, const std::string& id, CommandOutput&) {
+Status query(const Arguments& arguments, const std::string& id, CommandOutput&) {
   const auto session = session::Session::open_for_tool(arguments.value("root"));
   if (!session) return pass(session.error());
   const FencingConfig config(*session);
@@ -220,7 +220,7 @@ Status query(const tool::Arguments& arguments, const std::string& id, CommandOut
   return fail(msg::pacemaker_tool::fence_device_not_monitored(id));
 }
 
-Status history(const tool::Arguments& arguments, const std::string& word, CommandOutput& result) {
+Status history(const Arguments& arguments, const std::string& word, CommandOutput& result) {
   const auto node = word == "*" ? "" : word;
   auto session = session::Session::open_for_tool(arguments.value("root"));
   if (!session) return pass(session.error());
@@ -251,7 +251,7 @@ Status history(const tool::Arguments& arguments, const std::string& word, Comman
   return {};
 }
 
-Status last_fenced(const tool::Arguments& arguments, const std::string& word, CommandOutput& result) {
+Status last_fenced(const Arguments& arguments, const std::string& word, CommandOutput& result) {
   const auto session = session::Session::open_for_tool(arguments.value("root"));
   if (!session) return pass(session.error());
   const auto node = arguments.has("as-node-id") ? name_of(*session, word) : word;

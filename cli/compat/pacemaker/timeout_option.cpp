@@ -8,7 +8,7 @@
 
 namespace relevo::cli::pacemaker {
 
-Result<session::Session> open_with_timeout(const tool::Arguments& arguments, std::optional<Duration> fallback) {
+Result<session::Session> open_with_timeout(const Arguments& arguments, std::optional<Duration> fallback) {
   const auto text = arguments.value("timeout", "0");
   const auto time = parse_duration(text);
   if (!time) return fail(ErrorKind::invalid, msg::pacemaker_tool::invalid_timeout(text));

@@ -11,6 +11,6 @@ extern const tool::Tool attrd_updater_tool, cibadmin_tool, crm_attribute_tool, c
     crm_verify_tool, crmadmin_tool, stonith_admin_tool;
 
 /// The --quiet option of the tools in which it has no other effect.
-inline constexpr tool::ToolOption quiet_option{"-Q, --quiet", "Omit warnings about options that have no effect"};
+inline constexpr Option quiet_option{"-Q, --quiet", "Omit warnings about options that have no effect"};
 
 }  // namespace relevo::cli::pacemaker

@@ -64,7 +64,7 @@ Rows best_forms(Rows forms, const Words& operands) {
 }  // namespace
 
 Command usage_fallback(std::string_view names, std::string_view topic) {
-  return {names, "", [topic](const Arguments&) -> Status { return usage_error(topic); }};
+  return {names, "", "", [topic](const Arguments&) -> Status { return usage_error(topic); }};
 }
 
 int report_failure(const Error& error) {

@@ -15,6 +15,7 @@
 #include "cli/support/usage_match.hpp"
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/metadata/catalogue.hpp"
 #include "resmgr/model/agent_class.hpp"
@@ -87,7 +88,7 @@ std::vector<std::string> names_for(const std::string& placeholder, const Complet
   if (placeholder == "BUNDLE") return ids_in(document, "resources", "bundle");
   auto ids = edit::resource_ids(document);
   std::erase_if(ids, [&](const auto& id) {
-    const bool is_device = model::is_fence_class(xml::attribute_or(*edit::find_resource(document, id), "class"));
+    const bool is_device = cib::ResourceView(*edit::find_resource(document, id)).is_fence_device();
     return is_device != (placeholder == "DEVICE");
   });
   return ids;

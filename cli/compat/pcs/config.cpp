@@ -17,8 +17,8 @@
 #include "common/config/cluster_config.hpp"
 #include "common/io/file.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/lookup.hpp"
-#include "resmgr/model/agent_class.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
@@ -31,9 +31,7 @@ std::string indented(const std::string& text, const std::string& indent) {
   return out;
 }
 
-bool is_fence_device(const pugi::xml_node& resource) {
-  return model::is_fence_class(xml::attribute_or(resource, "class"));
-}
+bool is_fence_device(const pugi::xml_node& resource) { return cib::ResourceView(resource).is_fence_device(); }
 
 /// Formats either the top-level fence devices or all other resources.
 std::string resources_text(const cib::Document& document, bool fence_devices) {

@@ -10,7 +10,7 @@
 #include "common/message/codes/resource_edit.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/properties.hpp"
-#include "resmgr/cib/templates.hpp"
+#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/remote_nodes.hpp"
 #include "resmgr/edit/resource_settings.hpp"
@@ -97,7 +97,7 @@ void check_resource_update(const edit::EditContext& context, const Arguments& ar
                            const edit::Update& wanted, edit::EditResult& change) {
   if (!change.errors.empty()) return;
   const auto resource = *edit::find_resource(context.document, id);
-  const auto guest = edit::value_or(edit::configured_pairs(resource, "meta_attributes"), "remote-node");
+  const auto guest = cib::ResourceView(resource).own_meta("remote-node");
   if (const auto new_guest = edit::value_or(wanted.meta, "remote-node", guest); new_guest != guest) {
     check_guest_definition(context, wanted.meta, change);
     if (new_guest.empty()) change.add_forceable_error(context, msg::resource_edit::removes_guest_node(id));
@@ -106,8 +106,9 @@ void check_resource_update(const edit::EditContext& context, const Arguments& ar
   const auto agent = edit::agent_of(resource);
   if (model::is_fence_class(agent.standard)) warn_about_unknown_hosts(context.document, wanted.parameters, change);
   if (wanted.parameters.empty() && !arguments.has("--agent-validation")) return;
-  const auto existing = edit::merged_pairs(edit::configured_pairs(cib::template_of(resource), "instance_attributes"),
-                                           edit::configured_pairs(resource, "instance_attributes"));
+  const auto existing =
+      edit::merged_pairs(edit::configured_pairs(cib::ResourceView(resource).template_element(), "instance_attributes"),
+                         edit::configured_pairs(resource, "instance_attributes"));
   const auto parameters = edit::merged_pairs(existing, wanted.parameters);
   run_agent_validation(context, arguments, agent, id, secrets::with_encrypted_values(resource, parameters), change);
 }

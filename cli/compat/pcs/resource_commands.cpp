@@ -10,7 +10,7 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/resource_edit.hpp"
 #include "common/xml/tree.hpp"
-#include "resmgr/cib/templates.hpp"
+#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/clones.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/metadata/resource_agents.hpp"
@@ -55,7 +55,7 @@ Lines create_commands(const pugi::xml_node& primitive) {
   Lines lines{fmt::format("pcs {} create --no-default-ops --force -- {} {}", family, id_word(primitive),
                           shell_quote(is_device ? agent.type : to_string(agent)))};
   add_pairs(lines, "  ", exported_pairs(primitive, "instance_attributes"));
-  if (const auto base = cib::template_of(primitive)) warn_not_exported(base);
+  if (const auto base = cib::ResourceView(primitive).template_element()) warn_not_exported(base);
   for (const auto& found :
        primitive.select_nodes("operations[@id-ref] | operations/op[@id-ref] | operations/op/meta_attributes"))
     warn_not_exported(found.node());

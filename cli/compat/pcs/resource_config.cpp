@@ -13,6 +13,7 @@
 #include "cli/support/output.hpp"
 #include "common/message/codes/pcs.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/draft.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/pairs.hpp"
@@ -128,8 +129,7 @@ Result<std::vector<pugi::xml_node>> chosen(const cib::Document& document, const 
   if (ids.empty()) {
     const auto resources = document.section("resources");
     for (auto r = xml::first_element(resources); r; r = xml::next_element(r))
-      if (std::string_view(r.name()) != "template" && !model::is_fence_class(xml::attribute_or(r, "class")))
-        list.push_back(r);
+      if (std::string_view(r.name()) != "template" && !cib::ResourceView(r).is_fence_device()) list.push_back(r);
     return list;
   }
   for (const auto& id : edit::without_duplicates(ids)) {

@@ -15,6 +15,7 @@
 #include "common/message/codes/pcs.hpp"
 #include "common/message/codes/resource_edit.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/move_constraints.hpp"
 #include "resmgr/edit/resource_settings.hpp"
@@ -35,9 +36,7 @@ std::optional<std::chrono::milliseconds> parse_lifetime(const std::string& text)
 }
 
 bool can_be_promoted(const pugi::xml_node& resource) {
-  const std::string_view kind = resource.name();
-  const auto promotable = edit::value_or(edit::configured_pairs(resource, "meta_attributes"), "promotable");
-  return kind == "master" || kind == "bundle" || (kind == "clone" && parse_bool(promotable).value_or(false));
+  return std::string_view(resource.name()) == "bundle" || cib::ResourceView(resource).is_promotable();
 }
 
 /// RESOURCE [NODE] [lifetime=DURATION]

@@ -27,8 +27,8 @@
 #include "common/message/codes/pcs.hpp"
 #include "common/message/codes/pcs_options.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/lookup.hpp"
-#include "resmgr/model/agent_class.hpp"
 #include "resmgr/status/cluster_view.hpp"
 #include "resmgr/status/json.hpp"
 #include "resmgr/status/membership_settings.hpp"
@@ -237,7 +237,7 @@ Result<cib::Document> chosen_part(const Session& session, const Arguments& argum
     names = std::move(*found);
   }
   const auto is_wanted = [&](const pugi::xml_node& primitive) {
-    if (model::is_fence_class(xml::attribute_or(primitive, "class")) != fence_devices) return false;
+    if (cib::ResourceView(primitive).is_fence_device() != fence_devices) return false;
     for (auto element = primitive; element; element = element.parent())
       if (names.contains(std::string(xml::attribute_or(element, "id")))) return true;
     return names.empty();

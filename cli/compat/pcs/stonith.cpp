@@ -19,6 +19,7 @@
 #include "cli/support/output.hpp"
 #include "common/message/codes/pcs.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/model/agent_class.hpp"
 
@@ -65,7 +66,7 @@ Status show_devices(const Arguments& arguments) {
   if (chosen.empty() && !missing.empty()) return fail(ErrorKind::not_found, join_messages(missing, "\nError: "));
   for (const auto& message : missing) print_warning(message);
   for (const auto& resource : edit::primitives_in(session->document().section("resources")))
-    if (arguments.empty() && model::is_fence_class(xml::attribute_or(resource, "class"))) chosen.push_back(resource);
+    if (arguments.empty() && cib::ResourceView(resource).is_fence_device()) chosen.push_back(resource);
   const auto format = output_format(arguments);
   if (!format) return pass(format.error());
   const auto shown = with_displayed_secrets(session->document(), arguments);

@@ -7,8 +7,8 @@
 #include <map>
 
 #include "cli/sbd_admin/devices.hpp"
+#include "cli/support/commands.hpp"
 #include "cli/support/exit_codes.hpp"
-#include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
 #include "common/message/codes/command.hpp"
 #include "common/message/codes/sbd.hpp"
@@ -114,40 +114,47 @@ Status execute(Request& request) {
   return fail(msg::command::usage(usage));
 }
 
+int run_sbd(const Arguments& args) {
+  Request request;
+  request.devices = args.values("d");
+  request.local_name = args.value("n");
+  request.timeouts["watchdog-timeout"] = args.value("1");
+  request.timeouts["allocate-timeout"] = args.value("2");
+  request.timeouts["loop-timeout"] = args.value("3");
+  request.timeouts["msgwait-timeout"] = args.value("4");
+  request.io_timeout = args.number("I", request.io_timeout);
+  request.words = args.words();
+  const auto done = execute(request);
+  return done ? exit_ok : print_error(Error(done.error().reason));
+}
+
 }  // namespace
 
 int run(const std::vector<std::string>& args) {
-  Request request;
-  bool no_realtime = false, verbose = false;
-  std::string warning_time;
-  Options options(usage,
-                  "Initialize and inspect SBD devices, and write messages to their slots.\n"
-                  "TYPE is test, reset, off, crashdump, exit or clear. The node name LOCAL means this host.\n"
-                  "Warning: 'create' overwrites the start of each device, and does not ask for confirmation.\n\n"
-                  "Example:\n"
-                  "  sbd -d /dev/disk/by-id/wwn-0x5000 list");
-  options.values("-d", "DEVICE", "Use this SBD device; may be given up to three times (default: $SBD_DEVICE)",
-                 request.devices);
-  options.value("-n", "NAME", "Use NAME as the name of this host", request.local_name);
-  options.value("-1", "SECONDS", "Set the watchdog timeout for 'create' (default: $SBD_WATCHDOG_TIMEOUT or 5)",
-                request.timeouts["watchdog-timeout"]);
-  options.value("-2", "SECONDS", "Set the slot allocation timeout for 'create' (default: 2)",
-                request.timeouts["allocate-timeout"]);
-  options.value("-3", "SECONDS", "Set the loop timeout for 'create' (default: 1)", request.timeouts["loop-timeout"]);
-  options.value("-4", "SECONDS", "Set the msgwait timeout for 'create' (default: 10)",
-                request.timeouts["msgwait-timeout"]);
-  options.number("-I", "Wait at most N seconds for a device (default: 3)", request.io_timeout, 1, 3600);
-  options.flag("-R", "Run without real-time priority (default)", no_realtime);
-  options.flag("-v", "Print the cause of each failure (default)", verbose);
-  options.ignored("-D", "'sbd' has no debug output");
-  options.value("-5", "SECONDS", "Has no effect, because it concerns only the daemon of the sbd package", warning_time);
   auto normalized = args;
   std::ranges::replace_if(normalized, [](const std::string& word) { return word == "-vv" || word == "-vvv"; }, "-v");
-  if (const auto ended = options.words(1, 3).parse_or_end(normalized, request.words))
-    return *ended == exit_ok ? exit_ok : exit_failed;
-  if (!warning_time.empty()) warn_no_effect("-5");
-  const auto done = execute(request);
-  return done ? exit_ok : print_error(Error(done.error().reason));
+  return run_with_usage(
+      "sbd",
+      Usage(
+          std::string_view(usage).substr(4), 1, 3,
+          "Initialize and inspect SBD devices, and write messages to their slots.\n"
+          "TYPE is test, reset, off, crashdump, exit or clear. The node name LOCAL means this host.\n"
+          "Warning: 'create' overwrites the start of each device, and does not ask for confirmation.\n\n"
+          "Example:\n"
+          "  sbd -d /dev/disk/by-id/wwn-0x5000 list",
+          {repeatable_option("-d DEVICE", "Use this SBD device; may be given up to three times (default: $SBD_DEVICE)"),
+           {"-n NAME", "Use NAME as the name of this host"},
+           {"-1 SECONDS", "Set the watchdog timeout for 'create' (default: $SBD_WATCHDOG_TIMEOUT or 5)"},
+           {"-2 SECONDS", "Set the slot allocation timeout for 'create' (default: 2)"},
+           {"-3 SECONDS", "Set the loop timeout for 'create' (default: 1)"},
+           {"-4 SECONDS", "Set the msgwait timeout for 'create' (default: 10)"},
+           number_option("-I N", "Wait at most N seconds for a device (default: 3)", 1, 3600),
+           {"-R", "Run without real-time priority (default)"},
+           {"-v", "Print the cause of each failure (default)"},
+           {"-D", "Ignored; 'sbd' has no debug output"},
+           {"-5 SECONDS", "Ignored; it concerns only the daemon of the sbd package"}},
+          exit_failed),
+      run_sbd, normalized);
 }
 
 }  // namespace relevo::cli::sbd_tool

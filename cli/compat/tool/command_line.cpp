@@ -5,6 +5,7 @@
 
 #include <cstdio>
 
+#include "cli/compat/tool/declared_tool.hpp"
 #include "cli/support/completion.hpp"
 #include "common/message/codes/cli.hpp"
 
@@ -18,17 +19,18 @@ std::optional<int> CommandLine::begin(const std::vector<std::string>& args, Argu
 }
 
 std::optional<int> CommandLine::parse(const std::vector<std::string>& args, Arguments& arguments) const {
-  auto parsed = Arguments::parse(args, options());
+  auto parsed = Arguments::parse(args, options);
   if (!parsed) {
     (void)complain(parsed.error().reason);
     return wrong_words;
   }
   arguments = std::move(*parsed);
+  warn_about_repeated_options(arguments);
   return std::nullopt;
 }
 
 int CommandLine::show_usage() const {
-  print_help(usage, table_of(options()));
+  print_help(introduction + options_help(options), table_of(options));
   return 0;
 }
 

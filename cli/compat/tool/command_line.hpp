@@ -7,19 +7,23 @@
 #include <string>
 #include <vector>
 
-#include "cli/compat/tool/arguments.hpp"
 #include "cli/supervisor/membership_query.hpp"
+#include "cli/support/options.hpp"
 
 namespace relevo::cli::tool {
 
 /// The one code of Corosync's programs for whatever goes wrong. Pacemaker's have more: exit.hpp.
 constexpr int corosync_failed = 1;
 
+/// The options of all Corosync tools.
+inline constexpr Option help_option{"-h, --help", "Show this help and exit"};
+inline constexpr Option version_option{"-V, --version", "Show the version and exit"};
+
 /// What a program is called and what it takes.
 struct CommandLine {
   const char* program;
-  const char* usage;
-  const std::vector<Option>& (*options)();
+  const char* introduction;  ///< the first lines of the help
+  std::span<const Option> options;
   int wrong_words = corosync_failed;  ///< exit code for options that do not exist
   /// The first line when nobody answers or this user may not ask, as the users of the original know it. Its {code} and {name}
   /// are the original's error.

@@ -10,21 +10,13 @@
 #include <string_view>
 #include <vector>
 
-#include "cli/compat/tool/arguments.hpp"
+#include "cli/support/options.hpp"
 
 namespace relevo::cli::tool {
 
-/// An option that modifies a command.
-struct ToolOption {
-  /// For example `-N, --node NODE`, `--all`, or `--validate [LEVEL]` for an optional value.
-  std::string_view synopsis;
-  std::string_view help;       ///< one or more lines; empty if no command uses the option
-  std::string_view aliases{};  ///< further names, which the help omits, such as `-U --uname`
-};
-
 /// A command, and the option that selects it.
 struct ToolCommand {
-  ToolOption option;
+  Option option;
   /// The long names of the options that affect the command, separated by spaces. `OPERANDS` stands for the operands.
   std::string_view uses;
   int (*run)(const Arguments&);
@@ -38,7 +30,7 @@ struct Tool {
   const char* name;
   std::string_view introduction;  ///< the first lines of the help
   std::span<const ToolCommand> commands;
-  std::span<const ToolOption> options;
+  std::span<const Option> options;
   std::string_view default_command{};  ///< a long name; if empty, a command is required
   CommandConflict conflict = CommandConflict::refuse;
   /// The options that are an error instead of a warning if the command does not use them. See ToolCommand::uses.
@@ -46,8 +38,10 @@ struct Tool {
   std::string_view own_format = "text";  ///< a further value of --output-as, which the commands write as text
 };
 
-/// Returns the first long name of an option, without dashes. Arguments stores the option under this name.
-[[nodiscard]] std::string long_name(const ToolOption& option);
+/// Returns the help lines of the options.
+[[nodiscard]] std::string options_help(std::span<const Option> options);
+/// Prints a warning for each option of which only the last value is used.
+void warn_about_repeated_options(const Arguments& arguments);
 /// Returns whether the option with this long name affects the command.
 [[nodiscard]] bool uses(const ToolCommand& command, std::string_view name);
 /// Returns the given operands and options that do not affect the command.

@@ -5,7 +5,7 @@
 #include <initializer_list>
 #include <string>
 
-#include "cli/compat/tool/arguments.hpp"
+#include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
 #include "common/message/codes/tool_option.hpp"
 

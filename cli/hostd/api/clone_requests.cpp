@@ -6,6 +6,7 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/clone_request.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/constraint_checks.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/resource_settings.hpp"
@@ -28,10 +29,7 @@ std::string enclosing_clone_id(const cib::Document& document, const std::string&
 
 bool is_promotable_clone(const cib::Document& document, const std::string& id) {
   // A clone is always a top-level resource.
-  const auto element = document.section("resources").find_child_by_attribute("id", id.c_str());
-  const std::string_view kind = element.name();
-  if (kind != "clone") return kind == "master";
-  return parse_bool(edit::value_or(edit::configured_pairs(element, "meta_attributes"), "promotable")).value_or(false);
+  return cib::ResourceView(document.section("resources").find_child_by_attribute("id", id.c_str())).is_promotable();
 }
 
 Result<std::vector<UserMessage>> resolve_clone_names(const cib::Document& document, ChangeRequest& request) {

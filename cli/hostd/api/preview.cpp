@@ -55,15 +55,10 @@ json warning(std::string_view id, json values, const UserMessage& message) {
   return {{"id", id}, {"values", std::move(values)}, {"text", message.text()}};
 }
 
-/// Returns the primitive whose `ip` parameter is this address, or an empty string.
+/// Returns the primitive that has this virtual IP, or an empty string.
 std::string resource_with(const cib::Document& document, const std::string& address) {
-  for (const auto& id : edit::resource_ids(document)) {
-    const auto resource = edit::find_resource(document, id);
-    if (!resource || std::string_view(resource->name()) != "primitive") continue;
-    for (const auto& set : resource->children("instance_attributes"))
-      for (const auto& pair : set.children("nvpair"))
-        if (xml::attribute_or(pair, "name") == "ip" && xml::attribute_or(pair, "value") == address) return id;
-  }
+  for (const auto& one : edit::virtual_addresses_in(document.section("resources")))
+    if (one.text == address) return std::string(xml::attribute_or(one.primitive, "id"));
   return {};
 }
 

@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/hostd/api/change_handler.hpp"
+#include "common/base/assert.hpp"
 #include "common/io/local_time.hpp"
 #include "resmgr/client/protocol.hpp"
 #include "resmgr/status/conditions.hpp"
@@ -65,6 +66,7 @@ void ProcedureRunner::derive_next(Outcome outcome, std::optional<Result<resmgr::
 }
 
 void ProcedureRunner::perform(Step step) {
+  RELEVO_ASSERT(step.kind != Step::Kind::perform, "an action would block the event loop");
   auto& last = result_.last;
   last.info.insert(last.info.end(), step.info.begin(), step.info.end());
   last.warnings.insert(last.warnings.end(), step.warnings.begin(), step.warnings.end());

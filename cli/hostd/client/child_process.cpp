@@ -4,7 +4,6 @@
 #include <unistd.h>
 
 #include "cli/support/exit_codes.hpp"
-#include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
 #include "cli/support/prompt.hpp"
 #include "common/message/codes/hostd_client.hpp"
@@ -27,13 +26,10 @@ int perform(const Handlers& handlers, std::string_view name, const nlohmann::jso
   return code;
 }
 
-int host_operation_main(const Handlers& handlers, const Strings& args) {
+int perform_from_input(const Handlers& handlers, std::string_view name) {
   handlers.assert_complete(Process::child);
-  Options options("relevo host-operation NAME", "Perform the request on standard input for relevo-hostd.");
-  Strings names;
-  if (const auto ended = options.words(1, 1).parse_or_end(args, names)) return *ended;
   const auto request = resmgr::read_json(prompt_line("", false));
-  return request ? perform(handlers, names[0], *request) : print_error(request.error());
+  return request ? perform(handlers, name, *request) : print_error(request.error());
 }
 
 }  // namespace relevo::cli::hostd::client

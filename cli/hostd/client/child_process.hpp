@@ -11,6 +11,6 @@ int perform(const Handlers& handlers, std::string_view name, const nlohmann::jso
 
 /// Implements the hidden command `relevo host-operation NAME`. It reads the arguments from standard input, because they
 /// can contain a secret, and every user can read a command line.
-int host_operation_main(const Handlers& handlers, const Strings& args);
+int perform_from_input(const Handlers& handlers, std::string_view name);
 
 }  // namespace relevo::cli::hostd::client

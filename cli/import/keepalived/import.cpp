@@ -20,8 +20,8 @@
 #include "cli/import/keepalived/timers.hpp"
 #include "cli/session/session.hpp"
 #include "cli/supervisor/preflight.hpp"
+#include "cli/support/commands.hpp"
 #include "cli/support/exit_codes.hpp"
-#include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
 #include "common/config/link_numbers.hpp"
@@ -206,23 +206,14 @@ int apply_and_invite(session::Session& session, ImportPlan plan, const ImportOpt
   return code;
 }
 
-int import_keepalived(const std::vector<std::string>& args) {
+int import_keepalived(const Arguments& args) {
   ImportOptions settings;
-  std::vector<std::string> words;
-  Options options("relevo import keepalived [NODE=]FILE... [--plan] [--json] [--checks-decide] [--take-over]",
-                  "Import the virtual IPs, priorities, health checks and notify scripts from keepalived.\n"
-                  "Specify each node's keepalived.conf. The output shows which node would hold each\n"
-                  "virtual IP in each failure scenario, and warns about settings that have no effect in keepalived.\n\n"
-                  "Examples:\n"
-                  "  relevo import keepalived node1=a.conf node2=b.conf --plan\n"
-                  "  relevo import keepalived node1=a.conf node2=b.conf --take-over");
-  options.flag("--plan", "Preview the import without applying it (does not require a cluster)", settings.dry_run);
-  options.flag("--json", "Print the result as JSON", settings.as_json);
-  options.flag("--checks-decide", "Fail over to a healthy node when a check fails, regardless of priorities",
-               settings.checks_decide);
-  options.flag("--take-over", "Stop keepalived on all nodes, and take over its virtual IPs", settings.take_over);
-  options.value("-f,--file", "CIB", "Change this CIB file instead of the running cluster", settings.target.file);
-  if (const auto early_exit = options.words(0, 64).parse_or_end(args, words)) return *early_exit;
+  settings.dry_run = args.has("plan");
+  settings.as_json = args.has("json");
+  settings.checks_decide = args.has("checks-decide");
+  settings.take_over = args.has("take-over");
+  settings.target.file = args.value("file");
+  auto words = args.words();
   if (words.empty()) return print_usage_error(msg::keepalived::files_required(), verbatim(example_command));
 
   std::vector<NodeFile> servers;
@@ -312,8 +303,22 @@ std::vector<Configuration> read_node_configs(const std::vector<ConfigSource>& so
 
 int import_main(const std::vector<std::string>& args) {
   const bool wants_help = args.size() == 1 && (args[0] == "--help" || args[0] == "-h");
-  if (!args.empty() && args[0] == "keepalived") return import_keepalived({args.begin() + 1, args.end()});
-  if (wants_help) return import_keepalived({"--help"});
+  if (wants_help || (!args.empty() && args[0] == "keepalived"))
+    return run_with_usage(
+        "relevo import keepalived",
+        Usage("[NODE=]FILE... [--plan] [--json] [--checks-decide] [--take-over]", 0, 64,
+              "Import the virtual IPs, priorities, health checks and notify scripts from keepalived.\n"
+              "Specify each node's keepalived.conf. The output shows which node would hold each\n"
+              "virtual IP in each failure scenario, and warns about settings that have no effect in keepalived.\n\n"
+              "Examples:\n"
+              "  relevo import keepalived node1=a.conf node2=b.conf --plan\n"
+              "  relevo import keepalived node1=a.conf node2=b.conf --take-over",
+              {{"--plan", "Preview the import without applying it (does not require a cluster)"},
+               {"--json", "Print the result as JSON"},
+               {"--checks-decide", "Fail over to a healthy node when a check fails, regardless of priorities"},
+               {"--take-over", "Stop keepalived on all nodes, and take over its virtual IPs"},
+               {"-f, --file CIB", "Change this CIB file instead of the running cluster"}}),
+        import_keepalived, {args.begin() + (wants_help ? 0 : 1), args.end()});
   return print_usage_error(msg::keepalived::source_format_required(), verbatim(example_command));
 }
 

@@ -13,6 +13,7 @@
 #include "common/message/codes/keepalived.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
+#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/move_constraints.hpp"
 #include "resmgr/edit/vip/checks.hpp"
@@ -177,7 +178,7 @@ pugi::xml_node ImportChangeBuilder::make_group(const Service& service) {
   if (resource_id_of(document_, id) == converted_id) return element(resources, "group", converted_id);
   const auto single = resources.find_child_by_attribute("primitive", "id", id.c_str());
   const auto matches = [&](const VirtualAddress& one) {
-    return one.identity() == edit::vip::parameter_of(single, "ip");
+    return one.identity() == cib::ResourceView(single).parameter("ip");
   };
   const auto has_same_id = [&](const Service& one) { return sanitize_id(one.name) == converted_id; };
   if (std::none_of(service.addresses.begin(), service.addresses.end(), matches) ||
@@ -198,8 +199,9 @@ void ImportChangeBuilder::fill_group(pugi::xml_node group, const Service& servic
   std::set<std::string> members;
   for (const auto& address : service.addresses) {
     const auto name = address.zone.empty() ? address.ip : address.ip + "-" + address.zone;
-    const auto member =
-        edit::vip::parameter_of(oldest, "ip") == address.identity() ? id : sanitize_id(fmt::format("{}-{}", id, name));
+    const auto member = cib::ResourceView(oldest).parameter("ip") == address.identity()
+                            ? id
+                            : sanitize_id(fmt::format("{}-{}", id, name));
     set_address(element(group, "primitive", member), service, address);
     members.insert(member);
   }
@@ -210,7 +212,7 @@ void ImportChangeBuilder::fill_group(pugi::xml_node group, const Service& servic
     if (members.contains(id_of(member)) || std::find(routes.begin(), routes.end(), id_of(member)) != routes.end())
       continue;
     obsolete.push_back(id_of(member));
-    has_lost_address = has_lost_address || !edit::vip::parameter_of(member, "ip").empty();
+    has_lost_address = has_lost_address || !cib::ResourceView(member).parameter("ip").empty();
   }
   for (const auto& member : obsolete) remove(member);
   // A route may depend on the address that replaces a removed one, so move the routes after all addresses.

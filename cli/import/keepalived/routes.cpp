@@ -10,6 +10,7 @@
 #include "cli/import/keepalived/import_change.hpp"
 #include "common/message/codes/keepalived.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/vip/elements.hpp"
 #include "resmgr/edit/vip/quorum_settings.hpp"
 #include "resmgr/model/vip_score.hpp"
@@ -50,9 +51,9 @@ RouteKey route_key(const Route& route) {
 Routes with_route_ids(RoutesByKey routes, const std::string& prefix, const std::vector<pugi::xml_node>& existing) {
   Routes out;
   for (const auto& primitive : existing) {
-    const auto found = routes.find(RouteKey{edit::vip::parameter_of(primitive, "destination"),
-                                            edit::vip::parameter_of(primitive, "table"),
-                                            edit::vip::parameter_of(primitive, "family")});
+    const auto found = routes.find(RouteKey{cib::ResourceView(primitive).parameter("destination"),
+                                            cib::ResourceView(primitive).parameter("table"),
+                                            cib::ResourceView(primitive).parameter("family")});
     if (found == routes.end() || !id_of(primitive).starts_with(prefix)) continue;
     out[id_of(primitive)] = std::move(found->second);
     routes.erase(found);

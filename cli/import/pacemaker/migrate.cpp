@@ -29,20 +29,11 @@ Status require_root() {
   return ::geteuid() == 0 ? Status() : fail(ErrorKind::permission, msg::migrate::root_required());
 }
 
-int check(const Words& args) {
-  bool as_json = false;
-  Options options("relevo migrate check [--json]",
-                  "Check whether this Pacemaker cluster can be migrated to Relevo. Nothing is changed.\n"
-                  "The exit status is 0 if there are no problems, 1 if there are warnings, and 2 if a problem\n"
-                  "blocks the migration.\n\n"
-                  "Example:\n"
-                  "  relevo migrate check");
-  options.flag("--json", "Print the results as JSON", as_json);
-  if (const auto early_exit = options.words(0, 0).parse_or_end(args)) return *early_exit;
+int check(const Arguments& args) {
   if (const auto root = require_root(); !root) return print_error(root.error());
   const auto findings = preflight_migration();
   const int code = exit_code(findings);
-  if (as_json) {
+  if (args.has("json")) {
     auto list = nlohmann::json::array();
     for (const auto& finding : findings)
       list.push_back({{"grade", to_lower(severity_name(finding.severity))},
@@ -57,42 +48,21 @@ int check(const Words& args) {
   return code;
 }
 
-int backup(const Words& args) {
-  Options options("relevo migrate backup FILE",
-                  "Save the Corosync and Pacemaker files of this node to an archive.\n"
-                  "The archive includes the keys, and records which services start at boot.\n"
-                  "To restore the files, run 'tar -xjf FILE -C /'.\n\n"
-                  "Example:\n"
-                  "  relevo migrate backup /root/pacemaker.tar.bz2");
-  Words words;
-  if (const auto early_exit = options.words(1, 1).parse_or_end(args, words)) return *early_exit;
+int backup(const Arguments& args) {
   if (const auto root = require_root(); !root) return print_error(root.error());
-  if (const auto saved = back_up(words[0]); !saved) return print_error(saved.error());
-  say("Saved the files of this node to {}. Back up the other nodes, then run 'relevo migrate go'.", words[0]);
+  if (const auto saved = back_up(args.words()[0]); !saved) return print_error(saved.error());
+  say("Saved the files of this node to {}. Back up the other nodes, then run 'relevo migrate go'.", args.words()[0]);
   return exit_ok;
 }
 
 /// Implements `migrate go`, or `migrate back` if `is_rollback` is set.
-int run_switch(const Words& args, bool is_rollback) {
+int run_switch(const Arguments& args, bool is_rollback) {
   const Direction direction =
       is_rollback ? Direction{relevo_stack(), pacemaker_stack(), "relevo migrate back", "relevo migrate go"}
                   : Direction{pacemaker_stack(), relevo_stack(), "relevo migrate go", "relevo migrate back"};
-  std::uint32_t limit = 600;
   MigrationOptions settings;
-  Options options(direction.command + " [--without NODE]... [--wait-limit N]",
-                  fmt::format("Replace {0} with {1}. Run this command on every node.\n"
-                              "The migration begins once the command has been started on all nodes.\n"
-                              "Resources keep running, but are not monitored during the migration.\n\n"
-                              "Example:\n"
-                              "  {2}",
-                              is_rollback ? "Relevo" : "Corosync and Pacemaker",
-                              is_rollback ? "Corosync and Pacemaker" : "Relevo", direction.command));
-  options.values("--without", "NODE",
-                 "Do not wait for NODE. Warning: unless NODE is powered off, a resource can run on two nodes",
-                 settings.powered_off_nodes);
-  options.number("--wait-limit", "Wait at most N seconds for the other nodes (default: 600)", limit, 1, 86400);
-  if (const auto early_exit = options.words(0, 0).parse_or_end(args)) return *early_exit;
-  settings.wait_limit = std::chrono::seconds(limit);
+  settings.powered_off_nodes = args.values("without");
+  settings.wait_limit = std::chrono::seconds(args.number("wait-limit", 600));
   if (const auto root = require_root(); !root) return print_error(root.error());
   for (const auto* stack : {&direction.from, &direction.to})
     if (const auto installed = check_installed(*stack); !installed) return print_error(installed.error());
@@ -116,17 +86,43 @@ int run_switch(const Words& args, bool is_rollback) {
   return exit_ok;
 }
 
+Command switch_command(const char* name, const char* summary, bool is_rollback) {
+  const auto about = fmt::format(
+      "Replace {0} with {1}. Run this command on every node.\n"
+      "The migration begins once the command has been started on all nodes.\n"
+      "Resources keep running, but are not monitored during the migration.\n\n"
+      "Example:\n"
+      "  relevo migrate {2}",
+      is_rollback ? "Relevo" : "Corosync and Pacemaker", is_rollback ? "Corosync and Pacemaker" : "Relevo", name);
+  return {
+      name, summary, [is_rollback](const Arguments& args) { return run_switch(args, is_rollback); },
+      Usage("[--without NODE]... [--wait-limit N]", 0, 0, about,
+            {repeatable_option(
+                 "--without NODE",
+                 "Do not wait for NODE. Warning: unless NODE is powered off, a resource can run on two nodes"),
+             number_option("--wait-limit N", "Wait at most N seconds for the other nodes (default: 600)", 1, 86400)})};
+}
+
 }  // namespace
 
-int run(const Words& args) {
-  return run_command("relevo migrate",
-                     {{"check", "Check whether this Pacemaker cluster can be migrated", check},
-                      {"backup", "Save the Corosync and Pacemaker files of this node to an archive", backup},
-                      {"go", "Replace Corosync and Pacemaker with Relevo, without stopping resources",
-                       [](const Words& a) { return run_switch(a, false); }},
-                      {"back", "Return to Corosync and Pacemaker, without stopping resources",
-                       [](const Words& a) { return run_switch(a, true); }}},
-                     args);
+CommandTable commands() {
+  return {Command("check", "Check whether this Pacemaker cluster can be migrated", check,
+                  Usage("[--json]", 0, 0,
+                        "Check whether this Pacemaker cluster can be migrated to Relevo. Nothing is changed.\n"
+                        "The exit status is 0 if there are no problems, 1 if there are warnings, and 2 if a problem\n"
+                        "blocks the migration.\n\n"
+                        "Example:\n"
+                        "  relevo migrate check",
+                        {{"--json", "Print the results as JSON"}})),
+          Command("backup", "Save the Corosync and Pacemaker files of this node to an archive", backup,
+                  Usage("FILE", 1, 1,
+                        "Save the Corosync and Pacemaker files of this node to an archive.\n"
+                        "The archive includes the keys, and records which services start at boot.\n"
+                        "To restore the files, run 'tar -xjf FILE -C /'.\n\n"
+                        "Example:\n"
+                        "  relevo migrate backup /root/pacemaker.tar.bz2")),
+          switch_command("go", "Replace Corosync and Pacemaker with Relevo, without stopping resources", false),
+          switch_command("back", "Return to Corosync and Pacemaker, without stopping resources", true)};
 }
 
 }  // namespace relevo::cli::migrate

@@ -1,12 +1,11 @@
 // `relevo migrate`: migrates a running Pacemaker cluster to Relevo, or rolls that migration back.
 #pragma once
 
-#include <string>
-#include <vector>
+#include "cli/support/commands.hpp"
 
 namespace relevo::cli::migrate {
 
-/// Runs the command with the arguments after `migrate`, and returns the exit code.
-int run(const std::vector<std::string>& args);
+/// Returns the subcommands of `relevo migrate`.
+[[nodiscard]] CommandTable commands();
 
 }  // namespace relevo::cli::migrate

@@ -9,6 +9,7 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/vip.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/vip/elements.hpp"
 #include "resmgr/edit/vip/quorum_settings.hpp"
@@ -93,7 +94,9 @@ bool belongs_to_instances(const std::string& parameter, const std::vector<std::s
 bool has_checked_resource_with(const cib::Document& document, const Parameters& tracker,
                                const Pairs::value_type& meta) {
   static constexpr std::string_view prefix = "instance-";
-  const auto has_meta = [&](const pugi::xml_node& resource) { return meta_of(resource, meta.first) == meta.second; };
+  const auto has_meta = [&](const pugi::xml_node& resource) {
+    return cib::ResourceView(resource).own_meta(meta.first) == meta.second;
+  };
   return std::any_of(tracker.begin(), tracker.end(), [&](const auto& parameter) {
     if (!parameter.first.starts_with(prefix)) return false;
     const auto resource = find_resource(document, parameter.first.substr(prefix.size()));
@@ -147,12 +150,12 @@ bool is_imported(const cib::Document& document, const std::string& id) { return 
 
 void detach_imported_address(Draft& draft, const std::string& instance, const std::string& id) {
   const auto removed = xml::find(draft.section("resources"), "primitive", id);
-  const auto address = parameter_of(removed, "ip");
+  const auto address = cib::ResourceView(removed).parameter("ip");
   // Only one member of an imported group has a stickiness. If that member is removed, another address must get it.
   const auto stickiness =
       removed.child("meta_attributes").find_child_by_attribute("nvpair", "name", "resource-stickiness");
   const auto next = removed.parent().find_child(
-      [&](const pugi::xml_node& one) { return one != removed && !parameter_of(one, "ip").empty(); });
+      [&](const pugi::xml_node& one) { return one != removed && !cib::ResourceView(one).parameter("ip").empty(); });
   if (const std::string points(xml::attribute_or(stickiness, "value")); next && parse_int(points).value_or(0) > 0) {
     update_block(draft, next, "meta_attributes", {{"resource-stickiness", points}});
     xml::set_attribute(stickiness, "value", "0");
@@ -166,7 +169,7 @@ void detach_imported_address(Draft& draft, const std::string& instance, const st
       if (!word.starts_with(key)) continue;
       auto left = split(word.substr(key.size()), ',');
       std::erase(left, address);
-      std::erase(left, address + "%" + parameter_of(removed, "nic"));
+      std::erase(left, address + "%" + cib::ResourceView(removed).parameter("nic"));
       word = fmt::format("{}{}", key, join(left, ","));
     }
     if (pair) xml::set_attribute(pair, "value", join(all, " "));

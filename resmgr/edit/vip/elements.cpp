@@ -7,17 +7,8 @@
 
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/vip/quorum_settings.hpp"
-#include "resmgr/rules/attribute_reader.hpp"
 
 namespace relevo::edit::vip {
-namespace {
-
-/// Returns the value of `name` that takes precedence in the resource's sets with the tag `block`, or an empty string.
-std::string pair_value(const pugi::xml_node& resource, const char* block, std::string_view name) {
-  return std::string(rules::AttributeReader(resource).preferred_value({resource}, block, name));
-}
-
-}  // namespace
 
 std::string id_of(const pugi::xml_node& element) { return std::string(xml::attribute_or(element, "id")); }
 
@@ -34,14 +25,6 @@ std::string sanitize_id(const std::string& name) {
 std::string clone_of(const std::string& tracker) { return tracker + "-clone"; }
 
 std::string converted_group_id(const std::string& instance) { return instance + "-group"; }
-
-std::string parameter_of(const pugi::xml_node& resource, std::string_view name) {
-  return pair_value(resource, "instance_attributes", name);
-}
-
-std::string meta_of(const pugi::xml_node& resource, std::string_view name) {
-  return pair_value(resource, "meta_attributes", name);
-}
 
 pugi::xml_node set_tracker(Draft& draft, const std::string& id, const std::map<std::string, Pairs>& by_node) {
   auto clone = element(draft.section("resources"), "clone", clone_of(id));

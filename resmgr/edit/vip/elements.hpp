@@ -25,11 +25,6 @@ pugi::xml_node set_tracker(Draft& draft, const std::string& id, const std::map<s
 /// Returns the group ID for an instance that was first imported with a single address.
 /// The primitive of that address keeps the instance name as its ID, because renaming it would restart it.
 [[nodiscard]] std::string converted_group_id(const std::string& instance);
-/// Returns the first value of an instance attribute, or an empty string. Rules are ignored, so use this only for
-/// parameters that are the same on all nodes, such as `ip`.
-[[nodiscard]] std::string parameter_of(const pugi::xml_node& resource, std::string_view name);
-/// Returns a meta attribute that is set on the resource itself, or an empty string.
-[[nodiscard]] std::string meta_of(const pugi::xml_node& resource, std::string_view name);
 
 /// Sets the OCF agent of a primitive. Adds a monitor with an interval of 10 s if the primitive has no operations.
 void set_primitive(pugi::xml_node primitive, const char* provider, const char* type);

@@ -3,6 +3,7 @@
 
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/vip/checks.hpp"
 #include "resmgr/edit/vip/elements.hpp"
@@ -35,7 +36,7 @@ std::string failover_unit_id(const cib::Document& document, const std::string& r
   const auto found = find_resource(document, resource);
   const auto group = found ? parent_resource(*found) : pugi::xml_node();
   // An address keeps its own health checks when `relevo service add` puts it into a group.
-  if (group && !meta_of(group, model::service_attribute).empty()) return resource;
+  if (group && !cib::ResourceView(group).own_meta(model::service_attribute).empty()) return resource;
   return group ? std::string(xml::attribute_or(group, "id")) : resource;
 }
 

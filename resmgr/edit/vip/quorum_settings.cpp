@@ -2,6 +2,7 @@
 #include "resmgr/edit/vip/quorum_settings.hpp"
 
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/vip/checks.hpp"
 #include "resmgr/edit/vip/elements.hpp"
 #include "resmgr/edit/vip/priorities.hpp"
@@ -13,7 +14,8 @@ namespace relevo::edit::vip {
 namespace {
 
 void set_meta_if_missing(Draft& draft, pugi::xml_node primitive, const Pairs::value_type& meta) {
-  if (meta_of(primitive, meta.first).empty()) update_block(draft, primitive, "meta_attributes", {meta});
+  if (cib::ResourceView(primitive).own_meta(meta.first).empty())
+    update_block(draft, primitive, "meta_attributes", {meta});
 }
 
 /// Returns whether the keepalived import created the primitive. A service that was added to an imported group has

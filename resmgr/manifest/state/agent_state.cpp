@@ -6,6 +6,7 @@
 
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/manifest/state/compare.hpp"
 #include "resmgr/model/cluster_options.hpp"
 #include "resmgr/model/digest.hpp"
@@ -95,8 +96,7 @@ std::vector<cib::Operation> record_agent_value(const cib::Document& document, co
   // Other tools add a property to the first set, so that set must not be a record.
   if (!primitive || !document.section("crm_config").first_child()) return {};
   // The parameters of these agents decide, so that an administrator can take the value over.
-  const auto base = xml::child(document.section("resources"), "template", xml::attribute_or(primitive, "template"));
-  const auto agent = xml::attribute_or(primitive, "type", xml::attribute_or(base, "type"));
+  const auto agent = cib::ResourceView(primitive).type();
   if (owner.block == "utilization" &&
       std::ranges::count(measured_utilizations, agent, &MeasuredUtilization::agent) != 0)
     return {};

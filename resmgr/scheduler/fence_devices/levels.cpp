@@ -148,6 +148,7 @@ Result<Level> unfencing_level(const ClusterState& cluster, const FenceTarget& fe
 }
 
 FencingLevels select_levels(const cib::Document& document, const FenceTarget& fence_target, WallTime now) {
+  // Date rules use UTC here. Every member must select the same levels, whatever its time zone.
   const auto cluster = scheduler::read_cluster_state(document, now);
   FencingLevels selection;
   const auto is_target = [&](const std::string& node) { return equals_ignoring_case(node, fence_target.node); };

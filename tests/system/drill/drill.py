@@ -111,18 +111,26 @@ def check_refusals(lab: Lab) -> None:
     wait_idle(lab, "nodo1")
 
 
-def check_kill(lab: Lab) -> None:
+def check_signal(lab: Lab, name: str) -> None:
+    recorded = shell(lab, "nodo1", "relevo history -n 1000").count("was interrupted")
     write_file(lab, "nodo2", "/tmp/on-start", "while [ -e /tmp/on-start ]; do sleep 0.1; done")
     with subprocess.Popen(command(lab, "nodo1", "site -y")):
         try:
             wait_until("the drill has stopped the address", lambda: has_constraint(lab) and not lab.owners(), 60)
             expect("is in progress" in shell(lab, "nodo3", "relevo drill site -y", check=False), "a second drill is refused")
         finally:
-            shell(lab, "nodo1", "kill -KILL $(cat /tmp/drill.pid)")
-    wait_until("the killed drill is recorded", lambda: "was interrupted" in shell(lab, "nodo1", "relevo history"))
-    expect(not has_constraint(lab), "a killed drill leaves no constraint")
+            shell(lab, "nodo1", f"kill -{name} $(cat /tmp/drill.pid)")
+    wait_until("the drill is recorded", lambda: shell(lab, "nodo1", "relevo history -n 1000").count("was interrupted") > recorded)
+    expect(not has_constraint(lab), f"a drill leaves no constraint after SIG{name}")
     shell(lab, "nodo2", "rm /tmp/on-start")
     lab.wait_one_owner()
+
+
+def check_signals(lab: Lab) -> None:
+    for name in ("TERM", "KILL"):
+        check_signal(lab, name)
+        wait_idle(lab, "nodo1")
+        shell(lab, "nodo1", "relevo resource move site nodo1.example.com", check=False)  # fails if it is there already
 
 
 def check_faults(lab: Lab) -> None:
@@ -174,7 +182,7 @@ def test() -> None:
     need_program("setsid", "util-linux")
     with Lab(vip=f"{VIP}/16") as lab:
         set_up_service(lab)
-        for check in {"gap": (check_refusals, check_gap, check_kill), "faults": (check_faults,)}[sys.argv[1]]:
+        for check in {"gap": (check_refusals, check_gap, check_signals), "faults": (check_faults,)}[sys.argv[1]]:
             check(lab)
 
 

@@ -246,6 +246,12 @@ def arbiter() -> None:
             changes_nothing(lab, "setup --arbiter nodo2 --arbiter-token-file /etc/wrong-token --yes", "is a cluster node")
             changes_nothing(lab, f"setup --arbiter {CLIENT_ADDRESS} --arbiter-token-file /etc/wrong-token --yes",
                             "cannot use the arbiter", "previous fencing configuration")
+            before = configuration(lab)
+            setup = f"relevo fencing setup --arbiter {CLIENT_ADDRESS} --arbiter-token-file /etc/token --yes"
+            lab.sh("nodo1", "sh", "-c", f"echo {token.strip()} > /etc/token; {setup} > /tmp/setup 2>&1 & "
+                   "until grep -q 'model: net' /etc/corosync/corosync.conf; do kill -0 $! || exit; sleep 0.01; done; kill -TERM $!; wait")
+            expect("previous fencing configuration" in lab.sh("nodo1", "cat", "/tmp/setup") and configuration(lab) == before,
+                   "a terminated setup reverts its changes")
             lab.sh("nodo1", "sh", "-c", "umask 077; cp /etc/wrong-token /etc/relevo/arbiter.token; "
                                         f"relevo quorum device add model net host={CLIENT_ADDRESS}")
             changes_nothing(lab, "setup --yes", "does not vote")

@@ -10,81 +10,74 @@ using namespace relevo::cli;
 
 namespace {
 
-struct Sample {
-  std::string name = "lab";
-  std::uint32_t nodes = 3;
-  bool bare = false;
-  Options options{"relevo sample", "A sample."};
-  Sample() {
-    options.value("-n,--name", "LAB", "a name", name);
-    options.number("--nodes", "a number", nodes, 1, 64);
-    options.flag("--bare", "a flag", bare);
-  }
-};
+using Words = std::vector<std::string>;
+
+/// Runs a sample command. Returns its arguments, or its exit code if the handler was not called.
+tl::expected<Arguments, int> run_sample(const Words& args, std::size_t least = 0, std::size_t most = any_number,
+                                        std::size_t stop_after = any_number) {
+  std::optional<Arguments> got;
+  const Usage usage("", least, most, "A sample.",
+                    {{"-n, --name LAB", "a name"},
+                     number_option("-s, --nodes N", "a number", 1, 64),
+                     {"--bare", "a flag"},
+                     {"--file FILE", "a file"},
+                     number_option("--wait[=N]", "a limit", 1, 9)},
+                    exit_usage, stop_after);
+  const auto handler = [&](const Arguments& parsed) {
+    got = parsed;
+    return exit_ok;
+  };
+  const int code = run_with_usage("relevo sample", usage, handler, args);
+  if (!got) return tl::unexpected(code);
+  return *got;
+}
 
 }  // namespace
 
 TEST_CASE("options: values come after a blank or an equals sign, words stay in order", "[cli]") {
-  Sample s;
-  const auto words = s.options.parse({"a", "--nodes=5", "-n", "x", "b", "--bare"});
-  REQUIRE(words);
-  CHECK(*words == std::vector<std::string>{"a", "b"});
-  CHECK(s.nodes == 5);
-  CHECK(s.name == "x");
-  CHECK(s.bare);
+  const auto got = run_sample({"a", "--nodes=5", "-n", "x", "b", "--bare"}).value();
+  CHECK(got.words() == Words{"a", "b"});
+  CHECK(got.number("nodes") == 5);
+  CHECK(got.value("name") == "x");
+  CHECK(got.has("bare"));
+  CHECK(run_sample({"-s12"}).value().number("nodes") == 12);
 }
 
-TEST_CASE("options: a mistyped option names the near one", "[cli]") {
-  Sample s;
-  const auto words = s.options.parse({"--noes", "5"});
-  REQUIRE_FALSE(words);
-  CHECK(words.error().message.find("did you mean '--nodes'") != std::string::npos);
+TEST_CASE("options: a number after an equals sign is optional", "[cli]") {
+  const auto plain = run_sample({"--wait", "5"}).value();
+  CHECK(plain.has("wait"));
+  CHECK(plain.number("wait", 7) == 7);
+  CHECK(plain.words() == Words{"5"});
+  CHECK(run_sample({"--wait=5", "--wait"}).value().number("wait", 7) == 5);
 }
 
-TEST_CASE("options: numbers out of range, missing values and values for flags are refused", "[cli]") {
-  for (const std::vector<std::string>& args :
-       {std::vector<std::string>{"--nodes", "0"}, {"--nodes", "65"}, {"--nodes", "3x"}, {"--nodes"}, {"--bare=1"}}) {
-    Sample s;
-    CHECK_FALSE(s.options.parse(args));
-  }
+TEST_CASE("options: invalid options and values are usage errors", "[cli]") {
+  const auto args =
+      GENERATE(Words{"--nodes", "0"}, Words{"--nodes", "65"}, Words{"--nodes", "3x"}, Words{"--nodes"},
+               Words{"--bare=1"}, Words{"--wait="}, Words{"--file", ""}, Words{"-sx"}, Words{"-x128"}, Words{"--bar"});
+  CAPTURE(args);
+  CHECK(run_sample(args).error() == exit_usage);
 }
 
 TEST_CASE("options: what follows two dashes, or the last own word, is not taken for options", "[cli]") {
-  Sample s;
-  CHECK(s.options.parse({"a", "--", "--bare"}).value() == std::vector<std::string>{"a", "--bare"});
-  CHECK_FALSE(s.bare);
-  Sample t;
-  t.options.stop_after(1);
-  CHECK(t.options.parse({"nodo1", "ls", "--bare"}).value() == std::vector<std::string>{"nodo1", "ls", "--bare"});
-  CHECK_FALSE(t.bare);
+  CHECK(run_sample({"a", "--", "--bare"}).value().words() == Words{"a", "--bare"});
+  CHECK(run_sample({"nodo1", "ls", "--bare"}, 0, any_number, 1).value().words() == Words{"nodo1", "ls", "--bare"});
 }
 
-TEST_CASE("options: too few and too many words are refused", "[cli]") {
-  for (const std::vector<std::string>& args : {std::vector<std::string>{}, {"a", "b", "c"}}) {
-    Sample s;
-    s.options.words(1, 2);
-    CHECK_FALSE(s.options.parse(args));
-  }
-}
-
-TEST_CASE("options: help and wrong words end a verb with their codes, good words do not end it", "[cli]") {
-  std::vector<std::string> words;
-  CHECK(Sample().options.parse_or_end({"--help", "--nodes=5"}, words) == exit_ok);
-  CHECK(Sample().options.parse_or_end({"--nodes=99"}, words) == exit_usage);
-  CHECK(Sample().options.words(0, 0).parse_or_end({"a"}) == exit_usage);
-  CHECK(words.empty());
-  CHECK(Sample().options.parse_or_end({"a", "--bare", "b"}, words) == std::nullopt);
-  CHECK(words == std::vector<std::string>{"a", "b"});
+TEST_CASE("options: too few and too many words are refused, except with --help", "[cli]") {
+  CHECK(run_sample({}, 1, 2).error() == exit_usage);
+  CHECK(run_sample({"a", "b", "c"}, 1, 2).error() == exit_usage);
+  CHECK(run_sample({"--help", "--nodes=5"}, 1, 2).error() == exit_ok);
 }
 
 TEST_CASE("commands: a verb gets its words, a wrong verb is a usage error, a hidden one works", "[cli]") {
   std::vector<std::string> got;
   const CommandTable table = {{"start", "start it",
-                               [&](const auto& args) {
+                               [&](const Words& args) {
                                  got = args;
                                  return 7;
                                }},
-                              {"inner", "", [](const auto&) { return 9; }}};
+                              {"inner", "", [](const Words&) { return 9; }}};
   CHECK(run_command("relevo", table, {"start", "a"}) == 7);
   CHECK(got == std::vector<std::string>{"a"});
   CHECK(run_command("relevo", table, {"inner"}) == 9);
@@ -93,21 +86,19 @@ TEST_CASE("commands: a verb gets its words, a wrong verb is a usage error, a hid
   CHECK(run_command("relevo", table, {"help"}) == exit_ok);
 }
 
-TEST_CASE("options: a value may follow its letter at once, a longer word that is none is refused", "[cli]") {
-  std::uint32_t size = 0;
-  relevo::cli::Options options("x [-s SIZE]", "For a test.");
-  options.number("-s,--size", "bytes", size, 1, 1000);
-  CHECK(options.parse({"-s128"}));
-  CHECK(size == 128);
-  CHECK_FALSE(options.parse({"-sx"}));
-  CHECK_FALSE(options.parse({"-x128"}));
+TEST_CASE("commands: a group runs its default command if the arguments name none", "[cli]") {
+  const auto table = []() -> CommandTable {
+    return {{"show", "", [](const Words& args) { return 7 + static_cast<int>(args.size()); }}};
+  };
+  const Command group("group", "", +table, "show");
+  CHECK(group.run("relevo group", {}) == 7);
+  CHECK(group.run("relevo group", {"--json"}) == 8);
+  CHECK(group.run("relevo group", {"--help"}) == exit_ok);
+  CHECK(group.run("relevo group", {"other"}) == exit_usage);
 }
 
 TEST_CASE("options: two different values for one option are refused, even under different names", "[cli]") {
-  for (const auto& args : {std::vector<std::string>{"-n", "x", "--name=y"}, {"--nodes=2", "--nodes=3"}}) {
-    const auto words = Sample().options.parse(args);
-    REQUIRE_FALSE(words);
-    CHECK(words.error().message.ends_with("was specified more than once"));
-  }
-  CHECK(Sample().options.parse({"-n", "x", "--name=x", "--bare", "--bare"}));
+  CHECK(run_sample({"-n", "x", "--name=y"}).error() == exit_usage);
+  CHECK(run_sample({"--nodes=2", "--nodes=3"}).error() == exit_usage);
+  CHECK(run_sample({"-n", "x", "--name=x", "--bare", "--bare"}));
 }

@@ -1,4 +1,4 @@
-relevo_library(cli_compat_pacemaker_crm_mon SHELL DEPS relevo_cli_reports relevo_cli_session relevo_cli_support
+relevo_library(cli_compat_pacemaker_crm_mon SHELL DEPS relevo_cli_compat_tool relevo_cli_reports relevo_cli_session relevo_cli_support
   relevo_cli_terminal relevo_common_args relevo_common_base relevo_common_io relevo_resmgr_client relevo_resmgr_status
   relevo_resmgr_model PkgConfig::NCURSESW)
 target_compile_definitions(relevo_cli_compat_pacemaker_crm_mon PRIVATE RELEVO_VERSION="${PROJECT_VERSION}")

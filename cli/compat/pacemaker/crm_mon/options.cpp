@@ -5,7 +5,9 @@
 #include <cstdlib>
 #include <functional>
 #include <map>
+#include <ranges>
 
+#include "cli/compat/tool/declared_tool.hpp"
 #include "common/args/parser.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/cli.hpp"
@@ -150,100 +152,95 @@ Read html_reader(std::string status::HtmlHead::* member) {
   };
 }
 
-/// The option table, and the function that applies each of its rows.
-struct Declarations {
-  args::Table table;
-  std::vector<Read> readers;
-};
+/// Returns the reader of a flag that sets these members.
+template <class... Members>
+Read sets(Members... members) {
+  return [=](Options& options, const std::string& /*value*/) -> Status {
+    ((options.*members = true), ...);
+    return {};
+  };
+}
 
-Declarations declare_options() {
-  Declarations all;
-  const auto value = [&all](std::vector<std::string> names, Read read, args::Value kind = args::Value::required) {
-    all.table.push_back({std::move(names), kind});
-    all.readers.push_back(std::move(read));
+Read display_flag(bool status::TextOptions::* member, bool value = true) {
+  return [=](Options& options, const std::string& /*value*/) -> Status {
+    options.text.*member = value;
+    return {};
   };
-  const auto flag = [&value](std::vector<std::string> names, void (*set)(Options&)) {
-    const auto read = [set](Options& options, const std::string&) -> Status {
-      set(options);
-      return {};
-    };
-    value(std::move(names), read, args::Value::none);
+}
+
+/// Returns the reader of a flag that prints the status once in this format.
+Read format_flag(Format format) {
+  return [=](Options& options, const std::string& /*value*/) -> Status {
+    options.format = format;
+    options.one_shot = true;
+    options.cgi_header |= format == Format::html;
+    return {};
   };
-  value({"-i", "--interval"}, read_interval);
-  value({"--output-as"}, read_format);
-  value({"--output-to"}, text_reader(&Options::output));
-  value({"--as-html"}, read_html_file);
-  value({"-p", "--pid-file"}, text_reader(&Options::pid_file));
-  value({"-I", "--include"}, section_reader(true));
-  value({"-U", "--exclude"}, section_reader(false));
-  value({"--node"}, text_reader(&Options::node));
-  value({"--resource"}, text_reader(&Options::resource));
-  value({"-x", "--xml-file"}, text_reader(&Options::cib_file));
-  value({"--root"}, text_reader(&Options::root));
-  value({"-L", "--neg-locations"}, read_ban_prefix, args::Value::optional);
-  value({"-m", "--fence-history"}, read_fence_level, args::Value::optional);
-  value({"--html-title"}, html_reader(&status::HtmlHead::title));
-  value({"--html-stylesheet"}, html_reader(&status::HtmlHead::stylesheet));
-  value({"-E", "--external-agent"}, text_reader(&Options::external_agent));
-  value({"-e", "--external-recipient"}, text_reader(&Options::external_recipient));
-  flag({"-W", "--watch-fencing"}, [](Options& o) { o.watch_fencing = true; });
-  flag({"--html-cgi"}, [](Options& o) { o.cgi_header = true; });
-  flag({"-w", "--web-cgi"}, [](Options& o) {
-    o.format = Format::html;
-    o.cgi_header = o.one_shot = true;
-  });
-  flag({"--show-description"}, [](Options& o) { o.text.descriptions = true; });
-  flag({"-1", "--one-shot"}, [](Options& o) { o.one_shot = true; });
-  flag({"-r", "--inactive"}, [](Options& o) { o.text.inactive = true; });
-  flag({"-f", "--failcounts"}, [](Options& o) { o.text.failcounts = true; });
-  flag({"-A", "--show-node-attributes"}, [](Options& o) { o.text.attributes = true; });
-  flag({"-R", "--show-detail"}, [](Options& o) { o.text.detail = true; });
-  flag({"-n", "--group-by-node"}, [](Options& o) { o.text.by_node = true; });
-  flag({"-b", "--brief"}, [](Options& o) { o.text.brief = true; });
-  flag({"-o", "--operations"}, [](Options& o) { o.text.operations = true; });
-  flag({"-t", "--timing-details"}, [](Options& o) { o.text.timing = true; });
-  flag({"-c", "--tickets"}, [](Options& o) { o.text.tickets = true; });
-  flag({"-D", "--hide-headers"}, [](Options& o) { o.text.heading = false; });
-  flag({"-N", "--disable-ncurses"}, [](Options& o) { o.one_shot = true; });
-  flag({"-d", "--daemonize"}, [](Options& o) { o.daemonize = true; });
-  flag({"-s", "--simple-status"}, [](Options& o) { o.simple = o.one_shot = true; });
-  flag({"-X", "--as-xml"}, [](Options& o) {
-    o.format = Format::old_xml;
-    o.one_shot = true;
-  });
-  flag({"-h", "--help"}, [](Options& o) { o.help = true; });
-  flag({"-?", "--help-all", "--help-output", "--help-display", "--help-additional", "--help-deprecated"},
-       [](Options& o) { o.help = true; });
-  flag({"-$", "--version"}, [](Options& o) { o.version = true; });
-  flag({"--json"}, [](Options& o) {
-    o.format = Format::json;
-    o.one_shot = true;
-  });
-  // These options have no effect. Pending actions are always shown.
-  flag({"-V", "--verbose"}, [](Options&) {});
-  flag({"-j", "--pending"}, [](Options&) {});
-  flag({"-Q", "--quiet"}, [](Options&) {});
-  flag({"--text-fancy"}, [](Options&) {});
+}
+
+const std::vector<std::pair<Option, Read>>& declarations() {
+  using T = status::TextOptions;
+  static const std::vector<std::pair<Option, Read>> all{
+      {{"-1, --one-shot", "Print the status once and exit", "-N --disable-ncurses"}, sets(&Options::one_shot)},
+      {{"-i, --interval TIME", "Refresh at least this often (default: 5s); changes appear immediately"}, read_interval},
+      {{"--output-as FORMAT", "Set the output format: console, text, xml, html, json or none"}, read_format},
+      {{"--output-to FILE", "Write the output to FILE"}, text_reader(&Options::output)},
+      {{"--json", "Print the status as JSON"}, format_flag(Format::json)},
+      {{"-X, --as-xml", "Print XML with the legacy root element <crm_mon>"}, format_flag(Format::old_xml)},
+      {{"--as-html FILE", "Write an HTML page to FILE"}, read_html_file},
+      {{"-s, --simple-status", "Print one line for monitoring systems"}, sets(&Options::simple, &Options::one_shot)},
+      {{"-d, --daemonize", "Run in the background and keep the --output-to file current"}, sets(&Options::daemonize)},
+      {{"-p, --pid-file FILE", "With -d, write the process ID to FILE"}, text_reader(&Options::pid_file)},
+      {{"-x, --xml-file FILE", "Read a saved CIB instead of the running cluster"}, text_reader(&Options::cib_file)},
+      {root_option, text_reader(&Options::root)},
+      {{"-E, --external-agent FILE", "Run FILE for each new operation result, with CRM_notify_* variables"},
+       text_reader(&Options::external_agent)},
+      {{"-e, --external-recipient TO", "Pass TO to the external agent in CRM_notify_recipient"},
+       text_reader(&Options::external_recipient)},
+      {{"-W, --watch-fencing", "Also run the external agent for each fencing result"}, sets(&Options::watch_fencing)},
+      {{"--html-title TITLE", "Set the title of the HTML page"}, html_reader(&status::HtmlHead::title)},
+      {{"--html-stylesheet URI", "Link the HTML page to a style sheet"}, html_reader(&status::HtmlHead::stylesheet)},
+      {{"--html-cgi", "Print a CGI header before the HTML page"}, sets(&Options::cgi_header)},
+      {{"-w, --web-cgi", "Print an HTML page with a CGI header"}, format_flag(Format::html)},
+      {{"-r, --inactive", "Show inactive resources"}, display_flag(&T::inactive)},
+      {{"-f, --failcounts", "Show the fail counts of resources"}, display_flag(&T::failcounts)},
+      {{"-o, --operations", "Show the operation history of each resource"}, display_flag(&T::operations)},
+      {{"-t, --timing-details", "Show the operation history with timing details"}, display_flag(&T::timing)},
+      {{"-A, --show-node-attributes", "Show node attributes"}, display_flag(&T::attributes)},
+      {{"-L, --neg-locations [ID]", "Show the location constraints that ban resources from nodes"}, read_ban_prefix},
+      {{"-c, --tickets", "Show the tickets of this site"}, display_flag(&T::tickets)},
+      {{"-m, --fence-history [N]",
+        "Select the fencing history to show (-m alone means 2):\n"
+        "0: none; 1: failed and pending actions (default);\n"
+        "2: also successful actions; 3: also older actions of the same kind"},
+       read_fence_level},
+      {{"-n, --group-by-node", "Group the resources by node"}, display_flag(&T::by_node)},
+      {{"-b, --brief", "Show only the number of resources for each agent"}, display_flag(&T::brief)},
+      {{"-R, --show-detail", "Show node IDs, clone instances and failure details"}, display_flag(&T::detail)},
+      {{"--show-description", "Show the descriptions of resources"}, display_flag(&T::descriptions)},
+      {{"-D, --hide-headers", "Hide the cluster summary"}, display_flag(&T::heading, false)},
+      {repeatable_option("-I, --include SECTIONS",
+                         "Show these sections, separated by commas; for example:\n"
+                         "all, none, default, summary, nodes, resources, failures"),
+       section_reader(true)},
+      {repeatable_option("-U, --exclude SECTIONS", "Hide these sections"), section_reader(false)},
+      {{"--node NODE", "Show only this node, or the nodes in this tag"}, text_reader(&Options::node)},
+      {{"--resource ID", "Show only this resource, or the resources in this tag"}, text_reader(&Options::resource)},
+      {{"-j, --pending", "Show pending actions (default)", "-V --verbose -Q --quiet --text-fancy"}, sets()},
+      {{"-$, --version", "Show the version and exit"}, sets(&Options::version)},
+      {{"-h, --help", "Show this help and exit",
+        "-? --help-all --help-output --help-display --help-additional --help-deprecated"},
+       sets(&Options::help)}};
   return all;
 }
 
-const Declarations& declarations() {
-  static const Declarations all = declare_options();
-  return all;
+std::vector<Option> declared_options() {
+  const auto options = declarations() | std::views::keys;
+  return {options.begin(), options.end()};
 }
 
-/// Returns the error for an unknown argument. It suggests the long name of an option with a value, or any flag.
 tl::unexpected<Error> unknown_argument(const std::string& argument) {
-  std::vector<std::string> known, flags;
-  for (const auto& option : option_table()) {
-    if (option.value == args::Value::none)
-      flags.insert(flags.end(), option.names.begin(), option.names.end());
-    else
-      known.push_back(option.names.back());
-  }
-  std::sort(flags.begin(), flags.end());
-  known.insert(known.end(), flags.begin(), flags.end());
-  const auto near = did_you_mean(argument, known);
+  const auto near = did_you_mean(argument, args::all_names(option_table()));
   return fail(ErrorKind::invalid,
               msg::cli::unknown_option(argument, near ? msg::general::did_you_mean(*near) : UserMessage()));
 }
@@ -260,9 +257,10 @@ Status apply_options(Options& options, std::span<const std::string>& arguments) 
                              !parsed.options.empty() && parsed.options.back().name == "-h" &&
                              arguments[first_operand - 1] == "-h";
   if (has_html_file) parsed.options.pop_back();
+  for (const auto& name : repeated_options(parsed, declared_options()))
+    options.warnings.push_back(msg::cli::last_value_used(name));
   for (const auto& match : parsed.options)
-    if (auto applied = declarations().readers[match.option](options, match.value.value_or("")); !applied)
-      return applied;
+    if (auto applied = declarations()[match.option].second(options, match.value.value_or("")); !applied) return applied;
   if (const auto& error = parsed.error) {
     if (error->kind == args::ParseError::Kind::missing_value)
       return fail(ErrorKind::invalid, msg::pacemaker_tool::option_needs_value(error->name));
@@ -311,7 +309,7 @@ void warn_about_unused_options(Options& options) {
 
 }  // namespace
 
-const args::Table& option_table() { return declarations().table; }
+args::Table option_table() { return table_of(declared_options()); }
 
 Result<Options> parse_options(const std::vector<std::string>& args) {
   // The format determines the default sections, but it may follow --include and --exclude. The first pass finds it.
@@ -331,48 +329,10 @@ Result<Options> parse_options(const std::vector<std::string>& args) {
   return options;
 }
 
-const char* help_text() {
-  return "crm_mon - show the cluster status once or continuously\n\n"
-         "Usage: crm_mon [OPTION...]\n\n"
-         "  -1, --one-shot              Print the status once and exit\n"
-         "  -i, --interval=TIME         Refresh at least this often (default: 5s); changes appear immediately\n"
-         "      --output-as=FORMAT      Set the output format: console, text, xml, html, json or none\n"
-         "      --output-to=FILE        Write the output to FILE\n"
-         "  -X, --as-xml                Print XML with the legacy root element <crm_mon>\n"
-         "  -s, --simple-status         Print a one-line status for monitoring systems\n"
-         "  -d, --daemonize             Run in the background and keep the --output-to file up to date\n"
-         "  -p, --pid-file=FILE         With -d, write the process ID to FILE\n"
-         "  -x, --xml-file=FILE         Read a saved CIB instead of the running cluster\n"
-         "      --root=DIR              Use DIR instead of / as the root directory\n"
-         "  -E, --external-agent=FILE   Run FILE for each new operation result, with CRM_notify_* variables\n"
-         "  -e, --external-recipient=TO Pass TO to the external agent in CRM_notify_recipient\n"
-         "  -W, --watch-fencing         Also run the external agent for each fencing result\n"
-         "      --html-title=TITLE      Set the title of the HTML page\n"
-         "      --html-stylesheet=URI   Link the HTML page to a style sheet\n"
-         "      --html-cgi              Print a CGI header before the HTML page\n"
-         "  -w, --web-cgi               Print an HTML page with a CGI header\n"
-         "Display:\n"
-         "  -r, --inactive              Show inactive resources\n"
-         "  -f, --failcounts            Show the fail counts of resources\n"
-         "  -o, --operations            Show the operation history of each resource\n"
-         "  -t, --timing-details        Show the operation history with timing details\n"
-         "  -A, --show-node-attributes  Show node attributes\n"
-         "  -L, --neg-locations[=ID]    Show the location constraints that ban resources from nodes\n"
-         "  -c, --tickets               Show the tickets of this site\n"
-         "  -m, --fence-history[=N]     Select the fencing history to show (-m alone means 2):\n"
-         "                              0: none; 1: failed and pending actions (default);\n"
-         "                              2: also successful actions; 3: also older actions of the same kind\n"
-         "  -n, --group-by-node         Group the resources by node\n"
-         "  -b, --brief                 Show only the number of resources for each agent\n"
-         "  -R, --show-detail           Show node IDs, individual clone instances and failure details\n"
-         "      --show-description      Show the descriptions of resources\n"
-         "  -D, --hide-headers          Hide the cluster summary\n"
-         "  -I, --include=SECTIONS      Show these sections, separated by commas; for example:\n"
-         "                              all, none, default, summary, nodes, resources, failures\n"
-         "  -U, --exclude=SECTIONS      Hide these sections\n"
-         "      --node=NODE             Show only the information about this node, or the nodes in this tag\n"
-         "      --resource=ID           Show only the information about this resource, or the resources in this tag\n\n"
-         "In the live view, press q to quit. Press r, f, o, t, A, L, c, m, n, b, R or D to toggle that option.\n";
+std::string help_text() {
+  return "crm_mon - show the cluster status once or continuously\n\nUsage: crm_mon [OPTION...]\n\n" +
+         tool::options_help(declared_options()) +
+         "\nIn the live view, press q to quit. Press r, f, o, t, A, L, c, m, n, b, R or D to toggle that option.\n";
 }
 
 }  // namespace relevo::cli::crm_mon

@@ -35,7 +35,7 @@ struct Options {
 /// Errors: invalid, with the near option.
 Result<Options> parse_options(const std::vector<std::string>& args);
 /// Returns the options that parse_options() accepts.
-[[nodiscard]] const args::Table& option_table();
-[[nodiscard]] const char* help_text();
+[[nodiscard]] args::Table option_table();
+[[nodiscard]] std::string help_text();
 
 }  // namespace relevo::cli::crm_mon

@@ -9,15 +9,16 @@
 #include <fmt/format.h>
 
 #include "cli/compat/pacemaker/crm_simulate/simulate_options.hpp"
+#include "cli/compat/tool/command_line.hpp"
+#include "cli/compat/tool/no_effect.hpp"
 #include "cli/session/cib_input.hpp"
 #include "cli/simulation/simulation.hpp"
-#include "cli/support/output.hpp"
-#include "cli/support/typed_name.hpp"
+#include "cli/support/commands.hpp"
 #include "common/base/text.hpp"
 #include "common/io/huge_pages.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/general.hpp"
-#include "common/message/codes/tool_option.hpp"
+#include "common/message/codes/pacemaker_tool.hpp"
 #include "resmgr/cib/document.hpp"
 #include "resmgr/scheduler/scheduler.hpp"
 
@@ -32,38 +33,22 @@ int report_error(int code, const UserMessage& what) {
   return code;
 }
 
-/// Returns the kind of event that an option letter injects.
-simulation::InjectionKind injection_kind(char letter) {
-  using Kind = simulation::InjectionKind;
-  switch (letter) {
-    case 'u':
-      return Kind::node_up;
-    case 'd':
-      return Kind::node_down;
-    case 'f':
-      return Kind::node_fail;
-    case 'g':
-      return Kind::ticket_grant;
-    case 'r':
-      return Kind::ticket_revoke;
-    case 'b':
-      return Kind::ticket_standby;
-    case 'e':
-      return Kind::ticket_activate;
-    default:
-      return Kind::operation_result;
-  }
-}
+constexpr const char* introduction =
+    "Usage: crm_simulate [-x FILE | -p | -L] [OPTION...]\n"
+    "Show how the cluster would respond to its current state or to simulated events.\n"
+    "The running cluster is never changed.\n"
+    "OPERATION has the form RESOURCE_ACTION_INTERVAL@NODE=CODE, with the interval in milliseconds.\n"
+    "Example: crm_simulate -S -i db_monitor_20000@node1=7\n\nOptions:\n";
 
 /// Implements --profile, which measures the scheduling time for each XML file in a directory.
 /// It reports processor time, so that other load on the machine does not distort the result.
-int profile(const SimulateOptions& options) {
+int profile(const std::string& directory, int repeat) {
   io::use_huge_pages();
   std::error_code unreadable;
   std::vector<std::string> files;
-  for (const auto& entry : std::filesystem::directory_iterator(options.profile, unreadable))
+  for (const auto& entry : std::filesystem::directory_iterator(directory, unreadable))
     if (entry.path().extension() == ".xml") files.push_back(entry.path());
-  if (unreadable) return report_error(exit_no_input, msg::general::context(options.profile, unreadable.message()));
+  if (unreadable) return report_error(exit_no_input, msg::general::context(directory, unreadable.message()));
   std::sort(files.begin(), files.end());
   fmt::print("Timings:\n");
   for (const auto& file : files) {
@@ -75,7 +60,7 @@ int profile(const SimulateOptions& options) {
     }
     const auto begin = std::clock();
     const auto now = io::local_now();
-    for (int i = 0; i < options.repeat; ++i) (void)scheduler::plan(*document, now.at, {.holds = std::nullopt});
+    for (int i = 0; i < repeat; ++i) (void)scheduler::plan(*document, now.at, {.holds = std::nullopt});
     const double took = static_cast<double>(std::clock() - begin) / CLOCKS_PER_SEC;
     fmt::print("  * Testing {} ... {:.2f} secs\n", file, took);
   }
@@ -95,25 +80,24 @@ int save_injected(simulation::SimulationRequest request) {
 }  // namespace
 
 int crm_simulate(const std::vector<std::string>& args) {
-  auto options = parse_simulate_options(args);
-  if (!options) return report_error(exit_usage, options.error().reason);
-  if (options->help) {
-    fmt::print("{}", with_typed_names(simulate_usage()));
-    return 0;
-  }
-  if (options->version) {
+  const tool::CommandLine line{"crm_simulate", introduction, simulate_options(), exit_usage};
+  Arguments parsed;
+  if (const auto ended = line.parse(args, parsed)) return *ended;
+  if (!parsed.words().empty())
+    return report_error(exit_usage, msg::pacemaker_tool::simulate_takes_only_options(parsed.words().front()));
+  if (const auto format = parsed.value("output-as", "text"); !is_choice(format, "text|xml|none"))
+    return report_error(exit_usage, msg::pacemaker_tool::unknown_output_format(format));
+  if (parsed.has("help")) return line.show_usage();
+  if (parsed.has("version")) {
     fmt::print("Relevo {}\n", RELEVO_VERSION);
     return 0;
   }
-  if (!options->quiet)
-    for (const auto& name : options->without_effect) print_warning(msg::tool_option::no_effect(name));
-  if (!options->profile.empty()) return profile(*options);
-  if (options->output_as == "none") options->output_to.clear();
-  options->as_xml = options->output_as == "xml";
-  options->command_line = "crm_simulate " + join(args, " ");
-  for (const auto& [letter, subject] : options->events)
-    options->injections.push_back({injection_kind(letter), subject});
-  return options->simulate || options->save_output.empty() ? simulation::simulate(*options) : save_injected(*options);
+  if (!parsed.has("quiet")) tool::warn_of_no_effect(parsed, {"verbose", "html-cgi"});
+  if (!parsed.value("profile").empty())
+    return profile(parsed.value("profile"), static_cast<int>(parsed.number("repeat", 1)));
+  auto request = request_of(parsed);
+  request.command_line = "crm_simulate " + join(args, " ");
+  return request.simulate || request.save_output.empty() ? simulation::simulate(request) : save_injected(request);
 }
 
 }  // namespace relevo::cli::crm_simulate

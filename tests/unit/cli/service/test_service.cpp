@@ -10,6 +10,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
 #include "resmgr/cib/quorum_exemptions.hpp"
+#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/vip/elements.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
@@ -112,7 +113,7 @@ TEST_CASE("Every kind of service is found again, and its removal restores the co
   const auto repeated = add_service(document, request, address_metadata);
   CHECK((repeated.errors.empty() && repeated.operations.empty()));
   const auto unit = edit::find_resource(document, "worker-a").value();
-  CHECK(edit::vip::meta_of(unit, "relevo-start-alone") == (request.device.empty() ? "true" : ""));
+  CHECK(cib::ResourceView(unit).own_meta("relevo-start-alone") == (request.device.empty() ? "true" : ""));
   remove_from(document, "worker@a.service");
   CHECK(xml::print(document.configuration()) == before);
 }

@@ -15,8 +15,7 @@ using Kind = ParseError::Kind;
 const Table& sample_table() {
   static const Table table{{{"-l", "--list"}, Value::none, "", "List the nodes"},
                            {{"--list-raw"}, Value::none, "", "", true},
-                           {{"-n", "--node"}, Value::required, "NODE", "Select a node", false, "node"},
-                           {{"--node-uname"}, Value::required, "", "", true, "node"},
+                           {{"-n", "--node", "--node-uname"}, Value::required, "NODE", "Select a node"},
                            {{"-m", "--fence-history"}, Value::optional, "[N]", "Show the fencing history"},
                            {{"-w", "--wait"}, Value::after_equals, "", "Wait for the result"}};
   return table;
@@ -101,9 +100,9 @@ TEST_CASE("args: an error has a kind and a position, and the options before it a
 TEST_CASE("args: the help and the completion candidates omit hidden options", "[args]") {
   CHECK(help_lines(sample_table()) ==
         "  -l, --list                 List the nodes\n"
-        "  -n, --node NODE            Select a node\n"
+        "  -n, --node, --node-uname NODE Select a node\n"
         "  -m, --fence-history [N]    Show the fencing history\n"
         "  -w, --wait                 Wait for the result\n");
-  CHECK(completions(sample_table(), "--") == Words{"--fence-history", "--list", "--node", "--wait"});
+  CHECK(completions(sample_table(), "--") == Words{"--fence-history", "--list", "--node", "--node-uname", "--wait"});
   CHECK(completions(sample_table(), "--li") == Words{"--list"});
 }

@@ -2,6 +2,7 @@
 #include <catch2/catch.hpp>
 
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/properties.hpp"
 #include "resmgr/edit/resource_settings.hpp"
 
@@ -33,7 +34,7 @@ TEST_CASE("The list of cluster properties has the value of the set with the high
 TEST_CASE("A fence device is disabled by a set with a higher score, or by its template") {
   const auto document = cib_with_competing_sets();
   for (const auto* id : {"scored", "inherits"})
-    CHECK(is_disabled_resource(xml::find(document.configuration(), "primitive", id)));
+    CHECK(cib::ResourceView(xml::find(document.configuration(), "primitive", id)).is_disabled());
 }
 
 }  // namespace relevo::edit

@@ -1,13 +1,14 @@
 // Options as getopt_long reads them.
 #include <catch2/catch.hpp>
 
-#include "cli/compat/tool/arguments.hpp"
+#include "cli/support/options.hpp"
 
-using relevo::cli::tool::Arguments;
-using relevo::cli::tool::Option;
+using relevo::cli::Arguments;
+using relevo::cli::Option;
 
 namespace {
-const std::vector<Option> options{{'Q', "query"}, {'l', "local"}, {'o', "scope", true}, {'A', "xpath", true}, {0, "xml-text", true}, {'V', "verbose"}};
+const std::vector<Option> options{{"-Q, --query", ""},      {"-l, --local", ""},    {"-o, --scope NAME", ""},
+                                  {"-A, --xpath PATH", ""}, {"--xml-text XML", ""}, {"-V, --verbose", ""}};
 std::string error_of(const std::vector<std::string>& args) {
   const auto parsed = Arguments::parse(args, options);
   return parsed ? "" : parsed.error().message;
@@ -35,6 +36,13 @@ TEST_CASE("lowlevel: a wrong option is named, with the near one", "[cli]") {
   CHECK(error_of({"--scop3", "x"}) == "unknown option '--scop3' (did you mean '--scope'?)");
   CHECK(error_of({"--x"}) == "option '--x' is ambiguous: it matches --xpath and --xml-text");
   CHECK(error_of({"-Z"}) == "unknown option '-Z'");
-  CHECK(error_of({"-o"}) == "option '-o' needs a value");
-  CHECK(error_of({"--query=1"}) == "option '--query' takes no value");
+  CHECK(error_of({"-o"}) == "-o needs a value: -o NAME");
+  CHECK(error_of({"--query=1"}) == "--query takes no value");
+}
+
+TEST_CASE("lowlevel: an option with two different values is reported, unless it is repeatable", "[cli]") {
+  CHECK(Arguments::parse({"-o", "a", "--scope=b", "-VV"}, options)->repeated() == std::vector<std::string>{"--scope"});
+  CHECK(Arguments::parse({"-o", "a", "--scope=a"}, options)->repeated().empty());
+  const std::vector repeatable{relevo::cli::repeatable_option("--rule ID", "")};
+  CHECK(Arguments::parse({"--rule=a", "--rule=b"}, repeatable)->repeated().empty());
 }

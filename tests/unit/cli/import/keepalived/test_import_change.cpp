@@ -10,6 +10,7 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/keepalived.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/pairs.hpp"
 #include "resmgr/edit/vip/checks.hpp"
@@ -480,8 +481,8 @@ TEST_CASE("keepalived: IPv4 and IPv6 default routes are separate resources", "[k
     const auto older = edit::find_resource(document, id), newer = edit::find_resource(document, std::string(id) + "-2");
     REQUIRE(older);
     REQUIRE(newer);
-    CHECK(edit::vip::parameter_of(*older, "gateway") == "fe80::1");
-    CHECK(edit::vip::parameter_of(*newer, "gateway") == "10.0.0.9");
+    CHECK(cib::ResourceView(*older).parameter("gateway") == "fe80::1");
+    CHECK(cib::ResourceView(*newer).parameter("gateway") == "10.0.0.9");
   }
   CHECK(build_import_change(document, both).operations.empty());
   CHECK(conflicts(both) == 0);

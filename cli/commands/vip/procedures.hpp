@@ -1,0 +1,40 @@
+// The edits and the procedures of `relevo vip add`, `prefer` and `check`. They perform no I/O.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "resmgr/edit/change.hpp"
+#include "resmgr/procedure/sequence.hpp"
+
+namespace relevo::cli::vip {
+
+/// An address has this meta attribute from its creation until `vip add` has finished. A second `vip add` then
+/// continues one that was killed, instead of reporting a duplicate.
+inline constexpr const char* incomplete_marker = "relevo-vip-incomplete";
+
+/// Returns the change that prefers the nodes in `list`, in that order. Other nodes get the score 0.
+/// With `no_failback`, the stickiness exceeds every preference, so the address does not fail back.
+[[nodiscard]] edit::EditResult prefer_nodes(const cib::Document& document, const std::string& id,
+                                            const std::vector<std::string>& list, bool no_failback);
+
+/// Returns the procedure that replaces the health checks of a primitive or group.
+[[nodiscard]] procedure::Sequence check_replacement(const std::string& id, const std::vector<std::string>& scripts);
+
+/// What `vip add` creates.
+struct Addition {
+  std::string id;
+  /// Returns the edit that creates the resource, or that updates it if `is_resumed` is set.
+  std::function<edit::EditResult(const cib::Document&)> create;
+  bool is_resumed = false;
+  std::vector<std::string> preferred_nodes, scripts;
+  bool no_failback = false;
+};
+
+/// Returns the step that creates the address together with its preferences and checks, or a failed step.
+[[nodiscard]] procedure::Step first_step(const cib::Document& document, const Addition& request);
+/// Returns the procedure that adds the address. After a failure, it removes an address that it has created.
+[[nodiscard]] procedure::Sequence addition(const Addition& request);
+
+}  // namespace relevo::cli::vip
