@@ -104,7 +104,7 @@ int run_node_command(NodeRequest request, const Arguments& args) {
   request.nodes = args.words();
   request.all = args.has("all");
   request.root = args.value("root");
-  request.wait_s = args.number("wait-limit", args.number("wait"));
+  request.wait_s = args.number(args.last_of({"wait", "wait-limit"}), args.number("wait-limit", args.number("wait")));
   request.force = args.has("force");
   request.if_running = request.if_running || args.has("if-running");
   request.no_wait = args.has("no-wait");

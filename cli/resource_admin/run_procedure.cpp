@@ -41,15 +41,16 @@ Status run_steps(session::Session& session, procedure::StepMachine& procedure, c
   auto step = next({});
   while (!step.is_last()) {
     Outcome outcome;
+    const bool may_interrupt = is_interruptible && step.stage != Step::Stage::revert;
     // A machine that has committed an edit expects its interruption in the wait that follows.
-    if (is_interruptible && DeferredSignals::received() != 0 && step.stage != Step::Stage::revert &&
+    if (may_interrupt && DeferredSignals::received() != 0 &&
         (step.kind == Step::Kind::pause || step.kind == Step::Kind::perform)) {
       outcome.kind = Outcome::Kind::interrupted;
     } else if (step.kind == Step::Kind::perform) {
       outcome = Outcome::of(step.perform());
     } else if (step.kind == Step::Kind::wait) {
       outcome =
-          wait_for_idle_cluster(session.client(), step.time == 0s ? options.wait_limit : step.time, is_interruptible);
+          wait_for_idle_cluster(session.client(), step.time == 0s ? options.wait_limit : step.time, may_interrupt);
     } else if (step.kind == Step::Kind::pause) {
       pause_for(std::chrono::duration_cast<std::chrono::milliseconds>(step.time));
     } else if (step.kind == Step::Kind::ask_nodes) {

@@ -6,11 +6,12 @@ namespace {
 
 class DerivedStep final : public StepMachine {
  public:
-  explicit DerivedStep(std::function<Step(const cib::Document&)> derive) : derive_(std::move(derive)) {}
+  DerivedStep(std::function<Step(const cib::Document&)> derive, bool may_time_out)
+      : derive_(std::move(derive)), may_time_out_(may_time_out) {}
 
   Step next(const cib::Document& document, const forecast::Conditions& /*conditions*/,
             const Outcome& outcome) override {
-    if (last_ == Step::Kind::wait && outcome.has_timed_out()) return {};
+    if (may_time_out_ && outcome.has_timed_out()) return {};
     if (outcome.kind != Outcome::Kind::conflict) {
       if (!outcome.has_succeeded()) return Step::ending(pass(outcome.cause()));
       if (last_ && last_ != Step::Kind::pause) return {};
@@ -24,19 +25,24 @@ class DerivedStep final : public StepMachine {
 
  private:
   std::function<Step(const cib::Document&)> derive_;
+  bool may_time_out_;
   std::optional<Step::Kind> last_;
 };
 
 }  // namespace
 
-Part derived_step(std::function<Step(const cib::Document&)> derive) {
-  return std::make_shared<DerivedStep>(std::move(derive));
+Part derived_step(std::function<Step(const cib::Document&)> derive, bool may_time_out) {
+  return std::make_shared<DerivedStep>(std::move(derive), may_time_out);
 }
 
 Part action(std::function<Status()> perform) {
   return derived_step([perform = std::move(perform)](const cib::Document& /*document*/) {
     return Step{.kind = Step::Kind::perform, .perform = perform};
   });
+}
+
+Part checkpoint() {
+  return action([] { return Status(); });
 }
 
 Step Sequence::next(const cib::Document& document, const forecast::Conditions& conditions, const Outcome& outcome) {

@@ -13,10 +13,12 @@ namespace relevo::procedure {
 using Part = std::shared_ptr<StepMachine>;
 
 /// Returns a part that performs the step from `derive`. After a conflict or a pause, it calls `derive` again.
-/// A wait that times out is no failure, because an unrelated resource can keep the cluster busy.
-[[nodiscard]] Part derived_step(std::function<Step(const cib::Document&)> derive);
+/// With `may_time_out`, a timeout of that step is no failure.
+[[nodiscard]] Part derived_step(std::function<Step(const cib::Document&)> derive, bool may_time_out = false);
 /// Returns a part with one step of the kind `perform`.
 [[nodiscard]] Part action(std::function<Status()> perform);
+/// Returns a part without an effect. As the last one, it lets an interruption of the part before it cause a revert.
+[[nodiscard]] Part checkpoint();
 
 /// Runs its parts in order. After a failure, it runs the reverts of the finished parts in reverse order.
 class Sequence final : public StepMachine {

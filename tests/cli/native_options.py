@@ -20,7 +20,7 @@ SOURCES = Path(__file__).resolve().parents[2] / "cli"
 COMMON_OPTIONS = {"--plan", "--json", "--force", "--wait", "--file", "--no-such-option"}
 HELP_LINE = re.compile(r"^  (-[\w-]+(?:, -[\w-]+)*)(\[=\S*\]| \[?[A-Z][^ a-z]*(?= ))? +(.*)", re.M)
 # The groups are the synopsis and the start of the help, as in `{"--json", "Print JSON"}`.
-DECLARATION = re.compile(r'(?:\{|_option\()\s*"(-[^"]*)",\s*((?:"[A-Z][a-z]+[ ;][^"]*"\s*)+|[\w.]*help)')
+DECLARATION = re.compile(r'(?:\{|_option\()\s*"(-[^"]*)",\s*((?:"[A-Z][a-z]+[ ;,][^"]*"\s*)+|[\w.]*help)')
 READ = re.compile(r'\b(?:args|parsed)\.(?:has|values?|number)\("([\w-]+)"')
 
 

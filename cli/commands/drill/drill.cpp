@@ -138,7 +138,8 @@ int perform(session::Session& session, const Request& request, const Plan& plan)
     });
   };
   const auto clean_up = [&]() -> Status {
-    if (const auto cleaned = runner.clean_up(result && !*result); !cleaned) failures.push_back(cleaned.error().reason);
+    if (const auto cleaned = runner.clean_up(result && (!*result || steps.cause())); !cleaned)
+      failures.push_back(cleaned.error().reason);
     guard.reset();
     for (const auto& failure : failures) (void)print_error(Error(failure));
     if (steps.cause()) failures.push_back(steps.cause()->reason);

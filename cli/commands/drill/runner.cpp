@@ -147,6 +147,8 @@ Result<Measurement> Runner::fail_over() {
   read_new_failovers(earlier);
   if (auto set = set_scores(plan_.scores); !set) return pass(set.error());
   const auto fault_ms = request_.kind == Kind::fail ? std::optional(wall_clock_ms()) : std::nullopt;
+  // Ctrl-C during the commit must not be followed by a fence.
+  if (DeferredSignals::received() != 0) return fail(msg::drill::interrupted());
   start_fault();
   const auto has_moved = [&](const status::ClusterView&) {
     if (!session_.snapshot().idle || fault_.valid()) return false;

@@ -64,6 +64,7 @@ class Setup {
     steps.add(part(&Setup::query_all_devices));
     steps.add(part(&Setup::add_watchdogs), part(&Setup::revert_watchdogs));
     steps.add(part(&Setup::enable), part(&Setup::revert_fencing));
+    steps.add(procedure::checkpoint());
     if (auto done = perform(steps); !done) return done;
     // The test asks questions and waits for a reboot, so Ctrl-C ends it at once and leaves fencing enabled.
     if (auto tested = reboot_other_nodes(); !tested) {

@@ -33,8 +33,8 @@ procedure::Part commit_draft(std::function<void(edit::Draft&)> change) {
   });
 }
 
-procedure::Part wait_for_cluster() {
-  return derived_step([](const cib::Document& /*document*/) { return Step{.kind = Step::Kind::wait}; });
+procedure::Part wait_for_cluster(bool may_time_out) {
+  return derived_step([](const cib::Document& /*document*/) { return Step{.kind = Step::Kind::wait}; }, may_time_out);
 }
 
 /// Adds the parts that follow edit::vip::set_checks(). The location rule comes after the nodes have published their
@@ -50,7 +50,6 @@ void add_check_rule(procedure::Sequence& steps, const std::string& id) {
     return is_complete || polls > 120 ? Step{} : Step{.kind = Step::Kind::pause, .time = 100ms};
   }));
   steps.add(commit_draft([id](edit::Draft& draft) { edit::vip::add_check_constraint(draft, id); }));
-  steps.add(wait_for_cluster());
 }
 
 }  // namespace
@@ -85,8 +84,10 @@ edit::EditResult prefer_nodes(const cib::Document& document, const std::string& 
 procedure::Sequence check_replacement(const std::string& id, const Words& scripts) {
   procedure::Sequence steps;
   steps.add(commit_draft([=](edit::Draft& draft) { edit::vip::set_checks(draft, id, scripts); }));
-  steps.add(wait_for_cluster());
-  if (!scripts.empty()) add_check_rule(steps, id);
+  steps.add(wait_for_cluster(false));
+  if (scripts.empty()) return steps;
+  add_check_rule(steps, id);
+  steps.add(wait_for_cluster(false));
   return steps;
 }
 
@@ -116,11 +117,17 @@ procedure::Sequence addition(const Addition& request) {
   removal->add(std::make_shared<procedure::Procedure>(procedure::deletion({request.id})));
   if (!request.scripts.empty()) removal->add(std::make_shared<procedure::Sequence>(check_replacement(request.id, {})));
   procedure::Sequence steps(&msg::vip_command::addition_reverted, &msg::vip_command::addition_not_reverted);
+  if (request.destroy_cluster) steps.add(nullptr, procedure::action(request.destroy_cluster));
   // Clients may be using an address that an earlier command has created.
   steps.add(derived_step([request](const cib::Document& document) { return first_step(document, request); }),
-            request.is_resumed ? nullptr : removal);
-  steps.add(wait_for_cluster());
-  if (!request.scripts.empty()) add_check_rule(steps, request.id);
+            request.is_resumed || request.destroy_cluster ? nullptr : removal);
+  // An unrelated resource can keep the cluster busy. That is no reason to remove the address.
+  steps.add(wait_for_cluster(true));
+  if (!request.scripts.empty()) {
+    add_check_rule(steps, request.id);
+    steps.add(wait_for_cluster(true));
+  }
+  steps.add(procedure::checkpoint());
   return steps;
 }
 

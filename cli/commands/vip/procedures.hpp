@@ -30,6 +30,8 @@ struct Addition {
   bool is_resumed = false;
   std::vector<std::string> preferred_nodes, scripts;
   bool no_failback = false;
+  /// Set if the command has just created the cluster. The revert calls it, so that the host can still join another one.
+  std::function<Status()> destroy_cluster{};
 };
 
 /// Returns the step that creates the address together with its preferences and checks, or a failed step.

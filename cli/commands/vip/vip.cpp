@@ -176,19 +176,24 @@ int add(const Arguments& args) {
   const bool is_resumed = is_incomplete(session->document(), wanted.id);
   if (!is_resumed && reports::find_address(reports::vip_statuses(*session), text) != nullptr)
     return print_error({msg::vip_command::address_exists(text), ErrorKind::exists});
+  bool is_refused = false;
   const auto create = [&](const cib::Document& document) {
     const edit::EditContext asked{document, args.has("force"), true};
-    return is_resumed ? edit::update(asked, wanted.id, {wanted.parameters, wanted.meta}, metadata::ask_agent)
-                      : edit::create(asked, wanted, metadata::ask_agent, session::address_checker(""));
+    auto change = is_resumed ? edit::update(asked, wanted.id, {wanted.parameters, wanted.meta}, metadata::ask_agent)
+                             : edit::create(asked, wanted, metadata::ask_agent, session::address_checker(""));
+    is_refused = !change.errors.empty();
+    return change;
   };
-  const auto nodes = args.value("prefer");
-  const Addition request{wanted.id, create,          is_resumed, nodes.empty() ? Words{} : split(nodes, ','),
-                         *scripts,  args.has("stay")};
+  const auto preferred = args.value("prefer").empty() ? Words{} : split(args.value("prefer"), ',');
+  Addition request{wanted.id, create, is_resumed, preferred, *scripts, args.has("stay")};
   if (args.has("plan")) return plan_address(*session, request);
+  if (is_first)
+    request.destroy_cluster = [] {
+      cluster_admin::destroy_cluster();
+      return Status();
+    };
   if (const int code = run_steps(*session, addition(request)); code != exit_ok) {
-    // Destroy the cluster that this command created, so that the host can still join another one.
-    if (is_first) cluster_admin::destroy_cluster();
-    if (is_first && !args.has("force")) print_warning(msg::vip_command::address_in_use_hint());
+    if (is_first && is_refused && !args.has("force")) print_warning(msg::vip_command::address_in_use_hint());
     return code;
   }
   for (const auto& one : reports::vip_statuses(*session)) {

@@ -117,7 +117,7 @@ Status execute(Request& request) {
 int run_sbd(const Arguments& args) {
   Request request;
   request.devices = args.values("d");
-  request.local_name = args.value("n");
+  request.local_name = args.value("n", request.local_name);
   request.timeouts["watchdog-timeout"] = args.value("1");
   request.timeouts["allocate-timeout"] = args.value("2");
   request.timeouts["loop-timeout"] = args.value("3");

@@ -25,7 +25,7 @@ std::optional<int> CommandLine::parse(const std::vector<std::string>& args, Argu
     return wrong_words;
   }
   arguments = std::move(*parsed);
-  warn_about_repeated_options(arguments);
+  if (!arguments.has("quiet")) warn_about_repeated_options(arguments);
   return std::nullopt;
 }
 

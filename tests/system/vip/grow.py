@@ -49,7 +49,7 @@ def check_interrupted_add(lab: Lab) -> None:
     expect(refused.returncode == 1 and "172.31.0.77" not in shell(lab, "nodo1", "cibadmin -Q").stdout, "with an unknown node, nothing is added")
     until_active = "until ip address | grep -q 172.31.0.77/; do kill -0 $! || exit; sleep 0.05; done"
     ended = shell(lab, "nodo1", f"{other} --check 'file /etc' & {until_active}; kill -TERM $!; wait $!", check=False)
-    expect(ended.returncode == 143 and "was removed again" in ended.stderr, f"a terminated 'vip add' reverts its change: {ended.stderr}")
+    expect(ended.returncode == 143 and "was not added" in ended.stderr, f"a terminated 'vip add' reverts its change: {ended.stderr}")
     left = shell(lab, "nodo1", "ip address; cibadmin -Q --scope configuration").stdout
     expect("172.31.0.77" not in left and "/etc" not in left, "neither the address nor its check remains")
     expect(properties(lab) == {"cluster-name", "stonith-enabled"}, "'vip add' sets no property except stonith-enabled, and the cluster has its name")

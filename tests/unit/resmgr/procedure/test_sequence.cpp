@@ -77,7 +77,7 @@ TEST_CASE_METHOD(Letters, "sequence: a derived step is repeated after a conflict
   };
   steps = Sequence();
   steps.add(derived_step(derive));
-  steps.add(derived_step(derive));
+  steps.add(derived_step(derive, true));
   CHECK(next().kind == Step::Kind::pause);
   CHECK(next().kind == Step::Kind::commit);
   CHECK(next({Outcome::Kind::conflict}).kind == Step::Kind::commit);
