@@ -122,6 +122,7 @@ def unchanged(*names: str) -> list[Step]:
 SHORT_STEPS = [
     *unchanged("ctest.system"),
     Step("ctest.headers", "python3 tests/support/run_tests.py {build} --only ^headers$"),
+    Step("ctest.corpora", "python3 tests/support/run_tests.py {build} --only ^(cli.differential|corpus.export_apply)$"),
     *unchanged("model"),
     Step("plans.short", f"{{build}}/tests/check_plans {CORPUS}/scheduler/xml --mutations 1000"),
     Step("simulation.fencing_short", "{build}/tests/relevo_sim_cluster --fencing --hours 100 --jobs 2 20001"),
