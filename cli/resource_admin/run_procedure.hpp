@@ -19,7 +19,7 @@ struct ProcedureOptions {
   std::function<void(const procedure::Step&)> after_commit{};
   /// Sends the request of an `ask_nodes` step, and returns the answer.
   std::function<Result<std::string>(const std::string&)> ask_nodes{};
-  bool defers_signals = true;  ///< otherwise a signal terminates the process at once
+  bool defers_signals = true;      ///< otherwise a signal terminates the process at once
   UserMessage interrupt_notice{};  ///< printed at a deferred signal, if the current step can take long
 };
 

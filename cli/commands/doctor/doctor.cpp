@@ -37,6 +37,7 @@ void print_findings(const nlohmann::json& report) {
 }
 
 int run(const Arguments& args) {
+  if (args.count("only") > 1) return print_usage_error(msg::doctor::only_repeated());
   auto report = run_checks(io::find_root(args.value("root")), args.value("only"), args.has("record"));
   // An error must not have the exit code of a warning.
   if (!report) return std::max(print_error(report.error()), static_cast<int>(Grade::fail));
@@ -87,8 +88,9 @@ Command command() {
             "The exit status is 0 if all checks pass, 1 after a warning, and 2 after a failure.\n\n"
             "Example:\n"
             "  relevo doctor --only takeover",
-            {{"--only ID",
-              "Run one check, or one area: hosts, network, cluster, takeover, storage, fencing or configuration"},
+            {repeatable_option(
+                 "--only ID",
+                 "Run one check, or one area: hosts, network, cluster, takeover, storage, fencing or configuration"),
              {"--json", "Print the findings as JSON"},
              {"--record", "Fail if a node cannot publish its takeover results for the status"},
              root_option}));

@@ -289,7 +289,7 @@ int show_hosts(const Arguments& args) {
 }
 
 int pcsd_deauth(const Arguments& args) {
-  auto names = args.words();
+  const auto& names = args.words();
   int code = exit_ok;
   for (const auto& name : names.empty() ? Args{"all"} : names)
     if (const auto done = hostd::client::request(io::find_root(""), ops.revoke_login_token, {name}); !done)

@@ -327,15 +327,14 @@ int prefer(const Arguments& args) {
   const auto is_ip = [](const std::string& word) { return parse_ip(word.substr(0, word.find('/'))).has_value(); };
   if (is_ip(words[1])) std::swap(words[0], words[1]);
   if (!is_ip(words[0])) return print_error({msg::vip_command::address_invalid(words[0]), ErrorKind::invalid});
-  return change_addresses({words[0]},
-                          [&](session::Session& session, const reports::VipStatus& one, const std::string&) {
-                            edit::EditResult refused;
-                            refused.add_error(msg::vip_command::priorities_imported(one.address));
-                            return edit::vip::is_imported(session.document(), one.unit_id)
-                                       ? std::move(refused)
-                                       : prefer_nodes(session.document(), one.id, split(words[1], ','),
-                                                      args.has("stay"));
-                          });
+  return change_addresses(
+      {words[0]}, [&](session::Session& session, const reports::VipStatus& one, const std::string&) {
+        edit::EditResult refused;
+        refused.add_error(msg::vip_command::priorities_imported(one.address));
+        return edit::vip::is_imported(session.document(), one.unit_id)
+                   ? std::move(refused)
+                   : prefer_nodes(session.document(), one.id, split(words[1], ','), args.has("stay"));
+      });
 }
 
 int check(const Arguments& args) {

@@ -68,7 +68,10 @@ int verify_cib(const Words& words) {
   return verdict.code != 0 ? verdict.code : simulated;
 }
 
-int write_report(const Words& words) { return cluster_report::report_command("crm_report").run("crm report", words); }
+int write_report(const Words& words) {
+  const int code = cluster_report::report_command("crm_report").run("crm report", words);
+  return code > exit_usage ? exit_failed : code;
+}
 
 }  // namespace
 

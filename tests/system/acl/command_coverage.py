@@ -11,9 +11,11 @@ from labkit import BIN, RELEVO, run
 
 SOURCE = Path(__file__).parents[3]
 # The parent command of the hidden commands in a source file, if it is not the name of the file's directory.
-PARENTS = {"main.cpp": "", "hosts.cpp": "(cluster|pcsd) ", "links.cpp": "cluster link ", "nodes.cpp": "cluster node ", "quorum.cpp": "quorum device "}
+# The words before the hidden commands of each source file.
+PARENTS = {"main.cpp": "", "doctor.cpp": "", "report.cpp": "", "service.cpp": "", "hosts.cpp": "(cluster|pcsd) ", "device.cpp": "quorum device ",
+           "supervisor.cpp": "cluster ", "dlm_stop.cpp": "cluster "}
 # The help of these tools does not separate commands from options.
-TOOLS_WITH_ONE_LIST = ("corosync-cfgtool", "corosync-quorumtool")
+TOOLS_WITH_ONE_LIST = ("corosync-cfgtool", "corosync-cmapctl", "corosync-quorumtool")
 WORD = r"[a-z][a-z_-]*"
 OPERAND = "OPERAND"
 
@@ -60,8 +62,8 @@ def relevo_commands(words: list[str]) -> Iterator[str]:
 def hidden_commands() -> Iterator[str]:
     """Yields the commands that have no summary in their command table. No help text lists them."""
     yield from relevo_commands(["pcsd"])
-    for path in [SOURCE / "cli/main.cpp", *SOURCE.glob("cli/commands/**/*.cpp")]:
-        for word in re.findall(rf'(?<!\w)\{{"({WORD})", "",', path.read_text()):
+    for path in [SOURCE / "cli/main.cpp", SOURCE / "cli/supervisor/supervisor.cpp", SOURCE / "cli/cluster_admin/dlm_stop.cpp", *SOURCE.glob("cli/commands/**/*.cpp")]:
+        for word in re.findall(rf'(?:(?<!\w)\{{|[Cc]ommand\()\s*"({WORD})", ""[,)]', path.read_text()):
             yield "relevo " + PARENTS.get(path.name, f"{path.parent.name} ") + word
 
 
@@ -78,9 +80,11 @@ def tool_commands() -> Iterator[str]:
         text = output_of(f"{BIN}/compat/{tool}", "--help")
         section = text if tool in TOOLS_WITH_ONE_LIST else "".join(re.findall(r"^Commands:\n((?: .*\n)+)", text, re.M))
         names = re.findall(r"^ {2,6}(?:-., )?([\w-]+)", section, re.M)
+        if tool in TOOLS_WITH_ONE_LIST:
+            names = re.findall(r"^  (-\w),", section, re.M)
         if tool == "sbd":
             names = re.findall(rf"[\]|] ({WORD})", text.splitlines()[0])
-        yield from (f"{tool} {name}" for name in names if name not in ("--root", "-h", "-V"))
+        yield from (f"{tool} {name}" for name in names if name not in ("-h", "-V"))
 
 
 def main() -> None:

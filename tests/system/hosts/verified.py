@@ -134,7 +134,7 @@ def help_runs_nothing(lab: Lab) -> None:
         for name in re.findall(r"(?m)^  ([a-z-]+) ", lab.sh("nodo1", "sh", "-c", f"relevo help {parent}")):
             shown = shell(lab, "nodo1", f"relevo {parent} {name} --help </dev/null")
             expect(shown.returncode == 0 and "Usage" in shown.stdout, f"relevo {parent} {name} --help prints help {shown.stderr}")
-    expect("relevo vip add" in lab.sh("nodo1", "relevo", "help", "vip"), "relevo help vip prints the help of vip")
+    expect("Usage: relevo vip" in lab.sh("nodo1", "relevo", "help", "vip"), "relevo help vip prints the help of vip")
 
 
 def test() -> None:
