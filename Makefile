@@ -90,6 +90,7 @@ test-list: check-deps
 	@$(RUN_TESTS) build/$(PRESET) --list
 
 soak: deps-soak
+	-@$(MAKE) --no-print-directory web-packages
 	@$(CONFIGURE_WITH_TESTS)
 	@$(NINJA) -C $(BUILD) -j$(JOBS)
 	@python3 -B tests/soak/soak.py $(BUILD) $(if $(SET),--set '$(SET)') $(if $(ONLY),--only '$(ONLY)') $(if $(RESTART),--restart)
@@ -187,8 +188,8 @@ web-packages:
 	@command -v npm >/dev/null || { echo "Cannot download the tools that check the web UI: npm is missing. Install the npm package." >&2; exit 1; }
 	@npm install --loglevel=error --no-audit --no-fund --prefix build/npm typescript@5 preact@11 axe-core@4
 
-web-check: export RELEVO_NODE_MODULES = $(CURDIR)/build/npm/node_modules
-web-check: export RELEVO_AXE = $(RELEVO_NODE_MODULES)/axe-core/axe.min.js
+web-check soak: export RELEVO_NODE_MODULES = $(CURDIR)/build/npm/node_modules
+web-check soak: export RELEVO_AXE = $(RELEVO_NODE_MODULES)/axe-core/axe.min.js
 web-check: web-packages programs
 	@for check in rules type_check; do python3 tests/system/page/$$check.py cli/hostd/web || exit 1; done
 	@for check in page views settings lost spanish guards; do \
