@@ -10,7 +10,7 @@ import unittest
 from pathlib import Path
 from typing import Any
 
-from soak import wait_for
+from soak import PYTHON_PATH, wait_for
 from steps import SHORT_STEPS, SOURCE, STEPS, Step
 
 HERE = Path(__file__).resolve().parent
@@ -140,6 +140,13 @@ class Table(unittest.TestCase):
         scripts = {script for step in STEPS + SHORT_STEPS for script in re.findall(r"(?<![\w/])tests/\S+", step.command)}
         self.assertIn("tests/system/chaos/chaos.py", scripts)
         self.assertEqual([script for script in scripts if not (SOURCE / script).is_file()], [])
+
+    def test_every_script_finds_its_modules(self) -> None:
+        for script in {script for step in STEPS + SHORT_STEPS for script in re.findall(r"(?<![\w/])tests/\S+\.py", step.command)}:
+            path = SOURCE / script
+            known = {file.stem for directory in (path.parent, *PYTHON_PATH) for file in (SOURCE / directory).iterdir()}
+            imported = set(re.findall(r"^(?:from|import) (\w+)[\w.]*(?: import |$)", path.read_text(encoding="utf-8"), re.MULTILINE))
+            self.assertEqual(imported - known - sys.stdlib_module_names, set(), script)
 
 
 if __name__ == "__main__":
