@@ -20,14 +20,14 @@ constexpr std::chrono::milliseconds quick_death{2000};
 constexpr std::chrono::seconds longest_silence{3};
 constexpr std::chrono::minutes calm{10};
 
-/// Longest wait for the resource manager to hand its resources over: each has its own time to stop, and
-/// shutdown-escalation (20 min) ends the patience of the manager itself. A manager that hangs is noticed long before.
+/// The maximum time for the resource manager to stop its resources and exit. It exceeds `shutdown-escalation` (20 min).
+/// The supervisor detects a hung resource manager much earlier.
 constexpr std::chrono::minutes resmgr_stop_limit{30};
 constexpr std::chrono::seconds membership_stop_limit{10};
-/// And for one that is started to end what its predecessor left: until it is up.
+/// The maximum startup time of a resource manager that is started only to stop the resources of the previous one.
 constexpr std::chrono::seconds start_limit{20};
 
-/// Returns the hidden command `relevo cluster supervise`, which runs in the foreground until it is told to stop.
+/// Returns the hidden command `relevo cluster supervise`, which runs the supervisor in the foreground.
 [[nodiscard]] Command supervise_command();
 
 }  // namespace relevo::cli::supervisor

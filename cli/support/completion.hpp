@@ -1,7 +1,7 @@
 // Gives shell completion the option table of a command.
 //
-// A command declares its options only when it runs. Completion therefore runs `relevo COMMAND --help` in a child
-// process, with an environment variable that replaces the help by a list of option names or subcommand names.
+// Some commands pass their arguments to a tool that has its own table. Completion therefore runs
+// `relevo COMMAND --help` in a child process, with an environment variable that replaces the help by a list of names.
 #pragma once
 
 #include <string>

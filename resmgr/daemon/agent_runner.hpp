@@ -82,7 +82,7 @@ class AgentRunner {
   [[nodiscard]] std::vector<executor::Operation> actives() const;
   /// Returns the recurring operations of one resource.
   [[nodiscard]] std::vector<executor::Operation> recurring(const std::string& resource) const;
-  /// After a restart of the daemon: what an earlier run had.
+  /// Restores the resources that were active before the daemon restarted.
   void restore(const std::vector<executor::Operation>& actives);
   /// Operations queued or running, recurring ones that only wait for their time not counted.
   [[nodiscard]] std::size_t busy() const;

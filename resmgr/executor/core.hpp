@@ -72,7 +72,7 @@ struct Observe {
   int rc = model::ocf_not_running;
   UserMessage reason;
 };
-/// What an earlier run of the daemon had.
+/// Restores the resources that were active before the daemon restarted.
 struct Restore {
   std::vector<Operation> actives;
 };

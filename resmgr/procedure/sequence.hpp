@@ -13,7 +13,7 @@ namespace relevo::procedure {
 using Part = std::shared_ptr<StepMachine>;
 
 /// Returns a part that performs the step from `derive`. After a conflict or a pause, it calls `derive` again.
-/// With `may_time_out`, a timeout of that step is no failure.
+/// If `may_time_out` is set, the part also succeeds when the step times out.
 [[nodiscard]] Part derived_step(std::function<Step(const cib::Document&)> derive, bool may_time_out = false);
 /// Returns a part with one step of the kind `perform`.
 [[nodiscard]] Part action(std::function<Status()> perform);

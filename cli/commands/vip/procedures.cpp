@@ -121,7 +121,7 @@ procedure::Sequence addition(const Addition& request) {
   // Clients may be using an address that an earlier command has created.
   steps.add(derived_step([request](const cib::Document& document) { return first_step(document, request); }),
             request.is_resumed || request.destroy_cluster ? nullptr : removal);
-  // An unrelated resource can keep the cluster busy. That is no reason to remove the address.
+  // A timeout of these waits does not revert the addition, because an unrelated resource can keep the cluster busy.
   steps.add(wait_for_cluster(true));
   if (!request.scripts.empty()) {
     add_check_rule(steps, request.id);

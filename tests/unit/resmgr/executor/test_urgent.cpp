@@ -17,7 +17,7 @@ std::string active_names(const Core& core) {
 
 }  // namespace
 
-TEST_CASE("executor: active is what was started or seen running and not stopped since", "[executor]") {
+TEST_CASE("executor: a resource is active from its start or a successful probe until it has stopped", "[executor]") {
   Script s;
   s.execute(operation("a", "start"));
   CHECK(active_names(s.core) == "");
@@ -115,7 +115,7 @@ TEST_CASE("executor: without a recurring monitor an observation is a monitor of 
   CHECK(s.results.back().operation.interval == 0s);
 }
 
-TEST_CASE("executor: after a restart of the daemon what it had is active again", "[executor]") {
+TEST_CASE("executor: Restore marks the resources of the previous daemon as active", "[executor]") {
   Script before;
   before.execute(operation("a", "start"));
   before.done(0);
