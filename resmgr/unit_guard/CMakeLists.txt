@@ -1,0 +1,1 @@
+relevo_library(resmgr_unit_guard PURE DEPS relevo_common_base relevo_resmgr_model)

@@ -1,0 +1,1 @@
+relevo_library(resmgr_unit_guard_host SHELL DEPS relevo_common_base relevo_common_io relevo_resmgr_model relevo_resmgr_unit_guard)
