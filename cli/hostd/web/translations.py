@@ -12,6 +12,7 @@ from generate import Entry, read_catalogue  # noqa: E402
 
 # The selected entries of each area, as shell patterns. A pattern that starts with "!" excludes entries.
 SELECTION = {
+    "unit_guard": "notice_* kept_* not_*",
     "acl": "needs_* affects_hidden undo_denied lookup_failed cannot_check invalid_permission",
     "alerts": "*",
     "api": "* !request_* !field_* !problem_* !warning_* !constraint_*",
