@@ -25,6 +25,8 @@
 #include "cli/commands/quorum/quorum.hpp"
 #include "cli/commands/report/report.hpp"
 #include "cli/commands/secret/secret.hpp"
+#include "cli/commands/service/lifecycle.hpp"
+#include "cli/commands/service/logs.hpp"
 #include "cli/commands/service/service.hpp"
 #include "cli/commands/vip/vip.hpp"
 #include "cli/compat/corosync/programs.hpp"
@@ -164,10 +166,17 @@ CommandTable vip_commands() {
   return table;
 }
 
+CommandTable service_commands() {
+  auto table = service_command::commands();
+  for (const auto& more : {service_command::lifecycle_commands(), CommandTable{service_command::logs_command()}})
+    table.insert(table.end(), more.begin(), more.end());
+  return table;
+}
+
 int run_host_operation(const Arguments& args) {
   hostd::Handlers handlers;
   for (const auto add : {cluster_admin::add_dlm_handler, doctor::add_handlers, fencing::add_handlers,
-                         report_command::add_handlers, service_command::add_handlers})
+                         report_command::add_handlers, service_command::add_handlers, service_command::add_log_handler})
     add(handlers);
   return hostd::client::perform_from_input(handlers, args.words().front());
 }
@@ -194,7 +203,7 @@ std::vector<CommandGroup> command_groups() {
       {"Common tasks",
        {pcs_command("status", "Show the status of the cluster, its nodes and its resources"),
         {"vip", "Create and manage virtual IPs", vip_commands, "list"},
-        {"service", "Make systemd services highly available behind virtual IPs", service_command::commands, "list"},
+        {"service", "Make systemd services highly available behind virtual IPs", service_commands, "list"},
         pcs_command("resource", "Create, move, clean up and delete resources"),
         pcs_command("node", "Put nodes in standby or maintenance mode, and set node attributes"),
         {"cluster", "Create, start, stop and administer the cluster",

@@ -5,6 +5,8 @@
 #include <charconv>
 #include <numeric>
 
+#include "common/base/destructive_words.hpp"
+
 namespace relevo {
 namespace {
 
@@ -179,7 +181,8 @@ std::optional<std::string> did_you_mean(std::string_view word, const std::vector
       best = candidate;
     }
   }
-  return best;
+  // The second-nearest word is no substitute: it would answer `remve` with `move`.
+  return best && may_suggest(to_lower(word), *best) ? best : std::nullopt;
 }
 
 std::string to_hex(const std::uint8_t* data, std::size_t size) {

@@ -13,6 +13,7 @@ set_tests_properties(cli.crm_manual PROPERTIES SKIP_RETURN_CODE 77)
 add_test(NAME cli.crm_dump COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/crm_dump.py ${CMAKE_BINARY_DIR}/bin)
 add_test(NAME cli.native_options COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/native_options.py ${CMAKE_BINARY_DIR}/bin)
 add_test(NAME cli.suggested_commands COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/suggested_commands.py ${CMAKE_BINARY_DIR}/bin)
+add_test(NAME cli.destructive_hints COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/destructive_hints.py ${CMAKE_BINARY_DIR}/bin)
 
 # Exit codes, resulting CIBs and lists as pcs has them; its answers are recorded.
 set(families resource constraint node property config tag acl alert defaults)

@@ -9,6 +9,7 @@
 #include "cli/compat/pcs/command_table.hpp"
 #include "cli/support/output.hpp"
 #include "cli/support/typed_name.hpp"
+#include "common/base/destructive_words.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/cli.hpp"
 #include "common/message/codes/similar_command.hpp"
@@ -27,6 +28,7 @@ constexpr auto command_synonyms = std::to_array<std::pair<std::string_view, std:
     {"cluster add|join", "cluster node add"},
     {"cluster create|init", "cluster setup"},
     {"node drain", "node standby"},
+    {"node fence", "stonith fence"},
     {"node join", "cluster node add"},
     {"node list|show|status", "status nodes"},
     {"node online", "node unstandby"},
@@ -44,6 +46,8 @@ constexpr std::size_t max_similar_commands = 4;
 
 /// Returns the shortest listed commands whose names end with `ending`.
 std::vector<std::string> commands_ending_with(const std::vector<std::string>& ending) {
+  // The user must name the object of a destructive verb. `node destroy` must not lead to `cluster destroy`.
+  if (is_destructive_word(ending.front())) return {};
   std::vector<std::string> found;
   std::size_t shortest = SIZE_MAX;
   for (const auto& row : command_table()) {

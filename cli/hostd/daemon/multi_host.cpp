@@ -5,6 +5,8 @@
 #include <set>
 
 #include "common/message/codes/general.hpp"
+#include "common/message/codes/unit_guard.hpp"
+#include "resmgr/unit_guard/guard.hpp"
 
 namespace relevo::cli::hostd {
 namespace {
@@ -42,6 +44,10 @@ void MultiHostCommands::run_on_hosts(const Verb& verb, const ClusterCommand& com
     const auto run_on = [&](const std::string& name, std::function<void(Reply)> end) {
       const auto report = [name, responder, verb, end = std::move(end)](const Reply& reply) {
         if (reply.ok() && !verb.after.empty()) responder.progress(fmt::format("{}: {}", name, verb.after));
+        if (reply.body.contains("kept_guards"))
+          for (const auto& unit : decode<Strings>(reply.body["kept_guards"]))
+            responder.progress(fmt::format("{}: Warning: {}", name,
+                                           msg::unit_guard::kept_for_boot(unit, unit_guard::guard_path(unit))));
         if (!reply.ok() && responder.host_error) responder.host_error(reply.message_of(name));
         end(reply);
       };

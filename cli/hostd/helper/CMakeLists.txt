@@ -1,5 +1,5 @@
 relevo_library(cli_hostd_helper SHELL DEPS relevo_cli_hostd_core relevo_cli_supervisor relevo_cli_support
   relevo_common_base relevo_common_config relevo_common_io relevo_common_log relevo_common_sbd_io relevo_membership_client
-  relevo_resmgr_cib relevo_resmgr_client relevo_resmgr_doctor
+  relevo_resmgr_cib relevo_resmgr_client relevo_resmgr_doctor relevo_resmgr_unit_guard_host
   relevo_resmgr_edit relevo_resmgr_events_log relevo_resmgr_events_log_file nlohmann_json::nlohmann_json PkgConfig::PAM)
 target_compile_definitions(relevo_cli_hostd_helper PRIVATE RELEVO_VERSION="${PROJECT_VERSION}")

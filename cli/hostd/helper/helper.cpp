@@ -28,6 +28,7 @@
 #include "membership/stack/level.hpp"
 #include "resmgr/client/protocol.hpp"
 #include "resmgr/edit/virtual_addresses.hpp"
+#include "resmgr/unit_guard/host/guard_files.hpp"
 
 namespace relevo::cli::hostd {
 namespace {
@@ -284,6 +285,13 @@ void Helper::run_cluster_command(const OperationRow* verb, const ClusterCommand&
   if (verb == &ops.stop)
     responder.end = [this, end = std::move(responder.end)](const Reply& reply) {
       end(supervisor::any_daemon(supervisor::what_runs(root_)) ? reply : Reply{});
+    };
+  // The caller does not see the warnings of the command, so the reply names the units that still cannot start.
+  if (verb == &ops.destroy && root_.prefix.empty())
+    responder.end = [end = std::move(responder.end)](Reply reply) {
+      if (reply.ok())
+        for (const auto& [unit, guard] : unit_guard::installed_guards()) reply.body["kept_guards"].push_back(unit);
+      end(std::move(reply));
     };
   auto command = cluster_command(root_, *verb);
   const bool skips_quorum_check = verb == &ops.stop && !request.check_quorum;

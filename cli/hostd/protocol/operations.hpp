@@ -9,13 +9,17 @@
 #include "cli/hostd/protocol/reply.hpp"
 #include "common/base/time.hpp"
 
-// These answers have their own to_wire() and from_wire().
+// These types are defined beside the code that uses them.
 namespace relevo::cli::sbd_admin {
 struct NodeReport;
 }
 namespace relevo::cli::fencing_plan {
 struct Host;
 }
+namespace relevo::cli::service {
+struct LogQuery;
+struct NodeLog;
+}  // namespace relevo::cli::service
 
 namespace relevo::cli::hostd {
 
@@ -194,6 +198,8 @@ class Operations {
   // `relevo service`. cli/service/node_protocol.hpp defines the request and the answer. By default, systemd allows 90 s
   // to stop a unit, and 90 s to start it.
   Operation<json, Text> service = add({{"service"}, child, relayed, 200s});
+  Operation<cli::service::LogQuery, cli::service::NodeLog> service_logs =
+      add({{"service-logs"}, child, relayed, 20s, quiet});
 
   // `relevo fencing`
   Operation<SbdInspection, sbd_admin::NodeReport> inspect_sbd =

@@ -12,7 +12,6 @@ from generate import Entry, read_catalogue  # noqa: E402
 
 # The selected entries of each area, as shell patterns. A pattern that starts with "!" excludes entries.
 SELECTION = {
-    "unit_guard": "notice_* kept_* not_*",
     "acl": "needs_* affects_hidden undo_denied lookup_failed cannot_check invalid_permission",
     "alerts": "*",
     "api": "* !request_* !field_* !problem_* !warning_* !constraint_*",
@@ -65,9 +64,11 @@ SELECTION = {
     "secret": "value_missing value_damaged key_missing",
     "self_fencing": "*",
     "service": "* !enabled_on_new_node",
+    "service_lifecycle": "*",
     "session": "address_owner_* *_address move_*",
     "status": "* !waiting_for_cluster !node_joining !cluster_stopped !select_* !command_timed_out !no_terminal",
     "takeover": "*",
+    "unit_guard": "notice_* kept_* not_*",
     "verify": """*_conflict order_cycle cycle_* resource_unplaceable node_banned node_without_capacity quorum_ignored
                  fencing_with_fast_timers property_with_rule legacy_vip_properties""",
 }
