@@ -96,7 +96,8 @@ soak: deps-soak
 	@python3 -B tests/soak/soak.py $(BUILD) $(if $(SET),--set '$(SET)') $(if $(ONLY),--only '$(ONLY)') $(if $(RESTART),--restart)
 
 # Runs each service through all faults. A test that is skipped counts as a failure.
-SERVICE_TESTS := $(foreach name,paf pgsql galera redis,"databases/databases.py $(name)") "units/web.py --full"
+SERVICE_TESTS := $(foreach name,paf pgsql galera redis,"databases/databases.py $(name)") "units/web.py --full" \
+  unit_guard/debian_packages.py
 test-services: deps-services
 	@$(CONFIGURE)
 	@$(NINJA) -C $(BUILD) -j$(JOBS) relevo_programs
@@ -170,6 +171,7 @@ uninstall:
 	    known=$$(systemctl show --property=FragmentPath --value $$unit 2>/dev/null); \
 	    if [ -n "$$known" ] && [ "$$known" -ef $(PREFIX)/lib/systemd/system/$$unit.service ]; then systemctl disable --now $$unit 2>/dev/null || true; fi; \
 	  done; \
+	  [ -e /usr/lib/relevo/setup-host ] || ! ls /etc/systemd/system/*.d/zz-relevo-guard.conf >/dev/null 2>&1 || $(PREFIX)/bin/relevo service release || true; \
 	  [ -e /usr/lib/relevo/setup-host ] || $(PREFIX)/lib/relevo/setup-host remove-selinux 2>/dev/null || true; \
 	fi
 	@while read -r file; do rm -f "$(DESTDIR)$$file"; done < $(DESTDIR)$(PREFIX)/lib/relevo/install_manifest.txt

@@ -1,2 +1,2 @@
 relevo_library(cli_supervisor SHELL DEPS relevo_cli_support relevo_common_base relevo_common_config relevo_common_io
-  relevo_membership_client relevo_resmgr_cib relevo_resmgr_client nlohmann_json::nlohmann_json)
+  relevo_membership_client relevo_resmgr_cib relevo_resmgr_client relevo_resmgr_unit_guard_host nlohmann_json::nlohmann_json)

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "cli/supervisor/release_guards.hpp"
 #include "cli/supervisor/running.hpp"
 #include "cli/supervisor/service_manager.hpp"
 #include "cli/supervisor/stop.hpp"
@@ -91,6 +92,8 @@ int destroy_local_node(const io::Root& root) {
     // The stop may have failed only because another command stopped the cluster at the same time.
     if (code != exit_ok && any_daemon(what_runs(root))) return code;
   }
+  // A guard that cannot be released stays, with a warning. That is safe, so the node can still leave.
+  (void)release_guards(root);
   print_line("Removing all cluster configuration files...");
   if (auto disabled = ServiceManager::select(root)->set_enabled(false); !disabled) return print_error(disabled.error());
   if (auto moved = back_up_cluster_files(root); !moved) return print_error(moved.error());

@@ -96,6 +96,33 @@ bool read_has_job(sd_bus_message* message, bool& has_job) {
   return true;
 }
 
+bool read_flag(sd_bus_message* message, bool& value) {
+  int flag = 0;
+  if (sd_bus_message_read(message, "v", "b", &flag) <= 0) return false;
+  value = flag != 0;
+  return true;
+}
+
+bool read_conditions(sd_bus_message* message, bool& has_own) {
+  if (sd_bus_message_enter_container(message, 'v', "a(sbbsi)") <= 0) return false;
+  sd_bus_message_enter_container(message, 'a', "(sbbsi)");
+  for (const char* text = nullptr;
+       sd_bus_message_read(message, "(sbbsi)", nullptr, nullptr, nullptr, &text, nullptr) > 0;)
+    has_own |= !std::string_view(text).ends_with("/zz-relevo.*");
+  sd_bus_message_exit_container(message);
+  sd_bus_message_exit_container(message);
+  return true;
+}
+
+bool read_commands(sd_bus_message* message, bool& has_any) {
+  if (sd_bus_message_enter_container(message, 'v', "a(sasbttttuii)") <= 0) return false;
+  sd_bus_message_enter_container(message, 'a', "(sasbttttuii)");
+  while (sd_bus_message_skip(message, "(sasbttttuii)") > 0) has_any = true;
+  sd_bus_message_exit_container(message);
+  sd_bus_message_exit_container(message);
+  return true;
+}
+
 bool read_property(sd_bus_message* message, std::string_view name, UnitState& unit) {
   if (name == "Id") return read_string(message, unit.id);
   if (name == "LoadState") return read_string(message, unit.load_state);
@@ -110,6 +137,14 @@ bool read_property(sd_bus_message* message, std::string_view name, UnitState& un
   if (name == "Job") return read_has_job(message, unit.has_job);
   if (name == "Before") return read_strings(message, unit.before);
   if (name == "After") return read_strings(message, unit.after);
+  if (name == "ConsistsOf") return read_strings(message, unit.consists_of);
+  if (name == "KillMode") return read_string(message, unit.kill_mode);
+  if (name == "ControlGroup") return read_string(message, unit.control_group);
+  if (name == "RemainAfterExit") return read_flag(message, unit.remains_after_exit);
+  if (name == "Conditions") return read_conditions(message, unit.has_own_conditions);
+  if (name == "ExecCondition") return read_commands(message, unit.has_own_conditions);
+  if (name == "ConditionResult") return read_flag(message, unit.meets_conditions);
+  if (name == "ConditionTimestampMonotonic") return sd_bus_message_read(message, "v", "t", &unit.start_attempt) > 0;
   if (name == "DropInPaths") return read_strings(message, unit.drop_in_paths);
   return false;
 }
@@ -171,6 +206,20 @@ class Client::Impl : public std::enable_shared_from_this<Impl> {
   void queue_job(const char* method, const std::string& unit, const char* mode, Callback<std::string> done) {
     call(manager_path, manager_interface, method, {unit, mode},
          [done = std::move(done)](const Reply& reply) { done(reply.and_then(read_job_path)); });
+  }
+
+  /// Sets UnitState::has_processes. systemd keeps the control group of a stopped service while it has processes.
+  void add_processes(tl::expected<UnitState, CallError> state, const Callback<UnitState>& done) {
+    if (!state || state->control_group.empty() || !state->id.ends_with(".service") ||
+        (state->active_state != "inactive" && state->active_state != "failed"))
+      return done(std::move(state));
+    call(manager_path, manager_interface, "GetUnitProcesses", {state->id}, [state, done](const Reply& reply) mutable {
+      // systemd unloads the unit when its last process has exited.
+      if (!reply && reply.error().kind != CallError::Kind::no_such_unit) return done(tl::unexpected(reply.error()));
+      state->has_processes =
+          reply && sd_bus_message_enter_container(*reply, 'a', "(sus)") > 0 && sd_bus_message_at_end(*reply, 0) == 0;
+      done(std::move(state));
+    });
   }
 
   void reload(Callback<void> done) {
@@ -298,7 +347,9 @@ void Client::query(const std::string& unit, Callback<UnitState> done) {
   sd_bus_path_encode(unit_path_prefix, unit.c_str(), &encoded);
   // An empty interface name selects all interfaces, so one reply has a consistent state.
   impl_->call(take_string(encoded).c_str(), properties_interface, "GetAll", {""},
-              [done = std::move(done)](const Reply& reply) { done(reply.and_then(read_unit_state)); });
+              [impl = impl_.get(), done = std::move(done)](const Reply& reply) {
+                impl->add_processes(reply.and_then(read_unit_state), done);
+              });
 }
 
 void Client::reset_failed(const std::string& unit) {

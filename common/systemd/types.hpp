@@ -23,7 +23,13 @@ struct UnitState {
   std::string invocation_id;     ///< raw bytes that change each time the unit starts
   std::int32_t exit_status = 0;  ///< exit code or signal number of a service's main process
   bool has_job = false;          ///< a job is queued or running
-  std::vector<std::string> before, after, drop_in_paths;
+  std::vector<std::string> before, after, consists_of, drop_in_paths;
+  std::string kill_mode, control_group;
+  bool has_processes = false;  ///< the service is inactive or failed, but its control group is not empty
+  bool remains_after_exit = false;
+  bool has_own_conditions = false;  ///< it has ExecCondition=, or a condition other than the cluster's start guard
+  bool meets_conditions = false;    ///< at the last start attempt
+  std::uint64_t start_attempt = 0;  ///< the monotonic time of that attempt, or 0
 };
 
 /// Why a call to systemd failed.

@@ -117,6 +117,7 @@ find %{buildroot} -name 'librelevo-client.a' -o -name 'relevo-client.pc' | sed '
 
 %preun
 %stop_units %{daemons}
+[ "$1" != 0 ] || %{_bindir}/relevo service release || :
 [ "$1" != 0 ] || %{setup_host} remove-selinux || :
 
 %postun

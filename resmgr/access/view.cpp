@@ -9,6 +9,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/notices.hpp"
 #include "resmgr/cib/sections.hpp"
+#include "resmgr/cib/unit_notices.hpp"
 #include "resmgr/cib/validate.hpp"
 #include "resmgr/model/instance_name.hpp"
 #include "resmgr/model/secret.hpp"
@@ -113,7 +114,7 @@ void mask_status(const cib::Document& document, const cib::Document& view, const
     const auto name = xml::attribute_or(found.node(), "name");
     if (hides_alerts && name == cib::alert_notice)
       xml::set_attribute(found.node(), "value", model::hidden_secret);
-    else if (hides_parameters && name == model::takeover_attribute)
+    else if (hides_parameters && (name == model::takeover_attribute || name == cib::unit_notice))
       found.parent().remove_child(found.node());
   }
 }

@@ -3,6 +3,7 @@
 
 #include "common/message/codes/cib.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/unit_notices.hpp"
 
 namespace relevo::cib {
 
@@ -26,6 +27,7 @@ std::vector<UserMessage> notices(const Document& cib) {
       if (name == repeating_plan_notice) all.push_back(msg::cib::repeating_plan(value));
       if (name == storage_lost_notice) all.push_back(msg::cib::storage_lost(node, value));
       if (name == storage_unknown_notice) all.push_back(msg::cib::storage_unknown(node));
+      if (name == unit_notice) add_unit_notices(node, value, all);
       if (name == discarded_configuration_notice)
         all.push_back(msg::cib::configuration_discarded(node, value, discarded_configuration_notice));
     }

@@ -83,7 +83,7 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
                                        [this](const executor::TriggerMonitor& trigger) { step(trigger); },
                                        [this](Note note) { say(std::move(note)); }})),
         units(
-            l, [this](Note note) { say(std::move(note)); },
+            l, options.unit_table, [this](Note note) { say(std::move(note)); },
             [this](const executor::ServiceWatch::Input& signal) { services->step(signal); }) {
     if (options.ocf_folders.empty()) options.ocf_folders = default_ocf_folders();
     if (options.fence_folders.empty())
@@ -266,6 +266,10 @@ void AgentRunner::abort_migration(const std::string& resource) { impl_->step(exe
 
 void AgentRunner::observe(const std::string& resource, int rc, const UserMessage& reason) {
   impl_->step(executor::Observe{resource, rc, reason});
+}
+
+void AgentRunner::trigger_monitor(const std::string& resource, const UserMessage& event) {
+  impl_->step(executor::TriggerMonitor{resource, event});
 }
 
 void AgentRunner::set_unmanaged(std::set<std::string> resources) {

@@ -20,6 +20,8 @@
 
 namespace relevo::resmgr {
 
+struct UnitTable;
+
 struct AgentRunnerOptions {
   io::Root root;          ///< agents keep their state below root/run/resource-agents
   std::string node_name;  ///< CRM_meta_on_node
@@ -40,6 +42,8 @@ struct AgentRunnerOptions {
   std::function<void(const executor::Operation&, Instant started)> on_run_ended{};
   /// The conditions that an operation waits for before its agent is started.
   RunConditions conditions{};
+  /// The members and guards of the systemd units. It can be null.
+  std::shared_ptr<UnitTable> unit_table{};
 };
 
 /// The local executor. All callbacks run on the loop, never from inside a call into this object.
@@ -73,6 +77,8 @@ class AgentRunner {
   /// Something seen from outside, such as a lost address: the resource's recurring monitor reports `rc` at once
   /// (or a one-shot monitor result when it has none).
   void observe(const std::string& resource, int rc, const UserMessage& reason);
+  /// Runs the recurring monitor of a resource early because of `event`.
+  void trigger_monitor(const std::string& resource, const UserMessage& event);
   /// Sets the unmanaged resources, for which events trigger no monitor.
   void set_unmanaged(std::set<std::string> resources);
   /// Sets the keys that decrypt secret parameters.

@@ -19,6 +19,7 @@
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/daemon/acl_marker.hpp"
 #include "resmgr/daemon/actives_file.hpp"
+#include "resmgr/daemon/unit_keeper.hpp"
 #include "resmgr/model/address_agent.hpp"
 #include "resmgr/model/instance_name.hpp"
 #include "resmgr/model/ocf.hpp"
@@ -95,6 +96,7 @@ void Daemon::start() {
   else
     log::write(Level::error, keys.error().reason);
   load_reported_reset();
+  make_unit_keeper();
   take_over(started);
   feed(std::move(started));
   alerts_.on_errors_changed([this](const UserMessage& errors) { feed(controller::AlertTrouble{errors}); });
@@ -142,6 +144,18 @@ void Daemon::take_over(controller::Started& started) {
   });
   runner_->restore(unprobed);
   started.remembered = std::move(actives->operations);
+}
+
+void Daemon::make_unit_keeper() {
+  // A cluster below another root directory does not own the units of this host.
+  if (!systemd::is_running() || !root_.prefix.empty()) return;
+  units_ = std::make_unique<UnitKeeper>(
+      loop_, controller_,
+      UnitKeeper::Hooks{[this](controller::Input input) { feed(std::move(input)); },
+                        [this] { return actives_.resources(); },
+                        [this](const std::string& resource, const UserMessage& event) {
+                          if (runner_ && !ending_) runner_->trigger_monitor(resource, event);
+                        }});
 }
 
 void Daemon::on_links(const controller::LinksUp& up) {
@@ -232,6 +246,7 @@ void Daemon::perform(controller::Output& output) {
   if (output.cut_off_rule && lease_guard_) lease_guard_->set_cut_off_rule({cut_off_rule_, root_.membership_socket()});
   if (output.drop_addresses && leases_) leases_->drop_addresses();
   update_waiting_starts(output);
+  if (units_) units_->observe(output.change_number, had_quorum_, node_name_);
   for (const auto& command : output.commands) perform(command);
   if (claims_)
     for (const auto& claim : output.claims) claims_->announce_claim(claim);
@@ -297,6 +312,7 @@ void Daemon::make_executor(const std::string& node_name, const std::string& node
     return agent_records_.run(loop, std::move(spec), std::move(on_done));
   };
   options.conditions = run_conditions();
+  if (units_) options.unit_table = units_->table();
   runner_ = std::make_unique<AgentRunner>(loop_, options);
   killed_agents_->on_gone([this] { runner_->check_conditions(); });
   runner_->on_result([this](const executor::OperationResult& result) {

@@ -37,6 +37,8 @@
 
 namespace relevo::resmgr {
 
+class UnitKeeper;
+
 class Daemon {
  public:
   Daemon(io::Loop& loop, io::Root root);
@@ -95,6 +97,7 @@ class Daemon {
   void confirm_departure();
   void finish();
   void exit_after_departure(Instant limit);
+  void make_unit_keeper();
   void on_links(const controller::LinksUp& up);
   void ask_agent(const std::string& resource);
 
@@ -122,6 +125,7 @@ class Daemon {
   std::unique_ptr<KilledAgents> killed_agents_;
   std::unique_ptr<CrashRecorder> crashes_;
   std::unique_ptr<AgentRunner> runner_;
+  std::unique_ptr<UnitKeeper> units_;  ///< null on a host without systemd
   AlertRunner alerts_;
   RollbackRunner rollback_{loop_, controller_, [this](controller::Input input) { feed(std::move(input)); },
                            [this](const controller::Output& event) { write_down(event); }};

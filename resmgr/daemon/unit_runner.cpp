@@ -1,16 +1,20 @@
-// Performs the outputs of executor::UnitOperation, and passes systemd's replies and signals back to it.
+// Performs the outputs of executor::ServiceOperation, and passes systemd's replies and signals back to it.
 #include "resmgr/daemon/unit_runner.hpp"
 
-#include <unistd.h>
+#include <fcntl.h>
 
+#include <algorithm>
 #include <utility>
 #include <vector>
 
+#include "common/io/fd.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/resmgrd.hpp"
 #include "resmgr/executor/outcome.hpp"
 #include "resmgr/model/ocf.hpp"
+#include "resmgr/model/service_units.hpp"
 #include "resmgr/model/unit_name.hpp"
+#include "resmgr/unit_guard/host/guard_files.hpp"
 
 namespace relevo::resmgr {
 namespace {
@@ -24,17 +28,32 @@ executor::UnitOperation::Task unit_task_of(const executor::Spawn& spawn) {
   return spawn.recurring ? Task::monitor : Task::probe;
 }
 
+/// Returns whether dpkg or RPM is changing the installed packages. It takes no lock itself.
+bool is_package_database_locked() {
+  for (const auto* path :
+       {"/var/lib/dpkg/lock-frontend", "/var/lib/rpm/.rpm.lock", "/usr/lib/sysimage/rpm/.rpm.lock"}) {
+    const io::Fd file(::open(path, O_RDONLY | O_CLOEXEC));
+    struct flock lock{};
+    lock.l_type = F_RDLCK;
+    if (file.valid() && ::fcntl(file.get(), F_GETLK, &lock) == 0 && lock.l_type != F_UNLCK) return true;
+  }
+  return false;
+}
+
 }  // namespace
 
 struct UnitRunner::Run {
-  Operation operation;
+  std::string main;
+  executor::ServiceOperation operation;
   OnDone on_done;
   Instant started;
   io::Timer wake_timer, end_timer;
 };
 
-UnitRunner::UnitRunner(io::Loop& loop, std::function<void(Note)> on_note, const OnSignal& on_signal)
+UnitRunner::UnitRunner(io::Loop& loop, std::shared_ptr<UnitTable> table, std::function<void(Note)> on_note,
+                       const OnSignal& on_signal)
     : loop_(loop),
+      table_(table ? std::move(table) : std::make_shared<UnitTable>()),
       on_note_(std::move(on_note)),
       client_(loop, {[this](const std::string& job, const std::string& result) {
                        step_all(Operation::JobRemoved{job, result});
@@ -47,7 +66,8 @@ UnitRunner::UnitRunner(io::Loop& loop, std::function<void(Note)> on_note, const 
                      [on_signal](const std::string& unit, const std::string& state) {
                        on_signal(executor::ServiceWatch::UnitSignal{unit, state});
                      }}),
-      reload_timer_(loop) {}
+      reload_timer_(loop),
+      lock_reader_(loop.context(), io::Worker::AtEnd::leave) {}
 
 UnitRunner::~UnitRunner() = default;
 
@@ -55,8 +75,9 @@ void UnitRunner::run(const executor::Spawn& spawn, OnDone on_done) {
   const auto token = spawn.token;
   const auto now = loop_.now();
   const auto deadline = spawn.timeout.count() > 0 ? now + spawn.timeout : Instant::max();
+  const auto main = model::full_unit_name(spawn.type);
   auto& run = runs_[token];
-  run = std::make_unique<Run>(Run{Operation(unit_task_of(spawn), model::full_unit_name(spawn.type), deadline),
+  run = std::make_unique<Run>(Run{main, executor::ServiceOperation(unit_task_of(spawn), units_of(main), deadline),
                                   std::move(on_done), now, io::Timer(loop_), io::Timer(loop_)});
   if (!systemd::is_running()) {
     const int rc = spawn.task == "stop" ? model::ocf_ok : model::ocf_not_installed;
@@ -83,15 +104,38 @@ void UnitRunner::step_all(const Operation::Input& input) {
   for (const auto token : tokens) step(token, input);
 }
 
+executor::ServiceUnits UnitRunner::units_of(const std::string& main) const {
+  executor::ServiceUnits units{{main}};
+  if (const auto found = table_->configured.find(main); found != table_->configured.end())
+    units = {found->second.members, {}, found->second.is_guarded, found->second.is_managed};
+  for (const auto& [target, guard] : table_->installed) {
+    if (guard.main != main || guard.is_retired) continue;
+    units.is_guarded = true;
+    for (const auto& unit : guard.units)
+      if (std::ranges::count(units.members, unit) == 0 && !table_->configured.contains(unit))
+        units.former_members.push_back(unit);
+  }
+  units.is_permitted = units.is_guarded && (io::file_exists(unit_guard::drop_in_path(main)) ||
+                                            io::file_exists(unit_guard::override_path(main)));
+  if (const auto wait = table_->upgrades.find(main); wait != table_->upgrades.end()) units.upgrade = wait->second;
+  return units;
+}
+
 void UnitRunner::step(executor::RunToken token, const Operation::Input& input) {
-  const auto found = runs_.find(token);
-  if (found == runs_.end()) return;
-  auto& run = *found->second;
-  auto out = run.operation.step(input, loop_.now());
-  const bool is_written = !out.drop_in || set_drop_in(run.operation.unit(), *out.drop_in);
-  // The final reload is skipped if the drop-in could not be written. A full /run would otherwise cause a reload at
+  if (const auto run = runs_.find(token); run != runs_.end())
+    perform(token, run->second->operation.step(input, loop_.now()));
+}
+
+void UnitRunner::perform(executor::RunToken token, executor::ServiceOperation::Output out) {
+  auto& run = *runs_.at(token);
+  if (out.ends_override) unit_guard::remove_with_directory(unit_guard::override_path(run.main));
+  bool is_written = true;
+  for (const auto& [unit, content] : out.drop_ins) is_written &= set_drop_in(unit, content);
+  // The final reload is skipped if a drop-in could not be written. A full /run would otherwise cause a reload at
   // every monitor.
-  if (is_written || !out.verdict) call(token, out.call, run.operation.unit());
+  for (const auto& request : out.requests)
+    if (is_written || request.needs_reply) call(token, request);
+  if (out.checks_package_lock) check_package_lock(token);
   for (auto& note : out.notes) on_note_(std::move(note));
   if (out.verdict) return finish(token, *out.verdict);
   if (const auto wake_at = run.operation.next_deadline())
@@ -100,20 +144,45 @@ void UnitRunner::step(executor::RunToken token, const Operation::Input& input) {
     run.wake_timer.cancel();
 }
 
-void UnitRunner::call(executor::RunToken token, Operation::Call call, const std::string& unit) {
+void UnitRunner::check_package_lock(executor::RunToken token) {
+  const auto is_locked = std::make_shared<bool>(false);
+  lock_reader_.add([is_locked] { *is_locked = is_package_database_locked(); },
+                   [this, token, is_locked] {
+                     if (const auto run = runs_.find(token); run != runs_.end())
+                       perform(token, run->second->operation.on_package_lock(*is_locked, loop_.now()));
+                   });
+}
+
+void UnitRunner::record_upgrade(const Run& run) {
+  const auto& wait = run.operation.upgrade();
+  table_->upgrades.erase(run.main);
+  if (wait) table_->upgrades.emplace(run.main, *wait);
+  const auto unit = table_->configured.find(run.main);
+  if (!wait || unit == table_->configured.end() || unit->second.service.empty()) return;
+  // The health checks of the service tolerate failures while this file is recent.
+  const auto marker = model::upgrade_marker(unit->second.service);
+  if (loop_.now() - wait->since < executor::UpgradeWait::limit &&
+      io::make_directories(marker.substr(0, marker.rfind('/'))))
+    (void)io::write_file_durably(marker, "", 0644);
+}
+
+void UnitRunner::call(executor::RunToken token, const executor::ServiceOperation::Request& request) {
   using Input = Operation::Input;
-  const auto on_job = [this, token](const tl::expected<std::string, systemd::CallError>& job) {
-    step(token, job ? Input(Operation::JobQueued{*job}) : Input(job.error()));
+  const auto& unit = request.unit;
+  const auto reply = [this, token, is_needed = request.needs_reply](const Input& input) {
+    if (is_needed) step(token, input);
   };
-  switch (call) {
+  const auto on_job = [reply](const tl::expected<std::string, systemd::CallError>& job) {
+    reply(job ? Input(Operation::JobQueued{*job}) : Input(job.error()));
+  };
+  switch (request.call) {
     case Operation::Call::none:
       return;
     case Operation::Call::reset_and_query:
       client_.reset_failed(unit);
       [[fallthrough]];
     case Operation::Call::query:
-      return client_.query(
-          unit, [this, token](const auto& state) { step(token, state ? Input(*state) : Input(state.error())); });
+      return client_.query(unit, [reply](const auto& state) { reply(state ? Input(*state) : Input(state.error())); });
     case Operation::Call::start:
       return client_.start(unit, on_job);
     case Operation::Call::stop:
@@ -125,16 +194,15 @@ void UnitRunner::call(executor::RunToken token, Operation::Call call, const std:
     case Operation::Call::reload:
       reload_timer_.cancel();
       return client_.reload(
-          [this, token](const auto& done) { step(token, done ? Input(Operation::Reloaded{}) : Input(done.error())); });
+          [reply](const auto& done) { reply(done ? Input(Operation::Reloaded{}) : Input(done.error())); });
   }
 }
 
 bool UnitRunner::set_drop_in(const std::string& unit, const std::string& content) {
-  const auto path = executor::drop_in_path(unit);
+  const auto path = unit_guard::drop_in_path(unit);
   const auto directory = path.substr(0, path.rfind('/'));
   if (content.empty()) {
-    // rmdir() fails if the directory has other drop-ins, which is intended.
-    if (::unlink(path.c_str()) == 0) ::rmdir(directory.c_str());
+    unit_guard::remove_with_directory(path);
     return true;
   }
   if (const auto current = io::read_file(path); current && *current == content) return true;
@@ -147,6 +215,7 @@ bool UnitRunner::set_drop_in(const std::string& unit, const std::string& content
 
 void UnitRunner::finish(executor::RunToken token, const Operation::Verdict& verdict, bool timed_out) {
   const auto run = std::move(runs_.extract(token).mapped());
+  record_upgrade(*run);
   executor::ChildDone done;
   done.token = token;
   done.is_unit_result = true;

@@ -1,4 +1,4 @@
-// Runs operations on systemd units. It connects executor::UnitOperation to the systemd client, the drop-in files and
+// Runs operations on systemd units. It connects executor::ServiceOperation to the systemd client, the drop-in files and
 // the timers, and it makes no decisions.
 #pragma once
 
@@ -7,10 +7,11 @@
 #include <memory>
 #include <string>
 
+#include "common/io/worker.hpp"
 #include "common/systemd/client.hpp"
+#include "resmgr/daemon/unit_table.hpp"
 #include "resmgr/executor/core.hpp"
 #include "resmgr/executor/service_watch.hpp"
-#include "resmgr/executor/unit_operation.hpp"
 
 namespace relevo::resmgr {
 
@@ -22,7 +23,9 @@ class UnitRunner {
   /// Gets the state signals of all units, and the loss of the connection.
   using OnSignal = std::function<void(const executor::ServiceWatch::Input&)>;
 
-  UnitRunner(io::Loop& loop, std::function<void(Note)> on_note, const OnSignal& on_signal);
+  /// Without a table, each resource has one unit and no guard.
+  UnitRunner(io::Loop& loop, std::shared_ptr<UnitTable> table, std::function<void(Note)> on_note,
+             const OnSignal& on_signal);
   ~UnitRunner();
   UnitRunner(const UnitRunner&) = delete;
   UnitRunner& operator=(const UnitRunner&) = delete;
@@ -38,17 +41,23 @@ class UnitRunner {
 
   void step(executor::RunToken token, const Operation::Input& input);
   void step_all(const Operation::Input& input);
-  void call(executor::RunToken token, Operation::Call call, const std::string& unit);
+  [[nodiscard]] executor::ServiceUnits units_of(const std::string& main) const;
+  void perform(executor::RunToken token, executor::ServiceOperation::Output out);
+  void call(executor::RunToken token, const executor::ServiceOperation::Request& request);
+  void check_package_lock(executor::RunToken token);
+  void record_upgrade(const Run& run);
   /// Returns false if the file could not be changed.
   bool set_drop_in(const std::string& unit, const std::string& content);
   void finish(executor::RunToken token, const Operation::Verdict& verdict, bool timed_out = false);
 
   io::Loop& loop_;
+  std::shared_ptr<UnitTable> table_;
   std::function<void(Note)> on_note_;
   systemd::Client client_;
   io::Timer reload_timer_;
   std::map<executor::RunToken, std::unique_ptr<Run>> runs_;
   UserMessage last_drop_in_error_;
+  io::Worker lock_reader_;
 };
 
 }  // namespace relevo::resmgr

@@ -8,9 +8,11 @@
 #include "common/base/result.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/doctor.hpp"
+#include "common/message/codes/unit_guard.hpp"
 #include "resmgr/doctor/tool_search.hpp"
 #include "resmgr/doctor/unit_properties.hpp"
-#include "resmgr/model/unit_name.hpp"
+#include "resmgr/model/service_units.hpp"
+#include "resmgr/unit_guard/guard.hpp"
 
 namespace relevo::doctor {
 namespace {
@@ -46,6 +48,22 @@ class UnitCheck {
       if (auto problem = (this->*step)(); !problem.empty()) return problem;
     return {};
   }
+
+  /// Returns why the cluster would not control this member of a service. Call it after problem_of().
+  [[nodiscard]] UserMessage guard_problem(const std::vector<std::string>& members) const {
+    if (unit_.value("LoadState") != "loaded") return {};
+    const auto id = unit_.value("Id");
+    if (std::ranges::count(conditions(), unit_guard::guard_condition(members.front())) == 0)
+      return msg::unit_guard::guard_ineffective(id);
+    for (const auto& part : unit_.list("ConsistsOf"))
+      if (std::ranges::count(unit_.list("Wants"), part) != 0 && std::ranges::count(members, part) == 0 &&
+          model::can_be_member(part))
+        return msg::unit_guard::member_unlisted(part, id);
+    return {};
+  }
+
+  /// Returns whether a condition of this unit fails, so that systemd skips it.
+  [[nodiscard]] bool is_skipped() { return condition_problem().argument("condition").text().starts_with("Condition"); }
 
   /// Returns how the unit starts its main program. The command is empty if this host cannot reproduce that.
   [[nodiscard]] const Launch& launch() const { return launch_; }
@@ -112,16 +130,57 @@ class UnitCheck {
     return {};
   }
 
-  UserMessage condition_problem() {
-    if (std::ranges::none_of(
-            lines_, [](const auto& line) { return line.starts_with("Condition") || line.starts_with("Assert"); }))
-      return {};
+  /// Returns the conditions and assertions in effect. An empty assignment resets all earlier ones of its kind.
+  [[nodiscard]] std::vector<std::string> conditions() const {
+    std::vector<std::string> all;
+    for (const auto& line : lines_)
+      for (const auto* kind : {"Condition", "Assert"}) {
+        const auto equals = line.find('=');
+        if (!line.starts_with(kind) || equals == std::string::npos) continue;
+        if (equals + 1 == line.size())
+          std::erase_if(all, [&](const auto& one) { return one.starts_with(kind); });
+        else
+          all.push_back(fmt::format("{}={}", trim(line.substr(0, equals)), trim(line.substr(equals + 1))));
+      }
+    return all;
+  }
+
+  /// Replaces the specifiers for the name of an instance.
+  [[nodiscard]] std::string with_instance(std::string text) const {
     const auto id = unit_.value("Id");
-    const auto result = host_.run({"systemd-analyze", "condition", "--unit=" + id}, "");
+    const auto at = id.find('@');
+    if (at == std::string::npos || id.find('\\') != std::string::npos) return text;
+    const auto instance = id.substr(at + 1, id.rfind('.') - at - 1);
+    for (const auto& [specifier, value] : {std::pair("%i", instance), std::pair("%I", join(split(instance, '-'), "/"))})
+      for (auto found = text.find(specifier); found != std::string::npos;
+           found = text.find(specifier, found + value.size()))
+        text.replace(found, 2, value);
+    return text;
+  }
+
+  UserMessage condition_problem() {
+    auto own = conditions();
+    const bool is_guarded = std::erase_if(own, [](const auto& one) { return one.ends_with("/zz-relevo.*"); }) > 0;
+    if (own.empty()) return {};
+    std::vector<std::string> command{"systemd-analyze", "condition"};
+    // systemd stops at the first condition that fails, which on a standby node is the start guard.
+    if (is_guarded) {
+      for (auto& one : own) one = with_instance(one);
+      // Other specifiers would refer to the wrong unit. One of several conditions with `|` is enough, so all must go.
+      if (std::erase_if(own, [](const auto& one) { return one.find('%') != std::string::npos; }) > 0) {
+        std::erase_if(own, [](const auto& one) { return one.find("=|") != std::string::npos; });
+        coverage_.omit(settings);
+      }
+      command.insert(command.end(), own.begin(), own.end());
+    } else {
+      command.push_back("--unit=" + unit_.value("Id"));
+    }
+    const auto result = host_.run(command, "");
     if (result && result->exit_code == 0) return {};
     for (const auto& line : split(result ? result->output : "", '\n')) {
-      if (!line.starts_with(id + ": ") || !line.ends_with(" failed.")) continue;
-      const auto condition = line.substr(id.size() + 2, line.rfind(' ') - id.size() - 2);
+      const auto start = std::min(line.find(": Condition"), line.find(": Assert"));
+      if (start == std::string::npos || !line.ends_with(" failed.")) continue;
+      const auto condition = line.substr(start + 2, line.rfind(' ') - start - 2);
       if (!mentions_any(condition, launch_.later_directories)) return msg::doctor::condition_failed(condition);
       coverage_.defer(settings);
     }
@@ -360,12 +419,27 @@ std::vector<std::string> files_in_arguments(const std::vector<std::string>& comm
 }  // namespace
 
 std::optional<Launch> check_unit_start(const ServiceHost& host, const ResourceCheck& check, ResourceFacts& facts) {
-  const auto name = model::full_unit_name(check.type);
+  const auto members = model::unit_members(check.type, check.parameter(model::units_variable));
+  const auto& name = members.front();
   auto& coverage = facts.service.coverage;
   coverage.add(takeover::check::unit_settings | takeover::check::programs);
   std::set<std::string> seen{name};
   UnitCheck unit(host, check, coverage, seen);
   facts.unit_error = unit.problem_of(name, false);
+  // A service of release 0.3.0 has no list of members, and therefore no guard.
+  const bool needs_guard =
+      !check.parameter(model::units_variable).empty() || !check.parameter("CRM_meta_relevo_service").empty();
+  if (needs_guard && facts.unit_warning.empty()) facts.unit_warning = unit.guard_problem(members);
+  for (std::size_t i = 1; i < members.size(); ++i) {
+    // The service runs without a member that systemd skips, and a trigger has no program.
+    takeover::Coverage ignored;
+    const bool is_trigger = model::is_trigger_unit(members[i]);
+    UnitCheck member(host, check, is_trigger ? ignored : coverage, seen);
+    if (const auto problem = member.problem_of(members[i], false);
+        !problem.empty() && facts.unit_error.empty() && !is_trigger && !member.is_skipped())
+      facts.unit_error = msg::doctor::required_unit_unusable(members[i], problem);
+    if (facts.unit_warning.empty()) facts.unit_warning = member.guard_problem(members);
+  }
   if (!facts.unit_error.empty() || unit.launch().command.empty()) return std::nullopt;
   // The contents are not compared, because the configuration of a service often differs between nodes.
   for (const auto& path : files_in_arguments(unit.launch().command))

@@ -1,2 +1,2 @@
 relevo_library(resmgr_executor PURE DEPS relevo_resmgr_model relevo_common_xml relevo_common_base
-  relevo_resmgr_secrets)
+  relevo_resmgr_secrets relevo_resmgr_unit_guard)

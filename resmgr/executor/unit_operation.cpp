@@ -10,8 +10,11 @@
 #include <utility>
 
 #include "common/message/codes/executor.hpp"
+#include "common/message/codes/unit_guard.hpp"
 #include "resmgr/executor/outcome.hpp"
+#include "resmgr/executor/unit_states.hpp"
 #include "resmgr/model/ocf.hpp"
+#include "resmgr/unit_guard/guard.hpp"
 
 namespace relevo::executor {
 namespace {
@@ -24,6 +27,8 @@ constexpr Duration job_poll_interval = std::chrono::seconds(1);
 constexpr Duration first_stop_poll = std::chrono::milliseconds(100);
 /// The time for other units to stop before a socket or mount that they use.
 constexpr Duration early_unit_wait = std::chrono::seconds(3);
+/// The same for any other unit. systemd gives the resource manager only 30 minutes for all its stops.
+constexpr Duration longest_ordered_wait = std::chrono::minutes(5);
 constexpr Duration shortest_retry_delay = std::chrono::milliseconds(20);
 constexpr Duration longest_retry_delay = std::chrono::milliseconds(250);
 
@@ -31,28 +36,13 @@ bool list_contains(const std::vector<std::string>& names, std::string_view name)
   return std::ranges::find(names, name) != names.end();
 }
 
-bool is_up(const UnitState& unit) {
-  return unit.active_state == "active" || unit.active_state == "reloading" || unit.active_state == "refreshing";
-}
-
-bool awaits_restart(const UnitState& unit) { return unit.sub_state.find("auto-restart") != std::string::npos; }
-
-/// A unit with a queued job is not down: an enabled unit that waits for its dependencies at boot is about to start.
-bool is_down(const UnitState& unit) {
-  return !unit.has_job && !awaits_restart(unit) &&
-         (unit.active_state == "inactive" || unit.active_state == "failed" || unit.active_state == "maintenance");
-}
-
-/// Returns whether systemd is cleaning up after a service that has ended. A requested stop or restart has a job.
-bool is_stopping_without_job(const UnitState& unit) { return unit.active_state == "deactivating" && !unit.has_job; }
-
-bool has_bad_result(const UnitState& unit) { return !unit.result.empty() && unit.result != "success"; }
-
 /// A unit whose file was deleted can still be running.
-bool is_missing(const UnitState& unit) { return unit.load_state == "not-found" && is_down(unit); }
+bool is_missing(const UnitState& unit) {
+  return unit.load_state == "not-found" && is_down(unit) && !has_remaining_processes(unit);
+}
 
 bool restarts_itself(const UnitState& unit) { return !unit.restart.empty() && unit.restart != "no"; }
-bool has_drop_in(const UnitState& unit) { return list_contains(unit.drop_in_paths, drop_in_path(unit.id)); }
+bool has_drop_in(const UnitState& unit) { return list_contains(unit.drop_in_paths, unit_guard::drop_in_path(unit.id)); }
 
 /// Returns false if Before= would create an ordering cycle, which systemd breaks by dropping one of the jobs.
 bool can_be_ordered(const UnitState& unit) {
@@ -68,17 +58,6 @@ bool is_early_unit(const UnitState& unit) {
                                               "slices.target", "local-fs.target", "swap.target", "network.target",
                                               "network-online.target", "nss-lookup.target", "time-sync.target"},
       [&](std::string_view target) { return list_contains(unit.before, target); });
-}
-
-std::string drop_in_text(const UnitState& unit, bool is_ordered) {
-  std::string text =
-      "# Relevo created this file because the cluster manages the unit. It removes the file when it stops "
-      "the unit.\n";
-  // systemd stops units in reverse order. At shutdown it therefore leaves this unit to the resource manager.
-  if (is_ordered && can_be_ordered(unit)) text += fmt::format("[Unit]\nBefore={}\n", manager_unit);
-  // The cluster handles recovery. A restart by systemd would hide a failure, or run a second instance after a failover.
-  if (unit.id.ends_with(".service")) text += "[Service]\nRestart=no\nRestartForceExitStatus=\n";
-  return text;
 }
 
 bool needs_reload_for_drop_in(const UnitState& unit) {
@@ -99,9 +78,15 @@ UserMessage with_journal_hint(const UserMessage& reason, const UnitState& unit) 
 
 }  // namespace
 
-// Drop-ins apply in the order of their names. This one must come after an administrator's override.conf.
-std::string drop_in_path(const std::string& unit) {
-  return fmt::format("/run/systemd/system/{}.d/zz-relevo.conf", unit);
+std::string drop_in_text(const UnitState& unit, bool is_ordered) {
+  std::string text =
+      "# Relevo created this file because the cluster manages the unit. It removes the file when it stops "
+      "the unit.\n";
+  // systemd stops units in reverse order. At shutdown it therefore leaves this unit to the resource manager.
+  if (is_ordered && can_be_ordered(unit)) text += fmt::format("[Unit]\nBefore={}\n", manager_unit);
+  // The cluster handles recovery. A restart by systemd would hide a failure, or run a second instance after a failover.
+  if (unit.id.ends_with(".service")) text += "[Service]\nRestart=no\nRestartForceExitStatus=\n";
+  return text;
 }
 
 UnitOperation::UnitOperation(Task task, std::string unit, Instant deadline)
@@ -183,6 +168,8 @@ void UnitOperation::on_state(const UnitState& state, Instant now, Output& out) {
     out.drop_in = "";
     out.verdict = Verdict{task_ == Task::stop ? model::ocf_ok : model::ocf_not_installed,
                           msg::executor::unit_not_installed(unit_), true};
+  } else if (task_ == Task::inspect) {
+    out.verdict = Verdict{};
   } else if (task_ == Task::probe || task_ == Task::monitor) {
     monitor(state, out);
   } else if (task_ == Task::stop) {
@@ -206,6 +193,8 @@ void UnitOperation::monitor(const UnitState& state, Output& out) const {
     // A main process that is killed by SIGTERM leaves the result `success`, so a monitor does not rely on the result.
     const auto cause = has_bad_result(state) ? failure_cause(state) : msg::executor::unit_exited_cleanly();
     out.verdict = Verdict{model::ocf_error, with_journal_hint(msg::executor::unit_failed(unit_, cause), state)};
+  } else if (is_down(state) && has_remaining_processes(state)) {
+    out.verdict = Verdict{model::ocf_error, msg::unit_guard::processes_remain(unit_)};
   } else if (is_down(state)) {
     const bool has_failed = task_ == Task::monitor && state.active_state == "failed";
     out.verdict = Verdict{
@@ -300,11 +289,15 @@ void UnitOperation::check_stop(const UnitState& state, Instant now, Output& out)
   if (phase_ == Phase::inspecting) {
     out.drop_in = "";
     const auto half_of_timeout = (deadline_ - now) / 2;
-    ordered_until_ = now + (is_early_unit(state) ? std::min(early_unit_wait, half_of_timeout) : half_of_timeout);
+    ordered_until_ = now + std::min(is_early_unit(state) ? early_unit_wait : longest_ordered_wait, half_of_timeout);
     if (!is_down(state)) return request_job(out);
   }
   const bool needs_reload = has_drop_in(state) && !has_reloaded_;
-  if (is_down(state)) {
+  awaits_processes_ = is_down(state) && has_remaining_processes(state);
+  if (awaits_processes_) {
+    // They can still write to the service's data. The unit forbids SIGKILL, so they get the rest of the timeout.
+    wake_at_ = now + longest_retry_delay;
+  } else if (is_down(state)) {
     out.verdict = Verdict{};
     // A reload blocks systemd. After a crash, it would delay the start that usually follows.
     if (needs_reload) out.call = state.active_state == "failed" ? Call::reload_later : Call::reload;
@@ -330,6 +323,7 @@ void UnitOperation::check_stop(const UnitState& state, Instant now, Output& out)
 
 UserMessage UnitOperation::timeout_reason() const {
   if (!connection_error_.empty()) return connection_error_;
+  if (awaits_processes_) return msg::unit_guard::processes_remain(unit_);
   if (phase_ != Phase::awaiting_job) return msg::executor::systemd_timed_out(unit_);
   const auto reason =
       task_ == Task::start ? msg::executor::unit_start_timed_out(unit_) : msg::executor::unit_stop_timed_out(unit_);

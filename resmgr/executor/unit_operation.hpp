@@ -1,5 +1,5 @@
 // The state machine for one start, stop or monitor of a systemd unit. It decides which calls to make and what their
-// answers mean. resmgr/daemon/unit_runner makes the calls and enforces the timeout.
+// answers mean. ServiceOperation runs it for each unit of a resource.
 #pragma once
 
 #include <cstdint>
@@ -16,13 +16,15 @@
 
 namespace relevo::executor {
 
-/// Returns the path of the runtime drop-in for the unit with this primary name.
-[[nodiscard]] std::string drop_in_path(const std::string& unit);
+/// Returns the text of the unit's runtime drop-in. With `is_ordered`, systemd leaves the stop at shutdown to the
+/// cluster.
+[[nodiscard]] std::string drop_in_text(const systemd::UnitState& unit, bool is_ordered);
 
 /// One operation on one unit. The caller passes each input to step() until an output contains a verdict.
 class UnitOperation {
  public:
-  enum class Task : std::uint8_t { start, stop, probe, monitor };
+  /// `inspect` only queries the unit.
+  enum class Task : std::uint8_t { start, stop, probe, monitor, inspect };
   /// A service must stay active for this long after its start job.
   static constexpr Duration settle_time = std::chrono::seconds(2);
 
@@ -111,12 +113,13 @@ class UnitOperation {
   Phase phase_ = Phase::inspecting;
   Call in_flight_ = Call::none;
   std::optional<Instant> wake_at_;
-  bool is_query_due_ = false;  ///< a signal arrived during a call
-  bool has_reloaded_ = false;  ///< in this phase
-  bool was_running_ = false;   ///< before the start
-  std::string job_;            ///< empty until systemd has confirmed the request
-  std::string job_result_;     ///< empty while the job runs, and if its signal was missed
-  std::string invocation_id_;  ///< of the run that has to settle
+  bool is_query_due_ = false;      ///< a signal arrived during a call
+  bool has_reloaded_ = false;      ///< in this phase
+  bool was_running_ = false;       ///< before the start
+  bool awaits_processes_ = false;  ///< stop: only processes of the stopped unit remain
+  std::string job_;                ///< empty until systemd has confirmed the request
+  std::string job_result_;         ///< empty while the job runs, and if its signal was missed
+  std::string invocation_id_;      ///< of the run that has to settle
   Instant settled_at_;
   Instant ordered_until_;         ///< stop: at shutdown, the job may wait for other units until then
   UserMessage connection_error_;  ///< empty if systemd answered the last call

@@ -74,6 +74,7 @@ STEPS = [
     Step("watchdog.sbd_migration", f"{SYSTEM}/sbd/migration.py"),
 
     *(Step(f"services.{name}", f"{SYSTEM}/databases/databases.py {name}") for name in ("paf", "pgsql", "galera", "redis")),
+    Step("services.packages", f"{SYSTEM}/unit_guard/debian_packages.py"),
     Step("services.web", f"{SYSTEM}/units/web.py --full"),
 
     Step("clients.lists", f"{SYSTEM}/clients/lists.py"),

@@ -2,6 +2,8 @@
 #include "resmgr/doctor/configuration_test.hpp"
 #include "resmgr/doctor/sockets.hpp"
 #include "resmgr/doctor/unit_checks.hpp"
+#include "resmgr/model/service_units.hpp"
+#include "resmgr/unit_guard/guard.hpp"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size);
 
@@ -15,8 +17,10 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   host.run = [&](const std::vector<std::string>&, const std::string&) { return ProgramResult{0, text}; };
   ResourceCheck check;
   check.type = "haproxy";
+  check.parameters[relevo::model::units_variable] = "haproxy@a";
   ResourceFacts facts;
   test_configuration(host, check, check_unit_start(host, check, facts), facts.service);
   (void)parse_socket_table(text, "TCP", {});
+  (void)relevo::unit_guard::parse_guard(text);
   return 0;
 }

@@ -4,6 +4,7 @@
 #include "resmgr/executor/outcome.hpp"
 #include "resmgr/executor/unit_operation.hpp"
 #include "resmgr/model/unit_name.hpp"
+#include "resmgr/unit_guard/guard.hpp"
 
 namespace unit_operation_test {
 namespace {
@@ -25,7 +26,7 @@ UnitState web_unit(const std::string& active, const std::string& sub = "running"
 }
 
 UnitState with_drop_in(UnitState state) {
-  state.drop_in_paths = {relevo::executor::drop_in_path(state.id)};
+  state.drop_in_paths = {relevo::unit_guard::drop_in_path(state.id)};
   state.before = {"relevo-resmgrd.service"};
   return state;
 }

@@ -1,0 +1,17 @@
+// The notice in which a node reports on its systemd units. See notices.hpp.
+#pragma once
+
+#include <string_view>
+#include <vector>
+
+#include "common/message/message.hpp"
+
+namespace relevo::cib {
+
+/// Its value is a list of the words `KIND=UNIT`, which unit_guard::UnitWatch writes.
+inline constexpr std::string_view unit_notice = "relevo-unit-states";
+
+/// Appends one message for each word of a known kind.
+void add_unit_notices(std::string_view node, std::string_view value, std::vector<UserMessage>& messages);
+
+}  // namespace relevo::cib

@@ -1,0 +1,244 @@
+// Orders the operations on the members of a service, and waits for a package upgrade that has stopped them.
+//
+// The state of a wrapper says nothing about its service. postgresql.service starts although the database fails, and its
+// stop returns while the database still runs. Each member is therefore started, monitored and stopped explicitly.
+#include "resmgr/executor/service_operation.hpp"
+
+#include <algorithm>
+
+#include "common/message/codes/executor.hpp"
+#include "common/message/codes/unit_guard.hpp"
+#include "resmgr/executor/unit_states.hpp"
+#include "resmgr/model/service_units.hpp"
+#include "resmgr/unit_guard/guard.hpp"
+
+namespace relevo::executor {
+namespace {
+
+/// Something that bypasses the guard can start a member again while the others stop.
+constexpr int max_stop_rounds = 5;
+
+bool is_socket(const std::string& unit) { return unit.ends_with(".socket"); }
+
+/// A socket cannot start after its service. A timer or a path unit must not start a member before its turn.
+std::vector<std::string> in_start_order(std::vector<std::string> units) {
+  std::ranges::stable_sort(
+      units, {}, [](const auto& unit) { return is_socket(unit) ? 0 : 1 + int{model::is_trigger_unit(unit)}; });
+  return units;
+}
+
+bool proves_stop(const UnitOperation::Verdict& verdict) {
+  return verdict.rc == model::ocf_not_running || verdict.is_unit_missing;
+}
+
+}  // namespace
+
+ServiceOperation::ServiceOperation(Task task, ServiceUnits units, Instant deadline)
+    : task_(task), units_(std::move(units)), deadline_(deadline) {
+  if (task != Task::monitor) units_.upgrade.reset();
+  // A start and a stop of several units begin with their states.
+  const bool inspects = units_.is_guarded && (task == Task::start || task == Task::stop);
+  for (const auto& unit : all_units()) stages_.push_back({inspects ? Task::inspect : task, unit});
+}
+
+std::vector<std::string> ServiceOperation::all_units() const {
+  auto all = units_.members;
+  all.insert(all.end(), units_.former_members.begin(), units_.former_members.end());
+  return all;
+}
+
+ServiceOperation::Output ServiceOperation::step(UnitOperation::Input input, Instant now) {
+  Output out;
+  // The permission ends before the stop begins, even if systemd never answers. Nothing can then start a member again.
+  if (!std::exchange(has_begun_, true) && task_ == Task::stop && units_.is_guarded) {
+    out.ends_override = true;
+    out.drop_ins.emplace_back(main(), "");
+  }
+  advance(std::move(input), now, out);
+  return out;
+}
+
+void ServiceOperation::advance(UnitOperation::Input input, Instant now, Output& out) {
+  while (!stages_.empty() && !out.verdict) {
+    if (auto* state = std::get_if<systemd::UnitState>(&input)) record(*state);
+    const auto stage = stages_.front();
+    if (!current_) current_.emplace(stage.task, stage.unit, deadline_);
+    auto part = current_->step(std::exchange(input, UnitOperation::Tick{}), now);
+    if (part.drop_in) out.drop_ins.emplace_back(current_->unit(), *part.drop_in);
+    // The guard tests the configured name, which a new package can turn into an alias.
+    if (part.drop_in && units_.is_guarded && stage.unit != current_->unit())
+      out.drop_ins.emplace_back(stage.unit, *part.drop_in);
+    if (part.call != UnitOperation::Call::none) out.requests.push_back({part.call, current_->unit(), !part.verdict});
+    std::ranges::move(part.notes, std::back_inserter(out.notes));
+    if (!part.verdict) return;
+    end_stage(std::move(*part.verdict), out);
+  }
+}
+
+void ServiceOperation::record(systemd::UnitState& state) {
+  const auto unit = stages_.front().unit;
+  // At boot, a generated unit has a start job on every node. The guard will skip that job, so it is no second copy.
+  const auto guard = unit_guard::guard_path(unit_guard::guard_target(unit, main()));
+  if (task_ == Task::probe && units_.is_guarded && !units_.is_permitted && state.active_state == "inactive" &&
+      std::ranges::count(state.drop_in_paths, guard) != 0)
+    state.has_job = false;
+  members_[unit].state = state;
+  if (unit != main() || !units_.is_guarded || task_ == Task::start) return;
+  // A wrapper also starts the instances that were created after the service was added. The stop must wait for them.
+  for (const auto& part : state.consists_of) {
+    if (unit_guard::guard_target(part, unit) == part || std::ranges::count(all_units(), part) != 0) continue;
+    units_.former_members.push_back(part);
+    stages_.push_back({task_ == Task::stop ? Task::inspect : task_, part});
+  }
+}
+
+void ServiceOperation::end_stage(Verdict verdict, Output& out) {
+  const auto stage = stages_.front();
+  stages_.pop_front();
+  current_.reset();
+  auto& member = members_[stage.unit];
+  member.verdict = verdict;
+  const bool has_failed = verdict.rc != model::ocf_ok &&
+                          (stage.task == Task::stop || (stage.task == Task::start && !is_excused(stage.unit)) ||
+                           (stage.task == Task::inspect && !verdict.is_unit_missing));
+  if (!units_.is_guarded || has_failed) {
+    verdict.is_unit_missing &= stage.unit == main();
+    out.verdict = std::move(verdict);
+    return;
+  }
+  while (!stages_.empty() && is_unnecessary(stages_.front())) stages_.pop_front();
+  if (!stages_.empty()) return;
+  if (task_ == Task::start) return continue_start(out);
+  return task_ == Task::stop ? continue_stop(out) : end_monitor(out);
+}
+
+/// A member that the main unit has just run to its end must not run again.
+bool ServiceOperation::is_unnecessary(const Stage& stage) {
+  const auto& member = members_[stage.unit];
+  return stage.task == Task::start && is_excused(stage.unit) && member.state.start_attempt > member.previous_attempt;
+}
+
+/// Returns whether a member may be inactive while its service runs.
+bool ServiceOperation::is_excused(const std::string& unit) {
+  const auto& state = members_[unit].state;
+  if (unit == main() || state.active_state != "inactive" || state.has_job || has_remaining_processes(state))
+    return false;
+  // systemd forgets the result of a condition when it unloads the unit, and then reports it as not met.
+  const bool is_skipped = state.result == "exec-condition" || (state.has_own_conditions && !state.meets_conditions);
+  return model::is_trigger_unit(unit) || is_skipped || (state.type == "oneshot" && !state.remains_after_exit);
+}
+
+void ServiceOperation::continue_start(Output& out) {
+  const auto& own = members_[main()];
+  if (rounds_++ > 0 || own.verdict.is_unit_missing) {
+    out.verdict = own.verdict;
+    return;
+  }
+  for (const auto& unit : in_start_order(units_.members)) {
+    auto& member = members_[unit];
+    member.previous_attempt = member.state.start_attempt;
+    // The main unit's drop-in permits the start of the sockets. The others apply when the main unit pulls them in.
+    out.drop_ins.emplace_back(unit, drop_in_text(member.state, false));
+    if (is_socket(unit) && !is_up(member.state) && !is_down(own.state)) continue;
+    if (unit != main() && !model::is_trigger_unit(unit)) stages_.push_back({Task::inspect, unit});
+    stages_.push_back({Task::start, unit});
+  }
+}
+
+void ServiceOperation::continue_stop(Output& out) {
+  auto units = all_units();
+  const auto running = std::ranges::find_if(units, [&](const auto& unit) {
+    const auto& member = members_[unit];
+    return !member.verdict.is_unit_missing && (!is_down(member.state) || has_remaining_processes(member.state));
+  });
+  if (rounds_ > 0 && running == units.end()) {
+    out.verdict = Verdict{};
+  } else if (rounds_++ == max_stop_rounds) {
+    out.verdict = Verdict{model::ocf_error, msg::unit_guard::not_stopped(*running)};
+  } else {
+    std::ranges::stable_partition(units, model::is_trigger_unit);
+    // All drop-ins go at once. At shutdown, the ordering in one of them could block the stop of another member.
+    for (const auto& unit : units) out.drop_ins.emplace_back(unit, "");
+    for (const auto& unit : units) stages_.push_back({Task::stop, unit});
+    if (units.size() > 1)
+      for (const auto& unit : units) stages_.push_back({Task::inspect, unit});
+  }
+}
+
+ServiceOperation::Verdict ServiceOperation::combined_verdict() {
+  // Only this case may be reported as "not running", because the cluster can then start the service elsewhere.
+  if (std::ranges::all_of(all_units(), [&](const auto& unit) { return proves_stop(members_[unit].verdict); }))
+    return members_[main()].verdict;
+  for (const auto& unit : units_.members)
+    if (const auto& verdict = members_[unit].verdict; verdict.rc != model::ocf_ok && !is_excused(unit))
+      return {model::ocf_error, verdict.reason.empty() ? msg::unit_guard::member_stopped(unit) : verdict.reason};
+  return {};
+}
+
+void ServiceOperation::end_monitor(Output& out) {
+  bool is_interrupted = false, has_crashed = false;
+  for (const auto& unit : units_.members) {
+    const auto& member = members_[unit];
+    if (is_up(member.state) || is_excused(unit)) continue;
+    is_interrupted = true;
+    has_crashed |= has_bad_result(member.state) || member.state.load_state != "loaded";
+  }
+  // Some programs exit with an error when they are asked to stop. That counts only outside an upgrade.
+  const bool is_waiting = units_.upgrade && !units_.upgrade->has_resumed;
+  out.checks_package_lock = task_ == Task::monitor && units_.is_managed && units_.is_permitted && is_interrupted &&
+                            (is_waiting || !has_crashed);
+  if (!out.checks_package_lock) report(combined_verdict(), out);
+}
+
+ServiceOperation::Output ServiceOperation::on_package_lock(bool is_locked, Instant now) {
+  Output out;
+  auto verdict = combined_verdict();
+  auto& wait = units_.upgrade;
+  if (is_locked && !wait) {
+    wait = UpgradeWait{now};
+    out.notes.push_back({Level::info, msg::unit_guard::upgrade_began(main())});
+  }
+  const bool has_failed = verdict.rc != model::ocf_ok;
+  if (wait && has_failed && is_locked && now - wait->since >= UpgradeWait::limit) {
+    verdict.reason = msg::unit_guard::upgrade_too_long(main());
+    wait.reset();
+  }
+  if (!wait || (has_failed && !is_locked && wait->has_resumed)) {
+    report(std::move(verdict), out);
+    return out;
+  }
+  // The resource counts as active throughout, so the cluster starts no other copy.
+  out.verdict = Verdict{};
+  if (!has_failed) return out;
+  wait->has_resumed = !is_locked;
+  if (is_locked) return out;
+  // The scripts of a package do not start a disabled unit. The next monitors judge these jobs.
+  out.notes.push_back({Level::info, msg::unit_guard::upgrade_ended(main())});
+  const bool is_main_down = is_down(members_[main()].state);
+  for (const auto& unit : in_start_order(units_.members))
+    if (is_main_down || !is_excused(unit)) out.requests.push_back({UnitOperation::Call::start, unit});
+  return out;
+}
+
+void ServiceOperation::report(Verdict verdict, Output& out) {
+  units_.upgrade.reset();
+  // This node no longer counts the resource as active, so it would not stop it after a loss of quorum. An administrator
+  // may stop and start an unmanaged service.
+  if (task_ == Task::monitor && units_.is_managed && proves_stop(verdict)) out.drop_ins.emplace_back(main(), "");
+  out.verdict = std::move(verdict);
+}
+
+std::optional<Instant> ServiceOperation::next_deadline() const {
+  return current_ ? current_->next_deadline() : std::nullopt;
+}
+
+const std::string& ServiceOperation::unit() const {
+  const auto own = members_.find(main());
+  return own == members_.end() || own->second.state.id.empty() ? main() : own->second.state.id;
+}
+
+UserMessage ServiceOperation::timeout_reason() const {
+  return current_ ? current_->timeout_reason() : msg::executor::systemd_timed_out(main());
+}
+
+}  // namespace relevo::executor

@@ -1,0 +1,34 @@
+// Reads from the CIB which systemd units the cluster manages.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "common/base/local_time.hpp"
+#include "resmgr/cib/document.hpp"
+#include "resmgr/unit_guard/guard.hpp"
+
+namespace relevo::unit_guard {
+
+/// A unit that resources name as their type.
+struct ConfiguredUnit {
+  std::vector<std::string> resources;  ///< several resources can run the same unit on different nodes
+  std::vector<std::string> members;    ///< the first one is the unit itself
+  std::string service;                 ///< the name of its service, or empty
+  bool is_guarded = false;
+  bool is_managed = true;
+};
+/// The units by their full name.
+using ConfiguredUnits = std::map<std::string, ConfiguredUnit>;
+
+/// Returns the units of all resources. No unit is a member of two of them.
+[[nodiscard]] ConfiguredUnits configured_units(const cib::Document& document);
+/// Returns the guards that each node needs for those units.
+[[nodiscard]] Requirements requirements_of(const ConfiguredUnits& units);
+
+/// Returns whether the cluster manages the resource on `node`, has found it stopped there, and runs it on another node.
+[[nodiscard]] bool is_placed_elsewhere(const cib::Document& document, LocalTime now, const std::string& resource,
+                                       const std::string& node);
+
+}  // namespace relevo::unit_guard

@@ -1,0 +1,103 @@
+// The verdicts for a service of several units. tests/system/unit_guard starts and stops them under a real systemd.
+#include <catch2/catch.hpp>
+
+#include "common/message/codes/unit_guard.hpp"
+#include "resmgr/executor/service_operation.hpp"
+#include "resmgr/unit_guard/guard.hpp"
+
+namespace service_operation_test {
+namespace {
+
+using namespace relevo;
+using executor::ServiceOperation;
+using executor::UnitOperation;
+using Task = ServiceOperation::Task;
+
+/// A wrapper and its instance, both of which are stopped.
+struct Database {
+  Database() {
+    for (const auto& id : units.members) {
+      states[id].id = id;
+      states[id].load_state = "loaded";
+      states[id].active_state = "inactive";
+    }
+  }
+
+  /// Answers the queries of a probe or monitor, and returns its last output.
+  ServiceOperation::Output run(Task task, Duration time = 0s) {
+    const Instant now(time);
+    ServiceOperation operation(task, units, now + 100s);
+    auto out = operation.step(UnitOperation::Tick{}, now);
+    while (!out.verdict)
+      out = out.checks_package_lock ? operation.on_package_lock(is_locked, now)
+                                    : operation.step(states.at(out.requests.back().unit), now);
+    units.upgrade = operation.upgrade();
+    return out;
+  }
+
+  executor::ServiceUnits units{.members = {"db.service", "db@a.service"}, .is_guarded = true, .is_permitted = true};
+  std::map<std::string, systemd::UnitState> states;
+  bool is_locked = false;
+};
+
+}  // namespace
+
+TEST_CASE_METHOD(Database, "A service counts as stopped only if no member has processes") {
+  CHECK(run(Task::probe).verdict->rc == model::ocf_not_running);
+  states["db@a.service"].has_processes = true;
+  CHECK(run(Task::probe).verdict->rc == model::ocf_error);
+  states["db@a.service"].kill_mode = "process";
+  CHECK(run(Task::probe).verdict->rc == model::ocf_not_running);
+  states["db@a.service"].active_state = "active";
+  states["db.service"].load_state = "not-found";
+  CHECK(run(Task::probe).verdict->rc == model::ocf_error);
+}
+
+TEST_CASE_METHOD(Database, "A start job is no copy if the guard will skip it") {
+  states["db.service"].has_job = true;
+  units.is_permitted = false;
+  CHECK(run(Task::probe).verdict->rc == model::ocf_error);
+  states["db.service"].drop_in_paths = {unit_guard::guard_path("db.service")};
+  CHECK(run(Task::probe).verdict->rc == model::ocf_not_running);
+  units.is_permitted = true;
+  CHECK(run(Task::probe).verdict->rc == model::ocf_error);
+}
+
+TEST_CASE_METHOD(Database, "The wait for a package upgrade ends after ten minutes") {
+  is_locked = true;
+  CHECK(run(Task::monitor).verdict->rc == model::ocf_ok);
+  CHECK(run(Task::monitor, 9min).verdict->rc == model::ocf_ok);
+  const auto out = run(Task::monitor, 10min);
+  CHECK(out.verdict->rc != model::ocf_ok);
+  CHECK(out.verdict->reason.is(msg::unit_guard::upgrade_too_long));
+}
+
+TEST_CASE_METHOD(Database, "A service is started once after a package upgrade") {
+  is_locked = true;
+  CHECK(run(Task::monitor).requests.empty());
+  is_locked = false;
+  CHECK(run(Task::monitor).requests.size() == 2);
+  CHECK(run(Task::monitor).verdict->rc != model::ocf_ok);
+}
+
+TEST_CASE_METHOD(Database, "A running package manager does not hide a crash") {
+  is_locked = true;
+  states["db.service"].active_state = "active";
+  states["db@a.service"].active_state = "failed";
+  states["db@a.service"].result = "signal";
+  CHECK(run(Task::monitor).verdict->rc == model::ocf_error);
+}
+
+TEST_CASE_METHOD(Database, "A stop withdraws the start permission before it calls systemd") {
+  const auto out = ServiceOperation(Task::stop, units, Instant(100s)).step(UnitOperation::Tick{}, {});
+  CHECK(out.ends_override);
+  CHECK(out.drop_ins == decltype(out.drop_ins){{"db.service", ""}});
+}
+
+TEST_CASE("A guard is read back as it was written, and doubles the backslashes in its pattern") {
+  const unit_guard::Guard guard{"a\\x2db.service", {"a\\x2db@1.service", "a\\x2db@2.service"}, GENERATE(false, true)};
+  CHECK(unit_guard::parse_guard(unit_guard::guard_text(guard)) == guard);
+  CHECK(unit_guard::guard_text(guard).find("/a\\\\x2db.service.d/zz-relevo.*") != std::string::npos);
+}
+
+}  // namespace service_operation_test
