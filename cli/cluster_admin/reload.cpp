@@ -20,8 +20,8 @@ int reload_config(const std::string& root, bool as_json) {
     print_json({{"reloaded", true}, {"text", *done}});
   else
     print_line(done->empty() ? "The configuration has been applied to the cluster" : *done);
-  // The new file may have removed the third node or the arbiter.
-  session::warn_about_fence_race(root);
+  // The new file may have added a node, or removed the third node or the arbiter.
+  session::warn_about_fencing(root);
   return exit_ok;
 }
 

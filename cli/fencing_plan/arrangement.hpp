@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "cli/fencing_plan/devices.hpp"
+#include "cli/fencing_plan/existing.hpp"
 #include "cli/fencing_plan/hosts.hpp"
 #include "common/config/cluster_config.hpp"
 
@@ -18,6 +19,8 @@ struct Situation {
   bool uses_watchdog = false;
   bool has_disk = false;        ///< watchdog fencing uses a shared disk
   bool ignores_quorum = false;  ///< no-quorum-policy=ignore
+  ExistingDevices existing{};   ///< with their passwords in plain text
+  std::vector<std::string> nodes_without_device{};
 };
 
 /// What the setup adds to a cluster. The default keeps what the cluster has.

@@ -8,6 +8,7 @@
 
 #include "common/base/address.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/fencing_change.hpp"
 #include "common/message/codes/fencing_setup.hpp"
 #include "resmgr/edit/resource_settings.hpp"
 #include "resmgr/model/redfish.hpp"
@@ -21,8 +22,15 @@ std::string short_name(const std::string& node) { return parse_ip(node) ? node :
 /// Returns whether the BMC or the virtual machine is known to be that of the node.
 bool is_switch_of(const Access& access, const std::string& node, const Host& host) {
   if (access.machine.empty()) return access.address == host.bmc_address;
-  return std::ranges::any_of(std::array{node, short_name(node), host.uuid},
-                             [&](const std::string& name) { return equals_ignoring_case(name, access.machine); });
+  return std::ranges::any_of(std::array{node, short_name(node), host.uuid}, [&](const std::string& name) {
+    return !name.empty() &&
+           (equals_ignoring_case(name, access.machine) || equals_ignoring_case(name, access.listed_name));
+  });
+}
+
+std::string id_for(std::string name) {
+  std::ranges::replace(name, ':', '-');
+  return "fence-" + name;
 }
 
 }  // namespace
@@ -55,11 +63,17 @@ Result<const DeviceType*> find_device_type(std::string_view name) {
   return fail(ErrorKind::invalid, msg::fencing_setup::device_unknown(name, join(names, ", ")));
 }
 
-std::string device_id(const Devices& devices, const std::string& node) {
-  const auto has_same_name = [&](const Access& other) { return short_name(other.node) == short_name(node); };
-  auto id = "fence-" + (std::ranges::count_if(devices.nodes, has_same_name) > 1 ? node : short_name(node));
-  std::ranges::replace(id, ':', '-');
-  return id;
+std::string device_id(const Hosts& hosts, const std::string& node) {
+  const auto has_same_name = [&](const auto& other) { return short_name(other.first) == short_name(node); };
+  return id_for(std::ranges::count_if(hosts, has_same_name) > 1 ? node : short_name(node));
+}
+
+bool is_device_id_of(const std::string& id, const std::string& node) {
+  return id == id_for(node) || id == id_for(short_name(node));
+}
+
+bool has_parameter(const Devices& devices, std::string_view name) {
+  return std::ranges::count(devices.metadata.parameters, name, &edit::AgentParameter::name) != 0;
 }
 
 edit::Pairs device_parameters(const Devices& devices, const Access& access) {
@@ -69,8 +83,18 @@ edit::Pairs device_parameters(const Devices& devices, const Access& access) {
                   {"password", access.password}, {"identity_file", access.ssh_key},
                   {"plug", access.machine},      {"pcmk_host_list", access.node}};
   own.emplace_back(model::redfish_system_parameter, access.system);
-  if (type.uses_tls) own.emplace_back(devices.is_insecure ? "ssl_insecure" : "ssl_secure", "1");
-  return edit::merged_pairs(edit::merged_pairs(type.parameters, own), devices.options);
+  // A device that has neither TLS parameter is new, or was created for an older agent. Any other device may lack a
+  // default on purpose.
+  const bool lacks_tls = type.uses_tls && edit::value_or(access.kept, "ssl_secure").empty() &&
+                         edit::value_or(access.kept, "ssl_insecure").empty();
+  auto defaults = access.kept.empty() || lacks_tls ? type.parameters : edit::Pairs{};
+  if (lacks_tls) defaults.emplace_back("ssl_secure", "1");
+  std::erase_if(defaults, [&](const auto& pair) { return !has_parameter(devices, pair.first); });
+  if (devices.is_insecure && has_parameter(devices, "ssl_insecure")) {
+    own.emplace_back("ssl_insecure", "1");
+    own.emplace_back("ssl_secure", "");
+  }
+  return edit::merged_pairs(edit::merged_pairs(edit::merged_pairs(defaults, access.kept), own), devices.options);
 }
 
 Status check_options(const edit::Pairs& options) {
@@ -120,6 +144,39 @@ Status check_devices(const Devices& devices, const Hosts& hosts) {
     const auto [owner, is_new] = owners.try_emplace({to_lower(access.address), access.machine}, access.node);
     if (!is_new) return fail(ErrorKind::invalid, msg::fencing_setup::same_switch(owner->second, access.node));
   }
+  return {};
+}
+
+Status check_address(const DeviceType& type, const std::string& address) {
+  if (address.find('/') == std::string::npos && (!type.is_hypervisor || std::ranges::count(address, ':') != 1))
+    return {};
+  return fail(ErrorKind::invalid, msg::fencing_change::address_invalid(address));
+}
+
+std::vector<UserMessage> device_warnings(const Devices& devices, const Hosts& hosts) {
+  std::vector<UserMessage> warnings;
+  if (devices.nodes.empty()) return warnings;
+  for (const auto& access : devices.nodes) {
+    const auto& host = hosts.at(access.node);
+    if (is_switch_of(access, access.node, host)) continue;
+    if (devices.type->is_hypervisor)
+      warnings.push_back(msg::fencing_change::machine_unverified(describe_machine(access), access.node));
+    else if (!host.bmc_address.empty() && parse_ip(access.address))
+      warnings.push_back(msg::fencing_change::bmc_unverified(access.node, host.bmc_address, access.address));
+  }
+  if (devices.type->name == "vmware") warnings.push_back(msg::fencing_setup::name_unverified());
+  if (devices.type->uses_tls && !has_parameter(devices, "ssl_secure"))
+    warnings.push_back(msg::fencing_change::certificate_never_verified(devices.type->agent));
+  return warnings;
+}
+
+std::string describe_machine(const Access& access) {
+  return access.listed_name.empty() ? access.machine : access.machine + " (" + access.listed_name + ")";
+}
+
+std::string listed_name_of(const std::string& machine, std::string_view list) {
+  for (const auto& line : split(list, '\n'))
+    if (const auto columns = split(trim(line), ','); columns.size() > 1 && columns[0] == machine) return columns[1];
   return {};
 }
 

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <set>
 
+#include "cli/fencing_plan/existing.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/edit.hpp"
 #include "common/message/codes/fencing_setup.hpp"
@@ -41,27 +42,63 @@ bool is_power_or_storage(const fencer::Level& level) {
   return std::ranges::none_of(level, &fencer::Device::self_fencing);
 }
 
+pugi::xml_node append_element(pugi::xml_node parent, const char* tag, const edit::Pairs& attributes) {
+  auto element = parent.append_child(tag);
+  for (const auto& [name, value] : attributes) xml::set_attribute(element, name, value);
+  return element;
+}
+
+std::string configured_delay(pugi::xml_node device) {
+  return edit::value_or(edit::configured_pairs(device, "instance_attributes"), "pcmk_delay_base");
+}
+
+void update_device(Draft& draft, const std::string& id, const char* tag, const edit::Pairs& pairs) {
+  if (const auto device = edit::find_resource(draft.document(), id)) edit::update_block(draft, *device, tag, pairs);
+}
+
+/// Changes an existing device in place, so that the node has a device at all times.
 void write_device(const edit::EditContext& context, const DeviceChange& change, const Access& access, Draft& draft,
                   EditResult& result) {
-  const auto id = device_id(change.devices, access.node);
-  if (edit::id_exists(draft.document(), id)) return result.add_error(msg::edit::id_exists(id));
+  const auto& id = access.id;
+  const auto existing = existing_devices(context.document);
+  const auto old = std::ranges::find(existing, id, &ExistingDevice::id);
+  const bool is_new = old == existing.end() || old->node != access.node;
+  if (is_new && edit::id_exists(draft.document(), id)) return result.add_error(msg::edit::id_exists(id));
   const edit::Agent agent{"stonith", "", std::string(change.devices.type->agent)};
-  auto primitive = draft.section("resources").append_child("primitive");
-  for (const auto& [name, value] : edit::Pairs{{"id", id}, {"class", agent.standard}, {"type", agent.type}})
-    xml::set_attribute(primitive, name, value);
+  auto primitive =
+      is_new ? append_element(draft.section("resources"), "primitive", {{"id", id}, {"class", agent.standard}})
+             : xml::child(draft.section("resources"), "primitive", id);
+  xml::set_attribute(primitive, "type", agent.type);
   auto parameters = device_parameters(change.devices, access);
-  // A device whose monitor has failed counts as broken. It should recover by itself after a restart of the BMC.
-  edit::Pairs meta{{"failure-timeout", "10min"}};
-  if (!access.password.empty()) {
-    const auto encrypted = change.encrypt(primitive, access.password);
-    if (!encrypted) return result.add_error(encrypted.error().reason);
+  const auto encrypted = access.password.empty() ? Result<std::string>("") : change.encrypt(primitive, access.password);
+  if (!encrypted) return result.add_error(encrypted.error().reason);
+  if (!access.password.empty())
     parameters = edit::merged_pairs(parameters, {{"password", std::string(model::secret_placeholder)}});
-    meta.emplace_back(fmt::format("{}password", model::secret_attribute_prefix), *encrypted);
+  edit::check_parameters(context, id, agent, change.devices.metadata, parameters, true, result);
+  if (!is_new)
+    for (const auto& [name, value] : old->parameters)
+      if (edit::value_or(parameters, name).empty()) parameters.emplace_back(name, "");
+  std::ranges::sort(parameters);
+  edit::update_block(draft, primitive, "instance_attributes", parameters);
+  if (is_new) {
+    // A device whose monitor has failed counts as broken. It should recover by itself after a restart of the BMC.
+    edit::add_block(draft, primitive, "meta_attributes", {{"failure-timeout", "10min"}});
+    edit::write_operation(draft, primitive, {"monitor", {{"interval", "60s"}}}, true);
   }
-  edit::check_parameters(context, id, agent, change.metadata, parameters, true, result);
-  edit::add_block(draft, primitive, "instance_attributes", parameters);
-  edit::add_block(draft, primitive, "meta_attributes", meta);
-  edit::write_operation(draft, primitive, {"monitor", {{"interval", "60s"}}}, true);
+  edit::update_block(draft, primitive, "meta_attributes",
+                     {{fmt::format("{}password", model::secret_attribute_prefix), *encrypted}});
+}
+
+std::string location_id(const std::string& device) { return device + "-on-other-node"; }
+
+/// A monitor on the target does not show that another node can reach the device. A ban would also keep the last node
+/// from fencing itself, so the constraint prefers the other nodes instead.
+void monitor_from_other_node(const ExistingDevice& device, Draft& draft) {
+  const auto id = cib::edit::free_id(draft.document(), location_id(device.id));
+  const auto location = append_element(draft.section("constraints"), "rsc_location", {{"id", id}, {"rsc", device.id}});
+  const auto rule = append_element(location, "rule", {{"id", id + "-rule"}, {"score", "INFINITY"}});
+  append_element(rule, "expression",
+                 {{"id", id + "-rule-expr"}, {"attribute", "#uname"}, {"operation", "ne"}, {"value", device.node}});
 }
 
 /// A delay before the fence of the other node would use up the head start of the preferred one.
@@ -78,8 +115,9 @@ void remove_delay(const fencer::Device& device, Draft& draft, EditResult& result
 void check_devices_are_used(const Devices& devices, const cib::Document& document, WallTime now, EditResult& result) {
   auto all = levels_in(document, now);
   for (const auto& access : devices.nodes)
-    if (const auto& levels = all[access.node].levels;
-        levels.empty() || levels.front().front().id != device_id(devices, access.node))
+    if (const auto& levels = all[access.node].levels; std::ranges::none_of(levels, [&](const fencer::Level& level) {
+          return std::ranges::count(level, access.id, &fencer::Device::id) != 0;
+        }))
       return result.add_error(msg::fencing_setup::levels_omit_device(access.node));
 }
 
@@ -106,21 +144,33 @@ void delay_fencing_of(const std::string& node, Draft& draft, WallTime now, EditR
 
 void add_level(Draft& draft, const std::string& node, std::size_t index, const std::vector<std::string>& devices) {
   const auto id = cib::edit::free_id(draft.document(), fmt::format("fl-{}-{}", devices.front(), index));
-  auto level = draft.section("fencing-topology").append_child("fencing-level");
-  for (const auto& [name, value] :
-       edit::Pairs{{"id", id}, {"target", node}, {"index", std::to_string(index)}, {"devices", join(devices, ",")}})
-    xml::set_attribute(level, name, value);
+  append_element(draft.section("fencing-topology"), "fencing-level",
+                 {{"id", id}, {"target", node}, {"index", std::to_string(index)}, {"devices", join(devices, ",")}});
+}
+
+/// A level without a target has a pattern or an attribute, which may match the node.
+bool may_have_levels(const cib::Document& document, const std::string& node) {
+  const auto applies = [&](pugi::xml_node level) {
+    return level.type() == pugi::node_element && equals_ignoring_case(xml::attribute_or(level, "target", node), node);
+  };
+  return !document.section("fencing-topology").find_child(applies).empty();
+}
+
+void remove_levels_if(Draft& draft, const std::function<bool(pugi::xml_node)>& condition) {
+  auto topology = draft.document().section("fencing-topology");
+  for (auto level = topology.child("fencing-level"); level;)
+    if (const auto current = std::exchange(level, level.next_sibling("fencing-level")); condition(current))
+      topology.remove_child(current);
 }
 
 /// Without levels, the cluster uses a watchdog only for a node that has no device.
 void add_fallback_levels(const cib::Document& document, Draft& draft, WallTime now, EditResult& result) {
   constexpr std::size_t max_level = 9;
-  const bool has_topology = !document.section("fencing-topology").child("fencing-level").empty();
   for (auto [node, fencing] : levels_in(document, now)) {
     auto& levels = fencing.levels;
     std::erase_if(levels, [](const fencer::Level& level) { return level.front().is_fallback; });
     if (levels.empty() || !std::ranges::all_of(levels, is_power_or_storage)) continue;
-    if (has_topology || levels.size() >= max_level) {
+    if (may_have_levels(document, node) || levels.size() >= max_level) {
       result.add_error(msg::fencing_setup::fallback_level_missing(node));
       continue;
     }
@@ -144,11 +194,69 @@ EditResult add_devices(const edit::EditContext& context, const DeviceChange& cha
   edit::check_fence_parameters(context, change.devices.options, result);
   for (const auto& access : change.devices.nodes)
     if (result.errors.empty()) write_device(context, change, access, draft, result);
+  for (const auto& device : existing_devices(draft.document()))
+    if (!device.has_location && !device.is_stale) monitor_from_other_node(device, draft);
+  for (const auto& id : change.obsolete_delays)
+    update_device(draft, id, "instance_attributes", {{"pcmk_delay_base", ""}});
   if (result.errors.empty()) check_devices_are_used(change.devices, draft.document(), now, result);
   if (result.errors.empty() && !change.preferred_node.empty())
     delay_fencing_of(change.preferred_node, draft, now, result);
   for (auto& error : result.errors) error = edit::without_force_hint(error);
   if (result.errors.empty()) result.operations = draft.operations();
+  return result;
+}
+
+std::vector<std::string> delayed_devices(const cib::Document& document) {
+  std::vector<std::string> ids;
+  for (const auto& device : existing_devices(document))
+    if (parse_duration(configured_delay(xml::child(document.section("resources"), "primitive", device.id))) ==
+        race_delay)
+      ids.push_back(device.id);
+  return ids;
+}
+
+Access trial_of(Access access) {
+  access.node = "trial-" + access.id.substr(access.id.find('-') + 1);
+  access.id = "fence-" + access.node;
+  access.kept = edit::merged_pairs(access.kept, {{"pcmk_host_check", ""}});
+  return access;
+}
+
+EditResult add_trial_devices(const edit::EditContext& context, const DeviceChange& change) {
+  EditResult result;
+  Draft draft(context.document);
+  for (const auto& access : change.devices.nodes) {
+    const auto trial = trial_of(access);
+    write_device(context, change, trial, draft, result);
+    // The cluster does not start an unmanaged device, so wrong settings leave no failure behind.
+    update_device(draft, trial.id, "meta_attributes", {{"is-managed", "false"}});
+    auto primitive = xml::child(draft.section("resources"), "primitive", trial.id);
+    primitive.remove_child("operations");
+  }
+  result.operations = draft.operations();
+  return result;
+}
+
+EditResult remove_trial_devices(const edit::EditContext& context, const Devices& devices) {
+  std::vector<std::string> ids;
+  ids.reserve(devices.nodes.size());
+  for (const auto& access : devices.nodes) ids.push_back(trial_of(access).id);
+  return only_operations(edit::remove(context, ids).operations);
+}
+
+EditResult remove_stale_devices(const edit::EditContext& context) {
+  Draft draft(context.document);
+  std::vector<std::string> ids;
+  for (const auto& device : existing_devices(context.document)) {
+    if (!device.is_stale) continue;
+    ids.push_back(device.id);
+    remove_levels_if(draft, [&](pugi::xml_node level) { return xml::attribute_or(level, "target") == device.node; });
+  }
+  if (ids.empty()) return {};
+  auto removal = edit::remove({draft.document(), context.force, context.live}, ids);
+  auto result = only_operations(draft.operations());
+  result.add(std::move(removal.operations));
+  result.errors = std::move(removal.errors);
   return result;
 }
 
@@ -164,29 +272,40 @@ EditResult enable_fencing(const edit::EditContext& context, bool has_watchdog, W
 }
 
 EditResult revert_devices(const edit::EditContext& context, const cib::Document& before, const Devices& devices) {
-  std::vector<std::string> created;
-  created.reserve(devices.nodes.size());
-  for (const auto& access : devices.nodes) created.push_back(device_id(devices, access.node));
-  if (!created.empty()) return only_operations(edit::remove(context, created).operations);
   Draft draft(context.document);
-  const auto delay_of = [](pugi::xml_node device) {
-    return edit::value_or(edit::configured_pairs(device, "instance_attributes"), "pcmk_delay_base");
-  };
+  auto resources = draft.section("resources"), constraints = draft.section("constraints");
+  std::vector<std::string> created;
+  for (const auto& access : devices.nodes) {
+    const auto earlier = xml::child(before.section("resources"), "primitive", access.id);
+    const auto current = xml::child(resources, "primitive", access.id);
+    if (!earlier) {
+      created.push_back(access.id);
+    } else if (current) {
+      resources.insert_copy_before(earlier, current);
+      resources.remove_child(current);
+    }
+  }
+  for (const auto& device : existing_devices(before))
+    if (!device.has_location) constraints.remove_child(xml::child(constraints, "rsc_location", location_id(device.id)));
   for (const auto& earlier : edit::primitives_in(before.section("resources")))
     if (const auto device = edit::find_resource(draft.document(), std::string(xml::attribute_or(earlier, "id")));
-        device && delay_of(*device) != delay_of(earlier))
-      edit::update_block(draft, *device, "instance_attributes", {{"pcmk_delay_base", delay_of(earlier)}});
-  return only_operations(draft.operations());
+        device && configured_delay(*device) != configured_delay(earlier))
+      edit::update_block(draft, *device, "instance_attributes", {{"pcmk_delay_base", configured_delay(earlier)}});
+  auto result = only_operations(draft.operations());
+  if (!created.empty()) result.add(edit::remove({draft.document(), context.force, context.live}, created).operations);
+  return result;
 }
 
 EditResult revert_fencing(const edit::EditContext& context, const cib::Document& before) {
   auto result = only_operations(
       edit::set_properties({context.document, true}, {{"stonith-enabled", edit::properties(before)["stonith-enabled"]}})
           .operations);
-  // enable_fencing() adds levels only if there are none.
+  // enable_fencing() adds levels only for a node that has none.
   Draft draft(context.document);
-  if (before.section("fencing-topology").child("fencing-level").empty())
-    draft.document().section("fencing-topology").remove_children();
+  remove_levels_if(draft, [&](pugi::xml_node level) {
+    const std::string target(xml::attribute_or(level, "target"));
+    return !target.empty() && !may_have_levels(before, target);
+  });
   result.add(draft.operations());
   return result;
 }

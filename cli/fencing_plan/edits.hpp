@@ -8,7 +8,6 @@
 
 #include "cli/fencing_plan/devices.hpp"
 #include "common/base/time.hpp"
-#include "resmgr/edit/agent.hpp"
 #include "resmgr/edit/change.hpp"
 
 namespace relevo::cli::fencing_plan {
@@ -19,13 +18,30 @@ using Encrypt = std::function<Result<std::string>(pugi::xml_node device, const s
 /// The first change, which comes before fencing is enabled.
 struct DeviceChange {
   Devices devices{};  ///< without a type, the cluster keeps its devices
-  edit::AgentMetadata metadata{};
   Encrypt encrypt{};
-  std::string preferred_node{};  ///< wins a fence race; empty if there is none to decide
+  std::string preferred_node{};                ///< wins a fence race; empty if there is none to decide
+  std::vector<std::string> obsolete_delays{};  ///< the devices that lose their delay
 };
 
-/// Creates the devices, and delays the fencing of the preferred node.
+/// Creates or updates the devices, and delays the fencing of the preferred node.
+/// A device of the setup that has no location constraint gets one that prefers the other nodes to its target.
 [[nodiscard]] edit::EditResult add_devices(const edit::EditContext& context, const DeviceChange& change, WallTime now);
+
+/// Returns the devices that have the setup's delay against a fence race.
+[[nodiscard]] std::vector<std::string> delayed_devices(const cib::Document& document);
+
+/// Returns the settings for a temporary copy of a device. Its target is not a node, so the cluster never fences with
+/// it, and a later setup deletes a leftover copy as stale.
+[[nodiscard]] Access trial_of(Access access);
+
+/// Creates the temporary copies, through which other nodes can test new settings while the old ones stay in use.
+[[nodiscard]] edit::EditResult add_trial_devices(const edit::EditContext& context, const DeviceChange& change);
+
+/// Reverts add_trial_devices().
+[[nodiscard]] edit::EditResult remove_trial_devices(const edit::EditContext& context, const Devices& devices);
+
+/// Deletes the setup's devices and the fencing levels of nodes that have left the cluster.
+[[nodiscard]] edit::EditResult remove_stale_devices(const edit::EditContext& context);
 
 /// Enables fencing. With `has_watchdog`, it adds levels that use a node's watchdog after its devices have failed.
 /// Fails if a node could not be fenced.

@@ -69,7 +69,7 @@ int remove_node(const RemoveNodeRequest& request) {
     return pacemaker::report_usage_error("crm_node", msg::pacemaker_tool::node_removal_needs_force(request.name));
   const auto done = session->update("crm_node", [&] { return node_removal(*session, request.name); });
   if (!done) return pacemaker::report("crm_node", done.error());
-  if (session->live() && request.checks_fence_delay) session::warn_about_fence_race(request.root);
+  if (session->live() && request.checks_fence_delay) session::warn_about_fencing(request.root);
   return pacemaker::exit_ok;
 }
 

@@ -7,9 +7,12 @@
 #include "common/base/text.hpp"
 #include "common/config/cluster_config.hpp"
 #include "common/message/codes/hosts.hpp"
+#include "common/message/codes/status.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/notices.hpp"
+#include "resmgr/cib/properties.hpp"
 #include "resmgr/doctor/fence_race.hpp"
+#include "resmgr/scheduler/fence_devices/devices.hpp"
 #include "resmgr/scheduler/holds/absent_nodes.hpp"
 
 namespace relevo::cli::session {
@@ -53,10 +56,18 @@ bool has_undecided_fence_race(const Session& session) {
   return cluster.options.fencing && cluster.can_fence && relevo::doctor::can_fence_each_other(document, cluster);
 }
 
-void warn_about_fence_race(const std::string& root) {
+void warn_about_fencing(const std::string& root) {
   // The membership daemon can run without a resource manager, and one that hangs must not delay the command for long.
   const auto session = Session::open_for_tool(root, "", std::chrono::seconds(5));
-  if (session && has_undecided_fence_race(*session))
+  if (!session || cib::has_notice(session->document(), cib::safe_mode_notice)) return;
+  const auto config = session->conditions().config;
+  // A new cluster has fencing enabled by default, but nothing to recover.
+  if (config && cib::bool_option(session->document(), "stonith-enabled") &&
+      xml::first_element(session->document().section("resources")))
+    for (const auto& node : config->nodes)
+      if (!fencer::can_fence(session->document(), node.name))
+        print_warning(msg::status::node_cannot_be_fenced(node.name));
+  if (has_undecided_fence_race(*session))
     print_warning(msg::hosts::fence_delay_missing(session->snapshot().local_node));
 }
 

@@ -1,4 +1,4 @@
-// The checks that every command makes before and after it removes a node from a running cluster.
+// The checks that every command makes before and after it changes the nodes of a running cluster.
 #pragma once
 
 #include <string>
@@ -14,7 +14,8 @@ Status check_node_can_be_removed(const Session& session, const std::string& name
 /// Returns whether cluster.conf has two nodes that would fence each other at the same time after a split.
 [[nodiscard]] bool has_undecided_fence_race(const Session& session);
 
-/// Prints a warning with the remedy if has_undecided_fence_race() holds. `root` is the value of --root.
-void warn_about_fence_race(const std::string& root);
+/// Warns about each node of cluster.conf that cannot be fenced, and about an undecided fence race.
+/// `root` is the value of --root.
+void warn_about_fencing(const std::string& root);
 
 }  // namespace relevo::cli::session

@@ -22,6 +22,7 @@
 #include "resmgr/fencer/fencer.hpp"
 #include "resmgr/manifest/state/rollback.hpp"
 #include "resmgr/model/secret.hpp"
+#include "resmgr/model/watchdog_agents.hpp"
 #include "resmgr/scheduler/fence_devices/distrust.hpp"
 #include "resmgr/scheduler/holds/absent_nodes.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
@@ -130,6 +131,25 @@ void put_unfenced(ClusterView& cluster, const cib::Document& document, const Clu
   }
 }
 
+/// An unclean node, and a cluster without any device, have their own warnings.
+void put_nodes_without_device(ClusterView& cluster, const cib::Document& document, const ClusterState& facts) {
+  if (!cluster.fencing_enabled || !cluster.has_fence_device) return;
+  for (const auto& node : facts.nodes) {
+    if (node.unclean || node.kind != scheduler::NodeKind::cluster) continue;
+    const std::string name(node.name);
+    // can_fence() reads the whole CIB again, so the usual cases come first.
+    bool has_device = false, has_watchdog = cib::assumes_self_reset(document);
+    for (const auto index : facts.resources.indexes()) {
+      const auto& device = facts.resources[index];
+      if (has_device || !device.is_fence_device() || device.orphan) continue;
+      has_device = fencer::may_target(facts, index, name);
+      has_watchdog = has_watchdog && device.type != model::watchdog_agent;
+    }
+    if (!has_device && !has_watchdog && !fencer::can_fence(document, name))
+      cluster.warnings.push_back(msg::status::node_cannot_be_fenced(name));
+  }
+}
+
 /// The warning of an unclean node already names the next command, and a test needs a node that is online.
 void put_distrusted_devices(ClusterView& cluster, const cib::Document& document, const ClusterState& facts) {
   for (const auto& use : fencer::distrusted_devices(document)) {
@@ -196,6 +216,7 @@ Result<ClusterView> build(const cib::Document& document, const resmgr::Snapshot&
       if (node.is_dc) cluster.dc = node.name;
   cluster.fences = snapshot.fences;
   put_unfenced(cluster, document, facts);
+  if (cluster.has_cluster) put_nodes_without_device(cluster, document, facts);
   put_distrusted_devices(cluster, document, facts);
   if (cluster.has_cluster) put_held_starts(cluster, document, facts, snapshot);
   put_warnings(cluster, facts);

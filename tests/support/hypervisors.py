@@ -48,6 +48,7 @@ class Hypervisor:
         self.lab = lab
         self.machines = [Machine(101 + i, node, node) for i, node in enumerate(lab.nodes())] + [Machine(200, "mail")]
         self.can_power_on = True
+        self.has_numeric_ids = True  # fence_pve 4.12 can list the machines only if Proxmox sends their IDs as strings
         self.redfish_systems = 1  # how many systems each BMC lists
         self._lock = threading.Lock()
         self._cleanup = contextlib.ExitStack()
@@ -180,7 +181,8 @@ class Hypervisor:
         # The machines are spread over two servers, so the agent must search for them.
         _, server, _, *rest = path.split("/")
         local = {str(one.number): one for one in self.machines if server == f"pve{one.number % 2 + 1}"}
-        states = {key: {"vmid": one.number, "name": one.name, "status": "running" if one.is_on else "stopped"}
+        states = {key: {"vmid": one.number if self.has_numeric_ids else key, "name": one.name,
+                        "status": "running" if one.is_on else "stopped"}
                   for key, one in local.items()}
         if not rest:
             return 200, {"data": list(states.values())}

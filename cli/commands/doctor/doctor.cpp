@@ -12,6 +12,7 @@
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codec.hpp"
 #include "common/message/codes/doctor.hpp"
 #include "resmgr/client/protocol.hpp"
 
@@ -21,18 +22,28 @@ namespace {
 using relevo::doctor::Grade;
 using resmgr::text_of;
 
-void print_findings(const nlohmann::json& report) {
+/// The short form only counts the checks that have passed, and those that an unreachable host has prevented.
+void print_findings(const nlohmann::json& report, bool is_short) {
   std::map<std::string, int> counts;
+  int incomplete = 0;
   for (const auto& one : report.at("findings")) {
     const auto status = text_of(one, "status"), host = text_of(one, "host"), resource = text_of(one, "resource");
+    const auto evidence = message_from_json(one.value("typed_evidence", nlohmann::json()), "");
+    if (is_short && evidence.is(msg::doctor::not_checked_on)) {
+      ++incomplete;
+      continue;
+    }
+    ++counts[status];
+    if (is_short && status == grade_name(Grade::pass)) continue;
     const auto subject = fmt::format("{}{}{}", resource, resource.empty() || host.empty() ? "" : " on ", host);
     say("{}  {:<24} {}{}{}", status, text_of(one, "id"), subject, subject.empty() ? "" : ": ",
         text_of(one, "evidence"));
     if (const auto remedy = text_of(one, "remedy"); !remedy.empty()) say("{:31}{}", "", remedy);
-    ++counts[status];
   }
-  say("\nHosts: {}", join(report.value("hosts", std::vector<std::string>()), ", "));
-  say("{} PASS, {} WARN, {} FAIL", counts["PASS"], counts["WARN"], counts["FAIL"]);
+  if (!is_short) say("\nHosts: {}", join(report.value("hosts", std::vector<std::string>()), ", "));
+  say("{} PASS, {} WARN, {} FAIL{}{}", counts["PASS"], counts["WARN"], counts["FAIL"],
+      incomplete == 0 ? "" : fmt::format(", {} not run on every host", incomplete),
+      is_short ? ". To list all checks, add --all." : "");
   for (const auto& warning : report.value("warnings", std::vector<std::string>())) print_warning(verbatim(warning));
 }
 
@@ -44,7 +55,7 @@ int run(const Arguments& args) {
   if (args.has("json"))
     print_json(*report);
   else
-    print_findings(*report);
+    print_findings(*report, !args.has("all") && ::isatty(STDOUT_FILENO) == 1);
   for (const auto grade : {Grade::pass, Grade::warn})
     if (text_of(*report, "status") == grade_name(grade)) return static_cast<int>(grade);
   return static_cast<int>(Grade::fail);
@@ -83,7 +94,7 @@ void add_handlers(hostd::Handlers& handlers) {
 Command command() {
   return Command(
       "doctor", "Check all hosts for problems that could prevent a failover", run,
-      Usage("[--only ID] [--json] [--record]", 0, 0,
+      Usage("[--only ID] [--all] [--json] [--record]", 0, 0,
             "Check all hosts for problems that could prevent a failover.\n"
             "The exit status is 0 if all checks pass, 1 after a warning, and 2 after a failure.\n\n"
             "Example:\n"
@@ -91,6 +102,7 @@ Command command() {
             {repeatable_option(
                  "--only ID",
                  "Run one check, or one area: hosts, network, cluster, takeover, storage, fencing or configuration"),
+             {"--all", "List all checks on a terminal, and not only the problems"},
              {"--json", "Print the findings as JSON"},
              {"--record", "Fail if a node cannot publish its takeover results for the status"},
              root_option}));

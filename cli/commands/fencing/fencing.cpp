@@ -108,7 +108,8 @@ CommandTable commands() {
       Command("setup,enable", "Find, configure and test a way to fence the nodes", run_setup,
               Usage("[OPTION...]", 0, 0,
                     "Examine the nodes, recommend a way to fence them, and configure and test it.\n"
-                    "On a terminal, the command asks for what it needs. All nodes must be online.\n\n"
+                    "On a terminal, the command asks for what it needs. All nodes must be online.\n"
+                    "Run it again after you add, replace or remove a node. It changes only what differs.\n\n"
                     "Examples:\n"
                     "  relevo fencing setup\n"
                     "  relevo fencing setup --device ipmi --user admin --password-file /root/bmc --yes\n"

@@ -23,15 +23,14 @@
 #include "common/base/text.hpp"
 #include "common/config/edit/quorum_device.hpp"
 #include "common/io/local_time.hpp"
+#include "common/message/codes/fencing_change.hpp"
 #include "common/message/codes/fencing_setup.hpp"
 #include "common/sbd/io/config_file.hpp"
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/doctor/fence_race.hpp"
-#include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/resource_settings.hpp"
 #include "resmgr/explain/fencing_exemptions.hpp"
-#include "resmgr/metadata/resource_agents.hpp"
-#include "resmgr/model/redfish.hpp"
+#include "resmgr/model/stored_secret.hpp"
 #include "resmgr/procedure/sequence.hpp"
 
 namespace relevo::cli::fencing {
@@ -49,7 +48,8 @@ class Setup {
         before_(session_.document().clone()) {}
 
   Status run() {
-    for (const auto check : {&Setup::examine, &Setup::keep_existing, &Setup::check_new_devices, &Setup::check_new_disk})
+    for (const auto check : {&Setup::examine, &Setup::keep_existing, &Setup::plan_delays, &Setup::check_new_devices,
+                             &Setup::check_new_disk})
       if (auto passed = (this->*check)(); !passed) return passed;
     print_plan();
     if (options_.plan) return {};
@@ -60,6 +60,7 @@ class Setup {
     };
     steps.add(part(&Setup::add_arbiter), part(&Setup::remove_arbiter));
     steps.add(part(&Setup::check_arbiter));
+    steps.add(part(&Setup::try_devices));
     steps.add(part(&Setup::add_devices), part(&Setup::revert_devices));
     steps.add(part(&Setup::query_all_devices));
     steps.add(part(&Setup::add_watchdogs), part(&Setup::revert_watchdogs));
@@ -72,6 +73,7 @@ class Setup {
       steps.revert(tested.error());
       return perform(steps);
     }
+    if (auto removed = edit_cib(fencing_plan::remove_stale_devices); !removed) return removed;
     return report();
   }
 
@@ -98,6 +100,7 @@ class Setup {
     disks_ = settings->devices;
     situation_ = {cluster_.config,       std::move(*hosts), sbd_admin::fence_devices(before_).other,
                   cluster_.is_enabled(), !disks_.empty(),   cib::text_option(before_, "no-quorum-policy") == "ignore"};
+    read_existing_devices();
     for (const auto& [node, host] : situation_.hosts) say("{}: {}", node, fencing_plan::describe(host));
     auto plan = make_plan(root_, situation_, options_);
     if (!plan) return pass(plan.error());
@@ -105,54 +108,71 @@ class Setup {
     return {};
   }
 
-  [[nodiscard]] bool has_device(const fencing_plan::Access& access) const {
-    const auto id = fencing_plan::device_id(plan_.devices, access.node);
-    const auto device = edit::find_resource(before_, id);
-    if (!device || edit::agent_of(*device).type != plan_.devices.type->agent) return false;
-    const auto password = session::read_secret(root_, before_, id, "password").value_or("");
-    const auto configured = edit::configured_pairs(*device, "instance_attributes");
-    // An earlier setup has asked the BMC for this value.
-    auto wanted = access;
-    wanted.system = edit::value_or(configured, model::redfish_system_parameter);
-    return std::ranges::is_permutation(
-        fencing_plan::device_parameters(plan_.devices, wanted),
-        edit::merged_pairs(configured, {{"password", password}, {"pcmk_delay_base", ""}}));
+  void read_existing_devices() {
+    situation_.existing = fencing_plan::existing_devices(before_);
+    situation_.nodes_without_device = fencing_plan::nodes_without_device(before_, io::local_now().at);
+    for (auto& device : situation_.existing) {
+      if (device.is_stale) std::erase(situation_.devices, device.id);
+      if (device.is_stale || !model::needs_decryption(edit::value_or(device.parameters, "password"))) continue;
+      const auto password = session::read_secret(root_, before_, device.id, "password");
+      if (!password) print_warning(msg::fencing_change::password_unreadable(device.id, password.error().reason));
+      device.parameters = edit::merged_pairs(device.parameters, {{"password", password.value_or("")}});
+    }
+  }
+
+  /// Returns the parameters that change, or nothing for a new device.
+  [[nodiscard]] std::optional<std::vector<std::string>> changes_of(const fencing_plan::Access& access) const {
+    const auto device = std::ranges::find(situation_.existing, access.node, &fencing_plan::ExistingDevice::node);
+    if (device == situation_.existing.end()) return std::nullopt;
+    return fencing_plan::differences(*device, plan_.devices, access);
+  }
+
+  [[nodiscard]] bool creates_device() const {
+    return std::ranges::any_of(plan_.devices.nodes, [&](const auto& access) { return !changes_of(access); });
   }
 
   /// Removes from the plan what the cluster already has, so that the same command can run again.
   Status keep_existing() {
     auto& arrangement = plan_.arrangement;
-    if (arrangement.device != nullptr && !situation_.devices.empty()) {
-      if (!std::ranges::all_of(plan_.devices.nodes, [&](const auto& access) { return has_device(access); }))
-        return fail(ErrorKind::exists, msg::fencing_setup::devices_exist(join(situation_.devices, ", ")));
-      arrangement.device = nullptr;
-      plan_.devices = {};
-    }
+    device_warnings_ = fencing_plan::device_warnings(plan_.devices, situation_.hosts);
+    std::erase_if(plan_.devices.nodes, [&](const auto& access) {
+      const auto changes = changes_of(access);
+      return changes && changes->empty();
+    });
+    if (plan_.devices.nodes.empty()) arrangement.device = nullptr;
     if (arrangement.disk && situation_.has_disk && std::ranges::count(disks_, plan_.disk) == 0)
       return fail(ErrorKind::exists, msg::fencing_setup::disk_exists(join(disks_, ", ")));
     arrangement.disk = arrangement.disk && !situation_.has_disk;
     arrangement.arbiter = arrangement.arbiter && !cluster_.config.quorum.device.configured;
     // Without devices, watchdogs that are in use need no change. With devices, they can still become the fallback.
+    // A new node gets that fallback if the other nodes have it.
+    const bool has_fallback =
+        !before_.section("fencing-topology").find_child_by_attribute("devices", "watchdog").empty();
     if (situation_.uses_watchdog)
-      arrangement.watchdog = arrangement.device != nullptr || (arrangement.watchdog && !situation_.devices.empty());
+      arrangement.watchdog =
+          situation_.devices.empty() ? creates_device() : arrangement.watchdog || (has_fallback && creates_device());
     arrangement.softdog = arrangement.softdog && !situation_.uses_watchdog;
+    return {};
+  }
+
+  /// Validates the devices, and selects the winner of a fence race unless the existing delays do.
+  Status plan_delays() {
     const auto now = io::local_now().at;
-    if (plan_.preferred_node.empty() && fencing_plan::has_fence_race(situation_, arrangement) &&
-        (arrangement.device != nullptr ||
-         relevo::doctor::can_fence_each_other(before_, scheduler::read_cluster_state(before_, now))))
+    const auto placeholder = [](pugi::xml_node, const std::string&) -> Result<std::string> { return "lrm://"; };
+    const auto preview = fencing_plan::add_devices({before_}, {plan_.devices, placeholder}, now);
+    if (!preview.errors.empty()) return fail(ErrorKind::invalid, join_messages(preview.errors, "\n"));
+    const auto after = cib::apply(before_, {preview.operations, "", "", "", now});
+    if (!after) return pass(after.error());
+    // With a third node, quorum decides a split, and the delay would only slow down a failover.
+    if (nodes_.size() > 2 && creates_device()) obsolete_delays_ = fencing_plan::delayed_devices(before_);
+    if (plan_.preferred_node.empty() && fencing_plan::has_fence_race(situation_, plan_.arrangement) &&
+        (situation_.devices.empty() ||
+         relevo::doctor::can_fence_each_other(after->document, scheduler::read_cluster_state(after->document, now))))
       plan_.preferred_node = fencing_plan::busiest_node(before_, now);
     return {};
   }
 
   Status check_new_devices() {
-    if (plan_.arrangement.device == nullptr) return {};
-    auto metadata = metadata::ask_agent(edit::Agent{"stonith", "", std::string(plan_.devices.type->agent)});
-    if (!metadata) return pass(metadata.error());
-    metadata_ = std::move(*metadata);
-    const auto placeholder = [](pugi::xml_node, const std::string&) -> Result<std::string> { return "lrm://"; };
-    const auto preview =
-        fencing_plan::add_devices({before_}, {plan_.devices, metadata_, placeholder}, io::local_now().at);
-    if (!preview.errors.empty()) return fail(ErrorKind::invalid, join_messages(preview.errors, "\n"));
     for (auto& access : plan_.devices.nodes) {
       // The cluster trusts the power status of a Redfish device only if the device names its system.
       const auto systems =
@@ -181,9 +201,18 @@ class Setup {
 
   void print_plan() const {
     say("\n{}", fencing_plan::describe(situation_, plan_.arrangement));
-    for (const auto& access : plan_.devices.nodes)
-      say("  Device {} fences {} through {}{}.", fencing_plan::device_id(plan_.devices, access.node), access.node,
-          access.address, access.machine.empty() ? "" : ", as the virtual machine " + access.machine);
+    for (const auto& access : plan_.devices.nodes) {
+      say("  Device {} fences {} through {}{}.", access.id, access.node, access.address,
+          access.machine.empty() ? "" : ", as the virtual machine " + fencing_plan::describe_machine(access));
+      if (const auto changes = changes_of(access)) say("    These settings change: {}.", join(*changes, ", "));
+    }
+    for (const auto& device : situation_.existing) {
+      if (device.is_stale)
+        say("  Device {} is deleted, because {} is not a node.", device.id, device.node);
+      else if (!device.has_location)
+        say("  Device {} gets a constraint, so that a node other than {} monitors it.", device.id, device.node);
+    }
+    for (const auto& id : obsolete_delays_) say("  Device {} loses its delay, which only two nodes need.", id);
     if (plan_.arrangement.disk)
       say("  The disk {} {}.", plan_.disk, overwrites_disk_ ? "is overwritten" : "already has an SBD header");
     if (plan_.arrangement.arbiter) say("  The arbiter runs on {}.", plan_.arbiter);
@@ -191,11 +220,14 @@ class Setup {
       say("  If the nodes lose contact, {} continues, because the other node must wait before it fences.",
           plan_.preferred_node);
     for (const auto& limit : fencing_plan::limits_of(situation_, plan_.arrangement)) print_warning(limit);
+    for (const auto& warning : device_warnings_) print_warning(warning);
   }
 
   Status confirm() const {
-    const bool is_complete = plan_.arrangement == fencing_plan::Arrangement{} && plan_.preferred_node.empty() &&
-                             cib::bool_option(before_, "stonith-enabled");
+    const bool is_complete =
+        plan_.arrangement == fencing_plan::Arrangement{} && plan_.preferred_node.empty() &&
+        cib::bool_option(before_, "stonith-enabled") &&
+        std::ranges::all_of(situation_.existing, [](const auto& one) { return one.has_location && !one.is_stale; });
     if (is_complete && !options_.reboots) return {};
     const auto warning = options_.reboots ? msg::fencing_setup::confirm_with_reboot() : msg::fencing_setup::confirm();
     return sbd_admin::confirm(warning, options_.yes, "--yes");
@@ -234,11 +266,36 @@ class Setup {
     return text ? sbd_admin::reload_with(*now, text) : pass(text.error());
   }
 
-  Status add_devices() {
+  fencing_plan::DeviceChange device_change() {
     const auto encrypt = [this](pugi::xml_node device, const std::string& password) {
       return session::encrypt_secret(session_, root_, device, "password", password);
     };
-    const fencing_plan::DeviceChange change{plan_.devices, metadata_, encrypt, plan_.preferred_node};
+    return {plan_.devices, encrypt, plan_.preferred_node, obsolete_delays_};
+  }
+
+  /// While fencing is enabled, the cluster can use a device at any time. Another node therefore tests it beforehand.
+  Status try_devices() {
+    if (plan_.devices.nodes.empty() || !cib::bool_option(before_, "stonith-enabled")) return {};
+    auto done =
+        edit_cib([&](const auto& context) { return fencing_plan::add_trial_devices(context, device_change()); });
+    if (!done) return done;
+    (void)session_.client().wait_idle(2min);
+    const auto runners = fencing_plan::select_runners(before_, io::local_now().at);
+    for (const auto& access : plan_.devices.nodes) {
+      const auto& other = nodes_.front() == access.node ? nodes_.back() : nodes_.front();
+      const auto& runner = runners && runners->contains(access.node) ? runners->at(access.node) : other;
+      if (const auto answered = query_devices(root_, {{fencing_plan::trial_of(access).node, runner}}); !answered) {
+        done = fail(msg::fencing_change::trial_failed(access.node, answered.error().reason));
+        break;
+      }
+    }
+    const auto removed =
+        edit_cib([&](const auto& context) { return fencing_plan::remove_trial_devices(context, plan_.devices); });
+    return done ? removed : done;
+  }
+
+  Status add_devices() {
+    const auto change = device_change();
     return edit_cib(
         [&](const auto& context) { return fencing_plan::add_devices(context, change, io::local_now().at); });
   }
@@ -333,8 +390,6 @@ class Setup {
     // The change that enabled fencing has named the other exempt resources.
     if (const auto exempt = relevo::explain::fencing_exemptions(session_.document()).addresses; !exempt.empty())
       print_warning(relevo::explain::exemption_warning(exempt));
-    if (!untested_.empty() && plan_.devices.type != nullptr && plan_.devices.type->name == "vmware")
-      print_warning(msg::fencing_setup::name_unverified());
     for (const auto& node : untested_)
       say("{0} was not rebooted as a test. To test it, run 'relevo fencing test {0}' on another node.", node);
     return {};
@@ -349,7 +404,8 @@ class Setup {
   std::vector<std::string> disks_;  ///< the SBD disks that were in use at the start
   fencing_plan::Situation situation_;
   SetupPlan plan_;
-  edit::AgentMetadata metadata_;
+  std::vector<UserMessage> device_warnings_;
+  std::vector<std::string> obsolete_delays_;
   bool overwrites_disk_ = false;
   sbd_admin::NodeReports watchdogs_;
   std::vector<std::string> removed_options_;  ///< the quorum options that conflicted with the new arbiter

@@ -1,4 +1,4 @@
-// An option always wins over a finding, and a finding over a question.
+// An option always wins over a finding or an existing device, and those win over a question.
 #include "cli/commands/fencing/setup_dialog.hpp"
 
 #include <unistd.h>
@@ -12,8 +12,11 @@
 #include "cli/support/prompt.hpp"
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/doctor.hpp"
+#include "common/message/codes/fencing_change.hpp"
 #include "common/message/codes/fencing_setup.hpp"
 #include "membership/arbiter/proof.hpp"
+#include "resmgr/metadata/resource_agents.hpp"
 
 namespace relevo::cli::fencing {
 namespace {
@@ -75,6 +78,7 @@ Result<std::string> read_secret_file(const std::string& path) {
   auto content = io::read_file(path == "-" ? "/dev/stdin" : path, 64U << 10);
   if (!content) return content;
   auto secret = session::secret_from_file(*content);
+  secret.erase(secret.find_last_not_of("\r\n") + 1);
   if (secret.empty() || secret.find_first_of(std::string("\r\n\0", 3)) != std::string::npos)
     return fail(ErrorKind::invalid, text::secret_file_invalid(path));
   return secret;
@@ -135,7 +139,18 @@ Result<Arrangement> select_arrangement(const Situation& situation, const SetupOp
   // An arbiter does not fence, so alone it asks for the watchdogs.
   wanted.watchdog = options.watchdog || wanted.softdog || wanted.disk ||
                     (wanted.arbiter && wanted.device == nullptr && situation.devices.empty());
-  return wanted == Arrangement{} ? choose_offer(situation, options) : wanted;
+  const auto existing = std::ranges::find(situation.existing, false, &fencing_plan::ExistingDevice::is_stale);
+  const auto* existing_type = existing == situation.existing.end() ? nullptr : existing->type;
+  const bool changes_devices = !options.addresses.empty() || !options.users.empty() ||
+                               !options.password_files.empty() || !options.machines.empty() ||
+                               !options.agent_options.empty() || !options.ssh_key.empty() || options.insecure;
+  if (wanted.device == nullptr &&
+      (changes_devices || (wanted == Arrangement{} && !situation.nodes_without_device.empty())))
+    wanted.device = existing_type;
+  auto selected = wanted == Arrangement{} ? choose_offer(situation, options) : wanted;
+  // Devices that are kept are checked too, because a node may have been replaced.
+  if (selected && *selected == Arrangement{}) selected->device = existing_type;
+  return selected;
 }
 
 Status check_options_apply(const SetupOptions& options, const Situation& situation, const Arrangement& arrangement) {
@@ -184,18 +199,116 @@ void ask_for_access(const fencing_plan::DeviceType& type, const fencing_plan::Ho
                           type.uses_ssh ? "--ssh-key FILE" : "--password-file FILE", previous.password, true);
 }
 
-std::string find_machine(const io::Root& root, const fencing_plan::Devices& devices, const fencing_plan::Host& host,
-                         const Access& access, Questions& questions) {
-  // Unlike a name, the UUID cannot belong to another machine.
-  if (devices.type->uses_ssh && !host.uuid.empty()) return host.uuid;
-  const auto list = doctor::list_fence_targets(root, query_of(devices, access), doctor::Clock::now() + 60s);
-  if (auto machine = fencing_plan::machine_named(access.node, list.value_or("")); !machine.empty()) return machine;
-  // A device can work although its list fails. That of fence_pve 4.12 does, if Proxmox sends the IDs as numbers.
-  print_warning(list ? text::machine_unknown(access.address, access.node)
-                     : text::list_failed(access.address, list.error().reason));
+/// Asks each server once for its virtual machines.
+class MachineLists {
+ public:
+  MachineLists(const io::Root& root, const fencing_plan::Devices& devices) : root_(root), devices_(devices) {}
+
+  /// A device can work although its list fails.
+  const Result<std::string>& of(Access access) {
+    const std::pair key{access.address, access.user};
+    access.machine.clear();
+    if (!lists_.contains(key))
+      lists_.emplace(key, doctor::list_fence_targets(root_, query_of(devices_, access), doctor::Clock::now() + 60s));
+    return lists_.at(key);
+  }
+
+ private:
+  const io::Root& root_;
+  const fencing_plan::Devices& devices_;
+  std::map<std::pair<std::string, std::string>, Result<std::string>> lists_;
+};
+
+UserMessage list_problem(const fencing_plan::DeviceType& type, const Access& access, const Result<std::string>& list) {
+  if (list) return text::machine_unknown(access.address, access.node);
+  // fence_pve 4.12 exits with this Python error if Proxmox sends the IDs as numbers.
+  if (list.error().message.find("TypeError") != std::string::npos)
+    return text::list_failed(access.address, msg::fencing_change::list_unsupported(type.agent));
+  const auto failure = text::list_failed(access.address, list.error().reason);
+  return type.uses_tls ? msg::fencing_change::list_failed_check_access(failure) : failure;
+}
+
+/// Completes the virtual machines, and reads their names. `given` has the values of --vm.
+Status find_machines(const io::Root& root, const Situation& situation, const NodeValues& given,
+                     fencing_plan::Devices& devices) {
+  Questions questions;
+  MachineLists lists(root, devices);
   const bool is_numbered = devices.type->name == "proxmox";
-  return questions.ask_for(fmt::format("{} of the virtual machine {}", is_numbered ? "ID" : "Name", access.node),
-                           fmt::format("--vm {}={}", access.node, is_numbered ? "ID" : "NAME"));
+  for (auto& access : devices.nodes) {
+    // Unlike a name, the UUID cannot belong to another machine.
+    if (devices.type->uses_ssh && access.machine.empty()) access.machine = situation.hosts.at(access.node).uuid;
+    if (devices.type->uses_ssh && !access.machine.empty()) continue;
+    const auto& list = lists.of(access);
+    const auto named = fencing_plan::machine_named(access.node, list.value_or(""));
+    if (!named.empty() && named != access.machine && !given.contains(access.node)) {
+      // The node is online, so a machine that is off or deleted is not the node. One that is on may be.
+      if (!access.machine.empty()) {
+        const auto is_on = doctor::query_fence_device(root, query_of(devices, access), doctor::Clock::now() + 60s);
+        const bool is_listed = !fencing_plan::machine_named(access.machine, *list).empty();
+        if (is_on || (is_listed && !is_on.error().reason.is(msg::doctor::device_reports_off)))
+          return fail(ErrorKind::invalid, msg::fencing_change::machine_ambiguous(access.node, access.machine, named));
+      }
+      access.machine = named;
+    }
+    if (access.machine.empty()) {
+      print_warning(list_problem(*devices.type, access, list));
+      access.machine =
+          questions.ask_for(fmt::format("{} of the virtual machine {}", is_numbered ? "ID" : "Name", access.node),
+                            fmt::format("--vm {}={}", access.node, is_numbered ? "ID" : "NAME"));
+    }
+    access.listed_name = fencing_plan::listed_name_of(access.machine, list.value_or(""));
+  }
+  return questions.check_complete();
+}
+
+/// Replaces one setting of the nodes that have a value. `words` are the values as the user has typed them.
+Status apply_values(const Result<NodeValues>& values, const std::vector<std::string>& words,
+                    std::string Access::* setting, std::vector<Access>& nodes) {
+  if (!values) return pass(values.error());
+  // A value for all nodes does not apply to those that have another kind of device.
+  const bool names_nodes = values->size() == words.size();
+  for (const auto& [node, value] : *values) {
+    if (const auto access = std::ranges::find(nodes, node, &Access::node); access != nodes.end())
+      (*access).*setting = value;
+    else if (names_nodes)
+      return fail(ErrorKind::exists, msg::fencing_change::node_has_other_device(node));
+  }
+  return {};
+}
+
+/// Applies the options for the address and the account, and asks for what is still missing.
+Status collect_access(const Situation& situation, const SetupOptions& options, fencing_plan::Devices& devices) {
+  const auto& type = *devices.type;
+  auto& nodes = devices.nodes;
+  const auto passwords = read_passwords(options, situation);
+  auto valid = apply_values(values_by_node(options.addresses, "--address", situation), options.addresses,
+                            &Access::address, nodes);
+  if (valid)
+    valid = apply_values(values_by_node(options.users, "--user", situation), options.users, &Access::user, nodes);
+  if (valid) valid = apply_values(passwords, options.password_files, &Access::password, nodes);
+  if (!valid) return valid;
+  const bool is_first_setup = std::ranges::all_of(nodes, [](const Access& access) { return access.kept.empty(); });
+  auto ssh_key = options.ssh_key;
+  if (is_first_setup && type.uses_ssh && ssh_key.empty() && passwords->empty() && has_terminal())
+    ssh_key = trim(prompt_line("Private SSH key, at the same path on every node (empty to use a password): ", false));
+  if (!ssh_key.empty() && !ssh_key.starts_with('/')) return fail(ErrorKind::invalid, text::ssh_key_relative(ssh_key));
+  Questions questions;
+  Access previous;
+  for (auto& access : nodes) {
+    // A new password replaces the old key, and a new key the old password.
+    if (!ssh_key.empty() || passwords->contains(access.node)) access.ssh_key = ssh_key;
+    if (!ssh_key.empty() && !passwords->contains(access.node)) access.password.clear();
+    ask_for_access(type, situation.hosts.at(access.node), previous, access, questions);
+    if (auto usable = fencing_plan::check_address(type, access.address); !usable) return usable;
+    if (access.address != edit::value_or(access.kept, "ip")) access.system.clear();
+    previous = access;
+  }
+  if (auto complete = questions.check_complete(); !complete) return complete;
+  if (is_first_setup && type.uses_tls && fencing_plan::has_parameter(devices, "ssl_insecure") && !options.insecure &&
+      !options.yes && has_terminal())
+    devices.is_insecure =
+        says_yes("Accept a certificate that the nodes cannot verify, such as a self-signed one? [y/N] ");
+  return {};
 }
 
 Result<fencing_plan::Devices> collect_devices(const io::Root& root, const fencing_plan::DeviceType& type,
@@ -204,34 +317,20 @@ Result<fencing_plan::Devices> collect_devices(const io::Root& root, const fencin
   if (std::ranges::any_of(options.machines,
                           [](const std::string& word) { return word.find('=') == std::string::npos; }))
     return fail(ErrorKind::invalid, text::machine_without_node());
-  auto addresses = values_by_node(options.addresses, "--address", situation);
-  auto users = addresses ? values_by_node(options.users, "--user", situation) : addresses;
-  auto machines = users ? values_by_node(options.machines, "--vm", situation) : users;
-  auto passwords = machines ? read_passwords(options, situation) : machines;
-  const auto agent_options = passwords ? read_agent_options(options.agent_options) : pass(passwords.error());
-  if (!agent_options) return pass(agent_options.error());
-  fencing_plan::Devices devices{.type = &type, .is_insecure = options.insecure, .options = *agent_options};
-  auto ssh_key = options.ssh_key;
-  if (type.uses_ssh && ssh_key.empty() && passwords->empty() && has_terminal())
-    ssh_key = trim(prompt_line("Private SSH key, at the same path on every node (empty to use a password): ", false));
-  if (!ssh_key.empty() && !ssh_key.starts_with('/')) return fail(ErrorKind::invalid, text::ssh_key_relative(ssh_key));
-  Questions questions;
-  for (const auto& [node, host] : situation.hosts) {
-    Access access{node, (*addresses)[node], (*users)[node], (*passwords)[node], ssh_key, (*machines)[node]};
-    ask_for_access(type, host, devices.nodes.empty() ? Access{} : devices.nodes.back(), access, questions);
-    devices.nodes.push_back(std::move(access));
-  }
-  if (auto complete = questions.check_complete(); !complete) return pass(complete.error());
-  if (type.uses_tls && !options.insecure && !options.yes && has_terminal())
-    devices.is_insecure =
-        says_yes("Accept a certificate that the nodes cannot verify, such as a self-signed one? [y/N] ");
-  for (auto& access : devices.nodes)
-    if (type.is_hypervisor && access.machine.empty())
-      access.machine = find_machine(root, devices, situation.hosts.at(access.node), access, questions);
-  if (auto valid =
-          questions.check_complete().and_then([&] { return fencing_plan::check_devices(devices, situation.hosts); });
-      !valid)
-    return pass(valid.error());
+  const auto agent_options = read_agent_options(options.agent_options);
+  const auto agent = agent_options ? metadata::ask_agent(edit::Agent{"stonith", "", std::string(type.agent)})
+                                   : pass(agent_options.error());
+  if (!agent) return pass(agent.error());
+  fencing_plan::Devices devices{
+      &type, fencing_plan::known_access(type, situation.existing, situation.nodes_without_device, situation.hosts),
+      options.insecure, *agent_options, *agent};
+  if (devices.nodes.empty()) return fail(ErrorKind::exists, text::devices_exist(join(situation.devices, ", ")));
+  const auto machines = values_by_node(options.machines, "--vm", situation);
+  auto valid = apply_values(machines, options.machines, &Access::machine, devices.nodes);
+  if (valid) valid = collect_access(situation, options, devices);
+  if (valid && type.is_hypervisor) valid = find_machines(root, situation, *machines, devices);
+  if (valid) valid = fencing_plan::check_devices(devices, situation.hosts);
+  if (!valid) return pass(valid.error());
   return devices;
 }
 
@@ -289,12 +388,7 @@ Status collect_arbiter(const Situation& situation, const SetupOptions& options, 
 
 relevo::doctor::FenceQuery query_of(const fencing_plan::Devices& devices, const Access& access) {
   const auto parameters = fencing_plan::device_parameters(devices, access);
-  return {fencing_plan::device_id(devices, access.node),
-          std::string(devices.type->agent),
-          access.node,
-          "",
-          {parameters.begin(), parameters.end()},
-          true,
+  return {access.id, std::string(devices.type->agent), access.node, "", {parameters.begin(), parameters.end()}, true,
           true};
 }
 

@@ -43,7 +43,8 @@ CommandTable link_commands() {
                        "  relevo cluster link delete 1"),
           link_command(LinkAction::update, "update", "Change the addresses or options of a network link",
                        "NUMBER [NODE=ADDRESS]... [options NAME=VALUE...]",
-                       "Change the addresses or options of a network link.\n\n"
+                       "Change the addresses or options of a network link.\n"
+                       "If relevo-hostd uses an old address, run 'relevo cluster auth' afterward.\n\n"
                        "Examples:\n"
                        "  relevo cluster link update 1 options link_priority=10")};
 }

@@ -11,6 +11,7 @@
 #include "cli/commands/hosts/default_address.hpp"
 #include "cli/commands/hosts/quorum_loss.hpp"
 #include "cli/fencing_plan/edits.hpp"
+#include "cli/fencing_plan/existing.hpp"
 #include "cli/hostd/client/client.hpp"
 #include "cli/node_admin/node_list.hpp"
 #include "cli/sbd_admin/new_nodes.hpp"
@@ -28,6 +29,7 @@
 #include "common/config/edit/node_list.hpp"
 #include "common/config/link_numbers.hpp"
 #include "common/io/local_time.hpp"
+#include "common/message/codes/fencing_change.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/hosts.hpp"
 #include "common/message/codes/sbd_command.hpp"
@@ -94,7 +96,14 @@ void set_fence_delay_if_needed(const std::string& prefix) {
   if (delayed && session->refresh() && !session::has_undecided_fence_race(*session))
     say("A fence delay was set. If the two remaining nodes lose contact, {} continues.", change.preferred_node);
   else
-    session::warn_about_fence_race(prefix);
+    session::warn_about_fencing(prefix);
+}
+
+/// Prints the warning if `relevo fencing setup` has created a device for the node.
+void warn_about_device_of(const std::string& prefix, const std::string& node, const MessageCode<2>& warning) {
+  if (const auto session = session::Session::open_for_tool(prefix, "", 5s))
+    for (const auto& device : fencing_plan::existing_devices(session->document()))
+      if (device.node == node) print_warning(warning(device.id, node));
 }
 
 /// Returns whether the host replaces a configured node that is offline and has the same name and addresses, as after a
@@ -161,6 +170,8 @@ int add(const Arguments& args) {
                                   [&] { return join_cluster(root, name, *file, *text, args.has("force")); });
   if (!joined) return hostd::client::print_errors(joined.error());
   say("{}: added to the cluster", name);
+  session::warn_about_fencing(root.prefix);
+  warn_about_device_of(root.prefix, name, msg::fencing_change::replaced_node);
   int code = args.has("enable") ? hostd::client::run_on_hosts(root, ops.enable_hosts, {.hosts = {name}}) : exit_ok;
   if (start) code = std::max(code, cluster_admin::start_and_verify(root, {name}, args.number("wait")));
   if (start && code == exit_ok)
@@ -212,6 +223,7 @@ int remove(const Arguments& args) {
     (void)node_admin::remove_node({.name = name, .force = true, .root = prefix, .checks_fence_delay = false});
     say("{}: removed from the cluster", name);
     set_fence_delay_if_needed(prefix);
+    warn_about_device_of(prefix, name, msg::fencing_change::stale_device);
   }
   return exit_ok;
 }

@@ -27,8 +27,10 @@ std::string ring_part(const Json& report) {
 
 std::string quorum_part(const Json& report) {
   const auto& q = report.at("quorum");
+  // With wait_for_all, the first quorum needs every vote.
+  const bool needs_all = !q.value("quorate", false) && q.value("waiting_for_all", false);
   auto out = fmt::format("Quorum    {}: {} of {} votes, {} needed\n", q.value("quorate", false) ? "yes" : "NO", number(q, "total_votes"),
-                         number(q, "expected_votes"), number(q, "quorum"));
+                         number(q, "expected_votes"), number(q, needs_all ? "expected_votes" : "quorum"));
   if (!text(q, "reason").empty()) out += fmt::format("          {}\n", text(q, "reason"));
   if (q.value("device_configured", false))
     out += fmt::format("Arbiter   {}, {} (votes: {})\n", q.value("device_alive", false) ? "connected" : "NOT CONNECTED",

@@ -9,11 +9,13 @@
 #include <fmt/format.h>
 
 #include "cli/cluster_admin/config_target.hpp"
+#include "cli/cluster_admin/vip_cluster.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/status_filter.hpp"
 #include "cli/compat/pcs/status_nodes_json.hpp"
 #include "cli/node_admin/node_status.hpp"
 #include "cli/reports/quorum_text.hpp"
+#include "cli/reports/service_summary.hpp"
 #include "cli/session/session.hpp"
 #include "cli/supervisor/membership_query.hpp"
 #include "cli/supervisor/ring.hpp"
@@ -26,6 +28,7 @@
 #include "common/message/codes/hosts.hpp"
 #include "common/message/codes/pcs.hpp"
 #include "common/message/codes/pcs_options.hpp"
+#include "common/message/codes/status.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/lookup.hpp"
@@ -60,9 +63,14 @@ Failover read_failover(const Session& session, std::size_t work_limit) {
   return status::read_takeover_readiness(session.document(), session.conditions(), work_limit);
 }
 
-/// For a live cluster, also sets `*failover` if it is given and the output needs it.
-Result<status::ClusterView> read_view(const Arguments& arguments, std::optional<Failover>* failover = nullptr) {
+/// For a live cluster, also sets `*failover` and `*summary` if they are given and the output needs them.
+Result<status::ClusterView> read_view(const Arguments& arguments, std::optional<Failover>* failover = nullptr,
+                                      reports::ServiceSummary* summary = nullptr) {
   auto session = Session::open(arguments);
+  // Only root can tell a missing configuration from an unreadable one.
+  if (!session && session.error().kind == ErrorKind::not_connected && !arguments.is_called_as_pcs &&
+      arguments.root.empty() && ::geteuid() == 0 && !cluster_admin::has_cluster_config())
+    return fail(ErrorKind::not_connected, msg::status::no_cluster());
   if (!session) return pass(session.error());
   status::announce_safe_mode(session->document());
   auto cluster = status::build(session->document(), session->snapshot(), io::local_now());
@@ -71,8 +79,11 @@ Result<status::ClusterView> read_view(const Arguments& arguments, std::optional<
   if (cluster) cluster->safety_warnings = relevo::explain::safety_warnings(session->document(), membership);
   const bool is_shown =
       arguments.json || ::isatty(STDOUT_FILENO) == 1 || takeover::has_published_problem(session->document());
-  if (failover != nullptr && session->live() && is_shown)
-    *failover = read_failover(*session, forecast::interactive_work_limit);
+  if (!cluster || failover == nullptr || !session->live() || !is_shown) return cluster;
+  const auto& readiness = failover->emplace(read_failover(*session, forecast::interactive_work_limit));
+  if (summary != nullptr && !arguments.json && !arguments.is_called_as_pcs && ::isatty(STDOUT_FILENO) == 1)
+    *summary = reports::summarize_services(session->document(), *cluster, reports::vip_statuses(*session), readiness,
+                                           io::local_now());
   return cluster;
 }
 
@@ -120,9 +131,19 @@ Status failover_status(const Arguments& arguments) {
   return {};
 }
 
+/// Prints the services, and moves the warnings up from the end of the status.
+void print_service_summary(const reports::ServiceSummary& summary, status::ClusterView& cluster) {
+  if (summary.lines.empty()) return;
+  fmt::print("{}\n", join(summary.lines, "\n"));
+  if (!cluster.quorate && !cluster.quorum_reason.empty()) fmt::print("Warning: {}\n", cluster.quorum_reason);
+  for (const auto& warning : std::exchange(cluster.warnings, {})) fmt::print("Warning: {}\n", warning);
+  fmt::print("\n");
+}
+
 Status full_status(const Arguments& arguments) {
   std::optional<Failover> failover;
-  auto cluster = read_view(arguments, &failover);
+  reports::ServiceSummary summary;
+  auto cluster = read_view(arguments, &failover, &summary);
   if (!cluster) return pass(cluster.error());
   if (arguments.json) {
     fmt::print("{}\n", status::to_json(*cluster, failover ? &*failover : nullptr));
@@ -133,9 +154,12 @@ Status full_status(const Arguments& arguments) {
   options.failcounts = options.attributes = options.fences_succeeded = options.all_fences = arguments.full;
   const auto name = cluster_name(*cluster, arguments);
   if (!name) return pass(name.error());
+  print_service_summary(summary, *cluster);
   fmt::print("Cluster name: {}\n", *name);
   print_warnings(*cluster, failover.value_or(Failover{}));
   fmt::print("{}", status::render(*cluster, options));
+  if (failover && !arguments.full)
+    std::erase_if(*failover, [&](const auto& one) { return summary.resources.contains(one.resource); });
   // Scripts search this output for the names of resources and nodes, so only a terminal gets the section.
   if (failover && !failover->empty() && ::isatty(STDOUT_FILENO) == 1)
     fmt::print("\n{}", status::render_takeover(*failover));

@@ -1,6 +1,6 @@
 """`relevo fencing setup` on bare hosts, with Debian's fence agents and simulated devices.
 
-usage: scenarios.py ipmi|redfish|libvirt|proxmox|vmware|disk|arbiter|watchdog
+usage: scenarios.py ipmi|redfish|libvirt|proxmox|vmware|disk|arbiter|watchdog|node_changes
 """
 import contextlib
 import json
@@ -11,9 +11,9 @@ from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 
 from doctor_findings import problems_in
-from dialogs import on_terminal
+from dialogs import answering, on_terminal
 from fence_devices import CLIENT_ADDRESS, ManagementBoards, missing_programs
-from hypervisors import PASSWORD, READ_ONLY_USER, Hypervisor
+from hypervisors import PASSWORD, READ_ONLY_USER, Hypervisor, Machine
 from labkit import RELEVO, VIP, Lab, Ownership, expect, main, need_disks, run, wait_until
 from skips import skip
 
@@ -33,7 +33,7 @@ def quick_start(nodes: int = 2, watchdog: int = 0, disks: int = 0, password: str
         lab.sh("nodo1", "relevo", "vip", "add", VIP)
         for node in lab.nodes()[1:]:
             lab.sh(node, *lab.sh("nodo1", "relevo", "vip", "invite").splitlines()[-1].split())
-        lab.sh("nodo1", "sh", "-c", f'printf "%s\\r\\n" "$1" > {PASSWORD_FILE}', "-", password)
+        lab.sh("nodo1", "sh", "-c", f'printf "%s\\r\\n\\n" "$1" > {PASSWORD_FILE}', "-", password)
         yield lab
 
 
@@ -103,7 +103,7 @@ def ipmi() -> None:
         succeeds(lab, f"{line} --prefer nodo2 --yes", "nodo2.example.com continues")
         check_result(lab, "device", ManagementBoards.PASSWORD)
         changes_nothing(lab, f"{line} --prefer nodo2 --yes", "Fencing is enabled", code=0)
-        changes_nothing(lab, f"{line} --user nodo2=other --yes", "already has other fence devices")
+        changes_nothing(lab, f"{line} --user nodo2=other --yes", "Nothing was changed")
 
         lab.lab("partition", "1:2")
         wait_until("only nodo2 has the address", lambda: lab.owners() == ["nodo2"], 90)
@@ -182,6 +182,8 @@ def proxmox() -> None:
         changes_nothing(lab, f"{line} --vm nodo1=101 --vm nodo2=102", "--insecure")
         hypervisor.machine("nodo1").name, hypervisor.machine("nodo2").name = "web-a", "web-b"
         changes_nothing(lab, f"{line} --insecure", "--vm nodo2.example.com=ID")
+        changes_nothing(lab, line, "For a self-signed certificate, add --insecure")
+        changes_nothing(lab, f"{line} --address nodo1={CLIENT_ADDRESS}:8006", "--option ipport=PORT")
         seen = converse(lab, [("Arrangement [1]", ""), ("Address of the Proxmox server of nodo1", CLIENT_ADDRESS),
                               ("[root@pam]", ""), ("Password of root@pam", PASSWORD), (f"[{CLIENT_ADDRESS}]", ""),
                               ("[root@pam]", ""), ("[the same]", ""), ("self-signed", "y"),
@@ -297,4 +299,69 @@ def watchdog() -> None:
         expect("standby" not in lab.sh("nodo2", "relevo", "status"), "no node remains in standby")
 
 
-main({one.__name__: one for one in (ipmi, redfish, libvirt, proxmox, vmware, disk, arbiter, watchdog)}[sys.argv[1]])
+def node_changes() -> None:
+    """The cluster grows to three nodes, has a machine replaced, changes its device type, and shrinks again."""
+    need("fence_pve", "fence_vmware_rest")
+    with Lab(nodes=3, bare=True) as lab, Hypervisor(lab) as hypervisor:
+        def relevo(line: str, node: str = "nodo1") -> str:
+            return str(lab.sh(node, "sh", "-c", f"relevo {line} 2>&1", check=False))
+
+        def terminal(*words: str) -> list[str]:
+            done = answering([RELEVO, "lab", "exec", "--name", lab.name, "nodo1", "--", *words], lambda _: "", 60)
+            print(done.stdout)
+            return done.stdout.splitlines()
+
+        def join(node: str) -> str:
+            return relevo(relevo("vip invite").splitlines()[-1].removeprefix("relevo "), node)
+
+        expect("relevo vip add" in relevo("status"), "the status of a bare host names the first command")
+        relevo(f"vip add {VIP}")
+        join("nodo2")
+        hypervisor.has_numeric_ids = False
+        lab.sh("nodo1", "sh", "-c", f'echo "$1" > {PASSWORD_FILE}; echo wrong > /etc/wrong', "-", PASSWORD)
+        line = f"setup --address {CLIENT_ADDRESS} --user admin --password-file {PASSWORD_FILE} --insecure --yes"
+        changes_nothing(lab, f"{line} --device proxmox --vm nodo1=102 --vm nodo2=101", "would power off")
+        changes_nothing(lab, f"{line} --device proxmox --vm nodo2=200 --plan", "cannot confirm that the virtual machine 200 (mail)", code=0)
+        succeeds(lab, f"{line} --device proxmox", "102 (nodo2)")
+        relevo("node standby nodo2 --wait")
+        expect(terminal("relevo", "status")[0].endswith("CANNOT fail over"), "the first line shows a blocked failover")
+        relevo("node unstandby nodo2 --wait")
+        devices = json.loads(relevo("stonith status --json"))
+        expect([one["nodes"] for one in devices] == [["nodo2.example.com"], ["nodo1.example.com"]], "each node monitors the other's device")
+
+        warning = "nodo3.example.com cannot be fenced"
+        expect(warning in join("nodo3"), "the join warns")
+        expect(all(warning in relevo(one) for one in ("status", "status --json", "membership reload")), "the status and a reload warn")
+        summary = terminal("relevo", "status")
+        expect(summary[0].startswith(f"{VIP}: running on nodo1") and warning in "".join(summary[:3]), "a terminal gets the summary first")
+        expect(relevo("status").startswith("Cluster name") and terminal("pcs", "status")[0].startswith("Cluster name"),
+               "a pipe and pcs get no summary")
+        succeeds(lab, "setup --yes", "Device fence-nodo3 fences", "fence-nodo1 loses its delay")
+        check_result(lab, "device")
+        expect(len(terminal("relevo", "doctor")) == 1 < len(terminal("relevo", "doctor", "--all", "--only", "hosts")),
+               "a healthy doctor prints only the count")
+        changes_nothing(lab, f"{line} --device proxmox", code=0)
+        changes_nothing(lab, "setup --password-file nodo1=/etc/wrong --yes", "so they were not applied")
+
+        old = hypervisor.machine("nodo3")
+        old.name, old.node = "retired", ""
+        hypervisor.machines.append(Machine(303, "nodo3", "nodo3"))
+        changes_nothing(lab, "setup --yes", "the machine 303 has the name of that node")
+        old.is_on = False
+        succeeds(lab, "setup --yes", "303 (nodo3)", "These settings change: plug.")
+        succeeds(lab, f"{line} --device vmware", "These settings change: agent.")
+
+        expect("to delete the device" in relevo("cluster node remove nodo3"), "the removal names the stale device")
+        succeeds(lab, "setup --yes", "fence-nodo3 is deleted")
+        exported = relevo("export")
+        expect("nodo3" not in exported and exported.count("pcmk_delay_base") == 1, "two devices remain, and one has a delay")
+        relevo("status wait 60")
+        check_result(lab, "device")
+        expect(not any(one.power_offs for one in hypervisor.machines), "no machine was powered off")
+        hypervisor.can_power_on = False
+        relevo("stonith fence nodo2 --off")
+        report = "\n".join(terminal("relevo", "doctor"))
+        expect(report.count("hosts.reachable") == 1 and "did not run" not in report, "doctor reports an unreachable host once")
+
+
+main({one.__name__: one for one in (ipmi, redfish, libvirt, proxmox, vmware, disk, arbiter, watchdog, node_changes)}[sys.argv[1]])

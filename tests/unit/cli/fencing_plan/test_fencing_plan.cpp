@@ -5,6 +5,7 @@
 
 #include "cli/fencing_plan/arrangement.hpp"
 #include "cli/fencing_plan/edits.hpp"
+#include "common/message/codes/fencing_change.hpp"
 #include "common/message/codes/fencing_setup.hpp"
 #include "resmgr/cib/apply.hpp"
 #include "resmgr/cib/properties.hpp"
@@ -61,6 +62,26 @@ cib::Document after_edit(const cib::Document& document, const edit::EditResult& 
 std::string delay_of(const cib::Document& document, const std::string& id) {
   return edit::value_or(edit::configured_pairs(edit::find_resource(document, id).value(), "instance_attributes"),
                         "pcmk_delay_base");
+}
+
+/// Returns the devices that the setup would select, for an agent without TLS parameters.
+Devices devices_for(const cib::Document& document, std::string_view type, const Hosts& hosts) {
+  Devices devices{type_named(type), known_access(*type_named(type), existing_devices(document),
+                                                 nodes_without_device(document, {}), hosts)};
+  for (const auto* name : {"ip", "username", "identity_file", "plug", "vmtype"})
+    devices.metadata.parameters.emplace_back().name = name;
+  return devices;
+}
+
+cib::Document with_devices(const cib::Document& document, std::string_view type, const Hosts& hosts) {
+  auto devices = devices_for(document, type, hosts);
+  for (auto& access : devices.nodes) {
+    access.address = "10.0.0.1";
+    access.user = "root";
+    access.ssh_key = "/key";
+    access.machine = hosts.at(access.node).uuid;
+  }
+  return after_edit(document, add_devices({document}, {devices}, {}));
 }
 
 }  // namespace
@@ -134,7 +155,7 @@ TEST_CASE("the setup refuses devices that could power off the wrong machine") {
                   {{.node = "a.x", .address = "h", .machine = "a"}, {.node = "a.y", .address = "H", .machine = "b"}}};
   const Hosts hosts{{"a.x", {.uuid = "uuid-x"}}, {"a.y", {.uuid = "uuid-y"}}};
   CHECK(check_devices(devices, hosts));
-  CHECK(device_id(devices, "a.y") == "fence-a.y");
+  CHECK(device_id(hosts, "a.y") == "fence-a.y");
   for (const auto* machine : {"a", "a,b", "b; reboot", "a.x", "UUID-X"}) {
     devices.nodes[1].machine = machine;
     CHECK_FALSE(check_devices(devices, hosts));
@@ -177,4 +198,60 @@ TEST_CASE("the watchdog becomes the last fencing level, and a revert removes the
   const auto reverted = after_edit(enabled, revert_fencing({enabled}, before));
   CHECK_FALSE(cib::bool_option(reverted, "stonith-enabled"));
   CHECK(reverted.section("fencing-topology").first_child().empty());
+}
+
+TEST_CASE("the setup uses only the parameters that the agent has, and adds the others after an upgrade") {
+  const Hosts hosts{{"n1", {.uuid = "101"}}};
+  const auto document = with_devices(pair_with(""), "proxmox", hosts);
+  auto devices = devices_for(document, "proxmox", hosts);
+  CHECK(device_warnings(devices, hosts).at(0).is(msg::fencing_change::certificate_never_verified));
+  CHECK(differences(existing_devices(document).at(0), devices, devices.nodes.at(0)).empty());
+  for (const auto* name : {"pve_node_auto", "ssl_secure"}) devices.metadata.parameters.emplace_back().name = name;
+  CHECK(differences(existing_devices(document).at(0), devices, devices.nodes.at(0)).size() == 2);
+}
+
+TEST_CASE("the device of a replaced node gets the new UUID, and a revert restores the old one") {
+  const auto before = with_devices(pair_with(""), "libvirt", {{"n1", {.uuid = "1-1-1-1-1"}}});
+  const auto devices = devices_for(before, "libvirt", {{"n1", {.uuid = "2-2-2-2-2"}}, {"n2", {}}});
+  CHECK(devices.nodes.at(1).address == "10.0.0.1");
+  CHECK(devices.nodes.at(1).machine.empty());
+  const auto changed = after_edit(before, add_devices({before}, {devices}, {}));
+  CHECK(edit::value_or(existing_devices(changed).at(0).parameters, "plug") == "2-2-2-2-2");
+  const auto reverted = existing_devices(after_edit(changed, revert_devices({changed}, before, devices)));
+  REQUIRE(reverted.size() == 1);
+  CHECK(reverted[0].parameters == existing_devices(before).at(0).parameters);
+}
+
+TEST_CASE("a new node never gets the BMC of another node, and a replaced node gets its own") {
+  const auto document = with_devices(pair_with(""), "ipmi", {{"n1", {}}});
+  const auto devices = devices_for(document, "ipmi", {{"n1", {.bmc_address = "10.0.0.9"}}, {"n2", {}}});
+  CHECK(devices.nodes.at(0).address == "10.0.0.9");
+  CHECK(devices.nodes.at(1).address.empty());
+}
+
+TEST_CASE("a trial device fences no node, and only such a device of the setup is deleted as stale") {
+  const Hosts hosts{{"n1", {}}, {"n2", {}}};
+  const auto before =
+      with_devices(pair_with(device_xml("fence-n2", "n2") + device_xml("fence-n3", "n3")), "ipmi", hosts);
+  const auto tried = after_edit(before, add_trial_devices({before}, {devices_for(before, "ipmi", hosts)}));
+  CHECK(existing_devices(tried).size() == 2);
+  CHECK(fencer::fencing_levels_for(tried, {"n1", false, {"n2"}}, {}).levels.size() == 1);
+  const auto cleaned = after_edit(tried, remove_stale_devices({tried}));
+  CHECK(existing_devices(cleaned).size() == 1);
+  CHECK(edit::find_resource(cleaned, "fence-n3"));
+}
+
+TEST_CASE("the watchdog levels follow the nodes that join and leave") {
+  const auto first =
+      with_devices(pair_with("", R"(<nvpair id="w" name="have-watchdog" value="true"/>)"), "ipmi", {{"n1", {}}});
+  const auto second = with_devices(after_edit(first, enable_fencing({first}, true, {})), "ipmi", {{"n2", {}}});
+  const auto grown = after_edit(second, enable_fencing({second}, true, {}));
+  const auto count_levels = [](const cib::Document& document) {
+    const auto levels = document.section("fencing-topology").children("fencing-level");
+    return std::distance(levels.begin(), levels.end());
+  };
+  CHECK(count_levels(grown) == 4);
+  CHECK(count_levels(after_edit(grown, revert_fencing({grown}, second))) == 2);
+  grown.section("nodes").remove_child("node");
+  CHECK(count_levels(after_edit(grown, remove_stale_devices({grown}))) == 2);
 }
