@@ -141,6 +141,8 @@ bool read_property(sd_bus_message* message, std::string_view name, UnitState& un
   if (name == "KillMode") return read_string(message, unit.kill_mode);
   if (name == "ControlGroup") return read_string(message, unit.control_group);
   if (name == "RemainAfterExit") return read_flag(message, unit.remains_after_exit);
+  if (name == "RefuseManualStart") return read_flag(message, unit.refuses_manual_start);
+  if (name == "RefuseManualStop") return read_flag(message, unit.refuses_manual_stop);
   if (name == "Conditions") return read_conditions(message, unit.has_own_conditions);
   if (name == "ExecCondition") return read_commands(message, unit.has_own_conditions);
   if (name == "ConditionResult") return read_flag(message, unit.meets_conditions);

@@ -26,6 +26,7 @@ struct UnitState {
   std::vector<std::string> before, after, consists_of, drop_in_paths;
   std::string kill_mode, control_group;
   bool has_processes = false;  ///< the service is inactive or failed, but its control group is not empty
+  bool refuses_manual_start = false, refuses_manual_stop = false;
   bool remains_after_exit = false;
   bool has_own_conditions = false;  ///< it has ExecCondition=, or a condition other than the cluster's start guard
   bool meets_conditions = false;    ///< at the last start attempt

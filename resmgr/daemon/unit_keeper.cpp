@@ -170,8 +170,10 @@ void UnitKeeper::probe_copies(const std::vector<std::string>& units) {
   for (const auto& unit : units) {
     const bool is_unchanged = previous.contains(unit) && previous.at(unit) == controller_.version();
     const auto count = resources.size();
-    for (const auto& resource : table_->configured.at(unit).resources) {
-      if (is_unchanged || !unit_guard::is_placed_elsewhere(controller_.document(), io::local_now(), resource, node_))
+    const auto& configured = table_->configured.at(unit);
+    for (const auto& resource : configured.resources) {
+      if (is_unchanged ||
+          !unit_guard::needs_probe(controller_.document(), io::local_now(), resource, node_, configured.is_guarded))
         continue;
       log::write(Level::warning, msg::unit_guard::second_copy(unit, resource));
       resources.push_back(resource);

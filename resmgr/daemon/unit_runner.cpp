@@ -115,8 +115,11 @@ executor::ServiceUnits UnitRunner::units_of(const std::string& main) const {
       if (std::ranges::count(units.members, unit) == 0 && !table_->configured.contains(unit))
         units.former_members.push_back(unit);
   }
-  units.is_permitted = units.is_guarded && (io::file_exists(unit_guard::drop_in_path(main)) ||
-                                            io::file_exists(unit_guard::override_path(main)));
+  if (!units.is_guarded) return units;
+  units.is_permitted = io::file_exists(unit_guard::drop_in_path(main));
+  units.has_override = io::file_exists(unit_guard::override_path(main));
+  for (const auto& [name, other] : table_->configured)
+    if (unit_guard::guard_target(name, main) != name) units.foreign_instances.push_back(name);
   if (const auto wait = table_->upgrades.find(main); wait != table_->upgrades.end()) units.upgrade = wait->second;
   return units;
 }

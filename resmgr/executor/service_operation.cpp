@@ -35,7 +35,7 @@ bool proves_stop(const UnitOperation::Verdict& verdict) {
 
 ServiceOperation::ServiceOperation(Task task, ServiceUnits units, Instant deadline)
     : task_(task), units_(std::move(units)), deadline_(deadline) {
-  if (task != Task::monitor) units_.upgrade.reset();
+  if (task == Task::start || task == Task::stop) units_.upgrade.reset();
   // A start and a stop of several units begin with their states.
   const bool inspects = units_.is_guarded && (task == Task::start || task == Task::stop);
   for (const auto& unit : all_units()) stages_.push_back({inspects ? Task::inspect : task, unit});
@@ -64,6 +64,8 @@ void ServiceOperation::advance(UnitOperation::Input input, Instant now, Output& 
     const auto stage = stages_.front();
     if (!current_) current_.emplace(stage.task, stage.unit, deadline_);
     auto part = current_->step(std::exchange(input, UnitOperation::Tick{}), now);
+    // report() withdraws the permission, unless a package upgrade still needs it.
+    if (task_ == Task::probe && units_.is_guarded && stage.unit == main() && part.drop_in == "") part.drop_in.reset();
     if (part.drop_in) out.drop_ins.emplace_back(current_->unit(), *part.drop_in);
     // The guard tests the configured name, which a new package can turn into an alias.
     if (part.drop_in && units_.is_guarded && stage.unit != current_->unit())
@@ -79,14 +81,16 @@ void ServiceOperation::record(systemd::UnitState& state) {
   const auto unit = stages_.front().unit;
   // At boot, a generated unit has a start job on every node. The guard will skip that job, so it is no second copy.
   const auto guard = unit_guard::guard_path(unit_guard::guard_target(unit, main()));
-  if (task_ == Task::probe && units_.is_guarded && !units_.is_permitted && state.active_state == "inactive" &&
-      std::ranges::count(state.drop_in_paths, guard) != 0)
+  if (task_ == Task::probe && units_.is_guarded && !units_.is_permitted && !units_.has_override &&
+      state.active_state == "inactive" && std::ranges::count(state.drop_in_paths, guard) != 0)
     state.has_job = false;
   members_[unit].state = state;
   if (unit != main() || !units_.is_guarded || task_ == Task::start) return;
   // A wrapper also starts the instances that were created after the service was added. The stop must wait for them.
   for (const auto& part : state.consists_of) {
-    if (unit_guard::guard_target(part, unit) == part || std::ranges::count(all_units(), part) != 0) continue;
+    if (unit_guard::guard_target(part, unit) == part || std::ranges::count(all_units(), part) != 0 ||
+        std::ranges::count(units_.foreign_instances, part) != 0)
+      continue;
     units_.former_members.push_back(part);
     stages_.push_back({task_ == Task::stop ? Task::inspect : task_, part});
   }
@@ -159,6 +163,9 @@ void ServiceOperation::continue_stop(Output& out) {
     std::ranges::stable_partition(units, model::is_trigger_unit);
     // All drop-ins go at once. At shutdown, the ordering in one of them could block the stop of another member.
     for (const auto& unit : units) out.drop_ins.emplace_back(unit, "");
+    // A member that refuses a direct stop follows the main unit, even if that one has already crashed.
+    if (std::ranges::any_of(units, [&](const auto& unit) { return members_[unit].state.refuses_manual_stop; }))
+      out.requests.push_back({UnitOperation::Call::stop, main()});
     for (const auto& unit : units) stages_.push_back({Task::stop, unit});
     if (units.size() > 1)
       for (const auto& unit : units) stages_.push_back({Task::inspect, unit});
@@ -185,8 +192,7 @@ void ServiceOperation::end_monitor(Output& out) {
   }
   // Some programs exit with an error when they are asked to stop. That counts only outside an upgrade.
   const bool is_waiting = units_.upgrade && !units_.upgrade->has_resumed;
-  out.checks_package_lock = task_ == Task::monitor && units_.is_managed && units_.is_permitted && is_interrupted &&
-                            (is_waiting || !has_crashed);
+  out.checks_package_lock = units_.is_managed && units_.is_permitted && is_interrupted && (is_waiting || !has_crashed);
   if (!out.checks_package_lock) report(combined_verdict(), out);
 }
 
@@ -203,7 +209,12 @@ ServiceOperation::Output ServiceOperation::on_package_lock(bool is_locked, Insta
     verdict.reason = msg::unit_guard::upgrade_too_long(main());
     wait.reset();
   }
-  if (!wait || (has_failed && !is_locked && wait->has_resumed)) {
+  if (wait && now - wait->since >= UpgradeWait::limit + UpgradeWait::start_limit) {
+    if (!has_failed) verdict = {model::ocf_error, msg::executor::unit_start_timed_out(main())};
+    wait.reset();
+  }
+  // A probe starts nothing, because it also runs in maintenance mode.
+  if (!wait || (has_failed && !is_locked && (wait->has_resumed || task_ == Task::probe))) {
     report(std::move(verdict), out);
     return out;
   }
@@ -224,7 +235,8 @@ void ServiceOperation::report(Verdict verdict, Output& out) {
   units_.upgrade.reset();
   // This node no longer counts the resource as active, so it would not stop it after a loss of quorum. An administrator
   // may stop and start an unmanaged service.
-  if (task_ == Task::monitor && units_.is_managed && proves_stop(verdict)) out.drop_ins.emplace_back(main(), "");
+  if (task_ == Task::probe ? proves_stop(members_[main()].verdict) : units_.is_managed && proves_stop(verdict))
+    out.drop_ins.insert(out.drop_ins.end(), {{main(), ""}, {unit(), ""}});
   out.verdict = std::move(verdict);
 }
 

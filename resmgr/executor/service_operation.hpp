@@ -17,6 +17,8 @@ namespace relevo::executor {
 struct UpgradeWait {
   /// After this time, the cluster recovers the service.
   static constexpr Duration limit = std::chrono::minutes(10);
+  /// The start after the upgrade may take this much longer.
+  static constexpr Duration start_limit = std::chrono::minutes(15);
   Instant since;
   bool has_resumed = false;  ///< the members were started after the upgrade
 };
@@ -28,7 +30,8 @@ struct ServiceUnits {
   std::vector<std::string> former_members{};
   bool is_guarded = false;
   bool is_managed = true;
-  bool is_permitted = false;  ///< the start permission or an override exists
+  bool is_permitted = false, has_override = false;
+  std::vector<std::string> foreign_instances{};  ///< the instances of a wrapper that are resources of their own
   std::optional<UpgradeWait> upgrade{};
 };
 

@@ -135,11 +135,14 @@ void UnitOperation::query(Output& out) {
   if (!is_query_due_) out.call = Call::query;
 }
 
-void UnitOperation::request_job(Output& out) {
+void UnitOperation::request_job(const UnitState& state, Output& out) {
   phase_ = Phase::awaiting_job;
-  job_.clear();
   job_result_.clear();
-  out.call = task_ == Task::start ? Call::start : Call::stop;
+  // Such a unit accepts only the jobs that another unit causes, so the operation follows that job.
+  const bool is_indirect =
+      task_ == Task::start ? state.refuses_manual_start && !is_down(state) : state.refuses_manual_stop && state.has_job;
+  job_ = is_indirect ? "indirect" : "";
+  out.call = is_indirect ? Call::query : task_ == Task::start ? Call::start : Call::stop;
 }
 
 void UnitOperation::on_error(const systemd::CallError& error, Instant now, Output& out) {
@@ -226,14 +229,14 @@ void UnitOperation::begin_start(const UnitState& state, Output& out) {
     has_reloaded_ = true;
     out.call = Call::reload;
   } else {
-    request_job(out);
+    request_job(state, out);
   }
 }
 
 void UnitOperation::check_start(const UnitState& state, Instant now, Output& out) {
   if (phase_ == Phase::awaiting_job) {
     // The connection was lost before systemd confirmed the request. A repeat joins the first job, if there is one.
-    if (job_.empty()) return request_job(out);
+    if (job_.empty()) return request_job(state, out);
     const bool has_job_failed = !job_result_.empty() && job_result_ != "done" && job_result_ != "canceled";
     if (!has_job_failed && !awaits_restart(state) && (state.has_job || state.active_state == "activating")) {
       wake_at_ = now + job_poll_interval;
@@ -290,7 +293,7 @@ void UnitOperation::check_stop(const UnitState& state, Instant now, Output& out)
     out.drop_in = "";
     const auto half_of_timeout = (deadline_ - now) / 2;
     ordered_until_ = now + std::min(is_early_unit(state) ? early_unit_wait : longest_ordered_wait, half_of_timeout);
-    if (!is_down(state)) return request_job(out);
+    if (!is_down(state)) return request_job(state, out);
   }
   const bool needs_reload = has_drop_in(state) && !has_reloaded_;
   awaits_processes_ = is_down(state) && has_remaining_processes(state);
@@ -302,12 +305,13 @@ void UnitOperation::check_stop(const UnitState& state, Instant now, Output& out)
     // A reload blocks systemd. After a crash, it would delay the start that usually follows.
     if (needs_reload) out.call = state.active_state == "failed" ? Call::reload_later : Call::reload;
   } else if (job_.empty()) {
-    request_job(out);
+    request_job(state, out);
   } else if (state.has_job && job_result_.empty() && needs_reload) {
     // While the resource manager itself is stopping, the ordering makes this job wait for it. The reload removes that.
     has_reloaded_ = true;
     out.call = Call::reload;
-  } else if (state.has_job && job_result_.empty() && is_up(state) && now >= ordered_until_) {
+  } else if (state.has_job && job_result_.empty() && is_up(state) && now >= ordered_until_ &&
+             !state.refuses_manual_stop) {
     // At shutdown, the job can still wait for the resource manager through other units. It would never run, and the
     // failed stop would get the node fenced.
     out.call = Call::stop_unordered_at_shutdown;

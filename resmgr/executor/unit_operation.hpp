@@ -102,7 +102,7 @@ class UnitOperation {
   void begin_start(const systemd::UnitState& state, Output& out);
   void check_start(const systemd::UnitState& state, Instant now, Output& out);
   void check_stop(const systemd::UnitState& state, Instant now, Output& out);
-  void request_job(Output& out);
+  void request_job(const systemd::UnitState& state, Output& out);
   /// Queries the unit now, or after the call in flight.
   void query(Output& out);
   [[nodiscard]] Verdict failed_start(const systemd::UnitState& state) const;

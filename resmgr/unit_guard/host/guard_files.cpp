@@ -40,23 +40,28 @@ Result<std::vector<std::string>> covered_units(const std::string& target, const 
   });
 }
 
-/// Returns whether a disabled unit would still start at boot, through a generator or through another unit.
-/// A unit that a remaining service needs must be able to start, so it does not count.
-bool needs_retired_guard(const std::string& unit, const Requirements& required) {
-  const auto tree = systemctl({"list-dependencies", "--reverse", "--all", "--plain", "--full"}, {unit});
-  if (!tree) return true;
-  const auto dependents = words(*tree);
-  const auto is_managed = [&](const auto& one) {
-    return required.guards.contains(one) || required.plain_units.contains(one);
-  };
-  return std::ranges::none_of(dependents, is_managed) && std::ranges::any_of(dependents, [](const auto& one) {
-           return one == "multi-user.target" || one == "graphical.target" || one == "default.target";
-         });
+Status retire(const std::string& target, Guard guard, const std::string& dependent = {}) {
+  guard.is_retired = true;
+  guard.dependent = dependent;
+  return write_guard(target, guard).and_then(reload);
 }
 
-Status retire(const std::string& target, Guard guard) {
-  guard.is_retired = true;
-  return write_guard(target, guard).and_then(reload);
+/// Retires the guard if a disabled unit would still start at boot, through a generator or through another unit.
+Status delete_or_retire(const std::string& target, const Guard& guard, const std::vector<std::string>& units,
+                        const Requirements& required) {
+  bool starts_at_boot = false;
+  std::string dependent;
+  for (const auto& unit : units) {
+    const auto tree = systemctl({"list-dependencies", "--reverse", "--all", "--plain", "--full"}, {unit});
+    if (!tree) return pass(tree.error());
+    for (const auto& one : words(*tree)) {
+      starts_at_boot |= one == "multi-user.target" || one == "graphical.target" || one == "default.target";
+      if (dependent.empty() && required.guards.contains(one)) dependent = required.guards.at(one).main;
+      if (dependent.empty() && required.plain_units.contains(one)) dependent = one;
+    }
+  }
+  return starts_at_boot && !required.plain_units.contains(guard.main) ? retire(target, guard, dependent)
+                                                                      : delete_guard(target);
 }
 
 /// Releases the guards of one main unit together, because an enabled wrapper or trigger would start the other members.
@@ -82,11 +87,8 @@ Status release(const std::string& main, const Guards& guards, const Requirements
   for (const auto& unit : all)
     if (auto disabled = disable(unit); !disabled) return disabled;
   if (guards.contains(main)) remove_with_directory(override_path(main));
-  for (const auto& [target, guard] : guards) {
-    const bool is_kept =
-        std::ranges::any_of(units_of[target], [&](const auto& unit) { return needs_retired_guard(unit, required); });
-    if (auto done = is_kept ? retire(target, guard) : delete_guard(target); !done) return done;
-  }
+  for (const auto& [target, guard] : guards)
+    if (auto done = delete_or_retire(target, guard, units_of[target], required); !done) return done;
   return {};
 }
 

@@ -3,21 +3,44 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <map>
 
 #include "common/base/text.hpp"
 #include "common/io/child.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/unit_guard.hpp"
+#include "resmgr/unit_guard/guard.hpp"
 
 namespace relevo::unit_guard {
 namespace {
+
+namespace fs = std::filesystem;
 
 std::string property(const std::string& unit, const char* name) {
   return std::string(trim(systemctl({"show", "--value", "--property", name}, {unit}).value_or("")));
 }
 
-std::string enablement(const std::string& unit) {
-  return std::string(trim(systemctl({"is-enabled"}, {unit}).value_or("")));
+/// The links in the directories such as `multi-user.target.wants` that concern one unit.
+struct DependencyLinks {
+  /// The links to the unit's own dependencies, and those from a service of which it is a part, with their targets.
+  std::map<fs::path, fs::path> internal;
+  bool is_wanted_as_part = false, is_wanted_otherwise = false;
+};
+
+DependencyLinks dependency_links(const std::string& unit) {
+  const auto owners = words(property(unit, "PartOf,BindsTo"));
+  DependencyLinks links;
+  std::error_code error, ignored;
+  for (fs::recursive_directory_iterator at(guard_directory, error), end; !error && at != end; at.increment(error)) {
+    if (at.depth() != 1 || !at->is_symlink(ignored)) continue;
+    const auto source = at->path().parent_path().stem().string();
+    const bool is_to_unit = at->path().filename() == unit;
+    const bool is_from_owner = source.ends_with(".service") && std::ranges::count(owners, source) != 0;
+    if (is_to_unit) (is_from_owner ? links.is_wanted_as_part : links.is_wanted_otherwise) = true;
+    if (source == unit || (is_to_unit && is_from_owner))
+      links.internal[at->path()] = fs::read_symlink(at->path(), ignored);
+  }
+  return links;
 }
 
 }  // namespace
@@ -40,14 +63,25 @@ Result<bool> is_any_running(const std::vector<std::string>& units) {
   });
 }
 
-// The link of a generator gives `enabled-runtime`, and cannot be removed.
-bool is_enabled(const std::string& unit) { return enablement(unit) == "enabled"; }
+bool is_enabled(const std::string& unit) {
+  // The link of a generator gives `enabled-runtime`, and cannot be removed.
+  if (systemctl({"is-enabled"}, {unit}) != "enabled\n") return false;
+  const auto links = dependency_links(unit);
+  return links.is_wanted_otherwise || !links.is_wanted_as_part;
+}
 
 Status disable(const std::string& unit) {
   if (!is_enabled(unit)) return {};
   std::error_code ignored;
-  const auto file = std::filesystem::canonical(property(unit, "FragmentPath"), ignored);
-  if (const auto done = systemctl({"disable"}, {unit}); !done) return pass(done.error());
+  const auto file = fs::canonical(property(unit, "FragmentPath"), ignored);
+  const auto links = dependency_links(unit);
+  if (const auto done = systemctl({"disable", "--no-reload"}, {unit}); !done) return pass(done.error());
+  // These links start nothing at boot, and the service can need them.
+  for (const auto& [link, target] : links.internal) {
+    fs::create_directory(link.parent_path(), ignored);
+    fs::create_symlink(target, link, ignored);
+  }
+  if (const auto done = systemctl({"daemon-reload"}); !done) return pass(done.error());
   // `disable` also deletes the link to a unit file that is outside the search path.
   if (property(unit, "LoadState") == "not-found")
     if (const auto linked = systemctl({"link"}, {file.string()}); !linked) return pass(linked.error());

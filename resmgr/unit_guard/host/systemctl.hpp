@@ -13,7 +13,7 @@ Result<std::string> systemctl(std::vector<std::string> arguments, const std::vec
 
 /// Returns whether one of the units is active, is changing its state, or has a job. A name can be a pattern.
 Result<bool> is_any_running(const std::vector<std::string>& units);
-/// Returns whether `systemctl disable` has anything to do.
+/// Returns whether the unit is enabled, other than only as a part of another service.
 [[nodiscard]] bool is_enabled(const std::string& unit);
 /// Disables the unit if it is enabled. A unit file outside the search path stays linked.
 Status disable(const std::string& unit);

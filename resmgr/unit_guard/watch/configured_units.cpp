@@ -60,8 +60,8 @@ Requirements requirements_of(const ConfiguredUnits& units) {
   return required;
 }
 
-bool is_placed_elsewhere(const cib::Document& document, LocalTime now, const std::string& resource,
-                         const std::string& node) {
+bool needs_probe(const cib::Document& document, LocalTime now, const std::string& resource, const std::string& node,
+                 bool is_guarded) {
   const auto cluster = scheduler::read_cluster_state(document, now.at, now.utc_offset);
   const auto primitive = scheduler::find_resource(cluster, resource);
   const auto here = scheduler::find_node(cluster, node);
@@ -77,7 +77,7 @@ bool is_placed_elsewhere(const cib::Document& document, LocalTime now, const std
       is_elsewhere = true;
     }
   }
-  return is_elsewhere;
+  return is_elsewhere || is_guarded;
 }
 
 }  // namespace relevo::unit_guard

@@ -27,8 +27,9 @@ using ConfiguredUnits = std::map<std::string, ConfiguredUnit>;
 /// Returns the guards that each node needs for those units.
 [[nodiscard]] Requirements requirements_of(const ConfiguredUnits& units);
 
-/// Returns whether the cluster manages the resource on `node`, has found it stopped there, and runs it on another node.
-[[nodiscard]] bool is_placed_elsewhere(const cib::Document& document, LocalTime now, const std::string& resource,
-                                       const std::string& node);
+/// Returns whether a copy on `node` needs a probe, because the cluster manages the resource and has found it stopped
+/// there. An administrator may start a plain resource by hand while it runs nowhere else.
+[[nodiscard]] bool needs_probe(const cib::Document& document, LocalTime now, const std::string& resource,
+                               const std::string& node, bool is_guarded);
 
 }  // namespace relevo::unit_guard

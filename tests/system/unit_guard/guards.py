@@ -23,6 +23,9 @@ UNITS = {
     "db@later.service.d/slow.conf": "[Service]\nExecStop=/bin/sleep 3\n",
     "db-setup.service": "[Unit]\nPartOf=db.service\n[Service]\nType=oneshot\nExecStart=/bin/sh -c 'echo >> /run/setups'\n",
     "db-optional.service": f"[Unit]\nPartOf=db.service\nConditionPathExists=/missing\n{DAEMON}",
+    "app-part.service": "[Unit]\nPartOf=app.service\nBefore=app.service\nRefuseManualStart=yes\nRefuseManualStop=yes\n"
+                        f"{DAEMON}ExecStop=/bin/sleep 1\n[Install]\nRequiredBy=app.service\n",
+    "front.service": f"[Unit]\nWants=made.service\n{DAEMON}",
     "stubborn.service": "[Service]\nExecStart=/bin/sh -c 'trap \"\" TERM; exec sleep 4242'\nSendSIGKILL=no\nTimeoutStopSec=500ms\n",
 }
 HOLD_LOCK = "import fcntl, time; file = open('/var/lib/dpkg/lock-frontend', 'w'); fcntl.lockf(file, fcntl.LOCK_EX); time.sleep(300)"
@@ -106,7 +109,9 @@ def guard(lab: Lab) -> None:
 
 def members(lab: Lab) -> None:
     manage(lab, "db", "db@a db-setup db-optional")
-    manage(lab, "app", "app.socket")
+    for node in NODES:
+        shell(lab, node, "systemctl enable app-part")
+    manage(lab, "app", "app.socket app-part")
     join(lab)
     expect(shell(lab, ACTIVE, "wc -l < /run/setups") == "1", "a one-shot member runs once")
     wait_until("a later instance is guarded", lambda: has_guard(lab, STANDBY, "db@later"))
@@ -115,7 +120,8 @@ def members(lab: Lab) -> None:
     wait_until("the package database is locked", lambda: "lock-frontend" in shell(lab, ACTIVE, "lslocks -u"))
     shell(lab, ACTIVE, "systemctl stop db")
     wait_status(lab, "waiting for a package upgrade")
-    expect(running_on(lab, "db@a") == [], "the cluster does not interfere with an upgrade")
+    shell(lab, ACTIVE, "relevo resource refresh db; crm_resource --wait")
+    expect(running_on(lab, "db@a") == [], "neither a monitor nor a probe interferes with an upgrade")
     shell(lab, ACTIVE, "systemctl stop upgrade")
     wait_until("the service starts after the upgrade", lambda: running_on(lab, "db@a") == [ACTIVE])
     wait_status(lab, "waiting for a package upgrade", False)
@@ -140,7 +146,7 @@ def members(lab: Lab) -> None:
 
 
 def removal(lab: Lab) -> None:
-    for name, units in (("app", "app.socket"), ("made", "made"), ("db", "db@a")):
+    for name, units in (("app", "app.socket"), ("made", "made"), ("db", "db@a"), ("front", "front")):
         manage(lab, name, units)
     join(lab)
     wait_until("the standby is guarded", lambda: has_guard(lab, STANDBY, "app"))
@@ -151,6 +157,12 @@ def removal(lab: Lab) -> None:
     reboot_standby(lab)
     wait_until("an offline node catches up", lambda: not has_guard(lab, STANDBY, "app"))
     expect(unit_property(lab, STANDBY, "app", "UnitFileState") == "disabled", "a released unit does not start at boot")
+
+    shell(lab, ACTIVE, "relevo resource delete made")
+    for node in NODES:
+        wait_until("a unit that starts at boot keeps a guard", lambda: "Assert" in shell(lab, node, "systemctl cat made"))
+        shell(lab, node, "systemctl daemon-reload; systemctl start made", check=False)
+    expect(running_on(lab, "made") == [ACTIVE], "it starts only beside the service that still needs it")
 
     expect("while the cluster is running" in shell(lab, STANDBY, "relevo service release", check=False), "a node keeps its guards")
     said = shell(lab, ACTIVE, f"relevo cluster node remove {STANDBY}.example.com --force")

@@ -80,6 +80,22 @@ TEST_CASE_METHOD(Database, "A service is started once after a package upgrade") 
   CHECK(run(Task::monitor).verdict->rc != model::ocf_ok);
 }
 
+TEST_CASE_METHOD(Database, "A start that hangs after a package upgrade fails") {
+  units.upgrade = executor::UpgradeWait{Instant(), true};
+  for (auto& [id, state] : states) state.has_job = true;
+  CHECK(run(Task::monitor, 24min).verdict->rc == model::ocf_ok);
+  CHECK(run(Task::monitor, 25min).verdict->rc == model::ocf_error);
+}
+
+TEST_CASE_METHOD(Database, "A wrapper probes a later instance unless that is a resource of its own") {
+  states["db.service"].consists_of = {"db@b.service"};
+  states["db@b.service"].id = "db@b.service";
+  states["db@b.service"].active_state = "active";
+  CHECK(run(Task::probe).verdict->rc == model::ocf_error);
+  units.foreign_instances = {"db@b.service"};
+  CHECK(run(Task::probe).verdict->rc == model::ocf_not_running);
+}
+
 TEST_CASE_METHOD(Database, "A running package manager does not hide a crash") {
   is_locked = true;
   states["db.service"].active_state = "active";
