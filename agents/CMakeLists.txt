@@ -1,5 +1,6 @@
 # Agents are small programs that must answer in about a millisecond.
 add_subdirectory(lib)
+add_subdirectory(probes)
 add_subdirectory(tracker)
 
 # relevo_agent(PROVIDER TYPE LIBRARIES...): builds ocf/resource.d/PROVIDER/TYPE from the folder of that name.
@@ -22,11 +23,12 @@ endfunction()
 relevo_agent(heartbeat IPaddr2 relevo_common_net relevo_common_ipc)
 relevo_agent(heartbeat Dummy)
 relevo_agent(pacemaker Dummy)
-relevo_agent(relevo healthcheck relevo_common_net)
+relevo_agent(relevo healthcheck relevo_agents_probes relevo_common_health relevo_common_net relevo_resmgr_model OpenSSL::SSL)
 
 # It has a process that stays, so it may be larger.
 file(GLOB tracker_sources CONFIGURE_DEPENDS ocf/resource.d/relevo/tracker/*.cpp)
-relevo_program(agent_relevo_tracker SOURCES ${tracker_sources} DEPS relevo_agents_lib relevo_agents_tracker relevo_common_io relevo_common_net)
+relevo_program(agent_relevo_tracker SOURCES ${tracker_sources} DEPS relevo_agents_lib relevo_agents_probes relevo_agents_tracker
+  relevo_common_health relevo_common_io relevo_common_net)
 set_target_properties(agent_relevo_tracker PROPERTIES OUTPUT_NAME tracker RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/ocf/resource.d/relevo)
 
 configure_file(ocf/resource.d/pacemaker/controld ${CMAKE_BINARY_DIR}/ocf/resource.d/pacemaker/controld COPYONLY)

@@ -17,6 +17,7 @@
 #include "common/net/find_interface.hpp"
 #include "common/systemd/client.hpp"
 #include "resmgr/doctor/configuration_test.hpp"
+#include "resmgr/doctor/containers.hpp"
 #include "resmgr/doctor/unit_checks.hpp"
 #include "resmgr/executor/fence_agent.hpp"
 #include "resmgr/executor/outcome.hpp"
@@ -166,7 +167,8 @@ ResourceFacts check_resource(const io::Root& root, const ResourceCheck& check, c
   const auto can_continue = [&] { return agent && facts.unit_error.empty() && facts.interface_error.empty(); };
   const auto host = local_service_host(deadline, [&] { facts.is_complete = false; });
   const auto launch = can_continue() && is_systemd_unit(check) ? check_unit_start(host, check, facts) : std::nullopt;
-  if (!facts.files.empty()) coverage.add(part::files);
+  if (launch) facts.images = inspect_images(host, check, *launch);
+  if (!facts.files.empty() || !facts.images.empty()) coverage.add(part::files);
   if (can_continue() && check.may_test_configuration) test_configuration(host, check, launch, facts.service);
   if (can_continue() && check.may_validate && agent->has_action("validate-all"))
     validate(root, check, *agent, deadline, facts);

@@ -43,6 +43,8 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ServiceFacts, coverage, configuration_error, 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(FenceFacts, device, target, error)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(StorageProblem, check, resource, is_failure, evidence, remedy)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Denials, is_unreadable, count, last)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ClosedPorts, kind, place, is_udp, ranges)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(FirewallFacts, is_unknown, closed)
 // These members are required. encode_facts() adds the optional ones.
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(HostFacts, version, is_configured, is_running, starts_at_boot,
                                    is_arbiter_unreachable, config_error, daemon_error, record_error, free_bytes,
@@ -59,8 +61,12 @@ std::string encode_facts(const HostFacts& facts) {
   if (facts.storage) encoded["storage"] = *facts.storage;
   if (facts.denials) encoded["denials"] = *facts.denials;
   encoded["firewall"] = facts.firewall;
+  encoded["service_firewalls"] = facts.service_firewalls;
   if (facts.listeners) encoded["listeners"] = takeover::encode_listeners(*facts.listeners);
-  for (const auto& [id, resource] : facts.resources) encoded["resources"][id]["service"] = resource.service;
+  for (const auto& [id, resource] : facts.resources) {
+    encoded["resources"][id]["service"] = resource.service;
+    if (!resource.images.empty()) encoded["resources"][id]["images"] = resource.images;
+  }
   return resmgr::write_json(encoded);
 }
 
@@ -75,10 +81,13 @@ HostFacts decode_facts(std::string_view text) {
     if (parsed->contains("storage")) facts.storage = parsed->at("storage").get<std::vector<StorageProblem>>();
     if (parsed->contains("denials")) facts.denials = parsed->at("denials").get<Denials>();
     facts.firewall = parsed->value("firewall", Firewall{});
+    if (parsed->contains("service_firewalls")) parsed->at("service_firewalls").get_to(facts.service_firewalls);
     facts.listeners = takeover::decode_listeners(resmgr::text_of(*parsed, "listeners"));
-    for (auto& [id, resource] : facts.resources)
-      if (const auto& one = parsed->at("resources").at(id); one.contains("service"))
-        one.at("service").get_to(resource.service);
+    for (auto& [id, resource] : facts.resources) {
+      const auto& one = parsed->at("resources").at(id);
+      if (one.contains("service")) one.at("service").get_to(resource.service);
+      if (one.contains("images")) one.at("images").get_to(resource.images);
+    }
     return facts;
   } catch (const nlohmann::json::exception&) {
     return unreadable;

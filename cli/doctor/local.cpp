@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/doctor/agents.hpp"
+#include "cli/doctor/firewall.hpp"
 #include "cli/doctor/listeners.hpp"
 #include "cli/doctor/network.hpp"
 #include "cli/doctor/storage.hpp"
@@ -189,6 +190,7 @@ HostFacts gather_facts(const io::Root& root, const HostList& hosts, const Select
   else if (wants("hosts"))
     facts.peers = measure_peers(root, hosts);
   facts.listeners = std::move(listeners);
+  if (cib.document) facts.service_firewalls = read_service_firewalls(*cib.document, work.checks, deadline);
   facts.resources = resources.get();
   facts.fences = fences.get();
   facts.storage = storage.get();

@@ -6,8 +6,8 @@
 #include <array>
 
 #include "cli/hostd/protocol/loopback.hpp"
-#include "cli/hostd/protocol/probe_target.hpp"
 #include "common/base/text.hpp"
+#include "common/health/probe_target.hpp"
 #include "common/message/codes/edit.hpp"
 #include "common/message/codes/service.hpp"
 #include "common/message/codes/vip_command.hpp"
@@ -56,7 +56,7 @@ std::string default_name(const std::string& unit) {
 
 Result<HealthCheck> parse_http_check(const std::string& text, const std::string& address) {
   const bool is_path = text.starts_with('/');
-  const auto target = hostd::protocol::parse_probe_target(is_path ? "http://host" + text : text);
+  const auto target = health::parse_probe_target(is_path ? "http://host" + text : text);
   if (!target || target->path.empty()) return fail(msg::service::url_invalid(text));
   if (target->uses_tls) return fail(msg::service::url_uses_tls());
   HealthCheck check{address, target->port, target->path};

@@ -6,7 +6,6 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include <array>
 #include <cerrno>
 #include <cstring>
 #include <memory>
@@ -15,8 +14,6 @@
 
 namespace relevo::net {
 namespace {
-
-using ProbeDeadline = std::chrono::steady_clock::time_point;
 
 /// Owns the descriptor of one connection.
 struct ProbeSocket {
@@ -28,12 +25,6 @@ struct ProbeSocket {
   }
   int fd = -1;
 };
-
-bool is_ready_by(int socket, short events, ProbeDeadline deadline) {
-  const auto left = std::chrono::ceil<std::chrono::milliseconds>(deadline - std::chrono::steady_clock::now()).count();
-  pollfd entry{socket, events, 0};
-  return left > 0 && ::poll(&entry, 1, static_cast<int>(left)) == 1;
-}
 
 Status connect_by(ProbeSocket& socket, const Address& target, ProbeDeadline deadline) {
   const auto failure = [&](int error) {
@@ -60,35 +51,17 @@ Status connect_by(ProbeSocket& socket, const Address& target, ProbeDeadline dead
 
 }  // namespace
 
-Status probe_tcp(const Address& target, Duration limit) {
-  ProbeSocket socket;
-  return connect_by(socket, target, std::chrono::steady_clock::now() + limit);
+bool is_ready_by(int socket, short events, ProbeDeadline deadline) {
+  const auto left = std::chrono::ceil<std::chrono::milliseconds>(deadline - std::chrono::steady_clock::now()).count();
+  pollfd entry{socket, events, 0};
+  return left > 0 && ::poll(&entry, 1, static_cast<int>(left)) == 1;
 }
 
-Status probe_http(const Address& target, const std::string& host, const std::string& path, Duration limit) {
+Status probe_tcp(const Address& target, Duration limit, const ProbeExchange& exchange) {
   const auto deadline = std::chrono::steady_clock::now() + limit;
   ProbeSocket socket;
-  if (auto connected = connect_by(socket, target, deadline); !connected) return connected;
-  const auto url = fmt::format("http://{}{}", to_string(target), path);
-  const auto request =
-      fmt::format("GET {} HTTP/1.1\r\nHost: {}\r\nUser-Agent: relevo-healthcheck\r\nConnection: close\r\n\r\n", path,
-                  host.empty() ? to_string(target) : host);
-  // The request fits into the empty send buffer of a new connection.
-  if (::send(socket.fd, request.data(), request.size(), MSG_NOSIGNAL) != static_cast<ssize_t>(request.size()))
-    return fail(msg::service::no_response(url));
-  constexpr auto status_offset = std::string_view("HTTP/1.1 ").size(), status_length = std::size_t{3};
-  std::string response;
-  while (response.size() < status_offset + status_length) {
-    std::array<char, 16384> buffer{};
-    const auto count =
-        is_ready_by(socket.fd, POLLIN, deadline) ? ::recv(socket.fd, buffer.data(), buffer.size(), 0) : 0;
-    if (count <= 0) return fail(msg::service::no_response(url));
-    response.append(buffer.data(), static_cast<std::size_t>(count));
-  }
-  const auto status = response.substr(status_offset, status_length);
-  if (!response.starts_with("HTTP/1.") || status.find_first_not_of("0123456789") != std::string::npos)
-    return fail(msg::service::no_response(url));
-  return status[0] == '2' || status[0] == '3' ? Status{} : fail(msg::service::http_status(url, status));
+  const auto connected = connect_by(socket, target, deadline);
+  return connected && exchange ? exchange(socket.fd, deadline) : connected;
 }
 
 }  // namespace relevo::net

@@ -1,7 +1,8 @@
-// Tests whether a TCP service accepts a connection, and whether it answers an HTTP request.
+// Tests whether a TCP service accepts a connection.
 #pragma once
 
-#include <string>
+#include <chrono>
+#include <functional>
 
 #include "common/base/address.hpp"
 #include "common/base/result.hpp"
@@ -9,10 +10,14 @@
 
 namespace relevo::net {
 
-/// Connects to the address and its port. Blocks for at most `limit`.
-Status probe_tcp(const Address& target, Duration limit);
-/// Sends a GET request for `path`, and succeeds if the status is 2xx or 3xx. Blocks for at most `limit`.
-/// `host` is the Host header. If it is empty, the header has the address.
-Status probe_http(const Address& target, const std::string& host, const std::string& path, Duration limit);
+/// The time at which a probe fails.
+using ProbeDeadline = std::chrono::steady_clock::time_point;
+/// Tests a protocol on a connected, non-blocking socket.
+using ProbeExchange = std::function<Status(int socket, ProbeDeadline deadline)>;
+
+/// Connects to the address and its port, and then calls `exchange` if it is set. Blocks for at most `limit`.
+Status probe_tcp(const Address& target, Duration limit, const ProbeExchange& exchange = {});
+/// Waits for one of the events of poll(2). Returns false at the deadline.
+[[nodiscard]] bool is_ready_by(int socket, short events, ProbeDeadline deadline);
 
 }  // namespace relevo::net

@@ -55,6 +55,25 @@ struct ServiceFacts {
   bool is_exact_test = false;  ///< the configuration test has used the program and the options of the real start
 };
 
+/// The IDs of container images, by name. The ID of a missing image is empty.
+using Images = std::map<std::string, std::string>;
+/// Replaces an ID that could not be read.
+inline constexpr const char* unknown_image_id = "unknown";
+
+/// The ports of one protocol that a firewall closes to all clients.
+struct ClosedPorts {
+  Firewall::Kind kind = Firewall::Kind::none;  ///< `none` stands for plain nftables
+  std::string place{};  ///< `FAMILY TABLE CHAIN` in nftables, or the zone of firewalld; empty for the default zone
+  bool is_udp = false;
+  std::vector<std::pair<std::uint64_t, std::uint64_t>> ranges{};  ///< the first and the last port of each
+};
+
+/// What a host's firewall does to the clients of a service.
+struct FirewallFacts {
+  bool is_unknown = false;  ///< some rules could not be read
+  std::vector<ClosedPorts> closed{};
+};
+
 /// The takeover checks of one primitive.
 struct ResourceFacts {
   bool is_complete = false;    ///< the checks ended within the time limit
@@ -63,6 +82,7 @@ struct ResourceFacts {
   UserMessage agent_error, unit_error, unit_warning, interface_error, validation_error;
   std::map<std::string, FileFacts> files;  ///< by parameter, or by path for a file in a unit's command
   ServiceFacts service;
+  Images images{};
 };
 
 /// A status query to a fence device.
@@ -101,6 +121,7 @@ struct HostFacts {
   std::optional<takeover::Listeners> listeners;        ///< the same
   std::optional<Denials> denials;                      ///< the same
   Firewall firewall;
+  std::map<std::string, FirewallFacts> service_firewalls{};  ///< by the resource of a service's unit
 };
 
 /// The facts by host name.

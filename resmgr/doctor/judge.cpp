@@ -5,6 +5,7 @@
 
 #include "common/base/text.hpp"
 #include "common/message/codes/doctor.hpp"
+#include "common/message/codes/reachability.hpp"
 #include "resmgr/doctor/areas.hpp"
 #include "resmgr/model/secret.hpp"
 
@@ -42,6 +43,7 @@ constexpr Check all_checks[] = {
     {"takeover.files", msg::doctor::pass_files},
     {"takeover.configuration", msg::doctor::pass_configuration},
     {"takeover.ports", msg::doctor::pass_service_ports},
+    {"takeover.firewall", msg::reachability::pass_firewall},
     {"storage.tools", msg::doctor::pass_tools},
     {"storage.drbd", msg::doctor::pass_drbd},
     {"storage.fstab", msg::doctor::pass_fstab},

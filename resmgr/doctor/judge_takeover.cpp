@@ -2,8 +2,13 @@
 #include <algorithm>
 #include <set>
 
+#include "common/message/codes/container.hpp"
 #include "common/message/codes/doctor.hpp"
+#include "common/message/codes/reachability.hpp"
+#include "common/message/codes/unit_guard.hpp"
 #include "resmgr/doctor/areas.hpp"
+#include "resmgr/doctor/containers.hpp"
+#include "resmgr/doctor/firewall_rules.hpp"
 
 namespace relevo::doctor {
 namespace {
@@ -53,7 +58,8 @@ void judge_resource(const Hosts& hosts, const std::string& host, const std::stri
   const auto& facts = hosts.at(host).resources.at(id);
   add("takeover.agent", Grade::fail, facts.agent_error, text::fix_install());
   add("takeover.unit", Grade::fail, facts.unit_error, text::fix_install());
-  add("takeover.unit", Grade::warn, facts.unit_warning, text::fix_unit_enabled());
+  add("takeover.unit", Grade::warn, facts.unit_warning,
+      facts.unit_warning.code().starts_with("unit_guard.") ? msg::unit_guard::fix_guard() : text::fix_unit_enabled());
   add("takeover.interface", Grade::fail, facts.interface_error, text::fix_interface());
   // The agent may need files on the storage, which this host gets only during a failover.
   if (facts.lacks_storage)
@@ -88,9 +94,67 @@ void judge_resource(const Hosts& hosts, const std::string& host, const std::stri
   }
 }
 
+void judge_images(const Hosts& hosts, Findings& out) {
+  namespace text = msg::container;
+  std::map<std::string, std::map<std::string, Images>> by_resource;
+  for (const auto& [name, host] : hosts)
+    for (const auto& [resource, facts] : host.resources)
+      for (const auto& [image, id] : facts.images) {
+        by_resource[resource][name][image] = id;
+        if (id.empty())
+          out.push_back({"takeover.files", Grade::fail, name, resource, text::image_missing(image), text::fix_image()});
+        if (id == unknown_image_id)
+          out.push_back(
+              {"takeover.files", Grade::warn, name, resource, text::image_unknown(image), text::fix_image_unknown()});
+      }
+  for (const auto& [resource, by_node] : by_resource)
+    for (const auto& difference : image_differences(by_node))
+      out.push_back({"takeover.files", Grade::warn, "", resource, difference, text::fix_image()});
+}
+
+/// Returns the protocols and ports on which the resource accepts clients of a virtual IP, on any host.
+std::set<std::pair<std::string, std::uint16_t>> client_ports(const Hosts& hosts, const std::string& id) {
+  namespace scope = takeover::listener_scope;
+  std::set<std::pair<std::string, std::uint16_t>> ports;
+  for (const auto& [name, host] : hosts)
+    for (const auto& one : host.listeners.value_or(takeover::Listeners()))
+      if (one.resource == id && (one.scope == scope::any || one.scope == scope::virtual_ip))
+        ports.emplace(one.protocol, one.port);
+  return ports;
+}
+
+void judge_firewall(const Hosts& hosts, const std::string& host, Findings& out) {
+  for (const auto& [id, firewall] : hosts.at(host).service_firewalls)
+    for (const auto& [protocol, number] : client_ports(hosts, id)) {
+      const ListeningPort port{number, protocol == "UDP"};
+      const auto remedy = how_to_open(firewall.closed, port, host);
+      if (remedy.empty()) continue;
+      // A port that all nodes close may be closed on purpose.
+      auto grade = Grade::warn;
+      for (const auto& [name, other] : hosts)
+        if (const auto found = other.service_firewalls.find(id); found != other.service_firewalls.end())
+          if (!found->second.is_unknown && how_to_open(found->second.closed, port, name).empty()) grade = Grade::fail;
+      out.push_back(
+          {"takeover.firewall", grade, host, id, msg::reachability::port_closed(host, protocol, number), remedy});
+    }
+}
+
+std::vector<std::string> firewalls_not_checked(const Hosts& hosts) {
+  std::set<std::string> resources;
+  for (const auto& [name, host] : hosts)
+    for (const auto& [id, firewall] : host.service_firewalls) {
+      if (firewall.is_unknown || client_ports(hosts, id).empty()) resources.insert(id);
+      // An earlier release does not read its firewall.
+      for (const auto& [other_name, other] : hosts)
+        if (other.resources.contains(id) && !other.service_firewalls.contains(id)) resources.insert(id);
+    }
+  return {resources.begin(), resources.end()};
+}
+
 }  // namespace
 
 std::vector<std::string> resources_not_checked(const Hosts& hosts, std::string_view id) {
+  if (id == "takeover.firewall") return firewalls_not_checked(hosts);
   namespace check = takeover::check;
   const takeover::Checks wanted = id == "takeover.unit"            ? check::unit_settings
                                   : id == "takeover.validate"      ? check::validation
@@ -111,7 +175,9 @@ std::vector<std::string> resources_not_checked(const Hosts& hosts, std::string_v
 }
 
 void judge_takeover(const Hosts& hosts, Findings& out) {
+  judge_images(hosts, out);
   for (const auto& [name, host] : hosts) {
+    judge_firewall(hosts, name, out);
     std::vector<std::string> incomplete;
     for (const auto& [id, facts] : host.resources) {
       judge_resource(hosts, name, id, out);

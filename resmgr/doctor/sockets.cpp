@@ -8,7 +8,7 @@
 #include "common/base/address.hpp"
 #include "common/base/text.hpp"
 #include "resmgr/model/agent_class.hpp"
-#include "resmgr/model/unit_name.hpp"
+#include "resmgr/model/service_units.hpp"
 
 namespace relevo::doctor {
 namespace {
@@ -65,8 +65,10 @@ bool belongs_to(const ProcessFiles& process, const ResourceCheck& resource) {
     return text.find(part) != std::string::npos;
   };
   if (!model::agent_class(resource.standard).follows_ocf_api) {
-    const auto group = "/" + model::full_unit_name(resource.type);
-    return contains(process.cgroup, group + "\n") || contains(process.cgroup, group + "/");
+    const auto members = model::unit_members(resource.type, resource.parameter(model::units_variable));
+    return std::ranges::any_of(members, [&](const std::string& unit) {
+      return contains(process.cgroup, "/" + unit + "\n") || contains(process.cgroup, "/" + unit + "/");
+    });
   }
   // A daemon inherits the variables of the agent that has started it.
   if (contains(process.environment, "OCF_RESOURCE_INSTANCE=" + resource.id + '\0')) return true;

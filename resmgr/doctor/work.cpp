@@ -193,6 +193,10 @@ std::optional<takeover::CheckResult> published_result(const ResourceFacts& facts
     if (!file.exists) result.missing_files |= is_path ? bit_of_path(name) : bit;
     if (!is_path) bit <<= 1;
   }
+  for (const auto& [image, id] : facts.images) {
+    if (id.empty()) result.missing_files |= bit_of_path(image);
+    if (id == unknown_image_id) result.coverage.omit(takeover::check::files);
+  }
   bool is_rejected = !service.configuration_error.empty(), is_invalid = !facts.validation_error.empty();
   // These checks may need files on the storage, which the host gets only during a failover.
   if (facts.lacks_storage) {

@@ -9,7 +9,6 @@
 #include "cli/commands/drill/exit_guard.hpp"
 #include "cli/commands/drill/runner.hpp"
 #include "cli/doctor/doctor.hpp"
-#include "cli/hostd/protocol/probe_target.hpp"
 #include "cli/resource_admin/run_procedure.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/support/exit_codes.hpp"
@@ -17,6 +16,7 @@
 #include "cli/support/output.hpp"
 #include "cli/support/process.hpp"
 #include "common/base/text.hpp"
+#include "common/health/probe_target.hpp"
 #include "common/io/local_time.hpp"
 #include "common/log/structured/journal_sender.hpp"
 #include "common/message/codes/drill.hpp"
@@ -193,7 +193,7 @@ int run(const Arguments& args) {
                            read_duration("--timeout", args.value("timeout"), request.timeout)})
     if (!read) return print_usage_error(read.error().reason);
   if (!request.probe.empty())
-    if (const auto target = hostd::protocol::parse_probe_target(request.probe); !target)
+    if (const auto target = health::parse_probe_target(request.probe); !target)
       return print_usage_error(target.error().reason);
   return plan_and_perform(std::move(request), args.has("plan"), args.has("yes"));
 }

@@ -9,6 +9,7 @@
 
 #include "cli/cluster_admin/vip_cluster.hpp"
 #include "cli/commands/vip/procedures.hpp"
+#include "cli/doctor/doctor.hpp"
 #include "cli/hostd/client/client.hpp"
 #include "cli/hostd/protocol/loopback.hpp"
 #include "cli/reports/vip_status.hpp"
@@ -22,7 +23,10 @@
 #include "cli/support/output.hpp"
 #include "cli/support/process.hpp"
 #include "common/base/text.hpp"
+#include "common/health/check.hpp"
 #include "common/io/local_time.hpp"
+#include "common/message/codes/doctor.hpp"
+#include "common/message/codes/health_check.hpp"
 #include "common/message/codes/procedure.hpp"
 #include "common/message/codes/service.hpp"
 #include "common/message/codes/vip_command.hpp"
@@ -102,13 +106,33 @@ int invite(const Arguments& /*args*/) {
   return exit_ok;
 }
 
-Result<Words> scripts_for(const Words& inputs) {
+/// Fails if the nodes run different releases, because the tracker of release 0.3.0 cannot make an HTTP check.
+Status require_same_release() {
+  if (cluster_admin::needs_setup()) return {};
+  const auto report = doctor::run_checks(io::find_root(""), "hosts.version");
+  if (report && report->at("status") == "PASS") return {};
+  if (report)
+    for (const auto& finding : report->at("findings"))
+      if (finding.at("id") == "hosts.version" &&
+          finding.at("typed_evidence").at(0) != std::string(msg::doctor::not_checked_on.name))
+        return fail(ErrorKind::unsupported, msg::health_check::vip_mixed_releases());
+  print_warning(msg::health_check::vip_releases_unknown());
+  return {};
+}
+
+/// Returns the commands with which the tracker runs the checks of a virtual IP.
+Result<Words> scripts_for(const Words& inputs, const std::string& address) {
   Words out;
+  bool has_http = false;
   for (const auto& one : inputs) {
-    auto script = edit::vip::script_for(one);
-    if (!script) return pass(script.error());
-    out.push_back(std::move(*script));
+    const auto parsed = health::parse_check(one, health::loopback_address);
+    if (!parsed) return pass(parsed.error());
+    if (parsed->address == address) return fail(ErrorKind::invalid, msg::health_check::vip_is_target(one));
+    has_http |= parsed->is_http();
+    out.push_back(health::tracker_script(*parsed));
   }
+  if (has_http)
+    if (const auto same = require_same_release(); !same) return pass(same.error());
   return out;
 }
 
@@ -155,10 +179,10 @@ int plan_address(session::Session& session, const Addition& request) {
 
 /// Runs `relevo vip add`. Creates a one-node cluster first if this host has none.
 int add(const Arguments& args) {
-  const auto scripts = scripts_for(args.values("check"));
-  if (!scripts) return print_error(scripts.error());
   const auto address = edit::vip::parse_address_argument(args.words()[0]);
   if (!address) return print_error(address.error());
+  const auto scripts = scripts_for(args.values("check"), ip_text(address->ip));
+  if (!scripts) return print_error(scripts.error());
   const auto& text = address->text;
   if (hostd::protocol::is_loopback_address(ip_text(address->ip)))
     return print_error({msg::vip_command::address_is_loopback(text), ErrorKind::invalid});
@@ -341,10 +365,10 @@ int check(const Arguments& args) {
   const auto& words = args.words();
   Words inputs(words.begin() + 1, words.end());
   // Treat an unquoted `process nginx` as one check.
-  for (const auto* kind : {"process", "file", "command"})
-    if (inputs[0] == kind) inputs = {relevo::join(inputs, " ")};
-  const auto scripts = inputs == Words{"none"} ? Result<Words>(Words{}) : scripts_for(inputs);
-  if (!scripts) return print_error(scripts.error());
+  if (health::is_check_kind(inputs[0])) inputs = {relevo::join(inputs, " ")};
+  if (inputs == Words{"none"}) inputs.clear();
+  for (const auto& one : inputs)
+    if (const auto script = edit::vip::script_for(one); !script) return print_error(script.error());
   auto session = cluster_admin::open_cluster();
   if (!session) return print_error(session.error());
   const auto all = reports::vip_statuses(*session);
@@ -354,6 +378,8 @@ int check(const Arguments& args) {
   if (edit::vip::is_imported(session->document(), id))
     return print_error({msg::vip_command::checks_imported(words[0]), ErrorKind::invalid},
                        msg::vip_command::checks_imported_hint());
+  const auto scripts = scripts_for(inputs, found->address);
+  if (!scripts) return print_error(scripts.error());
   if (const int code = run_steps(*session, check_replacement(id, *scripts)); code != exit_ok) return code;
   return show({});
 }
@@ -441,9 +467,8 @@ CommandTable commands() {
                {"--prefer NODE,NODE", "Set the preferred nodes, highest priority first"},
                {"--stay", "Do not fail back when a preferred node returns"},
                {"--without-quorum", "Keep the address active even if quorum is lost"},
-               repeatable_option(
-                   "--check CHECK",
-                   "Fail over if this health check fails: 'process NAME', 'file PATH' or 'command COMMAND'")})),
+               repeatable_option("--check CHECK",
+                                 "Fail over if this health check fails, such as 'http /health' or 'process nginx'")})),
       Command("invite", "Print a join command for one more node", invite,
               Usage("", 0, 0,
                     "Print a join command for a new node. The command is single-use and expires in 10 minutes.\n\n"
@@ -487,7 +512,8 @@ CommandTable commands() {
       Command("check", "Replace or remove the health checks of a virtual IP", check,
               Usage("ADDRESS CHECK...|none", 2, 20,
                     "Replace the health checks of a virtual IP. 'none' removes all checks.\n"
-                    "A check is 'process NAME', 'file PATH' or 'command COMMAND'.\n"
+                    "A check is 'http PATH|URL', 'https PATH|URL', 'tcp PORT', 'process NAME', 'file PATH' or 'command "
+                    "COMMAND'.\n"
                     "If a check fails on the active node, the address moves to a node on which all checks pass.\n\n"
                     "Examples:\n"
                     "  relevo vip check 192.168.1.20 'process nginx' 'file /run/ready'\n"

@@ -26,7 +26,7 @@ constexpr std::int64_t probe_attempt_limit_ms = 2'000;
 std::int64_t probe_clock_ms() { return to_ms(std::chrono::steady_clock::now().time_since_epoch()); }
 
 /// Returns the first address of the host. For an unknown host the address is empty, and every attempt fails.
-io::SocketAddress resolve_probe_target(const protocol::ProbeTarget& target) {
+io::SocketAddress resolve_probe_target(const health::ProbeTarget& target) {
   addrinfo hints{};
   hints.ai_socktype = SOCK_STREAM;
   addrinfo* found = nullptr;
@@ -51,7 +51,7 @@ struct DrillProbe::Run {
     ++successes;
   }
 
-  void probe(const protocol::ProbeTarget& target) {
+  void probe(const health::ProbeTarget& target) {
     const auto address = resolve_probe_target(target);
     const std::shared_ptr<SSL_CTX> tls(target.uses_tls ? ::SSL_CTX_new(::TLS_client_method()) : nullptr,
                                        ::SSL_CTX_free);
@@ -87,7 +87,7 @@ void DrillProbe::add_handlers(Handlers& handlers) {
 }
 
 void DrillProbe::start(const Probe& probe, const Respond<ProbeCounts>& respond) {
-  const auto target = protocol::parse_probe_target(probe.target);
+  const auto target = health::parse_probe_target(probe.target);
   if (!target) return respond.fail(400, target.error().reason);
   auto run = std::make_shared<Run>();
   try {

@@ -9,7 +9,7 @@
 
 namespace relevo::cli::hostd {
 
-ProbeAttempt::ProbeAttempt(const protocol::ProbeTarget& target, const io::SocketAddress& address, ssl_ctx_st* tls)
+ProbeAttempt::ProbeAttempt(const health::ProbeTarget& target, const io::SocketAddress& address, ssl_ctx_st* tls)
     : target_(target), socket_(::socket(address.get()->sa_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0)) {
   if (::connect(socket_.get(), address.get(), address.length) != 0 && errno != EINPROGRESS) socket_.reset();
   if (!socket_.valid() || !target.uses_tls) return;

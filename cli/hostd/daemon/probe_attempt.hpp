@@ -6,7 +6,7 @@
 #include <memory>
 #include <string>
 
-#include "cli/hostd/protocol/probe_target.hpp"
+#include "common/health/probe_target.hpp"
 #include "common/io/fd.hpp"
 #include "common/io/sockaddr.hpp"
 
@@ -21,7 +21,7 @@ class ProbeAttempt {
   enum class Outcome { pending, succeeded, failed };
 
   /// Begins to connect. `target` must outlive the attempt. `tls` is used only for an https URL.
-  ProbeAttempt(const protocol::ProbeTarget& target, const io::SocketAddress& address, ssl_ctx_st* tls);
+  ProbeAttempt(const health::ProbeTarget& target, const io::SocketAddress& address, ssl_ctx_st* tls);
 
   /// Returns what to wait for. If the connection has failed at once, poll() ignores the result.
   [[nodiscard]] pollfd wanted() const { return {socket_.get(), events_, 0}; }
@@ -31,7 +31,7 @@ class ProbeAttempt {
  private:
   Outcome wait_or_fail(long result);
 
-  const protocol::ProbeTarget& target_;
+  const health::ProbeTarget& target_;
   io::Fd socket_;
   std::shared_ptr<ssl_st> tls_;
   short events_ = POLLOUT;

@@ -21,6 +21,7 @@ SELECTION = {
               element_exists id_not_found""",
     "client": "invalid_byte",
     "clone_request": "* !constraint_*",
+    "container": "*",
     "controller": "* !connected !invalid_ancestry_* !leases_resumed !node_list_changed",
     "doctor": "*",
     "drill": "passed failed measurement gap_over_limit interrupted ended_by_fault not_restored *_timed_out",
@@ -42,6 +43,7 @@ SELECTION = {
     "fencing": "*",
     "forecast": "* !event_*",
     "general": "*",
+    "health_check": "* !vip_*",
     "history": "nothing_to_undo change_* undo_*",
     "hostd": """command_exit_code no_response connect_* connection_lost protocol_mismatch host_key_changed signature_invalid
                 requester_* host_unknown address_unknown hosts_not_found coordinated_stop_in_progress helper_connection_lost
@@ -57,6 +59,7 @@ SELECTION = {
     "procedure": "*",
     "quorum": """quorate not_quorate no_provider waiting_for_all votes* no_membership node_left has_tie_breaker arbiter_undecided
                  arbiter_pending arbiter_unreachable arbiter_refused minority_of_last_partition new_nodes_not_counted""",
+    "reachability": "*",
     "resmgrd": "membership_unresponsive crash_loop orphan_unkillable agent_not_executable alert_*",
     "resource_edit": "last_fence_device unfencing_required fence_action_deprecated parameter_has_line_break",
     "rollback": "*",
@@ -71,6 +74,7 @@ SELECTION = {
     "unit_guard": "notice_* kept_* not_*",
     "verify": """*_conflict order_cycle cycle_* resource_unplaceable node_banned node_without_capacity quorum_ignored
                  fencing_with_fast_timers property_with_rule legacy_vip_properties""",
+    "vip": "invalid_check",
 }
 
 

@@ -9,20 +9,20 @@
 #include <vector>
 
 #include "common/xml/tree.hpp"
-#include "resmgr/model/takeover_attribute.hpp"
 
 namespace relevo::cib::acl {
 namespace {
 
 /// Returns the path and the command of each pair that sets a command, and of each reference to a set with such a pair.
 /// A reference can lead to any element, so the whole configuration is searched.
-std::set<std::pair<std::string, std::string>> check_commands_in(const pugi::xml_node& root) {
+/// A longer name counts too, because `NAME=TEXT` would set the same environment variable of an agent.
+std::set<std::pair<std::string, std::string>> check_commands_in(const pugi::xml_node& root, std::string_view name) {
   std::multimap<std::string_view, pugi::xml_node> by_id;
   std::vector<pugi::xml_node> elements{root.child("configuration")};
   bool has_command = false;
   for (std::size_t i = 0; i < elements.size(); ++i) {
     const auto element = elements[i];
-    has_command |= xml::attribute_or(element, "name") == model::check_command_attribute;
+    has_command |= xml::attribute_or(element, "name").starts_with(name);
     elements.insert(elements.end(), element.begin(), element.end());
   }
   if (!has_command) return {};
@@ -39,7 +39,7 @@ std::set<std::pair<std::string, std::string>> check_commands_in(const pugi::xml_
   const auto add = [&](const pugi::xml_node& place, const pugi::xml_node& pair) {
     // A reference to a pair takes its value, and can give it another name.
     for (const auto& target : targets_of(pair))
-      if (xml::attribute_or(xml::attribute(pair, "name") ? pair : target, "name") == model::check_command_attribute)
+      if (xml::attribute_or(xml::attribute(pair, "name") ? pair : target, "name").starts_with(name))
         commands.emplace(xml::path_of(place), xml::attribute_or(target, "value"));
   };
   for (const auto& element : elements) {
@@ -53,9 +53,9 @@ std::set<std::pair<std::string, std::string>> check_commands_in(const pugi::xml_
 
 }  // namespace
 
-bool sets_check_command(const pugi::xml_node& before, const pugi::xml_node& after) {
-  const auto commands = check_commands_in(after);
-  return !commands.empty() && !std::ranges::includes(check_commands_in(before), commands);
+bool sets_check_command(const pugi::xml_node& before, const pugi::xml_node& after, std::string_view name) {
+  const auto commands = check_commands_in(after, name);
+  return !commands.empty() && !std::ranges::includes(check_commands_in(before, name), commands);
 }
 
 }  // namespace relevo::cib::acl

@@ -5,6 +5,7 @@
 #include <iterator>
 #include <utility>
 
+#include "common/health/check.hpp"
 #include "common/message/codes/cib_access.hpp"
 #include "common/message/codes/doctor.hpp"
 #include "common/xml/tree.hpp"
@@ -199,9 +200,11 @@ Status Policy::check_change(const pugi::xml_node& before, const pugi::xml_node& 
   auto denied = ChangeChecker(selected).compare(before, after);
   if (!denied) {
     // An operator usually may write meta attributes, to set target-role. That right must not give root access.
-    if (may_write(selected, before.child("configuration").child("resources")) || !sets_check_command(before, after))
-      return {};
-    return fail(ErrorKind::permission, msg::doctor::check_command_denied(user_, model::check_command_attribute));
+    if (may_write(selected, before.child("configuration").child("resources"))) return {};
+    for (const auto* name : {model::check_command_attribute, health::check_parameter})
+      if (sets_check_command(before, after, name))
+        return fail(ErrorKind::permission, msg::doctor::check_command_denied(user_, name));
+    return {};
   }
   // The error must not reveal an element that the user may not read.
   while (denied && access_to(selected, denied) == Access::deny) denied = denied.parent();

@@ -1,2 +1,2 @@
-relevo_library(resmgr_edit_vip PURE DEPS relevo_common_base relevo_common_xml relevo_resmgr_cib relevo_resmgr_edit
+relevo_library(resmgr_edit_vip PURE DEPS relevo_common_base relevo_common_health relevo_common_xml relevo_resmgr_cib relevo_resmgr_edit
   relevo_resmgr_explain relevo_resmgr_model)

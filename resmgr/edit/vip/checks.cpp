@@ -7,7 +7,7 @@
 
 #include "common/base/address.hpp"
 #include "common/base/text.hpp"
-#include "common/message/codes/vip.hpp"
+#include "common/health/check.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/lookup.hpp"
@@ -110,19 +110,12 @@ std::string check_constraint_id(const std::string& id) { return id + "-checks"; 
 }  // namespace
 
 Result<std::string> script_for(const std::string& input) {
-  const auto text = std::string(trim(input));
-  const auto kind = text.substr(0, text.find(' '));
-  auto rest = std::string(trim(std::string_view(text).substr(kind.size())));
-  const bool is_word = rest.find_first_of(" \t|&;<>()$`\\\"'*?[]") == std::string::npos;
-  if (kind == "process" && !rest.empty() && is_word) return "pidof " + rest;
-  if (kind == "file" && rest.starts_with('/') && is_word) return "test -e " + rest;
-  if (kind == "command" && !rest.empty()) return rest;
-  return fail(ErrorKind::invalid, msg::vip::invalid_check(input));
+  return health::parse_check(input, health::loopback_address).map(health::tracker_script);
 }
 
 std::string check_display_name(const std::string& script) {
-  if (script.starts_with("pidof ")) return "process " + script.substr(6);
-  return script.starts_with("test -e ") ? "file " + script.substr(8) : script;
+  const auto check = health::check_from_script(script);
+  return check.kind == health::Check::Kind::command ? script : health::check_text(check, health::loopback_address);
 }
 
 std::vector<std::string> checks_of(const cib::Document& document, const std::string& id) {
@@ -228,7 +221,7 @@ void set_checks(Draft& draft, const std::string& id, const std::vector<std::stri
   for (const auto& script : without_duplicates(scripts)) {
     const auto name = name_for(script, all);
     all["script-" + name] = script;
-    // A restarting service is briefly unavailable, so process and command checks must fail twice in a row.
+    // A restarting service is briefly unavailable, so all checks except those of files must fail twice in a row.
     all["check-" + name] =
         fmt::format("interval=1 timeout=5 fall={} user=root", script.starts_with("test -e ") ? 1 : 2);
     weights.push_back(name + ":-10");

@@ -10,10 +10,10 @@
 
 namespace relevo::edit::vip {
 
-/// Converts `process nginx`, `file /run/ready` or `command LINE` to the command that the tracker runs.
+/// Converts the text of a check, such as `process nginx`, to the command that the tracker runs.
 /// Errors: invalid. The message lists the valid forms.
 [[nodiscard]] Result<std::string> script_for(const std::string& input);
-/// Converts a tracker command back to `process NAME` or `file PATH` for display. Other commands are unchanged.
+/// Converts a tracker command back to the text of its check. The command of a `command` check is unchanged.
 [[nodiscard]] std::string check_display_name(const std::string& script);
 
 /// Returns the commands that `relevo vip check` configured for a resource. `id` is the result of failover_unit_id().

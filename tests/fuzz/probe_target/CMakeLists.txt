@@ -1,1 +1,1 @@
-relevo_fuzz(probe_target SOURCES fuzz_probe_target.cpp DEPS relevo_cli_hostd_protocol)
+relevo_fuzz(probe_target SOURCES fuzz_probe_target.cpp DEPS relevo_common_health)

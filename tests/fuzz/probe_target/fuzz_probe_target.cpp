@@ -1,14 +1,21 @@
-// Parses any bytes as the value of `relevo drill --probe`. A URL must not add lines to the HTTP request.
+// Parses any bytes as a health check, and as the value of `relevo drill --probe`.
+// A URL must not add lines to the HTTP request.
 #include <algorithm>
 #include <cstdint>
 #include <cstdlib>
 
-#include "cli/hostd/protocol/probe_target.hpp"
+#include "common/health/check.hpp"
+#include "common/health/probe_target.hpp"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size);
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  const auto target = relevo::cli::hostd::protocol::parse_probe_target({reinterpret_cast<const char*>(data), size});
+  using namespace relevo::health;
+  const std::string text(reinterpret_cast<const char*>(data), size);
+  if (tracker_script(check_from_script(text)) != text) std::abort();
+  if (const auto check = parse_check(text, loopback_address))
+    if (check->is_http() && check_text(*check, loopback_address).find('\n') != std::string::npos) std::abort();
+  const auto target = parse_probe_target(text);
   if (!target) return 0;
   const auto lines = std::ranges::count(target->http_request, '\n');
   if (target->host.empty() || target->port == 0 || (lines != 0 && lines != 5)) std::abort();

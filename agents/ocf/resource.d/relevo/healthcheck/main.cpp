@@ -1,4 +1,4 @@
-// ocf:relevo:healthcheck, which fails if a service does not answer. It needs no other program.
+// ocf:relevo:healthcheck, which fails if a health check of a service fails.
 //
 // A state file records whether the resource is started. A probe reads only that file, because every node can reach a
 // service behind a virtual IP, so an answer does not show where the resource runs.
@@ -7,56 +7,87 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include <algorithm>
 #include <cerrno>
+#include <cstdlib>
 #include <cstring>
+#include <ctime>
 
 #include "agents/lib/ocf.hpp"
+#include "agents/ocf/resource.d/relevo/healthcheck/http.hpp"
+#include "agents/probes/local.hpp"
 #include "common/base/text.hpp"
 #include "common/io/fd.hpp"
 #include "common/message/codes/general.hpp"
-#include "common/message/codes/service.hpp"
+#include "common/message/codes/health_check.hpp"
 #include "common/net/tcp_probe.hpp"
+#include "resmgr/model/service_units.hpp"
 
 namespace {
 
 using namespace relevo;
 using namespace relevo::agents;
 
-constexpr Duration attempt_timeout = 3s;
+using Kind = health::Check::Kind;
 
 Metadata metadata() {
   return {
       "healthcheck",
       "1.0",
-      "Checks that a TCP or HTTP service answers",
-      "The start action waits until the service answers. The monitor fails if three attempts in a row fail. "
+      "Runs a health check of a service",
+      "The start action waits until the check passes. The monitor fails if three attempts in a row fail. "
       "Put this resource last in the group of the service.",
-      {{"address", "string", "", "IP address", "The IP address of the service.", false, true},
-       {"port", "integer", "", "TCP port", "The TCP port of the service.", false, true},
+      {{"address", "string", "", "IP address", "The IP address of the service. Required with port."},
+       {"port", "integer", "", "TCP port", "The TCP port of the service. Required unless relevo_check is set."},
        {"url_path", "string", "", "HTTP path", "The path to request. Without it, the agent only connects."},
-       {"host", "string", "", "HTTP host", "The Host header of the request."}},
+       {"host", "string", "", "HTTP host", "The Host header of the request."},
+       {health::check_parameter, "string", "", "Health check",
+        "A health check such as 'https /health' or 'process nginx'. It replaces port, url_path and host. A command "
+        "runs as root."}},
       {{"start", "30s"}, {"stop", "20s"}, {"monitor", "20s", "5s", "0"}, {"validate-all", "20s"}, {"meta-data", "5s"}}};
 }
 
-/// Returns the address with its port, after validating all parameters.
-Result<Address> target_of(const Call& call) {
-  const auto port = parse_uint(call.parameter_or("port", "")).value_or(0);
-  if (port == 0 || port > UINT16_MAX) return fail(msg::service::parameter_invalid("port"));
-  const auto address = parse_ip(call.parameter_or("address", ""), static_cast<std::uint16_t>(port));
-  if (!address) return fail(msg::service::parameter_invalid("address"));
-  if (!call.parameter_or("url_path", "/").starts_with('/')) return fail(msg::service::parameter_invalid("url_path"));
-  // Other characters could add lines to the request.
-  for (const auto* name : {"url_path", "host"})
-    if (std::ranges::any_of(call.parameter_or(name, ""), [](char c) { return c <= ' ' || c > '~'; }))
-      return fail(msg::service::parameter_invalid(name));
-  return *address;
+Result<health::Check> check_of(const Call& call) {
+  return health::check_from_parameters([&](const char* name) { return call.parameter_or(name, ""); });
 }
 
-Status attempt(const Call& call, const Address& target) {
-  const auto path = call.parameter("url_path");
-  return path ? net::probe_http(target, call.parameter_or("host", ""), *path, attempt_timeout)
-              : net::probe_tcp(target, attempt_timeout);
+Duration attempt_timeout(const health::Check& check) { return check.kind == Kind::command ? 5s : 3s; }
+
+Status probe_command(const health::Check& check) {
+  constexpr int signal_base = 128;
+  auto spec = shell_process_for(check.argument, "root");
+  spec.timeout = attempt_timeout(check);
+  spec.grace = 200ms;
+  const auto result = io::run_and_wait(spec);
+  if (!result.started) return fail(result.error);
+  if (result.timed_out) return fail(msg::health_check::command_timed_out());
+  const int status = result.signal != 0 ? signal_base + result.signal : result.exit_code;
+  return status == 0 ? Status() : fail(msg::health_check::command_failed(status));
+}
+
+Status attempt(const health::Check& check) {
+  if (check.kind == Kind::command) return probe_command(check);
+  if (const auto target = parse_ip(check.address, check.port))
+    return check.is_http() ? probe_http(check, *target, attempt_timeout(check))
+                           : net::probe_tcp(*target, attempt_timeout(check));
+  using Local = tracker::BuiltinCheck::Kind;
+  const bool is_file = check.kind == Kind::file;
+  // A process that is given by its path is left to pidof, as in the tracker.
+  const bool passed =
+      !is_file && check.argument.find('/') != std::string::npos
+          ? probe_command({.kind = Kind::command, .argument = health::tracker_script(check)}).has_value()
+          : run_local_check({is_file ? Local::file : Local::process, check.argument});
+  if (passed) return {};
+  return fail(is_file ? msg::health_check::file_missing(check.argument)
+                      : msg::health_check::process_missing(check.argument));
+}
+
+/// Returns whether a package upgrade has stopped the service. A marker that the resource manager left behind expires.
+bool is_being_upgraded(const Call& call) {
+  constexpr std::time_t lifetime_seconds = 60;
+  const auto service = call.meta("relevo_service");
+  struct stat marker{};
+  return service && ::stat(model::upgrade_marker(*service).c_str(), &marker) == 0 &&
+         std::abs(std::time(nullptr) - marker.st_mtime) <= lifetime_seconds;
 }
 
 /// The agent has no event loop, and nothing else to do meanwhile.
@@ -72,17 +103,17 @@ Answer file_error(const std::string& path) {
 }
 
 Answer validate(const Call& call) {
-  const auto target = target_of(call);
-  return target ? Answer{} : Answer{model::ocf_not_configured, target.error().reason};
+  const auto check = check_of(call);
+  return check ? Answer{} : Answer{model::ocf_not_configured, check.error().reason};
 }
 
 Answer start(const Call& call) {
-  const auto target = target_of(call);
-  if (!target) return validate(call);
+  const auto check = check_of(call);
+  if (!check) return validate(call);
   // The last attempt must end before the operation times out, so that the failure has a reason.
   const std::chrono::milliseconds timeout(parse_int(call.meta("timeout").value_or("")).value_or(30'000));
-  const auto last_attempt = std::chrono::steady_clock::now() + timeout - attempt_timeout - 1s;
-  for (auto result = attempt(call, *target); !result; result = attempt(call, *target)) {
+  const auto last_attempt = std::chrono::steady_clock::now() + timeout - attempt_timeout(*check) - 1s;
+  for (auto result = attempt(*check); !result; result = attempt(*check)) {
     if (std::chrono::steady_clock::now() >= last_attempt) return {model::ocf_error, result.error().reason};
     pause_between_attempts(250ms);
   }
@@ -99,21 +130,23 @@ Answer stop(const Call& call) {
 Answer monitor(const Call& call) {
   if (::access(state_file(call).c_str(), F_OK) != 0) return {model::ocf_not_running, {}};
   if (call.is_probe()) return {};
-  const auto target = target_of(call);
-  if (!target) return validate(call);
+  const auto check = check_of(call);
+  if (!check) return validate(call);
   // A service that is being reloaded can refuse a connection, which must not cause a failover.
   constexpr int attempts = 3;
-  auto result = attempt(call, *target);
+  auto result = attempt(*check);
   for (int made = 1; !result && made < attempts; ++made) {
     pause_between_attempts(1s);
-    result = attempt(call, *target);
+    result = attempt(*check);
   }
-  return result ? Answer{} : Answer{model::ocf_error, result.error().reason};
+  return result || is_being_upgraded(call) ? Answer{} : Answer{model::ocf_error, result.error().reason};
 }
 
 }  // namespace
 
 int main(int argc, char** argv) {
+  if (argc == 3 && std::string_view(argv[1]) == check_once_argument)
+    return health::parse_check(argv[2], health::loopback_address).and_then(attempt) ? 0 : 1;
   return run_agent(argc, argv, metadata(),
                    {{"start", start}, {"stop", stop}, {"monitor", monitor}, {"validate-all", validate}});
 }

@@ -1,4 +1,4 @@
-// The tracker's queries of the local host: addresses, processes, files, interface carriers and users.
+// The tracker's queries of the local host: its addresses and its keepalived processes.
 #pragma once
 
 #include <sys/types.h>
@@ -9,9 +9,9 @@
 #include <string>
 #include <vector>
 
+#include "agents/probes/local.hpp"
 #include "agents/tracker/builtin_check.hpp"
 #include "agents/tracker/rules.hpp"
-#include "common/io/child.hpp"
 
 namespace relevo::agents::tracker {
 
@@ -27,12 +27,8 @@ using CreationTime = std::uint64_t;
 /// Returns the built-in check that is equivalent to `script`, or nothing if the script must be run.
 /// On a host without systemd, a `systemctl` command is run as a script, because the host may have a substitute for it.
 [[nodiscard]] std::optional<BuiltinCheck> builtin_check_for(const std::string& script);
-/// Runs a carrier, file or process check, and returns whether it passes. For the other kinds, use AsyncCheck.
-/// `cached_process` caches a matching process between calls. While that process exists, /proc need not be searched.
-[[nodiscard]] bool run_local_check(const BuiltinCheck& builtin, std::string* cached_process = nullptr);
-
-/// Returns the arguments of a process, which is given as `/proc/PID`.
-[[nodiscard]] std::vector<std::string> command_line(const std::string& process);
+/// Returns the child process for a check that is not built in: a shell, or ocf:relevo:healthcheck for HTTP and HTTPS.
+[[nodiscard]] io::ChildSpec check_process_for(const Check& check);
 
 /// The role of a keepalived process: VRRP, possibly with other functions, or only load balancing (`--check`).
 enum class KeepalivedRole { addresses, balancing };
@@ -43,13 +39,5 @@ enum class KeepalivedRole { addresses, balancing };
 /// The usual polling interval while the agent waits for a process.
 constexpr std::chrono::milliseconds poll_interval{100};
 void sleep_for(std::chrono::milliseconds duration);
-
-/// Returns the user that runs a script: `configured_user` if it is set, else `keepalived_script` if that user exists,
-/// else root.
-[[nodiscard]] std::string script_user(const std::string& configured_user);
-/// Returns a child process that runs `command` in a shell as `user`, which may be `USER:GROUP`. The arguments in
-/// `extra_arguments` are appended to the command. The output is discarded.
-[[nodiscard]] io::ChildSpec shell_process_for(const std::string& command, const std::string& user,
-                                              const std::vector<std::string>& extra_arguments = {});
 
 }  // namespace relevo::agents::tracker

@@ -174,7 +174,7 @@ void TrackerProcess::run(const Check& check) {
         });
     return;
   }
-  auto spec = shell_process_for(check.script, check.user);
+  auto spec = check_process_for(check);
   spec.timeout = check.timeout;
   spec.grace = kill_grace_period;
   running_[check.name] = io::Child::run(loop_, spec, [this, name = check.name](const io::ChildResult& result) {

@@ -3,7 +3,7 @@
 
 #include "cli/commands/drill/measurement.hpp"
 #include "cli/commands/drill/plan.hpp"
-#include "cli/hostd/protocol/probe_target.hpp"
+#include "common/health/probe_target.hpp"
 #include "common/message/codes/drill.hpp"
 #include "tests/unit/resmgr/explain/small_cib.hpp"
 
@@ -78,7 +78,7 @@ TEST_CASE("the gap of a group lasts from the fault to the last start") {
 }
 
 TEST_CASE("a probe is a TCP port or a URL") {
-  using hostd::protocol::parse_probe_target;
+  using health::parse_probe_target;
   CHECK(parse_probe_target("tcp:[2001:db8::1]:5432").value().host == "2001:db8::1");
   const auto url = parse_probe_target("https://www.example.com?a#b").value();
   CHECK(url.port == 443);

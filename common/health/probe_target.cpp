@@ -1,5 +1,5 @@
 // Accepts only visible ASCII characters, so that a URL cannot add lines to the HTTP request.
-#include "cli/hostd/protocol/probe_target.hpp"
+#include "common/health/probe_target.hpp"
 
 #include <algorithm>
 
@@ -7,7 +7,7 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/drill.hpp"
 
-namespace relevo::cli::hostd::protocol {
+namespace relevo::health {
 
 Result<ProbeTarget> parse_probe_target(std::string_view text) {
   const auto invalid = [] { return fail(ErrorKind::invalid, msg::drill::probe_invalid(max_probe_size)); };
@@ -44,4 +44,4 @@ Result<ProbeTarget> parse_probe_target(std::string_view text) {
   return target;
 }
 
-}  // namespace relevo::cli::hostd::protocol
+}  // namespace relevo::health

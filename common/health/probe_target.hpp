@@ -1,4 +1,4 @@
-// Parses the value of `relevo drill --probe`. The command and the daemon that runs the probe both check it.
+// Parses the URL of a health check, and the value of `relevo drill --probe`.
 #pragma once
 
 #include <cstddef>
@@ -8,7 +8,7 @@
 
 #include "common/base/result.hpp"
 
-namespace relevo::cli::hostd::protocol {
+namespace relevo::health {
 
 /// The size limit of a probe, in bytes.
 inline constexpr std::size_t max_probe_size = 1024;
@@ -25,4 +25,4 @@ struct ProbeTarget {
 /// Parses `tcp:HOST:PORT`, or an http or https URL. An IPv6 address is in brackets. Errors: invalid.
 Result<ProbeTarget> parse_probe_target(std::string_view text);
 
-}  // namespace relevo::cli::hostd::protocol
+}  // namespace relevo::health

@@ -1,0 +1,124 @@
+"""The health checks of virtual IPs and services with Debian's nginx, and the ports of a service behind real firewalls.
+
+usage: failover_checks.py kinds|firewalls
+"""
+import json
+import re
+import sys
+from pathlib import Path
+from typing import Any
+
+from labkit import RELEVO, VIP, Lab, expect, main, wait_until
+from skips import need_program
+from systemd_lab import shell, wait_idle, write_file
+
+AGENT = Path(RELEVO).parent.parent / "ocf/resource.d/relevo/healthcheck"
+# The server requires its name in the TLS handshake.
+TLS_SITE = """server { listen 443 ssl default_server; ssl_reject_handshake on; }
+server { listen 443 ssl; server_name www.test; ssl_certificate cert.pem; ssl_certificate_key key.pem; root /var/www/html; }
+"""
+HTTPS_CHECK = "https https://www.test/health"
+NFT_TABLE = """flush ruleset
+table inet site {
+  set web { type inet_service; flags interval; elements = { 70-90 } }
+  chain allow { tcp dport 80 accept; }
+  chain skip { tcp dport 80 return; accept; }
+  chain input {
+    type filter hook input priority 0; policy drop;
+    ct state vmap { established : accept, invalid : drop }; iif lo accept; ip protocol icmp accept
+    meta l4proto { tcp, udp } th dport { 2224, 5405-5412 } accept
+    RULES
+  }
+}
+"""
+NFT_RULES = ("tcp dport @web accept", "jump allow", "jump skip; accept", "goto skip; accept", "tcp dport != 80 accept",
+             "ip saddr 10.0.0.1 drop; tcp dport 80 limit rate 9/second accept", "tcp dport 80 counter reject; accept",
+             'udp dport 80 accept; meta nfproto ipv6 accept; iifname "wg*" accept')
+
+
+def page(lab: Lab, address: str = VIP) -> str:
+    return shell(lab, "client", f"curl -sf -m 1 http://{address}/", check=False)
+
+
+def agent_probes(lab: Lab) -> None:
+    passing = ["http /", HTTPS_CHECK, "tcp 443", "process nginx", "file /etc/hostname", "command true | true"]
+    failing = ["http /missing", "https /health", "https :80/", "tcp 81", "process missing", "file /missing", "command exit 3"]
+    passed = [one for one in passing + failing if shell(lab, "nodo1", f"{AGENT} check-once '{one}' && echo ok", check=False) == "ok"]
+    expect(passed == passing, f"each kind of check passes and fails: {passed}")
+    said = shell(lab, "nodo1", f"""export OCF_RESKEY_relevo_check='file /run/ready' OCF_RESKEY_CRM_meta_relevo_service=web
+        export OCF_RESKEY_CRM_meta_interval=5000; touch /run/ready; {AGENT} start; rm /run/ready
+        mkdir -p /run/relevo/upgrading; touch /run/relevo/upgrading/web; {AGENT} monitor
+        touch -d '-61 seconds' /run/relevo/upgrading/web; ! {AGENT} monitor""")
+    expect("/run/ready" in said, "a failed check is tolerated only during a recent package upgrade")
+
+
+def kinds(lab: Lab) -> None:
+    for node in lab.nodes():
+        write_file(lab, node, "/etc/nginx/conf.d/tls.conf", TLS_SITE)
+        shell(lab, node, "cd /etc/nginx; openssl req -x509 -newkey ed25519 -nodes -subj /CN=www -keyout key.pem -out cert.pem;"
+                         "touch /var/www/html/health; systemctl restart nginx")
+    agent_probes(lab)
+    shell(lab, "nodo1", f"! relevo vip check {VIP} 'http http://{VIP}/'")
+    said = shell(lab, "nodo1", f"relevo vip check {VIP} '{HTTPS_CHECK}' 'tcp 80'")
+    expect(f"{HTTPS_CHECK}, tcp 80" in said and "failing" not in said and page(lab) == "nodo1", f"the checks pass: {said}")
+    shell(lab, "nodo1", "rm /var/www/html/health")
+    wait_until("the failed check moves the address", lambda: page(lab) == "nodo2", 60)
+
+    shell(lab, "nodo2", f"relevo service add nginx --vip {VIP}; relevo vip check {VIP} '{HTTPS_CHECK}' 'command true'")
+    expect("tracker" not in shell(lab, "nodo1", "cibadmin -Q -o resources"), "the checks of the service replace those of the address")
+    expect(page(lab) == "nodo2", "the service has not moved")
+    shell(lab, "nodo1", "touch /var/www/html/health")
+    shell(lab, "nodo2", "rm /var/www/html/health")
+    wait_until("the failed check moves the service", lambda: page(lab) == "nodo1", 60)
+    wait_idle(lab, "nodo1")
+    shell(lab, "nodo1", f"relevo vip check {VIP} none")
+    expect("healthcheck" not in shell(lab, "nodo1", "cibadmin -Q -o resources"), "'none' removes the checks of the service")
+
+
+def firewalls(lab: Lab) -> None:
+    def problems() -> list[Any]:
+        report = json.loads(lab.sh("nodo1", "relevo", "doctor", "--json", "--only", "takeover.firewall", check=False))
+        return [one for one in report["findings"] if one["status"] != "PASS"]
+
+    def is_open() -> bool:
+        return bool(page(lab, "172.31.0.12"))
+
+    def apply_remedy(program: str) -> None:
+        found = problems()
+        expect([(one["status"], one["host"]) for one in found] == [("FAIL", "nodo2.example.com")] and not is_open(),
+               f"the doctor reports the closed port of the standby: {found}")
+        shell(lab, "nodo2", re.findall(f"'({program} [^']*)'", found[0]["remedy"])[0])
+        expect(is_open() and not problems(), f"the {program} command opens the port")
+
+    shell(lab, "nodo1", f"relevo service add nginx --vip {VIP}")
+    # This server shows what the firewall of the standby really does.
+    shell(lab, "nodo2", "systemd-run --unit witness nginx -g 'daemon off;'")
+    wait_until("the standby answers", is_open, 30)
+    for rules in NFT_RULES:
+        write_file(lab, "nodo2", "/tmp/rules", NFT_TABLE.replace("RULES", rules))
+        shell(lab, "nodo2", "nft -f /tmp/rules")
+        expect(is_open() != bool(problems()), f"the doctor agrees with the kernel about: {rules}")
+    apply_remedy("nft")
+    shell(lab, "nodo2", "nft flush ruleset; firewall-offline-cmd --add-port=2224/tcp --add-port=5405/udp;"
+                        "systemctl unmask firewalld; systemctl start dbus firewalld; firewall-cmd --state")
+    apply_remedy("firewall-cmd")
+    shell(lab, "nodo2", "systemctl stop firewalld; ufw logging off; ufw allow 2224/tcp; ufw allow 5405/udp; ufw --force enable")
+    wait_until("the service runs on nodo1", lambda: page(lab) == "nodo1", 60)
+    apply_remedy("ufw")
+
+
+def test() -> None:
+    scenario = {"kinds": kinds, "firewalls": firewalls}[sys.argv[1]]
+    need_program("/lib/systemd/systemd", "systemd")
+    for program in ("nginx", "curl", *(("firewalld", "ufw") if scenario is firewalls else ("openssl",))):
+        need_program(program, program)
+    with Lab(nodes=2, bare=True, systemd=True) as lab:
+        for node in lab.nodes():
+            shell(lab, node, f"echo {node} > /var/www/html/index.html")
+        shell(lab, "nodo2", shell(lab, "nodo1", f"relevo vip add {VIP} | grep '^relevo vip join'"))
+        wait_idle(lab, "nodo1")
+        scenario(lab)
+
+
+if __name__ == "__main__":
+    main(test)

@@ -1,0 +1,1 @@
+relevo_test(unit_health_check SOURCES test_check.cpp DEPS relevo_common_health)
