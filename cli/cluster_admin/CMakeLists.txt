@@ -2,4 +2,4 @@ relevo_library(cli_cluster_admin SHELL DEPS relevo_cli_hostd_client relevo_cli_h
   relevo_cli_session relevo_cli_supervisor relevo_cli_support relevo_common_base relevo_common_config relevo_common_io
   relevo_common_config_edit relevo_common_xml relevo_resmgr_cib relevo_resmgr_client relevo_resmgr_edit
   relevo_resmgr_cib_attributes relevo_resmgr_history relevo_resmgr_scheduler relevo_resmgr_takeover
-  nlohmann_json::nlohmann_json)
+  relevo_cli_resource_admin relevo_cli_service relevo_resmgr_metadata nlohmann_json::nlohmann_json)

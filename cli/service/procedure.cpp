@@ -1,4 +1,4 @@
-// The sequences of steps that add and remove a service, and their rules for conflicts, timeouts and failures.
+// The sequence of steps that adds or updates a service. rollout.cpp commits the change, and summary.cpp describes it.
 #include "cli/service/procedure.hpp"
 
 #include <algorithm>
@@ -6,143 +6,57 @@
 
 #include "cli/service/creation.hpp"
 #include "cli/service/preconditions.hpp"
-#include "cli/service/removal.hpp"
-#include "cli/service/status.hpp"
+#include "cli/service/rollout.hpp"
+#include "cli/service/summary.hpp"
+#include "common/base/address.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/doctor.hpp"
 #include "common/message/codes/service.hpp"
+#include "common/message/codes/service_update.hpp"
+#include "resmgr/model/unit_name.hpp"
 #include "resmgr/procedure/failed_action.hpp"
-#include "resmgr/procedure/procedure.hpp"
-#include "resmgr/scheduler/input/cluster_state.hpp"
 
 namespace relevo::cli::service {
 namespace {
 
-/// How long a start or a stop may take. It exceeds the sum of the default timeouts of the resources.
-constexpr std::chrono::seconds transition_limit = 6min;
+using procedure::Observation;
 
-Step failed_step(Error error) { return {.kind = Step::Kind::failed, .error = std::move(error)}; }
-/// The limit is short, so that a procedure notices a failure while the cluster is still busy.
-Step wait_step() { return {.kind = Step::Kind::wait, .time = 1s}; }
-Step commit_step(std::vector<cib::Operation> operations) {
-  return {.kind = Step::Kind::commit, .edit = {std::move(operations), cib::Guard::configuration}};
-}
-
-Step unknown_outcome(const Error& read_error, const std::string& name) {
-  return failed_step({msg::service::outcome_unknown(read_error.reason, name), read_error.kind});
-}
-
-/// Counts the conflicts with other changes, and returns whether the commit should be derived again.
-bool should_retry(const Outcome& outcome, int& conflicts) {
-  return outcome.kind == Outcome::Kind::conflict && ++conflicts < procedure::Procedure::conflict_limit;
-}
-
-/// Returns the first failure of one of the service's own resources on any node, or an empty message.
-UserMessage first_failure(const cib::Document& document, LocalTime now, const Service& service) {
-  const auto with_advice = [&](std::string_view id, const UserMessage& cause) {
-    const bool is_of_unit = id == service.unit_id || id == service.check_id;
-    return is_of_unit ? msg::service::see_journal(cause, service.definition.unit) : cause;
+/// Replaces each alias in the request by the primary name of its unit. Returns whether the request has changed.
+bool resolve_aliases(Request& request, const UnitSets& sets, Summary& summary) {
+  const auto before = request;
+  const auto resolve = [&](std::string& typed) {
+    const auto set = sets.find(model::full_unit_name(typed));
+    if (set == sets.end() || set->first == set->second.members.front()) return;
+    typed = set->second.members.front();
+    summary.info.push_back(msg::service_update::alias_resolved(set->first, typed));
   };
-  for (const auto& id : service.primitives)
-    if (const auto failure = procedure::failed_action(document, id, "start"); !failure.empty())
-      return with_advice(id, failure);
-  const auto cluster = scheduler::read_cluster_state(document, now.at, now.utc_offset);
-  for (const auto& count : cluster.fail_counts)
-    if (const auto id = cluster.resources[count.resource].id;
-        !count.expired && count.count > model::Score(0) && std::ranges::count(service.primitives, id) != 0)
-      return with_advice(id, msg::service::failed_after_start(id, cluster.nodes[count.node].name));
-  return {};
+  resolve(request.unit);
+  std::ranges::for_each(request.units, resolve);
+  std::ranges::for_each(request.add_units, resolve);
+  return request != before;
 }
 
-class Removal final : public procedure::StepMachine {
- public:
-  /// Whether the removal reverts an addition, whose own messages then describe the result.
-  enum class Purpose : std::uint8_t { request, revert };
+/// Returns the port for an HTTP check that has only a path: 80, unless the service listens only on other ports.
+std::uint16_t http_port(const NodeReport& active) {
+  const auto other = std::ranges::find_if(active.open_ports, [](auto port) { return port != 443; });
+  return other == active.open_ports.end() || std::ranges::count(active.open_ports, 80) != 0 ? 80 : *other;
+}
 
-  Removal(std::string name, Purpose purpose) : name_(std::move(name)), purpose_(purpose) {}
+class Update final : public procedure::StepMachine {
+ public:
+  Update(Request request, Environment environment, Mode mode)
+      : request_(std::move(request)), environment_(std::move(environment)), mode_(mode) {
+    // Release 0.3.0 reads only `unit` and `vip`.
+    if (request_.unit.empty() && request_.units.size() == 1) request_.unit = std::exchange(request_.units, {}).front();
+    if (request_.vip.empty() && request_.vips.size() == 1) request_.vip = std::exchange(request_.vips, {}).front();
+  }
 
   Step next(const cib::Document& document, const forecast::Conditions& conditions, const Outcome& outcome) override {
-    if (outcome.read_error) return unknown_outcome(*outcome.read_error, name_);
-    const auto now = conditions.now;
-    const bool repeats = should_retry(outcome, conflicts_);
-    const bool is_busy = (stage_ == Stage::stopping || stage_ == Stage::settling) && outcome.has_timed_out();
-    if (stage_ == Stage::settling) return is_busy && now.at < deadline_ ? wait_step() : Step{.info = result_};
-    if (stage_ == Stage::deleting && outcome.has_succeeded()) {
-      // The cluster now clears the fail counts, which would otherwise apply to a new service of the same name.
-      stage_ = Stage::settling;
-      deadline_ = WallTime{now.at.seconds + 10};
-      return wait_step();
-    }
-    if (stage_ != Stage::beginning && !outcome.has_succeeded() && !repeats && !is_busy) {
-      if (outcome.has_timed_out())
-        return failed_step(Error(msg::service::outcome_unknown(outcome.error.reason, name_)));
-      return stage_ == Stage::disabling ? failed_step(outcome.cause()) : give_up(outcome.cause());
-    }
-    const auto service = find_service(document, name_);
-    if (!service) return failed_step(service.error());
-    name_ = service->definition.name;
-    return advance({document, now}, *service, is_busy);
-  }
-
- private:
-  enum class Stage : std::uint8_t { beginning, disabling, stopping, deleting, settling };
-
-  Step advance(const procedure::Observation& state, const Service& service, bool is_busy) {
-    const auto& document = state.document();
-    const auto ids = primitives_to_delete(document, service);
-    procedure::ActiveInstances active;
-    for (const auto& id : ids) std::ranges::copy(state.active(id), std::back_inserter(active));
-    if (const auto managed = procedure::require_managed(active); !managed) return failed_step(managed.error());
-    // This also applies if another client has enabled a resource again.
-    if (auto operations = stop_service(document, service); !operations.empty()) {
-      stage_ = Stage::disabling;
-      return commit_step(std::move(operations));
-    }
-    if (stage_ != Stage::stopping) {
-      stage_ = Stage::stopping;
-      deadline_ = WallTime{state.now().at.seconds + transition_limit.count()};
-      return wait_step();
-    }
-    // A busy cluster may still have a start in flight.
-    if (is_busy && state.now().at < deadline_) return wait_step();
-    if (!active.empty())
-      return give_up(Error(msg::service::not_stopped(active.front().primitive, active.front().node,
-                                                     state.advice(active.front().primitive, "stop"))));
-    const auto& definition = service.definition;
-    result_ = {msg::service::removed(name_, definition.unit)};
-    if (!service.address_id.empty())
-      result_.push_back(std::ranges::count(ids, service.address_id) != 0
-                            ? msg::service::address_removed(definition.address)
-                            : msg::service::address_kept(definition.address));
-    stage_ = Stage::deleting;
-    return commit_step(delete_service(document, service));
-  }
-
-  /// The service stays disabled. If a slow stop were followed by a start, no attempt to remove it could succeed.
-  [[nodiscard]] Step give_up(const Error& cause) const {
-    return failed_step(purpose_ == Purpose::revert ? cause
-                                                   : Error(msg::service::not_removed(name_, cause.reason), cause.kind));
-  }
-
-  std::string name_;
-  Purpose purpose_;
-  Stage stage_ = Stage::beginning;
-  int conflicts_ = 0;
-  WallTime deadline_{};
-  std::vector<UserMessage> result_;
-};
-
-class Addition final : public procedure::StepMachine {
- public:
-  Addition(Request request, Environment environment, Mode mode)
-      : request_(std::move(request)), environment_(std::move(environment)), mode_(mode) {}
-
-  Step next(const cib::Document& document, const forecast::Conditions& conditions, const Outcome& outcome) override {
-    if (outcome.read_error) return unknown_outcome(*outcome.read_error, wanted_.name);
+    if (const auto& error = outcome.read_error) return unknown_outcome(*error);
     conditions_ = conditions;
-    auto step = advance(document, conditions.now, outcome);
-    step.info = std::exchange(info_, {});
-    step.warnings = std::exchange(warnings_, {});
+    auto step = advance({document, conditions.now}, outcome);
+    step.info = std::exchange(summary_.info, {});
+    step.warnings = std::exchange(summary_.warnings, {});
     return step;
   }
 
@@ -151,243 +65,331 @@ class Addition final : public procedure::StepMachine {
     beginning,
     checking,
     preparing,
-    committing,
-    starting,
+    changing,
+    settling,
     inspecting,
-    removing,
+    connecting,
+    reverting,
     restoring
   };
 
-  Step advance(const cib::Document& document, LocalTime now, const Outcome& outcome) {
+  Step advance(const Observation& state, const Outcome& outcome) {
+    const auto reports = [&] { return reports_of(outcome, prediction_.nodes); };
     switch (stage_) {
       case Stage::beginning:
-        return begin(document);
+        return begin(state);
       case Stage::checking:
-        return outcome.has_succeeded() ? after_check(document, reports_of(outcome)) : failed_step(outcome.cause());
+        return outcome.has_succeeded() ? after_check(state, reports()) : failure_step(outcome.cause());
       case Stage::preparing:
-        return after_prepare(document, now, reports_of(outcome));
-      case Stage::committing:
-        return after_commit(document, now, outcome);
-      case Stage::starting:
-        return after_wait(document, now, outcome);
+        return after_prepare(state, reports());
+      case Stage::changing:
+        // Before the first commit, the request is validated against the other client's change.
+        if (inverses_.empty() && outcome.kind == Outcome::Kind::conflict)
+          return should_retry(outcome, conflicts_) ? begin_change(state) : restore_units(state, outcome.cause().reason);
+        return continue_change(state, outcome);
+      case Stage::settling:
+        if (!outcome.has_succeeded() && !outcome.has_timed_out()) return revert(state, outcome.cause());
+        return outcome.has_timed_out() && state.now().at < deadline_ ? short_wait_step() : inspect(state);
       case Stage::inspecting:
-        return after_inspection(document, now, reports_of(outcome));
-      case Stage::removing:
-        return continue_removal(document, outcome);
+        return after_inspection(state, reports());
+      case Stage::connecting:
+        return finish(state, reports());
+      case Stage::reverting:
+        return continue_revert(state, outcome);
       case Stage::restoring:
         break;
     }
-    const auto problems = reported_problems(reports_of(outcome));
-    return failed_step(Error(problems.empty()
-                                 ? msg::service::reverted(wanted_.name, failure_)
-                                 : msg::service::not_restored(wanted_.name, failure_, join_messages(problems, "\n"))));
+    return report_revert(state, join_messages(reported_problems(reports()), "\n"));
   }
 
-  [[nodiscard]] NodeReports reports_of(const Outcome& outcome) const {
-    auto reports = decode_reports(outcome.answer, prediction_.nodes);
-    if (!outcome.has_succeeded())
-      for (auto& [node, report] : reports) report = {{outcome.cause().reason}};
-    return reports;
+  [[nodiscard]] const std::string& name() const { return wanted_.definition.name; }
+  [[nodiscard]] bool is_new() const { return original_.units.empty(); }
+  [[nodiscard]] bool adds(const ServiceUnit& unit) const { return !is_listed(original_.definition.units, unit.name); }
+
+  [[nodiscard]] Step unknown_outcome(const Error& cause) const {
+    return failure_step({msg::service::outcome_unknown(cause.reason, name()), cause.kind});
+  }
+
+  /// A copy keeps serving on a node where the cluster would start it anyway. For a new service it is reloaded, because
+  /// its configuration has often changed since the package started it. In an update, that could restart the units that
+  /// require it. A copy that runs without its file system must stop.
+  [[nodiscard]] NodeUnit treatment_of(const ServiceUnit& unit, const std::string& node) {
+    NodeUnit order{unit.members.empty() ? Names{unit.name} : unit.members};
+    for (const auto& member : order.members) {
+      if (checked_[node].states[member].is_enabled) order.enabled.push_back(member);
+      if (checked_[node].states[member].is_active) order.active.push_back(member);
+    }
+    const bool is_needed =
+        is_listed(prediction_.unit_nodes, node) && wanted_.definition.file_system == original_.definition.file_system;
+    if (is_new() && is_needed)
+      order.copy = RunningCopy::reload;
+    else if (adds(unit) && (!is_needed || order.active.empty()))
+      order.copy = RunningCopy::stop;
+    return order;
   }
 
   Step ask_nodes(Stage stage, NodeAction action) {
+    NodeRequest common{.action = action,
+                       .request = request_,
+                       .service = name(),
+                       .ports = active_.ports,
+                       .udp_ports = active_.udp_ports,
+                       .holder = address_node_};
+    for (const auto& unit : original_.definition.units)
+      if (!is_listed(wanted_.definition.units, unit)) common.released_units.push_back(unit);
+    common.is_settled = wanted_.definition.units == original_.definition.units &&
+                        wanted_.definition.file_system == original_.definition.file_system;
     std::map<std::string, NodeRequest> requests;
-    for (const auto& node : prediction_.nodes)
-      requests[node] = {action, request_, treatment_of(node), checked_[node].unit, node == address_node_};
+    for (const auto& node : prediction_.nodes) {
+      auto& request = requests[node] = common;
+      request.holds_address = node == address_node_;
+      for (const auto& unit : wanted_.units)
+        if (action != NodeAction::restore || adds(unit)) request.units.push_back(treatment_of(unit, node));
+    }
     stage_ = stage;
-    return {.kind = Step::Kind::ask_nodes, .request = encode_requests(requests)};
+    return node_step(requests);
   }
 
-  /// A copy keeps serving on a node where the cluster would start it anyway. It is reloaded, because its configuration
-  /// has often changed since the package started it. A copy that runs without its file system must stop.
-  [[nodiscard]] RunningCopy treatment_of(const std::string& node) const {
-    if (exists_) return RunningCopy::keep;
-    const bool is_needed = !wanted_.file_system && std::ranges::count(prediction_.unit_nodes, node) != 0;
-    return is_needed ? RunningCopy::reload : RunningCopy::stop;
+  void report_copies(const MessageCode<2>& disabled, const MessageCode<2>& stopped) {
+    for (const auto& unit : wanted_.units) {
+      const auto report = [&](const MessageCode<2>& message, const auto& applies) {
+        auto nodes = prediction_.nodes;
+        std::erase_if(nodes, [&](const auto& node) { return !applies(treatment_of(unit, node)); });
+        if (!nodes.empty()) summary_.info.push_back(message(unit.name, join(nodes, ", ")));
+      };
+      report(disabled, [](const NodeUnit& one) { return !one.enabled.empty(); });
+      report(stopped, [](const NodeUnit& one) { return !one.active.empty() && one.copy == RunningCopy::stop; });
+      if (mode_ == Mode::preview)
+        report(msg::service::would_reload,
+               [](const NodeUnit& one) { return !one.active.empty() && one.copy == RunningCopy::reload; });
+    }
   }
 
-  /// Adds `message` with the unit and the nodes to which `applies` is true, unless there are none.
-  template <class Predicate>
-  void report_nodes(const MessageCode<2>& message, const Predicate& applies) {
-    std::vector<std::string> nodes;
-    for (const auto& [node, report] : checked_)
-      if (applies(node, report.unit)) nodes.push_back(node);
-    if (!nodes.empty()) info_.push_back(message(wanted_.unit, join(nodes, ", ")));
-  }
+  /// The result of a request in one version of the configuration.
+  struct Target {
+    Service current;
+    edit::EditResult change;
+    cib::Document document;
+  };
 
-  void report_unit_changes(const MessageCode<2>& disabled, const MessageCode<2>& stopped) {
-    report_nodes(disabled, [](const auto&, const UnitState& unit) { return unit.is_enabled; });
-    report_nodes(stopped, [&](const auto& node, const UnitState& unit) {
-      return unit.is_active && treatment_of(node) == RunningCopy::stop;
-    });
-  }
-
-  /// Derives the change without probing the network, which begin() has done.
-  [[nodiscard]] Result<std::vector<cib::Operation>> derive_change(const cib::Document& document) const {
-    auto change = add_service(document, request_, environment_.load_metadata);
+  /// Derives the configuration that the request leads to, and sets `wanted_`.
+  Result<Target> derive(const Observation& state, const edit::AddressProbe& probe = {}) {
+    auto current = service_of(state.document(), request_);
+    if (!current) return pass(current.error());
+    auto change = add_service(state.document(), request_, environment_.load_metadata, probe, sets_);
     if (!change.errors.empty()) return fail(ErrorKind::invalid, join_messages(change.errors, "\n"));
-    return std::move(change.operations);
+    auto applied = cib::apply(state.document(), {change.operations, "", "", "", state.now().at});
+    if (!applied) return pass(applied.error());
+    auto wanted = find_service(applied->document, parse_request(request_, change, current->definition).name);
+    if (!wanted) return pass(wanted.error());
+    wanted_ = std::move(*wanted);
+    return Target{std::move(*current), std::move(change), std::move(applied->document)};
   }
 
-  Step begin(const cib::Document& document) {
-    auto change = add_service(document, request_, environment_.load_metadata, environment_.probe_address);
-    if (!change.errors.empty()) return failed_step({join_messages(change.errors, "\n"), ErrorKind::invalid});
-    wanted_ = parse_request(request_, change);
-    warnings_ = std::move(change.warnings);
-    exists_ = change.operations.empty();
-    auto prediction = check_cluster(document, wanted_, change.operations, *conditions_);
-    if (!prediction) return failed_step(prediction.error());
+  Step begin(const Observation& state) {
+    auto target = derive(state, std::exchange(environment_.probe_address, {}));
+    if (!target) return failure_step(target.error());
+    original_ = target->current;
+    was_running_ = status_of(state, original_).state == "running";
+    summary_.warnings = std::move(target->change.warnings);
+    auto prediction = check_cluster(state.document(), wanted_.definition, target->change.operations, *conditions_);
+    if (!prediction) return failure_step(prediction.error());
     prediction_ = std::move(*prediction);
-    if (exists_) info_.push_back(msg::service::already_added(wanted_.name));
+    if (const auto allowed = check_change(state, original_, prediction_); !allowed)
+      return failure_step(allowed.error());
     return ask_nodes(Stage::checking, NodeAction::check);
   }
 
-  Step after_check(const cib::Document& document, NodeReports reports) {
+  [[nodiscard]] Step refuse(const UserMessage& problems) const {
+    const bool may_lack_address = !problems.find(msg::doctor::bind_address_missing).empty() ||
+                                  !problems.find(msg::doctor::fix_configuration).empty();
+    const auto all = join_messages(
+        {problems, may_lack_address ? nonlocal_bind_advice(wanted_.definition, checked_) : UserMessage()}, "\n");
+    return failure_step(
+        Error(is_new() ? msg::service::checks_failed(name(), all) : msg::service_update::checks_failed(name(), all)));
+  }
+
+  Step after_check(const Observation& state, NodeReports reports) {
     checked_ = std::move(reports);
+    sets_ = merged_unit_sets(checked_);
+    if (!std::exchange(has_resolved_aliases_, true) && resolve_aliases(request_, sets_, summary_)) {
+      sets_.clear();
+      return begin(state);
+    }
+    judge_legacy_nodes(request_, wanted_.definition, checked_);
     auto problems = reported_problems(checked_);
-    std::ranges::copy(compare_nodes(wanted_, checked_), std::back_inserter(problems));
-    if (!problems.empty()) {
-      const auto all = join_messages(problems, "\n");
-      const bool may_lack_address =
-          !all.find(msg::doctor::bind_address_missing).empty() || !all.find(msg::doctor::fix_configuration).empty();
-      const auto advice = may_lack_address ? nonlocal_bind_advice(wanted_, checked_) : UserMessage();
-      return failed_step(Error(msg::service::checks_failed(wanted_.name, join_messages({all, advice}, "\n"))));
+    std::ranges::copy(compare_nodes(wanted_.definition, checked_), std::back_inserter(problems));
+    std::ranges::copy(required_unit_problems(state, original_, wanted_.definition, sets_),
+                      std::back_inserter(problems));
+    if (!problems.empty()) return refuse(join_messages(problems, "\n"));
+    const auto target = derive(state);
+    if (!target) return failure_step(target.error());
+    summary_.add_node_warnings(checked_);
+    if (target->change.operations.empty()) summary_.info.push_back(msg::service::already_added(name()));
+    summary_.info.push_back(msg::service::checked(join(wanted_.definition.units, ", "), join(prediction_.nodes, ", ")));
+    summary_.add_units(target->document, wanted_, sets_);
+    if (!is_new()) summary_.add_disruption(status_of(state, original_), wanted_.definition, prediction_.address_node);
+    // The ports of the units are known only when they run, so such a check is added in a second pass.
+    const bool needs_port =
+        request_.http.starts_with('/') && std::ranges::none_of(original_.definition.checks, &HealthCheck::is_http);
+    if (mode_ == Mode::apply) {
+      if (needs_port) http_path_ = std::exchange(request_.http, {});
+      return ask_nodes(Stage::preparing, NodeAction::prepare);
     }
-    for (const auto& [node, report] : checked_)
-      for (const auto& warning : report.warnings) warnings_.push_back(msg::service::on_node(node, warning));
-    info_.push_back(msg::service::checked(wanted_.unit, join(prediction_.nodes, ", ")));
-    if (mode_ == Mode::apply) return ask_nodes(Stage::preparing, NodeAction::prepare);
-
-    auto change = derive_change(document);
-    if (!change) return failed_step(change.error());
-    report_unit_changes(msg::service::would_disable, msg::service::would_stop);
-    report_nodes(msg::service::would_reload, [&](const auto& node, const UnitState& unit) {
-      return unit.is_active && treatment_of(node) == RunningCopy::reload;
-    });
-    return {.edit = {std::move(*change)}};
+    report_copies(msg::service::would_disable, msg::service::would_stop);
+    if (needs_port) summary_.info.push_back(msg::service_update::would_find_port());
+    return {.edit = {preview_operations(state, original_, target->document, wanted_)}};
   }
 
-  Step after_prepare(const cib::Document& document, LocalTime now, const NodeReports& reports) {
+  Step after_prepare(const Observation& state, const NodeReports& reports) {
     if (const auto problems = reported_problems(reports); !problems.empty())
-      return exists_ ? failed_step(Error(join_messages(problems, "\n"))) : restore_units(join_messages(problems, "\n"));
-    report_unit_changes(msg::service::disabled, msg::service::stopped_copies);
-    return commit(document, now);
+      return restore_units(state, join_messages(problems, "\n"));
+    report_copies(msg::service::disabled, msg::service::stopped_copies);
+    return begin_change(state);
   }
 
-  Step commit(const cib::Document& document, LocalTime now) {
-    auto change = derive_change(document);
-    if (!change) {
-      // If another client has added this unit meanwhile, a restore would start a second copy.
-      const bool is_managed = find_service(document, wanted_.unit).has_value();
-      return is_managed ? failed_step(change.error()) : restore_units(change.error().reason);
-    }
-    exists_ = change->empty();
-    if (exists_) return begin_waiting(now);
-    stage_ = Stage::committing;
-    return commit_step(std::move(*change));
+  Step begin_change(const Observation& state) {
+    const auto target = derive(state);
+    if (!target) return revert(state, target.error());
+    // The nodes were checked and prepared for the service as it was then.
+    if (inverses_.empty() && target->current.definition != original_.definition)
+      return restore_units(state, msg::service_update::changed_by_other());
+    if (target->change.operations.empty()) return settle(state);
+    stage_ = Stage::changing;
+    rollout_.emplace(state, target->current, target->document, wanted_, Rollout::Purpose::change);
+    return continue_change(state, {});
   }
 
-  Step after_commit(const cib::Document& document, LocalTime now, const Outcome& outcome) {
-    if (should_retry(outcome, conflicts_)) return commit(document, now);
-    const auto service = find_service(document, wanted_.name);
-    if (service && (outcome.has_succeeded() || outcome.has_timed_out())) {
-      info_.push_back(msg::service::created(join(service->primitives, ", ")));
-      return begin_waiting(now);
-    }
-    // The change can still be applied later, so the units must not be started again.
-    if (outcome.has_timed_out())
-      return failed_step({msg::service::outcome_unknown(outcome.error.reason, wanted_.name), ErrorKind::timeout});
-    return restore_units(outcome.has_succeeded() ? service.error().reason : outcome.cause().reason);
+  Step continue_change(const Observation& state, const Outcome& outcome) {
+    const bool is_first = inverses_.empty();
+    auto step = rollout_->next(state, outcome, inverses_);
+    if (is_first && !inverses_.empty())
+      summary_.info.push_back(is_new() ? msg::service::created(join(wanted_.primitives, ", "))
+                                       : msg::service_update::applying(name()));
+    if (step.kind != Step::Kind::failed) return step.is_last() ? inspect(state) : step;
+    const bool has_unit_failed =
+        std::ranges::any_of(
+            wanted_.units,
+            [&](const auto& unit) { return !procedure::failed_action(state.document(), unit.id, "start").empty(); }) ||
+        !step.error.reason.find(msg::service::failed_after_start).empty();
+    const auto advice = has_unit_failed ? nonlocal_bind_advice(wanted_.definition, checked_) : UserMessage();
+    return revert(state, {join_messages({step.error.reason, advice}, "\n"), step.error.kind});
   }
 
-  Step begin_waiting(LocalTime now) {
-    stage_ = Stage::starting;
-    // Both the unit and the health check may use the start timeout.
-    const auto limit = transition_limit + 2 * wanted_.start_timeout.value_or(0s);
-    deadline_ = WallTime{now.at.seconds + limit / 1s};
-    return wait_step();
+  Step settle(const Observation& state) {
+    stage_ = Stage::settling;
+    deadline_ = WallTime{state.now().at.seconds + transition_limit_of(wanted_).count()};
+    return short_wait_step();
   }
 
-  /// A failure on one node counts even if the service then runs on another one, because it could not fail back.
-  /// An existing service may have had failures long ago, so only its present state counts.
-  [[nodiscard]] UserMessage failure_of(const cib::Document& document, LocalTime now, const Service& service) const {
-    auto failure = exists_ ? UserMessage() : first_failure(document, now, service);
-    if (failure.empty() || !procedure::failed_action(document, service.check_id, "start").empty()) return failure;
-    return join_messages({failure, nonlocal_bind_advice(wanted_, checked_)}, "\n");
-  }
-
-  Step after_wait(const cib::Document& document, LocalTime now, const Outcome& outcome) {
-    if (!outcome.has_succeeded() && !outcome.has_timed_out()) return revert(document, outcome.cause().reason);
-    const auto service = find_service(document, wanted_.name);
-    if (!service) return failed_step(service.error());
-    if (const auto failure = failure_of(document, now, *service); !failure.empty()) return revert(document, failure);
-    if (outcome.has_timed_out() && now.at < deadline_) return wait_step();
-    const auto status = status_of({document, now}, *service);
-    if (!status.stopped_resource.empty()) return revert(document, msg::service::not_started(status.stopped_resource));
+  Step inspect(const Observation& state) {
+    const auto status = status_of(state, wanted_);
     address_node_ = status.node;
+    stopped_resource_ = status.stopped_resource;
     return ask_nodes(Stage::inspecting, NodeAction::inspect);
   }
 
-  Step after_inspection(const cib::Document& document, LocalTime now, const NodeReports& reports) {
-    const auto service = find_service(document, wanted_.name);
-    if (!service) return failed_step(service.error());
+  Step after_inspection(const Observation& state, NodeReports reports) {
     // The ports of a unit that was not running before are known only now.
-    auto failure = failure_of(document, now, *service);
-    if (failure.empty()) failure = join_messages(compare_nodes(wanted_, reports), "\n");
-    if (!failure.empty()) return revert(document, failure);
-    const auto status = status_of({document, now}, *service);
+    auto problems = compare_nodes(wanted_.definition, reports);
+    if (rollout_) problems.push_back(rollout_->first_failure(state));
+    if (const auto all = join_messages(problems, "\n"); !all.empty()) return revert(state, Error(all));
     // Another event has moved the service during the inspection.
-    if (!status.stopped_resource.empty() || status.node != address_node_) {
-      stage_ = Stage::starting;
-      return wait_step();
-    }
-    warnings_ = reported_problems(reports);
-    report_result(status, reports.contains(status.node) ? reports.at(status.node) : NodeReport());
+    if (const auto status = status_of(state, wanted_);
+        status.node != address_node_ || status.stopped_resource != stopped_resource_)
+      return settle(state);
+    active_ = reports.contains(address_node_) ? reports.at(address_node_) : NodeReport();
+    if (active_.is_legacy) active_.ports[wanted_.definition.address] = active_.open_ports;
+    if (!http_path_.empty()) return add_http_check(state);
+    inspected_ = std::move(reports);
+    const bool has_ports = !active_.udp_ports.empty() ||
+                           std::ranges::any_of(active_.ports, [](const auto& one) { return !one.second.empty(); });
+    return has_ports ? ask_nodes(Stage::connecting, NodeAction::connect) : finish(state, {});
+  }
+
+  Step add_http_check(const Observation& state) {
+    if (rollout_ && rollout_->is_uncertain(state.document()))
+      return unknown_outcome(Error(msg::service_update::changed_by_other()));
+    // Release 0.3.0 compares each request with the whole service, so the request of an addition stays complete.
+    if (!request_.service.empty()) request_ = {.service = name()};
+    const auto target = parse_ip(wanted_.definition.address, http_port(active_));
+    const auto url = (target ? "http://" + to_string(*target) : "http ") + std::exchange(http_path_, {});
+    if (request_.service.empty())
+      request_.http = url;
+    else
+      request_.add_checks = {url};
+    summary_.info.push_back(msg::service_update::adding_check(url));
+    return begin_change(state);
+  }
+
+  /// What fails here is not a fault of the configuration, so the service stays.
+  Step finish(const Observation& state, NodeReports connected) {
+    std::erase_if(connected, [](const auto& one) { return one.second.is_legacy; });
+    const auto status = status_of(state, wanted_);
+    summary_.add_node_warnings(inspected_);
+    if (!is_new()) summary_.add_differences(original_.definition, wanted_.definition);
+    auto problems = reported_problems(inspected_);
+    std::ranges::copy(reported_problems(connected), std::back_inserter(problems));
+    if (status.state == "disabled")
+      summary_.info.push_back(msg::service_update::stays_stopped(name()));
+    else if (!status.stopped_resource.empty())
+      problems.push_back(msg::service::not_started(status.stopped_resource));
+    if (!problems.empty()) return failure_step(Error(msg::service::not_running(name(), join_messages(problems, "\n"))));
+    if (status.state == "disabled") return {};
+    if (const auto blocked = summary_.judge_blocked_ports(wanted_.definition, connected); !blocked.empty())
+      return failure_step(Error(msg::service_update::port_blocked(name(), status.node, blocked)));
+    summary_.add_result(status, active_, nonlocal_bind_advice(wanted_.definition, checked_));
+    if (prediction_.lacks_fencing && !wanted_.definition.everywhere)
+      summary_.warnings.push_back(msg::service::unfenced());
     return {};
   }
 
-  void report_result(const ServiceStatus& status, const NodeReport& active) {
-    const auto listens = [&](const auto& test) {
-      return active.listeners && std::ranges::any_of(*active.listeners, [&](const takeover::Listener& one) {
-               return one.resource == wanted_.name && test(one);
-             });
-    };
-    std::vector<std::string> ports;
-    ports.reserve(active.open_ports.size());
-    for (const auto port : active.open_ports) ports.push_back(std::to_string(port));
-    if (ports.empty() && wanted_.check && wanted_.check->address == wanted_.address)
-      ports = {std::to_string(wanted_.check->port)};
-    info_.push_back(msg::service::runs_on(wanted_.name, join(status.unit_nodes, ", ")));
-    info_.push_back(ports.empty() ? msg::service::holds_address(status.node, wanted_.address)
-                                  : msg::service::answers(status.node, wanted_.address, join(ports, ", ")));
-    if (ports.empty() && !listens([](const auto& one) { return one.protocol == "UDP"; }))
-      warnings_.push_back(msg::service::no_port(wanted_.unit, wanted_.address));
-    // The unit has started on the node with the address, but could not start there again after a failover.
-    if (const auto advice = nonlocal_bind_advice(wanted_, checked_);
-        !advice.empty() && listens([](const auto& one) { return one.scope == takeover::listener_scope::virtual_ip; }))
-      warnings_.push_back(advice);
-    if (prediction_.lacks_fencing && !wanted_.everywhere) warnings_.push_back(msg::service::unfenced());
+  Step revert(const Observation& state, const Error& cause) {
+    // A commit that can still be applied forbids a restore, which would start a second copy.
+    if (rollout_ && rollout_->is_uncertain(state.document())) return unknown_outcome(cause);
+    if (inverses_.empty()) return restore_units(state, cause.reason);
+    failure_ = cause.reason;
+    summary_.info.push_back(msg::service::reverting());
+    const auto previous =
+        operations_of(state.document(), {inverses_.rbegin(), inverses_.rend()}).and_then([&](auto operations) {
+          return cib::apply(state.document(), {std::move(operations), "", "", "", state.now().at});
+        });
+    if (!previous) return revert_failed(previous.error());
+    // After the stop phase, a renamed service still has its previous name.
+    const auto current = find_service(state.document(), name()).value_or(original_);
+    stage_ = Stage::reverting;
+    rollout_.emplace(state, current, previous->document, original_, Rollout::Purpose::revert);
+    return continue_revert(state, {});
   }
 
-  Step revert(const cib::Document& document, const UserMessage& cause) {
-    if (exists_) return failed_step(Error(msg::service::not_running(wanted_.name, cause)));
-    failure_ = cause;
-    stage_ = Stage::removing;
-    removal_.emplace(wanted_.name, Removal::Purpose::revert);
-    info_.push_back(msg::service::reverting());
-    return continue_removal(document, {});
+  Step continue_revert(const Observation& state, const Outcome& outcome) {
+    auto step = rollout_->next(state, outcome, inverses_);
+    if (step.kind == Step::Kind::failed) return revert_failed(step.error);
+    return step.is_last() ? restore_units(state, failure_) : step;
   }
 
-  Step continue_removal(const cib::Document& document, const Outcome& outcome) {
-    auto step = removal_->next(document, *conditions_, outcome);
-    if (step.kind == Step::Kind::failed)
-      return failed_step(Error(msg::service::not_reverted(wanted_.name, failure_, step.error.reason)));
-    return step.kind == Step::Kind::done ? restore_units(failure_) : step;
+  [[nodiscard]] Step revert_failed(const Error& error) const {
+    return failure_step(Error(is_new() ? msg::service::not_reverted(name(), failure_, error.reason)
+                                       : msg::service_update::not_reverted(name(), failure_, error.reason)));
   }
 
-  Step restore_units(UserMessage cause) {
+  Step restore_units(const Observation& state, UserMessage cause) {
     failure_ = std::move(cause);
-    return ask_nodes(Stage::restoring, NodeAction::restore);
+    // If another client has added one of the units meanwhile, a restore would start a second copy.
+    for (const auto& unit : wanted_.units)
+      if (adds(unit) && find_service(state.document(), unit.name)) return failure_step(Error(failure_));
+    const bool has_new_units = std::ranges::any_of(wanted_.units, [&](const auto& unit) { return adds(unit); });
+    return has_new_units ? ask_nodes(Stage::restoring, NodeAction::restore) : report_revert(state, {});
+  }
+
+  [[nodiscard]] Step report_revert(const Observation& state, const UserMessage& problems) {
+    if (is_new())
+      return failure_step(Error(problems.empty() ? msg::service::reverted(name(), failure_)
+                                                 : msg::service::not_restored(name(), failure_, problems)));
+    if (!problems.empty()) summary_.warnings.push_back(problems);
+    if (const auto stopped = status_of(state, original_).stopped_resource; was_running_ && !stopped.empty())
+      summary_.warnings.push_back(msg::service::not_started(stopped));
+    return failure_step(Error(msg::service_update::reverted(original_.definition.name, failure_)));
   }
 
   Request request_;
@@ -395,26 +397,31 @@ class Addition final : public procedure::StepMachine {
   Mode mode_;
   std::optional<forecast::Conditions> conditions_;  ///< of the current call of next()
   Stage stage_ = Stage::beginning;
-  Definition wanted_;
-  bool exists_ = false;  ///< the service was configured before this run, which therefore must not remove it
+  Service original_, wanted_;  ///< before and after the run; the first is empty for a new service
+  bool was_running_ = false, has_resolved_aliases_ = false;
+  std::string http_path_;  ///< of a check whose port is not known yet
   Prediction prediction_;
-  NodeReports checked_;  ///< the state of each node before any change
+  UnitSets sets_;
+  NodeReports checked_, inspected_;  ///< before and after the change
+  NodeReport active_;                ///< the inspection of the node with the addresses
+  std::optional<Rollout> rollout_;
+  Names inverses_;  ///< the patches that revert the commits of this run
   int conflicts_ = 0;
   WallTime deadline_{};
-  std::string address_node_;
-  UserMessage failure_;  ///< why the run is reverting its changes
-  std::optional<Removal> removal_;
-  std::vector<UserMessage> info_, warnings_;  ///< for the next step
+  std::string address_node_, stopped_resource_;  ///< at the start of the inspection
+  UserMessage failure_;                          ///< why the run is reverting its changes
+  Summary summary_;                              ///< for the next step
 };
 
 }  // namespace
 
 std::unique_ptr<procedure::StepMachine> addition(Request request, Environment environment, Mode mode) {
-  return std::make_unique<Addition>(std::move(request), std::move(environment), mode);
+  return std::make_unique<Update>(std::move(request), std::move(environment), mode);
 }
 
-std::unique_ptr<procedure::StepMachine> removal(std::string name) {
-  return std::make_unique<Removal>(std::move(name), Removal::Purpose::request);
+std::unique_ptr<procedure::StepMachine> update(std::string name, Request request, Environment environment, Mode mode) {
+  request.service = std::move(name);
+  return std::make_unique<Update>(std::move(request), std::move(environment), mode);
 }
 
 }  // namespace relevo::cli::service

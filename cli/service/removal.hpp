@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "cli/service/configuration.hpp"
+#include "resmgr/edit/draft.hpp"
 
 namespace relevo::cli::service {
 
@@ -19,5 +20,15 @@ namespace relevo::cli::service {
 [[nodiscard]] std::vector<cib::Operation> stop_service(const cib::Document& document, const Service& service);
 /// Returns the operations that delete those primitives, with their group, clones and constraints.
 [[nodiscard]] std::vector<cib::Operation> delete_service(const cib::Document& document, const Service& service);
+
+/// Deletes an element with all references to it and to its descendants.
+void delete_element(edit::Draft& draft, pugi::xml_node element);
+/// Removes one of Service::parts() from the service. An address that must remain is not deleted.
+void remove_part(edit::Draft& draft, const cib::Document& original, const Service& service, const std::string& id);
+/// Returns the location constraints that use the result of the gateway check.
+[[nodiscard]] std::vector<pugi::xml_node> gateway_rules(const cib::Document& document, const Service& service);
+/// Switches the colocations of the addresses with the service's clone between the scores `0` and `INFINITY`.
+/// With 0, the addresses keep running while the clone stops, and the constraints still identify them.
+void set_clone_colocations(const cib::Document& copy, const Service& service, const char* score);
 
 }  // namespace relevo::cli::service

@@ -40,7 +40,7 @@ std::string superblock_tag(const std::string& device, const std::string& tag) {
 
 }  // namespace
 
-void check_disk(const service::FileSystem& wanted, bool is_mounted_by_cluster, service::NodeReport& report) {
+void check_disk(const service::FileSystem& wanted, const service::FileSystem& mounted, service::NodeReport& report) {
   auto& problems = report.problems;
   std::error_code ignored;
   // This test comes first, because opening another kind of device can have an effect.
@@ -55,10 +55,11 @@ void check_disk(const service::FileSystem& wanted, bool is_mounted_by_cluster, s
     problems.push_back(msg::service::tool_missing("fsck." + wanted.type));
 
   const auto host = doctor::local_host_view();
-  if (!is_mounted_by_cluster) {
-    if (is_busy(wanted.device))
-      problems.push_back(msg::service::device_busy(wanted.device));
-    else if (is_mount_point(host.resolve(wanted.directory)))
+  if (is_busy(wanted.device) &&
+      (mounted.device.empty() || host.resolve(wanted.device) != host.resolve(mounted.device))) {
+    problems.push_back(msg::service::device_busy(wanted.device));
+  } else if (wanted.directory != mounted.directory) {
+    if (is_mount_point(host.resolve(wanted.directory)))
       problems.push_back(msg::service::directory_mounted(wanted.directory));
     else if (std::filesystem::is_directory(wanted.directory, ignored) &&
              !std::filesystem::is_empty(wanted.directory, ignored))

@@ -7,6 +7,7 @@ namespace relevo::cli::service_command {
 
 /// Adds to the report whatever would prevent a mount, or would mount the file system outside the cluster's control.
 /// Also sets the UUID of the file system.
-void check_disk(const service::FileSystem& wanted, bool is_mounted_by_cluster, service::NodeReport& report);
+/// `mounted` is what the service has mounted on this node now, or is empty.
+void check_disk(const service::FileSystem& wanted, const service::FileSystem& mounted, service::NodeReport& report);
 
 }  // namespace relevo::cli::service_command

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "cli/commands/service/disk_checks.hpp"
+#include "cli/commands/service/reachability.hpp"
 #include "cli/commands/service/unit_control.hpp"
 #include "cli/doctor/agents.hpp"
 #include "cli/doctor/listeners.hpp"
@@ -12,6 +13,7 @@
 #include "cli/doctor/storage.hpp"
 #include "cli/service/configuration.hpp"
 #include "cli/service/creation.hpp"
+#include "cli/service/preconditions.hpp"
 #include "cli/support/process.hpp"
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
@@ -22,6 +24,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/doctor/areas.hpp"
 #include "resmgr/metadata/resource_agents.hpp"
+#include "resmgr/model/service_units.hpp"
 
 namespace relevo::cli::service_command {
 namespace {
@@ -31,7 +34,7 @@ using relevo::doctor::ResourceCheck;
 /// The resources of a service that this node may run.
 struct LocalPart {
   std::string node;
-  service::Service service;
+  service::Service previous, service;  ///< before and after the change
   std::vector<ResourceCheck> checks{};
   std::set<std::string> virtual_addresses{};
   std::vector<relevo::doctor::StorageResource> storage{};
@@ -49,27 +52,31 @@ void remove_temporary_bans(const cib::Document& document) {
   while (const auto ban = constraints.find_child(is_ban)) constraints.remove_child(ban);
 }
 
-Result<LocalPart> plan_local_part(const io::Root& root, const service::Request& request, const std::string& name) {
+Result<LocalPart> plan_local_part(const io::Root& root, const service::NodeRequest& order,
+                                  const service::UnitSets& sets = {}) {
   const auto local = doctor::read_local_cib(root);
   if (!local.document || local.node.empty()) return fail(local.error);
-  const auto change = service::add_service(*local.document, request, metadata::ask_agent);
+  const auto change = order.action == service::NodeAction::check
+                          ? service::add_service(*local.document, order.request, metadata::ask_agent, {}, sets)
+                          : edit::EditResult();
   if (!change.errors.empty()) return fail(change.errors.front());
   const auto now = io::local_now();
   const auto planned = cib::apply(*local.document, {change.operations, "", "", "", now.at});
   if (!planned) return pass(planned.error());
   remove_temporary_bans(planned->document);
-  const auto found = service::find_service(planned->document, name);
+  const auto found = service::find_service(planned->document, order.service);
   if (!found) return pass(found.error());
   const auto cluster = scheduler::read_cluster_state(planned->document, now.at, now.utc_offset);
   const auto node = scheduler::find_node(cluster, local.node);
   if (!node) return fail(msg::service::node_offline(local.node));
 
-  LocalPart part{local.node, *found, relevo::doctor::plan_resource_checks(cluster, *node),
+  LocalPart part{local.node,
+                 service::service_of(*local.document, order.request).value_or(service::Service()),
+                 *found,
+                 relevo::doctor::plan_resource_checks(cluster, *node),
                  relevo::doctor::virtual_addresses(cluster, *node),
                  relevo::doctor::plan_storage_checks(cluster, *node)};
-  const auto is_unrelated = [&](const auto& resource) {
-    return resource.id != found->address_id && std::ranges::count(found->primitives, resource.id) == 0;
-  };
+  const auto is_unrelated = [&](const auto& resource) { return !service::is_listed(found->parts(), resource.id); };
   std::erase_if(part.checks, is_unrelated);
   std::erase_if(part.storage, is_unrelated);
   return part;
@@ -83,9 +90,10 @@ void add_takeover_findings(const io::Root& root, const LocalPart& part, service:
   for (auto& [id, resource] : facts) {
     if (!resource.is_complete) report.problems.push_back(msg::service::checks_timed_out(id));
     // Only a comparison with the other nodes shows whether the unit needs a file.
-    if (id == part.service.unit_id)
+    if (part.service.unit_with_id(id) != nullptr)
       for (const auto& [path, file] : resource.files) report.files[path] = file.exists;
     resource.files.clear();
+    report.images.insert(resource.images.begin(), resource.images.end());
     // The unit is about to be disabled.
     resource.unit_warning = {};
     if (id == part.service.file_system_id && !std::exchange(resource.agent_error, {}).empty())
@@ -99,7 +107,7 @@ void add_takeover_findings(const io::Root& root, const LocalPart& part, service:
           .push_back(msg::service::with_remedy(one.evidence, one.remedy));
   // check_disk() covers the file system.
   for (const auto& resource : part.storage)
-    if (resource.id == part.service.unit_id)
+    if (part.service.unit_with_id(resource.id) != nullptr)
       for (const auto& one : doctor::gather_storage({resource}, deadline))
         report.warnings.push_back(msg::service::with_remedy(one.evidence, one.remedy));
 }
@@ -111,10 +119,27 @@ UserMessage gateway_problem(const std::string& gateway) {
                                                                        : msg::service::gateway_silent(gateway);
 }
 
-bool allows_nonlocal_bind(const std::string& address) {
-  const bool is_ipv6 = address.find(':') != std::string::npos;
-  const auto read = [](const char* path) { return trim(io::read_file(path).value_or("")) == "1"; };
-  return read(is_ipv6 ? "/proc/sys/net/ipv6/ip_nonlocal_bind" : "/proc/sys/net/ipv4/ip_nonlocal_bind");
+bool is_sysctl_set(std::string name) {
+  std::ranges::replace(name, '.', '/');
+  return trim(io::read_file("/proc/sys/" + name).value_or("")) == "1";
+}
+
+/// Adds the members of a unit, and their states.
+Status add_unit_set(const service::ServiceUnit& unit, bool is_legacy, service::NodeReport& report) {
+  const auto set = local_unit_set(unit.name, unit.members);
+  if (!set) return pass(set.error());
+  report.unit_sets[unit.name] = *set;
+  // Disabling a unit deletes its aliases. A current release repeats the request with the primary name.
+  if (set->members.front() != unit.name)
+    report.problems.push_back(msg::service::unit_is_alias(unit.name, set->members.front()));
+  for (const auto& member : set->members) {
+    const auto state = unit_state(member);
+    if (!state) return pass(state.error());
+    report.states[member] = *state;
+    if (is_legacy && unit.members.empty() && model::is_trigger_unit(member) && (state->is_enabled || state->is_active))
+      report.problems.push_back(msg::service::unit_is_triggered(member, unit.name));
+  }
+  return {};
 }
 
 std::optional<takeover::Listeners> listeners_of(const LocalPart& part) {
@@ -124,15 +149,20 @@ std::optional<takeover::Listeners> listeners_of(const LocalPart& part) {
 
 }  // namespace
 
-Result<service::NodeReport> check_node(const io::Root& root, const service::Request& request,
-                                       const service::Definition& wanted) {
+Result<service::NodeReport> check_node(const io::Root& root, const service::NodeRequest& order) {
   if (!systemd::is_running()) return fail(msg::service::systemd_missing());
-  const auto part = plan_local_part(root, request, wanted.name);
+  auto part = plan_local_part(root, order);
   if (!part) return pass(part.error());
-  const auto state = unit_state(wanted.unit);
-  if (!state) return pass(state.error());
-  service::NodeReport report{.problems = control_problems(wanted.unit), .unit = *state};
-  report.allows_nonlocal_bind = allows_nonlocal_bind(wanted.address);
+  const auto wanted = part->service.definition;
+  service::NodeReport report;
+  for (const auto& unit : part->service.units)
+    if (const auto added = add_unit_set(unit, order.is_legacy, report); !added) return pass(added.error());
+  if (!report.problems.empty()) return report;
+  // The checks must also cover the members that were just found.
+  part = plan_local_part(root, order, report.unit_sets);
+  if (!part) return pass(part.error());
+  report.unit = report.states[wanted.unit];
+  report.allows_nonlocal_bind = std::ranges::all_of(service::nonlocal_bind_settings(wanted), is_sysctl_set);
   // The checks may open sockets themselves, so the sockets are listed first.
   report.listeners = listeners_of(*part);
   add_takeover_findings(root, *part, report);
@@ -140,35 +170,72 @@ Result<service::NodeReport> check_node(const io::Root& root, const service::Requ
     // Even a node that may not run the service must not mount its disk.
     const bool is_mounted_by_cluster = std::ranges::any_of(
         part->checks, [&](const auto& one) { return one.id == part->service.file_system_id && one.is_active; });
+    const auto mounted = is_mounted_by_cluster ? part->previous.definition.file_system : std::nullopt;
     if (part->includes(part->service.file_system_id) || io::file_exists(wanted.file_system->device))
-      check_disk(*wanted.file_system, is_mounted_by_cluster, report);
+      check_disk(*wanted.file_system, mounted.value_or(service::FileSystem()), report);
   }
-  if (part->includes(part->service.gateway_id) && part->includes(part->service.unit_id))
+  if (!order.request.gateway.empty() && part->includes(part->service.gateway_id) &&
+      part->includes(part->service.unit_id))
     if (auto problem = gateway_problem(wanted.gateway); !problem.empty()) report.problems.push_back(std::move(problem));
   return report;
 }
 
-Result<service::NodeReport> inspect_node(const io::Root& root, const service::Request& request,
-                                         const service::Definition& wanted, bool holds_address) {
-  const auto part = plan_local_part(root, request, wanted.name);
+Result<service::NodeReport> inspect_node(const io::Root& root, const service::NodeRequest& order) {
+  const auto part = plan_local_part(root, order);
   if (!part) return pass(part.error());
+  const auto& wanted = part->service.definition;
   service::NodeReport report;
   const auto is_listening = [&] {
     report.listeners = listeners_of(*part);
-    if (!holds_address) return true;
-    std::set<std::uint16_t> ports;
-    bool uses_udp = false;
-    for (const auto& one : report.listeners.value_or(takeover::Listeners())) {
-      if (one.resource != part->service.unit_id) continue;
-      uses_udp |= one.protocol == "UDP";
-      if (one.protocol == "TCP" && net::probe_tcp(*parse_ip(wanted.address, one.port), 1s)) ports.insert(one.port);
-    }
-    report.open_ports.assign(ports.begin(), ports.end());
+    if (!order.holds_address) return true;
+    auto ports = service::checked_ports(wanted);
     // The start of a health check has already waited for the service.
-    return !ports.empty() || uses_udp || wanted.check.has_value();
+    bool is_ready = order.is_settled || !ports.empty();
+    for (const auto& one : report.listeners.value_or(takeover::Listeners())) {
+      if (part->service.unit_with_id(one.resource) == nullptr) continue;
+      is_ready |= one.protocol == "UDP";
+      if (one.protocol == "TCP") ports.insert(one.port);
+    }
+    report.ports.clear();
+    for (const auto& address : wanted.addresses)
+      for (const auto port : ports)
+        if (const auto target = parse_ip(address, port); target && net::probe_tcp(*target, 1s))
+          report.ports[address].push_back(port);
+    return is_ready || !report.ports.empty();
   };
   // systemd reports a unit of Type=simple as started before it has opened its sockets.
   (void)wait_until(is_listening, std::min<std::chrono::milliseconds>(wanted.start_timeout.value_or(10s), 2min), 250ms);
+  report.open_ports = report.ports[wanted.address];
+  // A UDP socket on an ephemeral port belongs to a client.
+  constexpr std::uint16_t first_ephemeral_port = 32768;
+  for (const auto& one : report.listeners.value_or(takeover::Listeners()))
+    if (one.protocol == "UDP" && one.port < first_ephemeral_port &&
+        part->service.unit_with_id(one.resource) != nullptr &&
+        (one.scope == takeover::listener_scope::any || one.scope == takeover::listener_scope::virtual_ip))
+      report.udp_ports.push_back(one.port);
+  return report;
+}
+
+Result<service::NodeReport> connect_from_node(const io::Root& root, const service::NodeRequest& order) {
+  const auto part = plan_local_part(root, order);
+  if (!part) return pass(part.error());
+  service::NodeReport report;
+  const auto add = [&](std::uint16_t port, const std::vector<UserMessage>& causes) {
+    for (const auto& cause : causes) report.blocked_ports.emplace(port, cause);
+  };
+  const auto examine_firewall = [&](const service::Names& addresses, std::uint16_t port, bool is_udp) {
+    if (part->includes(part->service.unit_id))
+      add(port, blocked_ports(part->node, part->checks, addresses, {{port, is_udp}}));
+  };
+  const auto& addresses = part->service.definition.addresses;
+  for (const auto port : order.udp_ports) examine_firewall(addresses, port, true);
+  for (const auto& [address, ports] : order.ports) {
+    if (!service::is_listed(addresses, address)) continue;
+    for (const auto port : ports) {
+      examine_firewall({address}, port, false);
+      if (!order.holds_address) add(port, unreachable_ports(part->node, order.holder, address, {port}));
+    }
+  }
   return report;
 }
 

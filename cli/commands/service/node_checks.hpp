@@ -6,13 +6,12 @@
 
 namespace relevo::cli::service_command {
 
-/// Runs the takeover checks of `relevo doctor` for the resources that the request would create. Also tests the unit's
-/// triggers, the shared disk and the gateway. `wanted` is the parsed form of `request`.
-Result<service::NodeReport> check_node(const io::Root& root, const service::Request& request,
-                                       const service::Definition& wanted);
-
-/// Lists the listening sockets. With `holds_address`, also waits a few seconds for the unit to accept a connection.
-Result<service::NodeReport> inspect_node(const io::Root& root, const service::Request& request,
-                                         const service::Definition& wanted, bool holds_address);
+/// Finds the members of the units, and runs the takeover checks of `relevo doctor` for the resources that the request
+/// leads to. Also tests the shared disk and the gateway.
+Result<service::NodeReport> check_node(const io::Root& root, const service::NodeRequest& order);
+/// Lists the listening sockets. The node with the addresses also waits a few seconds for a unit to accept a connection.
+Result<service::NodeReport> inspect_node(const io::Root& root, const service::NodeRequest& order);
+/// Reports the ports of the service that this node's firewall blocks, or that this node cannot reach.
+Result<service::NodeReport> connect_from_node(const io::Root& root, const service::NodeRequest& order);
 
 }  // namespace relevo::cli::service_command

@@ -5,66 +5,72 @@
 
 #include <nlohmann/json.hpp>
 
+#include "cli/cluster_admin/service_procedure.hpp"
 #include "cli/cluster_admin/vip_cluster.hpp"
 #include "cli/commands/service/node_checks.hpp"
 #include "cli/commands/service/unit_control.hpp"
-#include "cli/hostd/client/client.hpp"
-#include "cli/resource_admin/run_procedure.hpp"
-#include "cli/service/procedure.hpp"
-#include "cli/service/removal.hpp"
+#include "cli/doctor/local.hpp"
 #include "cli/service/status.hpp"
-#include "cli/session/address_conflicts.hpp"
 #include "cli/support/commands.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
 #include "common/io/local_time.hpp"
+#include "common/message/codes/service.hpp"
+#include "common/message/codes/service_update.hpp"
 #include "common/message/codes/vip_command.hpp"
 #include "resmgr/client/protocol.hpp"
-#include "resmgr/metadata/resource_agents.hpp"
 
 namespace relevo::cli::service_command {
 namespace {
 
-using Words = std::vector<std::string>;
-using service::Step;
-
-/// The tool that the history names as the author of the changes.
-constexpr const char* client_name = "service";
-
-/// Unlike print_line(), this does not abort a procedure if the terminal has gone.
-void print_messages(const Step& step) {
-  for (const auto& line : step.info) (void)std::fputs((line.text() + "\n").c_str(), stdout);
-  (void)std::fflush(stdout);
-  for (const auto& warning : step.warnings) (void)std::fputs(fmt::format("Warning: {}\n", warning).c_str(), stderr);
+/// Returns the options of `add`, or with `is_update` those of `update`.
+std::vector<Option> service_options(bool is_update) {
+  std::vector<Option> options{
+      repeatable_option("--vip ADDRESS", "Use this virtual IP, and create it if it does not exist"),
+      {"--everywhere", "Run the units on all nodes, and move only the virtual IPs"},
+      {"--http PATH|URL", "Fail over if this HTTP or HTTPS request does not return a 2xx or 3xx status"},
+      {"--tcp PORT", "Fail over if this TCP port does not accept connections"},
+      repeatable_option(
+          "--check CHECK",
+          "Fail over if this check fails: a URL, 'tcp PORT', 'command LINE',\n'process NAME' or 'file PATH'"),
+      {"--gateway ADDRESS", "Fail over if the node cannot ping this address"},
+      {"--device DEVICE", "Mount this shared disk before the units start (requires fencing)"},
+      {"--directory DIR", "Mount the shared disk on this directory"},
+      {"--fstype TYPE", "Set the type of the file system on the shared disk, such as ext4"},
+      {"--start-timeout TIME", "Allow each unit this long to start (default: from the unit) and to answer (30s)"},
+      {"--stop-timeout TIME", "Allow each unit this long to stop (default: from the unit)"},
+      {"--name NAME",
+       is_update ? "Rename the service" : "Name the service and its resources (default: the first unit)"},
+      {"--force", "Create a virtual IP even if another host is already using it"},
+      {"--plan", "Check the nodes, and preview the change without applying it"}};
+  if (is_update)
+    options.insert(options.begin(),
+                   {repeatable_option("--unit UNIT", "Run these units, in this order"),
+                    repeatable_option("--add-unit UNIT", "Add a unit that starts after the others"),
+                    repeatable_option("--remove-unit UNIT", "Stop a unit, and remove it from the service"),
+                    repeatable_option("--add-vip ADDRESS", "Add a virtual IP"),
+                    repeatable_option("--remove-vip ADDRESS", "Remove a virtual IP from the service"),
+                    repeatable_option("--add-check CHECK", "Add a health check"),
+                    repeatable_option("--remove-check CHECK", "Remove a health check"),
+                    Option{"--no-everywhere", "Run the units only on the node with the virtual IPs"}});
+  return options;
 }
 
-Result<std::string> ask_nodes(const std::string& request) {
-  return resmgr::read_json(request)
-      .and_then([](const auto& args) { return hostd::client::send(io::find_root(""), hostd::ops.service, args); })
-      .map(resmgr::write_json);
+service::Mode requested_mode(const Arguments& args) {
+  return args.has("plan") ? service::Mode::preview : service::Mode::apply;
 }
 
-/// Runs a procedure, and returns the exit code. For a preview, `planned` receives the change.
-int run_procedure(session::Session& session, procedure::StepMachine& procedure, cib::Edit* planned = nullptr) {
-  const auto show = [planned](const Step& step) {
-    print_messages(step);
-    if (planned != nullptr) *planned = step.edit;
-  };
-  const auto done = resource_admin::run_procedure(
-      session, procedure,
-      {.client = client_name, .before_step = show, .ask_nodes = ask_nodes, .defers_signals = planned == nullptr});
-  return done ? exit_ok : print_error(done.error());
-}
-
-int show_plan(session::Session& session, std::vector<cib::Operation> operations) {
-  const auto shown = session.commit(std::move(operations), {.plan = true, .wait = {}, .client = client_name});
-  return shown ? exit_ok : print_error(shown.error());
-}
-
-int add(const Arguments& args) {
-  service::Request request;
-  request.vip = args.value("vip");
+int configure(const Arguments& args, service::Request request) {
+  request.vips = args.values("vip");
+  request.checks = args.values("check");
+  request.add_units = args.values("add-unit");
+  request.add_vips = args.values("add-vip");
+  request.add_checks = args.values("add-check");
+  request.remove_units = args.values("remove-unit");
+  request.remove_vips = args.values("remove-vip");
+  request.remove_checks = args.values("remove-check");
+  request.no_everywhere = args.has("no-everywhere");
   request.everywhere = args.has("everywhere");
   request.http = args.value("http");
   request.tcp = args.value("tcp");
@@ -73,30 +79,35 @@ int add(const Arguments& args) {
   request.directory = args.value("directory");
   request.fstype = args.value("fstype");
   request.start_timeout = args.value("start-timeout");
+  request.stop_timeout = args.value("stop-timeout");
   request.name = args.value("name");
   request.force = args.has("force");
-  const bool plan = args.has("plan");
-  request.unit = args.words()[0];
   edit::EditResult mistakes;
+  // The request cannot tell an empty value from an option that was not given.
+  for (const auto* option :
+       {"http", "tcp", "gateway", "device", "directory", "fstype", "start-timeout", "stop-timeout", "name"})
+    if (!request.service.empty() && args.has(option) && args.value(option).empty())
+      mistakes.add_error(msg::service_update::value_empty(option));
   (void)service::parse_request(request, mistakes);
   for (const auto& mistake : mistakes.errors) (void)print_usage_error(mistake);
   if (!mistakes.errors.empty()) return exit_usage;
 
   auto session = cluster_admin::open_cluster();
   if (!session) return print_error(session.error());
-  const auto procedure = service::addition(request, {metadata::ask_agent, session::address_checker("")},
-                                           plan ? service::Mode::preview : service::Mode::apply);
-  cib::Edit planned;
-  const int code = run_procedure(*session, *procedure, plan ? &planned : nullptr);
-  return plan && code == exit_ok ? show_plan(*session, std::move(planned.operations)) : code;
+  return cluster_admin::update_service(*session, request.service, request, requested_mode(args));
+}
+
+int add(const Arguments& args) { return configure(args, {.units = args.words()}); }
+
+int update(const Arguments& args) {
+  if (args.words()[0].empty()) return print_usage_error(msg::service::unknown("", ""));
+  return configure(args, {.service = args.words()[0], .units = args.values("unit")});
 }
 
 int remove(const Arguments& args) {
   auto session = cluster_admin::open_cluster();
   if (!session) return print_error(session.error());
-  if (!args.has("plan")) return run_procedure(*session, *service::removal(args.words()[0]));
-  const auto found = service::find_service(session->document(), args.words()[0]);
-  return found ? show_plan(*session, service::delete_service(session->document(), *found)) : print_error(found.error());
+  return cluster_admin::remove_service(*session, args.words()[0], requested_mode(args));
 }
 
 int list(const Arguments& args) {
@@ -115,17 +126,36 @@ int list(const Arguments& args) {
   return exit_ok;
 }
 
+Status clear_local_failures(const io::Root& root, const service::Names& resources) {
+  auto session = cluster_admin::open_cluster();
+  if (!session) return pass(session.error());
+  const auto node = doctor::read_local_cib(root).node;
+  for (const auto& id : resources)
+    if (const auto cleared = session->client().cleanup(id, node, false); !cleared) return pass(cleared.error());
+  return {};
+}
+
 Result<service::NodeReport> perform(const service::NodeRequest& order) {
-  edit::EditResult mistakes;
-  const auto wanted = service::parse_request(order.request, mistakes);
-  if (!mistakes.errors.empty()) return fail(ErrorKind::invalid, mistakes.errors.front());
+  using service::NodeAction;
   const auto root = io::find_root("");
-  if (order.action == service::NodeAction::check) return check_node(root, order.request, wanted);
-  if (order.action == service::NodeAction::inspect)
-    return inspect_node(root, order.request, wanted, order.holds_address);
-  const auto done = order.action == service::NodeAction::prepare ? prepare_unit(wanted.unit, order.copy)
-                                                                 : restore_unit(wanted.unit, order.previous);
-  return done.map([] { return service::NodeReport(); });
+  const auto action = order.action;
+  if (action == NodeAction::check) return check_node(root, order);
+  if (action == NodeAction::connect) return connect_from_node(root, order);
+  if (action == NodeAction::cleanup)
+    return clear_local_failures(root, order.resources).map([] { return service::NodeReport(); });
+  auto report = action == NodeAction::inspect ? inspect_node(root, order) : service::NodeReport();
+  if (!report) return report;
+  for (const auto& unit : order.units) {
+    Status done;
+    if (action == NodeAction::prepare) done = prepare_units(unit.members, unit.copy);
+    if (action == NodeAction::restore) done = restore_units(unit.members, unit.enabled, unit.active);
+    if (action == NodeAction::inspect && !order.is_legacy) done = await_guards(unit.members);
+    if (!done) report->problems.push_back(done.error().reason);
+  }
+  if (action == NodeAction::inspect || action == NodeAction::release)
+    for (const auto& unit : order.released_units)
+      std::ranges::move(await_release(unit), std::back_inserter(report->warnings));
+  return report;
 }
 
 std::string report_for(std::string_view request) {
@@ -146,26 +176,28 @@ CommandTable commands() {
   return {
       Command(
           "add", "Make a systemd service highly available behind a virtual IP", add,
-          Usage("UNIT --vip ADDRESS", 1, 1,
+          Usage("UNIT... --vip ADDRESS", 1, any_number,
                 "Make a systemd service highly available behind a virtual IP.\n"
                 "The command checks every node, disables the unit at boot, creates the resources, and waits until\n"
-                "the service runs. If the service does not start, the command reverts its changes.\n\n"
+                "the service runs. If the service does not start, the command reverts its changes.\n"
+                "Several units start in the given order. Repeat --vip and --check for several addresses and checks.\n\n"
                 "Examples:\n"
                 "  relevo service add nginx --vip 192.168.1.20 --http /\n"
                 "  relevo service add haproxy --vip 192.168.1.20 --everywhere\n"
                 "  relevo service add smbd --vip 192.168.1.21 --device /dev/sdb1 --directory /srv/share --fstype xfs",
-                {{"--vip ADDRESS", "Use this virtual IP, and create it if it does not exist"},
-                 {"--everywhere", "Run the unit on all nodes, and move only the virtual IP"},
-                 {"--http PATH|URL", "Fail over if this HTTP request does not return a 2xx or 3xx status"},
-                 {"--tcp PORT", "Fail over if this TCP port does not accept connections"},
-                 {"--gateway ADDRESS", "Fail over if the node cannot ping this address"},
-                 {"--device DEVICE", "Mount this shared disk before the unit starts (requires fencing)"},
-                 {"--directory DIR", "Mount the shared disk on this directory"},
-                 {"--fstype TYPE", "Set the type of the file system on the shared disk, such as ext4"},
-                 {"--start-timeout TIME", "Allow the unit this long to start (default: 100s) and to answer (30s)"},
-                 {"--name NAME", "Name the service and its resources (default: the name of the unit)"},
-                 {"--force", "Create the virtual IP even if another host is already using it"},
-                 {"--plan", "Check the nodes, and preview the change without applying it"}})),
+                service_options(false))),
+      Command("update", "Change a service while it runs", update,
+              Usage("NAME", 1, 1,
+                    "Change the given options of a service. If the change fails, the command reverts it.\n"
+                    "Only a change of the file system restarts the units.\n"
+                    "--unit, --vip and --check can be repeated, and replace the whole list.\n"
+                    "The value 'none' clears --http, --tcp, --check, --gateway, --device or a timeout.\n"
+                    "Without options, the command reads the members and timeouts of the units again.\n\n"
+                    "Examples:\n"
+                    "  relevo service update nginx --http /health --add-vip 2001:db8::20\n"
+                    "  relevo service update app --unit worker --unit app\n"
+                    "  relevo service update nginx --gateway none",
+                    service_options(true))),
       Command("list", "Show the services and where they run (the default)", list,
               Usage("[--json]", 0, 0,
                     "Show the state of each service, and the node that serves it.\n\n"

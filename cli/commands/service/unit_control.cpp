@@ -1,106 +1,108 @@
-// Calls systemctl, which also handles the units that systemd generates from init scripts.
+// Calls systemctl. relevo-hostd limits the time of the whole request.
 #include "cli/commands/service/unit_control.hpp"
 
-#include <filesystem>
+#include <algorithm>
 
 #include "cli/support/process.hpp"
-#include "common/base/text.hpp"
-#include "common/io/child.hpp"
-#include "common/message/codes/doctor.hpp"
-#include "common/message/codes/general.hpp"
-#include "common/message/codes/service.hpp"
-#include "resmgr/doctor/tool_search.hpp"
-#include "resmgr/doctor/unit_properties.hpp"
-#include "resmgr/metadata/services.hpp"
+#include "common/message/codes/unit_guard.hpp"
+#include "resmgr/model/service_units.hpp"
+#include "resmgr/unit_guard/host/guard_files.hpp"
+#include "resmgr/unit_guard/host/systemctl.hpp"
 
 namespace relevo::cli::service_command {
 namespace {
 
-using relevo::doctor::UnitProperties;
+using unit_guard::systemctl;
 
-/// Runs systemctl with one unit, and returns its output. relevo-hostd limits the time of the whole request.
-Result<std::string> systemctl(std::vector<std::string> arguments, const std::string& unit) {
-  const auto program = find_tool("systemctl");
-  if (!program) return pass(program.error());
-  const auto command = fmt::format("'systemctl {} {}'", join(arguments, " "), unit);
-  arguments.insert(arguments.end(), {"--", unit});
-  const auto result =
-      io::run_and_wait({*program, arguments, {{"PATH", std::string(relevo::doctor::systemd_path)}, {"LC_ALL", "C"}}});
-  if (!result.started) return fail(result.error);
-  if (result.exit_code == 0) return result.out;
-  const auto failure = msg::doctor::action_failed(command, result.exit_code);
-  const auto reason = trim(std::string_view(result.err).substr(0, result.err.find('\n')));
-  return fail(reason.empty() ? failure : msg::general::context(failure, reason));
+constexpr auto guard_wait = 30s;
+
+unit_guard::Guards guards_of(const std::string& main) {
+  auto guards = unit_guard::installed_guards();
+  std::erase_if(guards, [&](const auto& one) { return one.second.main != main; });
+  return guards;
 }
 
-Result<UnitProperties> properties_of(const std::string& unit) {
-  return systemctl({"show"}, unit).map([](const std::string& shown) { return UnitProperties(shown); });
-}
-
-/// A unit that is starting, stopping or waiting for an automatic restart counts as running.
-bool is_running(const UnitProperties& unit) {
-  const auto state = unit.value("ActiveState");
-  return state != "inactive" && state != "failed";
-}
-
-/// Uses the test of `relevo doctor`, so that the two commands agree.
-bool starts_at_boot(const std::string& unit) {
-  return !metadata::enabled_service_warning("systemd", service::short_unit_name(unit)).empty();
-}
-
-Status disable(const std::string& unit, const UnitProperties& before) {
-  std::error_code ignored;
-  const auto file = std::filesystem::canonical(before.value("FragmentPath"), ignored);
-  if (const auto done = systemctl({"disable"}, unit); !done) return pass(done.error());
-  // `disable` also deletes the link to a unit file that is outside the search path.
-  if (!metadata::unit_metadata(unit))
-    if (const auto linked = systemctl({"link"}, file.string()); !linked) return pass(linked.error());
-  return starts_at_boot(unit) ? fail(msg::service::still_enabled(unit)) : Status{};
+/// Starts the stopped members of a running service. A socket cannot start while its service is running.
+bool complete_running_copy(const std::vector<std::string>& members) {
+  return std::ranges::all_of(members, [](const auto& member) {
+    return member.ends_with(".socket") || systemctl({"is-active"}, {member}) ||
+           systemctl({"show", "--value", "--property", "Type"}, {member}) == "oneshot\n" ||
+           systemctl({"start"}, {member});
+  });
 }
 
 }  // namespace
 
 Result<service::UnitState> unit_state(const std::string& unit) {
-  return properties_of(unit).map(
-      [&](const UnitProperties& shown) { return service::UnitState{starts_at_boot(unit), is_running(shown)}; });
+  return unit_guard::is_any_running({unit}).map(
+      [&](bool is_running) { return service::UnitState{unit_guard::is_enabled(unit), is_running}; });
 }
 
-std::vector<UserMessage> control_problems(const std::string& unit) {
-  const auto shown = properties_of(unit);
-  if (!shown) return {shown.error().reason};
-  // Disabling a unit deletes its aliases.
-  if (const auto primary = shown->value("Id"); primary != unit) return {msg::service::unit_is_alias(unit, primary)};
-  std::vector<UserMessage> problems;
-  for (const auto& trigger : shown->list("TriggeredBy"))
-    if (const auto state = unit_state(trigger); state && (state->is_enabled || state->is_active))
-      problems.push_back(msg::service::unit_is_triggered(trigger, unit));
-  return problems;
+Result<service::UnitSet> local_unit_set(const std::string& unit, const std::vector<std::string>& stored) {
+  return service::find_unit_set([](const std::string& name) { return systemctl({"show"}, {name}); }, unit, stored);
 }
 
-Status prepare_unit(const std::string& unit, service::RunningCopy copy) {
-  const auto before = properties_of(unit);
-  if (!before) return pass(before.error());
-  if (starts_at_boot(unit))
-    if (auto disabled = disable(unit, *before); !disabled) return disabled;
-  if (copy == service::RunningCopy::keep) return {};
-  // A copy that cannot be reloaded is stopped, and the cluster then starts it.
-  if (copy == service::RunningCopy::reload && before->value("ActiveState") == "active" &&
-      systemctl({"try-reload-or-restart"}, unit))
+Status prepare_units(const std::vector<std::string>& members, service::RunningCopy copy) {
+  for (const auto& member : members)
+    if (auto disabled = unit_guard::disable(member); !disabled) return disabled;
+  const bool is_active = systemctl({"is-active"}, {members.front()}).has_value();
+  if (copy == service::RunningCopy::keep) {
+    // The monitor reports a member that does not start. On a standby node, a trigger can be left from an earlier run.
+    if (is_active) (void)complete_running_copy(members);
+    for (const auto& member : members)
+      if (!is_active && model::is_trigger_unit(member) && unit_guard::is_any_running({members.front()}) == false)
+        (void)systemctl({"stop"}, {member});
     return {};
-  if (is_running(*before))
-    if (const auto stopped = systemctl({"stop"}, unit); !stopped) return pass(stopped.error());
+  }
+  // A copy that cannot be reloaded is stopped, and the cluster then starts it.
+  if (copy == service::RunningCopy::reload && is_active && systemctl({"try-reload-or-restart"}, {members.front()}) &&
+      complete_running_copy(members))
+    return {};
+  auto ordered = members;
+  std::ranges::stable_partition(ordered, model::is_trigger_unit);
+  for (const auto& member : ordered)
+    if (unit_guard::is_any_running({member}) != false)
+      if (const auto stopped = systemctl({"stop"}, {member}); !stopped) return pass(stopped.error());
   // This fails for a unit that systemd has unloaded, which has no failed state either.
-  (void)systemctl({"reset-failed"}, unit);
+  (void)systemctl({"reset-failed"}, members);
   return {};
 }
 
-Status restore_unit(const std::string& unit, service::UnitState previous) {
-  (void)systemctl({"reset-failed"}, unit);
-  if (previous.is_enabled)
-    if (const auto enabled = systemctl({"enable"}, unit); !enabled) return pass(enabled.error());
-  if (previous.is_active)
-    if (const auto started = systemctl({"start"}, unit); !started) return pass(started.error());
+Status restore_units(const std::vector<std::string>& members, const std::vector<std::string>& enabled,
+                     const std::vector<std::string>& active) {
+  // The resource manager disables the units when it releases their guards, so that must come first.
+  (void)await_release(members.front());
+  for (const auto& [target, guard] : guards_of(members.front())) {
+    if (!guard.is_retired) return fail(msg::unit_guard::kept_until_stop(target));
+    if (auto deleted = unit_guard::delete_guard(target); !deleted) return deleted;
+  }
+  (void)systemctl({"reset-failed"}, members);
+  auto ordered = members;
+  std::ranges::stable_partition(ordered, model::is_trigger_unit);
+  for (const auto& [verb, selected] : {std::pair("enable", &enabled), std::pair("start", &active)})
+    for (const auto& member : ordered)
+      if (std::ranges::count(*selected, member) != 0)
+        if (const auto done = systemctl({verb}, {member}); !done) return pass(done.error());
   return {};
+}
+
+Status await_guards(const std::vector<std::string>& members) {
+  for (const auto& member : members)
+    if (!wait_until([&] { return unit_guard::is_guard_loaded(member, members.front()); }, guard_wait, 200ms))
+      return fail(msg::unit_guard::not_installed(member));
+  return {};
+}
+
+std::vector<UserMessage> await_release(const std::string& main) {
+  const auto is_retired = [](const auto& one) { return one.second.is_retired; };
+  (void)wait_until([&] { return std::ranges::all_of(guards_of(main), is_retired); }, guard_wait, 100ms);
+  // The resource manager may not have reloaded systemd yet, and a start by hand must work when the command returns.
+  (void)systemctl({"daemon-reload"});
+  std::vector<UserMessage> warnings;
+  for (const auto& [target, guard] : guards_of(main))
+    warnings.push_back(guard.is_retired ? msg::unit_guard::kept_for_boot(target, unit_guard::guard_path(target))
+                                        : msg::unit_guard::kept_until_stop(target));
+  return warnings;
 }
 
 }  // namespace relevo::cli::service_command

@@ -68,6 +68,7 @@ SELECTION = {
     "self_fencing": "*",
     "service": "* !enabled_on_new_node",
     "service_lifecycle": "*",
+    "service_update": "* !value_empty",
     "session": "address_owner_* *_address move_*",
     "status": "* !waiting_for_cluster !node_joining !cluster_stopped !select_* !command_timed_out !no_terminal",
     "takeover": "*",

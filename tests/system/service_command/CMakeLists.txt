@@ -4,7 +4,7 @@ function(add_service_command_test name)
     "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support:${CMAKE_SOURCE_DIR}/tests/system/units")
 endfunction()
 
-foreach(scenario nginx refusals failover haproxy disk)
+foreach(scenario nginx refusals failover haproxy disk update units firewall)
   add_service_command_test(${scenario} ${CMAKE_CURRENT_SOURCE_DIR}/scenarios.py ${scenario})
 endforeach()
 

@@ -1,6 +1,6 @@
 """`relevo service` with Debian's nginx and HAProxy, on two hosts that follow the quick start.
 
-usage: scenarios.py nginx|refusals|failover|haproxy|disk
+usage: scenarios.py nginx|refusals|failover|haproxy|disk|update|units|firewall
 """
 import json
 import sys
@@ -13,6 +13,7 @@ from skips import need_program
 from systemd_lab import is_active, shell, unit_property, wait_idle, write_file
 
 ADD_NGINX = f"relevo service add nginx --vip {VIP}"
+UPDATE_NGINX = "relevo service update nginx"
 HAPROXY_CONF = f"""defaults
   mode http
   timeout client 5s
@@ -96,8 +97,7 @@ def nginx(lab: Lab) -> None:
     added = configuration(lab)
     shell(lab, "nodo1", f"{ADD_NGINX}; relevo export > /tmp/service.yml")
     expect(configuration(lab) == added, "a repeated add changes nothing")
-    expect_failure(lab, f"{ADD_NGINX} --tcp 80", "relevo service remove nginx")
-    expect_failure(lab, f"relevo vip remove {VIP}", "relevo service remove nginx")
+    expect_failure(lab, f"relevo vip remove {VIP}", "--remove-vip")
     expect_silent_doctor(lab)
 
     shell(lab, "nodo1", "relevo undo --yes")
@@ -243,7 +243,14 @@ def disk(lab: Lab) -> None:
     shell(lab, "nodo2", "sed -i /LABEL=site/d /etc/fstab")
     shell(lab, "nodo1", add)
     wait_page(lab, "shared")
+    shell(lab, "nodo2", f"{UPDATE_NGINX} --device none")
+    wait_page(lab, "nodo1")
     shell(lab, "nodo2", add)
+    wait_page(lab, "shared")
+    expect_failure(lab, f"{UPDATE_NGINX} --directory /etc/nginx", "previous configuration")
+    wait_page(lab, "shared")
+    expect(fail_counts(lab) == 0, "the changes of the file system leave no failure")
+    shell(lab, "nodo1", "relevo service move nginx nodo1")
     expect_silent_doctor(lab)
     shell(lab, "nodo1", "echo written > /var/www/html/index.html; sync /var/www/html/index.html")
     lab.lab("power-off", "nodo1")
@@ -252,8 +259,93 @@ def disk(lab: Lab) -> None:
     expect(not shell(lab, "nodo2", "findmnt /var/www/html", check=False), "remove unmounts the file system")
 
 
+def update(lab: Lab) -> None:
+    quick_start(lab)
+    for node in lab.nodes():
+        shell(lab, node, f"ip address add fd00:31::1{node[-1]}/64 dev eth0 nodad")
+    shell(lab, "nodo1", ADD_NGINX)
+    process = unit_property(lab, "nodo1", "nginx", "MainPID")
+
+    def change(command: str) -> None:
+        print(shell(lab, "nodo2", command))
+        wait_idle(lab, "nodo1")
+        expect(unit_property(lab, "nodo1", "nginx", "MainPID") == process and fail_counts(lab) == 0,
+               f"nginx is not interrupted by: {command}")
+
+    change("relevo resource meta nginx relevo-units= relevo-derived-timeouts= migration-threshold=5")
+    expect("no start guard" in shell(lab, "nodo1", "relevo service list"), "the list names a missing guard")
+    change(UPDATE_NGINX)
+    shell(lab, "nodo2", "systemctl start nginx")
+    expect(services(lab)[0]["guarded"] and not is_active(lab, "nodo2", "nginx"), "an update adds the guard")
+
+    before = configuration(lab)
+    extend = f"{UPDATE_NGINX} --add-vip fd00:31::100/64 --http / --check 'process nginx' --stop-timeout 200s"
+    change(f"{extend} --plan")
+    change(extend)
+    expect(shell(lab, "nodo2", "curl -sf 'http://[fd00:31::100]/'") == "nodo1", "the IPv6 address answers")
+    expect_failure(lab, f"{UPDATE_NGINX} --remove-vip 172.31.0.7", "does not have it")
+    change("relevo undo --yes")
+    expect(configuration(lab) == before, "one undo reverts all steps of an update")
+
+    change(f"{ADD_NGINX} --http / --gateway 172.31.0.1")
+    expect_failure(lab, f"{UPDATE_NGINX} --http /missing --vip 172.31.0.101 --start-timeout 5s", "404", "previous configuration")
+    change(f"{UPDATE_NGINX} --vip 172.31.0.101")
+    expect(services(lab)[0]["check"] == "http://172.31.0.101:80/", "the check follows the address")
+    change(f"{UPDATE_NGINX} --everywhere")
+    expect(is_active(lab, "nodo2", "nginx"), "the second copy has started")
+    change(f"{UPDATE_NGINX} --no-everywhere --check none --gateway none --name web")
+    expect(not is_active(lab, "nodo2", "nginx"), "the second copy has stopped")
+    expect('"migration-threshold" value="5"' in configuration(lab), "the administrator's edit remains")
+
+
+def units(lab: Lab) -> None:
+    quick_start(lab)
+    for node in lab.nodes():
+        for name, text in {"worker": WORKER_UNIT + "Alias=queue.service\n", "extra": WORKER_UNIT,
+                           "broken": "[Service]\nType=oneshot\nRemainAfterExit=yes\nExecStart=/bin/false\n",
+                           "part": "[Unit]\nPartOf=app.service\n" + WORKER_UNIT,
+                           "app": "[Unit]\nRequires=worker.service\nWants=part.service\n"
+                                  "[Service]\nExecStart=/usr/bin/python3 -m http.server 9200\n"}.items():
+            write_file(lab, node, f"/etc/systemd/system/{name}.service", text)
+        shell(lab, node, "systemctl enable --now worker")
+    said = shell(lab, "nodo1", f"relevo service add app extra --vip {VIP} --http / 2>&1")
+    print(said)
+    expect("includes part.service" in said and "app --unit worker --unit app --unit extra" in said,
+           "add names the members, and the command that adds a required unit")
+    expect(services(lab)[0]["check"] == f"http://{VIP}:9200/", "a path uses the port of the unit")
+    process = unit_property(lab, "nodo1", "app", "MainPID")
+    expect_failure(lab, f"relevo service add part --vip {VIP}", "belongs to the service app")
+    expect_failure(lab, "relevo service update app --add-unit worker", "List worker.service first")
+    print(shell(lab, "nodo1", "relevo service update app --unit queue --unit app; relevo service list"))
+    expect(unit_states(lab, "worker") == [("disabled", True), ("disabled", False)], "the unit behind the alias runs once")
+    shell(lab, "nodo2", "systemctl start extra")
+    expect([active for _, active in unit_states(lab, "extra")] == [False, True], "a removed unit stops and loses its guard")
+    expect_failure(lab, "relevo service update app --remove-unit worker", "would stop both")
+    expect_failure(lab, "relevo service update app --unit broken --unit worker --unit app", "previous configuration")
+    expect(unit_property(lab, "nodo1", "app", "MainPID") == process and fail_counts(lab) == 0, "app was never interrupted")
+    shell(lab, "nodo1", "relevo node standby nodo1 --wait")
+    for unit in ("worker", "app", "part"):
+        expect([active for _, active in unit_states(lab, unit)] == [False, True], f"{unit} moves with the service")
+    shell(lab, "nodo1", "relevo cluster stop --force")
+    expect("is offline" in shell(lab, "nodo2", "relevo service remove app 2>&1"), "an offline node does not block a removal")
+
+
+def firewall(lab: Lab) -> None:
+    need_program("nft", "nftables")
+    quick_start(lab)
+    for node in lab.nodes():
+        shell(lab, node, "nft 'add table inet filter; add chain inet filter input { type filter hook input priority 0; };"
+                         "add rule inet filter input iifname lo accept; add rule inet filter input tcp dport 80 drop'")
+        said = shell(lab, "nodo1", f"! {ADD_NGINX} 2>&1")
+        print(said)
+        expect(f"{node}.example.com: " in said and "nft " in said, f"the error names the command that opens the port on {node}")
+        expect(services(lab)[0]["state"] == "running", "the service keeps running")
+        shell(lab, node, "nft delete table inet filter")
+    shell(lab, "nodo1", UPDATE_NGINX)
+
+
 def test() -> None:
-    scenario = {one.__name__: one for one in (nginx, refusals, failover, haproxy, disk)}[sys.argv[1]]
+    scenario = {one.__name__: one for one in (nginx, refusals, failover, haproxy, disk, update, units, firewall)}[sys.argv[1]]
     for program, package in (("nginx", "nginx-light"), ("curl", "curl"), ("/lib/systemd/systemd", "systemd")):
         need_program(program, package)
     if scenario is disk:

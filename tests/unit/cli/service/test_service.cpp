@@ -6,13 +6,16 @@
 #include "cli/service/preconditions.hpp"
 #include "cli/service/procedure.hpp"
 #include "cli/service/removal.hpp"
+#include "cli/service/status.hpp"
 #include "common/message/codes/service.hpp"
+#include "common/message/codes/service_update.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
 #include "resmgr/cib/quorum_exemptions.hpp"
 #include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/vip/elements.hpp"
+#include "resmgr/forecast/forecast.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
 
 namespace relevo::cli::service {
@@ -66,7 +69,7 @@ void remove_from(cib::Document& document, const std::string& name) {
 
 /// Returns the answer of relevo-hostd in which n1 reports an enabled and running unit, and n2 replies with `second`.
 std::string answer_with(const nlohmann::json& second) {
-  const nlohmann::json first{{"status", 200}, {"text", encode_report({.unit = {true, true}})}};
+  const nlohmann::json first{{"status", 200}, {"text", encode_report({.states = {{"nginx.service", {true, true}}}})}};
   return nlohmann::json{{"n1", first}, {"n2", second.is_null() ? first : second}}.dump();
 }
 
@@ -74,6 +77,50 @@ NodeRequest request_for(const Step& step, const char* node) {
   REQUIRE(step.kind == Step::Kind::ask_nodes);
   return decode_request(nlohmann::json::parse(step.request).at("requests").at(node).dump()).value();
 }
+
+/// Runs procedures against the forecast, with nodes that report no problem.
+struct SimulatedCluster {
+  cib::Document document = cluster_with_address();
+  Names stops;  ///< of the last run, as `RESOURCE@NODE`
+  std::chrono::seconds derived_stop = 270s;
+  /// Returns the outcome of a wait, given the number of commits so far.
+  std::function<Outcome(int)> on_wait = [](int) { return Outcome(); };
+
+  void settle() {
+    auto result = forecast::predict(document, forecast::Conditions::of_file(test_time)).value();
+    for (const auto& [plan, executed] : result.transitions)
+      for (const auto id : executed)
+        if (const auto& action = plan.actions[id]; action.task == scheduler::Task::stop)
+          stops.push_back(plan.resources[action.resource].name + "@" + plan.nodes[action.node].name);
+    document = std::move(result.document);
+  }
+
+  Step run(const Request& request) {
+    const auto machine = addition(request, {address_metadata, {}});
+    stops.clear();
+    int commits = 0;
+    for (Outcome outcome;;) {
+      auto step = machine->next(document, forecast::Conditions::of_file(test_time), std::exchange(outcome, {}));
+      if (step.is_last()) return step;
+      if (step.kind == Step::Kind::commit) {
+        apply_to(document, step.edit.operations);
+        settle();
+        ++commits;
+      } else if (step.kind == Step::Kind::wait) {
+        outcome = on_wait(commits);
+      } else {
+        NodeReport report;
+        for (const auto& unit : request_for(step, "n2").units)
+          report.unit_sets[unit.members.front()] = {.members = unit.members, .stop_timeout = derived_stop};
+        outcome.answer = answer_with({{"status", 200}, {"text", encode_report(report)}});
+      }
+    }
+  }
+
+  void change(const Request& request) { REQUIRE(run(request).error.message == ""); }
+  [[nodiscard]] Service app() const { return find_service(document, "app").value(); }
+  [[nodiscard]] std::string text() const { return xml::print(document.configuration()); }
+};
 
 }  // namespace
 
@@ -89,7 +136,7 @@ TEST_CASE("An invalid option of a service is reported with its name") {
   for (const auto* unit : {"--now", "a b", "*", "../x", "data.mount", "worker@", "relevo-resmgrd"})
     CHECK(mistake({.unit = unit}) == "unit");
   for (const auto* vip : {"host", "192.0.2.20/33", "127.0.0.1"}) CHECK(mistake({.vip = vip}) == "vip");
-  for (const auto* url : {"health", "https://a/", "/a\r\nX: y", "tcp:a:80"}) CHECK(mistake({.http = url}) == "http");
+  for (const auto* url : {"health", "/a\r\nX: y", "tcp:a:80"}) CHECK(mistake({.http = url}) == "http");
   CHECK(mistake({.tcp = "65536"}) == "tcp");
   CHECK(mistake({.gateway = "-f"}) == "gateway");
   CHECK(mistake({.device = "/dev/sdb"}) == "directory");
@@ -144,13 +191,14 @@ TEST_CASE("An addition of a service changes units only between its checks and it
   }
   SECTION("after the checks") {
     const auto prepare = next(answer_with(nullptr));
-    CHECK(request_for(prepare, "n1").copy == RunningCopy::reload);
-    CHECK(request_for(prepare, "n2").copy == RunningCopy::stop);
+    CHECK(request_for(prepare, "n1").units.at(0).copy == RunningCopy::reload);
+    CHECK(request_for(prepare, "n2").units.at(0).copy == RunningCopy::stop);
     REQUIRE(next(answer_with(nullptr)).kind == Step::Kind::commit);
     REQUIRE(next("", {Outcome::Kind::conflict}).kind == Step::Kind::commit);
     SECTION("a refused commit restores the units") {
       const auto restore = request_for(next("", Outcome::of(fail(ErrorKind::no_quorum, verbatim("refused")))), "n2");
-      CHECK((restore.action == NodeAction::restore && restore.previous.is_enabled && restore.previous.is_active));
+      CHECK((restore.action == NodeAction::restore && !restore.units.at(0).enabled.empty() &&
+             !restore.units.at(0).active.empty()));
       CHECK(next(answer_with(nullptr)).error.reason.is(msg::service::reverted));
     }
     SECTION("a commit that may still be applied starts no second copy") {
@@ -191,6 +239,128 @@ TEST_CASE("a service on an address without quorum needs fencing from the moment 
   };
   CHECK(need_of("app") == scheduler::Requires::fencing);
   CHECK(need_of("vip") == scheduler::Requires::nothing);
+}
+
+TEST_CASE("Neither an update of a service nor its revert stops a unit that remains") {
+  SimulatedCluster cluster;
+  const bool everywhere = GENERATE(false, true), shares_address = GENERATE(false, true);
+  if (shares_address) cluster.change({.unit = "other", .vip = "192.0.2.20"});
+  cluster.change({.name = "app",
+                  .tcp = "80",
+                  .gateway = "192.0.2.1",
+                  .units = {"db", "app"},
+                  .vips = {"192.0.2.20", "192.0.2.21"},
+                  .everywhere = everywhere});
+  const std::vector<Request> requests{{.add_vips = {"2001:db8::20"}},
+                                      {.vip = "192.0.2.22"},
+                                      {.remove_vips = {"192.0.2.20"}},
+                                      {.remove_vips = {"192.0.2.21"}},
+                                      {.units = {"cache", "app", "db"}},
+                                      {.units = {"cache", "app"}},
+                                      {.remove_units = {"db"}},
+                                      {.http = "/", .tcp = "81"},
+                                      {.gateway = "none", .checks = {"none"}},
+                                      {.name = "shop", .start_timeout = "5min"},
+                                      {.everywhere = !everywhere, .no_everywhere = everywhere}};
+  const auto index = GENERATE(range(0U, 11U));
+  auto request = requests.at(index);
+  request.service = "app";
+  CAPTURE(everywhere, shares_address, index);
+  const auto before = cluster.text();
+  // The user interrupts the first phase, then the second one, and so on.
+  for (int phase = 1;; ++phase) {
+    cluster.on_wait = [phase](int commits) {
+      return commits == phase ? Outcome{Outcome::Kind::interrupted} : Outcome();
+    };
+    const auto last = cluster.run(request);
+    CAPTURE(phase, last.error.message, cluster.stops);
+    REQUIRE_FALSE((is_listed(cluster.stops, "app@n1") || is_listed(cluster.stops, "other@n1")));
+    if (last.kind == Step::Kind::done) break;
+    REQUIRE((phase < 6 && last.error.reason.is(msg::service_update::reverted)));
+    REQUIRE(cluster.text() == before);
+  }
+  CHECK((cluster.text() != before && !cluster.app().is_changing));
+  CHECK(status_of({cluster.document, test_time}, cluster.app()).state == "running");
+}
+
+TEST_CASE("A change of a service keeps what the request does not name") {
+  SimulatedCluster cluster;
+  cluster.change({.unit = "app", .vip = "192.0.2.20", .tcp = "80", .start_timeout = "100s"});
+  const auto set_meta = [&](const char* name, const char* value) {
+    apply_to(cluster.document, cib::edit::set_meta_attribute(cluster.document, "app", name, value));
+  };
+  SECTION("a repeated addition extends the service") {
+    cluster.change({.vip = "192.0.2.21", .units = {"db", "app"}, .checks = {"process app"}});
+    CHECK(cluster.app().definition.units == Names{"db.service", "app.service"});
+    CHECK(cluster.app().definition.addresses == Names{"192.0.2.20", "192.0.2.21"});
+    CHECK(cluster.app().definition.checks.size() == 2);
+  }
+  SECTION("only derived timeouts follow the unit") {
+    cluster.derived_stop = 600s;
+    cluster.change({.service = "app"});
+    CHECK((cluster.app().units[0].stop_timeout == 600s && cluster.app().definition.start_timeout == 100s));
+    xml::set_attribute(operation_element(resource_element(cluster.document, "app"), "stop"), "timeout", "7min");
+    cluster.change({.service = "app"});
+    CHECK(cluster.app().units[0].stop_timeout == 7min);
+    cluster.change({.service = "app", .stop_timeout = "none"});
+    CHECK(cluster.app().units[0].stop_timeout == 600s);
+  }
+  SECTION("a stopped service stays stopped") {
+    set_meta("target-role", "Stopped");
+    cluster.settle();
+    cluster.change({.service = "app", .units = {"db", "app"}});
+    CHECK(procedure::Observation(cluster.document, test_time).active("app-db").empty());
+  }
+  SECTION("another client's edit ends the update, and a repeated command completes it") {
+    cluster.on_wait = [&](int) {
+      set_meta("priority", "5");
+      return Outcome();
+    };
+    CHECK(cluster.run({.service = "app", .add_vips = {"192.0.2.21"}}).error.reason.is(msg::service::outcome_unknown));
+    CHECK(cluster.app().is_changing);
+    cluster.change({.service = "app"});
+    CHECK((!cluster.app().is_changing && cluster.stops.empty()));
+    CHECK(cluster.app().primitives.front() == "address-192.0.2.21");
+  }
+  SECTION("a new file system ends the exemption from quorum") {
+    add_to(cluster.document, {.service = "app", .device = "/dev/sdb", .directory = "/srv/a", .fstype = "xfs"});
+    const cib::ResourceView unit(resource_element(cluster.document, "app"));
+    CHECK((unit.own_meta("relevo-start-alone").empty() && unit.own_meta("multiple-active").empty()));
+    CHECK(cluster.app().primitives == Names{"app-filesystem", "app", "app-check"});
+  }
+  SECTION("an addition reuses the group that a removal has kept") {
+    edit::vip::set_primitive(edit::vip::element(resource_element(cluster.document, "app-service"), "primitive", "own"),
+                             "heartbeat", "Dummy");
+    remove_from(cluster.document, "app");
+    add_to(cluster.document, {.unit = "app", .vip = "192.0.2.20"});
+    CHECK(cluster.app().group_id == "app-service");
+  }
+  SECTION("two services cannot follow each other's addresses") {
+    cluster.change({.unit = "other", .vips = {"192.0.2.20", "192.0.2.21"}});
+    CHECK(!cluster.run({.service = "app", .add_vips = {"192.0.2.21"}})
+               .error.reason.find(msg::service_update::addresses_split)
+               .empty());
+  }
+}
+
+TEST_CASE("A node of release 0.3.0 takes part only in the service requests that it understands") {
+  const auto old =
+      decode_request(R"({"action":"restore","copy":"stop","enabled":true,"unit":"nginx","vip":"192.0.2.20"})").value();
+  CHECK((old.is_legacy && old.service == "nginx" && old.units.at(0).enabled == Names{"nginx.service"}));
+  CHECK(!decode_request(R"({"action":"prepare","node_units":[{"copy":"stop","members":["*.service"]}]})"));
+  const auto after_check = [](const Request& request) {
+    const auto run = addition(request, {address_metadata, {}});
+    (void)run->next(cluster_with_address(), forecast::Conditions::of_file(test_time), {});
+    return run->next(cluster_with_address(), forecast::Conditions::of_file(test_time),
+                     {.answer = answer_with({{"status", 200}, {"text", R"({"problems":[],"active":true})"}})});
+  };
+  const auto prepare = after_check({.units = {"nginx"}, .vips = {"192.0.2.20"}});
+  const auto sent = nlohmann::json::parse(prepare.request).at("requests").at("n2");
+  CHECK((sent.at("unit") == "nginx" && sent.at("copy") == "stop" && sent.at("active") == true));
+  CHECK(!prepare.warnings.at(0).find(msg::service_update::node_has_no_guard).empty());
+  CHECK(!after_check({.vip = "192.0.2.20", .units = {"a", "b"}})
+             .error.reason.find(msg::service_update::node_too_old)
+             .empty());
 }
 
 }  // namespace relevo::cli::service
