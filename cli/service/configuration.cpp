@@ -6,6 +6,7 @@
 #include "common/base/address.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/service.hpp"
+#include "common/message/codes/service_update.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/addresses.hpp"
@@ -161,10 +162,12 @@ Result<Service> service_of(const cib::Document& document, const Request& request
   if (!request.service.empty()) return find_service(document, request.service);
   edit::EditResult ignored;
   const auto units = parse_request(request, ignored).units;
-  for (const auto& service : find_services(document))
-    if (request.name.empty() ? std::ranges::find_first_of(units, service.definition.units) != units.end()
-                             : request.name == service.definition.name)
-      return service;
+  for (const auto& service : find_services(document)) {
+    const bool shares_unit = std::ranges::find_first_of(units, service.definition.units) != units.end();
+    const bool has_name = request.name == service.definition.name;
+    if (shares_unit && (has_name || request.name.empty())) return service;
+    if (has_name) return fail(ErrorKind::invalid, msg::service_update::name_in_use(request.name));
+  }
   return Service();
 }
 

@@ -336,7 +336,7 @@ class Update final : public procedure::StepMachine {
       problems.push_back(msg::service::not_started(status.stopped_resource));
     if (!problems.empty()) return failure_step(Error(msg::service::not_running(name(), join_messages(problems, "\n"))));
     if (status.state == "disabled") return {};
-    if (const auto blocked = summary_.judge_blocked_ports(wanted_.definition, connected); !blocked.empty())
+    if (const auto blocked = summary_.judge_blocked_ports(wanted_.definition, active_, connected); !blocked.empty())
       return failure_step(Error(msg::service_update::port_blocked(name(), status.node, blocked)));
     summary_.add_result(status, active_, nonlocal_bind_advice(wanted_.definition, checked_));
     if (prediction_.lacks_fencing && !wanted_.definition.everywhere)

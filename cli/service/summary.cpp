@@ -122,12 +122,18 @@ void Summary::add_result(const ServiceStatus& status, const NodeReport& active, 
     warnings.push_back(bind_advice);
 }
 
-UserMessage Summary::judge_blocked_ports(const Definition& wanted, const NodeReports& reports) {
+UserMessage Summary::judge_blocked_ports(const Definition& wanted, const NodeReport& active,
+                                         const NodeReports& reports) {
   const auto needed = checked_ports(wanted);
+  std::set<std::uint16_t> all(active.udp_ports.begin(), active.udp_ports.end());
+  for (const auto& [address, ports] : active.ports) all.insert(ports.begin(), ports.end());
   std::vector<UserMessage> errors;
-  for (const auto& [node, report] : reports)
+  for (const auto& [node, report] : reports) {
+    auto open = all;
+    for (const auto& [port, cause] : report.blocked_ports) open.erase(port);
     for (const auto& [port, cause] : report.blocked_ports)
-      (needed.empty() || needed.contains(port) ? errors : warnings).push_back(cause);
+      (open.empty() || needed.contains(port) ? errors : warnings).push_back(cause);
+  }
   return join_messages(errors, "\n");
 }
 

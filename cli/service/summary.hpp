@@ -20,9 +20,10 @@ struct Summary {
   void add_differences(const Definition& before, const Definition& after);
   /// Says where the service runs and answers. `bind_advice` is the result of nonlocal_bind_advice().
   void add_result(const ServiceStatus& status, const NodeReport& active, const UserMessage& bind_advice);
-  /// Returns the blocked ports that clients need. If health checks name ports of the service, the others only cause a
-  /// warning, because a firewall may close them on purpose.
-  [[nodiscard]] UserMessage judge_blocked_ports(const Definition& wanted, const NodeReports& reports);
+  /// Returns the blocked ports that a health check names, and those of a node on which all ports are blocked.
+  /// The others only cause a warning, because a firewall may close them on purpose.
+  [[nodiscard]] UserMessage judge_blocked_ports(const Definition& wanted, const NodeReport& active,
+                                                const NodeReports& reports);
 };
 
 }  // namespace relevo::cli::service

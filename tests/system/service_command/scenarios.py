@@ -263,6 +263,10 @@ def update(lab: Lab) -> None:
     quick_start(lab)
     for node in lab.nodes():
         shell(lab, node, f"ip address add fd00:31::1{node[-1]}/64 dev eth0 nodad")
+    before = configuration(lab)
+    shell(lab, "nodo1", f"{ADD_NGINX} --http / && relevo undo --yes")
+    wait_idle(lab, "nodo1")
+    expect(configuration(lab) == before, "one undo reverts an addition with an HTTP check")
     shell(lab, "nodo1", ADD_NGINX)
     process = unit_property(lab, "nodo1", "nginx", "MainPID")
 

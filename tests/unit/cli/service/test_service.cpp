@@ -7,6 +7,7 @@
 #include "cli/service/procedure.hpp"
 #include "cli/service/removal.hpp"
 #include "cli/service/status.hpp"
+#include "cli/service/summary.hpp"
 #include "common/message/codes/service.hpp"
 #include "common/message/codes/service_update.hpp"
 #include "common/xml/tree.hpp"
@@ -295,6 +296,10 @@ TEST_CASE("A change of a service keeps what the request does not name") {
     CHECK(cluster.app().definition.addresses == Names{"192.0.2.20", "192.0.2.21"});
     CHECK(cluster.app().definition.checks.size() == 2);
   }
+  SECTION("an addition of another unit cannot take the name") {
+    CHECK(cluster.run({.unit = "db", .vip = "192.0.2.20", .name = "app"})
+              .error.reason.is(msg::service_update::name_in_use));
+  }
   SECTION("only derived timeouts follow the unit") {
     cluster.derived_stop = 600s;
     cluster.change({.service = "app"});
@@ -361,6 +366,17 @@ TEST_CASE("A node of release 0.3.0 takes part only in the service requests that 
   CHECK(!after_check({.vip = "192.0.2.20", .units = {"a", "b"}})
              .error.reason.find(msg::service_update::node_too_old)
              .empty());
+}
+
+TEST_CASE("A blocked port of a service is an error if it is checked, or if no other port is open") {
+  edit::EditResult ignored;
+  const auto wanted = parse_request({.unit = "app", .vip = "192.0.2.20", .tcp = "80"}, ignored);
+  const auto is_error = [&](std::uint16_t blocked, const std::vector<std::uint16_t>& ports) {
+    NodeReports reports;
+    reports["n2"].blocked_ports.emplace(blocked, verbatim("blocked"));
+    return !Summary().judge_blocked_ports(wanted, {.ports = {{wanted.address, ports}}}, reports).empty();
+  };
+  CHECK((is_error(80, {80, 8404}) && is_error(8404, {8404}) && !is_error(8404, {80, 8404})));
 }
 
 }  // namespace relevo::cli::service
