@@ -17,6 +17,7 @@
 #include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/service_attribute.hpp"
 #include "resmgr/model/service_units.hpp"
+#include "resmgr/unit_guard/guard.hpp"
 
 namespace relevo::cli::service {
 namespace {
@@ -56,6 +57,23 @@ void check_conflicts(const cib::Document& document, const Service& current, cons
          edit::Pairs{{"device", wanted.file_system->device}, {"directory", wanted.file_system->directory}})
       if (const auto used = cib::ResourceView(primitive).parameter(name); used == path || used == path + "/")
         result.add_error(msg::service::storage_in_use(id, path), name);
+  }
+}
+
+/// Rejects a separate resource for an instance of a wrapper. The wrapper's guard covers the whole template, and its
+/// stop also stops the instance.
+void check_wrappers(const cib::Document& document, const Definition& wanted, edit::EditResult& result) {
+  std::vector<Names> all;
+  for (const auto& primitive : edit::primitives_in(document.section("resources")))
+    if (const cib::ResourceView view(primitive); model::agent_class(view.agent_class()).is_system_service)
+      all.push_back(model::unit_members(view.type(), view.own_meta(model::units_attribute)));
+  for (const auto& members : all) {
+    const auto& wrapper = members.front();
+    const auto is_instance = [&](const auto& unit) { return unit_guard::guard_target(unit, wrapper) != unit; };
+    if (std::ranges::none_of(members, is_instance)) continue;
+    for (const auto& other : all)
+      if (is_instance(other.front()) && (is_listed(wanted.units, wrapper) || is_listed(wanted.units, other.front())))
+        result.add_error(msg::service_update::instance_of_wrapper(other.front(), wrapper), "unit");
   }
 }
 
@@ -147,6 +165,7 @@ edit::EditResult add_service(const cib::Document& document, const Request& reque
   for (const auto& address : wanted.addresses)
     address_ids.push_back(edit::vip::id_of(find_address(draft.document(), address)));
   write_service(draft, {document, *current, request, wanted, address_ids, sets}, result);
+  check_wrappers(draft.document(), wanted, result);
   for (const auto& name : services_with_split_addresses(draft.document()))
     if (!is_listed(services_with_split_addresses(document), name))
       result.add_error(msg::service_update::addresses_split(name), "vip");

@@ -12,6 +12,7 @@
 #include "resmgr/doctor/containers.hpp"
 #include "resmgr/forecast/fencing.hpp"
 #include "resmgr/forecast/forecast.hpp"
+#include "resmgr/unit_guard/guard.hpp"
 
 namespace relevo::cli::service {
 namespace {
@@ -35,6 +36,12 @@ std::vector<UserMessage> differences(const NodeReport& target, const std::string
   for (const auto& [path, exists] : target.files)
     if (!exists && reference.files.contains(path) && reference.files.at(path))
       found.push_back(msg::service::file_missing(path, peer));
+  // The cluster starts every member on every node that may run the service. Only those nodes report their sockets.
+  for (const auto& [unit, set] : reference.unit_sets)
+    for (const auto& member : set.members)
+      if (unit_guard::guard_target(member, unit) != member && target.listeners && target.unit_sets.contains(unit) &&
+          !is_listed(target.unit_sets.at(unit).members, member))
+        found.push_back(msg::service_update::instance_missing(unit, member, peer));
   // A report attributes sockets only to the resources of the service.
   std::set<std::string> resources;
   for (const auto& one : reference.listeners.value_or(takeover::Listeners())) resources.insert(one.resource);

@@ -20,11 +20,21 @@ bool is_host_unit(const std::string& unit) {
                                                    short_unit_name(unit));
 }
 
-bool is_managed_unit(const cib::Document& document, const std::string& unit) {
-  return std::ranges::any_of(edit::primitives_in(document.section("resources")), [&](const auto& primitive) {
-    const cib::ResourceView view(primitive);
-    return is_listed(model::unit_members(view.type(), view.own_meta(model::units_attribute)), unit);
-  });
+/// Returns the primitive that manages the unit, or an empty node.
+pugi::xml_node resource_of_unit(const cib::Document& document, const std::string& unit) {
+  for (const auto& primitive : edit::primitives_in(document.section("resources")))
+    if (const cib::ResourceView view(primitive);
+        is_listed(model::unit_members(view.type(), view.own_meta(model::units_attribute)), unit))
+      return primitive;
+  return {};
+}
+
+/// Returns whether the primitive belongs to a service that runs wherever `service` does.
+bool runs_with(const cib::Document& document, const pugi::xml_node& primitive, const Service& service) {
+  const auto other = find_service(document, owner_of(primitive));
+  if (!other || other->definition.everywhere) return other.has_value();
+  return !service.definition.everywhere &&
+         std::ranges::find_first_of(service.address_ids, other->address_ids) != service.address_ids.end();
 }
 
 /// Returns the command that adds `required` before the unit that needs it.
@@ -75,9 +85,11 @@ void Summary::add_units(const cib::Document& document, const Service& service, c
     for (const auto& required : set.unmanaged)
       if (is_host_unit(required))
         info.push_back(msg::service_update::requires_host_unit(unit.name, required));
-      else if (!is_managed_unit(document, required))
+      else if (const auto resource = resource_of_unit(document, required); !resource)
         warnings.push_back(msg::service_update::requires_unmanaged(
             unit.name, required, command_that_adds(service.definition, required, unit.name)));
+      else if (!runs_with(document, resource, service))
+        warnings.push_back(msg::service_update::requires_elsewhere(unit.name, required));
   }
 }
 

@@ -7,6 +7,7 @@
 
 #include "cli/service/request.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/service_update.hpp"
 #include "common/message/codes/unit_guard.hpp"
 #include "resmgr/doctor/unit_properties.hpp"
 #include "resmgr/model/service_units.hpp"
@@ -90,6 +91,9 @@ Result<UnitSet> find_unit_set(const ShowUnit& show, const std::string& unit, con
   const auto main = show(unit);
   if (!main) return pass(main.error());
   std::vector members{UnitProperties(*main)};
+  // A refused stop would get the node fenced.
+  for (const auto* setting : {"RefuseManualStart", "RefuseManualStop"})
+    if (members.front().value(setting) == "yes") return fail(msg::service_update::refuses_control(unit, setting));
   UnitSet set{{members.front().value("Id")}};
   for (std::size_t next = 0; next < members.size(); ++next) {
     const auto member = members[next];

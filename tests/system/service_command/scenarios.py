@@ -342,7 +342,7 @@ def firewall(lab: Lab) -> None:
                          "add rule inet filter input iifname lo accept; add rule inet filter input tcp dport 80 drop'")
         said = shell(lab, "nodo1", f"! {ADD_NGINX} 2>&1")
         print(said)
-        expect(f"{node}.example.com: " in said and "nft " in said, f"the error names the command that opens the port on {node}")
+        expect(f"On {node}.example.com, run 'nft " in said, f"the error names the command that opens the port on {node}")
         expect(services(lab)[0]["state"] == "running", "the service keeps running")
         shell(lab, node, "nft delete table inet filter")
     shell(lab, "nodo1", UPDATE_NGINX)

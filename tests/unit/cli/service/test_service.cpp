@@ -379,4 +379,30 @@ TEST_CASE("A blocked port of a service is an error if it is checked, or if no ot
   CHECK((is_error(80, {80, 8404}) && is_error(8404, {8404}) && !is_error(8404, {80, 8404})));
 }
 
+TEST_CASE("A service reports the units that the cluster could not control on their own") {
+  const UnitSets wrapper{{"db.service", {{"db.service", "db@main.service"}}}};
+  auto document = cluster_with_address();
+  const auto add = [&](const char* unit) {
+    return add_service(document, {.unit = unit, .vip = "192.0.2.20"}, address_metadata, {}, wrapper);
+  };
+  const bool is_wrapper_first = GENERATE(true, false);
+  apply_to(document, add(is_wrapper_first ? "db" : "db@test").operations);
+  CHECK(add(is_wrapper_first ? "db@test" : "db").errors.at(0).is(msg::service_update::instance_of_wrapper));
+
+  NodeReports reports;
+  reports["n1"].unit_sets = wrapper;
+  reports["n2"].unit_sets["db.service"].members = {"db.service"};
+  reports["n2"].listeners.emplace();
+  CHECK(!compare_nodes({}, reports).at(0).find(msg::service_update::instance_missing).empty());
+
+  const auto show = [](const std::string&) { return std::string("Id=db.service\nRefuseManualStop=yes\n"); };
+  CHECK(find_unit_set(show, "db.service", {}).error().reason.is(msg::service_update::refuses_control));
+
+  add_to(document, {.unit = "app", .vip = "192.0.2.21"});
+  Summary summary;
+  summary.add_units(document, find_service(document, "app").value(),
+                    {{"app.service", {.unmanaged = {is_wrapper_first ? "db.service" : "db@test.service"}}}});
+  CHECK(summary.warnings.at(0).is(msg::service_update::requires_elsewhere));
+}
+
 }  // namespace relevo::cli::service
