@@ -199,14 +199,14 @@ void ask_for_access(const fencing_plan::DeviceType& type, const fencing_plan::Ho
                           type.uses_ssh ? "--ssh-key FILE" : "--password-file FILE", previous.password, true);
 }
 
-/// Asks each server once for its virtual machines.
+/// Lists the virtual machines once for each server and account.
 class MachineLists {
  public:
   MachineLists(const io::Root& root, const fencing_plan::Devices& devices) : root_(root), devices_(devices) {}
 
   /// A device can work although its list fails.
   const Result<std::string>& of(Access access) {
-    const std::pair key{access.address, access.user};
+    const std::vector key{access.address, access.user, access.password};
     access.machine.clear();
     if (!lists_.contains(key))
       lists_.emplace(key, doctor::list_fence_targets(root_, query_of(devices_, access), doctor::Clock::now() + 60s));
@@ -216,7 +216,7 @@ class MachineLists {
  private:
   const io::Root& root_;
   const fencing_plan::Devices& devices_;
-  std::map<std::pair<std::string, std::string>, Result<std::string>> lists_;
+  std::map<std::vector<std::string>, Result<std::string>> lists_;
 };
 
 UserMessage list_problem(const fencing_plan::DeviceType& type, const Access& access, const Result<std::string>& list) {
