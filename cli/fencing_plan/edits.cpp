@@ -108,7 +108,7 @@ void remove_delay(const fencer::Device& device, Draft& draft, EditResult& result
   edit::update_block(draft, *primitive, "instance_attributes", {{"pcmk_delay_base", ""}});
   for (const auto& [name, value] : edit::configured_pairs(*primitive, "instance_attributes"))
     if ((name == "delay" || name == "pcmk_delay_max") && parse_duration(value) != 0ms)
-      result.add_error(msg::fencing_setup::delay_conflicts(device.id, name));
+      result.add_error(msg::fencing_setup::delay_conflicts(name, device.id));
 }
 
 /// Existing fencing levels replace the devices that they do not name.
@@ -319,7 +319,7 @@ Result<std::map<std::string, std::string>> select_runners(const cib::Document& d
     std::vector<std::string> others;
     for (const auto& runner : level->front().runners)
       if (runner.node != target) others.push_back(runner.node);
-    if (others.empty()) return fail(msg::fencing_setup::device_only_on_target(level->front().id, target));
+    if (others.empty()) return fail(msg::fencing_setup::device_only_on_target(target, level->front().id));
     std::ranges::stable_partition(others, [&](const std::string& node) { return !selected.contains(node); });
     runners[target] = *selected.insert(others.front()).first;
   }

@@ -73,6 +73,7 @@ def methods(lab: Lab) -> set[str]:
 
 def check_result(lab: Lab, method: str, password: str = PASSWORD) -> None:
     expect(methods(lab) == {method}, f"every node is fenced by {method}")
+    lab.sh("nodo1", "relevo", "status", "wait", "60")
     findings = problems_in(lab.sh("nodo1", "relevo", "doctor", "--json", check=False))
     # The lab's watchdog is a virtual one, and doctor takes an SBD disk as a sign of shared data.
     expect(findings == ({("WARN", "configuration.verify")} if method == "disk" else set()), "doctor finds nothing else")
@@ -212,7 +213,7 @@ def vmware() -> None:
         lab.sh("nodo1", "relevo", "stonith", "level", "clear")
         succeeds(lab, f"{line} --user admin", "nodo2.example.com was fenced, has rebooted")
         lab.sh("nodo1", "relevo", "constraint", "location", "add", "ban", "fence-nodo1", "nodo2.example.com", "-INFINITY")
-        changes_nothing(lab, "setup --yes", "no other node could fence it")
+        changes_nothing(lab, "setup --yes", "may run fence-nodo1, so no other node could fence it")
         lab.sh("nodo1", "relevo", "constraint", "delete", "ban")
         check_result(lab, "device")
         survives(lab, "pause", "nodo2")
@@ -355,7 +356,6 @@ def node_changes() -> None:
         succeeds(lab, "setup --yes", "fence-nodo3 is deleted")
         exported = relevo("export")
         expect("nodo3" not in exported and exported.count("pcmk_delay_base") == 1, "two devices remain, and one has a delay")
-        relevo("status wait 60")
         check_result(lab, "device")
         expect(not any(one.power_offs for one in hypervisor.machines), "no machine was powered off")
         hypervisor.can_power_on = False
