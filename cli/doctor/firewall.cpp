@@ -82,8 +82,8 @@ std::map<std::string, FirewallFacts> read_service_firewalls(const cib::Document&
   std::map<std::string, FirewallFacts> facts;
   for (const auto& one : service::find_services(document))
     for (const auto& resource : resources)
-      if (resource.standard == "systemd" && std::ranges::count(one.primitives, resource.id) != 0)
-        facts[resource.id] = reader.read({resource}, {one.definition.address});
+      if (one.unit_with_id(resource.id) != nullptr)
+        facts[resource.id] = reader.read({resource}, one.definition.addresses);
   return facts;
 }
 

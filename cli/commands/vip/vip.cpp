@@ -7,6 +7,7 @@
 #include <ctime>
 #include <nlohmann/json.hpp>
 
+#include "cli/cluster_admin/service_procedure.hpp"
 #include "cli/cluster_admin/vip_cluster.hpp"
 #include "cli/commands/vip/procedures.hpp"
 #include "cli/doctor/doctor.hpp"
@@ -16,6 +17,7 @@
 #include "cli/resource_admin/run_procedure.hpp"
 #include "cli/service/configuration.hpp"
 #include "cli/session/address_conflicts.hpp"
+#include "cli/session/node_removal.hpp"
 #include "cli/session/session.hpp"
 #include "cli/support/commands.hpp"
 #include "cli/support/exit_codes.hpp"
@@ -254,8 +256,11 @@ int repair(const Arguments& /*args*/) {
 void print_next_steps(const cib::Document& document) {
   const auto services = service::find_services(document);
   for (const auto& one : services)
-    if (!metadata::enabled_service_warning("systemd", service::short_unit_name(one.definition.unit)).empty())
-      print_warning(msg::service::enabled_on_new_node(one.definition.unit));
+    for (const auto& unit : one.units)
+      // The resource manager disables a unit that has a start guard.
+      if (unit.members.empty() &&
+          !metadata::enabled_service_warning("systemd", service::short_unit_name(unit.name)).empty())
+        print_warning(msg::service::enabled_on_new_node(unit.name));
   if (!cib::bool_option(document, "stonith-enabled")) say("To set up fencing, run 'relevo fencing setup'.");
   if (const auto addresses = edit::virtual_addresses(document); services.empty())
     say("To run a service behind the virtual IP, run 'relevo service add UNIT --vip {}'.",
@@ -285,6 +290,7 @@ int join_cluster(const Arguments& args) {
   say("This node has joined the cluster of {}. Virtual IPs:", *name);
   const int code = show({});
   if (const auto session = session::Session::open({})) print_next_steps(session->document());
+  session::warn_about_fencing("");
   return code;
 }
 
@@ -361,6 +367,25 @@ int prefer(const Arguments& args) {
       });
 }
 
+/// Replaces the checks of the service behind a virtual IP. The tracker cannot move a service that is stopped on the
+/// standby nodes, because its checks fail there too. Returns the exit code.
+int check_service(session::Session& session, const reports::VipStatus& status, const service::Definition& definition,
+                  const Words& inputs) {
+  service::Request request;
+  for (const auto& one : inputs) {
+    const auto parsed = health::parse_check(one, status.address);
+    if (!parsed) return print_error(parsed.error());
+    request.checks.push_back(health::check_text(*parsed, definition.address));
+  }
+  if (inputs.empty()) request.checks = {service::no_value};
+  if (!inputs.empty() || !definition.checks.empty())
+    if (const int code = cluster_admin::update_service(session, definition.name, request); code != exit_ok) return code;
+  if (const auto read = session.refresh(); !read) return print_error(read.error());
+  if (!status.checks.empty())
+    if (const int code = run_steps(session, check_replacement(status.unit_id, {})); code != exit_ok) return code;
+  return show({});
+}
+
 int check(const Arguments& args) {
   const auto& words = args.words();
   Words inputs(words.begin() + 1, words.end());
@@ -374,6 +399,16 @@ int check(const Arguments& args) {
   const auto all = reports::vip_statuses(*session);
   const auto* found = reports::find_address(all, words[0]);
   if (found == nullptr) return print_error({msg::vip_command::address_unknown(words[0]), ErrorKind::not_found});
+  auto services = service::find_services(session->document());
+  std::erase_if(services, [&](const auto& one) { return !service::is_listed(one.address_ids, found->id); });
+  if (services.size() == 1) return check_service(*session, *found, services.front().definition, inputs);
+  // With several services, 'none' can still remove the checks that the address had before them.
+  if (!services.empty() && (!inputs.empty() || found->checks.empty())) {
+    Words names;
+    for (const auto& one : services) names.push_back(one.definition.name);
+    return print_error(
+        {msg::health_check::vip_has_services(found->address, relevo::join(names, ", ")), ErrorKind::invalid});
+  }
   const auto id = edit::vip::failover_unit_id(session->document(), found->id);
   if (edit::vip::is_imported(session->document(), id))
     return print_error({msg::vip_command::checks_imported(words[0]), ErrorKind::invalid},
@@ -433,7 +468,7 @@ int remove(const Arguments& args) {
   const auto* found = reports::find_address(all, args.words()[0]);
   if (found == nullptr) return print_error({msg::vip_command::address_unknown(args.words()[0]), ErrorKind::not_found});
   for (const auto& one : service::find_services(session->document()))
-    if (one.address_id == found->id)
+    if (service::is_listed(one.address_ids, found->id))
       return print_error({msg::service::address_has_service(one.definition.name, found->address), ErrorKind::invalid});
   const auto is_same_unit = [&](const reports::VipStatus& one) { return one.unit_id == found->unit_id; };
   const int code = remove_address(*session, *found, std::count_if(all.begin(), all.end(), is_same_unit) == 1);
@@ -514,7 +549,8 @@ CommandTable commands() {
                     "Replace the health checks of a virtual IP. 'none' removes all checks.\n"
                     "A check is 'http PATH|URL', 'https PATH|URL', 'tcp PORT', 'process NAME', 'file PATH' or 'command "
                     "COMMAND'.\n"
-                    "If a check fails on the active node, the address moves to a node on which all checks pass.\n\n"
+                    "If a check fails on the active node, the address moves to a node on which all checks pass.\n"
+                    "On the address of a service, replace the checks of that service.\n\n"
                     "Examples:\n"
                     "  relevo vip check 192.168.1.20 'process nginx' 'file /run/ready'\n"
                     "  relevo vip check 192.168.1.20 none")),

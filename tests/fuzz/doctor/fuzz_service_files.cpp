@@ -1,5 +1,7 @@
 // Uses any bytes as every file and every program output that the checks of a service read.
 #include "resmgr/doctor/configuration_test.hpp"
+#include "resmgr/doctor/containers.hpp"
+#include "resmgr/doctor/firewall_rules.hpp"
 #include "resmgr/doctor/sockets.hpp"
 #include "resmgr/doctor/unit_checks.hpp"
 #include "resmgr/model/service_units.hpp"
@@ -22,5 +24,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   test_configuration(host, check, check_unit_start(host, check, facts), facts.service);
   (void)parse_socket_table(text, "TCP", {});
   (void)relevo::unit_guard::parse_guard(text);
+  (void)inspect_images(host, check, {{"podman"}});
+  (void)closed_by_nftables(text, {"10.0.0.1", "eth0", "tcp"});
+  (void)closed_by_ufw(text, {"10.0.0.1", "eth0", "tcp"});
   return 0;
 }

@@ -94,6 +94,13 @@ TEST_CASE("the right to write one attribute is enough to see and change it", "[a
   CHECK(cluster.denies({Verb::modify, "resources", R"(<primitive id="db" type="x"/>)"}));
 }
 
+TEST_CASE("the right to write parameters does not include the command of a health check", "[acl]") {
+  const cib::Operation add{Verb::modify, "resources", R"(<primitive id="web"><instance_attributes id="h">
+      <nvpair id="c" name="relevo_check" value="command true"/></instance_attributes></primitive>)"};
+  CHECK(AclCluster(Permissions{{"read", "/cib"}, {"write", "//instance_attributes"}}).denies(add));
+  AclCluster().as_alice({add});
+}
+
 TEST_CASE("the right to write meta attributes does not include the check command", "[acl]") {
   const auto add_set = [](const std::string& resource, const std::string& set) -> cib::Operation {
     return {Verb::modify, "resources", fmt::format(R"(<primitive id="{}">{}</primitive>)", resource, set)};
