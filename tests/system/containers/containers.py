@@ -16,25 +16,33 @@ from systemd_lab import shell, wait_idle, write_file
 
 ENGINE = sys.argv[1]
 PREFIX = os.environ.get(f"RELEVO_{ENGINE.upper()}_PREFIX", "/usr")
-PROGRAM = f"{PREFIX}/bin/{ENGINE}" + (" -H unix:///run/docker.sock" if ENGINE == "docker" else "")
+PROGRAM = f"{PREFIX}/bin/docker -H unix:///run/docker.sock" if ENGINE == "docker" else "/etc/containers/podman"
 QUADLET = f"{PREFIX}/libexec/podman/quadlet"
 IMAGE = "localhost/web:1"
 ADD = f"relevo service add web --vip {VIP} --check 'http /'"
 # The /var of a lab host is an overlay, which cannot hold another one. Both engines therefore use the vfs driver.
+# Its /proc/sys is read-only, so the engines cannot set up a bridge network.
+# It also lacks some of the default capabilities of a container, so the container gets only the one that it needs.
 DOCKER_DAEMON = f"""[Service]
 Type=notify
 Environment=PATH={PREFIX}/bin:{PREFIX}/sbin:/usr/sbin:/usr/bin
-ExecStart={PREFIX}/sbin/dockerd --storage-driver vfs -H unix:///run/docker.sock
+ExecStart={PREFIX}/sbin/dockerd --storage-driver vfs --bridge none --ip-forward=false --iptables=false -H unix:///run/docker.sock
 Delegate=yes
 [Install]
 WantedBy=multi-user.target
 """
+# Podman in another prefix does not read /etc by default.
+PODMAN_WRAPPER = f"""#!/bin/sh
+export CONTAINERS_CONF=/etc/containers/containers.conf CONTAINERS_STORAGE_CONF=/etc/containers/storage.conf
+exec {PREFIX}/bin/podman "$@"
+"""
 PODMAN_STORAGE = '[storage]\ndriver="vfs"\nrunroot="/run/containers/storage"\ngraphroot="/var/lib/containers/storage"\n'
 PODMAN_SETTINGS = f"""[containers]
+default_capabilities=["NET_BIND_SERVICE"]
 default_ulimits=[]
+pids_limit=0
 [network]
 network_config_dir="/etc/containers/networks"
-firewall_driver="nftables"
 [engine]
 pull_policy="never"
 runtime="{PREFIX}/bin/runc"
@@ -47,6 +55,8 @@ def install_unit(lab: Lab, node: str) -> None:
     blocks = re.findall(r"```ini\n(.*?) *```", (SOURCE / "docs/guide/containers.md").read_text(), re.DOTALL)
     quadlet, docker = (textwrap.dedent(block) + "[Install]\nWantedBy=multi-user.target\n" for block in blocks)
     if ENGINE == "podman":
+        shell(lab, node, f"mkdir -p /etc/containers; cd /etc/containers; test -e policy.json || cp {PREFIX}/etc/containers/policy.json .")
+        write_file(lab, node, PROGRAM, PODMAN_WRAPPER, "755")
         write_file(lab, node, "/etc/containers/storage.conf", PODMAN_STORAGE)
         write_file(lab, node, "/etc/containers/containers.conf", PODMAN_SETTINGS)
         write_file(lab, node, "/etc/containers/systemd/web.container", quadlet)
@@ -54,6 +64,7 @@ def install_unit(lab: Lab, node: str) -> None:
                    f'#!/bin/sh\nPODMAN={PROGRAM} exec {QUADLET} "$@"\n', "755")
         shell(lab, node, "systemctl start dbus; systemctl daemon-reload")
     else:
+        docker = docker.replace(" run ", " run --pull never --cap-drop ALL --cap-add NET_BIND_SERVICE ")
         shell(lab, node, "rm -f /etc/systemd/system/docker.service")
         write_file(lab, node, "/etc/systemd/system/docker.service", DOCKER_DAEMON)
         write_file(lab, node, "/etc/systemd/system/web.service", docker.replace("/usr/bin/docker", PROGRAM))
@@ -61,7 +72,7 @@ def install_unit(lab: Lab, node: str) -> None:
 
 
 def build_image(lab: Lab, node: str) -> None:
-    write_file(lab, node, "/tmp/image/start", "#!/busybox sh\ntrap 'exit 0' TERM\n/busybox httpd -f -p 8080 &\nwait $!\n", "755")
+    write_file(lab, node, "/tmp/image/start", "#!/busybox sh\ntrap 'exit 0' TERM\n/busybox httpd -f -p 80 &\nwait $!\n", "755")
     shell(lab, node, f"""cd /tmp/image; cp /bin/busybox .; echo built on {node} > index.html; tar cf ../root.tar .
         {PROGRAM} import --change 'CMD ["/start"]' ../root.tar {IMAGE}""")
 
