@@ -44,7 +44,8 @@ std::vector<std::string> start_command_in(const std::string& files, const std::s
   return UnitProperties("ExecStart=" + line).list("ExecStart");
 }
 
-std::string image_id(const ServiceHost& host, const Container& container, const Launch& launch) {
+std::string image_id(const ServiceHost& host, const ResourceCheck& check, const Container& container,
+                     const Launch& launch) {
   constexpr std::size_t id_length = 64;
   auto command = container.engine;
   command.insert(command.end(), {"image", "inspect", "--format", "{{.Id}}", "--", container.image});
@@ -52,7 +53,7 @@ std::string image_id(const ServiceHost& host, const Container& container, const 
   const bool is_rootless = !launch.identity.empty() && command[0].ends_with("podman");
   // The query would use another store than the service, or create one below a mount point of the cluster.
   if (is_rootless || text.find('%') != std::string::npos ||
-      mentions_any(text + " /var/lib/containers/storage /var/lib/docker", launch.later_directories))
+      mentions_any(text + " /var/lib/containers/storage /var/lib/docker", check.later_mount_points))
     return unknown_image_id;
   const auto result = run_like(host, launch, command);
   if (!result) return unknown_image_id;
@@ -90,7 +91,7 @@ Images inspect_images(const ServiceHost& host, const ResourceCheck& check, const
   if (launch.command.empty() || !is_container_engine(launch.command[0])) return {};
   const auto container = find_container(host, check, launch.environment);
   if (!container || container->image.empty()) return {};
-  return {{container->image, image_id(host, *container, launch)}};
+  return {{container->image, image_id(host, check, *container, launch)}};
 }
 
 std::vector<UserMessage> image_differences(const std::map<std::string, Images>& by_node) {
