@@ -27,6 +27,7 @@
 #include "cli/commands/secret/secret.hpp"
 #include "cli/commands/service/lifecycle.hpp"
 #include "cli/commands/service/logs.hpp"
+#include "cli/commands/service/override.hpp"
 #include "cli/commands/service/service.hpp"
 #include "cli/commands/vip/vip.hpp"
 #include "cli/compat/corosync/programs.hpp"
@@ -168,7 +169,7 @@ CommandTable vip_commands() {
 
 CommandTable service_commands() {
   auto table = service_command::commands();
-  for (const auto& more : {service_command::lifecycle_commands(), CommandTable{service_command::logs_command()}})
+  for (const auto& more : {service_command::lifecycle_commands(), CommandTable{service_command::logs_command()}, service_command::guard_commands()})
     table.insert(table.end(), more.begin(), more.end());
   return table;
 }

@@ -5,9 +5,9 @@
 #include <set>
 #include <utility>
 
+#include "cli/service/removal.hpp"
 #include "cli/service/status.hpp"
 #include "common/base/text.hpp"
-#include "common/message/codes/procedure.hpp"
 #include "common/message/codes/service.hpp"
 #include "common/message/codes/service_lifecycle.hpp"
 #include "resmgr/cib/resource_view.hpp"
@@ -25,15 +25,8 @@
 namespace relevo::cli::service {
 namespace {
 
-using ResourceIds = std::vector<std::string>;
-
-/// Returns an empty node if another client has deleted the resource.
-pugi::xml_node resource_or_empty(const cib::Document& document, const std::string& id) {
-  return edit::find_resource(document, id).value_or(pugi::xml_node());
-}
-
 std::string top_level_id(const cib::Document& document, const std::string& id) {
-  auto top = resource_or_empty(document, id);
+  auto top = resource_element(document, id);
   while (const auto parent = edit::parent_resource(top)) top = parent;
   return edit::vip::id_of(top);
 }
@@ -42,7 +35,7 @@ std::string top_level_id(const cib::Document& document, const std::string& id) {
 Duration stop_and_start_time(const pugi::xml_node& primitive) {
   Duration sum{};
   for (const auto* name : {"stop", "start"}) {
-    const auto operation = primitive.child("operations").find_child_by_attribute("op", "name", name);
+    const auto operation = operation_element(primitive, name);
     sum += std::min<std::chrono::milliseconds>(parse_duration(xml::attribute_or(operation, "timeout")).value_or(2min),
                                                std::chrono::days(1));
   }
@@ -51,22 +44,17 @@ Duration stop_and_start_time(const pugi::xml_node& primitive) {
 
 /// An edit that stops or starts some primitives.
 struct RoleEdit {
-  ResourceIds primitives;
+  Names primitives;
   bool stops = false;
-  /// The addresses that are colocated with this clone keep running without it, until an edit starts it again.
-  std::string detached_clone{};
+  /// The addresses of this service keep running without its clone, until an edit starts the clone again.
+  const Service* detached = nullptr;
 
   [[nodiscard]] procedure::Operations operations(const cib::Document& document) const {
     edit::Draft draft(document);
     for (const auto& id : primitives)
-      if (const auto primitive = resource_or_empty(draft.document(), id))
+      if (const auto primitive = resource_element(draft.document(), id))
         stops ? set_role(draft, primitive, "Stopped") : enable(draft, primitive);
-    // The constraint itself remains, because it identifies the address.
-    for (const auto& colocation : draft.section("constraints").children("rsc_colocation"))
-      if (xml::attribute(colocation, "with-rsc") == detached_clone &&
-          xml::attribute_or(colocation, "score") == (stops ? "INFINITY" : "0") &&
-          edit::has_address_agent(resource_or_empty(document, colocation.attribute("rsc").value())))
-        xml::set_attribute(colocation, "score", stops ? "0" : "INFINITY");
+    if (detached != nullptr) set_clone_colocations(draft.document(), *detached, stops ? "0" : "INFINITY");
     return draft.operations();
   }
 
@@ -118,9 +106,9 @@ class Lifecycle final : public procedure::StepMachine {
  private:
   /// The running primitives that an edit would interrupt.
   struct Interruptions {
-    ResourceIds all;
-    ResourceIds others;   ///< those that are neither an address nor a part of the service
-    ResourceIds stopped;  ///< those that would then run on no node
+    Names all;
+    Names others;   ///< those that are neither an address nor a part of the service
+    Names stopped;  ///< those that would then run on no node
   };
 
   [[nodiscard]] const Service& subject() const { return before_.service; }
@@ -131,16 +119,17 @@ class Lifecycle final : public procedure::StepMachine {
     const auto found = find_service(document, request_.service);
     if (!found) return pass(found.error());
     before_ = status_of(state, *found);
+    if (found->is_changing && request_.action != Action::stop) return fail(msg::service_lifecycle::is_changing(name()));
     const auto cluster = scheduler::read_cluster_state(document, state.now().at, state.now().utc_offset);
     for (const auto& id : found->primitives) {
-      if (id == found->gateway_id || edit::has_address_agent(resource_or_empty(document, id))) continue;
+      if (id == found->gateway_id || edit::has_address_agent(resource_element(document, id))) continue;
       parts_.push_back(id);
       old_failures_.insert(procedure::failed_action(document, id, "start"));
-      if (const auto index = scheduler::find_resource(cluster, id); index && !cluster.resources[*index].options.managed)
-        return fail(msg::procedure::unmanaged(id));
-      // A move does not affect the instances of a clone, and checks the other resources itself.
-      if (auto managed = procedure::require_managed(state.active(id)); !managed && request_.action != Action::move)
-        return managed;
+      const auto index = scheduler::find_resource(cluster, id);
+      // A move does not affect the instances of a clone, and checks the other active resources itself.
+      if ((index && !cluster.resources[*index].options.managed) ||
+          (request_.action != Action::move && !procedure::require_managed(state.active(id))))
+        return fail(msg::service_lifecycle::unmanaged(name(), id));
     }
     if (auto planned = plan_action(state, conditions); !planned) return planned;
 
@@ -153,7 +142,7 @@ class Lifecycle final : public procedure::StepMachine {
     std::set<std::string> affected(parts_.begin(), parts_.end());
     affected.insert(interrupted->all.begin(), interrupted->all.end());
     // After a failed start, the cluster stops the resources again and starts them on another node.
-    for (const auto& id : affected) wait_limit_ += 2 * stop_and_start_time(resource_or_empty(document, id));
+    for (const auto& id : affected) wait_limit_ += 2 * stop_and_start_time(resource_element(document, id));
     return {};
   }
 
@@ -161,11 +150,11 @@ class Lifecycle final : public procedure::StepMachine {
     const auto& document = state.document();
     if (request_.action == Action::start || request_.action == Action::stop) {
       const auto change = request_.action == Action::stop
-                              ? RoleEdit{parts_, true, clone_to_detach(document, conditions)}
-                              : RoleEdit{own_resources(document), false, subject().clone_id};
+                              ? RoleEdit{parts_, true, service_to_detach(document, conditions)}
+                              : RoleEdit{own_resources(document), false, &subject()};
       previewed_ = change.operations(document);
       commit_and_wait(change);
-      if (change.stops && !change.detached_clone.empty()) warnings_.push_back(msg::service_lifecycle::detached(name()));
+      if (change.stops && change.detached != nullptr) warnings_.push_back(msg::service_lifecycle::detached(name()));
       return {};
     }
     if (before_.state == "disabled") return fail(msg::service_lifecycle::is_disabled(name()));
@@ -174,8 +163,10 @@ class Lifecycle final : public procedure::StepMachine {
   }
 
   Status plan_move(const cib::Document& document, const forecast::Conditions& conditions) {
-    // Everything else follows the address, even if that is in the group of another service.
-    procedure::MoveTarget target{top_level_id(document, subject().address_id), before_.node, request_.node.empty()};
+    procedure::MoveTarget target{subject().group_id, before_.node, request_.node.empty()};
+    // The group follows an address that is outside it, for example in the group of another service.
+    for (const auto& id : subject().address_ids)
+      if (const auto top = top_level_id(document, id); top != subject().group_id) target.resource = top;
     if (!target.away) {
       const auto node = edit::find_node(document, request_.node);
       if (!node) return pass(node.error());
@@ -198,18 +189,21 @@ class Lifecycle final : public procedure::StepMachine {
       // The order of the group also restarts the later units and the health checks.
       return restart(subject().unit_id, "");
     }
-    // A broken configuration thus ends the restart on a node that serves no clients.
+    // The node with the addresses is last, so a broken configuration ends the restart before it affects clients.
+    // A second attempt must not skip the node that has failed, because it would then stop a working copy.
+    if (before_.state != "running" && !procedure::failed_action(document, subject().clone_id, "start").empty())
+      return fail(not_running(state, before_));
     auto nodes = before_.unit_nodes;
     std::ranges::stable_partition(nodes, [&](const auto& node) { return node != before_.node; });
     info_.push_back(msg::service_lifecycle::rolling_restart_plan(name(), join(nodes, ", ")));
     // A shared address stays on its node. The health checks would move it while the units are down, so they stop too.
-    RoleEdit detach{{}, true, clone_to_detach(document, conditions)};
+    RoleEdit detach{{}, true, service_to_detach(document, conditions)};
     for (const auto& id : parts_)
       if (top_level_id(document, id) != subject().clone_id && !state.active(id).empty())
         detach.primitives.push_back(id);
-    const RoleEdit attach{detach.primitives, false, detach.detached_clone};
+    const RoleEdit attach{detach.primitives, false, detach.detached};
     for (const auto& node : nodes) {
-      const bool detaches = node == before_.node && !detach.detached_clone.empty();
+      const bool detaches = node == before_.node && detach.detached != nullptr;
       if (detaches) commit_and_wait(detach, attach.commit());
       if (auto added = restart(subject().clone_id, node); !added) return added;
       if (!detaches) continue;
@@ -235,25 +229,26 @@ class Lifecycle final : public procedure::StepMachine {
   }
 
   /// Returns what a start enables. An address in a foreign group is left out, because that whole group would start.
-  [[nodiscard]] ResourceIds own_resources(const cib::Document& document) const {
+  [[nodiscard]] Names own_resources(const cib::Document& document) const {
     auto ids = subject().primitives;
-    ids.push_back(subject().address_id);
+    ids.insert(ids.end(), subject().address_ids.begin(), subject().address_ids.end());
     std::erase_if(ids, [&](const std::string& id) {
       const auto top = top_level_id(document, id);
-      return top != id && top != subject().group_id && edit::has_address_agent(resource_or_empty(document, id));
+      return top != id && top != subject().group_id && edit::has_address_agent(resource_element(document, id));
     });
     return ids;
   }
 
-  /// Returns the clone of the service if other resources need the addresses that follow it, or an empty string.
-  [[nodiscard]] std::string clone_to_detach(const cib::Document& document,
-                                            const forecast::Conditions& conditions) const {
-    if (subject().clone_id.empty()) return {};
+  /// Returns the service if other resources need the addresses that follow its clone, and otherwise null.
+  [[nodiscard]] const Service* service_to_detach(const cib::Document& document,
+                                                 const forecast::Conditions& conditions) const {
+    if (subject().clone_id.empty()) return nullptr;
     // Another service counts even while it is stopped, because it could not start without the address.
     for (const auto& other : find_services(document))
-      if (other.definition.name != name() && other.address_id == subject().address_id) return subject().clone_id;
+      for (const auto& id : other.address_ids)
+        if (other.definition.name != name() && is_listed(subject().address_ids, id)) return &subject();
     const auto interrupted = interruptions(document, RoleEdit{parts_, true}.operations(document), conditions);
-    return interrupted && !interrupted->others.empty() ? subject().clone_id : "";
+    return interrupted && !interrupted->others.empty() ? &subject() : nullptr;
   }
 
   [[nodiscard]] Result<Interruptions> interruptions(const cib::Document& document,
@@ -267,8 +262,8 @@ class Lifecycle final : public procedure::StepMachine {
     Interruptions found;
     for (const auto& change : effects->changes) {
       const auto id = model::primitive_id_string(change.resource);
-      const auto primitive = resource_or_empty(document, id);
-      if (change.from.empty() || present.active(id).empty() || std::ranges::count(found.all, id) != 0 ||
+      const auto primitive = resource_element(document, id);
+      if (change.from.empty() || present.active(id).empty() || is_listed(found.all, id) ||
           cib::ResourceView(primitive).is_fence_device())
         continue;
       found.all.push_back(id);
@@ -310,7 +305,8 @@ class Lifecycle final : public procedure::StepMachine {
           warnings_.push_back(msg::service_lifecycle::recovered(name(), failure));
       info_.push_back(msg::service::runs_on(name(), join(status.unit_nodes, ", ")));
     }
-    if (!status.node.empty()) info_.push_back(msg::service::holds_address(status.node, found->definition.address));
+    for (const auto& address : found->definition.addresses)
+      if (!status.node.empty()) info_.push_back(msg::service::holds_address(status.node, address));
     return {};
   }
 
@@ -319,7 +315,7 @@ class Lifecycle final : public procedure::StepMachine {
   Mode mode_;
   bool has_begun_ = false, is_waiting_ = false;
   ServiceStatus before_;
-  ResourceIds parts_;  ///< the file system, the units and the health checks
+  Names parts_;  ///< the file system, the units and the health checks
   std::set<UserMessage> old_failures_;
   procedure::Sequence steps_;
   procedure::Operations previewed_;

@@ -75,7 +75,9 @@ def validate_response(method: str, target: str, request: Any, status: int, media
     if not target.startswith(PREFIX):
         return
     path, subject = target.removeprefix(PREFIX).partition("?")[0], f"response {status} to {method} {target}"
-    operation = operations().get((method, path)) or operations().get((method, path.partition("/")[0] + "/{name}"))
+    operation = operations().get((method, path)) or next(
+        (one for (verb, pattern), one in operations().items()
+         if verb == method and pattern.endswith("{name}") and path.startswith(pattern.removesuffix("{name}"))), None)
     errors = document()["components"]["responses"]
     responses = operation["responses"] if operation else errors
     assert str(status) in responses, f"the schema has no {subject}"

@@ -1,9 +1,11 @@
 // Declares the commands, and runs their procedure from cli/service/lifecycle.hpp.
 #include "cli/commands/service/lifecycle.hpp"
 
-#include "cli/commands/service/run.hpp"
+#include "cli/cluster_admin/service_procedure.hpp"
+#include "cli/cluster_admin/vip_cluster.hpp"
 #include "cli/service/lifecycle.hpp"
 #include "cli/session/planned_move.hpp"
+#include "cli/support/output.hpp"
 
 namespace relevo::cli::service_command {
 namespace {
@@ -15,7 +17,10 @@ Command action_command(const char* name, const char* summary, const char* detail
     const auto& operands = args.words();
     const auto mode = args.has("plan") ? service::Mode::preview : service::Mode::apply;
     const service::ActionRequest request{action, operands[0], operands.size() > 1 ? operands[1] : ""};
-    return run_or_preview(*service::lifecycle(request, session::check_planned_move, mode), mode);
+    auto cluster = cluster_admin::open_cluster();
+    if (!cluster) return print_error(cluster.error());
+    return cluster_admin::run_or_preview(*cluster, *service::lifecycle(request, session::check_planned_move, mode),
+                                         mode);
   };
   return {name, summary, run,
           Usage(takes_node ? "NAME [NODE]" : "NAME", 1, takes_node ? 2 : 1,

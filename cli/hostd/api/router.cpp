@@ -275,14 +275,13 @@ void Router::dispatch(const AuthenticatedUser& caller, const Call& call) {
       return start_or_stop_cluster(caller, call);
     case Endpoint::services:
       return get_services(service_call);
+    case Endpoint::service_logs:
+      return get_service_logs(service_call, name, call.target);
     case Endpoint::plan_service:
-      return plan_service_addition(service_call, call.body);
-    case Endpoint::add_service:
-      return authenticator_.may_change(caller) ? apply_service_addition(service_call, call.body) : ask_for_password();
-    case Endpoint::plan_service_removal:
-      return plan_service_removal(service_call, call.body);
-    case Endpoint::remove_service:
-      return authenticator_.may_change(caller) ? apply_service_removal(service_call, call.body) : ask_for_password();
+      return change_service(service_call, *call.match.route, call.body);
+    case Endpoint::change_service:
+      return authenticator_.may_change(caller) ? change_service(service_call, *call.match.route, call.body)
+                                               : ask_for_password();
     case Endpoint::roles:
       return authenticator_.list_roles(channel);
     case Endpoint::assign_role:

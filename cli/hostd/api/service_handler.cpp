@@ -9,11 +9,16 @@
 #include "cli/hostd/api/preview.hpp"
 #include "cli/hostd/api/procedure_runner.hpp"
 #include "cli/hostd/api/responses.hpp"
+#include "cli/service/lifecycle.hpp"
+#include "cli/service/logs.hpp"
 #include "cli/service/preconditions.hpp"
 #include "cli/service/procedure.hpp"
 #include "cli/service/removal.hpp"
 #include "cli/service/status.hpp"
 #include "cli/session/address_conflicts.hpp"
+#include "cli/session/planned_move.hpp"
+#include "common/base/assert.hpp"
+#include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/api.hpp"
@@ -21,6 +26,7 @@
 #include "common/message/codes/procedure.hpp"
 #include "common/message/codes/service_api.hpp"
 #include "resmgr/edit/lookup.hpp"
+#include "resmgr/model/secret.hpp"
 #include "resmgr/status/conditions.hpp"
 
 namespace relevo::cli::hostd::api {
@@ -29,35 +35,30 @@ namespace {
 using nlohmann::json;
 using service::Request;
 
-/// A string member of the request body, with its option in `relevo service add`.
+/// A member of the request body, with its option in `relevo service`.
+template <class Value>
 struct ServiceMember {
   const char* name;
   const char* option;
-  std::string Request::* value;
+  Value Request::* value;
 };
-constexpr std::array service_members{ServiceMember{"unit", "", &Request::unit},
-                                     ServiceMember{"vip", "--vip ", &Request::vip},
-                                     ServiceMember{"service_name", "--name ", &Request::name},
-                                     ServiceMember{"http", "--http ", &Request::http},
-                                     ServiceMember{"tcp", "--tcp ", &Request::tcp},
-                                     ServiceMember{"gateway", "--gateway ", &Request::gateway},
-                                     ServiceMember{"device", "--device ", &Request::device},
-                                     ServiceMember{"directory", "--directory ", &Request::directory},
-                                     ServiceMember{"fstype", "--fstype ", &Request::fstype},
-                                     ServiceMember{"start_timeout", "--start-timeout ", &Request::start_timeout}};
-
-Result<Request> service_request_of(const json& body) {
-  Request request;
-  for (const auto& member : service_members) {
-    const auto value = body.value(member.name, json(""));
-    if (!value.is_string()) return fail(ErrorKind::invalid, msg::api::request_string_expected(member.name));
-    request.*member.value = value.get<std::string>();
-  }
-  const auto everywhere = body.value("everywhere", json(false));
-  if (!everywhere.is_boolean()) return fail(ErrorKind::invalid, msg::service_api::boolean_expected("everywhere"));
-  request.everywhere = everywhere.get<bool>();
-  return request;
-}
+using TextMember = ServiceMember<std::string>;
+using ListMember = ServiceMember<Strings>;
+constexpr std::array text_members{TextMember{"service", "", &Request::service},
+                                  TextMember{"unit", "", &Request::unit},
+                                  TextMember{"vip", "--vip ", &Request::vip},
+                                  TextMember{"service_name", "--name ", &Request::name},
+                                  TextMember{"http", "--http ", &Request::http},
+                                  TextMember{"tcp", "--tcp ", &Request::tcp},
+                                  TextMember{"gateway", "--gateway ", &Request::gateway},
+                                  TextMember{"device", "--device ", &Request::device},
+                                  TextMember{"directory", "--directory ", &Request::directory},
+                                  TextMember{"fstype", "--fstype ", &Request::fstype},
+                                  TextMember{"start_timeout", "--start-timeout ", &Request::start_timeout},
+                                  TextMember{"stop_timeout", "--stop-timeout ", &Request::stop_timeout}};
+constexpr std::array list_members{ListMember{"units", "--unit ", &Request::units},
+                                  ListMember{"vips", "--vip ", &Request::vips},
+                                  ListMember{"checks", "--check ", &Request::checks}};
 
 Result<std::string> service_name_of(const json& body) {
   const auto name = body.value("service", json());
@@ -65,15 +66,46 @@ Result<std::string> service_name_of(const json& body) {
   return name.get<std::string>();
 }
 
-std::string addition_command(const Request& request) {
-  std::string command = "relevo service add";
-  for (const auto& member : service_members)
-    if (const auto& value = request.*member.value; !value.empty())
-      command += fmt::format(" {}{}", member.option, shell_argument(value));
-  return command + (request.everywhere ? " --everywhere" : "");
+/// Parses the body of an addition or an update, and validates its syntax.
+Result<Request> service_request_of(const json& body, bool is_update) {
+  if (const auto name = service_name_of(body); is_update && !name) return pass(name.error());
+  // An update treats an empty value as absent, so it would ignore an attempt to clear a setting in that way.
+  for (const auto& [name, value] : body.items())
+    if (is_update && name != "checks" && (value == json("") || value == json::array()))
+      return fail(ErrorKind::invalid, msg::service_api::member_empty(name));
+  Request request;
+  for (const auto& member : text_members)
+    if (!decode_into(body.value(member.name, json("")), request.*member.value))
+      return fail(ErrorKind::invalid, msg::api::request_string_expected(member.name));
+  for (const auto& member : list_members) {
+    const auto list = body.value(member.name, json::array());
+    if (!decode_into(list, request.*member.value) || list.size() != (request.*member.value).size())
+      return fail(ErrorKind::invalid, msg::service_api::list_expected(member.name));
+  }
+  if (is_update && body.contains("checks") && request.checks.empty()) request.checks = {service::no_value};
+  if (!decode_into(body.value("everywhere", json(false)), request.everywhere))
+    return fail(ErrorKind::invalid, msg::service_api::boolean_expected("everywhere"));
+  request.no_everywhere = is_update && body.contains("everywhere") && !request.everywhere;
+  edit::EditResult mistakes;
+  (void)service::parse_request(request, mistakes);
+  if (!mistakes.errors.empty()) return fail(ErrorKind::invalid, join_messages(mistakes.errors, "\n"));
+  return request;
 }
 
-std::string removal_command(const std::string& name) { return "relevo service remove " + shell_argument(name); }
+std::string settings_command(const Request& request) {
+  const bool is_addition = request.service.empty();
+  std::string operands, options;
+  const auto append = [&](std::string_view option, const std::string& value) {
+    if (!value.empty()) (option.empty() ? operands : options) += fmt::format(" {}{}", option, shell_argument(value));
+  };
+  for (const auto& member : text_members) append(member.option, request.*member.value);
+  for (const auto& member : list_members)
+    for (const auto& value : request.*member.value)
+      append(is_addition && member.value == &Request::units ? "" : member.option, value);
+  if (request.everywhere) options += " --everywhere";
+  if (request.no_everywhere) options += " --no-everywhere";
+  return fmt::format("relevo service {}{}{}", is_addition ? "add" : "update", operands, options);
+}
 
 using OnEnd = std::function<void(const ProcedureResult&)>;
 
@@ -84,22 +116,13 @@ void run_procedure(const ServiceCall& call, std::unique_ptr<procedure::StepMachi
       ->start();
 }
 
-/// Validates the request, and runs an addition.
-void run_addition(const ServiceCall& call, const Request& request, service::Mode mode, OnEnd on_end) {
-  edit::EditResult mistakes;
-  (void)service::parse_request(request, mistakes);
-  if (!mistakes.errors.empty())
-    return call.channel.answer(error_response(Error(join_messages(mistakes.errors, "\n"), ErrorKind::invalid)));
-  service::Environment environment{call.changes.agents(), session::address_checker(call.services.root.prefix)};
-  run_procedure(call, service::addition(request, std::move(environment), mode), std::move(on_end));
-}
-
-/// Returns the function that sends the result of an addition or a removal.
+/// Returns the function that sends the result of a procedure.
 OnEnd result_sender(const ResponseChannel& channel, const std::string& command) {
   return [channel, command](const ProcedureResult& result) {
     if (result.last.kind == service::Step::Kind::failed) {
       // The client may have lost its connection with the virtual IP, so the error is also logged.
-      log::write(Level::error, msg::procedure::log_failed(command, result.last.error.reason));
+      log::write(Level::error,
+                 model::without_embedded_secrets(msg::procedure::log_failed(command, result.last.error.reason)));
       return channel.answer(error_response(result.last.error));
     }
     MessageIndex index;
@@ -120,8 +143,12 @@ Result<Preview> service_preview(const ServiceCall& call, const cib::Document& do
 /// Returns whether each node has passed its checks.
 json node_checks_json(const Request& request, const ProcedureResult& result) {
   edit::EditResult ignored;
-  const auto reports = service::decode_reports(result.node_answer, edit::node_names(*result.read->document));
-  const auto differences = service::compare_nodes(service::parse_request(request, ignored), reports);
+  const auto& document = *result.read->document;
+  const auto current = service::service_of(document, request).value_or(service::Service());
+  const auto wanted = service::parse_request(request, ignored, current.definition);
+  auto reports = service::decode_reports(result.node_answer, edit::node_names(document));
+  service::judge_legacy_nodes(request, wanted, reports);
+  const auto differences = service::compare_nodes(wanted, reports);
   auto checks = json::array();
   for (const auto& [node, report] : reports) {
     const bool differs = std::ranges::any_of(
@@ -131,66 +158,128 @@ json node_checks_json(const Request& request, const ProcedureResult& result) {
   return checks;
 }
 
-Result<json> addition_preview(const ServiceCall& call, const Request& request, const ProcedureResult& result) {
+/// `request` is set for the procedures that check the nodes.
+Result<json> procedure_preview(const ServiceCall& call, const std::string& command,
+                               const std::optional<Request>& request, const ProcedureResult& result) {
   const bool has_failed = result.last.kind == service::Step::Kind::failed;
+  // The state of the service makes the action invalid. It is not a failure of the server.
+  if (has_failed && !request && result.last.error.kind == ErrorKind::failed)
+    return fail(ErrorKind::invalid, result.last.error.reason);
   if (has_failed && (result.node_answer.empty() || result.read->is_outdated)) return pass(result.last.error);
   PlannedChange planned;
-  planned.equivalent_command = addition_command(request);
+  planned.equivalent_command = command;
   planned.warnings = result.last.warnings;
   auto preview = service_preview(call, *result.read->document, result.read->conditions, result.last.edit.operations,
                                  std::move(planned));
   if (!preview) return pass(preview.error());
   auto& body = preview->body;
-  body["checks"] = node_checks_json(request, result);
+  if (request && !result.node_answer.empty()) body["checks"] = node_checks_json(*request, result);
   body["messages"] = preview->index.add_all(result.last.info);
   if (has_failed) body.update({{"refusal", preview->index.add(result.last.error.reason)}, {"in_force", false}});
   return preview->index.with_said(std::move(body));
 }
 
-}  // namespace
-
-void get_services(const ServiceCall& call) {
-  call.changes.respond_with_query(call.channel, [now = io::local_time(call.services.loop.wall())](const auto& read) {
-    auto list = json::array();
-    for (const auto& one : service::list_services(read.document, now)) list.push_back(service::to_json(one));
-    return json{{"services", std::move(list)}};
+/// Runs a procedure that was created with `mode`, and responds with its preview or its result.
+void preview_or_apply(const ServiceCall& call, std::unique_ptr<procedure::StepMachine> procedure, service::Mode mode,
+                      const std::string& command, const std::optional<Request>& request = {}) {
+  if (mode == service::Mode::apply)
+    return run_procedure(call, std::move(procedure), result_sender(call.channel, command));
+  run_procedure(call, std::move(procedure), [=](const ProcedureResult& result) {
+    call.changes.answer_without_cluster(call.channel,
+                                        [=] { return procedure_preview(call, command, request, result); });
   });
 }
 
-void plan_service_addition(const ServiceCall& call, const json& body) {
-  const auto request = service_request_of(body);
+void change_service_settings(const ServiceCall& call, const json& body, bool is_update, service::Mode mode) {
+  const auto request = service_request_of(body, is_update);
   if (!request) return call.channel.answer(error_response(request.error()));
-  run_addition(call, *request, service::Mode::preview, [call, request = *request](const ProcedureResult& result) {
-    call.changes.answer_without_cluster(call.channel, [=] { return addition_preview(call, request, result); });
-  });
+  if (mode == service::Mode::apply)
+    log::write(Level::notice,
+               msg::http_api::log_admin_request(call.caller.session.user, is_update ? "services/update" : "services"));
+  const service::Environment environment{call.changes.agents(), session::address_checker(call.services.root.prefix)};
+  preview_or_apply(call,
+                   is_update ? service::update(request->service, *request, environment, mode)
+                             : service::addition(*request, environment, mode),
+                   mode, settings_command(*request), *request);
 }
 
-void apply_service_addition(const ServiceCall& call, const json& body) {
-  const auto request = service_request_of(body);
-  if (!request) return call.channel.answer(error_response(request.error()));
-  log::write(Level::notice, msg::http_api::log_admin_request(call.caller.session.user, "services"));
-  run_addition(call, *request, service::Mode::apply, result_sender(call.channel, addition_command(*request)));
-}
-
-void plan_service_removal(const ServiceCall& call, const json& body) {
-  const auto name = service_name_of(body);
-  if (!name) return call.channel.answer(error_response(name.error()));
+void remove_service(const ServiceCall& call, const std::string& name, const std::string& command, service::Mode mode) {
+  if (mode == service::Mode::apply) return preview_or_apply(call, service::removal(name), mode, command);
   const auto now = io::local_time(call.services.loop.wall());
-  call.changes.respond_with_query(call.channel, [call, now, name = *name](const ParsedSnapshot& read) -> Result<json> {
+  call.changes.respond_with_query(call.channel, [=](const ParsedSnapshot& read) -> Result<json> {
     const auto found = service::find_service(read.document, name);
     if (!found) return pass(found.error());
     PlannedChange planned;
-    planned.equivalent_command = removal_command(name);
+    planned.equivalent_command = command;
     auto preview = service_preview(call, read.document, status::conditions_of(read.snapshot, call.services.root, now),
                                    service::delete_service(read.document, *found), std::move(planned));
     return preview ? Result<json>(std::move(preview->body)) : pass(preview.error());
   });
 }
 
-void apply_service_removal(const ServiceCall& call, const json& body) {
-  const auto name = service_name_of(body);
+void respond_with_logs(const ServiceCall& call, const service::LogQueries& queries) {
+  const auto on_replies = [call, queries](unsigned status, const json& replies) {
+    if (status != 200) return call.channel.answer(error_response(status, "host", Reply{status, replies}.reason()));
+    call.changes.answer_without_cluster(call.channel, [queries, replies] {
+      const auto merged = service::merge_logs(queries, replies);
+      MessageIndex index;
+      json body{{"entries", encode(merged.entries)}, {"problems", index.add_all(merged.problems)}};
+      return index.with_said(std::move(body));
+    });
+  };
+  call.services.execute(call.caller.session.user, ops.service_logs.local_name, {{"requests", encode(queries)}},
+                        on_replies);
+}
+
+}  // namespace
+
+void get_services(const ServiceCall& call) {
+  const auto now = io::local_time(call.services.loop.wall());
+  // A health check can contain a password. An administrator needs it to edit the check, and can also export it.
+  call.changes.respond_with_query(call.channel, [now, hides = call.caller.role != Role::admin](const auto& read) {
+    auto list = json::array();
+    for (auto& one : service::list_services(read.document, now)) {
+      for (auto& check : one.service.definition.checks)
+        if (hides) check.argument = model::without_embedded_secrets(std::string_view(check.argument));
+      list.push_back(service::to_json(one));
+    }
+    return json{{"services", std::move(list)}};
+  });
+}
+
+void get_service_logs(const ServiceCall& call, const std::string& name, const Target& target) {
+  using Queries = Result<service::LogQueries>;
+  const service::LogOptions options{name, std::string(target.value("lines")), std::string(target.value("since")),
+                                    std::string(target.value("node"))};
+  call.changes.fetch_snapshot([call, options](const Result<resmgr::Snapshot>& snapshot) {
+    call.changes.offload<Queries>(
+        [snapshot, options, now = io::local_time(call.services.loop.wall())]() -> Queries {
+          const auto read = snapshot.and_then(parse_snapshot);
+          return read ? service::log_queries(read->document, options, now) : pass(read.error());
+        },
+        [call](const Queries& queries) {
+          queries ? respond_with_logs(call, *queries) : call.channel.answer(error_response(queries.error()));
+        });
+  });
+}
+
+void change_service(const ServiceCall& call, const Route& route, const json& body) {
+  const auto mode = route.effect == Effect::changes ? service::Mode::apply : service::Mode::preview;
+  // The path is `services[/VERB][/plan]`.
+  const auto path = split(route.path, '/');
+  const std::string verb = path.size() == 1 || path[1] == "plan" ? "add" : path[1];
+  if (verb == "add" || verb == "update") return change_service_settings(call, body, verb == "update", mode);
+  auto name = service_name_of(body);
+  std::string node;
+  if (!decode_into(body.value("node", json("")), node))
+    name = fail(ErrorKind::invalid, msg::api::request_string_expected("node"));
   if (!name) return call.channel.answer(error_response(name.error()));
-  run_procedure(call, service::removal(*name), result_sender(call.channel, removal_command(*name)));
+  const auto command = fmt::format("relevo service {} {}{}", verb, shell_argument(*name),
+                                   node.empty() ? "" : " " + shell_argument(node));
+  if (verb == "remove") return remove_service(call, *name, command, mode);
+  const auto action = service::action_named(verb);
+  RELEVO_ASSERT(action.has_value(), "the route {} has no action", route.path);
+  preview_or_apply(call, service::lifecycle({*action, *name, node}, session::check_planned_move, mode), mode, command);
 }
 
 }  // namespace relevo::cli::hostd::api

@@ -1,4 +1,4 @@
-// Handles the routes that list, add and remove services. The procedures are those of `relevo service` (cli/service).
+// Handles the routes below `services`. The procedures are those of `relevo service` (cli/service).
 #pragma once
 
 #include <string>
@@ -6,6 +6,7 @@
 #include <nlohmann/json_fwd.hpp>
 
 #include "cli/hostd/api/change_handler.hpp"
+#include "cli/hostd/api/routes.hpp"
 
 namespace relevo::cli::hostd::api {
 
@@ -20,13 +21,9 @@ struct ServiceCall {
 
 /// Handles `GET services`.
 void get_services(const ServiceCall& call);
-/// Handles `POST services/plan`: checks all nodes, and changes nothing.
-void plan_service_addition(const ServiceCall& call, const nlohmann::json& body);
-/// Handles `POST services`. Responds when the service runs, or when the addition has failed and was reverted.
-void apply_service_addition(const ServiceCall& call, const nlohmann::json& body);
-/// Handles `POST services/remove/plan`.
-void plan_service_removal(const ServiceCall& call, const nlohmann::json& body);
-/// Handles `POST services/remove`. Responds when the resources are stopped and deleted.
-void apply_service_removal(const ServiceCall& call, const nlohmann::json& body);
+/// Handles `GET services/logs/NAME`.
+void get_service_logs(const ServiceCall& call, const std::string& name, const Target& target);
+/// Handles a POST route. One that ends in `/plan` changes nothing. The others respond with the verified result.
+void change_service(const ServiceCall& call, const Route& route, const nlohmann::json& body);
 
 }  // namespace relevo::cli::hostd::api

@@ -5,9 +5,11 @@ namespace relevo::cli::hostd::api {
 
 std::span<const Route> routes() {
   using resmgr::Right;
-  static const std::vector<std::string_view> service_members{"unit",   "vip",           "service_name", "http",
-                                                             "tcp",    "gateway",       "device",       "directory",
-                                                             "fstype", "start_timeout", "everywhere"};
+  const auto with_settings = [](std::vector<std::string_view> members) {
+    members.insert(members.end(), {"service_name", "http", "tcp", "gateway", "device", "directory", "fstype",
+                                   "start_timeout", "everywhere", "stop_timeout", "units", "vips", "checks"});
+    return members;
+  };
   // `apply` and `PUT config` need only Right::read here, because the resource manager checks each changed element.
   // clang-format off
   static const std::vector<Route> all{
@@ -69,14 +71,37 @@ std::span<const Route> routes() {
        "Plan", "Preview a request to cluster/stop", {"nodes", "check_quorum"}},
       {Endpoint::services, "GET", "services", Role::viewer, Right::read, Effect::reads,
        "Services", "List the services"},
-      // The checks and the addition run as root on every node, which no ACL can permit.
+      // A journal can contain secrets, and no ACL can filter it.
+      {Endpoint::service_logs, "GET", "services/logs/", Role::admin, Right::exempt, Effect::reads,
+       "ServiceLog", "Get the journal of a service from all nodes", {}, {"lines", "since", "node"}},
+      // The node checks and a health check's command run as root on every node, which no ACL can permit.
       {Endpoint::plan_service, "POST", "services/plan", Role::admin, Right::exempt, Effect::reads,
-       "Plan", "Check the nodes, and preview a new service", service_members},
-      {Endpoint::add_service, "POST", "services", Role::admin, Right::exempt, Effect::changes,
-       "ServiceResult", "Make a systemd unit highly available", service_members},
-      {Endpoint::plan_service_removal, "POST", "services/remove/plan", Role::viewer, Right::read, Effect::reads,
+       "Plan", "Check the nodes, and preview a new service", with_settings({"unit", "vip"})},
+      {Endpoint::change_service, "POST", "services", Role::admin, Right::exempt, Effect::changes,
+       "ServiceResult", "Make a systemd unit highly available", with_settings({"unit", "vip"})},
+      {Endpoint::plan_service, "POST", "services/update/plan", Role::admin, Right::exempt, Effect::reads,
+       "Plan", "Check the nodes, and preview new settings of a service", with_settings({"service"})},
+      {Endpoint::change_service, "POST", "services/update", Role::admin, Right::exempt, Effect::changes,
+       "ServiceResult", "Change the settings of a service", with_settings({"service"})},
+      {Endpoint::plan_service, "POST", "services/move/plan", Role::viewer, Right::read, Effect::reads,
+       "Plan", "Preview the move of a service", {"service", "node"}},
+      {Endpoint::change_service, "POST", "services/move", Role::operating, Right::read, Effect::changes,
+       "ServiceResult", "Move a service", {"service", "node"}},
+      {Endpoint::plan_service, "POST", "services/restart/plan", Role::viewer, Right::read, Effect::reads,
+       "Plan", "Preview the restart of a service", {"service"}},
+      {Endpoint::change_service, "POST", "services/restart", Role::operating, Right::read, Effect::changes,
+       "ServiceResult", "Restart a service", {"service"}},
+      {Endpoint::plan_service, "POST", "services/stop/plan", Role::viewer, Right::read, Effect::reads,
+       "Plan", "Preview the stop of a service", {"service"}},
+      {Endpoint::change_service, "POST", "services/stop", Role::operating, Right::read, Effect::changes,
+       "ServiceResult", "Stop a service", {"service"}},
+      {Endpoint::plan_service, "POST", "services/start/plan", Role::viewer, Right::read, Effect::reads,
+       "Plan", "Preview the start of a service", {"service"}},
+      {Endpoint::change_service, "POST", "services/start", Role::operating, Right::read, Effect::changes,
+       "ServiceResult", "Start a service", {"service"}},
+      {Endpoint::plan_service, "POST", "services/remove/plan", Role::viewer, Right::read, Effect::reads,
        "Plan", "Preview the removal of a service", {"service"}},
-      {Endpoint::remove_service, "POST", "services/remove", Role::admin, Right::read, Effect::changes,
+      {Endpoint::change_service, "POST", "services/remove", Role::admin, Right::read, Effect::changes,
        "ServiceResult", "Stop a service and delete its resources", {"service"}},
       {Endpoint::roles, "GET", "roles", Role::admin, Right::exempt, Effect::reads,
        "Roles", "List the assigned roles"},

@@ -30,6 +30,8 @@ export function request(path: string, signal: AbortSignal, body?: object): Promi
   const headers: Record<string, string> = { "X-Relevo-Key": keyNow() };
   const upload = body instanceof Upload ? body : null;
   if (body) headers["Content-Type"] = upload ? "application/yaml" : "application/json";
+  // A browser repeats a request whose connection was reset, and a restart can move the address of this page.
+  if (path === "services/restart") headers["Idempotency-Key"] = crypto.randomUUID();
   if (upload?.etag) headers["If-Match"] = upload.etag;
   return fetch(BASE + path, {
     method: upload ? "PUT" : body ? "POST" : "GET",

@@ -10,6 +10,7 @@ export interface InputSpec {
   label: Word;
   hint?: Word;
   isOptional?: boolean;
+  isMultiline?: boolean;
   /** The allowed values, each with its label. */
   choices?: [string, string][];
   /** The default value. Without it, the first choice is the default. */

@@ -256,14 +256,32 @@ export interface Plan {
   confirm_name: string;
   /** Why the request would be refused. */
   refusal?: string;
-  /** Only for a new service: the result of each node's checks, and the changes to its units. */
+  /** Only for a service: the result of each node's checks, and the changes to its units. */
   checks?: { node: string; passed: boolean }[];
   messages?: string[];
 }
 
-/** A request that adds or removes a service. */
+/** An element of `relevo service list --json`. */
+export interface Service {
+  name: string;
+  state: "running" | "degraded" | "disabled" | "stopped";
+  /** The node that has the virtual IPs. */
+  node: string | null;
+  unit_nodes: string[];
+  units: { name: string; members: string[] }[];
+  addresses: string[];
+  checks: string[];
+  everywhere: boolean;
+  guarded: boolean;
+  file_system: { device: string; directory: string; fstype: string } | null;
+  gateway: string | null;
+  start_timeout: string | null;
+  stop_timeout: string | null;
+}
+
+/** A request to a service route. */
 export interface ServiceChange {
-  path: "services" | "services/remove";
+  action: "add" | "update" | "remove" | "move" | "restart" | "stop" | "start";
   name: string;
   body: object;
 }

@@ -10,7 +10,7 @@ import zlib
 from translations import patterns_by_language
 
 # Everything that a browser loads, compressed: the page must also arrive where the network is in trouble.
-BUDGET = 116 * 1024
+BUDGET = 108 * 1024
 FILES = [
     ("/manage", "index.html", "text/html; charset=utf-8"),
     ("/manage/app.js", "app.js", "text/javascript; charset=utf-8"),

@@ -3,7 +3,7 @@ import type { Order, Said, ServiceChange, Session, State } from "./model";
 import type { FormSpec } from "./form_spec";
 import { redraw } from "./redraw";
 
-const views = ["overview", "resources", "nodes", "constraints", "fencing", "events", "failovers", "settings", "resource", "new"] as const;
+const views = ["overview", "resources", "nodes", "constraints", "fencing", "events", "failovers", "doctor", "settings", "resource", "new", "logs"] as const;
 export type ViewName = (typeof views)[number];
 /** The addresses of earlier releases, which may be in bookmarks. */
 const formerNames = new Map([["now", "overview"], ["map", "nodes"], ["timeline", "events"]]);
@@ -19,7 +19,7 @@ export interface App {
   /** What the server's clock is ahead of ours. Unit: s. */
   ahead: number;
   view: ViewName;
-  /** The resource that the view is about, or the tab of the settings. */
+  /** The resource or service that the view is about, or the tab of the settings. */
   about: string;
   /** The change that is being looked at. */
   order: Order | null;
@@ -29,7 +29,7 @@ export interface App {
   faults: { order: Order; fields: Record<string, Said> } | null;
   /** The node on which the cluster shall be started or stopped. */
   power: { node: string; verb: "start" | "stop" } | null;
-  /** The service that is being added or removed. */
+  /** The service that is being changed. */
   service: ServiceChange | null;
   /** The dialog that collects the values of a change. It is hidden during the preview. */
   form: FormSpec | null;
@@ -103,13 +103,13 @@ export function forgetFault(name: string) {
 }
 
 export function readAddress() {
-  const [name = "", about = ""] = location.hash.replace(/^#\/?/, "").split("/");
+  const [name = "", about = ""] = location.hash.replace(/^#\/?/, "").replace(/^settings\/doctor$/, "doctor").split("/");
   let decoded = "";
   try {
     decoded = decodeURIComponent(about);
   } catch {
     // A mistyped address leads to the first view.
   }
-  const view = views.find((one) => one === (formerNames.get(name) ?? name) && (one !== "resource" || decoded)) ?? "overview";
+  const view = views.find((one) => one === (formerNames.get(name) ?? name) && ((one !== "resource" && one !== "logs") || decoded)) ?? "overview";
   change({ view, about: decoded, ...noSheets });
 }

@@ -13,14 +13,17 @@ def routes(get: str = "", post: str = "", put: str = "") -> set[tuple[str, str]]
     return {(method, path) for method, paths in (("GET", get), ("POST", post), ("PUT", put)) for path in paths.split()}
 
 
+SERVICE_ACTIONS = [f"services/{action}" for action in ("move", "restart", "stop", "start")]
+SERVICE_PLANS = [f"{path}/plan" for path in SERVICE_ACTIONS]
 PUBLIC = routes("about openapi.json", "login")
 OWN_SESSION = PUBLIC | routes("me", "me confirm logout")
 FILTERED = routes("state live events placement explain/{name} resource/{name} constraints properties fencing alerts agents agents/{name} services",
-                  "plan cluster/stop/plan services/remove/plan")
+                  "plan cluster/stop/plan services/remove/plan " + " ".join(SERVICE_PLANS))
 VIEWER = OWN_SESSION | FILTERED | routes("doctor latency")
-OPERATING = VIEWER | routes(post="apply")
+OPERATING = VIEWER | routes(post="apply " + " ".join(SERVICE_ACTIONS))
 ADMIN = OPERATING | routes("config roles hosts tokens", "cluster/start cluster/stop roles hosts tokens tokens/revoke services services/plan services/remove", "config")
-ACL_ADMIN = OWN_SESSION | FILTERED | routes("config hosts", "apply services/remove", "config")
+ADMIN |= routes("services/logs/{name}", "services/update services/update/plan")
+ACL_ADMIN = OWN_SESSION | FILTERED | routes("config hosts", "apply services/remove " + " ".join(SERVICE_ACTIONS), "config")
 SESSION_ONLY = routes(post="me confirm logout hosts tokens")
 OPERATOR_CHANGES = set("standby unstandby maintenance unmaintenance move switchover ban clear cleanup enable disable restart cluster_maintenance cluster_unmaintenance".split())
 PCSD_READS = {"check_auth", "check_host", "status", "get_quorum_info", "get_corosync_conf"}
@@ -39,6 +42,9 @@ REQUESTS: dict[str, tuple[Any, str]] = {
     "services/plan": ({"unit": "nginx", "vip": "192.0.2.1", "everywhere": "yes"}, "400 invalid"),
     "services/remove": ({"service": "missing"}, "404 not_found"),
     "services/remove/plan": ({"service": "missing"}, "404 not_found"),
+    "services/update": ({"service": "missing", "checks": ["command /bin/true", 1]}, "400 invalid"),
+    "services/update/plan": ({"service": "missing", "gateway": ""}, "400 invalid"),
+    **{path: ({"service": "missing"}, "404 not_found") for path in SERVICE_ACTIONS + SERVICE_PLANS},
     "roles": ({"user": "unused", "role": ""}, "200"),
     "tokens": ({"name": "unused", "role": "viewer"}, "200"),
     "tokens/revoke": ({"name": "missing"}, "404 not_found"),
@@ -54,6 +60,8 @@ def set_up(lab: Lab) -> None:
         echo 'compat-pcsd: yes' > /etc/relevo/hostd.conf
         pcs resource create shop ocf:pacemaker:Dummy
         pcs resource create {DENIED} ocf:pacemaker:Dummy fake={DENIED}-value
+        pcs resource create worker systemd:worker meta relevo-service=worker --disabled --force
+        pcs resource create worker-check ocf:relevo:healthcheck 'relevo_check=command /bin/true password=sesame' meta relevo-service=worker --disabled --force
         pcs acl role create shop-admin read xpath /cib write id shop deny id {DENIED} deny xpath //acls
         pcs acl user create alice shop-admin
         pcs acl user create vera shop-admin
@@ -64,7 +72,7 @@ def check_matrix(callers: dict[str, tuple[Caller, set[tuple[str, str]]]], hidden
     wrong = []
     # The logout comes last. For each route, a valid token resets the rate limit that the revoked one would reach.
     for method, path in sorted(api_schema.operations(), key=lambda route: route[1] == "logout"):
-        body, success = (None, "200") if method == "GET" else REQUESTS.get(path, ({}, "200"))
+        body, success = (None, "404 not_found" if "logs" in path else "200") if method == "GET" else REQUESTS.get(path, ({}, "200"))
         target = path.format(name="ocf:pacemaker:Dummy" if path.startswith("agents") else "shop")
         for name, (caller, allowed) in callers.items():
             if path == "login":
@@ -95,6 +103,8 @@ def check_roles(lab: Lab, client: Client) -> None:
         callers[f"{role} token"] = with_new_token(lab, client, role, role), allowed - SESSION_ONLY
     before = changes(lab)
     check_matrix(callers)
+    expect([role for role in ("viewer", "operating", "admin") if "sesame" in callers[role][0].send("services").body] == ["admin"],
+           "only an admin sees the password in a health check")
     check_change_roles(callers["operating token"][0])
     expect(client.api("login", {"user": "stranger", "password": PASSWORD}, to=ONE).status == 401, "an account without a role cannot log in")
     expect(changes(lab) == before, "the refused requests changed nothing")
@@ -119,6 +129,7 @@ def check_acl_changes(lab: Lab, caller: Caller) -> None:
     before = changes(lab)
     for action, members in (("disable", {"resource": "VIP"}), ("cleanup", {"resource": "VIP"}), ("standby", {"node": "nodo2"}), ("fence_confirm", {"node": "nodo2"})):
         expect(outcome(caller.send("apply", caller.planned(action, **members))) == "403 permission", f"the ACLs refuse '{action}' despite the admin role")
+    expect(outcome(caller.send("services/start", {"service": "worker"})) == "403 permission", "the ACLs apply to the actions on a service")
     expect(outcome(caller.send("config", "relevo: 1\nproperties: {enable-acl: false}\n", method="PUT")) == "403 permission", "the ACLs apply to PUT config")
     expect({caller.send(f"{path}/{DENIED}").status for path in ("resource", "explain")} == {404}, "a denied resource is not found")
     expect(DENIED not in caller.send("state", Accept="text/plain").body, "the text status omits the denied resource")

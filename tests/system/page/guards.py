@@ -86,7 +86,7 @@ def check_text(lab, client, login):
 
 
 def check_roles(lab, client, admin, routes):
-    source = {(method, path.format(name="NAME" if path.startswith("agents") else "ID")): operation["x-role"]
+    source = {(method, path.format(name="NAME" if path.startswith(("agents", "services")) else "ID")): operation["x-role"]
               for (method, path), operation in api_schema.operations().items()}
     expect(source == routes, f"11: the guide has each address with its role {sorted(set(source.items()) ^ set(routes.items())) or ''}")
     expect(client.api("roles", {"user": "vera", "role": "viewer"}, admin).status == 200, "an admin lets somebody look")

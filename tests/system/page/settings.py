@@ -78,6 +78,10 @@ def edits_constraints(lab: Lab, browser: Chromium) -> None:
 
 def edits_fencing_levels(lab: Lab, browser: Chromium) -> None:
     lab.sh("nodo1", "pcs", "stonith", "create", "power", "fence_relevo_lab", "--wait")
+    go(browser, "resources")
+    browser.wait_text("nodo", "[data-resource=power] .target")
+    expect(browser.text("[data-resource=power] .target + td") == "", "a fence device has no expected downtime")
+    expect(browser.text(".heading .main") == "New service...", "the main button adds a service")
     go(browser, "fencing")
     browser.click_text("Add level...")
     submit_form(browser, target="nodo2.example.com", level="2", devices="power")
@@ -164,11 +168,13 @@ def shows_blocked_takeover(lab: Lab, browser: Chromium) -> None:
 
 
 def shows_doctor_findings(lab: Lab, browser: Chromium) -> None:
-    go(browser, "settings/doctor")
+    go(browser, "doctor")
     findings = json.loads(lab.sh("nodo1", "relevo", "doctor", "--json", check=False))["findings"]
     shown = browser.run("[...document.querySelectorAll('.findings tbody th > .name')].map((one) => one.innerText)")
     expect(len(shown) > 0 and set(shown) == {one["id"] for one in findings}, "the web UI lists the same checks as 'relevo doctor'")
     expect(browser.run("!document.querySelector('.findings tbody tr:first-child .good')"), "a problem is listed first")
+    expect(browser.run("getComputedStyle(document.querySelector('.findings thead th:last-child')).overflowWrap") != "anywhere",
+           "a column is at least as wide as its heading")
 
 
 def settings() -> None:

@@ -11,8 +11,8 @@ from kit import OWN, cluster
 from labkit import Lab, expect, main
 from reading import go
 
-VIEWS = ("overview", "resources", "nodes", "constraints", "fencing", "events", "failovers", "resource/web", "new",
-         *(f"settings/{tab}" for tab in ("properties", "alerts", "users", "tokens", "hosts", "backup", "doctor")))
+VIEWS = ("overview", "resources", "nodes", "constraints", "fencing", "events", "failovers", "doctor", "resource/web", "new",
+         *(f"settings/{tab}" for tab in ("properties", "alerts", "users", "tokens", "hosts", "backup")))
 LOOKS = (("light", "light", (1280, 1030)), ("dark", "dark", (1280, 1030)), ("phone", "light", (360, 740)))
 
 SETUP = """
@@ -49,7 +49,7 @@ def record_takeover_checks(lab: Lab) -> None:
 
 
 def old_addresses_still_work(browser: Chromium) -> None:
-    for old, title in (("map", "Nodes"), ("now", "Overview"), ("timeline/VIP", "Events")):
+    for old, title in (("map", "Nodes"), ("settings/doctor", "Doctor"), ("now", "Overview"), ("timeline/VIP", "Events")):
         browser.run(f"location.hash = '#/{old}'")
         browser.wait_text(title, ".sidebar [aria-current]")
     expect(browser.run("document.querySelector('.filters input').value") == "VIP", "the addresses of earlier releases open the same views")

@@ -74,7 +74,8 @@ def check_everywhere(lab: Lab) -> None:
     [holder] = lab.owners(PROXY_ADDRESS)
     expect(holder != standby and processes(lab, "proxy") == before, "only the address of a service that runs everywhere moves")
     shell(lab, standby, "touch /run/proxy.broken")
-    service(lab, "restart proxy", standby, fails=True)
+    for _ in range(2):
+        service(lab, "restart proxy", standby, fails=True)
     expect(processes(lab, "proxy") == {holder: before[holder]}, "a restart that fails on the standby leaves the serving copy alone")
     service(lab, "stop proxy")
     expect(not processes(lab, "proxy") and not lab.owners(PROXY_ADDRESS), "a stop ends all copies")

@@ -6,9 +6,10 @@ import type { Move, Phases, Placement } from "../model";
 import { Badge, Facts, Loaded, Panel } from "../parts/layout";
 import { NodeName, ResourceName } from "../parts/names";
 import type { Query } from "../parts/query";
-import { primitiveId } from "../parts/resources";
+import { isFenceDevice, primitiveId } from "../parts/resources";
 import { Table, type Column } from "../parts/table";
 import { Told } from "../parts/told";
+import { app } from "../store";
 import { clock, duration, say, type Word } from "../words";
 
 const phaseNames = ["detection", "fencing", "stop", "start"] as const;
@@ -42,6 +43,12 @@ export const MoveFacts = ({ move, heading }: { move: Move; heading?: string }) =
   </Fragment>
 );
 
+/** The move of a fence device interrupts nothing. */
+function withoutFenceDevices(moves: Placement["moves"]) {
+  const devices = new Set(app.state!.resources.filter(isFenceDevice).map((one) => one.id));
+  return moves.filter((one) => !devices.has(primitiveId(one.resource)));
+}
+
 interface Props {
   query: Query<Placement>;
   /** Selects the resources by their ID. */
@@ -53,7 +60,7 @@ export const FailoverPanel = ({ query, includes = () => true, pageSize }: Props)
   <Panel id="failovers" title="kind.move">
     <Loaded query={query}>
       {({ moves }) => (
-        <Table name="failovers" rows={moves.filter((one) => includes(primitiveId(one.resource)))} pageSize={pageSize} empty="failovers.none"
+        <Table name="failovers" rows={withoutFenceDevices(moves).filter((one) => includes(primitiveId(one.resource)))} pageSize={pageSize} empty="failovers.none"
           keyOf={(move) => `${move.at} ${move.resource} ${move.to}`} columns={[
             ["column.resource", (move) => <Fragment><ResourceName of={move.resource} /><small><Route move={move} /></small></Fragment>],
             ["column.time", (move) => clock(move.at, true), "time"],

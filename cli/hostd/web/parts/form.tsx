@@ -9,7 +9,7 @@ export const openForm = (form: FormSpec) => change({ form });
 export const choicesOf = (values: string[]) => values.map((one): [string, string] => [one, visible(one)]);
 
 export function Input({ spec, value, set }: { spec: InputSpec; value: string; set: (value: string) => void }) {
-  const { name, label, hint, isOptional, choices, suggestions } = spec;
+  const { name, label, hint, isOptional, isMultiline, choices, suggestions } = spec;
   const id = `input-${name}`;
   const common = { id, value, required: !isOptional, "aria-describedby": hint && `${id}-hint` };
   return (
@@ -19,6 +19,8 @@ export function Input({ spec, value, set }: { spec: InputSpec; value: string; se
         <select {...common} onChange={(event) => set(event.currentTarget.value)}>
           {choices.map(([choice, title]) => <option value={choice}>{title}</option>)}
         </select>
+      ) : isMultiline ? (
+        <textarea {...common} rows={3} autocapitalize="none" spellcheck={false} onInput={(event) => set(event.currentTarget.value)} />
       ) : (
         <input {...common} list={suggestions && `${id}-list`} autocomplete="off" autocapitalize="none" spellcheck={false} onInput={(event) => set(event.currentTarget.value)} />
       )}

@@ -3,7 +3,7 @@ import { h, Fragment } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { Plan, Resource } from "../model";
 import { About, Name, NodeName } from "./names";
-import { groupBy, isActive, unclearedFailures } from "./resources";
+import { groupBy, isActive, isFenceDevice, unclearedFailures } from "./resources";
 import { Sign, type Tone } from "./signs";
 import { Sentence, Told } from "./told";
 import { app } from "../store";
@@ -61,6 +61,7 @@ export function Actions({ plan, isSent, isRestart = false, isAborted = false }: 
     <ul class="actions">
       {plan.actions.slice(0, MAX_ACTIONS).map((action, index) => {
         const { resource, from, to, role, completes, about_ms } = action;
+        const isDevice = app.state!.resources.some((one) => one.id === resource && isFenceDevice(one));
         const tone = tones[index];
         return (
           <li key={action.text} title={asSeen(action.text)}>
@@ -71,7 +72,7 @@ export function Actions({ plan, isSent, isRestart = false, isAborted = false }: 
               : from === to && role ? say(role === "Promoted" ? "plan.promoted" : "plan.demoted", { node: <NodeName of={to} /> })
               : from === to ? <Told text={action.text} />
               : say(to ? "plan.starts" : isRestart ? "plan.restarts" : "plan.stops", { node: <NodeName of={to || from} /> })}</span>
-            <span class="aside">{tone ? say(`progress.${tone as "good" | "busy" | "bad"}`) : about_ms ? <About ms={about_ms} /> : ""}</span>
+            <span class="aside">{tone ? say(`progress.${tone as "good" | "busy" | "bad"}`) : about_ms && !isDevice ? <About ms={about_ms} /> : ""}</span>
           </li>
         );
       })}

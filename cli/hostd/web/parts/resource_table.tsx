@@ -4,7 +4,7 @@ import { useMemo } from "preact/hooks";
 import type { Resource } from "../model";
 import { Badge, RowButton } from "./layout";
 import { NodeList, ResourceLink } from "./names";
-import { canRestart, enableRequest, hasProblem, isActive, isUnchecked, moveRequest, unclearedFailures, withoutPromoted, type ResourceTree } from "./resources";
+import { canRestart, enableRequest, hasProblem, isActive, isFenceDevice, isUnchecked, moveRequest, unclearedFailures, withoutPromoted, type ResourceTree } from "./resources";
 import { resourceTone } from "./signs";
 import { actionColumn, Table, useSorting, type SortKeys } from "./table";
 import { Reason } from "./told";
@@ -44,8 +44,12 @@ export function failoverTarget({ if_fails, takeover }: Resource) {
   );
 }
 
-export const expectedDowntime = ({ if_fails, takeover }: Resource) =>
-  if_fails.length > 0 && if_fails.every((one) => one.to) && takeover?.ready !== false && seconds(Math.max(...if_fails.map((one) => one.about_ms)));
+/** A fence device has no downtime, because it can fence while its resource is stopped. */
+export function expectedDowntime(resource: Resource) {
+  const { if_fails, takeover } = resource;
+  const canFailOver = if_fails.length > 0 && if_fails.every((one) => one.to) && takeover?.ready !== false;
+  return canFailOver && !isFenceDevice(resource) && seconds(Math.max(...if_fails.map((one) => one.about_ms)));
+}
 
 export const uptime = (resource: Resource) => resource.since > 0 && span(serverNow() - resource.since);
 

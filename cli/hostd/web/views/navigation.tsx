@@ -11,10 +11,11 @@ const icons = {
   constraints: "M8 6H6a4 4 0 0 0 0 8h2M12 6h2a4 4 0 0 1 0 8h-2M7 10h6",
   fencing: "M10 2v8M6 5a7 7 0 1 0 8 0",
   events: "M2 10h4l2-6 4 12 2-6h4",
+  doctor: "M8 3h4v5h5v4h-5v5H8v-5H3V8h5z",
   settings: "M3 5h14M3 10h14M3 15h14M7 3v4M13 8v4M8 13v4",
 };
 type Section = keyof typeof icons;
-const parents: Partial<Record<ViewName, Section>> = { resource: "resources", new: "resources", failovers: "events" };
+const parents: Partial<Record<ViewName, Section>> = { resource: "resources", new: "resources", logs: "resources", failovers: "events" };
 
 export const Navigation = () => (
   <nav class="sidebar" aria-label={text("bar.views")}>

@@ -3,6 +3,7 @@ import { h, Fragment } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { Bar, verdictOf } from "./bar";
 import { Constraints } from "./constraints";
+import { Doctor } from "./doctor";
 import { Failovers } from "./failovers";
 import { Fencing } from "./fencing";
 import { KeyList } from "./key_list";
@@ -15,6 +16,7 @@ import { Power } from "./power";
 import { Preview } from "./preview";
 import { ResourceView } from "./resource";
 import { Resources } from "./resources";
+import { ServiceLog } from "./service_log";
 import { ServiceDialog } from "./services";
 import { MaintenanceButton } from "./settings/properties";
 import { Settings } from "./settings/settings";
@@ -34,7 +36,9 @@ const views: Record<ViewName, () => h.JSX.Element> = {
   constraints: Constraints,
   fencing: Fencing,
   failovers: Failovers,
+  doctor: Doctor,
   settings: Settings,
+  logs: ServiceLog,
   events: () => <Timeline key={app.about} />,
   resource: () => <ResourceView key={app.about} id={primitiveId(app.about)} />,
   new: () => <NewResource key={app.about} />,

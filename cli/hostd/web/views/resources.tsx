@@ -7,7 +7,8 @@ import { ResourceTable } from "../parts/resource_table";
 import { canFailOver, hasProblem, matches, treesOf } from "../parts/resources";
 import { app, change, may } from "../store";
 import { say, type Word } from "../words";
-import { openServiceForm, ServicePanel } from "./services";
+import { openServiceForm } from "./service_form";
+import { ServicePanel } from "./services";
 
 const filters = {
   all: () => true,
@@ -31,7 +32,7 @@ export function Resources() {
   return (
     <Fragment>
       <Heading title="view.resources">
-        {may("admin") && <Fragment><button onClick={openServiceForm}>{say("service.add")}</button><a class="button main" href="#/new">{say("act.new")}</a></Fragment>}
+        {may("admin") && <Fragment><a class="button" href="#/new">{say("act.new")}</a><button class="main" onClick={openServiceForm}>{say("service.add")}</button></Fragment>}
       </Heading>
       <ServicePanel />
       <div class="filters">

@@ -5,16 +5,15 @@ import { app, may } from "../../store";
 import { say } from "../../words";
 import { Alerts } from "./alerts";
 import { Backup } from "./backup";
-import { Doctor } from "./doctor";
 import { Hosts } from "./hosts";
 import { Properties } from "./properties";
 import { Tokens } from "./tokens";
 import { Users } from "./users";
 
-const pages = { properties: Properties, alerts: Alerts, users: Users, tokens: Tokens, hosts: Hosts, backup: Backup, doctor: Doctor };
+const pages = { properties: Properties, alerts: Alerts, users: Users, tokens: Tokens, hosts: Hosts, backup: Backup };
 type PageName = keyof typeof pages;
 const names = Object.keys(pages) as PageName[];
-const isAllowed = (name: PageName) => may("admin") || name === "properties" || name === "alerts" || name === "doctor";
+const isAllowed = (name: PageName) => may("admin") || name === "properties" || name === "alerts";
 
 export function Settings() {
   const current = names.find((name) => name === app.about) ?? "properties";

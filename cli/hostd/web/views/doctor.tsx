@@ -1,12 +1,12 @@
 // The findings of `relevo doctor`, with the failures first.
 import { h, Fragment } from "preact";
 import { useState } from "preact/hooks";
-import { Badge, Loaded, Panel } from "../../parts/layout";
-import { Name, NodeName } from "../../parts/names";
-import { useQuery } from "../../parts/query";
-import { Table } from "../../parts/table";
-import { Told } from "../../parts/told";
-import { say } from "../../words";
+import { Badge, Heading, Loaded, Panel } from "../parts/layout";
+import { Name, NodeName } from "../parts/names";
+import { useQuery } from "../parts/query";
+import { Table } from "../parts/table";
+import { Told } from "../parts/told";
+import { say } from "../words";
 
 const results = { FAIL: ["bad", "checks.fail"], WARN: ["warn", "checks.warn"], PASS: ["good", "checks.pass"] } as const;
 type Result = keyof typeof results;
@@ -41,10 +41,12 @@ function Findings({ findings }: { findings: Finding[] }) {
 function Run({ again }: { again: () => void }) {
   const query = useQuery<{ findings: Finding[] }>("doctor", "");
   return (
-    <Panel id="doctor" title="settings.doctor" about={say("checks.about")}
-      actions={<button disabled={!query.answer && !query.failure} onClick={again}>{say("checks.again")}</button>}>
-      <Loaded query={query}>{({ findings }) => <Findings findings={findings} />}</Loaded>
-    </Panel>
+    <Fragment>
+      <Heading title="view.doctor"><button disabled={!query.answer && !query.failure} onClick={again}>{say("checks.again")}</button></Heading>
+      <Panel id="doctor" title="checks.title" about={say("checks.about")}>
+        <Loaded query={query}>{({ findings }) => <Findings findings={findings} />}</Loaded>
+      </Panel>
+    </Fragment>
   );
 }
 
