@@ -16,7 +16,7 @@ INCLUDE = re.compile(r'\s*#\s*include\s*"([^"]+)"')
 
 MESSAGES = ["common/message", "common/message/codes"]  # every module may include these; the second is generated
 PURE_COMMON = ["common/base", "common/args", "common/xml", "common/config", "common/config/edit", "common/ipc",
-               "common/sbd", "common/watchdog"]
+               "common/sbd", "common/watchdog", "common/health"]
 COMMON = [*PURE_COMMON, "common/io", "common/io/http", "common/io/tls", "common/log", "common/log/structured", "common/net", "common/systemd",
           "common/sbd/io", "common/watchdog/io", "common/version"]
 GROUP_TYPES = "membership/groups/types.hpp"  # plain values that the clients of a process group also use
@@ -37,7 +37,8 @@ SERVICES = [*COMMON, *SCHEDULER, "resmgr/secrets/store", "membership/client", GR
             "resmgr/fencer", "resmgr/events/log", "resmgr/events/log/file", "resmgr/events/alerts",
             "resmgr/events/alerts/run", "resmgr/explain", "resmgr/edit", "resmgr/edit/vip", "resmgr/metadata",
             "resmgr/manifest", "resmgr/manifest/state", "resmgr/takeover", "resmgr/forecast", "resmgr/doctor",
-            "resmgr/status", "resmgr/status/pacemaker", "resmgr/cib/acl", "resmgr/cib/offline", "resmgr/procedure"]
+            "resmgr/status", "resmgr/status/pacemaker", "resmgr/cib/acl", "resmgr/cib/offline", "resmgr/procedure",
+            "resmgr/unit_guard", "resmgr/unit_guard/host"]
 SHARED = [*SERVICES, "cli/cluster_report",
           "cli/doctor", "cli/support", "cli/terminal", "cli/supervisor", "cli/session", "cli/hostd/protocol",
           "cli/hostd/schema", "cli/hostd/settings", "cli/hostd/client", "cli/cluster_admin", "cli/reports", "cli/cib_admin",
@@ -52,6 +53,7 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "common/base": [],
     "common/args": ["common/base"],
     "common/version": [],
+    "common/health": ["common/base"],
     "common/xml": ["common/base"],
     "common/config": ["common/base"],
     "common/config/edit": ["common/base", "common/config"],
@@ -101,7 +103,10 @@ MAY_INCLUDE: dict[str, list[str]] = {
        for i, stage in enumerate(SCHEDULER_STAGES)},
     "resmgr/scheduler": [*MODEL, *SCHEDULER_STAGES],
     "resmgr/executor": [*PURE_COMMON, "resmgr/secrets/cipher.hpp", "resmgr/secrets/output_mask.hpp", "resmgr/model",
-                        "common/systemd/types.hpp"],
+                        "common/systemd/types.hpp", "resmgr/unit_guard"],
+    "resmgr/unit_guard": [*PURE_COMMON, "resmgr/model"],
+    "resmgr/unit_guard/host": [*COMMON, "resmgr/unit_guard"],
+    "resmgr/unit_guard/watch": [*SCHEDULER, "resmgr/unit_guard"],
     "resmgr/fencer": [*SCHEDULER, OPERATION],
     "resmgr/manifest/state": SCHEDULER,
     "resmgr/transition": [*PURE_COMMON, "resmgr/model", PLAN, "resmgr/scheduler/plan_lookup.hpp"],
@@ -114,6 +119,7 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "resmgr/controller": [*ENGINE, *CONTROLLER_PARTS],
     "resmgr/daemon": [*COMMON, "resmgr/secrets/store", *ENGINE, "resmgr/controller", *CONTROLLER_PARTS, "resmgr/client", "membership/client",
                       "resmgr/access", "resmgr/cib/acl", "resmgr/manifest/state",
+                      "resmgr/unit_guard", "resmgr/unit_guard/host", "resmgr/unit_guard/watch",
                       "resmgr/events/alerts/run", "resmgr/events/log", "resmgr/events/log/file"],
     # Services
     "resmgr/dlm_fencing": [*PURE_COMMON, "resmgr/model"],
@@ -121,7 +127,8 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "resmgr/takeover": SCHEDULER,
     "resmgr/forecast": [*SCHEDULER, "resmgr/takeover", "common/sbd", "membership/quorum"],
     "resmgr/explain": [*SCHEDULER, "resmgr/forecast"],
-    "resmgr/doctor": [*SCHEDULER, "resmgr/cib/attributes", "resmgr/explain", "resmgr/forecast", "resmgr/takeover"],
+    "resmgr/doctor": [*SCHEDULER, "resmgr/cib/attributes", "resmgr/explain", "resmgr/forecast", "resmgr/takeover",
+                      "resmgr/unit_guard"],
     "resmgr/manifest": [*SCHEDULER, "resmgr/manifest/state", "resmgr/edit", "resmgr/explain", "resmgr/forecast",
                         "resmgr/procedure"],
     "resmgr/edit": [*MODEL, "resmgr/cib/offline/schema_version.hpp"],
@@ -141,8 +148,8 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "cli/hostd/settings": [*COMMON, "cli/hostd/protocol"],
     "cli/hostd/client": [*COMMON, "resmgr/client", "cli/support", "cli/hostd/protocol", "cli/hostd/settings"],
     "cli/cluster_admin": [*SERVICES, "cli/support", "cli/supervisor", "cli/session", "cli/hostd/protocol",
-                          "cli/hostd/client", "cli/reports"],
-    "cli/reports": [*SERVICES, "cli/support", "cli/supervisor", "cli/session"],
+                          "cli/hostd/client", "cli/reports", "cli/resource_admin", "cli/service"],
+    "cli/reports": [*SERVICES, "cli/service", "cli/support", "cli/supervisor", "cli/session"],
     "cli/cib_admin": [*SERVICES, "cli/support", "cli/session"],
     "cli/node_admin": [*SERVICES, "cli/support", "cli/supervisor", "cli/session", "cli/cib_admin"],
     "cli/resource_admin": [*SERVICES, "cli/support", "cli/session", "cli/cib_admin"],
@@ -151,10 +158,10 @@ MAY_INCLUDE: dict[str, list[str]] = {
                       "cli/cluster_admin", "cli/cib_admin"],
     # A status query proves something only if it is built like the executor's fence calls.
     "cli/doctor": [*SERVICES, "cli/support", "cli/supervisor", "cli/session", "cli/hostd/protocol", "cli/hostd/client",
-                   "resmgr/executor/fence_agent.hpp", "resmgr/executor/outcome.hpp"],
+                   "cli/service", "resmgr/executor/fence_agent.hpp", "resmgr/executor/outcome.hpp"],
     "cli/fencing_plan": [*SCHEDULER, "resmgr/edit", "resmgr/doctor", "resmgr/forecast"],
     "cli/service": [*SCHEDULER, "resmgr/edit", "resmgr/edit/vip", "resmgr/forecast", "resmgr/procedure", "resmgr/takeover",
-                    "cli/hostd/protocol"],
+                    "resmgr/doctor", "resmgr/unit_guard", "cli/hostd/protocol"],
     "cli/cluster_report/content": MODEL,
     "cli/cluster_report": [*SERVICES, "cli/support", "cli/session", "cli/doctor", "cli/hostd/protocol", "cli/hostd/client",
                            "cli/cluster_report/content"],
@@ -200,12 +207,13 @@ MAY_INCLUDE: dict[str, list[str]] = {
     # Agents
     "agents": [],
     "agents/lib": [*COMMON, "resmgr/model"],
+    "agents/probes": [*COMMON, "agents/tracker"],
     "agents/tracker": [*PURE_COMMON, "resmgr/model"],
     "agents/ocf/resource.d/heartbeat/Dummy": AGENT,
     "agents/ocf/resource.d/heartbeat/IPaddr2": AGENT,
     "agents/ocf/resource.d/pacemaker/Dummy": AGENT,
-    "agents/ocf/resource.d/relevo/healthcheck": AGENT,
-    "agents/ocf/resource.d/relevo/tracker": [*AGENT, "agents/tracker"],
+    "agents/ocf/resource.d/relevo/healthcheck": [*AGENT, "agents/probes"],
+    "agents/ocf/resource.d/relevo/tracker": [*AGENT, "agents/probes", "agents/tracker"],
 }
 # cli/main.cpp selects the front end.
 MAY_INCLUDE["cli"] = [*SHARED, "cli/lab",
