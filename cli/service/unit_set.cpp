@@ -85,6 +85,19 @@ bool belongs_to_member(const UnitProperties& other, const UnitProperties& member
   return is_started || (is_stored && !is_replaced);
 }
 
+/// Docker's daemon runs the container outside the unit's control group. A stop command also runs after a crash of the
+/// client, but nothing else would stop the container then. A restart policy starts it at boot, despite the guard.
+bool can_leave_container(const UnitProperties& unit) {
+  const bool has_stop_command = !unit.commands("ExecStop").empty() || !unit.commands("ExecStopPost").empty();
+  return std::ranges::any_of(unit.commands("ExecStart"), [&](const auto& command) {
+    auto line = join(command.arguments, " ");
+    std::ranges::replace(line, '=', ' ');
+    const bool restarts =
+        line.find("--restart ") != std::string::npos && line.find("--restart no") == std::string::npos;
+    return command.program.substr(command.program.rfind('/') + 1) == "docker" && (restarts || !has_stop_command);
+  });
+}
+
 }  // namespace
 
 Result<UnitSet> find_unit_set(const ShowUnit& show, const std::string& unit, const Names& stored) {
@@ -97,6 +110,7 @@ Result<UnitSet> find_unit_set(const ShowUnit& show, const std::string& unit, con
   UnitSet set{{members.front().value("Id")}};
   for (std::size_t next = 0; next < members.size(); ++next) {
     const auto member = members[next];
+    if (can_leave_container(member)) return fail(msg::service_update::container_not_stopped(member.value("Id")));
     auto candidates = related_units(member, {"TriggeredBy", "ConsistsOf", "BoundBy"});
     add_units(candidates, stored);
     for (const auto& name : candidates) {

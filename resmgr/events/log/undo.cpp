@@ -3,14 +3,18 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "common/base/text.hpp"
 #include "common/message/codes/change.hpp"
 #include "common/message/codes/history.hpp"
+#include "common/message/codes/service_update.hpp"
 #include "resmgr/cib/client_name.hpp"
 #include "resmgr/cib/patch.hpp"
+#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/events/log/inverse_patch.hpp"
 #include "resmgr/events/log/legacy_text.hpp"
+#include "resmgr/model/service_attribute.hpp"
 
 namespace relevo::events {
 namespace {
@@ -136,6 +140,23 @@ class ChangeStack {
   std::size_t size_at_gap_ = 0;
 };
 
+/// Returns the name of a remaining service that loses its file system, or an empty string. The cluster would unmount
+/// a deleted file system while the units still write to it.
+std::string service_losing_file_system(const cib::Document& before, const cib::Document& after) {
+  const auto services_with = [](const cib::Document& document, const char* path) {
+    std::set<std::string> names;
+    for (const auto& found : document.section("resources").select_nodes(path))
+      names.insert(cib::ResourceView(found.node()).own_meta(model::service_attribute));
+    return names;
+  };
+  const auto* file_systems = ".//primitive[@type='Filesystem']";
+  for (const auto& name : services_with(before, file_systems))
+    if (!name.empty() && !services_with(after, file_systems).contains(name) &&
+        services_with(after, ".//primitive[@class='systemd']").contains(name))
+      return name;
+  return {};
+}
+
 }  // namespace
 
 std::vector<Entry> changes_in_effect(const std::vector<Entry>& entries, std::string_view configuration) {
@@ -164,6 +185,8 @@ Result<Undo> plan_undo(const cib::Document& document, const std::vector<Entry>& 
   const auto restored = configuration_digest(applied->document);
   if (current == change.digest_after && !change.digest_before.empty() && restored != change.digest_before)
     return fail(ErrorKind::unsupported, msg::history::undo_inexact());
+  if (const auto name = service_losing_file_system(document, applied->document); !name.empty())
+    return fail(ErrorKind::invalid, msg::service_update::undo_unmounts(name));
   undo.deletes = deleted_objects(document, applied->document);
   undo.changes_nothing = restored == current;
   return undo;

@@ -247,6 +247,7 @@ def disk(lab: Lab) -> None:
     wait_page(lab, "nodo1")
     shell(lab, "nodo2", add)
     wait_page(lab, "shared")
+    expect_failure(lab, "relevo undo --yes", "--device none")
     expect_failure(lab, f"{UPDATE_NGINX} --directory /etc/nginx", "previous configuration")
     wait_page(lab, "shared")
     expect(fail_counts(lab) == 0, "the changes of the file system leave no failure")
