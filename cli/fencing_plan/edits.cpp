@@ -227,7 +227,13 @@ EditResult add_trial_devices(const edit::EditContext& context, const DeviceChang
   Draft draft(context.document);
   for (const auto& access : change.devices.nodes) {
     const auto trial = trial_of(access);
+    if (std::ranges::any_of(existing_devices(context.document),
+                            [&](const auto& one) { return one.id == trial.id && !one.is_stale; }))
+      result.add_error(msg::edit::id_exists(trial.id));
     write_device(context, change, trial, draft, result);
+    if (!result.errors.empty()) return result;
+    // With symmetric-cluster=false, no node could otherwise query the device.
+    monitor_from_other_node({trial.id, trial.node}, draft);
     // The cluster does not start an unmanaged device, so wrong settings leave no failure behind.
     update_device(draft, trial.id, "meta_attributes", {{"is-managed", "false"}});
     auto primitive = xml::child(draft.section("resources"), "primitive", trial.id);

@@ -71,7 +71,8 @@ ExistingDevices existing_devices(const cib::Document& document) {
       continue;
     devices.push_back(
         {id, node, &*type, parameters,
-         std::ranges::none_of(nodes, [&](const std::string& name) { return equals_ignoring_case(name, node); }),
+         std::ranges::none_of(nodes, [&](const std::string& name) { return equals_ignoring_case(name, node); }) &&
+             !edit::is_remote_node(document, node),
          !document.section("constraints").find_child_by_attribute("rsc_location", "rsc", id.c_str()).empty()});
   }
   return devices;

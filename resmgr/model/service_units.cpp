@@ -13,8 +13,8 @@ bool is_trigger_unit(std::string_view unit) {
 }
 
 bool can_be_member(std::string_view unit) {
-  const bool is_of_cluster = unit.starts_with("relevo-") || unit == "corosync.service" ||
-                             unit == "pacemaker.service" || unit == "pcsd.service";
+  const bool is_of_cluster = unit.starts_with("relevo-") || unit == "corosync.service" || unit == "pacemaker.service" ||
+                             unit == "pcsd.service";
   return (unit.ends_with(".service") || is_trigger_unit(unit)) && !is_of_cluster &&
          !unit.substr(0, unit.rfind('.')).ends_with('@');
 }

@@ -49,9 +49,10 @@ std::string guard_text(const Guard& guard) {
                 "# To start it on this node anyway, first run 'relevo service override {}'.\n",
                 guard.main);
   // A failed condition is no error, so the scripts of packages succeed on a standby node.
+  // At shutdown, only a direct stop can ignore an ordering that waits for the resource manager.
   const auto test = guard.is_retired ? std::string(assertion_setting) +
                                            permission_pattern(guard.dependent.empty() ? guard.main : guard.dependent)
-                                     : guard_condition(guard.main);
+                                     : guard_condition(guard.main) + "\nRefuseManualStop=no";
   // `systemctl status` can omit a failed condition, but it shows the documentation.
   const auto own_path = guard_path(guard_target(guard.units.empty() ? guard.main : guard.units.front(), guard.main));
   return fmt::format("{}[Unit]\nDocumentation=file:{}\n{}\n{}{}\n{}{}\n", comment, own_path, test, main_setting,

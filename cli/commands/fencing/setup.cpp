@@ -301,8 +301,18 @@ class Setup {
   }
 
   Status revert_devices() {
-    return edit_cib(
-        [this](const auto& context) { return fencing_plan::revert_devices(context, before_, plan_.devices); });
+    auto devices = plan_.devices;
+    // Fencing stays enabled, and a fence of the previous machine could succeed while the node keeps running.
+    std::erase_if(devices.nodes, [&](const auto& access) {
+      const auto changes = changes_of(access).value_or(std::vector<std::string>());
+      const bool is_kept = cib::bool_option(before_, "stonith-enabled") && access.node != rebooted_node_ &&
+                           std::ranges::any_of(changes, [](const auto& name) {
+                             return name == "agent" || name == "ip" || name == "plug";
+                           });
+      if (is_kept) print_warning(msg::fencing_change::machine_kept(access.id, access.node));
+      return is_kept;
+    });
+    return edit_cib([&](const auto& context) { return fencing_plan::revert_devices(context, before_, devices); });
   }
 
   Status query_all_devices() {
@@ -371,6 +381,7 @@ class Setup {
         untested_.push_back(node);
         continue;
       }
+      rebooted_node_ = node;
       if (auto tested = test_by_reboot(root_, node); !tested) return tested;
     }
     return {};
@@ -406,6 +417,7 @@ class Setup {
   SetupPlan plan_;
   std::vector<UserMessage> device_warnings_;
   std::vector<std::string> obsolete_delays_;
+  std::string rebooted_node_;  ///< the node of the latest test
   bool overwrites_disk_ = false;
   sbd_admin::NodeReports watchdogs_;
   std::vector<std::string> removed_options_;  ///< the quorum options that conflicted with the new arbiter

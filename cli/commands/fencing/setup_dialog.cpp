@@ -261,6 +261,20 @@ Status find_machines(const io::Root& root, const Situation& situation, const Nod
   return questions.check_complete();
 }
 
+/// The address that a node reports for its BMC can be wrong behind NAT. It replaces the configured one only if that
+/// does not control a running machine.
+Status check_replaced_bmcs(const io::Root& root, const NodeValues& given, const fencing_plan::Devices& devices) {
+  for (const auto& access : devices.nodes) {
+    auto previous = access;
+    previous.address = edit::value_or(access.kept, "ip");
+    if (!previous.address.empty() && previous.address != access.address && !given.contains(access.node) &&
+        doctor::query_fence_device(root, query_of(devices, previous), doctor::Clock::now() + 60s))
+      return fail(ErrorKind::invalid,
+                  msg::fencing_change::bmc_ambiguous(access.node, previous.address, access.address));
+  }
+  return {};
+}
+
 /// Replaces one setting of the nodes that have a value. `words` are the values as the user has typed them.
 Status apply_values(const Result<NodeValues>& values, const std::vector<std::string>& words,
                     std::string Access::* setting, std::vector<Access>& nodes) {
@@ -329,6 +343,8 @@ Result<fencing_plan::Devices> collect_devices(const io::Root& root, const fencin
   auto valid = apply_values(machines, options.machines, &Access::machine, devices.nodes);
   if (valid) valid = collect_access(situation, options, devices);
   if (valid && type.is_hypervisor) valid = find_machines(root, situation, *machines, devices);
+  if (valid && !type.is_hypervisor)
+    valid = check_replaced_bmcs(root, *values_by_node(options.addresses, "--address", situation), devices);
   if (valid) valid = fencing_plan::check_devices(devices, situation.hosts);
   if (!valid) return pass(valid.error());
   return devices;

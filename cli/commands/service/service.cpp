@@ -40,8 +40,7 @@ std::vector<Option> service_options(bool is_update) {
       {"--fstype TYPE", "Set the type of the file system on the shared disk, such as ext4"},
       {"--start-timeout TIME", "Allow each unit this long to start (default: from the unit) and to answer (30s)"},
       {"--stop-timeout TIME", "Allow each unit this long to stop (default: from the unit)"},
-      {"--name NAME",
-       is_update ? "Rename the service" : "Name the service and its resources (default: the first unit)"},
+      {"--name NAME", "Name the service (default for a new one: its first unit)"},
       {"--force", "Create a virtual IP even if another host is already using it"},
       {"--plan", "Check the nodes, and preview the change without applying it"}};
   if (is_update)
