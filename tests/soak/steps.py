@@ -75,6 +75,8 @@ STEPS = [
 
     *(Step(f"services.{name}", f"{SYSTEM}/databases/databases.py {name}") for name in ("paf", "pgsql", "galera", "redis")),
     Step("services.packages", f"{SYSTEM}/unit_guard/debian_packages.py"),
+    Step("services.docker", "tests/system/containers/run {build} docker"),
+    Step("services.podman", "tests/system/containers/run {build} podman", needs=("micromamba",)),
     Step("services.web", f"{SYSTEM}/units/web.py --full"),
 
     Step("clients.lists", f"{SYSTEM}/clients/lists.py"),
