@@ -46,22 +46,29 @@ Status retire(const std::string& target, Guard guard, const std::string& depende
   return write_guard(target, guard).and_then(reload);
 }
 
+/// Returns the main unit of a resource that starts one of the units, or an empty string. systemd reports a reverse
+/// dependency only for a loaded unit, so each managed unit is asked instead.
+std::string managed_dependent(const std::vector<std::string>& units, const Requirements& required) {
+  auto managed = required.guards;
+  for (const auto& unit : required.plain_units) add_guards(managed, {unit});
+  for (const auto& [target, guard] : managed) {
+    const auto started =
+        words(systemctl({"show", "--value", "--property", "Wants,Requires,BindsTo"}, guard.units).value_or(""));
+    if (std::ranges::find_first_of(started, units) != started.end()) return guard.main;
+  }
+  return {};
+}
+
 /// Retires the guard if a disabled unit would still start at boot, through a generator or through another unit.
 Status delete_or_retire(const std::string& target, const Guard& guard, const std::vector<std::string>& units,
                         const Requirements& required) {
-  bool starts_at_boot = false;
-  std::string dependent;
-  for (const auto& unit : units) {
-    const auto tree = systemctl({"list-dependencies", "--reverse", "--all", "--plain", "--full"}, {unit});
-    if (!tree) return pass(tree.error());
-    for (const auto& one : words(*tree)) {
-      starts_at_boot |= one == "multi-user.target" || one == "graphical.target" || one == "default.target";
-      if (dependent.empty() && required.guards.contains(one)) dependent = required.guards.at(one).main;
-      if (dependent.empty() && required.plain_units.contains(one)) dependent = one;
-    }
-  }
-  return starts_at_boot && !required.plain_units.contains(guard.main) ? retire(target, guard, dependent)
-                                                                      : delete_guard(target);
+  if (required.plain_units.contains(guard.main)) return delete_guard(target);
+  const auto tree = systemctl({"list-dependencies", "--reverse", "--all", "--plain", "--full"}, units);
+  if (!tree) return pass(tree.error());
+  const bool starts_at_boot = std::ranges::any_of(words(*tree), [](const auto& one) {
+    return one == "multi-user.target" || one == "graphical.target" || one == "default.target";
+  });
+  return starts_at_boot ? retire(target, guard, managed_dependent(units, required)) : delete_guard(target);
 }
 
 /// Releases the guards of one main unit together, because an enabled wrapper or trigger would start the other members.

@@ -20,6 +20,8 @@ SERVICES = {
     "redis-server": ("redis-server", "redis-server"), "named": ("named", "bind9"), "postfix": ("master", "postfix"),
     "smbd": ("smbd", "samba"), "mosquitto": ("mosquitto", "mosquitto"), "memcached": ("memcached", "memcached"),
 }
+# A test host skips the early boot, which creates the directories of some services.
+RUN_DIRECTORIES = "systemd-tmpfiles --create --prefix /run --prefix /var/run"
 
 
 def on(bed: Bed, node: str, line: str, check: bool = True) -> str:
@@ -49,7 +51,7 @@ def check_service(bed: Bed, unit: str, directory: str) -> None:
         expect("Starting " not in journal and "Started " not in journal, f"the standby did not start {unit} {when}")
 
     for node in bed.nodes():
-        on(bed, node, f"systemctl enable {unit}; systemctl start {unit}")
+        on(bed, node, f"{RUN_DIRECTORIES}; systemctl enable {unit}; systemctl start {unit}")
     print(on(bed, "nodo1", f"relevo service add {unit} --vip {VIP}"))
     first, second = sorted(bed.nodes(), key=lambda node: not processes(node))
     runs_only_on(first, "after the addition")
@@ -64,6 +66,7 @@ def check_service(bed: Bed, unit: str, directory: str) -> None:
     bed.power_off(first)
     since = time.time()
     bed.boot(first)
+    on(bed, first, RUN_DIRECTORIES)
     wait_until("the standby has rejoined", lambda: "OFFLINE" not in on(bed, second, "crm_mon -1"), 60, 0.5)
     for node in (first, second):
         on(bed, node, f"DEBIAN_FRONTEND=noninteractive dpkg -i --force-depends {directory}/*.deb")
@@ -80,14 +83,22 @@ def test() -> None:
     packages = [todays_package(), *glob.glob(f"{BUILD}/deb/relevo-hostd_*.deb")]
     with Bed(2) as bed:
         for node in bed.nodes():
-            on(bed, node, "systemctl start systemd-journald; dpkg -i " + " ".join(packages))
+            on(bed, node, f"dpkg -i {' '.join(packages)}; systemctl enable --now systemd-journald relevo-hostd")
+            # A test host lacks the capability that the user namespace of Redis needs.
+            on(bed, node, "cd /etc/systemd/system; mkdir redis-server.service.d; "
+                          "printf '[Service]\\nPrivateUsers=no\\n' > redis-server.service.d/test.conf; systemctl daemon-reload")
         lines = on(bed, "nodo1", f"relevo vip add {VIP}").splitlines()
         on(bed, "nodo2", next(line for line in lines if line.startswith("relevo vip join")))
         for unit in units:
             with tempfile.TemporaryDirectory(dir=BUILD) as directory:
                 os.chmod(directory, 0o755)
                 download(unit, directory)
-                check_service(bed, unit, directory)
+                try:
+                    check_service(bed, unit, directory)
+                except AssertionError:
+                    for node in bed.nodes():
+                        print(on(bed, node, f"journalctl -n 40 -u '{unit}*' -u relevo-resmgrd", check=False))
+                    raise
             if unit != units[-1]:
                 on(bed, "nodo1", f"relevo service remove {unit}")
         for node in bed.nodes():

@@ -158,7 +158,7 @@ def removal(lab: Lab) -> None:
     wait_until("an offline node catches up", lambda: not has_guard(lab, STANDBY, "app"))
     expect(unit_property(lab, STANDBY, "app", "UnitFileState") == "disabled", "a released unit does not start at boot")
 
-    shell(lab, ACTIVE, "relevo resource delete made")
+    shell(lab, ACTIVE, "relevo resource delete made; crm_resource --wait")
     for node in NODES:
         wait_until("a unit that starts at boot keeps a guard", lambda: "Assert" in shell(lab, node, "systemctl cat made"))
         shell(lab, node, "systemctl daemon-reload; systemctl start made", check=False)
