@@ -61,7 +61,7 @@ def set_up(lab: Lab) -> None:
         pcs resource create shop ocf:pacemaker:Dummy
         pcs resource create {DENIED} ocf:pacemaker:Dummy fake={DENIED}-value
         pcs resource create worker systemd:worker meta relevo-service=worker --disabled --force
-        pcs resource create worker-check ocf:relevo:healthcheck 'relevo_check=command /bin/true password=sesame' meta relevo-service=worker --disabled --force
+        pcs resource create worker-check ocf:relevo:healthcheck 'relevo_check=command /bin/true --password=sesame' meta relevo-service=worker --disabled --force
         pcs acl role create shop-admin read xpath /cib write id shop deny id {DENIED} deny xpath //acls
         pcs acl user create alice shop-admin
         pcs acl user create vera shop-admin

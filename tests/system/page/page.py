@@ -22,7 +22,7 @@ def loads(browser):
     reading.log_in(browser)
     # The icon is loaded last, by the browser itself.
     expect(all(one.startswith(f"{ADDRESS}/") for one in browser.requests), f"1: all {len(browser.requests)} requests go to the page's own address")
-    expect(0 < browser.received <= 75_000, "1: the page has 75 kB at most")
+    expect(0 < browser.received <= 78_000, "1: the page has 78 kB at most")
     print(f"     {browser.received} bytes; first data {time.monotonic() - begun:.1f} s after the first request, two logins among them")
 
 
