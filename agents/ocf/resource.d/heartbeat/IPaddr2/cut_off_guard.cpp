@@ -18,6 +18,7 @@ void CutOffGuard::set_rule(net::CutOffMessage message) {
 }
 
 void CutOffGuard::on_renewal(const std::string& resource) {
+  has_seen_renewal_ = true;
   if (const auto marked = marked_.find(resource); marked != marked_.end()) marked->second.is_renewed = true;
 }
 
@@ -58,7 +59,9 @@ std::optional<CutOffGuard::Time> CutOffGuard::next_deadline() const {
 }
 
 CutOffGuard::Time CutOffGuard::needed_until(Time now) const {
-  auto last = now;
+  // The agent writes its record after it has added the address, and the resource manager can die in between.
+  constexpr std::chrono::seconds first_start_time(3);
+  auto last = rule_.delay && !has_seen_renewal_ ? now + first_start_time : now;
   if (rule_.delay)
     for (const auto& [resource, address] : leased_addresses())
       last = std::max(last, now + std::chrono::seconds(address.valid_lft));

@@ -54,6 +54,7 @@ class CutOffGuard {
   ClusterContact contact_ = ClusterContact::quorate;
   std::map<std::string, Marked> marked_;  ///< by resource
   std::optional<Time> second_search_;     ///< for the addresses of starts that were still running
+  bool has_seen_renewal_ = false;
 };
 
 }  // namespace relevo::agents::ipaddr2
