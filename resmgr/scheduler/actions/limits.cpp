@@ -253,7 +253,10 @@ class LimitCheck {
       for (const HistoryIndex r : cluster_.instances[i].active) {
         const AgentTask pending = cluster_.histories[r].pending;
         if (pending == AgentTask::promote && index == promoted_state(i)) changed_ |= !std::exchange(state.repeat, true);
-        if (pending == AgentTask::stop)
+        // With multiple-active=stop_unexpected, the dependents wait for the stop of the extra copy itself.
+        const bool is_extra_copy = rules_.states[running_state(i)].restarts_dependents &&
+                                   cluster_.histories[r].node != placement_.assignments[i].assigned;
+        if (pending == AgentTask::stop && !is_extra_copy)
           changed_ |=
               std::exchange(rules_.states[running_state(i)].restart, RestartNeed::required) != RestartNeed::required;
       }
