@@ -61,7 +61,7 @@ def set_up(lab: Lab) -> None:
         pcs resource create shop ocf:pacemaker:Dummy
         pcs resource create {DENIED} ocf:pacemaker:Dummy fake={DENIED}-value
         pcs resource create worker systemd:worker meta relevo-service=worker --disabled --force
-        pcs resource create worker-check ocf:relevo:healthcheck 'relevo_check=command /bin/true --password=sesame' meta relevo-service=worker --disabled --force
+        pcs resource create worker-check ocf:relevo:healthcheck 'relevo_check=command /bin/true password=sesame' meta relevo-service=worker --disabled --force
         pcs acl role create shop-admin read xpath /cib write id shop deny id {DENIED} deny xpath //acls
         pcs acl user create alice shop-admin
         pcs acl user create vera shop-admin
@@ -102,9 +102,9 @@ def check_roles(lab: Lab, client: Client) -> None:
         callers[role] = with_session(client, user), allowed
         callers[f"{role} token"] = with_new_token(lab, client, role, role), allowed - SESSION_ONLY
     before = changes(lab)
-    check_matrix(callers)
     expect([role for role in ("viewer", "operating", "admin") if "sesame" in callers[role][0].send("services").body] == ["admin"],
            "only an admin sees the password in a health check")
+    check_matrix(callers)
     check_change_roles(callers["operating token"][0])
     expect(client.api("login", {"user": "stranger", "password": PASSWORD}, to=ONE).status == 401, "an account without a role cannot log in")
     expect(changes(lab) == before, "the refused requests changed nothing")

@@ -111,7 +111,7 @@ def check_status(lab: Lab) -> None:
     expect(shell(lab, "nodo1", "cibadmin -Q") == before, "an unchanged result is not written again")
     plain = shell(lab, "nodo1", "pcs status --full; crm_mon -1A; pcs status xml")
     expect("takeover" not in plain and "Readiness" not in plain, "the output for scripts is unchanged")
-    expect("app: ready" in shell(lab, "nodo1", "script -qc 'relevo status' /dev/null </dev/null"), "a terminal shows the answer")
+    expect(", can fail over to" in shell(lab, "nodo1", "script -qc 'relevo status' /dev/null </dev/null"), "a terminal shows the answer")
     shell(lab, "nodo2", "touch /tmp/invalid")
     periodic()
     expect(verdict(lab, "app") == "ready", "a passed check is repeated only by the hourly run")
