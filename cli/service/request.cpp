@@ -99,7 +99,7 @@ Result<std::string> parse_unit(const std::string& typed) {
 Result<std::string> parse_vip(const std::string& typed) {
   const auto address = edit::vip::parse_address_argument(typed);
   if (!address) return pass(address.error());
-  const auto text = ip_text(address->ip);
+  auto text = ip_text(address->ip);
   if (hostd::protocol::is_loopback_address(text)) return fail(msg::vip_command::address_is_loopback(text));
   return text;
 }

@@ -160,6 +160,7 @@ class Week:
 
     def check_health(self, node: str) -> None:
         self.wait_online(node)
+        wait_until(f"{node} reaches all hosts", lambda: self.shell("relevo status pcsd", node, check=False).count("Online") == 3, 90, 1)
         problems = problems_in(self.lab.sh(node, "relevo", "doctor", "--json", check=False))
         expect(all(grade != "FAIL" for grade, _ in problems), f"doctor finds no failure {problems}")
 
