@@ -181,7 +181,7 @@ std::optional<std::string> did_you_mean(std::string_view word, const std::vector
       best = candidate;
     }
   }
-  // The second-nearest word is no substitute: it would answer `remve` with `move`.
+  // Do not fall back to the second-nearest word, because that would suggest `move` for `remve`.
   return best && may_suggest(to_lower(word), *best) ? best : std::nullopt;
 }
 

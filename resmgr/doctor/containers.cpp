@@ -51,7 +51,7 @@ std::string image_id(const ServiceHost& host, const ResourceCheck& check, const 
   command.insert(command.end(), {"image", "inspect", "--format", "{{.Id}}", "--", container.image});
   const auto text = join(command, " ");
   const bool is_rootless = !launch.identity.empty() && command[0].ends_with("podman");
-  // The query would use another store than the service, or create one below a mount point of the cluster.
+  // Skip the query if it would read the wrong image store, or create one below a mount point of the cluster.
   if (is_rootless || text.find('%') != std::string::npos ||
       mentions_any(text + " /var/lib/containers/storage /var/lib/docker", check.later_mount_points))
     return unknown_image_id;

@@ -129,7 +129,7 @@ class NftEvaluator {
     return any;
   }
 
-  /// Applies a statement to the ports that match. Returns false if the statement is no verdict.
+  /// Applies a statement to the ports that match. Returns false if the statement is not a verdict.
   bool apply_verdict(const json& statement, const RuleMatch& match, Flow& flow) {
     const auto ports = flow.remaining & match.ports;
     const auto enter = [&](const char* how) {

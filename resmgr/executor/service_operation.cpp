@@ -79,7 +79,7 @@ void ServiceOperation::advance(UnitOperation::Input input, Instant now, Output& 
 
 void ServiceOperation::record(systemd::UnitState& state) {
   const auto unit = stages_.front().unit;
-  // At boot, a generated unit has a start job on every node. The guard will skip that job, so it is no second copy.
+  // At boot, a generated unit has a start job on every node. The probe ignores a job that the guard will skip.
   const auto guard = unit_guard::guard_path(unit_guard::guard_target(unit, main()));
   if (task_ == Task::probe && units_.is_guarded && !units_.is_permitted && !units_.has_override &&
       state.active_state == "inactive" && std::ranges::count(state.drop_in_paths, guard) != 0)

@@ -48,7 +48,7 @@ std::string guard_text(const Guard& guard) {
                 "# Relevo manages this unit. systemd starts it only on the node that the cluster has selected.\n"
                 "# To start it on this node anyway, first run 'relevo service override {}'.\n",
                 guard.main);
-  // A failed condition is no error, so the scripts of packages succeed on a standby node.
+  // systemd does not treat a failed condition as an error, so package scripts succeed on a standby node.
   // At shutdown, only a direct stop can ignore an ordering that waits for the resource manager.
   const auto test = guard.is_retired ? std::string(assertion_setting) +
                                            permission_pattern(guard.dependent.empty() ? guard.main : guard.dependent)

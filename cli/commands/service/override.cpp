@@ -40,7 +40,9 @@ int override_guard(const Arguments& args) {
     return io::write_file_durably(path, "", 0644);
   });
   if (!written) return print_error(written.error());
-  say("'systemctl start {0}' now works on this node. To end that, run 'relevo service override {0} --end'.", *main);
+  say("'systemctl start {0}' is now allowed on this node. To remove the override, run 'relevo service override {0} "
+      "--end'.",
+      *main);
   print_warning(msg::unit_guard::override_hazard(*main));
   return exit_ok;
 }

@@ -53,7 +53,7 @@ TEST_CASE_METHOD(Database, "A service counts as stopped only if no member has pr
   CHECK(run(Task::probe).verdict->rc == model::ocf_error);
 }
 
-TEST_CASE_METHOD(Database, "A start job is no copy if the guard will skip it") {
+TEST_CASE_METHOD(Database, "A probe ignores a start job that the guard will skip") {
   states["db.service"].has_job = true;
   units.is_permitted = false;
   CHECK(run(Task::probe).verdict->rc == model::ocf_error);
