@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <fstream>
+#include <utility>
 
 #include "common/net/lease.hpp"
 #include "resmgr/model/instance_name.hpp"
@@ -18,7 +19,6 @@ void CutOffGuard::set_rule(net::CutOffMessage message) {
 }
 
 void CutOffGuard::on_renewal(const std::string& resource) {
-  has_seen_renewal_ = true;
   if (const auto marked = marked_.find(resource); marked != marked_.end()) marked->second.is_renewed = true;
 }
 
@@ -58,14 +58,15 @@ std::optional<CutOffGuard::Time> CutOffGuard::next_deadline() const {
   return next;
 }
 
-CutOffGuard::Time CutOffGuard::needed_until(Time now) const {
+CutOffGuard::Time CutOffGuard::needed_until(Time now) {
+  if (exit_time_ && (now < *exit_time_ || std::exchange(has_reread_records_, true))) return *exit_time_;
   // The agent writes its record after it has added the address, and the resource manager can die in between.
-  constexpr std::chrono::seconds first_start_time(3);
-  auto last = rule_.delay && !has_seen_renewal_ ? now + first_start_time : now;
+  constexpr std::chrono::seconds start_time(3);
+  auto last = rule_.delay && !exit_time_ ? now + start_time : now;
   if (rule_.delay)
     for (const auto& [resource, address] : leased_addresses())
       last = std::max(last, now + std::chrono::seconds(address.valid_lft));
-  return last;
+  return exit_time_.emplace(last);
 }
 
 /// The records are read because the resource manager may die before it has sent the lease of a new address.

@@ -35,8 +35,9 @@ class CutOffGuard {
   [[nodiscard]] int descriptor() const { return watch_ ? watch_->descriptor() : -1; }
   /// Returns when advance() is due without a report.
   [[nodiscard]] std::optional<Time> next_deadline() const;
-  /// Returns until when the guard is needed if no lease is renewed any more.
-  [[nodiscard]] Time needed_until(Time now) const;
+  /// Returns until when the guard is needed if no lease is renewed any more. When that time comes, it is extended once
+  /// for the addresses of starts that were still running.
+  [[nodiscard]] Time needed_until(Time now);
 
  private:
   /// An address that was on this node when it lost contact.
@@ -54,7 +55,8 @@ class CutOffGuard {
   ClusterContact contact_ = ClusterContact::quorate;
   std::map<std::string, Marked> marked_;  ///< by resource
   std::optional<Time> second_search_;     ///< for the addresses of starts that were still running
-  bool has_seen_renewal_ = false;
+  std::optional<Time> exit_time_;
+  bool has_reread_records_ = false;
 };
 
 }  // namespace relevo::agents::ipaddr2

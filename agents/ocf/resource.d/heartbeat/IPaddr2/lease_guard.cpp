@@ -139,7 +139,6 @@ int run_lease_guard(const std::string& state_folder) {
   const auto own_record = record_guard(guard_path);
   GuardedLeases leases;
   CutOffGuard cut_off(state_folder);
-  std::optional<GuardClock::time_point> exit_time;
   for (bool is_connected = true;;) {
     is_connected = is_connected && receive_messages(leases, cut_off);
     // A resource manager starts a guard only when it may renew or add an address. Its renewals go to that guard.
@@ -149,9 +148,9 @@ int run_lease_guard(const std::string& state_folder) {
     auto next = cut_off.next_deadline();
     if (!is_connected && leases.empty()) {
       // A resource manager that renews these leases after a restart starts its own guard.
-      if (!exit_time) exit_time = cut_off.needed_until(GuardClock::now());
-      if (GuardClock::now() >= *exit_time) return 0;
-      next = std::min(next.value_or(*exit_time), *exit_time);
+      const auto now = GuardClock::now(), exit_time = cut_off.needed_until(now);
+      if (now >= exit_time) return 0;
+      next = std::min(next.value_or(exit_time), exit_time);
     }
     for (const auto& [resource, lease] : leases) {
       const auto now = GuardClock::now();
