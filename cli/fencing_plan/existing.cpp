@@ -118,4 +118,24 @@ std::vector<std::string> differences(const ExistingDevice& device, const Devices
   return {names.begin(), names.end()};
 }
 
+std::set<std::string> nodes_that_keep_new_machine(const ExistingDevices& existing, const Devices& devices,
+                                                  std::string disproved_node) {
+  const auto has_same_machine = [&](const std::string& node, const Access& access) {
+    const auto previous = std::ranges::find(existing, node, &ExistingDevice::node);
+    return previous == existing.end() ||
+           std::ranges::none_of(differences(*previous, devices, access),
+                                [](const auto& name) { return name == "agent" || name == "ip" || name == "plug"; });
+  };
+  std::set<std::string> nodes;
+  for (const auto& access : devices.nodes)
+    if (!has_same_machine(access.node, access)) nodes.insert(access.node);
+  // If machines were swapped, two devices would otherwise control the machine that a revert restores.
+  while (nodes.erase(disproved_node) > 0)
+    if (const auto other =
+            std::ranges::find_if(devices.nodes, [&](const auto& one) { return has_same_machine(disproved_node, one); });
+        other != devices.nodes.end())
+      disproved_node = other->node;
+  return nodes;
+}
+
 }  // namespace relevo::cli::fencing_plan

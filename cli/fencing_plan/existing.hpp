@@ -1,6 +1,7 @@
 // Finds the devices of an earlier `relevo fencing setup`, so that another run changes only what differs.
 #pragma once
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -34,5 +35,10 @@ using ExistingDevices = std::vector<ExistingDevice>;
 /// Returns the names of the parameters that the setup would change. The name `agent` stands for another type.
 [[nodiscard]] std::vector<std::string> differences(const ExistingDevice& device, const Devices& devices,
                                                    const Access& access);
+
+/// Returns the nodes whose device a revert must not restore while fencing is enabled. A fence of their previous machine
+/// could succeed while the node keeps running. The new machine of `disproved_node` is known to be wrong.
+[[nodiscard]] std::set<std::string> nodes_that_keep_new_machine(const ExistingDevices& existing, const Devices& devices,
+                                                                std::string disproved_node);
 
 }  // namespace relevo::cli::fencing_plan

@@ -302,13 +302,9 @@ class Setup {
 
   Status revert_devices() {
     auto devices = plan_.devices;
-    // Fencing stays enabled, and a fence of the previous machine could succeed while the node keeps running.
+    const auto kept = fencing_plan::nodes_that_keep_new_machine(situation_.existing, devices, unaffected_node_);
     std::erase_if(devices.nodes, [&](const auto& access) {
-      const auto changes = changes_of(access).value_or(std::vector<std::string>());
-      const bool is_kept = cib::bool_option(before_, "stonith-enabled") && access.node != rebooted_node_ &&
-                           std::ranges::any_of(changes, [](const auto& name) {
-                             return name == "agent" || name == "ip" || name == "plug";
-                           });
+      const bool is_kept = cib::bool_option(before_, "stonith-enabled") && kept.contains(access.node);
       if (is_kept) print_warning(msg::fencing_change::machine_kept(access.id, access.node));
       return is_kept;
     });
@@ -381,8 +377,10 @@ class Setup {
         untested_.push_back(node);
         continue;
       }
-      rebooted_node_ = node;
-      if (auto tested = test_by_reboot(root_, node); !tested) return tested;
+      auto tested = test_by_reboot(root_, node);
+      if (tested) continue;
+      if (!tested.error().reason.find(msg::fencing_setup::still_running).empty()) unaffected_node_ = node;
+      return tested;
     }
     return {};
   }
@@ -417,7 +415,7 @@ class Setup {
   SetupPlan plan_;
   std::vector<UserMessage> device_warnings_;
   std::vector<std::string> obsolete_delays_;
-  std::string rebooted_node_;  ///< the node of the latest test
+  std::string unaffected_node_;  ///< the node that kept running after its device reported a reboot
   bool overwrites_disk_ = false;
   sbd_admin::NodeReports watchdogs_;
   std::vector<std::string> removed_options_;  ///< the quorum options that conflicted with the new arbiter

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "cli/doctor/agents.hpp"
+#include "cli/doctor/hosts.hpp"
 #include "cli/sbd_admin/settings.hpp"
 #include "cli/session/stored_secrets.hpp"
 #include "cli/support/output.hpp"
@@ -262,13 +263,14 @@ Status find_machines(const io::Root& root, const Situation& situation, const Nod
 }
 
 /// The address that a node reports for its BMC can be wrong behind NAT. It replaces the configured one only if that
-/// does not control a running machine.
+/// does not control a running machine. A host often cannot reach its own BMC, so it cannot tell that.
 Status check_replaced_bmcs(const io::Root& root, const NodeValues& given, const fencing_plan::Devices& devices) {
   for (const auto& access : devices.nodes) {
     auto previous = access;
     previous.address = edit::value_or(access.kept, "ip");
     if (!previous.address.empty() && previous.address != access.address && !given.contains(access.node) &&
-        doctor::query_fence_device(root, query_of(devices, previous), doctor::Clock::now() + 60s))
+        (access.node == doctor::list_hosts(root).local ||
+         doctor::query_fence_device(root, query_of(devices, previous), doctor::Clock::now() + 60s)))
       return fail(ErrorKind::invalid,
                   msg::fencing_change::bmc_ambiguous(access.node, previous.address, access.address));
   }

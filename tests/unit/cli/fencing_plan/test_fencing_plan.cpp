@@ -255,3 +255,36 @@ TEST_CASE("the watchdog levels follow the nodes that join and leave") {
   grown.section("nodes").remove_child("node");
   CHECK(count_levels(after_edit(grown, remove_stale_devices({grown}))) == 2);
 }
+
+TEST_CASE("the device of a remote node is not stale") {
+  const auto document = with_devices(pair_with(""), "ipmi", {{"n1", {}}});
+  document.section("nodes").remove_child("node");
+  CHECK(existing_devices(document).at(0).is_stale);
+  const auto remote = pair_with(R"(<primitive id="n1" class="ocf" provider="pacemaker" type="remote"/>)");
+  document.section("resources").append_copy(remote.section("resources").first_child());
+  CHECK_FALSE(existing_devices(document).at(0).is_stale);
+}
+
+TEST_CASE("a trial device has a location, and never replaces the device of a node") {
+  const Hosts hosts{{"n1", {}}};
+  const auto before = with_devices(pair_with(""), "ipmi", hosts);
+  const auto devices = devices_for(before, "ipmi", hosts);
+  const auto tried = after_edit(before, add_trial_devices({before}, {devices}));
+  CHECK(existing_devices(tried).at(1).has_location);
+  tried.section("nodes").last_child().attribute("uname").set_value("trial-n1");
+  CHECK_FALSE(add_trial_devices({tried}, {devices}).errors.empty());
+}
+
+TEST_CASE("a revert keeps a new machine unless a test has disproved it, and undoes a swap as a whole") {
+  using Nodes = std::set<std::string>;
+  const auto before =
+      with_devices(pair_with(""), "libvirt", {{"n1", {.uuid = "1-1-1-1-1"}}, {"n2", {.uuid = "2-2-2-2-2"}}});
+  const auto kept = [&](const char* first, const char* second, const char* disproved) {
+    return nodes_that_keep_new_machine(
+        existing_devices(before), devices_for(before, "libvirt", {{"n1", {.uuid = first}}, {"n2", {.uuid = second}}}),
+        disproved);
+  };
+  CHECK(kept("3-3-3-3-3", "2-2-2-2-2", "") == Nodes{"n1"});
+  CHECK(kept("3-3-3-3-3", "4-4-4-4-4", "n1") == Nodes{"n2"});
+  CHECK(kept("2-2-2-2-2", "1-1-1-1-1", "n1").empty());
+}
