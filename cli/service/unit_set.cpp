@@ -85,10 +85,11 @@ bool belongs_to_member(const UnitProperties& other, const UnitProperties& member
   return is_started || (is_stored && !is_replaced);
 }
 
-/// Docker's daemon runs the container outside the unit's control group. A stop command also runs after a crash of the
-/// client, but nothing else would stop the container then. A restart policy starts it at boot, despite the guard.
+/// Docker's daemon runs the container outside the unit's control group. After a crash of the client, systemd skips
+/// ExecStop= and runs only ExecStopPost=. A restart policy starts the container at boot, despite the guard.
 bool can_leave_container(const UnitProperties& unit) {
-  const bool has_stop_command = !unit.commands("ExecStop").empty() || !unit.commands("ExecStopPost").empty();
+  const bool has_stop_command = !unit.commands("ExecStopPost").empty() ||
+                                (unit.value("RemainAfterExit") == "yes" && !unit.commands("ExecStop").empty());
   return std::ranges::any_of(unit.commands("ExecStart"), [&](const auto& command) {
     auto line = join(command.arguments, " ");
     std::ranges::replace(line, '=', ' ');

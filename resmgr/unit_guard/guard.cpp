@@ -2,6 +2,7 @@
 #include "resmgr/unit_guard/guard.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "common/base/text.hpp"
 #include "resmgr/model/unit_name.hpp"
@@ -16,6 +17,12 @@ constexpr std::string_view assertion_setting = "AssertPathExistsGlob=";
 /// Matches both the runtime drop-in and the override.
 std::string permission_pattern(std::string_view main) {
   return fmt::format("/run/systemd/system/{}.d/zz-relevo.*", join(split(main, '\\'), "\\\\"));
+}
+
+/// systemd expands braces in a pattern, so the permission of any one dependent is enough.
+std::string retired_assertion(const Guard& guard) {
+  const auto names = fmt::format("{{{}}}", fmt::join(guard.dependents, ","));
+  return std::string(assertion_setting) + permission_pattern(guard.dependents.empty() ? guard.main : names);
 }
 
 }  // namespace
@@ -50,9 +57,7 @@ std::string guard_text(const Guard& guard) {
                 guard.main);
   // systemd does not treat a failed condition as an error, so package scripts succeed on a standby node.
   // At shutdown, only a direct stop can ignore an ordering that waits for the resource manager.
-  const auto test = guard.is_retired ? std::string(assertion_setting) +
-                                           permission_pattern(guard.dependent.empty() ? guard.main : guard.dependent)
-                                     : guard_condition(guard.main) + "\nRefuseManualStop=no";
+  const auto test = guard.is_retired ? retired_assertion(guard) : guard_condition(guard.main) + "\nRefuseManualStop=no";
   // `systemctl status` can omit a failed condition, but it shows the documentation.
   const auto own_path = guard_path(guard_target(guard.units.empty() ? guard.main : guard.units.front(), guard.main));
   return fmt::format("{}[Unit]\nDocumentation=file:{}\n{}\n{}{}\n{}{}\n", comment, own_path, test, main_setting,

@@ -34,8 +34,8 @@ struct Guard {
   std::vector<std::string> units;  ///< the members that this file covers
   /// The cluster no longer manages the units, but they could run twice without the guard. A start then fails visibly.
   bool is_retired = false;
-  /// A managed unit that needs these units. A retired guard then tests its permission. It is not read back.
-  std::string dependent{};
+  /// The managed units that need these units. A retired guard then tests their permissions. They are not read back.
+  std::set<std::string> dependents{};
   bool operator==(const Guard&) const = default;
 };
 /// The guards by their target.

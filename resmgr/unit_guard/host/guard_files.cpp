@@ -40,23 +40,24 @@ Result<std::vector<std::string>> covered_units(const std::string& target, const 
   });
 }
 
-Status retire(const std::string& target, Guard guard, const std::string& dependent = {}) {
+Status retire(const std::string& target, Guard guard, std::set<std::string> dependents = {}) {
   guard.is_retired = true;
-  guard.dependent = dependent;
+  guard.dependents = std::move(dependents);
   return write_guard(target, guard).and_then(reload);
 }
 
-/// Returns the main unit of a resource that starts one of the units, or an empty string. systemd reports a reverse
+/// Returns the main units of the resources that start one of the units. systemd reports a reverse
 /// dependency only for a loaded unit, so each managed unit is asked instead.
-std::string managed_dependent(const std::vector<std::string>& units, const Requirements& required) {
+std::set<std::string> managed_dependents(const std::vector<std::string>& units, const Requirements& required) {
+  std::set<std::string> dependents;
   auto managed = required.guards;
   for (const auto& unit : required.plain_units) add_guards(managed, {unit});
   for (const auto& [target, guard] : managed) {
     const auto started =
-        words(systemctl({"show", "--value", "--property", "Wants,Requires,BindsTo"}, guard.units).value_or(""));
-    if (std::ranges::find_first_of(started, units) != started.end()) return guard.main;
+        words(systemctl({"list-dependencies", "--all", "--plain", "--full"}, guard.units).value_or(""));
+    if (std::ranges::find_first_of(started, units) != started.end()) dependents.insert(guard.main);
   }
-  return {};
+  return dependents;
 }
 
 /// Retires the guard if a disabled unit would still start at boot, through a generator or through another unit.
@@ -68,7 +69,7 @@ Status delete_or_retire(const std::string& target, const Guard& guard, const std
   const bool starts_at_boot = std::ranges::any_of(words(*tree), [](const auto& one) {
     return one == "multi-user.target" || one == "graphical.target" || one == "default.target";
   });
-  return starts_at_boot ? retire(target, guard, managed_dependent(units, required)) : delete_guard(target);
+  return starts_at_boot ? retire(target, guard, managed_dependents(units, required)) : delete_guard(target);
 }
 
 /// Releases the guards of one main unit together, because an enabled wrapper or trigger would start the other members.

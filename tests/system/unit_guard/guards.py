@@ -26,6 +26,8 @@ UNITS = {
     "app-part.service": "[Unit]\nPartOf=app.service\nBefore=app.service\nRefuseManualStart=yes\nRefuseManualStop=yes\n"
                         f"{DAEMON}ExecStop=/bin/sleep 1\n[Install]\nRequiredBy=app.service\n",
     "front.service": f"[Unit]\nWants=made.service\n{DAEMON}",
+    "worker.service": f"[Unit]\nWants=proxy.service\n{DAEMON}",
+    "proxy.service": f"[Unit]\nWants=made.service\n{DAEMON}",
     "stubborn.service": "[Service]\nExecStart=/bin/sh -c 'trap \"\" TERM; exec sleep 4242'\nSendSIGKILL=no\nTimeoutStopSec=500ms\n",
 }
 HOLD_LOCK = "import fcntl, time; file = open('/var/lib/dpkg/lock-frontend', 'w'); fcntl.lockf(file, fcntl.LOCK_EX); time.sleep(300)"
@@ -113,6 +115,7 @@ def members(lab: Lab) -> None:
         shell(lab, node, "systemctl enable app-part")
     manage(lab, "app", "app.socket app-part")
     join(lab)
+    expect(unit_property(lab, ACTIVE, "app-part", "RefuseManualStop") == "no", "the guard permits the direct stop of a member")
     expect(shell(lab, ACTIVE, "wc -l < /run/setups") == "1", "a one-shot member runs once")
     wait_until("a later instance is guarded", lambda: has_guard(lab, STANDBY, "db@later"))
 
@@ -146,7 +149,7 @@ def members(lab: Lab) -> None:
 
 
 def removal(lab: Lab) -> None:
-    for name, units in (("app", "app.socket"), ("made", "made"), ("db", "db@a"), ("front", "front")):
+    for name, units in (("app", "app.socket"), ("made", "made"), ("db", "db@a"), ("worker", "worker"), ("front", "front")):
         manage(lab, name, units)
     join(lab)
     wait_until("the standby is guarded", lambda: has_guard(lab, STANDBY, "app"))
@@ -163,6 +166,8 @@ def removal(lab: Lab) -> None:
         wait_until("a unit that starts at boot keeps a guard", lambda: "Assert" in shell(lab, node, "systemctl cat made"))
         shell(lab, node, "systemctl daemon-reload; systemctl start made", check=False)
     expect(running_on(lab, "made") == [ACTIVE], "it starts only beside the service that still needs it")
+    shell(lab, ACTIVE, "relevo resource disable front --wait; systemctl restart made")
+    expect(running_on(lab, "made") == [ACTIVE], "any one dependent permits the start, also an indirect one")
 
     expect("while the cluster is running" in shell(lab, STANDBY, "relevo service release", check=False), "a node keeps its guards")
     said = shell(lab, ACTIVE, f"relevo cluster node remove {STANDBY}.example.com --force")

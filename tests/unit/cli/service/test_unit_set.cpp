@@ -52,8 +52,9 @@ TEST_CASE("A Docker container that could run without its unit is refused") {
                {{"db.service", command("ExecStart", "/bin/docker", arguments) + command(stop_setting, "/bin/docker")}})
         .has_value();
   };
-  CHECK(accepts("run --restart no db", "ExecStop"));
-  CHECK_FALSE(accepts("run --restart=always db", "ExecStop"));
+  CHECK(accepts("run --restart no db", "ExecStopPost"));
+  CHECK_FALSE(accepts("run db", "ExecStop"));
+  CHECK_FALSE(accepts("run --restart=always db", "ExecStopPost"));
   CHECK_FALSE(accepts("run db", "ExecReload"));
 }
 
