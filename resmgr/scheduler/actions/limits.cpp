@@ -254,7 +254,11 @@ class LimitCheck {
         const AgentTask pending = cluster_.histories[r].pending;
         if (pending == AgentTask::promote && index == promoted_state(i)) changed_ |= !std::exchange(state.repeat, true);
         // With multiple-active=stop_unexpected, the dependents wait for the stop of the extra copy itself.
-        const bool is_extra_copy = rules_.states[running_state(i)].restarts_dependents &&
+        // They do not build on a copy that only a failed probe suggests either.
+        const auto incumbent = cluster_.instances[i].incumbent;
+        const bool keeps_incumbent =
+            incumbent && cluster_.histories[*incumbent].node == placement_.assignments[i].assigned;
+        const bool is_extra_copy = (rules_.states[running_state(i)].restarts_dependents || keeps_incumbent) &&
                                    cluster_.histories[r].node != placement_.assignments[i].assigned;
         if (pending == AgentTask::stop && !is_extra_copy)
           changed_ |=
