@@ -8,6 +8,7 @@
 #include "cli/session/move_outcome.hpp"
 #include "common/message/codes/move_refusal.hpp"
 #include "common/message/codes/session.hpp"
+#include "resmgr/forecast/active_instances.hpp"
 #include "resmgr/forecast/effects.hpp"
 #include "resmgr/model/instance_name.hpp"
 
@@ -40,6 +41,12 @@ Result<std::vector<std::string>> others_affected(const cib::Document& document,
         std::ranges::none_of(change.parents, is_named))
       others.insert(change.resource);
   }
+  // A rule on an attribute whose next value is not known could stop any active resource that depends on it.
+  if (const auto& open = effects->outcome.open_rules; !open.empty())
+    for (const auto& instance : forecast::active_instances(scheduler::read_cluster_state(document, conditions.now.at)))
+      if (!is_named(instance.primitive) && std::ranges::none_of(instance.parents, is_named) &&
+          std::ranges::any_of(open, [&](const auto& rule) { return rule.second.contains(instance.primitive); }))
+        others.insert(instance.name);
   return std::vector(others.begin(), others.end());
 }
 

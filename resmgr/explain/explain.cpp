@@ -2,6 +2,7 @@
 #include "resmgr/explain/explain.hpp"
 
 #include <algorithm>
+#include <tuple>
 
 #include "common/base/text.hpp"
 #include "common/message/codes/explain.hpp"
@@ -315,26 +316,44 @@ class ExplanationBuilder {
     return {};
   }
 
-  /// Describes the recorded failures of an instance.
+  /// Describes the recorded failures of an instance. Those that still have an effect come first, and then the latest.
   [[nodiscard]] std::vector<UserMessage> failures(InstanceIndex at) const {
-    std::vector<UserMessage> all;
-    const auto& resource = cluster_.resources[cluster_.instances[at].resource];
-    for (const auto index : resource.histories) {
+    const auto& instance = cluster_.instances[at];
+    std::vector<std::pair<std::tuple<bool, std::int64_t, bool>, UserMessage>> ranked;
+    for (const auto index : cluster_.resources[instance.resource].histories) {
       const auto& record = cluster_.histories[index];
       if (record.instance && *record.instance != at) continue;
+      const auto add = [&](const op_history::ParsedEntry& entry, bool has_effect) {
+        const auto text = describe_failure(entry, record.node);
+        // Within one second, a failed recovery follows the failed monitor.
+        ranked.emplace_back(std::tuple(has_effect, entry.changed_at.seconds, entry.interval.count() == 0),
+                            has_effect ? text : msg::monitoring::earlier_failure(text));
+      };
       if (record.failure) {
-        all.push_back(describe_failure(cluster_.entries[*record.failure], record.node));
+        add(cluster_.entries[*record.failure], true);
         continue;
       }
-      if (const auto* probe = find_refused_probe(record)) all.push_back(describe_failure(*probe, record.node));
-      // A crash is usually recovered before anyone asks. The failed monitor shows how it was noticed, until cleanup.
-      for (const auto entry : record.entries)
-        if (const auto& event = cluster_.entries[entry]; event.interval.count() > 0 && event.has_failure_id() &&
-                                                         !event.is_cancelled() &&
-                                                         !op_history::outcome_of(event, true).success)
-          all.push_back(msg::monitoring::earlier_failure(describe_failure(event, record.node)));
+      if (const auto* probe = find_refused_probe(record)) add(*probe, true);
+      // A stop resolves a failure, but the fail count can still ban the node. The entry remains until cleanup.
+      for (const auto entry : record.entries) {
+        const auto& event = cluster_.entries[entry];
+        const bool is_monitor = event.task == AgentTask::monitor;
+        if ((!is_monitor || event.interval.count() > 0) && event.has_failure_id() && !event.is_cancelled() &&
+            !op_history::outcome_of(event, is_monitor).success)
+          add(event, is_banned_by_failure(instance, record));
+      }
     }
+    std::stable_sort(ranked.begin(), ranked.end(), [](const auto& a, const auto& b) { return a.first > b.first; });
+    std::vector<UserMessage> all;
+    all.reserve(ranked.size());
+    for (auto& one : ranked) all.push_back(std::move(one.second));
     return all;
+  }
+
+  [[nodiscard]] bool is_banned_by_failure(const Instance& instance, const ResourceHistory& record) const {
+    return record.banned_here || record.banned_everywhere || record.keep_stopped || record.standby ||
+           std::ranges::count(contributions(instance, record.node, ScoreKind::allocation), ScoreCause::failures,
+                              &Contribution::because) > 0;
   }
 
   /// Returns the probe that bans the resource from the node, or null. Such a probe needs no recovery, so the scheduler

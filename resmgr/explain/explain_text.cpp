@@ -21,6 +21,7 @@ void put_remedy(std::string& out, const Remedy& remedy) {
   const auto line = [&](std::string_view what, const auto& text) {
     fmt::format_to(std::back_inserter(out), "{:>15}: {}\n", what, text);
   };
+  for (const auto& one : remedy.obstacles) line("obstacle", one);
   for (std::size_t i = 0; i < remedy.steps.size(); ++i) line(i == 0 ? "to run here" : "and", remedy.steps[i].message);
   for (const auto& one : remedy.replaces) line("replaces", one);
   for (std::size_t i = 0; i < remedy.side_effects.size(); ++i) {
@@ -29,7 +30,6 @@ void put_remedy(std::string& out, const Remedy& remedy) {
       return line("side effect", fmt::format("{} more (use --json to list all)", remedy.side_effects.size() - i));
     line("side effect", fmt::format("{}: {} -> {}", one.resource, one.before, one.after));
   }
-  for (const auto& one : remedy.obstacles) line("obstacle", one);
 }
 
 }  // namespace

@@ -8,6 +8,8 @@
 #include <set>
 
 #include "common/message/codes/explain.hpp"
+#include "common/message/codes/forecast.hpp"
+#include "common/message/codes/prediction.hpp"
 #include "resmgr/explain/explain.hpp"
 #include "resmgr/explain/remedy_steps.hpp"
 #include "resmgr/explain/text.hpp"
@@ -21,7 +23,9 @@ using namespace scheduler;
 /// Searches for remedies within a budget, and caches the result for each top-level resource and node.
 class RemedySearch {
  public:
-  explicit RemedySearch(const SchedulerRun& scheduler_run) : current_(scheduler_run), cluster_(scheduler_run.cluster) {
+  /// With `may_move`, a move replaces a location preference that is not needed afterward.
+  RemedySearch(const SchedulerRun& scheduler_run, bool may_move)
+      : current_(scheduler_run), cluster_(scheduler_run.cluster), may_move_(may_move) {
     // Each search plans the whole cluster several times, and the command is interactive.
     searches_left_ = std::max<std::size_t>(2, 12'000 / (cluster_.instances.size() + 1));
   }
@@ -94,13 +98,60 @@ class RemedySearch {
     if (max_assigned == 0) return blocked(obstacle(steps, primitive, node));
     auto fewer = minimize_steps(
         steps, [&](const Steps& some) { return count_assigned(apply_steps(some), top, node) >= max_assigned; });
+    if (auto local = with_local_cleanup(fewer, node_name);
+        !local.empty() && count_assigned(apply_steps(local), top, node) >= max_assigned)
+      fewer = std::move(local);
     lower_preference(fewer, top, primitive, node, max_assigned);
     if (auto remedy = simulate_remedy(apply_steps(fewer), fewer, top, node, max_assigned)) return *remedy;
+    if (auto remedy = remedy_with_defect(fewer, node_name)) return *remedy;
     // The simulation contradicts the placement, so select the steps by simulation. One running primitive is enough.
     if (!simulate_remedy(apply_steps(steps), steps, top, node, 1)) return blocked(obstacle(steps, primitive, node));
     const auto needed = minimize_steps(
         steps, [&](const Steps& some) { return simulate_remedy(apply_steps(some), some, top, node, 1).has_value(); });
     return *simulate_remedy(apply_steps(needed), needed, top, node, 1);
+  }
+
+  static bool is_cleanup(const Step& step) { return step.event.kind == forecast::EventKind::cleanup; }
+
+  /// A cleanup on all nodes also makes the other nodes eligible, and then needs a preference. Returns the steps without
+  /// that preference and with a cleanup of `node` only, or no steps if they do not have both.
+  static Steps with_local_cleanup(Steps steps, const std::string& node) {
+    if (std::ranges::none_of(steps, is_cleanup) || steps.front().event.kind != forecast::EventKind::location) return {};
+    steps.erase(steps.begin());
+    for (auto& step : steps) {
+      if (!is_cleanup(step)) continue;
+      step.message = msg::prediction::step_cleanup_node(step.event.subject, node);
+      step.event.subject += "@" + node;
+    }
+    return steps;
+  }
+
+  /// Returns the known defect that fails the start on the node. A cleanup is still needed after the repair.
+  [[nodiscard]] std::optional<Remedy> remedy_with_defect(const Steps& steps, const std::string& node) const {
+    const auto document = apply_steps(steps);
+    if (!document) return {};
+    const auto outcome = forecast::predict(*document, current_.conditions, {}, forecast::Timing::ignore);
+    if (!outcome) return {};
+    for (const auto& defect : outcome->defects) {
+      if (!defect.start_fails || defect.node != node) continue;
+      auto remedy = blocked(msg::forecast::start_fails(defect.resource, node, defect.reason));
+      remedy.works = std::ranges::any_of(steps, is_cleanup);
+      if (remedy.works) remedy.steps = steps;
+      return remedy;
+    }
+    return {};
+  }
+
+  /// Turns the preference, which is the first step, into a final move if everything stays in place without it.
+  void replace_preference(Steps& steps, const forecast::Forecast& outcome, std::string_view resource,
+                          std::string_view node) const {
+    std::vector<forecast::SimulatedEvent> removals;
+    for (auto& id : forecast::locations_for(outcome.document, resource, node))
+      removals.push_back({forecast::EventKind::remove, std::move(id)});
+    const auto after = forecast::predict(outcome.document, current_.conditions, removals, forecast::Timing::ignore);
+    if (!after || after->running != outcome.running) return;
+    steps.front().message = msg::prediction::step_move(resource, node);
+    std::rotate(steps.begin(), steps.begin() + 1, steps.end());
   }
 
   /// Omits each step in turn, starting with the last, and keeps it only if `works` fails without it.
@@ -206,9 +257,12 @@ class RemedySearch {
     Remedy remedy;
     remedy.works = true;
     remedy.steps = steps;
-    if (!steps.empty() && steps.front().event.kind == forecast::EventKind::location)
-      remedy.replaces =
-          forecast::locations_for(current_.document, cluster_.resources[top].id, cluster_.nodes[node].name);
+    if (!steps.empty() && steps.front().event.kind == forecast::EventKind::location) {
+      const auto id = cluster_.resources[top].id, name = cluster_.nodes[node].name;
+      remedy.replaces = forecast::locations_for(current_.document, id, name);
+      if (may_move_ && remedy.replaces.empty() && !enclosing_clone(cluster_, top))
+        replace_preference(remedy.steps, *simulation, id, name);
+    }
     remedy.side_effects = find_side_effects(forecast::positions(cluster));
     return remedy;
   }
@@ -250,6 +304,7 @@ class RemedySearch {
 
   const SchedulerRun& current_;
   const ClusterState& cluster_;
+  bool may_move_;
   std::size_t searches_left_;                                    ///< the number of searches that remain
   std::map<std::pair<ResourceIndex, NodeIndex>, Remedy> cache_;  ///< by top-level resource and node
   std::map<std::string, std::string, std::less<>> before_;       ///< the stable positions without any step
@@ -258,7 +313,7 @@ class RemedySearch {
 }  // namespace
 
 void add_remedies(const SchedulerRun& scheduler_run, std::vector<Explanation>& explanations, std::string_view node) {
-  RemedySearch search(scheduler_run);
+  RemedySearch search(scheduler_run, true);
   for (auto& explanation : explanations)
     for (auto& one : explanation.nodes)
       if (!one.chosen && (node.empty() || one.node == node))
@@ -276,7 +331,8 @@ Result<Remedy> find_remedy(const cib::Document& document, const forecast::Condit
   const auto parts = primitives_of(scheduler_run->cluster, *what);
   if (parts.empty() || scheduler_run->cluster.resources[parts.front()].instances.empty())
     return fail(ErrorKind::not_found, msg::explain::resource_empty(resource));
-  return *RemedySearch(*scheduler_run).find(scheduler_run->cluster.resources[parts.front()].instances[0], *where);
+  return *RemedySearch(*scheduler_run, false)
+              .find(scheduler_run->cluster.resources[parts.front()].instances[0], *where);
 }
 
 }  // namespace relevo::explain

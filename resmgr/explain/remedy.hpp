@@ -27,7 +27,7 @@ struct Remedy {
   std::vector<Step> steps;               ///< all of them are needed
   std::vector<std::string> replaces;     ///< the IDs of the constraints that the steps replace
   std::vector<SideEffect> side_effects;  ///< side effects on other resources
-  std::vector<UserMessage> obstacles;    ///< obstacles that no configuration change removes
+  std::vector<UserMessage> obstacles;    ///< obstacles that no step removes; with `works`, a defect to repair first
 };
 
 /// Searches for the remedy that moves a primitive, group or clone to `node`. Fails with not_found for an unknown

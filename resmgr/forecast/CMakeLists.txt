@@ -1,3 +1,3 @@
 relevo_library(resmgr_forecast PURE DEPS relevo_common_base relevo_common_config relevo_common_sbd relevo_common_xml
   relevo_membership_quorum relevo_resmgr_cib relevo_resmgr_history relevo_resmgr_model relevo_resmgr_scheduler
-  relevo_resmgr_takeover)
+  relevo_resmgr_rules relevo_resmgr_takeover)

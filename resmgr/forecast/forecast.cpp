@@ -8,7 +8,10 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/controller.hpp"
 #include "common/message/codes/forecast.hpp"
+#include "common/message/codes/prediction.hpp"
 #include "resmgr/cib/quorum_exemptions.hpp"
+#include "resmgr/forecast/agent_attributes.hpp"
+#include "resmgr/forecast/attribute_readers.hpp"
 #include "resmgr/forecast/fencing.hpp"
 #include "resmgr/forecast/inject.hpp"
 #include "resmgr/forecast/known_defects.hpp"
@@ -71,10 +74,27 @@ bool has_fail_count(const cib::Document& document) {
   return false;
 }
 
+/// With replication, ocf:heartbeat:pgsql stops a primary to demote it. If the clone has a replica at that time, the
+/// agent leaves a lock file, and each later start on that node fails.
+bool locks_former_primary(const Plan& plan, const scheduler::Action& action) {
+  if (action.task != Task::demote) return false;
+  const auto& resource = plan.resources[action.resource];
+  const auto is_replicated = [](const auto& one) { return one.first == "rep_mode" && one.second.ends_with("sync"); };
+  const auto is_replica = [&](const scheduler::Placement& one) {
+    return plan.resources[one.resource].name == resource.name && one.from != scheduler::no_entry && !one.was_promoted;
+  };
+  return resource.provider == "heartbeat" && resource.type == "pgsql" &&
+         std::ranges::any_of(scheduler::attributes_of(plan, action), is_replicated) &&
+         std::ranges::any_of(plan.placements, is_replica);
+}
+
+std::string list_of(const std::set<std::string>& names) { return join(std::vector(names.begin(), names.end()), ", "); }
+
 class Predictor {
  public:
   Predictor(const cib::Document& document, const Conditions& conditions, Replanning replanning)
-      : conditions_(conditions),
+      : before_(document),
+        conditions_(conditions),
         replanning_(replanning),
         rule_(document, conditions),
         defects_(document, conditions.now),
@@ -103,7 +123,7 @@ class Predictor {
         result_.unfenced.emplace(*node, std::move(problem));
         return {};
       }
-    auto description = apply_event(document(), event, conditions_.now);
+    auto description = apply_event(document(), event, conditions_.now, &result_.other_warnings);
     if (!description) return pass(description.error());
     result_.descriptions.push_back(std::move(*description));
     if (event.kind == EventKind::start) arm_watchdogs_of_new_members(document(), time_);
@@ -156,6 +176,7 @@ class Predictor {
     auto members = members_of(document());
     if (members == members_) return;
     members_ = std::move(members);
+    attributes_.note_membership_change();
     // The DC is fenced last, so a lost node must not remain the DC.
     const auto status = document().section("status");
     auto dc = document().root().attribute("dc-uuid");
@@ -300,6 +321,8 @@ class Predictor {
         result_.fenced.insert(plan.nodes[action.node].name);
       if (action.task == Task::start && promotable.contains(action.resource) && !simulation.fail_counts.contains(id))
         result_.open_promotions.emplace(model::primitive_id(plan.resources[action.resource].name));
+      if (locks_former_primary(plan, action))
+        ban_former_primary(plan.resources[action.resource].name, plan.nodes[action.node].name);
       if (auto defect = defect_of(plan, action); defect && !is_known(*defect))
         result_.defects.push_back(std::move(*defect));
     }
@@ -308,7 +331,14 @@ class Predictor {
     for (const auto& [resource, node] : stopped)
       writer.remove_transient(plan.nodes[node].name, "master-" + plan.resources[resource].name);
     result_.transitions.push_back({std::move(plan), std::move(executed)});
+    attributes_.apply(result_.transitions.back(), document(), time_);
     ++time_.seconds;  // the results of the next transition must have a later timestamp
+  }
+
+  /// Records the start that would fail, so that the next plan stops the instance.
+  void ban_former_primary(const std::string& resource, const std::string& node) {
+    result_.stopped_primaries.emplace(resource, node);
+    StatusWriter(document().root(), time_).count_failure(node, resource, "start_0", model::Score::infinity);
   }
 
   /// A node whose shutdown the DC cannot complete stops its managed resources itself, and leaves.
@@ -344,6 +374,13 @@ class Predictor {
   void summarize(const ClusterState& cluster) {
     result_.running = running_in(cluster);
     result_.positions = effective_positions(cluster);
+    result_.open_rules = attributes_.open_rules(before_, cluster);
+    for (const auto& id : result_.open_promotions) {
+      const auto index = find_resource(cluster, id);
+      auto others = index ? with_dependents(cluster, {*index}) : std::set<std::string>();
+      others.erase(id);
+      if (!others.empty()) result_.other_warnings.push_back(msg::prediction::promotion_dependents(list_of(others), id));
+    }
     result_.has_quorum = cluster.quorum;
     result_.needs_arbiter = !cluster.quorum && rule_.needs_arbiter(members_);
     // A cluster whose last node has stopped has not lost quorum in any sense that matters.
@@ -351,10 +388,12 @@ class Predictor {
       result_.quorum_loss = effect_without_quorum(cluster);
   }
 
+  const cib::Document& before_;
   const Conditions& conditions_;
   Replanning replanning_;
   QuorumRule rule_;
   KnownDefects defects_;
+  AgentAttributes attributes_;
   DeviceIds failed_earlier_;                 ///< before the events
   std::optional<DeviceIds> failed_devices_;  ///< as they were before the first transition
   Members members_;
@@ -428,9 +467,14 @@ std::vector<UserMessage> warnings_of(const Forecast& forecast) {
   for (const auto& defect : forecast.defects)
     all.push_back(
         (defect.start_fails ? text::start_fails : text::start_may_fail)(defect.resource, defect.node, defect.reason));
+  for (const auto& [resource, node] : forecast.stopped_primaries)
+    all.push_back(msg::prediction::primary_stays_stopped(resource, node));
+  for (const auto& [attribute, resources] : forecast.open_rules)
+    all.push_back(msg::prediction::rule_open(list_of(resources), attribute));
   for (const auto& resource : forecast.open_promotions) all.push_back(text::promotion_open(resource));
+  all.insert(all.end(), forecast.other_warnings.begin(), forecast.other_warnings.end());
   for (const auto& [resource, nodes] : forecast.open_placements)
-    all.push_back(text::placement_open(resource, join(std::vector(nodes.begin(), nodes.end()), ", ")));
+    all.push_back(text::placement_open(resource, list_of(nodes)));
   return all;
 }
 

@@ -60,6 +60,11 @@ struct Forecast {
   std::set<std::string> open_promotions{};
   /// The primitives whose final nodes depend on the moment at which the DC plans again, each with its other nodes.
   std::map<std::string, std::set<std::string>> open_placements{};
+  /// The node attributes whose next value is not known, each with the primitives that depend on it.
+  std::map<std::string, std::set<std::string>> open_rules{};
+  /// The primitives that their agent does not start again after a demote, each with the node.
+  std::set<std::pair<std::string, std::string>> stopped_primaries{};
+  std::vector<UserMessage> other_warnings{};
 
   /// Returns whether the cluster loses quorum, and that affects a resource.
   [[nodiscard]] bool costs_quorum() const { return quorum_loss > QuorumLoss::ignored; }

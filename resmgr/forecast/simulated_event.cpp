@@ -10,6 +10,7 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/explain.hpp"
 #include "common/message/codes/forecast.hpp"
+#include "common/message/codes/prediction.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
 #include "resmgr/cib/node_membership.hpp"
@@ -27,7 +28,7 @@ using cib::edit::Operations;
 /// In the order of the enum EventKind, because word() uses the enum as an index.
 constexpr std::array<EventOption, 22> words{{
     {EventKind::fail, "fail", "RESOURCE[@NODE]", "Simulate a monitor failure for the resource"},
-    {EventKind::cleanup, "cleanup", "RESOURCE", "Simulate cleaning up the resource"},
+    {EventKind::cleanup, "cleanup", "RESOURCE[@NODE]", "Simulate cleaning up the resource"},
     {EventKind::standby, "standby", "NODE", "Simulate putting the node into standby"},
     {EventKind::unstandby, "unstandby", "NODE", "Simulate taking the node out of standby"},
     {EventKind::maintenance, "maintenance", "NODE", "Simulate putting the node into maintenance mode"},
@@ -57,10 +58,44 @@ pugi::xml_node configured_resource(const cib::Document& document, std::string_vi
   return {};
 }
 
+/// Returns the monitor that would first detect a failure in this role, or null.
+const scheduler::Operation* monitor_of(const scheduler::ClusterState& cluster, const scheduler::Resource& resource,
+                                       bool is_promoted) {
+  // A monitor without a role does not run on a promoted instance.
+  const auto default_role = resource.clone.promotable ? scheduler::Role::unpromoted : scheduler::Role::started;
+  const scheduler::Operation* shortest = nullptr;
+  for (const auto index : resource.operations)
+    if (const auto& one = cluster.operations[index];
+        one.task == scheduler::AgentTask::monitor && one.enabled && one.interval.count() > 0 &&
+        one.role.value_or(default_role) == (is_promoted ? scheduler::Role::promoted : default_role) &&
+        (shortest == nullptr || one.interval < shortest->interval))
+      shortest = &one;
+  return shortest;
+}
+
+/// Returns the other resources from which the command `resource enable` or `resource manage` removes its attribute.
+std::vector<std::string> also_cleared(const scheduler::ClusterState& cluster, EventKind kind, std::string_view id) {
+  const auto is_inside = [&](const scheduler::Resource& inner, std::string_view outer) {
+    if (kind == EventKind::enable)
+      return inner.parent && cluster.resources[*inner.parent].id == outer &&
+             cluster.resources[*inner.parent].kind != scheduler::ResourceKind::group;
+    for (auto parent = inner.parent; parent; parent = cluster.resources[*parent].parent)
+      if (cluster.resources[*parent].id == outer) return true;
+    return false;
+  };
+  std::vector<std::string> ids;
+  if (const auto named = find_resource(cluster, id))
+    for (const auto& other : cluster.resources)
+      if (other.element && (is_inside(other, id) || is_inside(cluster.resources[*named], other.id)))
+        ids.emplace_back(other.id);
+  return ids;
+}
+
 /// Implements apply_event().
 class EventApplier {
  public:
-  EventApplier(cib::Document& document, LocalTime now) : document_(document), now_(now) {}
+  EventApplier(cib::Document& document, LocalTime now, std::vector<UserMessage>* warnings)
+      : document_(document), now_(now), warnings_(warnings) {}
 
   Result<UserMessage> apply_one(EventKind kind, const std::string& subject) {
     switch (kind) {
@@ -90,11 +125,11 @@ class EventApplier {
       case EventKind::disable:
         return set_resource(subject, "target-role", "Stopped", msg::explain::event_disable(subject));
       case EventKind::enable:
-        return set_resource(subject, "target-role", "", msg::explain::event_enable(subject));
+        return clear_resource(kind, subject, "target-role", msg::explain::event_enable(subject));
       case EventKind::unmanage:
         return set_resource(subject, "is-managed", "false", msg::explain::event_unmanage(subject));
       case EventKind::manage:
-        return set_resource(subject, "is-managed", "", msg::explain::event_manage(subject));
+        return clear_resource(kind, subject, "is-managed", msg::explain::event_manage(subject));
       case EventKind::meta:
         return set_meta(subject);
       case EventKind::property:
@@ -134,12 +169,13 @@ class EventApplier {
     return unknown_name_error(msg::explain::resource_not_found(id), id, known);
   }
 
-  /// Records a failed monitor with exit code 1. The interval is that of a configured monitor, or 10 s if there is none.
+  /// Records a failed monitor with exit code 1. Its interval selects the operation whose on-fail applies.
   Result<UserMessage> fail_monitor(const std::string& subject) {
     const auto at = subject.rfind('@');
     const auto id = subject.substr(0, at);
     std::string where, name;
     OperationResult result;
+    bool is_ignored = false;
     {
       const auto cluster = this->cluster();
       const auto found = find_active(cluster, id, at == std::string::npos ? "" : subject.substr(at + 1));
@@ -155,14 +191,21 @@ class EventApplier {
                 "monitor",
                 std::chrono::seconds(10),
                 1};
-      for (const auto operation : resource.operations)
-        if (const auto& row = cluster.operations[operation];
-            row.task == scheduler::AgentTask::monitor && row.enabled && row.interval.count() > 0)
-          result.interval = row.interval;
+      const auto* history = history_at(cluster, instance, on);
+      const bool is_promoted = history != nullptr && history->role == scheduler::Role::promoted;
+      if (is_promoted) result.expected = model::ocf_promoted;
+      if (const auto* monitor = monitor_of(cluster, resource, is_promoted)) {
+        result.interval = monitor->interval;
+        is_ignored = monitor->on_fail == scheduler::OnFail::ignore;
+      } else {
+        // The on-fail of another role must not apply, so the interval differs from all configured ones.
+        for (const auto operation : resource.operations) result.interval += cluster.operations[operation].interval;
+        if (warnings_ != nullptr) warnings_->push_back(msg::prediction::failure_unmonitored(resource.id, where));
+      }
     }
     result.reason = "Simulated failure";
     StatusWriter record(document_.root(), now_.at);
-    record.count_failure(where, result.resource, fmt::format("monitor_{}", result.interval.count()));
+    if (!is_ignored) record.count_failure(where, result.resource, fmt::format("monitor_{}", result.interval.count()));
     record.write(where, result);
     return msg::explain::event_monitor_fails(name, where);
   }
@@ -192,7 +235,11 @@ class EventApplier {
                                                : msg::explain::cannot_fail_inactive_on_node(id, *wanted));
   }
 
-  Result<UserMessage> clean_up(const std::string& subject) {
+  Result<UserMessage> clean_up(const std::string& argument) {
+    const auto at = argument.rfind('@');
+    const auto subject = argument.substr(0, at);
+    const auto only = at == std::string::npos ? std::string() : resolve_node(document_, argument.substr(at + 1), now_);
+    if (!only) return pass(only.error());
     if (const auto known = check_resource(subject); !known) return pass(known.error());
     std::vector<std::string> names, nodes;
     {
@@ -200,7 +247,8 @@ class EventApplier {
       for (const auto part : primitives_of(cluster, *find_resource(cluster, subject)))
         for (const auto instance : cluster.resources[part].instances)
           names.emplace_back(cluster.instances[instance].history_name);
-      for (const auto& one : cluster.nodes) nodes.emplace_back(one.name);
+      for (const auto& one : cluster.nodes)
+        if (only->empty() || one.name == *only) nodes.emplace_back(one.name);
     }
     names.erase(std::unique(names.begin(), names.end()), names.end());
     StatusWriter record(document_.root(), now_.at);
@@ -209,7 +257,7 @@ class EventApplier {
         record.clear_failures(node, name);
         record.delete_failed_operations(node, name);
       }
-    return msg::explain::event_cleanup(subject);
+    return msg::explain::event_cleanup(argument);
   }
 
   Result<UserMessage> set_node(EventKind kind, const std::string& subject) {
@@ -318,6 +366,13 @@ class EventApplier {
                                 std::move(description));
   }
 
+  Result<UserMessage> clear_resource(EventKind kind, const std::string& id, const char* name, UserMessage description) {
+    const auto others = also_cleared(cluster(), kind, id);
+    for (const auto& other : others)
+      if (auto cleared = set_resource(other, name, "", {}); !cleared) return cleared;
+    return set_resource(id, name, "", std::move(description));
+  }
+
   Result<UserMessage> set_meta(const std::string& subject) {
     const auto colon = subject.find(':'), equals = subject.find('=');
     if (colon == std::string::npos || equals == std::string::npos || colon == 0 || equals < colon + 2)
@@ -331,6 +386,7 @@ class EventApplier {
 
   cib::Document& document_;
   LocalTime now_;
+  std::vector<UserMessage>* warnings_;
 };
 
 }  // namespace
@@ -361,8 +417,9 @@ std::vector<std::string> locations_for(const cib::Document& document, std::strin
   return ids;
 }
 
-Result<UserMessage> apply_event(cib::Document& document, const SimulatedEvent& event, LocalTime now) {
-  return EventApplier(document, now).apply_one(event.kind, event.subject);
+Result<UserMessage> apply_event(cib::Document& document, const SimulatedEvent& event, LocalTime now,
+                                std::vector<UserMessage>* warnings) {
+  return EventApplier(document, now, warnings).apply_one(event.kind, event.subject);
 }
 
 }  // namespace relevo::forecast

@@ -60,7 +60,9 @@ struct SimulatedEvent {
 
 /// Applies the event to `document`, and returns a description such as `node n1 is put in standby`.
 /// Fails with not_found for an unknown name, suggesting a similar one, and with `invalid` for an unusable argument.
-Result<UserMessage> apply_event(cib::Document& document, const SimulatedEvent& event, LocalTime now);
+/// Adds to `warnings` if the real event can have another effect.
+Result<UserMessage> apply_event(cib::Document& document, const SimulatedEvent& event, LocalTime now,
+                                std::vector<UserMessage>* warnings = nullptr);
 
 /// Returns the node's name as the CIB spells it. It accepts the part before the first dot if that is unambiguous.
 Result<std::string> resolve_node(const cib::Document& document, std::string_view name, LocalTime now);

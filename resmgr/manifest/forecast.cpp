@@ -1,4 +1,4 @@
-// Simulates the transitions of an apply, and adds up the durations along the dependencies of their actions.
+// Simulates the transitions of an apply.
 #include "resmgr/manifest/forecast.hpp"
 
 #include <algorithm>
@@ -9,7 +9,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/notices.hpp"
 #include "resmgr/explain/verify.hpp"
-#include "resmgr/forecast/forecast.hpp"
+#include "resmgr/forecast/timeline.hpp"
 #include "resmgr/manifest/state/revert.hpp"
 #include "resmgr/manifest/stop_step.hpp"
 #include "resmgr/model/secret.hpp"
@@ -19,62 +19,13 @@ namespace {
 
 using scheduler::Task;
 
-/// Assumes that each action begins as soon as those that it waits for have ended.
-class Timeline {
- public:
-  Timeline(const cib::Document& document, Forecast& result) : result_(result) {
-    for (const auto& entry : subtree(document.section("status"))) {
-      if (!has_tag(entry, {"lrm_rsc_op"})) continue;
-      const std::chrono::milliseconds time(entry.attribute("exec-time").as_uint());
-      for (const auto* operation : {entry.attribute("operation").value(), ""}) {
-        auto& slowest = durations_[{entry.parent().attribute("id").value(), operation}];
-        slowest = std::max(slowest, time);
-      }
-    }
-  }
-
-  void add(const forecast::SimulatedTransition& transition) {
-    const auto& plan = transition.plan;
-    const auto start = end_;
-    std::vector<Downtime> ends(plan.actions.size());
-    for (const auto id : transition.executed) {
-      const auto& action = plan.actions[id];
-      auto time = start;
-      for (const auto earlier : action.after) time = later(time, ends[earlier]);
-      if (action.task == Task::fence) result_.is_disruptive = true;
-      const bool runs_agent = action.resource != scheduler::no_entry && action.task <= Task::reload;
-      ends[id] = runs_agent ? add_operation(action, plan.resources[action.resource], time) : time;
-      end_ = later(end_, ends[id]);
-    }
-  }
-
- private:
-  static Downtime later(const Downtime& a, const Downtime& b) {
-    return {std::max(a.expected, b.expected), std::max(a.longest, b.longest)};
-  }
-
-  /// Returns the time at which the operation ends.
-  Downtime add_operation(const scheduler::Action& action, const scheduler::PlannedResource& resource,
-                         const Downtime& begin) {
-    // A running resource often has no recorded stop. Its slowest other operation is then the estimate.
-    const auto known = durations_.find({resource.name, std::string(scheduler::operation_name(action.task))});
-    const auto duration = known != durations_.end() ? known->second : durations_[{resource.name, ""}];
-    const Downtime end{begin.expected + duration, begin.longest + action.timeout};
-    if (action.task == Task::stop || action.task == Task::demote) {
-      result_.is_disruptive = true;
-      stops_.emplace(resource.instance, begin);
-    }
-    if (const auto stop = stops_.find(resource.instance);
-        stop != stops_.end() && (action.task == Task::start || action.task == Task::promote))
-      result_.downtimes[resource.instance] = {end.expected - stop->second.expected, end.longest - stop->second.longest};
-    return end;
-  }
-
-  Forecast& result_;
-  std::map<std::pair<std::string, std::string>, std::chrono::milliseconds> durations_;  ///< by resource and operation
-  std::map<std::string, Downtime> stops_;
-  Downtime end_;
-};
+bool is_disruptive(const forecast::Forecast& outcome) {
+  for (const auto& [plan, executed] : outcome.transitions)
+    for (const auto id : executed)
+      if (const auto task = plan.actions[id].task; task == Task::stop || task == Task::demote || task == Task::fence)
+        return true;
+  return false;
+}
 
 Result<RunningResources> finally_running(const cib::Document& document, const forecast::Conditions& conditions) {
   const auto simulated = forecast::predict(document, conditions);
@@ -110,7 +61,8 @@ std::vector<UserMessage> all_warnings(const cib::Document& current, const ApplyP
 Result<Forecast> forecast(const cib::Document& current, const ApplyPlan& plan, const forecast::Conditions& conditions) {
   const auto now = conditions.now;
   Forecast result;
-  Timeline timeline(current, result);
+  const forecast::OperationTimes times(current);
+  forecast::Timeline timeline(times);
   result.applied = plan.document.clone();
   if (!resources_to_stop(current, plan, now).empty()) {
     auto disabled = with_disabled(current, plan.removed_resources);
@@ -119,7 +71,8 @@ Result<Forecast> forecast(const cib::Document& current, const ApplyPlan& plan, c
     if (!stopped) return pass(stopped.error());
     if (const auto active = resources_to_stop(stopped->document, plan, now); !active.empty())
       return fail(ErrorKind::invalid, msg::manifest::cannot_stop(join(active, ", ")));
-    for (const auto& transition : stopped->transitions) timeline.add(transition);
+    timeline.add(*stopped);
+    result.is_disruptive = is_disruptive(*stopped);
     result.applied.root().remove_child("status");
     result.applied.root().append_copy(stopped->document.section("status"));
     result.disabled = std::move(*disabled);
@@ -127,7 +80,10 @@ Result<Forecast> forecast(const cib::Document& current, const ApplyPlan& plan, c
   }
   const auto simulated = forecast::predict(result.applied, conditions);
   if (!simulated) return pass(simulated.error());
-  for (const auto& transition : simulated->transitions) timeline.add(transition);
+  timeline.add(*simulated);
+  result.is_disruptive |= is_disruptive(*simulated);
+  for (const auto& [instance, one] : timeline.downtimes())
+    result.downtimes[instance] = {one.expected, one.longest, one.is_measured};
   return result;
 }
 

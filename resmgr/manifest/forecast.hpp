@@ -14,6 +14,7 @@ namespace relevo::manifest {
 struct Downtime {
   std::chrono::milliseconds expected{};  ///< from the durations in the operation history
   std::chrono::milliseconds longest{};   ///< from the timeouts
+  bool is_measured = true;               ///< see forecast::Estimate
 };
 
 struct Forecast {

@@ -121,8 +121,9 @@ void print_effect(const Effect& effect) {
     print_line(std::string_view(effect.steps[i]).substr(0, effect.steps[i].size() - 1));
   }
   for (const auto& [resource, downtime] : effect.downtimes)
-    say("Expected downtime of {}: about {} (the timeouts allow {})", resource,
-        status::readable_ms(downtime.expected.count()), status::readable_ms(downtime.longest.count()));
+    say("Expected downtime of {}: {} (the timeouts allow {})", resource,
+        downtime.is_measured ? "about " + status::readable_ms(downtime.expected.count()) : "not measured",
+        status::readable_ms(downtime.longest.count()));
 }
 
 void print_json_report(const Report& report) {
@@ -142,6 +143,7 @@ void print_json_report(const Report& report) {
     for (const auto& [resource, downtime] : report.effect->downtimes)
       body["downtimes"].push_back({{"resource", resource},
                                    {"expected_ms", downtime.expected.count()},
+                                   {"measured", downtime.is_measured},
                                    {"longest_ms", downtime.longest.count()}});
     if (!report.effect->is_known) body["actions"] = nullptr;
   }

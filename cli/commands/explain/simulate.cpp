@@ -199,6 +199,7 @@ int simulate(const Arguments& args) {
               {"reset", simulation->reset},
               {"running", running_json(simulation->running)},
               {"open_promotions", simulation->open_promotions},
+              {"open_rules", simulation->open_rules},
               {"open_placements", simulation->open_placements},
               {"warnings", texts_of(forecast::warnings_of(*simulation))},
               {"transitions", std::move(transitions)}});

@@ -13,6 +13,7 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/api.hpp"
 #include "common/message/codes/general.hpp"
+#include "common/message/codes/prediction.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/constraints.hpp"
 #include "resmgr/edit/lookup.hpp"
@@ -29,9 +30,9 @@ json score_json(const scheduler::Score& score) { return model::to_string(score);
 
 /// Returns the steps that would make the resource run on the node.
 std::vector<UserMessage> remedy_steps(const relevo::explain::NodeExplanation& node) {
-  std::vector<UserMessage> steps;
-  if (node.remedy && node.remedy->works)
-    for (const auto& step : node.remedy->steps) steps.push_back(step.message);
+  if (!node.remedy || !node.remedy->works) return {};
+  auto steps = node.remedy->obstacles;
+  for (const auto& step : node.remedy->steps) steps.push_back(step.message);
   return steps;
 }
 
@@ -52,6 +53,8 @@ json node_json(const cib::Document& document, const relevo::explain::NodeExplana
           {"unusable", index.add(node.unusable)},
           {"runs_here", node.runs_here},
           {"change", index.add_all(remedy_steps(node))},
+          {"can_move", node.remedy && node.remedy->steps.size() == 1 &&
+                           node.remedy->steps[0].message.is(msg::prediction::step_move)},
           {"can_bring", node.remedy && is_configuration_only(*node.remedy)}};
 }
 

@@ -1,4 +1,4 @@
-// Estimates for the web UI how long a move or a failover interrupts a resource. Pure.
+// Supplies the timeline of a forecast with the durations in the event history and with the fencing timers. Pure.
 #pragma once
 
 #include <cstdint>
@@ -6,32 +6,27 @@
 #include <string>
 #include <vector>
 
-#include "cli/hostd/api/moves.hpp"
-#include "resmgr/cib/document.hpp"
+#include "resmgr/events/log/event_log.hpp"
+#include "resmgr/forecast/readiness.hpp"
+
+namespace relevo::forecast {
+struct Forecast;
+}
 
 namespace relevo::cli::hostd::api {
 
-/// Estimates the downtime of resources. Uses the last measured move or failover of the resource. Without one, uses the
-/// duration of its last successful start and stop on any node.
-class DowntimeEstimator {
- public:
-  /// `detection_delay` is the time that a failover waits after a node fails, excluding the guard time. See also
-  /// moves_in().
-  DowntimeEstimator(const cib::Document& document, const std::vector<Move>& moves, Duration detection_delay);
-  /// Returns the estimate for a planned move, or 0 if it is unknown. With `is_failure`, returns the estimate for a node
-  /// failure, which includes the detection time.
-  [[nodiscard]] std::int64_t ms(const std::string& resource, bool is_failure) const;
+/// Downtimes in milliseconds. A resource has no entry if an action that it waits for has never been measured.
+using Downtimes = std::map<std::string, std::int64_t>;
 
- private:
-  struct LastOperation {
-    std::int64_t at = -1, ms = 0;
-  };
-  struct Timings {
-    LastOperation start, stop;
-    std::int64_t move_ms = 0, failover_ms = 0;
-  };
-  std::map<std::string, Timings> timings_;
-  std::int64_t wait_ms_;  ///< the time from a node failure until its resources may start elsewhere
-};
+/// Returns the downtimes of a change, by instance. `fenced_node` is the node that the change fences, or empty.
+[[nodiscard]] Downtimes change_downtimes(const cib::Document& before, const forecast::Conditions& conditions,
+                                         const std::vector<events::Entry>& history, const forecast::Forecast& outcome,
+                                         const std::string& fenced_node);
+
+/// Returns the downtime of each primitive in `failovers` after the loss of its node. That node is assumed to be still
+/// powered on, which is the slower case.
+[[nodiscard]] Downtimes failover_downtimes(const cib::Document& document, const forecast::Conditions& conditions,
+                                           const std::vector<events::Entry>& history,
+                                           const std::vector<forecast::Readiness>& failovers);
 
 }  // namespace relevo::cli::hostd::api

@@ -1,4 +1,4 @@
-// Prepares the failovers of the event history for display and for downtime estimates.
+// Prepares the failovers of the event history for display.
 #include "cli/hostd/api/moves.hpp"
 
 #include <algorithm>
@@ -16,9 +16,6 @@ namespace {
 
 /// A longer gap in a planned move is assumed to be an intentional stop, and is not reported as downtime.
 constexpr std::int64_t max_downtime_seconds = 600;
-
-/// The longest expected gap between two operations of a move. It covers the guard time and the delay on a busy host.
-constexpr std::int64_t max_gap_ms = 2000;
 
 /// Describes a configuration change that caused a move. The constraints that move and ban create are usually temporary
 /// and their IDs are not informative, so they get a fixed message.
@@ -38,20 +35,6 @@ std::int64_t ms_between(const events::Entry& first, const events::Entry& second)
   return events::time_ms(second) - events::time_ms(first);
 }
 
-/// Returns whether all the time between two entries was spent on operations and fencing, and none on waiting for a node
-/// or an administrator.
-bool has_no_idle_gap(const std::vector<events::Entry>& history, std::size_t first, std::size_t last) {
-  const auto is_fenced = [](const UserMessage& event) { return event.is(msg::event::node_fenced); };
-  for (auto before = first, i = first + 1; i <= last; ++i) {
-    if (!history[i].ms || events::is_node_local_event(history[i])) continue;
-    if (ms_between(history[before], history[i]) > history[i].duration_ms + max_gap_ms &&
-        std::none_of(history[i].description.begin(), history[i].description.end(), is_fenced))
-      return false;
-    before = i;
-  }
-  return true;
-}
-
 void set_downtime(const std::vector<events::Entry>& history, const events::Failover& failover, Move& move) {
   const auto total = failover.phases.total_ms();
   const auto begin = move.stop.value_or(move.cause.value_or(move.start));
@@ -64,9 +47,6 @@ void set_downtime(const std::vector<events::Entry>& history, const events::Failo
   }
   move.downtime_ms = total;
   move.phases = failover.phases;
-  // The time after a resource failure can include a monitor that hung.
-  move.is_typical = failover.cause != events::Cause::resource_failed && total < max_downtime_seconds * 1000 &&
-                    has_no_idle_gap(history, begin, move.start);
 }
 
 nlohmann::json phases_json(const events::FailoverPhases& phases) {

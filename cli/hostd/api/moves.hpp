@@ -25,7 +25,6 @@ struct Move {
   /// The downtime, or 0 if it is unknown. It lasts from the resource failure, the node failure or the beginning of the
   /// stop until the end of the start.
   std::int64_t downtime_ms = 0;
-  bool is_typical = false;  ///< the move waited only for agents and fence devices, so it predicts the next one
   events::Cause cause_kind = events::Cause::unknown;
   std::optional<events::FailoverPhases> phases{};  ///< the parts of the downtime; not set if they are unknown
 };

@@ -144,8 +144,8 @@ Result<Preview> preview_of(const ChangeRequest& request, const cib::Document& do
     warnings.push_back(warning("said", {{"text", index.add(message)}}, message));
   // `digest_input` collects the input of the digest.
   std::string digest_input = request.args.dump(-1, ' ', false, json::error_handler_t::replace) + request.action;
-  const DowntimeEstimator downtime(document, moves_in(history, {}),
-                                   {});  // planned moves need no failure detection time
+  auto downtimes =
+      change_downtimes(document, conditions, history, moves->outcome, request.action == "fence" ? planned.node : "");
   const auto web_ui_vip = resource_with(document, address);
   bool has_warned = false;
   for (const auto& p : moves->changes) {
@@ -160,7 +160,7 @@ Result<Preview> preview_of(const ChangeRequest& request, const cib::Document& do
                        {"from", p.from},
                        {"to", p.to},
                        {"completes", p.to.empty() ? !p.is_blocked : arrives},
-                       {"about_ms", p.from.empty() || !arrives ? 0 : downtime.ms(id, false)}});
+                       {"about_ms", p.from.empty() || !arrives ? 0 : downtimes[p.resource]}});
     if (p.verdict == scheduler::Verdict::promote || p.verdict == scheduler::Verdict::demote)
       actions.back()["role"] = p.verdict == scheduler::Verdict::promote ? "Promoted" : "Unpromoted";
     if (!p.from.empty() && !runs && std::ranges::count(stopping, id) == 0) stopping.push_back(id);

@@ -9,7 +9,6 @@
 
 #include <nlohmann/json.hpp>
 
-#include "cli/hostd/api/downtime.hpp"
 #include "cli/hostd/api/events.hpp"
 #include "cli/hostd/api/moves.hpp"
 #include "cli/hostd/api/said.hpp"
@@ -105,8 +104,7 @@ class StateBuilder {
   explicit StateBuilder(const StateInputs& inputs)
       : inputs_(inputs),
         dashboard_(status::make_dashboard(inputs.cluster, inputs.document, {})),
-        moves_(moves_in(inputs.history, inputs.detection_delay)),
-        downtime_(inputs.document, moves_, inputs.detection_delay + inputs.grace) {
+        moves_(moves_in(inputs.history, inputs.detection_delay)) {
     for (const auto& resource : inputs.cluster.resources)
       instances_[model::primitive_id_string(resource.id)].push_back(&resource);
     for (const auto& line : inputs.cluster.history)
@@ -209,7 +207,8 @@ class StateBuilder {
     const auto move = inputs_.moves.find(resource.id);
     const bool will_start = move != inputs_.moves.end() || is_about_to_start(id);
     const auto state = is_unknown ? "unknown" : known == "stopped" && will_start ? "starting" : known;
-    check_resource(resource, state, row.detail);
+    const auto detail = latest_of_several_failures(id).value_or(row.detail);
+    check_resource(resource, state, detail);
     const auto* failover = resource.nodes.empty() || is_unknown ? nullptr : readiness_[{id, resource.nodes.front()}];
     json out{{"id", id},
              {"agent", resource.agent},
@@ -220,7 +219,7 @@ class StateBuilder {
              {"since", resource.nodes.empty() ? 0
                        : pending_op           ? pending_op->since
                                               : row.since},
-             {"about", index_.add(row.detail)},
+             {"about", index_.add(detail)},
              {"last_move", nullptr},
              {"if_fails", failover_json(failover)}};
     if (move != inputs_.moves.end()) out["moves_to"] = move->second;
@@ -255,8 +254,23 @@ class StateBuilder {
     if (failover != nullptr && failover->is_sole)
       list.push_back({{"node", failover->node},
                       {"to", failover->target},
-                      {"about_ms", failover->target.empty() ? 0 : downtime_.ms(failover->resource, true)}});
+                      {"about_ms",
+                       inputs_.downtimes.contains(failover->resource) ? inputs_.downtimes.at(failover->resource) : 0}});
     return list;
+  }
+
+  /// If a resource has several failures, the latest one is the cause of its present state.
+  [[nodiscard]] std::optional<UserMessage> latest_of_several_failures(const std::string& id) const {
+    std::vector<const status::FailedAction*> own;
+    for (const auto& one : inputs_.cluster.failed)
+      if (model::primitive_id(one.resource) == id) own.push_back(&one);
+    if (own.size() < 2) return std::nullopt;
+    // Within one second, a failed recovery follows the failed monitor.
+    const auto* last =
+        std::ranges::max(own, {}, [](const auto* one) { return std::pair(one->at, one->interval_ms == 0); });
+    const auto node = short_name(last->node, inputs_.cluster.nodes);
+    return last->exit_reason.empty() ? msg::status::operation_failed(last->task, node)
+                                     : msg::status::failure_reason_on_node(last->task, node, last->exit_reason);
   }
 
   [[nodiscard]] bool has_failed(const std::string& id) const {
@@ -449,7 +463,6 @@ class StateBuilder {
   forecast::VoteCounts votes_ = forecast::vote_counts_in(quorum_reason_);
   status::Dashboard dashboard_;
   std::vector<Move> moves_;
-  DowntimeEstimator downtime_;
   json problems_ = json::array();
   std::map<std::string, int> next_instance_;  ///< the next instance number for each clone
   // These indexes by primitive ID avoid a search of the whole cluster for each resource.

@@ -8,6 +8,7 @@
 
 #include <nlohmann/json_fwd.hpp>
 
+#include "cli/hostd/api/downtime.hpp"
 #include "resmgr/events/log/event_log.hpp"
 #include "resmgr/forecast/readiness.hpp"
 #include "resmgr/status/cluster_view.hpp"
@@ -23,7 +24,7 @@ struct StateInputs {
   const std::vector<forecast::Readiness>& failovers;  ///< from the last time that the cluster was idle
   std::map<std::string, std::string> moves{};         ///< the target node of each resource that will start or move
   Duration detection_delay{};                         ///< see moves_in()
-  Duration grace{};                                   ///< how long a failover waits after the loss of a node is noticed
+  Downtimes downtimes{};                              ///< for the resources in `failovers`
 };
 
 /// Returns the final node of each resource that will start or move.

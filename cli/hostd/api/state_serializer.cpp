@@ -33,14 +33,6 @@ Result<config::ClusterConfig> configuration_in(const io::Root& root) {
   return config::parse_cluster_config(*text, path);
 }
 
-/// This is the longest wait: a fence device that reports the node as off ends it early.
-Duration failover_grace(const io::Root& root, bool fencing_enabled) {
-  const auto config = configuration_in(root);
-  if (!config) return {};
-  const auto& grace = config->totem.failure_grace;
-  return fencing_enabled || grace.without_fencing ? grace.after_detection : Duration{};
-}
-
 }  // namespace
 
 Duration detection_time(const io::Root& root) {
@@ -62,7 +54,7 @@ nlohmann::json StateSerializer::serialize(const std::shared_ptr<const resmgr::Sn
   // The same snapshot is serialized again when the history or the forecast changes.
   if (snapshot != snapshot_) {
     snapshot_ = snapshot;
-    has_forecast_ = false;
+    has_forecast_ = has_downtimes_ = false;
     parsed_.reset();
     if (snapshot)
       if (auto parsed = parse_snapshot(*snapshot)) parsed_ = std::make_unique<ParsedSnapshot>(std::move(*parsed));
@@ -71,6 +63,7 @@ nlohmann::json StateSerializer::serialize(const std::shared_ptr<const resmgr::Sn
   if (journal && journal != journal_) {
     history_ = events::decode(*journal);
     journal_ = journal;
+    has_downtimes_ = false;
   }
   auto cluster = status::build(parsed_->document, parsed_->snapshot, io::local_time(now));
   if (!cluster) return state_without_cluster(host_, now, has_cluster());
@@ -83,7 +76,7 @@ nlohmann::json StateSerializer::serialize(const std::shared_ptr<const resmgr::Sn
       is_busy ? planned_moves(parsed_->document, status::conditions_of(parsed_->snapshot, root_, io::local_time(now)))
               : std::map<std::string, std::string>();
   auto state = state_of({parsed_->document, parsed_->snapshot, *cluster, history_, failovers_, std::move(moves),
-                         detection_time(root_), failover_grace(root_, cluster->fencing_enabled)});
+                         detection_time(root_), downtimes_});
   state["journal"] = journal_ ? history_hash(*journal_) : 0;
   return state;
 }
@@ -100,14 +93,17 @@ const std::string& StateSerializer::cluster_name() {
 }
 
 bool StateSerializer::update_forecast(WallTime now) {
-  if (!parsed_ || !parsed_->snapshot.idle || std::exchange(has_forecast_, true)) return false;
+  if (!parsed_ || !parsed_->snapshot.idle || std::exchange(has_downtimes_, true)) return false;
+  const auto conditions = status::conditions_of(parsed_->snapshot, root_, io::local_time(now));
   std::vector<forecast::Readiness> failovers;
   // In safe mode, the configuration could crash this process too.
   if (!cib::has_notice(parsed_->document, cib::safe_mode_notice))
-    failovers = forecast::failovers(parsed_->document,
-                                    status::conditions_of(parsed_->snapshot, root_, io::local_time(now)), SIZE_MAX);
-  if (failovers == failovers_) return false;
+    failovers =
+        std::exchange(has_forecast_, true) ? failovers_ : forecast::failovers(parsed_->document, conditions, SIZE_MAX);
+  auto downtimes = failover_downtimes(parsed_->document, conditions, history_, failovers);
+  if (failovers == failovers_ && downtimes == downtimes_) return false;
   failovers_ = std::move(failovers);
+  downtimes_ = std::move(downtimes);
   return true;
 }
 

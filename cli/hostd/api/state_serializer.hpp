@@ -8,6 +8,7 @@
 
 #include <nlohmann/json_fwd.hpp>
 
+#include "cli/hostd/api/downtime.hpp"
 #include "common/io/root.hpp"
 #include "resmgr/client/client.hpp"
 #include "resmgr/events/log/event_log.hpp"
@@ -59,6 +60,8 @@ class StateSerializer {
   std::unique_ptr<ParsedSnapshot> parsed_;
   bool has_forecast_ = false;  ///< `failovers_` was computed from `parsed_`
   std::vector<forecast::Readiness> failovers_;
+  bool has_downtimes_ = false;  ///< `downtimes_` was computed from `parsed_` and `history_`
+  Downtimes downtimes_;
 };
 
 }  // namespace relevo::cli::hostd::api

@@ -179,6 +179,8 @@ export interface Explanation {
     change?: string[];
     /** The server can do that: `bring`. */
     can_bring?: boolean;
+    /** A move is enough, and leaves no constraint. */
+    can_move?: boolean;
   }[];
   /** Only for an instance of a promotable clone that is assigned to a node. */
   promotion?: { node: string; role: string; score: string; reasons: ScoreReason[] };

@@ -56,6 +56,7 @@ SELECTION = {
     "move_refusal": "*",
     "net": "no_network* interface_missing",
     "planner": "*",
+    "prediction": "* !failure_unmonitored",
     "procedure": "*",
     "quorum": """quorate not_quorate no_provider waiting_for_all votes* no_membership node_left has_tie_breaker arbiter_undecided
                  arbiter_pending arbiter_unreachable arbiter_refused minority_of_last_partition new_nodes_not_counted""",

@@ -14,6 +14,7 @@
 #include "resmgr/cib/configuration_only.hpp"
 #include "resmgr/cib/edit.hpp"
 #include "resmgr/model/text_validation.hpp"
+#include "resmgr/model/watchdog_wait.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -112,6 +113,12 @@ void WatchdogPublisher::publish(const WatchdogConnection& daemon, bool holds_res
   set(cib::watchdog_attribute::grade, own.grade);
   set(cib::watchdog_attribute::disks, own.disks);
   set(cib::watchdog_attribute::problem, own.problem);
+  const auto& state = daemon.node(node.id());
+  std::string wait;
+  if (state.fence_wait)
+    wait = fmt::format("{}ms",
+                       to_ms(std::max(*state.fence_wait, cib::least_watchdog_wait(node.replica.cib(), state.timeout))));
+  set(model::watchdog_wait_attribute, wait);
 }
 
 std::optional<cib::Change> WatchdogPublisher::take_change(const WatchdogConnection& daemon, bool is_dc,

@@ -48,7 +48,8 @@ export function failoverTarget({ if_fails, takeover }: Resource) {
 export function expectedDowntime(resource: Resource) {
   const { if_fails, takeover } = resource;
   const canFailOver = if_fails.length > 0 && if_fails.every((one) => one.to) && takeover?.ready !== false;
-  return canFailOver && !isFenceDevice(resource) && seconds(Math.max(...if_fails.map((one) => one.about_ms)));
+  const times = if_fails.map((one) => one.about_ms);
+  return canFailOver && !isFenceDevice(resource) && (times.includes(0) ? say("resources.unmeasured") : seconds(Math.max(...times)));
 }
 
 export const uptime = (resource: Resource) => resource.since > 0 && span(serverNow() - resource.since);

@@ -3,12 +3,13 @@ import { h, Fragment } from "preact";
 import type { ComponentChildren } from "preact";
 import { FailoverPanel } from "../charts/failovers";
 import { PlacementPanel, usePlacement } from "../charts/placement";
+import type { Resource } from "../model";
 import { fencingStatus } from "../parts/fence";
 import { Heading, Panel } from "../parts/layout";
 import { NodeName } from "../parts/names";
 import { NodeTable } from "../parts/node_table";
 import { ResourceTable } from "../parts/resource_table";
-import { canFailOver, hasProblem, isActive, isUnchecked, treesOf } from "../parts/resources";
+import { canFailOver, hasProblem, isActive, isFenceDevice, isUnchecked, treesOf } from "../parts/resources";
 import { resourceTone, Sign, type Tone } from "../parts/signs";
 import { Troubles } from "../parts/troubles";
 import { app } from "../store";
@@ -25,9 +26,11 @@ function Tiles() {
   const online = nodes.filter((one) => one.state === "online").length;
   const enabled = resources.filter((one) => one.state !== "disabled"), active = enabled.filter(isActive).length;
   const problems = resources.filter((one) => hasProblem(one, state));
-  const forecast = resources.filter((one) => one.if_fails.length && one.takeover);
-  const blocked = forecast.filter((one) => !canFailOver(one)).length;
-  const unchecked = forecast.filter((one) => canFailOver(one) && isUnchecked(one.takeover)).length, ready = forecast.length - blocked - unchecked;
+  // A resource that is down has no forecast, and counts as not ready.
+  const isDown = (one: Resource) => !isFenceDevice(one) && ["failed", "blocked", "stopped", "unknown"].includes(one.state);
+  const forecast = resources.filter((one) => isDown(one) || (one.if_fails.length && one.takeover));
+  const possible = forecast.filter((one) => !isDown(one) && canFailOver(one)), blocked = forecast.length - possible.length;
+  const unchecked = possible.filter((one) => isUnchecked(one.takeover)).length, ready = possible.length - unchecked;
   const fencing = fencingStatus(state);
   return (
     <ul class="tiles">
@@ -37,7 +40,7 @@ function Tiles() {
         tone={problems.some((one) => resourceTone[one.state] === "bad") ? "bad" : problems.length ? "warn" : active < enabled.length ? "busy" : "good"} />
       <Tile route="resources" title="tile.failover" value={ratio(ready, forecast.length)}
         note={unchecked && !blocked ? say("tile.unchecked", { count: unchecked }) : say("tile.not_ready", { count: blocked })}
-        tone={blocked ? "warn" : !forecast.length || unchecked ? "idle" : "good"} />
+        tone={cluster.verdict === "down" ? "bad" : blocked ? "warn" : !forecast.length || unchecked ? "idle" : "good"} />
       <Tile route="nodes" title="tile.quorum" value={cluster.all_votes ? ratio(cluster.votes, cluster.all_votes) : "–"}
         tone={!cluster.quorate ? "bad" : cluster.may_fail ? "good" : "warn"} note={say(cluster.quorate ? "tile.tolerated" : "page.no_quorum", { count: cluster.may_fail })} />
       <Tile route="fencing" title="view.fencing" tone={fencing.tone} value={say(fencing.label)} note={say("tile.devices", { count: fencing.devices })} />

@@ -43,9 +43,9 @@ export function PlacementScores({ resource, explanation, constraints }: Props) {
       {Boolean(node.change?.length) && <small>{say("resource.to_run_there")} {joined(node.change!.map((one) => <Told text={one} />))}</small>}
     </Fragment>
   );
-  const buttons = ({ name: node, can_bring, unusable, score }: NodeScore) => !instanceOn(node) && (
+  const buttons = ({ name: node, can_bring, can_move, unusable, score }: NodeScore) => !instanceOn(node) && (
     <Fragment>
-      {can_bring && <RowButton label="act.bring" subject={shortName(node)} onClick={() => propose({ do: "bring", resource, node })} />}
+      {can_bring && <RowButton label="act.bring" subject={shortName(node)} onClick={() => propose({ do: can_move ? "move" : "bring", resource, node })} />}
       {!unusable && score !== "-INFINITY" && (
         <RowButton label="act.prefer" subject={shortName(node)} onClick={() => propose({ do: "prefer", resource, node, score: "INFINITY" })} />
       )}

@@ -6,6 +6,8 @@
 #include "resmgr/explain/explain.hpp"
 #include "resmgr/forecast/inject.hpp"
 #include "resmgr/forecast/simulated_event.hpp"
+#include "resmgr/forecast/status_writer.hpp"
+#include "resmgr/takeover/record.hpp"
 #include "tests/unit/resmgr/explain/small_cib.hpp"
 
 using namespace relevo;
@@ -109,6 +111,28 @@ TEST_CASE("explain: a failure is reported with the agent's exit code and exit re
   const auto told = ask(document, "a");
   CHECK(told.front().verdict.text() == "it is recovered on n1");
   CHECK(texts_of(told.front().failures) == Texts{"monitor on n1 returned: not running (7): Simulated action result"});
+}
+
+TEST_CASE("explain: the latest failure comes first, and its remedy leaves no constraint", "[advice]") {
+  auto document = at_rest(small_cib(dummy("a"), R"(<rsc_location id="l" rsc="a" node="n2" score="50"/>)"));
+  for (const auto& [node, time] : {std::pair("n1", 900), std::pair("n2", 950)}) {
+    StatusWriter writer(document.root(), WallTime{time});
+    writer.write(node, {"a", "ocf", "pacemaker", "Dummy", "start", {}, 1});
+    writer.count_failure(node, "a", "start_0", model::Score::infinity);
+  }
+  document = at_rest(document);
+  CHECK(texts_of(ask(document, "a").front().failures) ==
+        Texts{"start on n2 returned: error (1)", "start on n1 returned: error (1)"});
+  CHECK(commands(remedy(document, "a", "n1")) == Texts{"relevo resource cleanup a node=n1"});
+
+  const auto key = takeover::record_key(scheduler::read_cluster_state(document, now), scheduler::ResourceIndex(0),
+                                        scheduler::NodeIndex(1));
+  StatusWriter(document.root(), now)
+      .set_transient("n2", takeover::record_attribute,
+                     takeover::encode_record({{key, {takeover::Problem::validation}}}));
+  const auto with_defect = remedy(document, "a", "n2");
+  CHECK(commands(with_defect) == Texts{"relevo resource cleanup a"});
+  CHECK(with_defect.obstacles.at(0).text().starts_with("a would fail to start on n2"));
 }
 
 TEST_CASE("explain: a node in standby is reported as unusable with the reason", "[advice]") {

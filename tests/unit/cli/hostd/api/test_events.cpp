@@ -6,8 +6,13 @@
 #include "cli/hostd/api/moves.hpp"
 #include "cli/hostd/api/placement.hpp"
 #include "cli/session/secrets.hpp"
+#include "common/config/detection_time.hpp"
+#include "resmgr/cib/watchdog.hpp"
 #include "resmgr/events/log/legacy_text.hpp"
+#include "resmgr/forecast/forecast.hpp"
+#include "resmgr/forecast/status_writer.hpp"
 #include "resmgr/model/placement_reason.hpp"
+#include "resmgr/model/watchdog_wait.hpp"
 #include "tests/unit/cli/hostd/api/cluster.hpp"
 
 using namespace relevo;
@@ -148,24 +153,28 @@ TEST_CASE("events: downtime is measured from the failure of the node or of the r
   CHECK(moves[1].downtime_ms == 160);
 }
 
-TEST_CASE("events: the downtime estimate uses the last move that did not wait for an eligible node", "[hostd_page]") {
-  std::vector<events::Entry> past{timed(10'000, "VIP started on n1")};
-  const auto outage = [&past](bool is_failure) {
-    return DowntimeEstimator(test::cluster(), moves_in(past, 300ms), 300ms).ms("VIP", is_failure);
+TEST_CASE("events: the downtime of a failover includes the detection and the watchdog wait", "[hostd_page]") {
+  const auto settings = std::make_shared<config::ClusterConfig>();
+  settings->nodes = {{NodeId(1), "nodo1.example.com", {}}, {NodeId(2), "nodo2.example.com", {}}};
+  settings->quorum.two_node = true;
+  const auto conditions = forecast::Conditions::of_cluster(test::today, {}, settings, {}, {});
+  auto document = test::cluster();
+  const auto downtime = [&] {
+    return failover_downtimes(document, conditions, {timed(1'900'000'000'000, "VIP started on n1", 400)},
+                              forecast::failovers(document, conditions))["VIP"];
   };
-  CHECK(outage(false) == 40);  // estimated from the duration of its operations
-  const auto failover = outage(true);
-  past.insert(past.end(), {timed(100'000, "VIP stopped on n1", 100), timed(109'000, "db stopped on n1", 8900),
-                           timed(109'500, "VIP started on n2", 400)});
-  CHECK(outage(false) == 9600);
-  CHECK(outage(true) == failover);
-  // In this move, no node could run the resource for a minute. That wait must not affect the estimate.
-  past.insert(past.end(), {timed(200'000, "VIP stopped on n2", 100), timed(260'000, "VIP started on n1", 400)});
-  CHECK(moves_in(past, {}).back().downtime_ms == 60'100);
-  CHECK(outage(false) == 9600);
-  past.insert(past.end(), {timed(300'000, "node n1 is lost"), timed(312'000, "n1 was fenced (reboot)"),
-                           timed(312'400, "VIP started on n2", 400)});
-  CHECK(outage(true) == 12'700);
+  const auto detection = to_ms(config::detection_time(settings->totem)) + 300;
+  CHECK(downtime() == detection + 400);
+  for (const auto* property : {"stonith-enabled=true", "have-watchdog=true"})
+    REQUIRE(forecast::apply_event(document, {forecast::EventKind::property, property}, test::today));
+  forecast::StatusWriter writer(document.root(), test::today.at);
+  for (const auto& node : settings->nodes) {
+    writer.set_transient(node.name, cib::watchdog_attribute::state, cib::watchdog_state::armed);
+    writer.set_transient(node.name, cib::watchdog_attribute::disks, "1/1");
+  }
+  CHECK(downtime() == 0);
+  writer.set_transient("nodo1.example.com", model::watchdog_wait_attribute, "5800ms");
+  CHECK(downtime() == detection + to_ms(settings->totem.failure_grace.after_detection) + 5800 + 400);
 }
 
 TEST_CASE("events: each placement reason is sent with a message code that the web UI can translate", "[hostd_page]") {

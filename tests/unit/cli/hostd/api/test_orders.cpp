@@ -132,7 +132,7 @@ TEST_CASE("change request: a standby preview lists moves and downtime, and warns
   CHECK(answer["actions"][0]["resource"] == "VIP");
   CHECK(answer["actions"][0]["from"] == "nodo1.example.com");
   CHECK(answer["actions"][0]["to"] == "nodo2.example.com");
-  CHECK(answer["actions"][0]["about_ms"] == 40);
+  CHECK(answer["actions"][0]["about_ms"] == 80);
   CHECK(answer["warnings"][0]["id"] == "page_moves");
   CHECK(answer["warnings"][1]["id"] == "no_spare");
   CHECK(answer["warnings"][1]["values"]["node"] == "nodo2.example.com");

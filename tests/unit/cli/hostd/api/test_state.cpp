@@ -42,7 +42,7 @@ json picture(const cib::Document& document, bool is_idle = true, const std::stri
   const auto failovers = forecast::failovers(
       document,
       forecast::Conditions::of_cluster(today, {}, nullptr, status::typed_quorum_reason(snapshot.quorum_reason), {}));
-  return state_of({document, snapshot, *cluster, past, readiness.value_or(failovers), moves, 305ms});
+  return state_of({document, snapshot, *cluster, past, readiness.value_or(failovers), moves, 305ms, {{"VIP", 645}}});
 }
 
 }  // namespace
