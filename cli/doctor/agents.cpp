@@ -168,7 +168,8 @@ ResourceFacts check_resource(const io::Root& root, const ResourceCheck& check, c
   const auto host = local_service_host(deadline, [&] { facts.is_complete = false; });
   const auto launch = can_continue() && is_systemd_unit(check) ? check_unit_start(host, check, facts) : std::nullopt;
   if (launch) facts.images = inspect_images(host, check, *launch);
-  if (!facts.files.empty() || !facts.images.empty()) coverage.add(part::files);
+  if ((!facts.files.empty() || !facts.images.empty()) && (coverage.omitted & part::files) == 0)
+    coverage.add(part::files);
   if (can_continue() && check.may_test_configuration) test_configuration(host, check, launch, facts.service);
   if (can_continue() && check.may_validate && agent->has_action("validate-all"))
     validate(root, check, *agent, deadline, facts);

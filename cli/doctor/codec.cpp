@@ -3,6 +3,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "cli/doctor/start_store.hpp"
 #include "cli/hostd/protocol/messages.hpp"
 #include "cli/hostd/protocol/stored_message.hpp"
 #include "common/message/codec.hpp"
@@ -28,6 +29,8 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Firewall, kind, has_profile)
 namespace relevo::takeover {
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Coverage, made, omitted, is_inconclusive)
+void to_json(nlohmann::json& out, const StartEvidence& start) { out = to_wire(start); }
+void from_json(const nlohmann::json& in, StartEvidence& start) { from_wire(in, start); }
 
 }  // namespace relevo::takeover
 
@@ -45,6 +48,8 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(StorageProblem, check, resource, is_failure, 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Denials, is_unreadable, count, last)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ClosedPorts, kind, place, is_udp, ranges)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(FirewallFacts, is_unknown, closed)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Installed, is_known, packages, files)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(StartFacts, evidence, trial_error, installed)
 // These members are required. encode_facts() adds the optional ones.
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(HostFacts, version, is_configured, is_running, starts_at_boot,
                                    is_arbiter_unreachable, config_error, daemon_error, record_error, free_bytes,
@@ -65,6 +70,7 @@ std::string encode_facts(const HostFacts& facts) {
   if (facts.listeners) encoded["listeners"] = takeover::encode_listeners(*facts.listeners);
   for (const auto& [id, resource] : facts.resources) {
     encoded["resources"][id]["service"] = resource.service;
+    encoded["resources"][id]["start"] = resource.start;
     if (!resource.images.empty()) encoded["resources"][id]["images"] = resource.images;
   }
   return resmgr::write_json(encoded);
@@ -86,6 +92,7 @@ HostFacts decode_facts(std::string_view text) {
     for (auto& [id, resource] : facts.resources) {
       const auto& one = parsed->at("resources").at(id);
       if (one.contains("service")) one.at("service").get_to(resource.service);
+      if (one.contains("start")) one.at("start").get_to(resource.start);
       if (one.contains("images")) one.at("images").get_to(resource.images);
     }
     return facts;

@@ -3,6 +3,7 @@
 
 #include <filesystem>
 
+#include "cli/support/file_stamps.hpp"
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "resmgr/doctor/sockets.hpp"
@@ -11,15 +12,6 @@ namespace relevo::cli::doctor {
 namespace {
 
 using namespace relevo::doctor;
-
-/// Returns the entries of a directory. Unlike a range loop, it does not throw if the directory vanishes.
-std::vector<std::filesystem::path> entries_of(const std::filesystem::path& directory) {
-  std::vector<std::filesystem::path> entries;
-  std::error_code error;
-  for (std::filesystem::directory_iterator at(directory, error), end; !error && at != end; at.increment(error))
-    entries.push_back(at->path());
-  return entries;
-}
 
 std::set<std::string> socket_inodes_of(const std::filesystem::path& process) {
   constexpr std::string_view prefix = "socket:[";

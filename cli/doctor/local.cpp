@@ -9,6 +9,7 @@
 #include "cli/doctor/firewall.hpp"
 #include "cli/doctor/listeners.hpp"
 #include "cli/doctor/network.hpp"
+#include "cli/doctor/publication.hpp"
 #include "cli/doctor/storage.hpp"
 #include "cli/supervisor/membership_query.hpp"
 #include "cli/supervisor/running.hpp"
@@ -30,55 +31,30 @@ using namespace relevo::doctor;
 
 constexpr Duration daemon_timeout = 5s;
 
-/// The work of this node, and the results that it has published.
-struct LocalWork {
-  std::vector<ResourceCheck> checks;
-  std::vector<FenceQuery> queries;
-  std::set<std::string> virtual_addresses;
-  takeover::Record published;
-  std::optional<takeover::Listeners> published_listeners;
-};
+using StartsById = std::map<std::string, StartFacts>;
 
-LocalWork plan_work(const LocalCib& cib, const std::string& name, bool with_checks, bool with_queries) {
-  LocalWork work;
-  if (!cib.document) return work;
-  const auto now = io::local_now();
-  const auto cluster = scheduler::read_cluster_state(*cib.document, now.at, now.utc_offset);
-  const auto node = scheduler::find_node(cluster, name);
-  if (!node) return work;
-  if (with_checks) work.checks = plan_resource_checks(cluster, *node);
-  if (with_queries && !cib.is_fencing) work.queries = plan_fence_queries(*cib.document, cluster, name);
-  work.published = takeover::record_of(cluster.nodes[*node]);
-  work.published_listeners = takeover::listeners_of(cluster.nodes[*node]);
-  work.virtual_addresses = virtual_addresses(cluster, *node);
-  return work;
+/// Returns the names and addresses of this node, with the longest first.
+std::vector<std::string> own_names(const LocalWork& work) {
+  std::vector names{work.scope.node, work.scope.node.substr(0, work.scope.node.find('.'))};
+  for (const auto& one : net::addresses().value_or(std::vector<net::InterfaceAddress>()))
+    if (!work.virtual_addresses.contains(ip_text(one.ip))) names.push_back(ip_text(one.ip));
+  std::ranges::sort(names, std::greater(), &std::string::size);
+  return names;
 }
 
-/// Returns the results of the checks in the form that the node publishes.
-takeover::Record results_of(const LocalWork& work, const std::map<std::string, ResourceFacts>& facts) {
-  takeover::Record record;
-  for (const auto& check : work.checks) {
-    const auto old = work.published.find(check.key);
-    if (const auto result = published_result(facts.at(check.id)))
-      record[check.key] = *result;
-    else if (old != work.published.end() && old->second.has_finding())
-      record.insert(*old);  // a timeout must not clear a warning
+Result<StartsById> gather_starts(const io::Root& root, const LocalWork& work, Clock::time_point deadline) {
+  auto stored = update_starts(root, work.scope, deadline);
+  if (!stored) return pass(stored.error());
+  const auto mounts = read_local_mounts(work.scope.mount_points);
+  const auto names = own_names(work);
+  StartsById facts;
+  for (const auto& resource : work.scope.resources) {
+    const auto& start = (*stored)[resource.id];
+    facts[resource.id] = {
+        start.evidence, start.trial_error,
+        describe_installed(resource, find_service_files(resource, start.loaded, mounts, deadline), names)};
   }
-  return record;
-}
-
-/// Writes the results if they have changed. The write makes the DC plan again, so it normally needs an idle cluster.
-Status publish(const io::Root& root, const LocalWork& work, const takeover::Record& record,
-               const std::optional<takeover::Listeners>& listeners, bool needs_idle) {
-  if (record == work.published && listeners == work.published_listeners) return {};
-  const auto cib = read_local_cib(root);
-  if (needs_idle ? !cib.is_idle : !cib.snapshot.synced || !cib.snapshot.quorate || cib.is_fencing)
-    return fail(ErrorKind::try_again, msg::doctor::cluster_busy());
-  auto client = resmgr::Client::connect(root.resmgr_socket(), daemon_timeout);
-  if (!client) return pass(client.error());
-  resmgr::AttributeUpdate update{cib.node, std::string(takeover::record_attribute)};
-  if (!record.empty()) update.value = takeover::encode_record(record, listeners);
-  return client->update_attribute(update);
+  return facts;
 }
 
 void gather_free_space(const io::Root& root, HostFacts& facts) {
@@ -160,12 +136,18 @@ HostFacts gather_facts(const io::Root& root, const HostList& hosts, const Select
   const auto deadline = Clock::now() + 23s;
   const auto wants = [&](const char* area) { return selection.only.empty() || selection.only.starts_with(area); };
   const auto cib = read_local_cib(root);
-  const auto work = plan_work(cib, cib.node.empty() ? hosts.local : cib.node, wants("takeover") || selection.record,
-                              wants("fencing"));
+  auto work = plan_work(cib, cib.node.empty() ? hosts.local : cib.node);
+  auto& checks = work.scope.resources;
+  if (!wants("takeover") && !selection.record) checks.clear();
+  if (!wants("fencing")) work.queries.clear();
+  const auto find_starts = [root, work, deadline, is_due = !checks.empty() && !cib.node.empty()] {
+    return is_due ? gather_starts(root, work, deadline) : StartsById();
+  };
+  Parallel<Result<StartsById>> starts({find_starts}, 1, deadline);
   // The checks may open sockets themselves, so the sockets are listed first.
-  auto listeners = find_listeners(work.checks, work.virtual_addresses, Clock::now() + 3s);
+  auto listeners = find_listeners(checks, work.virtual_addresses, Clock::now() + 3s);
   auto resources =
-      std::async(std::launch::async, [&] { return check_resources(root, work.checks, agent_threads, deadline); });
+      std::async(std::launch::async, [&] { return check_resources(root, checks, agent_threads, deadline); });
   auto fences = std::async(std::launch::async, [&] { return query_devices(root, work.queries, deadline); });
   const auto to_check = cib.document && wants("storage")
                             ? storage_resources(*cib.document, cib.node.empty() ? hosts.local : cib.node)
@@ -190,50 +172,76 @@ HostFacts gather_facts(const io::Root& root, const HostList& hosts, const Select
   else if (wants("hosts"))
     facts.peers = measure_peers(root, hosts);
   facts.listeners = std::move(listeners);
-  if (cib.document) facts.service_firewalls = read_service_firewalls(*cib.document, work.checks, deadline);
+  if (cib.document) facts.service_firewalls = read_service_firewalls(*cib.document, checks, deadline);
   facts.resources = resources.get();
   facts.fences = fences.get();
   facts.storage = storage.get();
   facts.denials = denials.get();
-  if (!selection.record) return facts;
-  const auto record = results_of(work, facts.resources);
-  // The writes of the other hosts keep the cluster busy for a moment. A longer transition must not hide the results.
-  auto published = publish(root, work, record, facts.listeners, true);
-  for (const auto until = std::min(Clock::now() + 3s, deadline);
-       !published && !cib.node.empty() && Clock::now() < until;) {
-    pause_for(200ms);
-    published = publish(root, work, record, facts.listeners, true);
-  }
-  if (!published) published = publish(root, work, record, facts.listeners, false);
-  if (!published) facts.record_error = published.error().reason;
+  const auto started = starts.take(0).value_or(fail(msg::doctor::no_answer()));
+  for (const auto& [id, start] : started.value_or(StartsById())) facts.resources[id].start = start;
+
+  NewResults results;
+  if (selection.record) results = {results_of(work, facts.resources), facts.listeners, facts.service_firewalls};
+  if (wants("fencing") && work.may_query) results.fences = facts.fences;
+  if (wants("storage")) results.storage = facts.storage;
+  results.has_current_starts = started.has_value();
+  if (results.record || results.fences || results.storage)
+    if (const auto published = publish(root, results); !published) facts.record_error = published.error().reason;
   return facts;
 }
 
 Status run_periodic_checks(const io::Root& root, bool all) {
   const auto cib = read_local_cib(root);
   if (!cib.is_idle) return fail(ErrorKind::try_again, msg::doctor::cluster_busy());
-  auto work = plan_work(cib, cib.node, true, false);
-  const auto listeners = find_listeners(work.checks, work.virtual_addresses, Clock::now() + 1min);
+  auto work = plan_work(cib, cib.node);
+  auto checks = work.scope.resources;
+  const auto listeners = find_listeners(checks, work.virtual_addresses, Clock::now() + 1min);
   takeover::Record passed;
-  for (auto& check : work.checks) {
+  for (auto& check : checks) {
     // An unattended run leaves a running resource alone, unless its result is needed to judge another node's failure.
     check.may_test_configuration = !check.is_active || check.is_invalid_elsewhere;
     check.may_validate &= check.may_test_configuration;
     // A node makes fewer checks while it runs the resource, so it repeats them after a move.
-    const auto old = work.published.find(check.key);
-    if (old != work.published.end() && !old->second.has_finding() && old->second.coverage.made != 0 &&
+    const auto old = work.record.find(check.key);
+    if (old != work.record.end() && !old->second.has_finding() && old->second.coverage.made != 0 &&
         !old->second.coverage.is_inconclusive && old->second.was_active == check.is_active &&
         !(check.is_active && check.is_invalid_elsewhere))
       passed.insert(*old);
   }
-  if (!all) std::erase_if(work.checks, [&](const ResourceCheck& check) { return passed.contains(check.key); });
-  auto record = results_of(work, check_resources(root, work.checks, 1, Clock::now() + 8min));
+  if (!all) std::erase_if(checks, [&](const ResourceCheck& check) { return passed.contains(check.key); });
+  auto record = results_of(work, check_resources(root, checks, 1, Clock::now() + 8min));
   for (const auto& [key, old] : passed) {
     const auto now = record.find(key);
     // On the active node, the result of `relevo doctor` covers more checks than that of this run.
     if (!all || (old.was_active && now != record.end() && !now->second.has_finding())) record[key] = old;
   }
-  return publish(root, work, record, listeners, true);
+  const auto deadline = Clock::now() + 1min;
+  NewResults results{record, listeners};
+  if (!cib.document) return {};
+  results.firewalls = read_service_firewalls(*cib.document, work.scope.resources, deadline);
+  // Only `relevo doctor` looks for these two kinds of fault, but their repair must not need a command.
+  std::erase_if(work.queries, [&](const FenceQuery& one) {
+    return !work.observations.failed_queries.contains({work.device_keys[one.device], one.target});
+  });
+  if (work.may_query && read_local_cib(root).is_idle) results.fences = query_devices(root, work.queries, deadline);
+  if (!work.observations.storage_failures.empty())
+    results.storage = gather_storage(storage_resources(*cib.document, cib.node), deadline);
+  results.has_current_starts =
+      update_starts(root, plan_work(read_local_cib(root), cib.node).scope, Clock::now() + 1min).has_value();
+  return publish_if_idle(root, results);
+}
+
+Status refresh_starts(const io::Root& root) {
+  const auto cib = read_local_cib(root);
+  if (!cib.is_idle) return fail(ErrorKind::try_again, msg::doctor::cluster_busy());
+  const auto work = plan_work(cib, cib.node);
+  const auto starts = update_starts(root, work.scope, Clock::now() + 1min);
+  // The results of the static checks are lost at a reboot, and while a resource is banned from the node.
+  if (starts && std::ranges::any_of(work.scope.resources, [&](const ResourceCheck& one) {
+        return starts->at(one.id).evidence.has_passed && !work.record.contains(one.key);
+      }))
+    return run_periodic_checks(root, false);
+  return publish_if_idle(root, {.has_current_starts = starts.has_value()});
 }
 
 }  // namespace relevo::cli::doctor

@@ -25,5 +25,7 @@ struct LocalCib {
 /// Runs the takeover checks one at a time, and publishes the results. Unless `all` is set, it skips the resources that
 /// have passed. Errors: try_again, unless the cluster is idle.
 Status run_periodic_checks(const io::Root& root, bool all);
+/// Updates and publishes the evidence of starts. Errors: try_again, unless the cluster is idle.
+Status refresh_starts(const io::Root& root);
 
 }  // namespace relevo::cli::doctor

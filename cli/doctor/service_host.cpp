@@ -26,11 +26,18 @@ std::optional<std::string> read_start_of(const std::string& path, std::size_t li
   return text;
 }
 
+/// relevo-hostd has its own mount namespace, which misses a later remount with `noexec`.
+bool may_execute(const std::string& path) {
+  std::error_code ignored;
+  const auto on_host = "/proc/1/root" + std::filesystem::canonical(path, ignored).string();
+  return ::access((::access(on_host.c_str(), F_OK) == 0 ? on_host : path).c_str(), X_OK) == 0;
+}
+
 PathKind kind_of_path(const std::string& path) {
   namespace fs = std::filesystem;
   std::error_code ignored;
   if (const auto status = fs::status(path, ignored); fs::exists(status))
-    return fs::is_regular_file(status) && ::access(path.c_str(), X_OK) == 0 ? PathKind::executable : PathKind::other;
+    return fs::is_regular_file(status) && may_execute(path) ? PathKind::executable : PathKind::other;
   for (fs::path at = path; at.has_relative_path() && !fs::exists(at, ignored); at = at.parent_path())
     if (fs::is_symlink(at, ignored)) return PathKind::dangling;
   return PathKind::missing;

@@ -12,6 +12,7 @@
 #include "cli/lab/host_devices.hpp"
 #include "cli/lab/store.hpp"
 #include "cli/support/self.hpp"
+#include "common/base/mount_table.hpp"
 #include "common/base/text.hpp"
 #include "common/io/fd.hpp"
 #include "common/io/file.hpp"
@@ -36,31 +37,13 @@ Status set_read_only(int folder, const char* path, bool read_only) {
   return fail(msg::lab::mount_change_failed(path, io::errno_text(errno)));
 }
 
-/// mountinfo writes a blank in a path as \040.
-std::string unescape(const std::string& text) {
-  std::string out;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    if (text[i] == '\\' && i + 3 < text.size()) {
-      out += static_cast<char>((text[i + 1] - '0') * 64 + (text[i + 2] - '0') * 8 + (text[i + 3] - '0'));
-      i += 3;
-    } else {
-      out += text[i];
-    }
-  }
-  return out;
-}
-
 /// Detaches everything mounted at or below `folder`: other labs' namespaces and disks must not be held by this one.
 void detach_below(const std::string& folder) {
   const auto table = io::read_file("/proc/self/mountinfo");
   if (!table) return;
   std::vector<std::string> points;
-  for (const auto& line : split(*table, '\n')) {
-    const auto fields = words(line);
-    if (fields.size() < 5) continue;
-    auto point = unescape(fields[4]);
-    if (point == folder || point.starts_with(folder + "/")) points.push_back(std::move(point));
-  }
+  for (const auto& mount : parse_mount_table(*table))
+    if (is_at_or_below(mount.path, folder)) points.push_back(mount.path);
   for (auto it = points.rbegin(); it != points.rend(); ++it) ::umount2(it->c_str(), MNT_DETACH);
 }
 

@@ -18,7 +18,7 @@ namespace {
 using nlohmann::json;
 
 // The orders are those of the enumerations.
-constexpr std::array action_names{"check", "prepare", "inspect", "restore", "connect", "release", "cleanup"};
+constexpr std::array action_names{"check", "prepare", "inspect", "restore", "connect", "release", "cleanup", "trial"};
 constexpr std::array copy_names{"keep", "reload", "stop"};
 
 constexpr std::array<std::pair<const char*, std::string Request::*>, 12> text_members{
@@ -145,6 +145,7 @@ NodeReport decode_reply(const json& reply) {
   report.listeners = takeover::decode_listeners(string_member(body, "listeners"));
   report.file_system_uuid = string_member(body, "file_system_uuid");
   report.allows_nonlocal_bind = member(body, "nonlocal_bind") == true;
+  report.has_passed_trial = member(body, "trial_passed") == true;
   report.open_ports = decode_port_list(member(body, "open_ports"));
   report.ports = decode_ports(member(body, "ports"));
   for (const auto& one : member(body, "blocked_ports"))
@@ -247,6 +248,7 @@ std::string encode_report(const NodeReport& report) {
                  {"listeners", report.listeners ? takeover::encode_listeners(*report.listeners) : ""},
                  {"file_system_uuid", report.file_system_uuid},
                  {"nonlocal_bind", report.allows_nonlocal_bind},
+                 {"trial_passed", report.has_passed_trial},
                  {"open_ports", report.open_ports},
                  {"ports", report.ports},
                  {"udp_ports", report.udp_ports},

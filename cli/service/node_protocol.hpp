@@ -24,6 +24,7 @@ enum class NodeAction : std::uint8_t {
   connect,  ///< examine the firewall, and connect to the service; this and the later actions are unknown to 0.3.0
   release,  ///< wait until the start guards of a removed service are gone
   cleanup,  ///< clear the failures of resources on the node
+  trial,    ///< run the trial start; any result other than a pass is a warning
 };
 /// What happens to a copy of the unit that is already running.
 enum class RunningCopy : std::uint8_t { keep, reload, stop };
@@ -74,6 +75,7 @@ struct NodeReport {
   UnitSets unit_sets{};
   std::map<std::string, UnitState> states{};  ///< of all members
   std::set<std::pair<std::uint16_t, UserMessage>> blocked_ports{};
+  bool has_passed_trial = false;
   bool is_legacy = false;  ///< the node runs release 0.3.0, which reports nothing after `open_ports`
 };
 

@@ -69,6 +69,7 @@ class Update final : public procedure::StepMachine {
     settling,
     inspecting,
     connecting,
+    trying,
     reverting,
     restoring
   };
@@ -94,6 +95,9 @@ class Update final : public procedure::StepMachine {
         return after_inspection(state, reports());
       case Stage::connecting:
         return finish(state, reports());
+      case Stage::trying:
+        summary_.add_trials(reports());
+        return {};
       case Stage::reverting:
         return continue_revert(state, outcome);
       case Stage::restoring:
@@ -341,7 +345,8 @@ class Update final : public procedure::StepMachine {
     summary_.add_result(status, active_, nonlocal_bind_advice(wanted_.definition, checked_));
     if (prediction_.lacks_fencing && !wanted_.definition.everywhere)
       summary_.warnings.push_back(msg::service::unfenced());
-    return {};
+    std::erase_if(prediction_.nodes, [&](const auto& node) { return checked_[node].is_legacy; });
+    return prediction_.nodes.empty() ? Step() : ask_nodes(Stage::trying, NodeAction::trial);
   }
 
   Step revert(const Observation& state, const Error& cause) {

@@ -6,6 +6,7 @@
 //   2. Disable the units on every node, and stop the copies of new units that the cluster would not keep.
 //   3. Commit the phases of the change (see phases.hpp), and wait for each.
 //   4. Verify the start guards, and test the ports from another node.
+//   5. Run the trial start on the other nodes. Its failure is only a warning.
 //
 // After a failure in steps 2 to 4, the procedure restores the previous configuration and the state of the units.
 // A blocked port reverts nothing. A repeated run completes an interrupted one.

@@ -4,8 +4,10 @@
 #include <algorithm>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/readiness.hpp"
 #include "common/message/codes/service.hpp"
 #include "common/message/codes/service_update.hpp"
+#include "common/message/codes/trial.hpp"
 #include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/model/service_units.hpp"
@@ -68,6 +70,16 @@ Names options_of(const Definition& definition) {
 void Summary::add_node_warnings(const NodeReports& reports) {
   for (const auto& [node, report] : reports)
     for (const auto& warning : report.warnings) warnings.push_back(msg::service::on_node(node, warning));
+}
+
+void Summary::add_trials(const NodeReports& reports) {
+  add_node_warnings(reports);
+  Names passed;
+  for (const auto& [node, report] : reports) {
+    if (report.has_passed_trial) passed.push_back(node);
+    for (const auto& problem : report.problems) warnings.push_back(msg::readiness::not_tried(node, problem));
+  }
+  if (!passed.empty()) info.push_back(msg::trial::passed_on(join(passed, ", ")));
 }
 
 void Summary::add_units(const cib::Document& document, const Service& service, const UnitSets& sets) {

@@ -12,6 +12,8 @@ struct Summary {
 
   /// Adds the warnings of the nodes, each with the name of its node.
   void add_node_warnings(const NodeReports& reports);
+  /// Adds the results of the trial starts.
+  void add_trials(const NodeReports& reports);
   /// Describes the members and the timeouts of each unit, and names the required units that no resource manages.
   void add_units(const cib::Document& document, const Service& service, const UnitSets& sets);
   /// Warns if an update restarts the service, or moves it to `next_node`.

@@ -6,25 +6,11 @@
 
 #include <fmt/format.h>
 
+#include "common/base/mount_table.hpp"
 #include "common/base/text.hpp"
 
 namespace relevo::doctor {
 namespace {
-
-/// Decodes escapes such as `\040`.
-std::string without_octal_escapes(std::string_view field) {
-  std::string out;
-  for (std::size_t at = 0; at < field.size(); ++at) {
-    const auto digits = field.substr(at + 1, 3);
-    if (field[at] != '\\' || digits.size() < 3 || digits.find_first_not_of("01234567") != std::string_view::npos) {
-      out += field[at];
-      continue;
-    }
-    out += static_cast<char>((digits[0] - '0') * 64 + (digits[1] - '0') * 8 + (digits[2] - '0'));
-    at += 3;
-  }
-  return out;
-}
 
 std::vector<std::string> path_parts(const std::string& path) {
   auto parts = split(path, '/');

@@ -129,7 +129,7 @@ UserMessage bind_problem(const ServiceHost& host, const ResourceCheck& check, co
 bool may_pass_later(const ResourceCheck& check, const Launch& launch, const std::string& output) {
   constexpr std::array missing_file{"no such file", "not exist", "not found", "cannot open", "unable to"};
   const auto says = [text = to_lower(output)](const char* phrase) { return text.find(phrase) != std::string::npos; };
-  return mentions_any(output, launch.later_directories) ||
+  return launch.is_prepared || mentions_any(output, launch.later_directories) ||
          (check.lacks_storage && std::ranges::any_of(missing_file, says)) ||
          (launch.has_capabilities && says("permission denied"));
 }

@@ -11,6 +11,7 @@
 #include "common/message/message.hpp"
 #include "resmgr/takeover/checks.hpp"
 #include "resmgr/takeover/listeners.hpp"
+#include "resmgr/takeover/observations.hpp"
 
 namespace relevo::doctor {
 
@@ -74,6 +75,20 @@ struct FirewallFacts {
   std::vector<ClosedPorts> closed{};
 };
 
+/// The package versions and the configuration files of a service.
+struct Installed {
+  bool is_known = false;
+  std::map<std::string, std::string> packages{};
+  std::map<std::string, std::vector<std::string>> files{};  ///< two files are equal if they share one of these digests
+};
+
+/// What a host knows about its starts of one primitive. An earlier release reports none of this.
+struct StartFacts {
+  takeover::StartEvidence evidence{};
+  UserMessage trial_error{};
+  Installed installed{};
+};
+
 /// The takeover checks of one primitive.
 struct ResourceFacts {
   bool is_complete = false;    ///< the checks ended within the time limit
@@ -83,6 +98,7 @@ struct ResourceFacts {
   std::map<std::string, FileFacts> files;  ///< by parameter, or by path for a file in a unit's command
   ServiceFacts service;
   Images images{};
+  StartFacts start{};
 };
 
 /// A status query to a fence device.

@@ -6,6 +6,7 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/doctor.hpp"
 #include "common/message/codes/reachability.hpp"
+#include "common/message/codes/readiness.hpp"
 #include "resmgr/doctor/areas.hpp"
 #include "resmgr/model/secret.hpp"
 
@@ -44,6 +45,8 @@ constexpr Check all_checks[] = {
     {"takeover.configuration", msg::doctor::pass_configuration},
     {"takeover.ports", msg::doctor::pass_service_ports},
     {"takeover.firewall", msg::reachability::pass_firewall},
+    {"takeover.start", msg::readiness::pass_start},
+    {"takeover.differences", msg::readiness::pass_differences},
     {"storage.tools", msg::doctor::pass_tools},
     {"storage.drbd", msg::doctor::pass_drbd},
     {"storage.fstab", msg::doctor::pass_fstab},
@@ -126,6 +129,7 @@ Findings judge(const Input& input, std::string_view only) {
   judge_hosts(reporting, problems);
   judge_network(reporting, problems);
   judge_takeover(reporting, problems);
+  judge_starts(reporting, input.now.at, problems);
   if (input.cib) {
     const auto cluster = scheduler::read_cluster_state(*input.cib, input.now.at, input.now.utc_offset);
     judge_storage(reporting, cluster, problems);

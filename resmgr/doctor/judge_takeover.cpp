@@ -5,10 +5,12 @@
 #include "common/message/codes/container.hpp"
 #include "common/message/codes/doctor.hpp"
 #include "common/message/codes/reachability.hpp"
+#include "common/message/codes/readiness.hpp"
 #include "common/message/codes/unit_guard.hpp"
 #include "resmgr/doctor/areas.hpp"
 #include "resmgr/doctor/containers.hpp"
 #include "resmgr/doctor/firewall_rules.hpp"
+#include "resmgr/takeover/start_rules.hpp"
 
 namespace relevo::doctor {
 namespace {
@@ -59,7 +61,9 @@ void judge_resource(const Hosts& hosts, const std::string& host, const std::stri
   add("takeover.agent", Grade::fail, facts.agent_error, text::fix_install());
   add("takeover.unit", Grade::fail, facts.unit_error, text::fix_install());
   add("takeover.unit", Grade::warn, facts.unit_warning,
-      facts.unit_warning.code().starts_with("unit_guard.") ? msg::unit_guard::fix_guard() : text::fix_unit_enabled());
+      facts.unit_warning.code().starts_with("unit_guard.")        ? msg::unit_guard::fix_guard()
+      : facts.unit_warning.is(msg::readiness::program_unverified) ? text::fix_install()
+                                                                  : text::fix_unit_enabled());
   add("takeover.interface", Grade::fail, facts.interface_error, text::fix_interface());
   // The agent may need files on the storage, which this host gets only during a failover.
   if (facts.lacks_storage)
@@ -161,10 +165,13 @@ std::vector<std::string> resources_not_checked(const Hosts& hosts, std::string_v
                                   : id == "takeover.configuration" ? check::configuration
                                   : id == "takeover.ports"         ? check::ports
                                                                    : 0;
-  if (wanted == 0) return {};
   std::set<std::string> resources;
   for (const auto& [name, host] : hosts)
     for (const auto& [resource, facts] : host.resources) {
+      if ((id == "takeover.start" && !facts.is_active && !takeover::is_proven(facts.start.evidence)) ||
+          (id == "takeover.differences" && !facts.start.installed.is_known))
+        resources.insert(resource);
+      if (wanted == 0) continue;
       const auto& coverage = facts.service.coverage;
       // An earlier release reports no coverage, and makes none of these checks in full.
       if (facts.is_active || (coverage.made != 0 && (coverage.omitted & wanted) == 0)) continue;

@@ -48,6 +48,7 @@ struct Launch {
   bool has_capabilities = false;        ///< the service has privileges that its account lacks
   /// The directories that are created or mounted before the program starts. None ends with a slash.
   std::vector<std::string> later_directories{};
+  bool is_prepared = false;  ///< an earlier command or unit may create the files that the program needs
 };
 
 /// Runs a command with the account, environment and directory of a service. Returns nothing if it could not be run.

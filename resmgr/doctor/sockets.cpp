@@ -64,6 +64,8 @@ bool belongs_to(const ProcessFiles& process, const ResourceCheck& resource) {
   const auto contains = [](const std::string& text, const std::string& part) {
     return text.find(part) != std::string::npos;
   };
+  // The host sees the processes of a trial start, which have the same units and command lines.
+  if (contains(process.cgroup, std::string("/") + model::trial_unit + "/")) return false;
   if (!model::agent_class(resource.standard).follows_ocf_api) {
     const auto members = model::unit_members(resource.type, resource.parameter(model::units_variable));
     return std::ranges::any_of(members, [&](const std::string& unit) {

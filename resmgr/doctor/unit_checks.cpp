@@ -8,6 +8,7 @@
 #include "common/base/result.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/doctor.hpp"
+#include "common/message/codes/readiness.hpp"
 #include "common/message/codes/unit_guard.hpp"
 #include "resmgr/doctor/tool_search.hpp"
 #include "resmgr/doctor/unit_properties.hpp"
@@ -32,6 +33,7 @@ class UnitCheck {
       return msg::doctor::unit_not_loaded(name, state);
     if (is_required && name.ends_with(".device")) coverage_.defer(settings);
     list_later_directories();
+    launch_.is_prepared = has_preparing_unit();
     if (auto problem = requirement_problem(); !problem.empty()) return problem;
     // A failed condition does not affect the units that require this one. The running service can change a condition.
     if (!is_required && check_.is_active) coverage_.omit(settings);
@@ -65,6 +67,9 @@ class UnitCheck {
   /// Returns whether a condition of this unit fails, so that systemd skips it.
   [[nodiscard]] bool is_skipped() { return condition_problem().argument("condition").text().starts_with("Condition"); }
 
+  /// Returns why a check could not conclude, if that is a sign of trouble.
+  [[nodiscard]] const UserMessage& warning() const { return warning_; }
+
   /// Returns how the unit starts its main program. The command is empty if this host cannot reproduce that.
   [[nodiscard]] const Launch& launch() const { return launch_; }
 
@@ -72,7 +77,9 @@ class UnitCheck {
   [[nodiscard]] bool appears_later(const std::string& path) const {
     return std::ranges::any_of(launch_.later_directories,
                                [&](const auto& one) { return (path + "/").starts_with(one + "/"); }) ||
-           (check_.lacks_storage && host_.kind_of(path) == PathKind::dangling);
+           (check_.lacks_storage && host_.kind_of(path) == PathKind::dangling) ||
+           (launch_.is_prepared && !path.starts_with("/usr/") && !path.starts_with("/bin/") &&
+            !path.starts_with("/sbin/"));
   }
 
  private:
@@ -341,7 +348,7 @@ class UnitCheck {
     auto launch = launch_;
     if (!knows_account_) launch.identity = {"--reuid=65534", "--regid=65534", "--clear-groups"};
     const auto result = run_like(host_, launch, {"ldd", program});
-    if (!result) coverage_.omit(programs);
+    if (!result) coverage_.defer(programs);
     for (const auto& line : split(result ? result->output : "", '\n')) {
       if (line.find(" not found") == std::string::npos || line.find("weak version") != std::string::npos) continue;
       // The line is `LIBRARY => not found`, or `PROGRAM: LIBRARY: version NAME not found`.
@@ -352,7 +359,42 @@ class UnitCheck {
         return msg::doctor::library_missing(program, library);
       coverage_.defer(programs);
     }
+    if (result && result->exit_code != 0 && !is_static_program(program)) {
+      coverage_.defer(programs);
+      warning_ = msg::readiness::program_unverified(program);
+    }
     return {};
+  }
+
+  /// ldd also fails for a program that needs no loader. Source: elf(5).
+  [[nodiscard]] bool is_static_program(const std::string& program) const {
+    constexpr std::size_t header_size = 4096, machine_offset = 18;
+    const auto head = host_.read(program, header_size).value_or(""),
+               native = host_.read("/bin/sh", header_size).value_or("");
+    return head.size() == header_size && native.size() == header_size && head.starts_with("\177ELF") &&
+           head.compare(machine_offset, 2, native, machine_offset, 2) == 0 && head.find("/ld-") == std::string::npos;
+  }
+
+  /// A configuration test with the main program creates nothing, and neither do a few well-known tools.
+  [[nodiscard]] bool has_preparing_command() const {
+    const auto main = unit_.commands("ExecStart");
+    return std::ranges::any_of(unit_.commands("ExecStartPre"), [&](const UnitCommand& one) {
+      return std::ranges::count(main, one.program, &UnitCommand::program) == 0 &&
+             std::ranges::count(words("rm test true sleep named-checkconf"),
+                                one.program.substr(one.program.rfind('/') + 1)) == 0;
+    });
+  }
+
+  /// Returns whether the unit waits for a wanted service that has yet to run.
+  [[nodiscard]] bool has_preparing_unit() const {
+    const auto after = unit_.list("After");
+    auto others = unit_.list("Wants");
+    std::ranges::copy(unit_.list("Requires"), std::back_inserter(others));
+    return std::ranges::any_of(others, [&](const std::string& name) {
+      if (!name.ends_with(".service") || std::ranges::count(after, name) == 0) return false;
+      const UnitProperties other(host_.run({"systemctl", "show", "--", name}, "").value_or(ProgramResult()).output);
+      return other.value("Type") == "oneshot" && other.value("ActiveState") != "active";
+    });
   }
 
   UserMessage program_problem(const std::string& program, const std::string& setting, bool runs_as_user) {
@@ -375,6 +417,8 @@ class UnitCheck {
       for (const auto& command : unit_.commands(setting)) {
         const bool is_main = setting == "ExecStart";
         if (command.ignores_failure && !is_main) continue;
+        // The other settings also apply to ExecStartPre=, so that command cannot create what they need.
+        if (is_main) launch_.is_prepared |= has_preparing_command();
         const auto program = find_program(command.program, own_path.empty() ? systemd_path : own_path);
         // With PermissionsStartOnly=, which systemctl does not print, the other commands run as root.
         if (auto problem = program_problem(program, setting, is_main && !command.is_privileged); !problem.empty())
@@ -394,10 +438,12 @@ class UnitCheck {
   UnitProperties unit_{""};
   std::vector<std::string> lines_;  ///< of the unit's file and its drop-ins
   Launch launch_;
+  UserMessage warning_;
   bool knows_account_ = true, knows_environment_ = true;
 };
 
-/// Returns the arguments that probably name a script or a configuration file.
+}  // namespace
+
 std::vector<std::string> files_in_arguments(const std::vector<std::string>& command) {
   // A service often creates its own data elsewhere, so only the active node would have it.
   constexpr std::array installed{"/etc/", "/opt/", "/usr/", "/srv/", "/home/", "/var/opt/", "/var/www/"};
@@ -416,8 +462,6 @@ std::vector<std::string> files_in_arguments(const std::vector<std::string>& comm
   return paths;
 }
 
-}  // namespace
-
 std::optional<Launch> check_unit_start(const ServiceHost& host, const ResourceCheck& check, ResourceFacts& facts) {
   const auto members = model::unit_members(check.type, check.parameter(model::units_variable));
   const auto& name = members.front();
@@ -426,6 +470,7 @@ std::optional<Launch> check_unit_start(const ServiceHost& host, const ResourceCh
   std::set<std::string> seen{name};
   UnitCheck unit(host, check, coverage, seen);
   facts.unit_error = unit.problem_of(name, false);
+  if (facts.unit_warning.empty()) facts.unit_warning = unit.warning();
   // A service of release 0.3.0 has no list of members, and therefore no guard.
   const bool needs_guard =
       !check.parameter(model::units_variable).empty() || !check.parameter("CRM_meta_relevo_service").empty();
@@ -445,6 +490,8 @@ std::optional<Launch> check_unit_start(const ServiceHost& host, const ResourceCh
   for (const auto& path : files_in_arguments(unit.launch().command))
     if (const bool exists = host.kind_of(path) >= PathKind::executable; exists || !unit.appears_later(path))
       facts.files[path] = {exists, ""};
+    else if (unit.launch().is_prepared)
+      coverage.defer(takeover::check::files);
   return unit.launch();
 }
 

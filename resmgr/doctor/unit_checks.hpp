@@ -12,4 +12,7 @@ namespace relevo::doctor {
 /// this host could run that program in the same way now.
 std::optional<Launch> check_unit_start(const ServiceHost& host, const ResourceCheck& check, ResourceFacts& facts);
 
+/// Returns the arguments that probably name a script or a configuration file.
+[[nodiscard]] std::vector<std::string> files_in_arguments(const std::vector<std::string>& command);
+
 }  // namespace relevo::doctor

@@ -96,6 +96,13 @@ std::string address_parameter(std::string_view type) {
   return std::string(model::address_parameter("ocf", "heartbeat", type));
 }
 
+std::vector<std::string> managed_mount_points(const ClusterState& cluster, NodeIndex node) {
+  std::vector<std::string> paths;
+  for (const auto& resource : cluster.resources)
+    if (auto path = mount_point_of(cluster, resource, node); path.starts_with('/')) paths.push_back(std::move(path));
+  return paths;
+}
+
 std::set<std::string> virtual_addresses(const ClusterState& cluster, NodeIndex node) {
   std::set<std::string> all;
   for (const auto& resource : cluster.resources) all.insert(address_of(cluster, resource, node));
@@ -151,6 +158,10 @@ std::vector<ResourceCheck> plan_resource_checks(const ClusterState& cluster, Nod
     check.type = resource.type;
     check.key = takeover::record_key(cluster, index, node);
     check.is_active = takeover::is_in_use_on(cluster, index, node);
+    check.is_running = std::ranges::any_of(resource.histories, [&](HistoryIndex one) {
+      const auto& history = cluster.histories[one];
+      return history.node == node && is_active(history.role) && !history.failure && history.pending == AgentTask::none;
+    });
     bool lacks_lvmlockd = false;
     for (const auto needed : dependencies.prerequisites(index)) {
       check.lacks_storage |= !check.is_active && is_inactive_storage(needed);

@@ -22,6 +22,7 @@ struct ResourceCheck {
   std::string command;                            ///< the value of relevo-check-command
   /// What the host lacks now, but gets from the cluster before the resource starts. No path ends with a slash.
   std::vector<std::string> later_mount_points, later_addresses, later_units;
+  bool is_running = false;  ///< the resource is active on the host, has not failed, and has no pending operation
 
   /// Returns the value of a parameter, or an empty string.
   [[nodiscard]] std::string parameter(const std::string& name) const;
@@ -29,6 +30,9 @@ struct ResourceCheck {
 /// Returns the checks of the enabled resources that may run on the node.
 [[nodiscard]] std::vector<ResourceCheck> plan_resource_checks(const scheduler::ClusterState& cluster,
                                                               scheduler::NodeIndex node);
+/// Returns the mount points of all file systems that the cluster manages.
+[[nodiscard]] std::vector<std::string> managed_mount_points(const scheduler::ClusterState& cluster,
+                                                            scheduler::NodeIndex node);
 /// Returns the addresses of all virtual IPs.
 [[nodiscard]] std::set<std::string> virtual_addresses(const scheduler::ClusterState& cluster,
                                                       scheduler::NodeIndex node);

@@ -14,6 +14,7 @@
 #include "resmgr/model/watchdog_agents.hpp"
 #include "resmgr/scheduler/fence_devices/devices.hpp"
 #include "resmgr/scheduler/fence_devices/distrust.hpp"
+#include "resmgr/takeover/record.hpp"
 
 namespace relevo::forecast {
 namespace {
@@ -52,7 +53,12 @@ std::set<std::string_view> nodes_with_failed_start(const ClusterState& cluster, 
 
 /// Returns whether the device would fail on the nodes that may run it for this fence.
 bool would_fail(const ClusterState& cluster, ResourceIndex index, const fencer::Device& device,
-                const DeviceIds& failed_earlier) {
+                const std::string& target, const DeviceIds& failed_earlier) {
+  // `relevo doctor` has queried the device from the node that would use it. A monitor on the target cannot refute that.
+  for (const auto& runner : device.runners)
+    if (const auto node = find_node(cluster, runner.node))
+      for (const auto& [key, queried] : takeover::observations_of(cluster.nodes[*node]).failed_queries)
+        if (queried == target && key == takeover::record_key(cluster, index, *node)) return true;
   const auto failed = nodes_with_failed_start(cluster, index);
   const auto has_failed = [&](const fencer::Runner& runner) { return failed.contains(runner.node); };
   if (std::ranges::all_of(device.runners, has_failed)) return true;
@@ -70,7 +76,7 @@ UserMessage level_problem(const cib::Document& document, const ClusterState& clu
     if (device.self_fencing) {
       if (auto problem = watchdog_problem(document, target); !problem.empty()) return problem;
     } else if (const auto index = find_resource(cluster, device.id);
-               index && would_fail(cluster, *index, device, failed_earlier)) {
+               index && would_fail(cluster, *index, device, target, failed_earlier)) {
       return msg::takeover::device_failed(device.id, target);
     }
   }
@@ -141,7 +147,7 @@ UserMessage fencing_problem(const cib::Document& document, const ClusterState& c
       const bool uses_watchdog = device.type == model::watchdog_agent || model::is_sbd_agent(device.type);
       if (!device.is_fence_device() || device.orphan || uses_watchdog) continue;
       if (const auto usable = fencer::device_for(cluster, index, fence);
-          usable && !would_fail(cluster, index, *usable, failed_earlier))
+          usable && !would_fail(cluster, index, *usable, target, failed_earlier))
         return {};
     }
   auto problem = msg::takeover::cannot_fence(target);

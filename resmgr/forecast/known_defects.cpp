@@ -21,7 +21,9 @@ std::optional<takeover::Judgment> KnownDefects::find(std::string_view primitive,
   for (const auto index : cluster_.resources[service->second].histories)
     if (const auto& history = cluster_.histories[index]; is_active(history.role)) source = history.node;
   auto judgment = checks_->judge(service->second, source, *target);
-  return judgment.verdict == takeover::Verdict::blocked ? std::optional(std::move(judgment)) : std::nullopt;
+  return judgment.verdict == takeover::Verdict::blocked || judgment.has_failed_start
+             ? std::optional(std::move(judgment))
+             : std::nullopt;
 }
 
 }  // namespace relevo::forecast

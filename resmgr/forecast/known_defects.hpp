@@ -26,7 +26,7 @@ class KnownDefects {
   KnownDefects& operator=(KnownDefects&&) = delete;
   ~KnownDefects() = default;
 
-  /// Returns the judgment if a check of the primitive has failed on the node.
+  /// Returns the judgment if a check or the latest start of the primitive has failed on the node.
   [[nodiscard]] std::optional<takeover::Judgment> find(std::string_view primitive, std::string_view node) const;
 
  private:

@@ -18,8 +18,9 @@ inline constexpr Checks interface = 1U << 4U;      ///< an interface fits the vi
 inline constexpr Checks files = 1U << 5U;          ///< the files in parameters and arguments exist
 inline constexpr Checks configuration = 1U << 6U;  ///< the service's configuration test, or the check command
 inline constexpr Checks ports = 1U << 7U;          ///< no other program uses a port of the resource
-/// No node makes this check. It stands for the faults of a service that only its start reveals.
+/// Always omitted, so that earlier releases list it as not checked. observations.hpp has the real and trial starts.
 inline constexpr Checks trial_start = 1U << 8U;
+inline constexpr Checks all = (trial_start << 1U) - 1;
 }  // namespace check
 
 /// Which checks a node has made for a resource. A check that is in neither set does not apply.

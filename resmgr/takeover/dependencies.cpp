@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "resmgr/model/address_agent.hpp"
+
 namespace relevo::takeover {
 
 using namespace scheduler;
@@ -10,6 +12,11 @@ using namespace scheduler;
 bool is_service(const Resource& resource) {
   return resource.kind == ResourceKind::primitive && !resource.orphan && !resource.is_fence_device() &&
          resource.part == BundlePart::none && !resource.instances.empty();
+}
+
+bool supports_trial(const Resource& resource) {
+  return resource.agent_class == "systemd" || (resource.provider == "relevo" && resource.type == "healthcheck") ||
+         model::is_address_agent(resource.agent_class, resource.provider, resource.type);
 }
 
 bool is_in_use_on(const ClusterState& cluster, ResourceIndex primitive, NodeIndex node) {

@@ -10,6 +10,8 @@ namespace relevo::takeover {
 
 /// Returns whether the resource is a configured primitive other than a fence device or a part of a bundle.
 [[nodiscard]] bool is_service(const scheduler::Resource& resource);
+/// Returns whether a trial can start the resource: a systemd unit, a virtual IP or a health check.
+[[nodiscard]] bool supports_trial(const scheduler::Resource& resource);
 /// Returns whether an instance of the primitive is active on the node, or has an operation pending there.
 [[nodiscard]] bool is_in_use_on(const scheduler::ClusterState& cluster, scheduler::ResourceIndex primitive,
                                 scheduler::NodeIndex node);

@@ -1,11 +1,14 @@
 // Compares the results of the target with those of the node on which the resource is active.
 #include "resmgr/takeover/published_checks.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "common/message/codes/doctor.hpp"
+#include "common/message/codes/readiness.hpp"
 #include "common/message/codes/takeover.hpp"
 #include "resmgr/takeover/dependencies.hpp"
+#include "resmgr/takeover/start_rules.hpp"
 
 namespace relevo::takeover {
 namespace {
@@ -25,15 +28,32 @@ UserMessage names_of_checks(Checks checks) {
 }
 
 /// Judges a target on which no check has failed.
-Judgment judge_coverage(const Coverage& coverage, std::string_view node) {
+Judgment judge_coverage(const Coverage& coverage, const StartEvidence& start, std::string_view node, WallTime now) {
   if (coverage.made == 0) return {Verdict::unchecked, msg::doctor::checked_by_earlier_release(node)};
-  // The other checks pass on a node that has the agent or the unit, but not the software.
-  constexpr Checks evidence = check::programs | check::validation | check::interface | check::configuration;
   auto checks = names_of_checks(coverage.made);
-  if (coverage.omitted != 0) checks = msg::doctor::partly_checked(checks, names_of_checks(coverage.omitted));
-  if ((coverage.made & evidence) == 0 || coverage.is_inconclusive)
+  if (is_proven(start)) {
+    const auto kind = start.state == StartState::started ? msg::readiness::started : msg::readiness::trial_passed;
+    checks = join_messages({checks, kind(age_of(start, now.seconds))}, ", ");
+  }
+  const auto omitted = is_proven(start) ? coverage.omitted & ~check::trial_start : coverage.omitted;
+  if (omitted != 0) checks = msg::doctor::partly_checked(checks, names_of_checks(omitted));
+  if (coverage.is_inconclusive && (start.covered == 0 || (omitted & ~start.covered) != 0))
     return {Verdict::unchecked, msg::doctor::checks_inconclusive(node, checks)};
   return {Verdict::ready, msg::takeover::checks_passed(node, checks)};
+}
+
+/// Says why the node has no successful start, and which drill provides one.
+UserMessage missing_start(const StartEvidence& start, const scheduler::Resource& resource, std::string_view node,
+                          WallTime now) {
+  namespace text = msg::readiness;
+  auto cause =
+      start.obstacle == Obstacle::none ? text::never_started(node) : text::not_tried(node, describe(start.obstacle));
+  if (start.state == StartState::outdated) cause = text::outdated(node);
+  if (start.state == StartState::start_failed) cause = text::start_failed(node, age_of(start, now.seconds));
+  if (start.state == StartState::trial_failed) cause = text::trial_failed(node);
+  const bool trial_helps = supports_trial(resource) && start.obstacle == Obstacle::none &&
+                           (!start.has_failed || (start.state == StartState::start_failed && start.has_passed));
+  return text::with_advice(cause, (trial_helps ? text::run_trial : text::run_drill)(resource.id));
 }
 
 }  // namespace
@@ -43,6 +63,7 @@ using scheduler::ResourceIndex;
 
 PublishedChecks::PublishedChecks(const scheduler::ClusterState& cluster) : cluster_(cluster) {
   for (const auto& node : cluster.nodes) {
+    observations_.push_back(observations_of(node));
     records_.push_back(record_of(node));
     listeners_.push_back(listeners_of(node));
   }
@@ -54,9 +75,60 @@ std::optional<CheckResult> PublishedChecks::result_on(ResourceIndex primitive, N
   return found == record.end() ? std::nullopt : std::optional(found->second);
 }
 
+StartEvidence PublishedChecks::start_on(ResourceIndex primitive, NodeIndex node) const {
+  const auto& starts = observations_[node.value].starts;
+  const auto found = starts.empty() ? starts.end() : starts.find(record_key(cluster_, primitive, node));
+  return found == starts.end() ? StartEvidence() : found->second;
+}
+
+bool PublishedChecks::has_trial_defect(ResourceIndex primitive, NodeIndex node) const {
+  std::vector<StartEvidence> all;
+  for (const auto other : cluster_.nodes.indexes()) all.push_back(start_on(primitive, other));
+  return is_defect(all[node.value], all);
+}
+
+/// A port that the active node closes too may be closed on purpose.
+bool PublishedChecks::closes_port(std::string_view resource, NodeIndex source, NodeIndex target) const {
+  const auto& listeners = listeners_[source.value];
+  // A node that runs the resource and publishes no start has an earlier release, which does not read its firewall.
+  if (!listeners || observations_[source.value].starts.empty()) return false;
+  return std::ranges::any_of(*listeners, [&](const Listener& one) {
+    const auto is_closed_on = [&](NodeIndex node) {
+      return std::ranges::any_of(observations_[node.value].closed_ports, [&](const ClosedRange& range) {
+        return range.resource == resource && range.protocol == one.protocol && range.first <= one.port &&
+               one.port <= range.last;
+      });
+    };
+    return one.resource == resource && (one.scope == listener_scope::any || one.scope == listener_scope::virtual_ip) &&
+           is_closed_on(target) && !is_closed_on(source);
+  });
+}
+
 Judgment PublishedChecks::judge(ResourceIndex primitive, std::optional<NodeIndex> source, NodeIndex target) const {
   const auto name = cluster_.nodes[target].name;
-  if (is_in_use_on(cluster_, primitive, target)) return {Verdict::ready, msg::takeover::already_active(name)};
+  const auto& resource = cluster_.resources[primitive];
+  const auto blocked = [&](std::string_view check) {
+    return Judgment{Verdict::blocked, msg::takeover::check_failed(check, name)};
+  };
+  // A storage fault or a closed port also breaks the failover to an instance that is already running.
+  const auto& storage = observations_[target.value].storage_failures;
+  if (const auto found = storage.find(std::string(resource.id)); found != storage.end()) return blocked(found->second);
+  const auto start = start_on(primitive, target);
+  const bool is_active = is_in_use_on(cluster_, primitive, target);
+  auto judgment = is_active ? Judgment{Verdict::ready, msg::takeover::already_active(name)}
+                            : judge_checks(primitive, source, target, start);
+  if (judgment.verdict == Verdict::blocked) return judgment;
+  if (source && closes_port(resource.id, *source, target)) return blocked("takeover.firewall");
+  if (is_active || is_proven(start)) return judgment;
+  if (start.state == StartState::trial_failed && has_trial_defect(primitive, target)) return blocked("takeover.start");
+  if (judgment.verdict == Verdict::unchecked && start == StartEvidence()) return judgment;
+  return {.reason = missing_start(start, resource, name, cluster_.now),
+          .has_failed_start = start.state == StartState::start_failed};
+}
+
+Judgment PublishedChecks::judge_checks(ResourceIndex primitive, std::optional<NodeIndex> source, NodeIndex target,
+                                       const StartEvidence& start) const {
+  const auto name = cluster_.nodes[target].name;
   const auto result = result_on(primitive, target);
   if (!result) return {Verdict::unchecked, msg::takeover::not_checked(name)};
   const auto on_active = source ? result_on(primitive, *source) : std::nullopt;
@@ -94,7 +166,7 @@ Judgment PublishedChecks::judge(ResourceIndex primitive, std::optional<NodeIndex
   auto coverage = result->coverage;
   if (ports.is_conclusive) coverage.add(check::ports);
   if (!on_active && result->missing_files != 0) coverage.defer(check::files);
-  return judge_coverage(coverage, name);
+  return judge_coverage(coverage, start, name, cluster_.now);
 }
 
 }  // namespace relevo::takeover

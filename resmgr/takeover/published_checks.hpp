@@ -16,6 +16,7 @@ struct Judgment {
   UserMessage reason;
   /// The start is certain to fail. A `blocked` verdict without this rests on a sign of trouble, such as a missing file.
   bool start_fails = false;
+  bool has_failed_start = false;  ///< the latest real start on the node has failed
 };
 
 /// The results that the nodes have published. `cluster` must outlive the object.
@@ -26,12 +27,20 @@ class PublishedChecks {
   /// Judges a start of the primitive on `target`. `source` is a node on which it is active, if there is one.
   [[nodiscard]] Judgment judge(scheduler::ResourceIndex primitive, std::optional<scheduler::NodeIndex> source,
                                scheduler::NodeIndex target) const;
+  /// Returns whether the latest trial of the primitive on the node shows a defect.
+  [[nodiscard]] bool has_trial_defect(scheduler::ResourceIndex primitive, scheduler::NodeIndex node) const;
 
  private:
+  [[nodiscard]] Judgment judge_checks(scheduler::ResourceIndex primitive, std::optional<scheduler::NodeIndex> source,
+                                      scheduler::NodeIndex target, const StartEvidence& start) const;
+  [[nodiscard]] StartEvidence start_on(scheduler::ResourceIndex primitive, scheduler::NodeIndex node) const;
+  [[nodiscard]] bool closes_port(std::string_view resource, scheduler::NodeIndex source,
+                                 scheduler::NodeIndex target) const;
   [[nodiscard]] std::optional<CheckResult> result_on(scheduler::ResourceIndex primitive,
                                                      scheduler::NodeIndex node) const;
 
   const scheduler::ClusterState& cluster_;
+  std::vector<Observations> observations_;           ///< by node
   std::vector<Record> records_;                      ///< by node
   std::vector<std::optional<Listeners>> listeners_;  ///< by node
 };

@@ -72,14 +72,17 @@ std::uint32_t record_key(const scheduler::ClusterState& cluster, scheduler::Reso
   return hash;
 }
 
-std::string encode_record(const Record& record, const std::optional<Listeners>& listeners) {
+std::string encode_record(const Record& record, const std::optional<Listeners>& listeners,
+                          const Observations& observations) {
   std::string text;
   const auto append = [&](const std::string& more) {
-    if (text.size() + more.size() < max_record_size) text += (text.empty() ? "" : " ") + more;
+    if (!more.empty() && text.size() + more.size() < max_record_size) text += (text.empty() ? "" : " ") + more;
   };
   for (const auto& [key, result] : record)
     if (result.has_finding()) append(words_of(key, result));
   if (listeners) append(encode_listeners(*listeners));
+  // The passes of the static checks need the remaining room.
+  append(encode_observations(observations, (max_record_size - text.size()) * 3 / 5));
   for (const auto& [key, result] : record)
     if (!result.has_finding()) append(words_of(key, result));
   return text;
@@ -106,6 +109,8 @@ Record decode_record(std::string_view text) {
 Record record_of(const scheduler::Node& node) { return decode_record(published_text(node)); }
 
 std::optional<Listeners> listeners_of(const scheduler::Node& node) { return decode_listeners(published_text(node)); }
+
+Observations observations_of(const scheduler::Node& node) { return decode_observations(published_text(node)); }
 
 bool has_published_problem(const cib::Document& document) {
   std::set<std::uint16_t> ports_of_resources, other_ports;

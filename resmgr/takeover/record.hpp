@@ -1,6 +1,7 @@
 // The results of a node's takeover checks, as the node publishes them in a transient attribute.
 //
-// The value has no timestamp. It therefore changes, and makes the scheduler run, only when a result changes.
+// A static check has no timestamp. The value therefore changes, and makes the scheduler run, only after a start or when
+// a result changes.
 #pragma once
 
 #include <cstdint>
@@ -13,6 +14,7 @@
 #include "resmgr/scheduler/input/cluster_state.hpp"
 #include "resmgr/takeover/checks.hpp"
 #include "resmgr/takeover/listeners.hpp"
+#include "resmgr/takeover/observations.hpp"
 
 namespace relevo::takeover {
 
@@ -53,17 +55,20 @@ using Record = std::map<std::uint32_t, CheckResult>;
                                        scheduler::NodeIndex node);
 /// Returns the value of the meta attribute relevo-check-command, or an empty string.
 [[nodiscard]] std::string check_command(const scheduler::ClusterState& cluster, scheduler::ResourceIndex primitive);
-/// Returns the word `KEY/PROBLEM/FILES/MADE/OMITTED/FLAGS` for each result, and one word for the listeners.
+/// Returns the word `KEY/PROBLEM/FILES/MADE/OMITTED/FLAGS` for each result, the listeners and the observations.
 ///
 /// A finding also has the word `KEY:PROBLEM:FILES`, which is quick to search for. A pass without checks is only `KEY`.
-/// At the size limit, about 2,800 resources, passes are omitted first. Their resources count as not checked.
-[[nodiscard]] std::string encode_record(const Record& record, const std::optional<Listeners>& listeners = {});
+/// At the size limit, about 1,100 resources, passes are omitted first. Their resources count as not checked.
+[[nodiscard]] std::string encode_record(const Record& record, const std::optional<Listeners>& listeners = {},
+                                        const Observations& observations = {});
 /// Skips the words that it cannot read. Their resources count as not checked.
 [[nodiscard]] Record decode_record(std::string_view text);
 /// Returns the results that the node has published.
 [[nodiscard]] Record record_of(const scheduler::Node& node);
 /// Returns the listening sockets that the node has published.
 [[nodiscard]] std::optional<Listeners> listeners_of(const scheduler::Node& node);
+/// Returns the observations that the node has published.
+[[nodiscard]] Observations observations_of(const scheduler::Node& node);
 /// Returns whether any node has published a problem, a missing file or a port that is in use on another node.
 /// It is much faster than an assessment.
 [[nodiscard]] bool has_published_problem(const cib::Document& document);

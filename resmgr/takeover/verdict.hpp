@@ -10,7 +10,7 @@ namespace relevo::takeover {
 
 /// The answers, from the best to the worst.
 enum class Verdict : std::uint8_t {
-  ready,      ///< the resource has a target, which has passed checks that go beyond the installation
+  ready,      ///< the resource has a target, which has passed the checks and has had a real or trial start
   unchecked,  ///< the resource has a target, but there is no evidence that it could start the resource
   blocked,    ///< the failover would not work
   unknown,    ///< the cluster is too large for the caller's limit

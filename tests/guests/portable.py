@@ -18,6 +18,7 @@ from labkit import BIN, VIP, Lab, expect, main, wait_until
 from skips import need_program
 
 LIMIT = 240
+UNIT = "[Service]\nExecStart=/bin/sleep infinity\n"
 NODES = [f"nodo{number}.example.com" for number in (1, 2, 3)]
 # The policy of RHEL is not available, so its module is only compiled against Debian's policy, with its types added.
 FEDORA_TYPES = " ".join(f"(type cluster_{name}t) (roletype object_r cluster_{name}t)" for name in ("", "exec_", "conf_", "var_lib_", "var_log_", "var_run_"))
@@ -61,6 +62,16 @@ def take_over(lab: Lab, guest: Guest) -> None:
     wait_until("the lease guard runs", lambda: re.search(rf"{VIP}/.*valid_lft ([4-9]|\d\d)sec", addresses(guest)), LIMIT, 1)
 
 
+def check_service(lab: Lab, guest: Guest) -> None:
+    """Adds a service while the guest is a standby. It must get the start guard."""
+    for node in ("nodo1", "nodo2"):
+        lab.sh(node, "sh", "-c", f"printf '{UNIT}' > /etc/systemd/system/app.service")
+    guest.write_file("/etc/systemd/system/app.service", UNIT)
+    said = lab.sh("nodo2", "sh", "-c", f"relevo service add app --vip {VIP} 2>&1", timeout=600)
+    expect("app unchecked" in said and "SELinux is enforcing" in said, "the trial reports that it cannot check the guest")
+    guest.sh("systemctl start app; ! systemctl is-active app")
+
+
 def check_doctor(lab: Lab, guest: Guest) -> None:
     def grade() -> str:
         findings = json.loads(lab.sh("nodo2", "relevo", "doctor", "--json", "--only", "hosts.selinux", check=False))["findings"]
@@ -87,7 +98,7 @@ def test() -> None:
         need_program("qemu-system-aarch64", "qemu-system-arm")
     image = Arm64Image(build, Contents("guests/arm64", "softdog"), packages) if is_arm64 else Image(build, SELINUX, packages)
     suite = f"-drive if=none,id=suite,file={SOURCE}/build/portable-arm64/suites/unit_io,format=raw,readonly=on -device virtio-blk-pci,drive=suite"
-    with (Lab(nodes=3, bare=True) as lab, tempfile.TemporaryDirectory() as work,
+    with (Lab(nodes=3, bare=True, systemd=not is_arm64) as lab, tempfile.TemporaryDirectory() as work,
           Guest(image, lab, Identity(3, NODES[2], ["172.31.0.13/16"]), Path(work), suite.split() if is_arm64 else []) as guest):
         # The guest takes the name and the address of the third lab host.
         lab.lab("power-off", "nodo3")
@@ -113,11 +124,14 @@ def test() -> None:
             check_selinux(guest)
         lab.lab("power-on", "nodo1")
         lab.wait_owner("nodo1", LIMIT)
+        if not is_arm64:
+            check_service(lab, guest)
         guest.sh("systemd-run --on-active=1 systemctl reboot")
         wait_until("the guest reboots", lambda: "RESET" in guest.events, LIMIT)
         guest.wait_for_boot()
         take_over(lab, guest)
         if not is_arm64:
+            wait_until("the service runs on the guest", lambda: guest.run("systemctl is-active app").returncode == 0, LIMIT, 1)
             check_selinux(guest)
             lab.lab("power-on", "nodo1")
             check_doctor(lab, guest)

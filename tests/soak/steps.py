@@ -57,6 +57,7 @@ STEPS = [
     Step("endurance.key_rotation", f"{SYSTEM}/membership/rotation.py {{build}} 100"),
 
     *parts("forecast.labs", 4, f"{SYSTEM}/forecast/compare.py --pairs 25 --seed {{part}}"),
+    *(Step(f"drill.{kind}_defects", f"{SYSTEM}/trial/defects.py {kind}") for kind in ("field", "independent")),
     Step("drill.gap", f"{SYSTEM}/drill/drill.py gap --strict"),
 
     Step("fencing.short_disturbances", f"{SYSTEM}/fencing_safety/short_disturbances.py --runs 10"),
@@ -95,6 +96,8 @@ STEPS = [
     Step("guest.storage_long_token", "python3 tests/guests/storage.py --token 30000"),
     *(Step(f"guest.gfs2_{group}", f"python3 tests/guests/cluster_file_systems.py --only {group}") for group in ("faults", "operations", "variants")),
     Step("guest.gfs2_endurance", "python3 tests/guests/cluster_file_systems.py --only endurance", limit_minutes=90),
+    Step("guest.trial", "python3 tests/guests/trial_isolation.py"),
+    Step("guest.cluster_update", "python3 tests/guests/cluster_update.py"),
     Step("guest.live_migration", "python3 tests/guests/live_migration.py"),
     Step("guest.watchdog", "tests/system/keepalived/debian_watchdog.sh {build}", needs=GUEST_TOOLS),
     Step("guest.load_balancing", "tests/system/keepalived/debian_kernel.sh {build} tests/system/keepalived/balancing.py", needs=GUEST_TOOLS),

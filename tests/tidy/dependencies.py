@@ -43,7 +43,7 @@ SHARED = [*SERVICES, "cli/cluster_report",
           "cli/doctor", "cli/support", "cli/terminal", "cli/supervisor", "cli/session", "cli/hostd/protocol",
           "cli/hostd/schema", "cli/hostd/settings", "cli/hostd/client", "cli/cluster_admin", "cli/reports", "cli/cib_admin",
           "cli/node_admin", "cli/resource_admin", "cli/simulation", "cli/sbd_admin", "cli/fencing_plan",
-          "cli/service"]
+          "cli/service", "cli/trial", "cli/trial/plan", "cli/trial/sandbox"]
 LEVEL = "membership/stack/level.hpp"  # a cluster setup checks that the releases of its hosts are compatible
 AGENT = [*COMMON, "resmgr/model", "agents/lib"]
 
@@ -128,7 +128,7 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "resmgr/forecast": [*SCHEDULER, "resmgr/takeover", "common/sbd", "membership/quorum"],
     "resmgr/explain": [*SCHEDULER, "resmgr/forecast"],
     "resmgr/doctor": [*SCHEDULER, "resmgr/cib/attributes", "resmgr/explain", "resmgr/forecast", "resmgr/takeover",
-                      "resmgr/unit_guard"],
+                      "resmgr/unit_guard", "resmgr/events/log"],
     "resmgr/manifest": [*SCHEDULER, "resmgr/manifest/state", "resmgr/edit", "resmgr/explain", "resmgr/forecast",
                         "resmgr/procedure"],
     "resmgr/edit": [*MODEL, "resmgr/cib/offline/schema_version.hpp"],
@@ -162,6 +162,9 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "cli/fencing_plan": [*SCHEDULER, "resmgr/edit", "resmgr/doctor", "resmgr/forecast"],
     "cli/service": [*SCHEDULER, "resmgr/edit", "resmgr/edit/vip", "resmgr/forecast", "resmgr/procedure", "resmgr/takeover",
                     "resmgr/doctor", "resmgr/unit_guard", "cli/hostd/protocol"],
+    "cli/trial/plan": [*SCHEDULER, "resmgr/edit", "resmgr/doctor", "resmgr/takeover", "cli/hostd/protocol", "cli/service"],
+    "cli/trial/sandbox": [*SERVICES, "cli/support", "cli/doctor", "cli/trial/plan", "resmgr/executor/outcome.hpp"],
+    "cli/trial": [*SERVICES, "cli/support", "cli/doctor", "cli/hostd/client", "cli/trial/plan", "cli/trial/sandbox"],
     "cli/cluster_report/content": MODEL,
     "cli/cluster_report": [*SERVICES, "cli/support", "cli/session", "cli/doctor", "cli/hostd/protocol", "cli/hostd/client",
                            "cli/cluster_report/content"],

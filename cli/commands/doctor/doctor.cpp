@@ -11,6 +11,7 @@
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
+#include "cli/trial/trial.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codec.hpp"
 #include "common/message/codes/doctor.hpp"
@@ -61,6 +62,10 @@ int run(const Arguments& args) {
   return static_cast<int>(Grade::fail);
 }
 
+Status run_periodic_work(const io::Root& root, bool all) {
+  return run_periodic_checks(root, all).map([&] { trial::run_scheduled(root); });
+}
+
 int run_on_node(const Arguments& args) {
   Selection selection;
   selection.only = args.value("only");
@@ -68,7 +73,7 @@ int run_on_node(const Arguments& args) {
   if (::geteuid() != 0) return print_error({msg::doctor::node_command_needs_root(), ErrorKind::permission});
   const auto root = io::find_root("");
   if (args.has("periodic")) {
-    const auto done = run_periodic_checks(root, args.has("all"));
+    const auto done = run_periodic_work(root, args.has("all"));
     return done ? exit_ok : print_error(done.error());
   }
   print_line(encode_facts(gather_facts(root, list_hosts(root), selection)));
@@ -87,7 +92,11 @@ void add_handlers(hostd::Handlers& handlers) {
     respond({encode_facts(gather_facts(root, list_hosts(root), selection))});
   });
   handlers.add(ops.run_periodic_checks, [root](const hostd::PeriodicChecks& checks, const Respond<>& respond) {
-    respond.with(run_periodic_checks(root, checks.all));
+    respond.with(run_periodic_work(root, checks.all));
+  });
+  handlers.add(ops.refresh_starts, [root](const Respond<>& respond) { respond.with(refresh_starts(root)); });
+  handlers.add(ops.run_trial, [root](const trial::Request& request, const Respond<trial::NodeReport>& respond) {
+    respond(trial::run_here(root, request));
   });
 }
 

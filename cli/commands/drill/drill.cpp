@@ -8,6 +8,7 @@
 
 #include "cli/commands/drill/exit_guard.hpp"
 #include "cli/commands/drill/runner.hpp"
+#include "cli/commands/drill/trial_drill.hpp"
 #include "cli/doctor/doctor.hpp"
 #include "cli/resource_admin/run_procedure.hpp"
 #include "cli/supervisor/preflight.hpp"
@@ -20,6 +21,7 @@
 #include "common/io/local_time.hpp"
 #include "common/log/structured/journal_sender.hpp"
 #include "common/message/codes/drill.hpp"
+#include "common/message/codes/trial.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/resource_address.hpp"
 #include "resmgr/events/log/file/file.hpp"
@@ -185,13 +187,17 @@ int run(const Arguments& args) {
   request.to = args.value("to");
   request.probe = args.value("probe");
   request.root = args.value("root");
+  for (const auto& read : {read_duration("--max-gap", args.value("max-gap"), request.max_gap),
+                           read_duration("--timeout", args.value("timeout"), request.timeout)})
+    if (!read) return print_usage_error(read.error().reason);
+  if (args.words().empty() != args.has("all")) return print_usage_error(msg::trial::subject_required());
+  if (args.value("kind") == "trial") return run_trial_drill(args, request.timeout);
+  for (const auto* option : {"all", "json"})
+    if (args.has(option)) return print_usage_error(msg::trial::option_needs_trial(option));
   request.resource = args.words().front();
   const auto* name = std::ranges::find(kind_names, args.value("kind", "move"));
   if (name == std::end(kind_names)) return print_usage_error(msg::drill::kind_invalid(args.value("kind", "move")));
   request.kind = static_cast<Kind>(name - std::begin(kind_names));
-  for (const auto& read : {read_duration("--max-gap", args.value("max-gap"), request.max_gap),
-                           read_duration("--timeout", args.value("timeout"), request.timeout)})
-    if (!read) return print_usage_error(read.error().reason);
   if (!request.probe.empty())
     if (const auto target = health::parse_probe_target(request.probe); !target)
       return print_usage_error(target.error().reason);
@@ -201,21 +207,26 @@ int run(const Arguments& args) {
 }  // namespace
 
 Command command() {
-  return Command("drill", "Test the failover of a resource and measure the gap", run,
-                 Usage("RESOURCE [--to NODE] [--kind KIND] [--probe PROBE] [--max-gap TIME] [--yes]", 1, 1,
-                       "Fail a resource over, measure the gap in its service, and move it back.\n"
-                       "Warning: a drill interrupts the service twice.\n\n"
-                       "Examples:\n"
-                       "  relevo drill VIP --probe tcp:192.0.2.20:443 --max-gap 2s\n"
-                       "  relevo drill db-clone --kind fence",
-                       {{"--to NODE", "Fail over to this node (default: the choice of the cluster)"},
-                        {"--kind KIND", "Select the cause of the failover: move (default), fail or fence"},
-                        {"--probe PROBE", "Measure the gap by probing tcp:HOST:PORT or a URL"},
-                        {"--max-gap TIME", "Exit with status 1 if the gap is longer than this"},
-                        {"--timeout TIME", "Wait at most this long for each step (default: 5m)"},
-                        {"--plan", "Show the plan without running the drill"},
-                        {"-y, --yes", "Do not ask for confirmation"},
-                        root_option}));
+  return Command(
+      "drill", "Test the failover of a resource and measure the gap", run,
+      Usage("RESOURCE [--to NODE] [--kind KIND] [--probe PROBE] [--max-gap TIME] [--yes]", 0, 1,
+            "Fail a resource over, measure the gap in its service, and move it back.\n"
+            "Warning: a drill interrupts the service twice.\n"
+            "With --kind trial, the standby nodes start the service in isolation, and clients notice nothing.\n\n"
+            "Examples:\n"
+            "  relevo drill nginx --kind trial\n"
+            "  relevo drill VIP --probe tcp:192.0.2.20:443 --max-gap 2s\n"
+            "  relevo drill db-clone --kind fence",
+            {{"--to NODE", "Fail over to this node, or run the trial only there"},
+             {"--kind KIND", "Select the kind of drill: move (default), fail, fence or trial"},
+             {"--all", "Run the trial for all services and virtual IPs, instead of RESOURCE"},
+             {"--json", "Print the results of the trial as JSON"},
+             {"--probe PROBE", "Measure the gap by probing tcp:HOST:PORT or a URL"},
+             {"--max-gap TIME", "Exit with status 1 if the gap is longer than this"},
+             {"--timeout TIME", "Wait at most this long for each step (default: 5m)"},
+             {"--plan", "Show the plan without running the drill"},
+             {"-y, --yes", "Do not ask for confirmation"},
+             root_option}));
 }
 
 }  // namespace relevo::cli::drill

@@ -7,5 +7,7 @@ namespace relevo::cli::drill {
 
 /// Returns the command `relevo drill`.
 [[nodiscard]] Command command();
+/// Returns the hidden command that runs in the transient unit of a trial start.
+[[nodiscard]] Command sandbox_command();
 
 }  // namespace relevo::cli::drill

@@ -2,4 +2,4 @@ relevo_library(cli_commands_service SHELL DEPS relevo_cli_cluster_admin relevo_c
   relevo_cli_resource_admin relevo_cli_service relevo_cli_session relevo_cli_support relevo_common_base relevo_common_io
   relevo_common_net relevo_common_systemd relevo_resmgr_cib relevo_resmgr_client relevo_resmgr_doctor
   relevo_resmgr_metadata relevo_resmgr_scheduler relevo_resmgr_unit_guard relevo_resmgr_unit_guard_host
-  relevo_cli_supervisor nlohmann_json::nlohmann_json)
+  relevo_cli_supervisor relevo_cli_trial nlohmann_json::nlohmann_json)

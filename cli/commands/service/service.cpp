@@ -15,6 +15,7 @@
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
+#include "cli/trial/trial.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/service.hpp"
 #include "common/message/codes/service_update.hpp"
@@ -134,12 +135,20 @@ Status clear_local_failures(const io::Root& root, const service::Names& resource
   return {};
 }
 
+service::NodeReport try_service(const io::Root& root, const std::string& name) {
+  const auto tried = trial::run_here(root, {name});
+  service::NodeReport report{.has_passed_trial = tried.result == trial::result::passed};
+  if (!report.has_passed_trial && tried.result != trial::result::skipped) report.warnings = {describe(name, tried)};
+  return report;
+}
+
 Result<service::NodeReport> perform(const service::NodeRequest& order) {
   using service::NodeAction;
   const auto root = io::find_root("");
   const auto action = order.action;
   if (action == NodeAction::check) return check_node(root, order);
   if (action == NodeAction::connect) return connect_from_node(root, order);
+  if (action == NodeAction::trial) return try_service(root, order.service);
   if (action == NodeAction::cleanup)
     return clear_local_failures(root, order.resources).map([] { return service::NodeReport(); });
   auto report = action == NodeAction::inspect ? inspect_node(root, order) : service::NodeReport();

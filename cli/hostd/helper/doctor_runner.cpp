@@ -4,6 +4,8 @@
 #include <algorithm>
 
 #include "cli/supervisor/running.hpp"
+#include "cli/support/file_stamps.hpp"
+#include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/doctor.hpp"
 #include "resmgr/client/protocol.hpp"
@@ -12,8 +14,31 @@
 namespace relevo::cli::hostd {
 
 DoctorRunner::DoctorRunner(io::Loop& loop, io::Root root, RunChild run, Duration interval)
-    : root_(std::move(root)), run_(std::move(run)), interval_(interval), timer_(loop) {
+    : root_(std::move(root)),
+      run_(std::move(run)),
+      interval_(interval),
+      timer_(loop),
+      watch_timer_(loop),
+      worker_(loop.context(), io::Worker::AtEnd::leave) {
+  watch_starts();
   timer_.after(interval_, [this] { run_periodic_checks(); });
+}
+
+void DoctorRunner::watch_starts() {
+  const auto continue_later = [this] { watch_timer_.after(3s, [this] { watch_starts(); }); };
+  if (!io::file_exists(root_.resmgr_socket())) return continue_later();
+  const auto stamp = std::make_shared<std::string>();
+  worker_.add(
+      [stamp, list = watched_paths_file(root_)] {
+        if (const auto paths = io::read_file(list)) *stamp = stamp_of(split(*paths, '\n'));
+      },
+      [this, stamp, continue_later] {
+        if (stamp->empty() || *stamp == handled_stamp_) return continue_later();
+        run_({ops.refresh_starts, encode(Nothing{})}, {{}, [this, stamp, continue_later](const Reply& reply) {
+                                                         if (reply.ok()) handled_stamp_ = *stamp;
+                                                         continue_later();
+                                                       }});
+      });
 }
 
 void DoctorRunner::run_periodic_checks() {

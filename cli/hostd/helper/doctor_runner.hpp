@@ -7,6 +7,7 @@
 #include "cli/hostd/protocol/handlers.hpp"
 #include "common/io/loop.hpp"
 #include "common/io/root.hpp"
+#include "common/io/worker.hpp"
 
 namespace relevo::cli::hostd {
 
@@ -24,6 +25,8 @@ class DoctorRunner {
 
  private:
   void run_periodic_checks();
+  /// Refreshes the evidence of starts when the event history or a file of a service has changed.
+  void watch_starts();
   /// Equal requests that overlap share one run. At most `max_runs` different ones run at once.
   void run_checks(const OperationRow& operation, const CheckSelection& selection, std::size_t max_runs,
                   const Responder& responder);
@@ -31,7 +34,9 @@ class DoctorRunner {
   io::Root root_;
   RunChild run_;
   Duration interval_;
-  io::Timer timer_;
+  io::Timer timer_, watch_timer_;
+  io::Worker worker_;
+  std::string handled_stamp_;
   int runs_until_full_ = 0;
   bool is_checking_ = false;
   std::map<std::string, std::vector<Responder>> waiting_;  ///< by the operation and the selection

@@ -16,6 +16,10 @@ struct NodeReport;
 namespace relevo::cli::fencing_plan {
 struct Host;
 }
+namespace relevo::cli::trial {
+struct Request;
+struct NodeReport;
+}  // namespace relevo::cli::trial
 namespace relevo::cli::service {
 struct LogQuery;
 struct NodeLog;
@@ -184,7 +188,9 @@ class Operations {
       add({{"doctor-facts", "request", "doctor-facts"}, helper, relayed, 30s, quiet, "doctor-host"});
   Operation<CheckSelection, json> run_checks = add({{"run-checks"}, child, internal, 60s});
   Operation<CheckSelection, Text> gather_facts = add({{"gather-facts"}, child, internal, 60s});
-  Operation<PeriodicChecks, Nothing> run_periodic_checks = add({{"periodic-checks"}, child, internal, 10min});
+  Operation<PeriodicChecks, Nothing> run_periodic_checks = add({{"periodic-checks"}, child, internal, 20min});
+  Operation<Nothing, Nothing> refresh_starts = add({{"refresh-starts"}, child, internal, 10min, quiet});
+  Operation<trial::Request, trial::NodeReport> run_trial = add({{"trial"}, child, relayed});
 
   // `relevo report` and `relevo drill`
   Operation<Nothing, Clock> report_clock = add({{"report", "step", "clock"}, helper, relayed, 30s, quiet});

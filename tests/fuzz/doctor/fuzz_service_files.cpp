@@ -1,7 +1,10 @@
 // Uses any bytes as every file and every program output that the checks of a service read.
+#include "cli/trial/plan/findings.hpp"
 #include "resmgr/doctor/configuration_test.hpp"
 #include "resmgr/doctor/containers.hpp"
 #include "resmgr/doctor/firewall_rules.hpp"
+#include "resmgr/doctor/local_mounts.hpp"
+#include "resmgr/doctor/packages.hpp"
 #include "resmgr/doctor/sockets.hpp"
 #include "resmgr/doctor/unit_checks.hpp"
 #include "resmgr/model/service_units.hpp"
@@ -27,5 +30,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   (void)inspect_images(host, check, {{"podman"}});
   (void)closed_by_nftables(text, {"10.0.0.1", "eth0", "tcp"});
   (void)closed_by_ufw(text, {"10.0.0.1", "eth0", "tcp"});
+  (void)find_packages(host, {"/a"}, {"/a"});
+  (void)find_local_mounts({relevo::parse_mount_table(text), text, {"/a"}, host.has_address});
+  (void)relevo::cli::trial::queried_name(text);
   return 0;
 }

@@ -11,5 +11,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   if (decode_record(encode_record(record)) != record) std::abort();
   const auto listeners = decode_listeners({reinterpret_cast<const char*>(data), size});
   if (listeners && decode_listeners(encode_listeners(*listeners)) != listeners) std::abort();
+  const auto observations = decode_observations({reinterpret_cast<const char*>(data), size});
+  if (decode_observations(encode_observations(observations, SIZE_MAX)) != observations) std::abort();
   return 0;
 }

@@ -169,6 +169,8 @@ def set_up(lab: Lab) -> None:
 
 
 def expect_healthy(lab: Lab) -> None:
+    for node in (ACTIVE, STANDBY):  # readiness needs a start on the standby
+        shell(lab, node, "relevo node standby --wait; relevo node unstandby --wait")
     problems = doctor_problems(lab)
     expect(not problems, f"doctor is silent on the healthy cluster {problems or ''}")
     answers = readiness(lab)

@@ -52,7 +52,9 @@ def check_service(bed: Bed, unit: str, directory: str) -> None:
 
     for node in bed.nodes():
         on(bed, node, f"{RUN_DIRECTORIES}; systemctl enable {unit}; systemctl start {unit}")
-    print(on(bed, "nodo1", f"relevo service add {unit} --vip {VIP}"))
+    added = on(bed, "nodo1", f"relevo service add {unit} --vip {VIP}") + on(bed, "nodo1", "relevo doctor --only takeover | grep -v ^PASS")
+    print(added)
+    expect("trial start passed" in added and " 0 WARN, 0 FAIL" in added, f"the trial of {unit} passes, and the doctor finds nothing")
     first, second = sorted(bed.nodes(), key=lambda node: not processes(node))
     runs_only_on(first, "after the addition")
 

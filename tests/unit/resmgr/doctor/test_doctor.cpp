@@ -71,8 +71,9 @@ struct Cluster {
   }
   void publish(std::uint32_t node, takeover::CheckResult result,
                const std::optional<takeover::Listeners>& listeners = {}) {
+    observations.starts = {{checks(node).at(0).key, start}};
     attributes::set_transient(document, std::to_string(node), takeover::record_attribute,
-                              takeover::encode_record({{checks(node).at(0).key, result}}, listeners));
+                              takeover::encode_record({{checks(node).at(0).key, result}}, listeners, observations));
   }
   /// Judges a move of the first resource from n1 to n2.
   [[nodiscard]] takeover::Judgment judgment() const {
@@ -85,6 +86,8 @@ struct Cluster {
   }
   cib::Document document;
   bool is_arbiter_missing = false;
+  takeover::StartEvidence start{takeover::StartState::started};  ///< for the next publish()
+  takeover::Observations observations;
 };
 
 TEST_CASE("the predicted target is the node that a simulated failure selects") {
@@ -116,8 +119,13 @@ TEST_CASE("a target is ready only with evidence, and the reason names the checks
   cluster.publish(2, {});
   CHECK(cluster.judgment().verdict == Verdict::unchecked);
   CHECK(cluster.judgment().reason.is(msg::doctor::checked_by_earlier_release));
-  cluster.publish(2, {.coverage = {check::installation | check::files, check::programs}});
-  CHECK(cluster.judgment().verdict == Verdict::unchecked);
+  using enum takeover::StartState;
+  for (const auto state : {none, outdated, start_failed, trial_failed, trial_passed, started}) {
+    cluster.start.state = state;
+    cluster.publish(2, {.coverage = validated});
+    CHECK(cluster.judgment().verdict ==
+          (state == started || state == trial_passed ? Verdict::ready : Verdict::unchecked));
+  }
   cluster.publish(2, {.coverage = {check::installation | check::programs, check::configuration}});
   CHECK(cluster.judgment().verdict == Verdict::ready);
   CHECK_FALSE(cluster.judgment().reason.find(msg::doctor::name_configuration).empty());
@@ -137,6 +145,19 @@ TEST_CASE("a failed configuration test blocks, and predicts a failed start only 
   cluster.publish(1, {takeover::Problem::configuration, 0, validated});
   CHECK(cluster.judgment().verdict == Verdict::blocked);
   CHECK_FALSE(cluster.judgment().start_fails);
+}
+
+TEST_CASE("a failed fence query or storage check of the target blocks the failover") {
+  Cluster cluster(2, primitive("a") + primitive("f", "fence_apc", {{"pcmk_host_list", "n1 n2"}}));
+  cluster.publish(2, {.coverage = validated});
+  CHECK(cluster.answer().verdict == Verdict::ready);
+  if (GENERATE(false, true))
+    cluster.observations.storage_failures["a"] = "storage.drbd";
+  else
+    cluster.observations.failed_queries.emplace(
+        takeover::record_key(cluster.state(), scheduler::ResourceIndex(1), scheduler::NodeIndex(1)), "n1");
+  cluster.publish(2, {.coverage = validated});
+  CHECK(cluster.answer().verdict == Verdict::blocked);
 }
 
 TEST_CASE("a new check command invalidates the published result") {

@@ -1,0 +1,22 @@
+// Detects changes of files without reading them.
+#pragma once
+
+#include <filesystem>
+#include <string>
+#include <vector>
+
+#include "common/io/root.hpp"
+
+namespace relevo::cli {
+
+/// Returns the sorted entries of a directory. Unlike a range loop, it does not throw if the directory vanishes.
+[[nodiscard]] std::vector<std::filesystem::path> entries_of(const std::filesystem::path& directory);
+
+/// Returns a text that changes with the content, the owner or the mode of any file, and with the entries of any
+/// directory. Relevo's own drop-ins do not count.
+[[nodiscard]] std::string stamp_of(const std::vector<std::string>& paths);
+
+/// Returns the file that lists the paths on which this node's evidence of starts depends. relevo-hostd watches them.
+[[nodiscard]] inline std::string watched_paths_file(const io::Root& root) { return root.state_dir() + "/starts.paths"; }
+
+}  // namespace relevo::cli

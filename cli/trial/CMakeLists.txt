@@ -1,0 +1,1 @@
+relevo_library(cli_trial SHELL DEPS relevo_cli_doctor relevo_cli_hostd_client relevo_cli_trial_plan relevo_cli_trial_sandbox)

@@ -1,0 +1,31 @@
+"""Defects that a model chose without reading Relevo's code."""
+from planted import Defect
+
+INDEPENDENT_DEFECTS = [
+    Defect("nginx", "a backup file declares a second default server", "/etc/nginx/sites-enabled",
+           "cp /etc/nginx/sites-available/default /etc/nginx/sites-enabled/default.bak"),
+    Defect("nginx", "the worker user cannot read the health file", "/var/www/site", "chmod 600 /var/www/site/health"),
+    Defect("nginx", "an access rule denies all clients", "/etc/nginx/conf.d", "echo 'deny all;' > /etc/nginx/conf.d/maintenance.conf"),
+    Defect("haproxy", "the directory of the admin socket is missing", "/run/haproxy", "rm -r /run/haproxy"),
+    Defect("haproxy", "the defaults file names a configuration file that does not exist", "/etc/default/haproxy",
+           "echo CONFIG=/etc/haproxy/production.cfg >> /etc/default/haproxy"),
+    Defect("redis-server", "the snapshot file is truncated", "/var/lib/redis",
+           r"printf 'REDIS0010\372\011redis' > /var/lib/redis/dump.rdb; chown redis:redis /var/lib/redis/dump.rdb"),
+    Defect("redis-server", "the log file is outside the writable paths of the unit", "",
+           "install -d -o redis -g redis /var/log/cache; echo 'logfile /var/log/cache/redis.log' >> /etc/redis/redis.conf",
+           r"sed -i '\|^logfile /var/log/cache/|d' /etc/redis/redis.conf; rm -r /var/log/cache"),
+    Defect("redis-server", "the TCP listener is disabled", "/etc/redis",
+           r"printf 'port 0\nunixsocket /run/redis/redis-server.sock\n' >> /etc/redis/redis.conf"),
+    Defect("postgresql", "an address in pg_hba.conf has no netmask", "/etc/postgresql",
+           "echo 'host all all 172.31.0.50 scram-sha-256' >> /etc/postgresql/15/main/pg_hba.conf"),
+    Defect("postgresql", "the data directory contains an obsolete recovery.conf", "",
+           "cd /var/lib/postgresql/15/main; echo 'standby_mode = on' > recovery.conf; chown postgres:postgres recovery.conf",
+           "rm /var/lib/postgresql/15/main/recovery.conf"),
+    Defect("postgresql", "the start mode of the cluster is disabled", "/etc/postgresql", "echo disabled > /etc/postgresql/15/main/start.conf"),
+    Defect("app", "the environment file uses the shell keyword export", "/etc/default/app", "echo 'export PORT=8000' > /etc/default/app"),
+    Defect("app", "the service account has a different name", "", "usermod -l webapp app", "usermod -l app webapp"),
+    Defect("tool", "a start condition requires a file that does not exist", "/etc/systemd/system/tool.service",
+           r"printf '[Unit]\nConditionPathExists=/etc/tool.enabled\n' >> /etc/systemd/system/tool.service"),
+    Defect("tool", "the address space limit is too low to load the program", "/etc/systemd/system/tool.service",
+           "echo LimitAS=512K >> /etc/systemd/system/tool.service"),
+]

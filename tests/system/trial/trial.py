@@ -1,0 +1,131 @@
+#!/usr/bin/env python3
+"""Tests trial starts and the readiness that rests on them. Usage: trial.py evidence|limits|findings
+
+tests/guests/trial_isolation.py tests the isolation, because a lab host does not confine root.
+"""
+import sys
+from concurrent.futures import ThreadPoolExecutor
+
+from labkit import VIP, Lab, expect, main, wait_until
+from skips import need_program
+from systemd_lab import is_active, shell, unit_property, wait_idle, write_file
+from trial_lab import ACTIVE, NODES, STANDBY, findings, on_both, pair, readiness, trial, wait_readiness
+
+
+def add_unit(lab: Lab, name: str, preparation: str = "true", program: str = "/bin/sleep infinity") -> None:
+    """Creates a plain resource that has run only on the active node."""
+    for node in NODES:
+        write_file(lab, node, f"/etc/systemd/system/{name}.service", f"[Service]\nExecStartPre=/bin/sh -ec '{preparation}'\nExecStart={program}\n")
+    shell(lab, ACTIVE, f"""relevo resource create {name} systemd:{name} --disabled
+        relevo constraint location {name} prefers {ACTIVE}.example.com=50; relevo resource enable {name} --wait""")
+
+
+def evidence(lab: Lab) -> None:
+    on_both(lab, "echo ok > /var/www/html/index.html")
+    added = shell(lab, ACTIVE, f"relevo service add nginx --vip {VIP} --http /index.html --start-timeout 8s")
+    expect("The trial start passed on nodo2" in added, f"service add runs the trial\n{added}")
+    wait_readiness(lab, "nginx-check", "ready", "trial start <1 min ago")
+    expect(unit_property(lab, STANDBY, "nginx", "ActiveEnterTimestampMonotonic") == "0", "the host has not started the unit")
+    expect(not findings(lab), "the doctor finds nothing")
+
+    shell(lab, STANDBY, "mv /var/www/html /var/www/moved")
+    expect(trial(lab, "nginx")["result"] == "failed", "a trial that has passed before shows a defect")
+    wait_readiness(lab, "nginx-check", "blocked", "takeover.start")
+    expect("nginx-check may fail" in shell(lab, ACTIVE, f"relevo node standby {ACTIVE} --plan"), "the preview warns")
+    expect(any(line.startswith("FAIL takeover.start") and "404" in line for line in findings(lab)), "the doctor gives the cause")
+
+    shell(lab, ACTIVE, f"relevo node standby {ACTIVE}; crm_resource --wait; relevo node unstandby {ACTIVE}; crm_resource --wait; relevo resource cleanup")
+    wait_readiness(lab, "nginx-check", "unchecked", "the last start on nodo2.example.com failed")
+    expect(any(line.startswith("WARN takeover.start") for line in findings(lab)), "a failed start outlasts its fail count")
+    shell(lab, STANDBY, "mv /var/www/moved /var/www/html; relevo drill nginx --kind trial")
+    lab.lab("power-off", STANDBY)
+    wait_readiness(lab, "nginx", "blocked")
+    lab.lab("power-on", STANDBY)
+    wait_readiness(lab, "nginx-check", "ready", "trial start")
+
+    write_file(lab, STANDBY, "/etc/systemd/system/nginx.service.d/new.conf", "[Service]\nEnvironment=SECRET=planted\n")
+    wait_readiness(lab, "nginx", "unchecked", "have changed")
+    shell(lab, STANDBY, r"systemctl daemon-reload; sed -i '/^Package: nginx-common$/,/^$/s/^Version: .*/&+new/' /var/lib/dpkg/status")
+    found = "\n".join(findings(lab))
+    expect("new.conf (only here)" in found and "+new" in found and "planted" not in found, "the doctor lists differences without content")
+    shell(lab, ACTIVE, "relevo resource meta nginx relevo-trial-interval=24h 'relevo-local-files=*/new.conf'; crm_resource --wait")
+    expect("new.conf" not in "".join(findings(lab)), "a file can be exempt")
+    wait_until("the periodic checks run", lambda: shell(lab, STANDBY, "relevo doctor-node --periodic", check=False) == "", 60, 1)
+    wait_readiness(lab, "nginx-check", "ready")
+    shell(lab, STANDBY, "touch /var/lib/dpkg/info/nginx-common.list")
+    wait_readiness(lab, "nginx", "unchecked", "have changed")
+    shell(lab, ACTIVE, "relevo service move nginx")
+    wait_readiness(lab, "nginx", "ready", "real start")
+
+
+def limits(lab: Lab) -> None:
+    def is_unchecked(resource: str, text: str, options: str = "") -> bool:
+        report = trial(lab, resource, options)
+        return report["result"] == "unchecked" and text in report["reason"]
+
+    on_both(lab, "echo true > /var/tmp/step")
+    add_unit(lab, "app", ". /var/tmp/step")
+    findings(lab)
+    wait_readiness(lab, "app", "unchecked", "relevo drill app --kind trial")
+    shell(lab, STANDBY, "echo 'echo no licence; false' > /var/tmp/step")
+    report = trial(lab, "app")
+    expect(report["result"] == "unchecked" and "no licence" in "".join(report["journal"]), "a first failure is no defect, and has its journal")
+    wait_readiness(lab, "app", "unchecked", "run 'relevo drill app'")
+    expect(not findings(lab), "it raises no alert")
+
+    shell(lab, STANDBY, """echo 'nameserver 127.0.0.1' > /etc/resolv.conf; dnsmasq --conf-file=/dev/null --no-resolv --address=/db.test/192.0.2.9
+        echo 'getent hosts db.test; ip address show eth0 | grep 172.31.0.12; touch /etc/written; touch -d @7 /dev/full || true' > /var/tmp/step""")
+    expect(trial(lab, "app")["result"] == "passed", "a trial has the host's names, interfaces and addresses")
+    shell(lab, STANDBY, "test ! -e /etc/written; test $(stat -c %Y /dev/full) != 7; echo 'ping -c 1 -w 1 172.31.0.11' > /var/tmp/step")
+    expect(is_unchecked("app", "did not start"), "a new need for another host is no defect")
+
+    shell(lab, STANDBY, "mkdir /var/share; echo 'server:/share /var/share nfs noauto' >> /etc/fstab; echo '! test -e /var/share/data' > /var/tmp/step")
+    expect(is_unchecked("app", "/var/share"), "a service that looks for data on network storage is unchecked")
+    shell(lab, STANDBY, "echo 'test $(stat -fc %T /run) = tmpfs || sleep 77' > /var/tmp/step")
+    expect(is_unchecked("app", "more than 3 seconds", "--timeout 3s"), "a reached limit is no defect")
+    with ThreadPoolExecutor(1) as thread:
+        cancelled = thread.submit(is_unchecked, "app", "cancelled")
+        wait_until("the trial runs", lambda: shell(lab, STANDBY, "pgrep -xf 'sleep 77'", check=False), 60, 0.2)
+        shell(lab, ACTIVE, f"relevo node standby {ACTIVE} --wait=30")
+        expect(is_active(lab, STANDBY, "app") and cancelled.result(), "a real start does not wait, and cancels the trial")
+    shell(lab, STANDBY, "test ! -e /run/relevo/trial; test -z \"$(pgrep -xf 'sleep 77')\"")
+    expect(trial(lab, "app")["result"] == "skipped", "a node that runs the service is skipped")
+
+
+def static_findings(lab: Lab) -> None:
+    shell(lab, ACTIVE, f"relevo service add nginx --vip {VIP}")
+    shell(lab, STANDBY, "nft 'add table inet t; add chain inet t c { type filter hook input priority 0; }; add rule inet t c tcp dport 80 drop'")
+    findings(lab)
+    wait_readiness(lab, "nginx", "blocked", "takeover.firewall")
+    shell(lab, STANDBY, "nft delete table inet t")
+
+    on_both(lab, "cp /bin/sleep /var/opt/appd; echo 'pid /run/site.pid; daemon off; events {}' > /etc/site.template")
+    add_unit(lab, "site", "cp /etc/site.template /etc/site.conf", "/usr/sbin/nginx -c /etc/site.conf")
+    add_unit(lab, "app", program="/var/opt/appd infinity")
+    shell(lab, STANDBY, "truncate -s 5000 /var/opt/appd")
+    found = findings(lab)
+    expect(len(found) == 1 and "ldd cannot load /var/opt/appd" in found[0], "a generated configuration is no finding, and a damaged program is one")
+    expect("not checked: programs" in readiness(lab, "app"), "a check that could not conclude has not passed")
+    trial(lab, "site")
+    wait_readiness(lab, "site", "ready")
+
+    for node in NODES:
+        write_file(lab, node, "/etc/relevo-lab/fence_flaky", '#!/bin/sh\n[ $# = 0 ] && [ -e /run/no-route ] && exit 1\nexec /etc/relevo-lab/fence_relevo_lab "$@"\n', "755")
+    shell(lab, ACTIVE, f"""relevo stonith create power fence_flaky pcmk_host_list={ACTIVE}.example.com,{STANDBY}.example.com op monitor interval=1h
+        relevo property set stonith-enabled=true""")
+    wait_idle(lab, ACTIVE)
+    shell(lab, STANDBY, "touch /run/no-route")
+    findings(lab, "fencing")
+    wait_readiness(lab, "nginx", "blocked", "fence device power")
+    expect("Warning" in shell(lab, ACTIVE, f"relevo simulate --kill {ACTIVE}"), "the forecast knows the failed query")
+    shell(lab, STANDBY, "rm /run/no-route; crm_resource --wait; relevo doctor-node --periodic")
+    wait_readiness(lab, "nginx", "ready")
+
+
+def test() -> None:
+    need_program(*(("dnsmasq", "dnsmasq-base") if sys.argv[1] == "limits" else ("nginx", "nginx-light")))
+    with pair() as lab:
+        {"evidence": evidence, "limits": limits, "findings": static_findings}[sys.argv[1]](lab)
+
+
+main(test)
