@@ -75,9 +75,8 @@ void ChangeHandler::prepare(ChangeRequest request, const std::string& address, O
   fetch_snapshot(
       [=, this, request = std::move(request), done = std::move(done)](const Result<resmgr::Snapshot>& snapshot) {
         if (!snapshot) return done(pass(snapshot.error()));
-        // Only an undo needs the newest history entries. Other changes use the cached history.
-        if (request.action != "undo") return plan_with(request, *snapshot, publisher_.journal(), address, done);
-        if (!publisher_.is_filtered())
+        // An undo and the downtime estimates need the history. The cached one is current only while the web UI is open.
+        if (request.action != "undo" || !publisher_.is_filtered())
           return publisher_.read_history(StatePublisher::recent_history, [=, this](const SharedText& journal) {
             plan_with(request, *snapshot, journal, address, done);
           });

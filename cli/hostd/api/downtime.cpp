@@ -34,10 +34,11 @@ class DowntimeEstimator {
       const auto& promote = history[one.start_entry];
       const Milliseconds wait(events::time_ms(promote) - promote.duration_ms -
                               events::time_ms(history[*one.stop_entry]));
-      // After a failure or another change, the promotion may have waited for an administrator.
-      if (one.cause == events::Cause::move || one.cause == events::Cause::standby ||
-          one.cause == events::Cause::node_shutdown)
-        times_.record(one.resource, forecast::promotion_wait, promote.at, wait);
+      // A promotion that has waited for an administrator does not predict the next one. Agents use crm_attribute.
+      bool is_typical = wait < std::chrono::minutes(1);
+      for (auto i = *one.stop_entry; i < one.start_entry; ++i)
+        is_typical &= history[i].version.empty() || history[i].client == "crm_attribute";
+      if (is_typical) times_.record(one.resource, forecast::promotion_wait, promote.at, wait);
     }
   }
 
