@@ -29,6 +29,7 @@
 #include "cli/commands/service/logs.hpp"
 #include "cli/commands/service/override.hpp"
 #include "cli/commands/service/service.hpp"
+#include "cli/commands/update/update.hpp"
 #include "cli/commands/vip/vip.hpp"
 #include "cli/compat/corosync/programs.hpp"
 #include "cli/compat/corosync/quorumtool.hpp"
@@ -88,6 +89,7 @@ int run_cluster(const Args& all_args, bool is_pcs) {
   if (pcs::implements(with_word("cluster", args))) return pcs::run(with_word("cluster", args), is_pcs);
   auto table = cluster::commands(is_pcs);
   for (auto& command : hosts::cluster_commands()) table.push_back(std::move(command));
+  table.push_back(update::command());
   if (const auto ended = pcs::report_guessed_command("cluster", table, args)) return *ended;
   return run_command("relevo cluster", table, args);
 }
@@ -177,7 +179,8 @@ CommandTable service_commands() {
 int run_host_operation(const Arguments& args) {
   hostd::Handlers handlers;
   for (const auto add : {cluster_admin::add_dlm_handler, doctor::add_handlers, fencing::add_handlers,
-                         report_command::add_handlers, service_command::add_handlers, service_command::add_log_handler})
+                         report_command::add_handlers, service_command::add_handlers, service_command::add_log_handler,
+                         update::add_handlers})
     add(handlers);
   return hostd::client::perform_from_input(handlers, args.words().front());
 }
@@ -262,6 +265,7 @@ CommandTable verbs() {
   table.push_back({"complete", "", complete});
   table.push_back(Command("host-operation", "", run_host_operation,
                           Usage("NAME", 1, 1, "Perform the request on standard input for relevo-hostd.")));
+  for (auto& command : update::unit_commands()) table.push_back(std::move(command));
   // A helper of release 0.3.0 that is still running after an upgrade starts these commands.
   table.insert(table.end(), {doctor::node_command(), drill::sandbox_command(), service_command::node_command(), report_command::node_command()});
   for (const auto& name : field_names())

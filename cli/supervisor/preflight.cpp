@@ -11,13 +11,10 @@
 #include "common/message/codes/supervisor.hpp"
 
 namespace relevo::cli::supervisor {
-namespace {
 
 std::string key_path(const io::Root& root, const config::ClusterConfig& config) {
   return config.totem.keyfile.empty() ? usual_key_path(root) : root.prefix + config.totem.keyfile;
 }
-
-}  // namespace
 
 std::string usual_key_path(const io::Root& root) {
   return config_path(root) == root.corosync_conf() ? root.corosync_authkey() : root.authkey();

@@ -29,6 +29,7 @@
 #include "resmgr/scheduler/scheduler.hpp"
 #include "resmgr/status/time_format.hpp"
 #include "resmgr/status/conditions.hpp"
+#include "resmgr/status/update_progress.hpp"
 
 namespace relevo::status {
 namespace {
@@ -226,6 +227,7 @@ Result<ClusterView> build(const cib::Document& document, const resmgr::Snapshot&
   for (auto& notice : cib::notices(document)) cluster.warnings.push_back(std::move(notice));
   if (const auto rollback = manifest::pending_rollback(document))
     cluster.warnings.push_back(msg::rollback::pending(format_timestamp(rollback->deadline.seconds)));
+  if (auto update = update_warning(snapshot, now.at); !update.empty()) cluster.warnings.push_back(std::move(update));
   cluster.watchdogs = cib::node_watchdogs(document);
   for (auto& warning : cib::watchdog_state_warnings(document)) cluster.warnings.push_back(std::move(warning));
   put_moved(cluster, document, facts);

@@ -290,6 +290,8 @@ CommandTable cluster_service_table() {
        "Add, remove or change a network link between the nodes. You do not need to stop the cluster."},
       {"cluster renew", "[--all|NODE...]", "--all", relevo_command,
        "Restart the cluster daemons after an upgrade, without stopping resources."},
+      {"cluster update", "--run COMMAND [--reboot auto|always|never] | --status | --resume | --cancel", "--plan",
+       relevo_command, "Patch and reboot all nodes, one at a time."},
       {"cluster status|key", "", "", relevo_command,
        "Show this node's daemon, membership and quorum status (status), or manage the cluster keys (key).", read_only},
       {"host auth", "(HOST [addr=ADDRESS[:PORT]])... [-u USER] [-p PASSWORD]", "", relevo_command,

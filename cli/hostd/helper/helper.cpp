@@ -237,6 +237,9 @@ void Helper::start() {
   if (auto done = staging_.recover([this] { return destroy_existing_cluster(); }); !done)
     log::write(Level::error, msg::hostd::setup_recovery_failed(done.error().reason));
   coordinated_stop_.resume();
+  // The unit that coordinates an update is transient, so a reboot removes it.
+  if (io::file_exists(root_.state_dir() + "/update/owner"))
+    run_child({ops.continue_update, encode(Nothing{})}, {{}, log_failure});
   // Start the cluster only once per boot, not after a restart of this daemon. /run is empty after a boot.
   const auto boot_marker = root_.run_dir() + "/booted";
   if (io::file_exists(boot_marker)) return;

@@ -218,6 +218,10 @@ class Operations {
   Operation<Secret, FencingCheck> store_arbiter_token = add({{"sbd", "action", "store-token"}, child, relayed, 30s});
   Operation<Nothing, FencingCheck> check_arbiter_vote = add({{"sbd", "action", "check-vote"}, child, relayed, 30s});
   Operation<Secret, FencingCheck> boot_id = add({{"sbd", "action", "boot-id"}, child, relayed, 30s});
+
+  // `relevo cluster update`. cli/commands/update/node.hpp defines the requests, which only root can sign.
+  Operation<json, json> update_node = add({{"update"}, child, relayed, 10s, quiet});
+  Operation<Nothing, Nothing> continue_update = add({{"continue-update"}, child, internal, 60s});
   // clang-format on
 };
 inline constexpr Operations ops{};

@@ -74,6 +74,7 @@ SELECTION = {
     "status": "* !waiting_for_cluster !node_joining !cluster_stopped !select_* !command_timed_out !no_terminal",
     "takeover": "*",
     "unit_guard": "notice_* kept_* not_*",
+    "update": "notice_*",
     "verify": """*_conflict order_cycle cycle_* resource_unplaceable node_banned node_without_capacity quorum_ignored
                  fencing_with_fast_timers property_with_rule legacy_vip_properties""",
     "vip": "invalid_check",
