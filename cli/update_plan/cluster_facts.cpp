@@ -11,6 +11,11 @@
 namespace relevo::cli::update {
 namespace {
 
+/// An earlier failed start is only a warning. Only another start can clear it, which a refusal would prevent.
+bool is_blocked(const std::optional<takeover::Judgment>& defect) {
+  return defect && defect->verdict == takeover::Verdict::blocked;
+}
+
 Assessment assess_drain(const cib::Document& document, const forecast::Conditions& conditions,
                         const forecast::Running& running, const std::string& node, bool stops) {
   std::vector<forecast::SimulatedEvent> events{{forecast::EventKind::standby, node}};
@@ -20,10 +25,10 @@ Assessment assess_drain(const cib::Document& document, const forecast::Condition
   if (outcome->costs_quorum()) return {msg::update::would_lose_quorum(node)};
   for (const auto* nodes : {&outcome->reset, &outcome->fenced})
     if (!nodes->empty()) return {msg::update::would_reset(node, *nodes->begin())};
-  if (!outcome->defects.empty()) {
-    const auto& defect = outcome->defects.front();
-    return {msg::update::target_blocked(node, defect.resource, defect.node, defect.reason)};
-  }
+  const forecast::KnownDefects known(document, conditions.now);
+  for (const auto& defect : outcome->defects)
+    if (is_blocked(known.find(defect.resource, defect.node)))
+      return {msg::update::target_blocked(node, defect.resource, defect.node, defect.reason)};
   Assessment out{.warnings = forecast::warnings_of(*outcome)};
   for (const auto& [id, before] : running) {
     const auto role = before.promoted.empty() ? &forecast::Locations::active : &forecast::Locations::promoted;
@@ -68,7 +73,7 @@ void read_nodes(const scheduler::ClusterState& cluster, const forecast::KnownDef
     for (const auto& [id, where] : running) {
       const auto& holders = where.promoted.empty() ? where.active : where.promoted;
       if (holders.size() == 1 && *holders.begin() == node.name) ++out.services;
-      if (const auto defect = defects.find(id, node.name))
+      if (const auto defect = defects.find(id, node.name); defect && is_blocked(defect))
         out.defect = msg::update::takeover_failed(id, node.name, defect->reason);
     }
   }
