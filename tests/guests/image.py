@@ -39,6 +39,8 @@ STORAGE_SERVERS = Contents("guests/storage", "drbd dm_mod nfsd nfs autofs4",
                            # Init scripts and generators make each reload of systemd take many seconds.
                            """rm /etc/init.d/* /lib/systemd/system-generators/systemd-[!f]*
                            systemctl disable logd lvm2-monitor nfs-blkmap fstrim.timer tgt""")
+TRIAL_STARTS = Contents("guests/trial", "overlay veth loop", "udev nginx socat e2fsprogs",
+                        "rm /etc/init.d/* /lib/systemd/system-generators/systemd-[!f]*; systemctl disable nginx")
 CLUSTER_FILE_SYSTEMS = Contents("guests/cluster-file-systems", "dlm gfs2 ocfs2 ocfs2_stack_user configfs dm_mod i6300esb autofs4",
                                 "udev psmisc resource-agents gfs2-utils lvm2 lvm2-lockd ocfs2-tools",
                                 """rm /etc/init.d/* /lib/systemd/system-generators/systemd-[!f]*

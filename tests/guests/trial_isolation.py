@@ -5,10 +5,9 @@ from pathlib import Path
 from typing import Any
 
 from guest import Guest, Identity
-from image import Contents, Image, need_guest_tools
+from image import TRIAL_STARTS, Image, need_guest_tools
 from labkit import BIN, Lab, expect, main, wait_until
 
-CONTENTS = Contents("guests/trial", "overlay veth loop", "socat e2fsprogs")
 # Each line acts only on what this test has set up in the guest.
 MISBEHAVIOR = r"""
 for directory in /etc /usr /var/lib /run /tmp /dev /dev/shm /root; do echo x > $directory/written; done
@@ -56,7 +55,7 @@ def check_killed_trial(guest: Guest, before: str, what: str, command: str) -> No
 
 def test() -> None:
     need_guest_tools()
-    image = Image(Path(BIN).parent, CONTENTS)
+    image = Image(Path(BIN).parent, TRIAL_STARTS)
     with (Lab(nodes=1, bare=True) as lab, tempfile.TemporaryDirectory() as work,
           Guest(image, lab, Identity(2, "nodo2.example.com", ["172.31.0.12/16"]), Path(work), []) as guest):
         guest.wait_for_boot()

@@ -36,7 +36,7 @@ def test() -> None:
         for number, (unit, options) in enumerate(SERVICES.items(), 101):
             said = shell(lab, ACTIVE, f"relevo service add {unit} --vip 172.31.0.{number} {options}")
             expect("trial start passed" in said, f"the trial of {unit} passes: {said.splitlines()[-1]}")
-        shell(lab, ACTIVE, f"relevo node unstandby {STANDBY} --wait")
+        shell(lab, ACTIVE, f"relevo resource meta nginx relevo-local-files=/etc/nginx/tls; relevo node unstandby {STANDBY} --wait")
         expect(not findings(lab), "healthy services raise no alarm")
         missed = [defect.what for defect in defects if not is_found(lab, defect)]
         expect(not missed, f"{len(defects) - len(missed)} of {len(defects)} defects were found; missed: {missed}")

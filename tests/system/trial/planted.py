@@ -5,7 +5,7 @@ from typing import NamedTuple
 PREPARATION = r"""
 echo ok > /var/www/html/index.html; mkdir -p /var/www/site /var/log/site /etc/nginx/tls /var/opt/app/lib /var/opt/app/work /var/opt/tool
 echo ok > /var/www/site/health
-cd /etc/nginx; cp /etc/ssl/certs/ssl-cert-snakeoil.pem tls/site.pem; cp /etc/ssl/private/ssl-cert-snakeoil.key tls/site.key
+cd /etc/nginx; openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=site -out tls/site.pem -keyout tls/site.key
 echo 'server { listen 80; listen 443 ssl; server_name 172.31.0.101; root /var/www/site; access_log /var/log/site/access.log;
   ssl_certificate tls/site.pem; ssl_certificate_key tls/site.key; }' > sites-available/site; ln -s ../sites-available/site sites-enabled
 echo '172.31.0.101 backend.test' >> /etc/hosts
