@@ -31,8 +31,10 @@ class MountWalk {
     // A bind mount of a managed file system is as dangerous as that file system itself.
     for (const auto& mount : host.mounts)
       if (result_.is_excluded(mount.path)) own_volumes_.erase(volume_of(mount));
+    // Some systems have overlays on /etc and /var. The layers of a container can be anywhere.
     for (const auto& mount : host.mounts)
-      if (mount.path == "/") own_volumes_.insert(volume_of(mount));
+      if (mount.path == "/" || (mount.type == "overlay" && is_among(mount.path, "/etc /var /usr /opt")))
+        own_volumes_.insert(volume_of(mount));
   }
 
   LocalMounts run() && {
@@ -58,9 +60,7 @@ class MountWalk {
 
   [[nodiscard]] bool is_local(const Mount& mount) const {
     if (is_among(mount.type, "tmpfs ramfs")) return true;
-    // Some systems have overlays on /etc and /var. The layers of a container can be anywhere.
-    if (mount.type == "overlay") return mount.path.rfind('/') == 0;
-    return is_among(mount.type, "ext2 ext3 ext4 xfs btrfs zfs f2fs squashfs erofs") &&
+    return is_among(mount.type, "ext2 ext3 ext4 xfs btrfs zfs f2fs squashfs erofs overlay") &&
            own_volumes_.contains(volume_of(mount));
   }
 

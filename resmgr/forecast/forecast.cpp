@@ -274,7 +274,9 @@ class Predictor {
   }
 
   [[nodiscard]] std::optional<Defect> defect_of(const Plan& plan, const scheduler::Action& action) const {
-    if (!action.runnable || (action.task != Task::start && action.task != Task::migrate_from)) return std::nullopt;
+    if (!action.runnable ||
+        (action.task != Task::start && action.task != Task::migrate_from && action.task != Task::promote))
+      return std::nullopt;
     const auto primitive = model::primitive_id(plan.resources[action.resource].name);
     const auto& node = plan.nodes[action.node].name;
     auto judgment = defects_.find(primitive, node);

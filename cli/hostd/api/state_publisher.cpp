@@ -270,6 +270,11 @@ void StatePublisher::send_heartbeat() {
     if (!streams_.empty()) read_links();
   }
   if (streams_.empty()) return;
+  // The age of a start grows without any change in the cluster.
+  if (constexpr std::uint64_t heartbeats_per_rebuild = 300; heartbeat_count_ % heartbeats_per_rebuild == 0) {
+    has_changed_ = true;
+    schedule_update();
+  }
   resmgr_.renew();
   heartbeat_timer_.after(heartbeat_interval, [this] { send_heartbeat(); });
 }

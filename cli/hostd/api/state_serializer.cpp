@@ -93,6 +93,8 @@ const std::string& StateSerializer::cluster_name() {
 }
 
 bool StateSerializer::update_forecast(WallTime now) {
+  // The reasons contain the age of a start, in minutes.
+  if (std::exchange(forecast_minute_, now.seconds / 60) != now.seconds / 60) has_forecast_ = has_downtimes_ = false;
   if (!parsed_ || !parsed_->snapshot.idle || std::exchange(has_downtimes_, true)) return false;
   const auto conditions = status::conditions_of(parsed_->snapshot, root_, io::local_time(now));
   std::vector<forecast::Readiness> failovers;

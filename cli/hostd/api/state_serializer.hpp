@@ -62,6 +62,7 @@ class StateSerializer {
   std::vector<forecast::Readiness> failovers_;
   bool has_downtimes_ = false;  ///< `downtimes_` was computed from `parsed_` and `history_`
   Downtimes downtimes_;
+  std::int64_t forecast_minute_ = 0;
 };
 
 }  // namespace relevo::cli::hostd::api

@@ -61,6 +61,7 @@ SELECTION = {
     "quorum": """quorate not_quorate no_provider waiting_for_all votes* no_membership node_left has_tie_breaker arbiter_undecided
                  arbiter_pending arbiter_unreachable arbiter_refused minority_of_last_partition new_nodes_not_counted""",
     "reachability": "*",
+    "readiness": "*",
     "resmgrd": "membership_unresponsive crash_loop orphan_unkillable agent_not_executable alert_*",
     "resource_edit": "last_fence_device unfencing_required fence_action_deprecated parameter_has_line_break",
     "rollback": "*",
