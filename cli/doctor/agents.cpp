@@ -6,6 +6,7 @@
 #include <filesystem>
 
 #include "cli/doctor/redfish.hpp"
+#include "cli/doctor/service_files.hpp"
 #include "cli/doctor/service_host.hpp"
 #include "common/base/text.hpp"
 #include "common/io/child.hpp"
@@ -162,7 +163,10 @@ ResourceFacts check_resource(const io::Root& root, const ResourceCheck& check, c
   if (agent_class.id == model::AgentClass::systemd && !systemd::is_running()) coverage.defer(part::unit_settings);
   facts.unit_warning = boot_warning(check);
   facts.interface_error = interface_problem(check, coverage);
-  for (const auto& name : check.file_parameters) facts.files[name] = examine_file(check.parameters.at(name));
+  for (const auto& name : check.file_parameters) {
+    facts.files[name] = examine_file(check.parameters.at(name));
+    if (may_differ(check, check.parameters.at(name))) facts.files[name].digest.clear();
+  }
 
   const auto can_continue = [&] { return agent && facts.unit_error.empty() && facts.interface_error.empty(); };
   const auto host = local_service_host(deadline, [&] { facts.is_complete = false; });

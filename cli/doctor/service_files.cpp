@@ -189,12 +189,15 @@ ServiceFiles find_service_files(const ResourceCheck& resource, const std::vector
   return FileSearch(mounts, deadline).run(resource, loaded);
 }
 
+bool may_differ(const ResourceCheck& resource, const std::string& path) {
+  return matches_any(path, split(resource.parameter("CRM_meta_relevo_local_files"), ','));
+}
+
 Installed describe_installed(const ResourceCheck& resource, const ServiceFiles& files,
                              const std::vector<std::string>& own_names) {
   Installed installed{files.is_complete, files.packages, {}};
-  const auto exempt = split(resource.parameter("CRM_meta_relevo_local_files"), ',');
   for (const auto& path : files.configuration)
-    if (!matches_any(path, exempt)) installed.files[path] = digests_of(path, own_names);
+    if (!may_differ(resource, path)) installed.files[path] = digests_of(path, own_names);
   return installed;
 }
 

@@ -27,6 +27,8 @@ struct ServiceFiles {
                                               const std::vector<std::string>& loaded,
                                               const relevo::doctor::LocalMounts& mounts, Clock::time_point deadline);
 
+/// Returns whether relevo-local-files exempts a file from the comparison between nodes.
+[[nodiscard]] bool may_differ(const relevo::doctor::ResourceCheck& resource, const std::string& path);
 /// Returns the versions and digests that `relevo doctor` compares. A file may differ in the name and the addresses of
 /// its node, which are in `own_names`.
 [[nodiscard]] relevo::doctor::Installed describe_installed(const relevo::doctor::ResourceCheck& resource,

@@ -57,8 +57,7 @@ const std::vector<ClusterOption>& meta_attributes() {
        "How long a planned stop or demotion waits after the health check of the resource has begun to fail, so that "
        "load balancers can react. The wait is at most half of cluster-delay."},
       {"relevo-local-files", text, "", "",
-       "The configuration files that may differ between the nodes, as paths or shell patterns separated by commas. "
-       "'relevo doctor' does not compare them."},
+       "The configuration files that may differ between the nodes, as patterns separated by commas."},
       {"relevo-start-alone", boolean, "false", "",
        "Whether the resource may start without quorum. This attribute applies only to one-node and two-node clusters "
        "that have neither fencing nor a quorum device."},
@@ -66,8 +65,7 @@ const std::vector<ClusterOption>& meta_attributes() {
        "Whether 'relevo doctor' and the hourly takeover checks examine the resource. Set it to false if the "
        "validate-all action of its agent has side effects."},
       {"relevo-trial-interval", duration, "0", "",
-       "How often each standby node repeats the trial start. It then also repeats the trial after a change of the "
-       "service's files. The nodes look for a due trial every 10 minutes. The value 0 disables the schedule."},
+       "How often each standby node repeats the trial start. The value 0 disables the schedule."},
       without_effect({"remote-addr", text, "", "",
                       "Accepted for compatibility with Pacemaker. Relevo does not support remote or guest nodes."}),
       without_effect({"remote-allow-migrate", boolean, "false", "",

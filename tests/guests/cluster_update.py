@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from guest import Guest
-from image import STORAGE_SERVERS, Image, need_guest_tools
+from image import TRIAL_STARTS, Image, need_guest_tools
 from labkit import BIN, expect, main, run, wait_until
 from skips import need_program
 from storage_cluster import LIMIT, Cluster, Status, two_guests, wait_until_idle
@@ -98,7 +98,7 @@ def update_that_breaks_nginx(cluster: Cluster, active: Guest, passive: Guest) ->
 def test() -> None:
     need_guest_tools()
     need_program("curl", "curl")
-    with two_guests(Image(Path(BIN).resolve().parent, STORAGE_SERVERS)) as cluster:
+    with two_guests(Image(Path(BIN).resolve().parent, TRIAL_STARTS)) as cluster:
         admin = Administrator(cluster.run_on_host)
         admin.open("tutorial-nfs.md")  # only for its first steps, which create the cluster
         create_cluster(cluster, admin, None)

@@ -10,6 +10,7 @@
 #include "common/message/codes/api.hpp"
 #include "common/message/codes/doctor.hpp"
 #include "common/message/codes/http_api.hpp"
+#include "common/message/codes/readiness.hpp"
 #include "resmgr/model/meta_attributes.hpp"
 #include "resmgr/model/secret.hpp"
 
@@ -58,8 +59,10 @@ UserMessage description_of(std::string_view meta_attribute) {
       {"promoted-node-max", msg::api::meta_promoted_node_max},
       {"relevo-check-command", msg::doctor::meta_check_command},
       {"relevo-drain", msg::http_api::change_meta_relevo_drain},
+      {"relevo-local-files", msg::readiness::meta_local_files},
       {"relevo-start-alone", msg::api::meta_relevo_start_alone},
       {"relevo-takeover-check", msg::http_api::change_meta_relevo_takeover_check},
+      {"relevo-trial-interval", msg::readiness::meta_trial_interval},
       {"requires", msg::api::meta_requires},
       {"resource-stickiness", msg::api::meta_resource_stickiness},
   };

@@ -159,6 +159,26 @@ def the_takeover_check_runs_the_check_command(cluster: Cluster) -> None:
         expect_equal(output.split()[0], grade, f"the result of the command '{command}'")
 
 
+@checks("meta", "relevo-local-files")
+def a_local_file_is_not_compared(cluster: Cluster) -> None:
+    cluster.run("hostname > /etc/web.conf", N1)
+    cluster.run("hostname > /etc/web.conf", N2)
+    cluster.apply("resource create web ocf:pacemaker:Dummy fake=/etc/web.conf")
+    for patterns, grade in (("/etc/other", "WARN"), ("/etc/other,/etc/web.conf", "PASS")):
+        cluster.apply(f"resource meta web relevo-local-files={patterns}")
+        expect_equal(cluster.attempt("relevo doctor --only takeover.files").stdout.split()[0], grade, f"the result with {patterns}")
+
+
+@checks("meta", "relevo-trial-interval")
+def the_periodic_checks_attempt_a_due_trial(cluster: Cluster) -> None:
+    """tests/system/trial has a scheduled trial that passes, which needs systemd."""
+    cluster.apply(*cluster.resource("web", on=N1))
+    for interval, is_attempted in (("0", False), ("24h", True)):
+        cluster.apply(f"resource meta web relevo-trial-interval={interval}")
+        status = cluster.run("crm_resource --wait; relevo doctor-node --periodic; relevo status failover", N2)
+        expect_equal("has no result" in status, is_attempted, f"the attempt with the interval {interval}")
+
+
 @checks("meta", "collocated")
 def a_group_can_spread_over_nodes(cluster: Cluster) -> None:
     cluster.apply(*cluster.resource("a"), *cluster.resource("b"), "resource group add pair a b",
