@@ -81,18 +81,20 @@ std::int64_t since(const PrimitiveData& primitive, const ResourceLine& resource)
   return at;
 }
 
-/// Describes the first failed action of the resource, or of any instance of its clone. Empty if there is none.
+/// Describes the latest failed action of the resource, or of any instance of its clone. Empty if there is none.
 UserMessage failure_of(const ClusterView& cluster, const ResourceLine& line) {
-  const auto& resource = line.id;
-  for (const auto& failure : cluster.failed) {
-    if (model::primitive_id(failure.resource) != model::primitive_id(resource)) continue;
-    if (failure.exit_reason.empty()) return msg::status::operation_failed(failure.task, failure.node);
-    // If the resource now runs on another node, name the node that failed. The row would otherwise blame the new one.
-    const bool runs_elsewhere = !line.nodes.empty() && line.nodes.front() != failure.node;
-    return runs_elsewhere ? msg::status::failure_reason_on_node(failure.task, failure.node, failure.exit_reason)
-                          : msg::status::failure_reason(failure.task, failure.exit_reason);
-  }
-  return {};
+  std::vector<const FailedAction*> own;
+  for (const auto& one : cluster.failed)
+    if (model::primitive_id(one.resource) == model::primitive_id(line.id)) own.push_back(&one);
+  if (own.empty()) return {};
+  // Within one second, a failed recovery follows the failed monitor.
+  const auto& failure =
+      *std::ranges::max(own, {}, [](const auto* one) { return std::pair(one->at, one->interval_ms == 0); });
+  if (failure.exit_reason.empty()) return msg::status::operation_failed(failure.task, failure.node);
+  // If the resource now runs on another node, name the node that failed. The row would otherwise blame the new one.
+  const bool needs_node = own.size() > 1 || (!line.nodes.empty() && line.nodes.front() != failure.node);
+  return needs_node ? msg::status::failure_reason_on_node(failure.task, failure.node, failure.exit_reason)
+                    : msg::status::failure_reason(failure.task, failure.exit_reason);
 }
 
 /// Returns the resource's `ip` parameter with its netmask, or else the agent type.

@@ -64,7 +64,7 @@ def test() -> None:
         before = guest.sh(STATE)
         for last_step, result, text in (("test -e /usr/written", "passed", ""), ("tail /dev/zero", "unchecked", "memory"),
                                         ("cat /dev/zero > /var/lib/written", "unchecked", "MiB"), ("kill -9 -1", "unchecked", "killed"),
-                                        ("systemctl --force --force reboot", "unchecked", "killed")):
+                                        ("systemctl --force --force reboot", "failed", "did not start")):
             report = trial(guest, last_step)
             expect(report["result"] == result and text in report["reason"], f"with '{last_step}', the trial is {result}")
             wait_until("the guest is unchanged", lambda: guest.sh(STATE) == before, 30, 1)

@@ -57,6 +57,7 @@ STEPS = [
     Step("endurance.key_rotation", f"{SYSTEM}/membership/rotation.py {{build}} 100"),
 
     *parts("forecast.labs", 4, f"{SYSTEM}/forecast/compare.py --pairs 25 --seed {{part}}"),
+    Step("forecast.services", f"{SYSTEM}/forecast/real_services.py"),
     *(Step(f"drill.{kind}_defects", f"{SYSTEM}/trial/defects.py {kind}") for kind in ("field", "independent")),
     Step("drill.gap", f"{SYSTEM}/drill/drill.py gap --strict"),
 

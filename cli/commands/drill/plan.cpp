@@ -33,7 +33,8 @@ Result<StepOutcome> outcome_of(const cib::Document& document, const Plan& plan, 
   if (!stable) return pass(stable.error());
   // A drill must not run into a failure that is already known.
   const auto failure = std::ranges::find_if(stable->defects, &forecast::Defect::start_fails);
-  if (failure != stable->defects.end() || !stable->unfenced.empty() || stable->costs_quorum())
+  if (failure != stable->defects.end() || !stable->unfenced.empty() || stable->costs_quorum() ||
+      !stable->stopped_primaries.empty())
     return fail(forecast::warnings_of(*stable).front());
   const auto view = status::build(stable->document, {}, now);
   if (!view) return pass(view.error());

@@ -207,8 +207,7 @@ class StateBuilder {
     const auto move = inputs_.moves.find(resource.id);
     const bool will_start = move != inputs_.moves.end() || is_about_to_start(id);
     const auto state = is_unknown ? "unknown" : known == "stopped" && will_start ? "starting" : known;
-    const auto detail = latest_of_several_failures(id).value_or(row.detail);
-    check_resource(resource, state, detail);
+    check_resource(resource, state, row.detail);
     const auto* failover = resource.nodes.empty() || is_unknown ? nullptr : readiness_[{id, resource.nodes.front()}];
     json out{{"id", id},
              {"agent", resource.agent},
@@ -219,7 +218,7 @@ class StateBuilder {
              {"since", resource.nodes.empty() ? 0
                        : pending_op           ? pending_op->since
                                               : row.since},
-             {"about", index_.add(detail)},
+             {"about", index_.add(row.detail)},
              {"last_move", nullptr},
              {"if_fails", failover_json(failover)}};
     if (move != inputs_.moves.end()) out["moves_to"] = move->second;
@@ -257,20 +256,6 @@ class StateBuilder {
                       {"about_ms",
                        inputs_.downtimes.contains(failover->resource) ? inputs_.downtimes.at(failover->resource) : 0}});
     return list;
-  }
-
-  /// If a resource has several failures, the latest one is the cause of its present state.
-  [[nodiscard]] std::optional<UserMessage> latest_of_several_failures(const std::string& id) const {
-    std::vector<const status::FailedAction*> own;
-    for (const auto& one : inputs_.cluster.failed)
-      if (model::primitive_id(one.resource) == id) own.push_back(&one);
-    if (own.size() < 2) return std::nullopt;
-    // Within one second, a failed recovery follows the failed monitor.
-    const auto* last =
-        std::ranges::max(own, {}, [](const auto* one) { return std::pair(one->at, one->interval_ms == 0); });
-    const auto node = short_name(last->node, inputs_.cluster.nodes);
-    return last->exit_reason.empty() ? msg::status::operation_failed(last->task, node)
-                                     : msg::status::failure_reason_on_node(last->task, node, last->exit_reason);
   }
 
   [[nodiscard]] bool has_failed(const std::string& id) const {
