@@ -48,7 +48,7 @@ def check_killed_trial(guest: Guest, before: str, what: str, command: str) -> No
     guest.sh(f"systemd-run --collect --unit caller {DRILL}")
     wait_until("the unit has misbehaved", lambda: guest.run("pgrep -xf 'sleep 20'").returncode == 0, 240, 1)
     guest.sh(command)
-    wait_until(f"the guest is unchanged after {what}", lambda: guest.sh(STATE) == before, 240, 2)
+    wait_until(f"the guest is unchanged after {what}", lambda: guest.run(STATE).stdout == before, 240, 2)
     wait_until("the caller has ended", lambda: guest.run("systemctl is-active caller").returncode != 0, 120, 1)
     print(f"ok   the guest is unchanged after {what}")
 
@@ -67,7 +67,7 @@ def test() -> None:
                                         ("systemctl --force --force reboot", "failed", "did not start")):
             report = trial(guest, last_step)
             expect(report["result"] == result and text in report["reason"], f"with '{last_step}', the trial is {result}")
-            wait_until("the guest is unchanged", lambda: guest.sh(STATE) == before, 30, 1)
+            wait_until("the guest is unchanged", lambda: guest.run(STATE).stdout == before, 30, 1)
         check_killed_trial(guest, before, "the kill of the supervisor", "systemctl kill --kill-who=main --signal=KILL relevo-trial")
         check_killed_trial(guest, before, "the kill of the caller", "systemctl kill --signal=KILL caller")
         guest.sh("truncate -s 16M /var/tmp/disk; mkfs.ext4 -q /var/tmp/disk; modprobe loop; mkdir /srv/shared; mount /var/tmp/disk /srv/shared")
