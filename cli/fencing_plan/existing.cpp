@@ -119,7 +119,7 @@ std::vector<std::string> differences(const ExistingDevice& device, const Devices
 }
 
 std::set<std::string> nodes_that_keep_new_machine(const ExistingDevices& existing, const Devices& devices,
-                                                  std::string disproved_node) {
+                                                  std::string disproved_node, const std::set<std::string>& tested) {
   const auto has_same_machine = [&](const std::string& node, const Access& access) {
     const auto previous = std::ranges::find(existing, node, &ExistingDevice::node);
     return previous == existing.end() ||
@@ -129,13 +129,17 @@ std::set<std::string> nodes_that_keep_new_machine(const ExistingDevices& existin
   std::set<std::string> nodes;
   for (const auto& access : devices.nodes)
     if (!has_same_machine(access.node, access)) nodes.insert(access.node);
+  auto changed = nodes;
   // If machines were swapped, two devices would otherwise control the machine that a revert restores.
   while (nodes.erase(disproved_node) > 0)
     if (const auto other =
             std::ranges::find_if(devices.nodes, [&](const auto& one) { return has_same_machine(disproved_node, one); });
         other != devices.nodes.end())
       disproved_node = other->node;
-  return nodes;
+  // A device must never return to a machine that has proved to be another node.
+  const bool reverts_tested =
+      std::ranges::any_of(tested, [&](const auto& node) { return changed.contains(node) && !nodes.contains(node); });
+  return reverts_tested ? changed : nodes;
 }
 
 }  // namespace relevo::cli::fencing_plan

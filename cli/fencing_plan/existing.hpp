@@ -37,8 +37,10 @@ using ExistingDevices = std::vector<ExistingDevice>;
                                                    const Access& access);
 
 /// Returns the nodes whose device a revert must not restore while fencing is enabled. A fence of their previous machine
-/// could succeed while the node keeps running. The new machine of `disproved_node` is known to be wrong.
+/// could succeed while the node keeps running. The new machine of `disproved_node` is known to be wrong, and
+/// those of the `tested` nodes are known to be right.
 [[nodiscard]] std::set<std::string> nodes_that_keep_new_machine(const ExistingDevices& existing, const Devices& devices,
-                                                                std::string disproved_node);
+                                                                std::string disproved_node,
+                                                                const std::set<std::string>& tested = {});
 
 }  // namespace relevo::cli::fencing_plan

@@ -88,8 +88,8 @@ bool belongs_to_member(const UnitProperties& other, const UnitProperties& member
 /// Docker's daemon runs the container outside the unit's control group. After a crash of the client, systemd skips
 /// ExecStop= and runs only ExecStopPost=. A restart policy starts the container at boot, despite the guard.
 bool can_leave_container(const UnitProperties& unit) {
-  const bool has_stop_command = !unit.commands("ExecStopPost").empty() ||
-                                (unit.value("RemainAfterExit") == "yes" && !unit.commands("ExecStop").empty());
+  const bool has_stop_command =
+      !unit.commands("ExecStopPost").empty() || (unit.value("Type") == "oneshot" && !unit.commands("ExecStop").empty());
   return std::ranges::any_of(unit.commands("ExecStart"), [&](const auto& command) {
     auto line = join(command.arguments, " ");
     std::ranges::replace(line, '=', ' ');

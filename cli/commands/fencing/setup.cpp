@@ -302,7 +302,8 @@ class Setup {
 
   Status revert_devices() {
     auto devices = plan_.devices;
-    const auto kept = fencing_plan::nodes_that_keep_new_machine(situation_.existing, devices, unaffected_node_);
+    const auto kept =
+        fencing_plan::nodes_that_keep_new_machine(situation_.existing, devices, unaffected_node_, tested_);
     std::erase_if(devices.nodes, [&](const auto& access) {
       const bool is_kept = cib::bool_option(before_, "stonith-enabled") && kept.contains(access.node);
       if (is_kept) print_warning(msg::fencing_change::machine_kept(access.id, access.node));
@@ -378,7 +379,10 @@ class Setup {
         continue;
       }
       auto tested = test_by_reboot(root_, node);
-      if (tested) continue;
+      if (tested) {
+        tested_.insert(node);
+        continue;
+      }
       if (!tested.error().reason.find(msg::fencing_setup::still_running).empty()) unaffected_node_ = node;
       return tested;
     }
@@ -415,7 +419,8 @@ class Setup {
   SetupPlan plan_;
   std::vector<UserMessage> device_warnings_;
   std::vector<std::string> obsolete_delays_;
-  std::string unaffected_node_;  ///< the node that kept running after its device reported a reboot
+  std::set<std::string> tested_;  ///< the nodes that have passed the reboot test
+  std::string unaffected_node_;   ///< the node that kept running after its device reported a reboot
   bool overwrites_disk_ = false;
   sbd_admin::NodeReports watchdogs_;
   std::vector<std::string> removed_options_;  ///< the quorum options that conflicted with the new arbiter

@@ -279,12 +279,13 @@ TEST_CASE("a revert keeps a new machine unless a test has disproved it, and undo
   using Nodes = std::set<std::string>;
   const auto before =
       with_devices(pair_with(""), "libvirt", {{"n1", {.uuid = "1-1-1-1-1"}}, {"n2", {.uuid = "2-2-2-2-2"}}});
-  const auto kept = [&](const char* first, const char* second, const char* disproved) {
+  const auto kept = [&](const char* first, const char* second, const char* disproved, const Nodes& tested = {}) {
     return nodes_that_keep_new_machine(
         existing_devices(before), devices_for(before, "libvirt", {{"n1", {.uuid = first}}, {"n2", {.uuid = second}}}),
-        disproved);
+        disproved, tested);
   };
   CHECK(kept("3-3-3-3-3", "2-2-2-2-2", "") == Nodes{"n1"});
   CHECK(kept("3-3-3-3-3", "4-4-4-4-4", "n1") == Nodes{"n2"});
   CHECK(kept("2-2-2-2-2", "1-1-1-1-1", "n1").empty());
+  CHECK(kept("3-3-3-3-3", "1-1-1-1-1", "n1", {"n2"}) == Nodes{"n1", "n2"});
 }
