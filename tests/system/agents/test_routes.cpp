@@ -92,16 +92,18 @@ TEST_CASE("routes: an IPv6 lease never expires the host's prefix route", "[agent
   if (!can_make_hosts()) return;
   const Hosts hosts;
   const Folder state;
-  const auto before = hosts.here("ip -6 route show fd00:9::/64");
+  // The kernel notices the carrier of a new link with a delay.
+  const auto* show_route = "ip -6 route show fd00:9::/64 | sed 's/linkdown //'";
+  const auto before = hosts.here(show_route);
   SECTION("started by the agent") {}
   SECTION("adopted") { hosts.here("ip addr add fd00:9::100/64 dev va nodad"); }
   run_ipaddr2("start", state, "fd00:9::100");
   unmanage_and_manage(state);
   CHECK(hosts.here("ip -o addr show to fd00:9::100").find("forever") == std::string::npos);
-  CHECK(hosts.here("ip -6 route show fd00:9::/64") == before);
+  CHECK(hosts.here(show_route) == before);
   hosts.here("ip -6 route add fd00:20::/64 via fd00:9::2 src fd00:9::100");
   run_ipaddr2("stop", state, "fd00:9::100");
-  CHECK(hosts.here("ip -6 route show fd00:9::/64") == before);
+  CHECK(hosts.here(show_route) == before);
   CHECK_FALSE(hosts.here("ip -6 route show fd00:20::/64").empty());
 }
 

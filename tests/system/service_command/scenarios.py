@@ -164,7 +164,7 @@ def failover(lab: Lab) -> None:
         shell(lab, node, "touch /var/www/html/health; ip address add fd00:31::1" + node[-1] + "/64 dev eth0 nodad")
         write_file(lab, node, "/etc/systemd/system/worker@.service", WORKER_UNIT)
     shell(lab, "nodo1", f"{ADD_NGINX} --http /health --gateway 172.31.0.1")
-    shell(lab, "nodo1", f"relevo service add worker@a --vip {VIP} --tcp 80; rm /var/www/html/health")
+    shell(lab, "nodo1", f"relevo service add worker@a --vip {VIP} --check 'file /etc/passwd'; rm /var/www/html/health")
     wait_page(lab, "nodo2")
     wait_idle(lab, "nodo1")
     expect([(one["state"], one["node"]) for one in services(lab)] == [("running", "nodo2.example.com")] * 2,
