@@ -7,6 +7,7 @@
 
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
+#include "resmgr/model/takeover_attribute.hpp"
 
 namespace relevo::agents {
 namespace {
@@ -21,9 +22,16 @@ bool is_zombie(const std::string& process) {
   return status.find("\nState:\tZ") != std::string::npos && status.find("\nThreads:\t1\n") != std::string::npos;
 }
 
+/// The host sees the processes of a trial start. Inside the trial, their cgroups do not have its name.
+bool is_in_trial(const std::string& process) {
+  return io::read_file(process + "/cgroup", 1U << 16).value_or("").find(std::string("/") + model::trial_unit + "/") !=
+         std::string::npos;
+}
+
 bool matches_process(const BuiltinCheck& builtin, const std::string& process) {
   const auto comm = io::read_file(process + "/comm", 64);
-  return comm && matches_process(builtin, std::string(trim(*comm)), command_line(process)) && !is_zombie(process);
+  return comm && matches_process(builtin, std::string(trim(*comm)), command_line(process)) && !is_zombie(process) &&
+         !is_in_trial(process);
 }
 
 /// Counts the matching processes, and stops early if there is no upper limit. `cached_process` caches the last match as

@@ -220,6 +220,8 @@ Status run_periodic_checks(const io::Root& root, bool all) {
   if (!cib.document) return {};
   results.firewalls = read_service_firewalls(*cib.document, work.scope.resources, deadline);
   // Only `relevo doctor` looks for these two kinds of fault, but their repair must not need a command.
+  restore_findings(root, work);
+  results.has_all_fences = false;
   std::erase_if(work.queries, [&](const FenceQuery& one) {
     return !work.observations.failed_queries.contains({work.device_keys[one.device], one.target});
   });

@@ -2,6 +2,7 @@
 #include "cli/doctor/publication.hpp"
 
 #include "cli/support/process.hpp"
+#include "common/io/file.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/doctor.hpp"
 #include "resmgr/client/protocol.hpp"
@@ -11,6 +12,8 @@ namespace relevo::cli::doctor {
 namespace {
 
 using namespace relevo::doctor;
+
+std::string findings_file(const io::Root& root) { return root.state_dir() + "/findings"; }
 
 void merge_findings(const NewResults& results, LocalWork& work) {
   auto& out = work.observations;
@@ -22,12 +25,19 @@ void merge_findings(const NewResults& results, LocalWork& work) {
           out.closed_ports.insert({resource, closed.is_udp ? "UDP" : "TCP", first, last});
   }
   if (results.fences) {
-    out.failed_queries.clear();
-    for (const auto& query : *results.fences)
+    if (results.has_all_fences) out.failed_queries.clear();
+    for (const auto& query : *results.fences) {
+      out.failed_queries.erase({work.device_keys[query.device], query.target});
       if (!query.error.empty()) out.failed_queries.emplace(work.device_keys[query.device], query.target);
+    }
   }
   if (results.storage) {
-    out.storage_failures.clear();
+    // A check that has timed out shows no repair.
+    std::erase_if(out.storage_failures, [&](const auto& old) {
+      return std::ranges::none_of(*results.storage, [&](const StorageProblem& one) {
+        return one.resource == old.first && one.evidence.is(msg::doctor::no_answer);
+      });
+    });
     for (const auto& problem : *results.storage)
       if (problem.is_failure && !problem.resource.empty()) out.storage_failures[problem.resource] = problem.check;
   }
@@ -42,11 +52,17 @@ Status write_results(const io::Root& root, const NewResults& results, bool needs
     work.record = *results.record;
     work.listeners = results.listeners;
   }
-  merge_findings(results, work);
   work.observations.starts.clear();
+  restore_findings(root, work);
+  merge_findings(results, work);
+  // With a full disk, the attribute still has the findings until the node leaves.
+  const auto lasting = takeover::encode_observations(
+      {{}, work.observations.failed_queries, work.observations.storage_failures, {}}, takeover::max_record_size);
+  if (lock && io::read_file(findings_file(root)).value_or("") != lasting)
+    (void)io::write_file_durably(findings_file(root), lasting, 0600);
   for (const auto& [id, stored] : read_starts(root, cib.node))
     if (stored.evidence != takeover::StartEvidence() &&
-        (results.has_current_starts || !takeover::is_proven(stored.evidence)))
+        ((results.has_current_starts && !stored.stamp.empty()) || !takeover::is_proven(stored.evidence)))
       work.observations.starts[stored.key] = stored.evidence;
   const auto text = takeover::encode_record(work.record, work.listeners, work.observations);
   if (text == before) return {};
@@ -82,6 +98,12 @@ LocalWork plan_work(const LocalCib& cib, const std::string& node) {
   work.observations = takeover::observations_of(cluster.nodes[*index]);
   work.virtual_addresses = virtual_addresses(cluster, *index);
   return work;
+}
+
+void restore_findings(const io::Root& root, LocalWork& work) {
+  auto stored = takeover::decode_observations(io::read_file(findings_file(root)).value_or(""));
+  work.observations.failed_queries.merge(stored.failed_queries);
+  work.observations.storage_failures.merge(stored.storage_failures);
 }
 
 takeover::Record results_of(const LocalWork& work, const std::map<std::string, ResourceFacts>& facts) {

@@ -18,6 +18,8 @@ struct LocalWork {
   takeover::Observations observations;
 };
 [[nodiscard]] LocalWork plan_work(const LocalCib& cib, const std::string& node);
+/// Adds the failed fence queries and storage checks from before the node last joined.
+void restore_findings(const io::Root& root, LocalWork& work);
 
 /// The results of one run. The published value of an absent member stays.
 struct NewResults {
@@ -26,6 +28,7 @@ struct NewResults {
   std::optional<std::map<std::string, relevo::doctor::FirewallFacts>> firewalls{};
   std::optional<std::vector<relevo::doctor::FenceFacts>> fences{};
   std::optional<std::vector<relevo::doctor::StorageProblem>> storage{};
+  bool has_all_fences = true;      ///< otherwise the other failed queries stay
   bool has_current_starts = true;  ///< update_starts() has not failed, so the stored successes still hold
 };
 

@@ -86,7 +86,8 @@ class FileSearch {
       return;
     std::error_code ignored;
     const auto status = fs::symlink_status(path, ignored);
-    if (fs::is_directory(status))
+    // Only a link such as /etc/NAME is followed, so that links cannot form a loop.
+    if (fs::is_directory(status) || (fs::path(path).parent_path() == "/etc" && fs::is_directory(path, ignored)))
       for (const auto& entry : entries_of(path)) add_configuration(entry);
     else if (fs::exists(status))
       found_.configuration.insert(path);

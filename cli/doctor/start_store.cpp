@@ -79,7 +79,8 @@ void add_real_starts(const io::Root& root, const StartScope& scope, Clock::time_
     bool has_started = history.apply(resource, stored.history_ms, stored.evidence);
     // The clock may have been set back.
     stored.history_ms = std::min(std::max(stored.history_ms, entries.empty() ? 0 : time_ms(entries.back())), now_ms);
-    if (!has_started && takeover::is_proven(stored.evidence) && stored.stamp != model::md5_hex(stamp_of(stored.paths)))
+    if (!has_started && !stored.stamp.empty() && takeover::is_proven(stored.evidence) &&
+        stored.stamp != model::md5_hex(stamp_of(stored.paths)))
       stored.evidence.state = StartState::outdated;
     if (resource.is_running && !takeover::is_proven(stored.evidence))
       if (const auto at = running_since(resource, stored, deadline); at > stored.evidence.at + 1) {
@@ -93,6 +94,8 @@ void add_real_starts(const io::Root& root, const StartScope& scope, Clock::time_
 
 /// A start is found only afterward, so it counts only if no file has changed in between.
 void tie_to_files(const ServiceFiles& files, StoredStart& stored) {
+  // Without a stamp, the start is not published, and the next update tries again.
+  if (!files.is_complete) return;
   stored.paths.assign(files.paths.begin(), files.paths.end());
   stored.stamp = model::md5_hex(stamp_of(stored.paths));
   const auto now = io::local_now().at.seconds;
@@ -102,7 +105,7 @@ void tie_to_files(const ServiceFiles& files, StoredStart& stored) {
     return ::lstat(path.c_str(), &file) == 0 && file.st_ctime > stored.evidence.at && file.st_ctime <= now &&
            (!S_ISDIR(file.st_mode) || path.find("/systemd/system/") == std::string::npos);
   });
-  if (has_changed || !files.is_complete) stored.evidence.state = StartState::outdated;
+  if (has_changed) stored.evidence.state = StartState::outdated;
 }
 
 Status write_if_changed(const std::string& path, const std::string& text) {

@@ -27,6 +27,9 @@ std::string stamp_of(const std::vector<std::string>& paths) {
       stamp += fmt::format("{} {} {}", file.st_size, file.st_ctim.tv_sec, file.st_ctim.tv_nsec);
       continue;
     }
+    // Relevo creates and removes the directories of drop-ins.
+    if (path.find("/systemd/system/") == std::string::npos)
+      stamp += fmt::format("{} {} {} ", file.st_mode, file.st_uid, file.st_gid);
     for (const auto& entry : entries_of(path))
       if (const auto name = entry.filename().string(); !name.starts_with("zz-relevo") && !name.starts_with('.'))
         stamp += name + "/";

@@ -50,7 +50,7 @@ struct Attempt {
   Outcome outcome{};
   std::map<std::string, relevo::doctor::ResourceFacts> facts{};
 
-  void record(doctor::StoredStarts& starts) {
+  void record(doctor::StoredStarts& starts, bool is_scheduled) {
     const auto at = began_ms / 1000;
     for (const auto& [id, obstacle] : plan.omitted) {
       takeover::record_obstacle(starts[id].evidence, obstacle);
@@ -69,6 +69,8 @@ struct Attempt {
         takeover::record_obstacle(stored.evidence, outcome.obstacle);
         continue;
       }
+      // A trial can pass although a real start fails, so only an administrator's trial clears that failure.
+      if (is_scheduled && !has_failed && stored.evidence.state == takeover::StartState::start_failed) continue;
       takeover::record_trial(stored.evidence, !has_failed, outcome.sought_peers, at);
       stored.history_ms = std::max(stored.history_ms, began_ms);
       stored.trial_error = has_failed ? outcome.reason : UserMessage();
@@ -125,8 +127,8 @@ Result<NodeReport> try_and_publish(const io::Root& root, const Request& request)
   const auto limit = Clock::now() + 40s;
   const auto listeners = doctor::find_listeners(after.scope.resources, after.virtual_addresses, limit);
   attempt.facts = doctor::check_resources(root, checks, 2, limit);
-  const auto stored =
-      doctor::update_starts(root, after.scope, Clock::now() + 30s, [&](auto& starts) { attempt.record(starts); });
+  const auto stored = doctor::update_starts(root, after.scope, Clock::now() + 30s,
+                                            [&](auto& starts) { attempt.record(starts, request.is_scheduled); });
   const auto published = doctor::publish(
       root, {.record = doctor::results_of(after, attempt.facts),
              .listeners = listeners,
@@ -189,11 +191,9 @@ void run_scheduled(const io::Root& root) {
     const auto interval = parse_duration(resource.parameter("CRM_meta_relevo_trial_interval")).value_or(0s);
     if (interval == 0s || resource.is_active || Clock::now() > deadline) continue;
     const auto stored = doctor::read_starts(root, cib.node)[resource.id];
-    // A trial can pass although a real start fails, so only an administrator's trial clears that failure.
-    if (stored.evidence.state == StartState::start_failed) continue;
     if (stored.evidence.state == StartState::outdated ||
         (stored.tried_at < now && now - stored.tried_at >= interval / 1s))
-      (void)run_here(root, {resource.id});
+      (void)run_here(root, {.resource = resource.id, .is_scheduled = true});
   }
 }
 

@@ -15,6 +15,7 @@ inline constexpr Duration max_time_limit = 25min;
 struct Request {
   std::string resource{};
   std::int64_t time_limit_ms = 120'000;
+  bool is_scheduled = false;
   RELEVO_WIRE(resource, time_limit_ms)
 };
 

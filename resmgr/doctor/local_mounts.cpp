@@ -47,7 +47,7 @@ class MountWalk {
     if (fields.size() < 3 || fields[0].starts_with('#') || !fields[1].starts_with('/')) return;
     auto path = without_octal_escapes(fields[1]);
     while (path.ends_with('/')) path.pop_back();
-    if (path.empty()) return;
+    if (path.empty() || is_kernel_interface({"", "", "", path, {}, fields[2], ""})) return;
     const auto mount = std::ranges::find(host_.mounts, path, &Mount::path);
     const bool is_on_demand =
         std::ranges::any_of(split(fields.size() > 3 ? fields[3] : "", ','),

@@ -23,9 +23,9 @@ void record_start(StartEvidence& start, bool has_succeeded, std::int64_t at) {
 
 void record_trial(StartEvidence& start, bool has_passed, bool sought_peers, std::int64_t at) {
   const bool is_inconclusive = !has_passed && !has_passed_same_trial(start, sought_peers);
-  // A real start after a failed trial shows that this service cannot run in isolation.
-  const bool knows_better =
-      start.state == StartState::start_failed || (start.state == StartState::started && start.has_failed);
+  // A real start after a failed trial shows that this service cannot run in isolation. So does a need for peers.
+  const bool knows_better = start.state == StartState::start_failed ||
+                            (start.state == StartState::started && (start.has_failed || sought_peers));
   start.obstacle = Obstacle::none;
   start.has_failed = !has_passed;
   start.sought_peers = sought_peers;

@@ -89,6 +89,7 @@ STEPS = [
     Step("live_differential", f"{SYSTEM}/live_differential/live_differential.py"),
 
     Step("upgrade.every_order", f"{SYSTEM}/mixed/rolling.py"),
+    Step("upgrade.cluster_update", f"{SYSTEM}/update/cluster_update.py all"),
     Step("install.checkout", f"{SYSTEM}/installed/readme.py checkout"),
 
     Step("guest.packages", "make deb BUILD={build}"),

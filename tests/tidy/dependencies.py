@@ -212,7 +212,7 @@ MAY_INCLUDE: dict[str, list[str]] = {
     # Agents
     "agents": [],
     "agents/lib": [*COMMON, "resmgr/model"],
-    "agents/probes": [*COMMON, "agents/tracker"],
+    "agents/probes": [*COMMON, "resmgr/model", "agents/tracker"],
     "agents/tracker": [*PURE_COMMON, "resmgr/model"],
     "agents/ocf/resource.d/heartbeat/Dummy": AGENT,
     "agents/ocf/resource.d/heartbeat/IPaddr2": AGENT,

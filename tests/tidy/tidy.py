@@ -21,6 +21,8 @@ MAY_FORK = {
     "agents/ocf/resource.d/heartbeat/IPaddr2/announcer.cpp": "repeats gratuitous ARP after the agent has exited",
     "agents/ocf/resource.d/heartbeat/IPaddr2/route_guard.cpp": "monitors routes after the agent has exited",
     "cli/commands/drill/exit_guard.cpp": "removes the constraints of a drill after the command was killed",
+    "cli/trial/sandbox/supervisor.cpp": "creates the first process of a new PID namespace",
+    "cli/trial/sandbox/boot.cpp": "keeps an observer beside the nested systemd",
     "cli/compat/pacemaker/crm_mon/daemon.cpp": "continues in the background for --daemonize",
     "cli/hostd/main.cpp": "separates the unprivileged network process from the root helper",
     "cli/lab/enter.cpp": "joins the namespaces of a lab host",

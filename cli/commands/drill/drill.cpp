@@ -219,7 +219,7 @@ Command command() {
             "  relevo drill db-clone --kind fence",
             {{"--to NODE", "Fail over to this node, or run the trial only there"},
              {"--kind KIND", "Select the kind of drill: move (default), fail, fence or trial"},
-             {"--all", "Run the trial for all services and virtual IPs, instead of RESOURCE"},
+             {"--all", "Run the trial for all resources, instead of RESOURCE"},
              {"--json", "Print the results of the trial as JSON"},
              {"--probe PROBE", "Measure the gap by probing tcp:HOST:PORT or a URL"},
              {"--max-gap TIME", "Exit with status 1 if the gap is longer than this"},

@@ -25,7 +25,9 @@ DoctorRunner::DoctorRunner(io::Loop& loop, io::Root root, RunChild run, Duration
 }
 
 void DoctorRunner::watch_starts() {
-  const auto continue_later = [this] { watch_timer_.after(3s, [this] { watch_starts(); }); };
+  const auto continue_later = [this] {
+    watch_timer_.after(3s * (1 + std::min(failed_refreshes_, 9)), [this] { watch_starts(); });
+  };
   if (!io::file_exists(root_.resmgr_socket())) return continue_later();
   const auto stamp = std::make_shared<std::string>();
   worker_.add(
@@ -36,6 +38,9 @@ void DoctorRunner::watch_starts() {
         if (stamp->empty() || *stamp == handled_stamp_) return continue_later();
         run_({ops.refresh_starts, encode(Nothing{})}, {{}, [this, stamp, continue_later](const Reply& reply) {
                                                          if (reply.ok()) handled_stamp_ = *stamp;
+                                                         // A long transition must not be slowed down by repeated reads
+                                                         // of the CIB.
+                                                         failed_refreshes_ = reply.ok() ? 0 : failed_refreshes_ + 1;
                                                          continue_later();
                                                        }});
       });

@@ -37,7 +37,7 @@ class DoctorRunner {
   io::Timer timer_, watch_timer_;
   io::Worker worker_;
   std::string handled_stamp_;
-  int runs_until_full_ = 0;
+  int runs_until_full_ = 0, failed_refreshes_ = 0;
   bool is_checking_ = false;
   std::map<std::string, std::vector<Responder>> waiting_;  ///< by the operation and the selection
 };

@@ -66,10 +66,11 @@ Strings all_subjects(const cib::Document& document, const ClusterState& cluster)
   for (const auto& service : service::find_services(document)) {
     names.push_back(service.definition.name);
     covered.merge(subject_of(cluster, service).primitives);
+    if (const auto gateway = find_resource(cluster, service.gateway_id)) covered.insert(*gateway);
   }
   for (const auto index : cluster.resources.indexes()) {
     const auto& resource = cluster.resources[index];
-    if (covered.contains(index) || !takeover::is_service(resource) || !takeover::supports_trial(resource)) continue;
+    if (covered.contains(index) || !takeover::is_service(resource)) continue;
     const std::string top(cluster.resources[top_of(cluster, index)].id);
     // A resource that was added to the group of a service is not a part of that service.
     const auto name = service::find_service(document, top) ? std::string(resource.id) : top;

@@ -5,7 +5,6 @@
 #include <sys/prctl.h>
 
 #include <algorithm>
-#include <array>
 #include <csignal>
 
 #include "cli/support/file_stamps.hpp"
@@ -14,6 +13,7 @@
 #include "cli/trial/sandbox/starts.hpp"
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
+#include "common/io/program.hpp"
 #include "common/message/codes/trial.hpp"
 #include "resmgr/unit_guard/guard.hpp"
 
@@ -67,6 +67,10 @@ void drop_privileges(const Setup& setup, int channel) {
   setup.require(::unshare(CLONE_NEWUSER) == 0, "user namespace");
   char byte = mapping_request;
   setup.require(::write(channel, &byte, 1) == 1 && ::read(channel, &byte, 1) == 1, "uid_map");
+  // The kernel also charges these to root on the host.
+  setup.require(write_text("/proc/sys/user/max_inotify_instances", "32") &&
+                    write_text("/proc/sys/user/max_inotify_watches", "4096"),
+                "inotify limits");
   setup.require(::unshare(CLONE_NEWNS | CLONE_NEWNET | CLONE_NEWIPC | CLONE_NEWUTS) == 0, "network namespace");
 }
 
@@ -104,10 +108,11 @@ void boot(const Order& order, const relevo::doctor::LocalMounts& mounts, const s
   const auto observer = ::fork();
   setup.require(observer >= 0, "fork");
   if (observer == 0) setup.finish(observe(order, files, network));
-  const std::array<const char*, 2> environment{"container=relevo-trial", nullptr};
   for (const auto* program : {"/usr/lib/systemd/systemd", "/lib/systemd/systemd"})
-    ::execle(program, program, "--unit=relevo-trial.target", "--log-target=journal", "--show-status=no", nullptr,
-             environment.data());
+    io::exec_program({.path = program,
+                      .arguments = {"--unit=relevo-trial.target", "--log-target=journal", "--show-status=no"},
+                      .inherit_environment = false,
+                      .environment = {{"container", "relevo-trial"}}});
   setup.finish({Obstacle::no_isolation, msg::trial::systemd_failed()});
 }
 

@@ -128,8 +128,8 @@ void FileSystems::add_kernel_interfaces() const {
   for (const auto& entry : entries_of(in_new_root("/proc")))
     if (std::error_code ignored; !parse_uint(entry.filename().string()) && !is_symlink(entry, ignored))
       bind(entry, entry, inert | MS_RDONLY);
-  // Here, a process sees only the settings of its own network namespace.
-  bind(in_new_root("/proc/sys/net"), in_new_root("/proc/sys/net"), inert);
+  // Here, a process sees only the settings of its own network and user namespaces.
+  for (const auto* path : {"/proc/sys/net", "/proc/sys/user"}) bind(in_new_root(path), in_new_root(path), inert);
 }
 
 /// A service can start in an empty directory that should have had its data. Each excluded mount point therefore leads

@@ -39,9 +39,7 @@ Network::Network(const Setup& setup) : setup_(setup) {
     }
     // A host with containers has hundreds of these.
     if (own.empty() && link.name.starts_with("veth")) continue;
-    if (!link.loopback)
-      commands_ += fmt::format("link add name {0} type veth peer name trial{1}\nlink set dev trial{1} up arp off\n",
-                               link.name, link.index);
+    interfaces_[link.index] = link.name;
     commands_ += fmt::format("link set dev {} {}\n{}", link.name, link.up ? "up" : "down", own);
   }
   commands_ += routes;
@@ -58,6 +56,12 @@ void Network::write_files(const Strings& host_entries) const {
 
 void Network::configure() {
   for (const auto& [path, value] : sysctls_) setup_.require(write_text(path, value), path);
+  // The kernel has created the loopback interface, and one for each tunnel module.
+  for (const auto& [index, name] : interfaces_)
+    if (!net::find_link(name))
+      commands_.insert(
+          0, fmt::format("link add name {0} type veth peer name trial{1}\nlink set dev trial{1} up arp off\n", name,
+                         index));
   if (const auto done = run_tool("ip", {"-batch", "-"}, commands_); !done)
     setup_.finish({Obstacle::no_isolation, done.error().reason});
   queries_.reset(::socket(AF_INET, SOCK_RAW | SOCK_CLOEXEC | SOCK_NONBLOCK, IPPROTO_UDP));

@@ -21,7 +21,8 @@ class Network {
 
  private:
   const Setup& setup_;
-  std::string commands_;  ///< for `ip -batch`
+  std::map<int, std::string> interfaces_;  ///< by index
+  std::string commands_;                   ///< for `ip -batch`
   std::map<std::string, std::string> sysctls_;
   io::Fd queries_;
 };

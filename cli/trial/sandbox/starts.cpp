@@ -118,7 +118,7 @@ Outcome start_resources(const Order& order) {
   for (auto step = order.steps.begin(); step != order.steps.end(); ++step) {
     auto problem = step->units.empty() ? start_agent(*step) : start_units(*step);
     if (const auto next = step + 1;
-        problem.empty() && !step->units.empty() && (next == order.steps.end() || next->units.empty()))
+        !step->units.empty() && (!problem.empty() || next == order.steps.end() || next->units.empty()))
       wait_for_early_exits();
     // A unit that has died is the cause of any later failure.
     for (auto earlier = order.steps.begin(); earlier != (problem.empty() ? step + 1 : step); ++earlier)

@@ -78,7 +78,7 @@ def set_up_resources(lab: Lab) -> None:
 
 
 def check_healthy_cluster(lab: Lab) -> None:
-    configure(lab, "pcs resource move site nodo2.example.com; crm_resource --wait; pcs resource move site nodo1.example.com; crm_resource --wait; pcs resource clear site")
+    configure(lab, "pcs resource ban site nodo1.example.com; crm_resource --wait; pcs resource clear site")
     for node in lab.nodes():
         shell(lab, node, "rm /tmp/calls")
     expect(verdict(lab, "app") == "unchecked", "a resource is not ready before its target has checked it")

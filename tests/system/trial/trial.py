@@ -6,7 +6,7 @@ tests/guests/trial_isolation.py tests the isolation, because a lab host does not
 import sys
 from concurrent.futures import ThreadPoolExecutor
 
-from labkit import VIP, Lab, expect, main, wait_until
+from labkit import BIN, VIP, Lab, expect, main, wait_until
 from skips import need_program
 from systemd_lab import is_active, shell, unit_property, wait_idle, write_file
 from trial_lab import ACTIVE, NODES, STANDBY, findings, on_both, pair, readiness, trial, wait_readiness
@@ -18,6 +18,10 @@ def add_unit(lab: Lab, name: str, preparation: str = "true", program: str = "/bi
         write_file(lab, node, f"/etc/systemd/system/{name}.service", f"[Service]\nExecStartPre=/bin/sh -ec '{preparation}'\nExecStart={program}\n")
     shell(lab, ACTIVE, f"""relevo resource create {name} systemd:{name} --disabled
         relevo constraint location {name} prefers {ACTIVE}.example.com=50; relevo resource enable {name} --wait""")
+
+
+def run_periodic_checks(lab: Lab) -> None:
+    wait_until("the periodic checks run", lambda: shell(lab, STANDBY, "relevo doctor-node --periodic", check=False) == "", 60, 1)
 
 
 def evidence(lab: Lab) -> None:
@@ -37,7 +41,10 @@ def evidence(lab: Lab) -> None:
     shell(lab, ACTIVE, f"relevo node standby {ACTIVE}; crm_resource --wait; relevo node unstandby {ACTIVE}; crm_resource --wait; relevo resource cleanup")
     wait_readiness(lab, "nginx-check", "unchecked", "the last start on nodo2.example.com failed")
     expect(any(line.startswith("WARN takeover.start") for line in findings(lab)), "a failed start outlasts its fail count")
-    shell(lab, STANDBY, "mv /var/www/moved /var/www/html; relevo drill nginx --kind trial")
+    shell(lab, STANDBY, "mv /var/www/moved /var/www/html; relevo resource meta nginx relevo-trial-interval=1s")
+    run_periodic_checks(lab)
+    expect("the last start" in readiness(lab, "nginx-check"), "a scheduled trial does not clear it")
+    shell(lab, STANDBY, "relevo drill nginx --kind trial")
     lab.lab("power-off", STANDBY)
     wait_readiness(lab, "nginx", "blocked")
     lab.lab("power-on", STANDBY)
@@ -50,7 +57,7 @@ def evidence(lab: Lab) -> None:
     expect("new.conf (only here)" in found and "+new" in found and "planted" not in found, "the doctor lists differences without content")
     shell(lab, ACTIVE, "relevo resource meta nginx relevo-trial-interval=24h 'relevo-local-files=*/new.conf'; crm_resource --wait")
     expect("new.conf" not in "".join(findings(lab)), "a file can be exempt")
-    wait_until("the periodic checks run", lambda: shell(lab, STANDBY, "relevo doctor-node --periodic", check=False) == "", 60, 1)
+    run_periodic_checks(lab)
     wait_readiness(lab, "nginx-check", "ready")
     shell(lab, STANDBY, "touch /var/lib/dpkg/info/nginx-common.list")
     wait_readiness(lab, "nginx", "unchecked", "have changed")
@@ -86,6 +93,7 @@ def limits(lab: Lab) -> None:
     with ThreadPoolExecutor(1) as thread:
         cancelled = thread.submit(is_unchecked, "app", "cancelled")
         wait_until("the trial runs", lambda: shell(lab, STANDBY, "pgrep -xf 'sleep 77'", check=False), 60, 0.2)
+        shell(lab, STANDBY, f"{BIN}/../ocf/resource.d/relevo/healthcheck check-once 'process sleep' && exit 2 || [ $? = 1 ]")
         shell(lab, ACTIVE, f"relevo node standby {ACTIVE} --wait=30")
         expect(is_active(lab, STANDBY, "app") and cancelled.result(), "a real start does not wait, and cancels the trial")
     shell(lab, STANDBY, "test ! -e /run/relevo/trial; test -z \"$(pgrep -xf 'sleep 77')\"")
@@ -118,7 +126,11 @@ def static_findings(lab: Lab) -> None:
     findings(lab, "fencing")
     wait_readiness(lab, "nginx", "blocked", "fence device power")
     expect("Warning" in shell(lab, ACTIVE, f"relevo simulate --kill {ACTIVE}"), "the forecast knows the failed query")
-    shell(lab, STANDBY, "rm /run/no-route; crm_resource --wait; relevo doctor-node --periodic")
+    shell(lab, STANDBY, "attrd_updater --name '#takeover-checks' --delete")  # as after a reboot
+    run_periodic_checks(lab)
+    wait_readiness(lab, "nginx", "blocked", "fence device power")
+    shell(lab, STANDBY, "rm /run/no-route")
+    run_periodic_checks(lab)
     wait_readiness(lab, "nginx", "ready")
 
 
