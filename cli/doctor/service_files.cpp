@@ -9,6 +9,7 @@
 #include "cli/support/process.hpp"
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
+#include "resmgr/doctor/check_options.hpp"
 #include "resmgr/doctor/packages.hpp"
 #include "resmgr/doctor/sockets.hpp"
 #include "resmgr/doctor/unit_checks.hpp"
@@ -191,7 +192,7 @@ ServiceFiles find_service_files(const ResourceCheck& resource, const std::vector
 }
 
 bool may_differ(const ResourceCheck& resource, const std::string& path) {
-  return matches_any(path, split(resource.parameter("CRM_meta_relevo_local_files"), ','));
+  return matches_any(path, local_file_patterns(resource));
 }
 
 Installed describe_installed(const ResourceCheck& resource, const ServiceFiles& files,

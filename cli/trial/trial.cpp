@@ -14,6 +14,7 @@
 #include "common/message/codes/doctor.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/trial.hpp"
+#include "resmgr/doctor/check_options.hpp"
 #include "resmgr/takeover/published_checks.hpp"
 #include "resmgr/takeover/start_rules.hpp"
 
@@ -188,7 +189,7 @@ void run_scheduled(const io::Root& root) {
   const auto work = doctor::plan_work(cib, cib.node);
   const auto now = io::local_now().at.seconds;
   for (const auto& resource : work.scope.resources) {
-    const auto interval = parse_duration(resource.parameter("CRM_meta_relevo_trial_interval")).value_or(0s);
+    const auto interval = trial_interval(resource);
     if (interval == 0s || resource.is_active || Clock::now() > deadline) continue;
     const auto stored = doctor::read_starts(root, cib.node)[resource.id];
     if (stored.evidence.state == StartState::outdated ||

@@ -49,7 +49,8 @@ def client(cluster: Cluster) -> Iterator[Answers]:
 
 def start_update(guest: Guest, command: str) -> None:
     """Disconnects from the update as soon as it has started."""
-    output = guest.run(f"relevo cluster update --run {shlex.quote(command)} | sed '/update continues/q'", LIMIT).stdout
+    output = guest.run(f""": > /run/output; relevo cluster update --run {shlex.quote(command)} >> /run/output 2>&1 &
+        until grep -q 'update continues' /run/output || ! kill -0 $!; do sleep 1; done; cat /run/output; kill -KILL $!""", LIMIT).stdout
     assert "update continues" in output, output
 
 
@@ -89,6 +90,7 @@ def update_that_breaks_nginx(cluster: Cluster, active: Guest, passive: Guest) ->
         start_update(active, f"echo 'no_such_directive;' > {BROKEN_FILE}; touch /run/reboot-required")
         error = wait_for_end(active).partition("has stopped")[2]
     expect("nginx" in error and passive.name in error, "the update stops, and names the service and the first node")
+    expect("did not pass" in error, "the trial start has found the defect")
     expect({name for _, name in answers} == {active.name}, f"{active.name} answered all {len(answers)} requests")
     expect(Status(active).node_is(passive, online="true", standby="true"), f"{passive.name} stays in standby")
     expect(active.run(f"test -e {BROKEN_FILE}").returncode != 0 and not cluster.switch.fenced, f"{active.name} is unchanged, and no node was fenced")
