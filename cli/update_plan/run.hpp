@@ -99,8 +99,9 @@ struct NodeProgress {
   std::string command_job{};     ///< the ID of a command whose result has not been read; it outlasts --resume
   std::size_t seen_output = 0;   ///< the lines of that command that are in Run::log
   JobKind restart = JobKind::none;
-  std::string boot_id{};  ///< the boot in which the command ran
-  RELEVO_WIRE(next, is_drained, was_standby, expected, passed, command_job, seen_output, restart, boot_id)
+  std::string boot_id{};    ///< the boot in which the command ran
+  bool is_suspect = false;  ///< the node has been in standby since its update stopped
+  RELEVO_WIRE(next, is_drained, is_suspect, was_standby, expected, passed, command_job, seen_output, restart, boot_id)
   bool operator==(const NodeProgress&) const = default;
 };
 

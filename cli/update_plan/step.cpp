@@ -67,6 +67,7 @@ class Stepper {
     const auto assessment = cluster_.assess(name, run_.reboot != Reboot::never);
     if (!assessment.refusal.empty()) return refuse(assessment.refusal);
     run_.current = name;
+    node().is_suspect = node().next > Phase::baseline && facts(name).is_standby;
     if (!std::exchange(node().is_drained, true)) {
       node().was_standby = facts(name).is_standby;
       node().expected = cluster_.services;
@@ -229,7 +230,7 @@ class Stepper {
 
   void undo_drain(const UserMessage& reason) {
     // After --resume, the drained node can be one whose command or trial has failed. It must get no services.
-    const bool is_suspect = node().next > Phase::baseline && run_.phase == Phase::drain;
+    const bool is_suspect = node().is_suspect && run_.phase == Phase::drain;
     begin_revert(reason);
     if (node().was_standby || is_suspect) return;
     note("Leaving standby, so that the services can return");

@@ -158,6 +158,8 @@ TEST_CASE_METHOD(UpdateModel, "update: a failure on an updated node ends the nex
   seen.idle_for = 5;
   resume();
   CHECK(run_to("a", Phase::drain) == "standby b, trial b, unstandby b, standby a");
+  seen.cluster.failures = {{"web", "b", "2"}};
+  CHECK(run_to() == "unstandby a, standby b");
 }
 
 TEST_CASE_METHOD(UpdateModel, "update: the loss of the node with the services ends the drain") {
