@@ -33,7 +33,6 @@ class UnitCheck {
       return msg::doctor::unit_not_loaded(name, state);
     if (is_required && name.ends_with(".device")) coverage_.defer(settings);
     list_later_directories();
-    launch_.is_prepared = has_preparing_unit();
     if (auto problem = requirement_problem(); !problem.empty()) return problem;
     // A failed condition does not affect the units that require this one. The running service can change a condition.
     if (!is_required && check_.is_active) coverage_.omit(settings);
@@ -80,6 +79,18 @@ class UnitCheck {
            (check_.lacks_storage && host_.kind_of(path) == PathKind::dangling) ||
            (launch_.is_prepared && !path.starts_with("/usr/") && !path.starts_with("/bin/") &&
             !path.starts_with("/sbin/"));
+  }
+
+  /// Returns whether the unit waits for a wanted service that has yet to run.
+  [[nodiscard]] bool has_preparing_unit() const {
+    const auto after = unit_.list("After");
+    auto others = unit_.list("Wants");
+    std::ranges::copy(unit_.list("Requires"), std::back_inserter(others));
+    return std::ranges::any_of(others, [&](const std::string& name) {
+      if (!name.ends_with(".service") || std::ranges::count(after, name) == 0) return false;
+      const UnitProperties other(host_.run({"systemctl", "show", "--", name}, "").value_or(ProgramResult()).output);
+      return other.value("Type") == "oneshot" && other.value("ActiveState") != "active";
+    });
   }
 
  private:
@@ -385,18 +396,6 @@ class UnitCheck {
     });
   }
 
-  /// Returns whether the unit waits for a wanted service that has yet to run.
-  [[nodiscard]] bool has_preparing_unit() const {
-    const auto after = unit_.list("After");
-    auto others = unit_.list("Wants");
-    std::ranges::copy(unit_.list("Requires"), std::back_inserter(others));
-    return std::ranges::any_of(others, [&](const std::string& name) {
-      if (!name.ends_with(".service") || std::ranges::count(after, name) == 0) return false;
-      const UnitProperties other(host_.run({"systemctl", "show", "--", name}, "").value_or(ProgramResult()).output);
-      return other.value("Type") == "oneshot" && other.value("ActiveState") != "active";
-    });
-  }
-
   UserMessage program_problem(const std::string& program, const std::string& setting, bool runs_as_user) {
     constexpr std::size_t max_first_line = 256;
     if (!program.starts_with('/')) return msg::doctor::unit_path_missing(program, setting);
@@ -492,7 +491,10 @@ std::optional<Launch> check_unit_start(const ServiceHost& host, const ResourceCh
       facts.files[path] = {exists, ""};
     else if (unit.launch().is_prepared)
       coverage.defer(takeover::check::files);
-  return unit.launch();
+  // Many services wait for a one-shot unit that creates none of their files, so it excuses only a failed test.
+  auto launch = unit.launch();
+  launch.is_prepared |= unit.has_preparing_unit();
+  return launch;
 }
 
 }  // namespace relevo::doctor
