@@ -94,7 +94,7 @@ struct NodeProgress {
   Phase next = Phase::baseline;  ///< the phase that follows the drain, which is a later one after --resume
   bool is_drained = false;       ///< the run has put the node in standby, or has found it there
   bool was_standby = false;      ///< the node stays in standby after its update
-  Services expected{};           ///< what ran in the cluster before the drain
+  Services expected{};           ///< the resources that were active before the drain
   Strings passed{};              ///< the resources whose trial passed before the command
   std::string command_job{};     ///< the ID of a command whose result has not been read; it outlasts --resume
   std::size_t seen_output = 0;   ///< the lines of that command that are in Run::log
@@ -119,7 +119,7 @@ struct Run {
   std::string current{};  ///< the node that is being updated, if any
   Phase phase = Phase::check;
   std::string job{};                ///< the ID of the job of this phase
-  std::vector<Failure> failures{};  ///< those from before the drain
+  std::vector<Failure> failures{};  ///< the fail counts before the drain
   std::string undrain{};            ///< the node that Phase::revert takes out of standby
   Log log{};
   RELEVO_WIRE(generation, owner, revision, coordinator, command, reboot, timeout, deadline, state, reason, nodes,
