@@ -109,8 +109,8 @@ Result<std::string> node_address_for(const Address& address) {
   return own;
 }
 
-Status create_cluster(const Address& address) {
-  const auto own = node_address_for(address);
+Status create_cluster(const Address& address, const std::string& node_address) {
+  const auto own = node_address.empty() ? node_address_for(address) : Result<std::string>(node_address);
   if (!own) return pass(own.error());
   const auto root = io::find_root("");
   const auto name = host_name();

@@ -23,8 +23,8 @@ Result<session::Session> open_cluster();
 /// Errors: not_found (no local subnet contains the address), invalid (the address is the host's own).
 Result<std::string> node_address_for(const Address& address);
 /// Creates and starts a one-node cluster on the network of `address`, or completes an interrupted attempt.
-/// Errors: those of node_address_for() and of relevo-hostd.
-Status create_cluster(const Address& address);
+/// `node_address` replaces the result of node_address_for(). Errors: those of that function and of relevo-hostd.
+Status create_cluster(const Address& address, const std::string& node_address = {});
 /// Destroys the cluster that create_cluster() created. Used if the first virtual IP cannot be added. Errors are
 /// ignored.
 void destroy_cluster();
