@@ -2,21 +2,24 @@
 // `pcs cluster setup` and `pcs cluster node add`.
 #include "cli/cluster_admin/vip_cluster.hpp"
 
-#include <arpa/inet.h>
-#include <ifaddrs.h>
 #include <unistd.h>
 
 #include <array>
-#include <memory>
 
+#include "cli/cluster_admin/cloud.hpp"
 #include "cli/cluster_admin/membership_check.hpp"
 #include "cli/cluster_admin/new_cluster.hpp"
 #include "cli/hostd/client/client.hpp"
+#include "cli/hostd/settings/settings.hpp"
 #include "cli/session/session.hpp"
+#include "cli/supervisor/other_stack.hpp"
 #include "cli/supervisor/preflight.hpp"
+#include "cli/support/dmi.hpp"
 #include "common/config/cluster_config.hpp"
 #include "common/config/link_numbers.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/cloud.hpp"
+#include "common/message/codes/hostd.hpp"
 #include "common/message/codes/vip_command.hpp"
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/edit/properties.hpp"
@@ -27,31 +30,6 @@ namespace {
 using hostd::ops;
 using hostd::client::Progress;
 using hostd::client::request;
-
-/// Returns the first local IP address whose subnet contains `wanted`, or an empty string.
-/// The result can be `wanted` itself.
-std::string local_address_in_subnet(const Address& wanted) {
-  ifaddrs* first = nullptr;
-  if (::getifaddrs(&first) != 0) return {};
-  const std::unique_ptr<ifaddrs, void (*)(ifaddrs*)> all(first, ::freeifaddrs);
-  const auto text = ip_text(wanted);
-  std::array<std::uint8_t, 16> other{};
-  const int family = ::inet_pton(AF_INET, text.c_str(), other.data()) == 1    ? AF_INET
-                     : ::inet_pton(AF_INET6, text.c_str(), other.data()) == 1 ? AF_INET6
-                                                                              : AF_UNSPEC;
-  const std::size_t size = family == AF_INET ? 4 : 16;
-  for (const auto* one = first; one != nullptr; one = one->ifa_next) {
-    if (one->ifa_addr == nullptr || one->ifa_netmask == nullptr || one->ifa_addr->sa_family != family) continue;
-    const std::size_t offset = family == AF_INET ? offsetof(sockaddr_in, sin_addr) : offsetof(sockaddr_in6, sin6_addr);
-    const auto* own = reinterpret_cast<const std::uint8_t*>(one->ifa_addr) + offset;
-    const auto* mask = reinterpret_cast<const std::uint8_t*>(one->ifa_netmask) + offset;
-    bool is_in_subnet = true;
-    for (std::size_t i = 0; i < size; ++i) is_in_subnet = is_in_subnet && ((own[i] ^ other[i]) & mask[i]) == 0;
-    std::array<char, INET6_ADDRSTRLEN> name{};
-    if (is_in_subnet && ::inet_ntop(family, own, name.data(), name.size()) != nullptr) return name.data();
-  }
-  return {};
-}
 
 constexpr const char* cluster_name = "servers";
 
@@ -76,12 +54,29 @@ bool is_interrupted() {
   return stored && !stored->section("resources").first_child() && !cib::property(*stored, "stonith-enabled");
 }
 
+/// Adds the ports to the reason of a failed join, because a cloud filters traffic outside the host.
+UserMessage with_cloud_ports(const io::Root& root, const UserMessage& reason) {
+  const auto* cloud = local_cloud(root);
+  if (cloud == nullptr || !reason.find(msg::hostd::join_token_expired).empty() ||
+      !reason.find(msg::hostd::duplicate_host_name).empty())
+    return reason;
+  return msg::cloud::join_blocked(reason, cloud->title, hostd::read_settings(root).value_or(hostd::Settings{}).port);
+}
+
 }  // namespace
+
+Status check_no_corosync() {
+  return supervisor::check_no_other_stack() ? Status() : fail(msg::cloud::corosync_running());
+}
 
 Result<session::Session> open_cluster() {
   auto session = session::Session::open({});
-  if (!session && session.error().kind == ErrorKind::not_connected)
-    return fail(ErrorKind::not_connected, msg::vip_command::cluster_not_running());
+  if (!session && session.error().kind == ErrorKind::not_connected) {
+    if (const auto alone = check_no_corosync(); !alone) return fail(ErrorKind::not_connected, alone.error().reason);
+    return fail(ErrorKind::not_connected,
+                has_cluster_config() ? msg::cloud::configured_but_stopped(supervisor::config_path(io::find_root("")))
+                                     : msg::vip_command::cluster_not_running());
+  }
   if (!session && session.error().kind == ErrorKind::permission && ::geteuid() != 0)
     return fail(ErrorKind::permission, msg::vip_command::root_required());
   return session;
@@ -102,14 +97,8 @@ bool has_cluster_config() {
 
 bool needs_setup() { return !has_cluster_config() || (::geteuid() == 0 && is_interrupted()); }
 
-Result<std::string> node_address_for(const Address& address) {
-  auto own = local_address_in_subnet(address);
-  if (own.empty()) return fail(ErrorKind::not_found, msg::vip_command::address_outside_subnets(ip_text(address)));
-  if (own == ip_text(address)) return fail(ErrorKind::invalid, msg::vip_command::address_is_local(own));
-  return own;
-}
-
 Status create_cluster(const Address& address, const std::string& node_address) {
+  if (auto alone = check_no_corosync(); !alone) return alone;
   const auto own = node_address.empty() ? node_address_for(address) : Result<std::string>(node_address);
   if (!own) return pass(own.error());
   const auto root = io::find_root("");
@@ -118,8 +107,10 @@ Status create_cluster(const Address& address, const std::string& node_address) {
     NewCluster wanted;
     wanted.name = cluster_name;
     wanted.nodes = {{name, {*own}}};
-    const auto made = request(root, ops.set_up, {.hosts = {name}, .config = config_text(wanted)}, Progress::hidden);
+    const auto text = with_cloud_timers(root, config_text(wanted), false);
+    const auto made = request(root, ops.set_up, {.hosts = {name}, .config = text}, Progress::hidden);
     if (!made) return pass(made.error());
+    print_cloud_timers(root, text);
   }
   for (const auto& operation : {ops.start_hosts, ops.enable_hosts})
     if (const auto done = request(root, operation, {.hosts = {name}}, Progress::hidden); !done)
@@ -146,7 +137,7 @@ Result<std::string> create_join_command() {
 Result<std::string> join_cluster(const std::string& line) {
   const auto root = io::find_root("");
   const auto accepted = request(root, ops.accept_invitation, {line});
-  if (!accepted) return pass(accepted.error());
+  if (!accepted) return fail(accepted.error().kind, with_cloud_ports(root, accepted.error().reason));
   auto name = accepted->name;
   const auto added = hostd::client::request_on(root, name, ops.add_sender);
   // An inviting node of an earlier release does not verify the join itself.
@@ -154,9 +145,9 @@ Result<std::string> join_cluster(const std::string& line) {
   if (joined) return name;
   // A node that is configured but cannot join would count against the quorum of the others.
   const bool is_undone = !has_cluster_config() || hostd::client::request_on(root, name, ops.remove_sender).has_value();
-  return fail(joined.error().kind, is_undone
-                                       ? msg::vip_command::join_undone(joined.error().reason, name)
-                                       : msg::vip_command::join_pending(joined.error().reason, host_name(), name));
+  const auto reason = with_cloud_ports(root, joined.error().reason);
+  return fail(joined.error().kind, is_undone ? msg::vip_command::join_undone(reason, name)
+                                             : msg::vip_command::join_pending(reason, host_name(), name));
 }
 
 }  // namespace relevo::cli::cluster_admin

@@ -4,12 +4,15 @@
 
 #include <string>
 
+#include "cli/cluster_admin/node_address.hpp"
 #include "cli/session/session.hpp"
 #include "common/base/address.hpp"
 #include "common/base/result.hpp"
 
 namespace relevo::cli::cluster_admin {
 
+/// Fails if Corosync or Pacemaker runs on this host. The advice allows for a Corosync that another product needs.
+Status check_no_corosync();
 /// Connects to the local cluster, and replaces the usual connection errors by advice for users of `relevo vip`.
 Result<session::Session> open_cluster();
 /// Returns the local host name, as `hostname` prints it.
@@ -19,10 +22,7 @@ Result<session::Session> open_cluster();
 [[nodiscard]] bool has_cluster_config();
 /// Returns whether this host has no cluster yet, or an earlier create_cluster() was interrupted.
 [[nodiscard]] bool needs_setup();
-/// Returns this host's own IP address on the network of the virtual IP.
-/// Errors: not_found (no local subnet contains the address), invalid (the address is the host's own).
-Result<std::string> node_address_for(const Address& address);
-/// Creates and starts a one-node cluster on the network of `address`, or completes an interrupted attempt.
+/// Creates and starts a one-node cluster for the virtual IP `address`, or completes an interrupted attempt.
 /// `node_address` replaces the result of node_address_for(). Errors: those of that function and of relevo-hostd.
 Status create_cluster(const Address& address, const std::string& node_address = {});
 /// Destroys the cluster that create_cluster() created. Used if the first virtual IP cannot be added. Errors are

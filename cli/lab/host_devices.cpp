@@ -85,12 +85,13 @@ Status mount_private_devices() {
   return {};
 }
 
-Status mount_private_watchdog_class() {
-  const std::string path = "/sys/class/watchdog";
-  if (io::file_exists(path)) return mount_empty_directory(path);
-  // The directory would appear if the machine loaded a watchdog driver later.
+Status mount_private_device_classes() {
   if (auto done = copy_without_watchdogs("/sys/class"); !done) return done;
-  return io::make_directories(path);
+  // With the DMI table of the machine, a lab on a cloud instance would count as a cloud.
+  if (io::file_exists("/sys/class/dmi"))
+    if (auto done = mount_empty_directory("/sys/class/dmi"); !done) return done;
+  if (auto done = io::make_directories("/sys/class/dmi/id", 0755); !done) return done;
+  return io::make_directories("/sys/class/watchdog", 0755);
 }
 
 Status create_disk_nodes(const std::vector<dev_t>& devices) {

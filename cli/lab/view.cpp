@@ -132,7 +132,7 @@ Status build_view(const Lab& lab, const Host& host) {
   if (auto done = mount_fresh("/dev/shm", "mode=1777"); !done) return done;
   if (auto done = mount_kernel_views(); !done) return done;
   if (auto done = mount_private_devices(); !done) return done;
-  if (auto done = mount_private_watchdog_class(); !done) return done;
+  if (auto done = mount_private_device_classes(); !done) return done;
   mask_kernel_buttons();
   // Last, since the disk itself lies below /run.
   if (auto done = mount_fresh("/run", "mode=0755"); !done) return done;

@@ -82,9 +82,9 @@ Result<FencingChoice> parse_fencing_choice(const std::string& value) {
                     "--fencing");
 }
 
-Status create_with_fencing(const io::Root& root, const std::string& text, FencingChoice choice,
-                           const std::function<Status(const std::string& text)>& create) {
-  const auto config = config::parse_cluster_config(text, "cluster.conf");
+Status create_with_fencing(const io::Root& root, const std::string& text, const std::string& watchdog_text,
+                           FencingChoice choice, const std::function<Status(const std::string& text)>& create) {
+  const auto config = config::parse_cluster_config(watchdog_text, "cluster.conf");
   if (!config) return pass(config.error());
   if (choice == FencingChoice::none || (choice == FencingChoice::automatic && !has_three_votes(*config)))
     return create(text);
@@ -99,7 +99,7 @@ Status create_with_fencing(const io::Root& root, const std::string& text, Fencin
   }
   if (const auto current = sbd::read_config(root); current && !current->devices.empty())
     print_warning(msg::sbd_command::devices_dropped(join(current->devices, ", ")));
-  const auto create_enabled = [&] { return config::set_watchdog_fencing(text, true).and_then(create); };
+  const auto create_enabled = [&] { return config::set_watchdog_fencing(watchdog_text, true).and_then(create); };
   if (auto created = change_nodes(root, file_changes(changes, *reports), create_enabled); !created) return created;
   print_expected_timing(*config, *reports);
   for (const auto& warning : warnings_about(*config, cib::Document(), *reports)) print_warning(warning);

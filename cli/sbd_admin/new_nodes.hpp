@@ -18,8 +18,9 @@ Result<FencingChoice> parse_fencing_choice(const std::string& value);
 ///
 /// `automatic` enables watchdog fencing if there are at least three votes and every node has a free watchdog. An
 /// explicit choice that is not possible is an error, and `create` is then not called.
-Status create_with_fencing(const io::Root& root, const std::string& text, FencingChoice choice,
-                           const std::function<Status(const std::string& text)>& create);
+/// With watchdog fencing, `watchdog_text` replaces `text`. It can have longer timers.
+Status create_with_fencing(const io::Root& root, const std::string& text, const std::string& watchdog_text,
+                           FencingChoice choice, const std::function<Status(const std::string& text)>& create);
 
 /// A node that is about to join.
 struct JoiningNode {

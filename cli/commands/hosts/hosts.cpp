@@ -7,6 +7,7 @@
 #include <array>
 #include <cstdio>
 
+#include "cli/cluster_admin/cloud.hpp"
 #include "cli/cluster_admin/config_target.hpp"
 #include "cli/cluster_admin/host_names.hpp"
 #include "cli/cluster_admin/membership_check.hpp"
@@ -255,10 +256,14 @@ int setup(const Arguments& args) {
   if (auto valid = config::parse_cluster_config(text, msg::hosts::configuration().text()); !valid)
     return hostd::client::print_errors(valid.error());
   cluster_admin::warn_about_ignored_options("", text);
-  const auto done = sbd_admin::create_with_fencing(root, text, *fencing, [&](const std::string& final_text) {
+  const auto create = [&](const std::string& final_text) {
     const auto created = hostd::client::request(root, ops.set_up, {names, final_text, args.has("force")});
+    if (created) cluster_admin::print_cloud_timers(root, final_text);
     return created ? Status() : pass(created.error());
-  });
+  };
+  const auto done =
+      sbd_admin::create_with_fencing(root, cluster_admin::with_cloud_timers(root, text, false),
+                                     cluster_admin::with_cloud_timers(root, text, true), *fencing, create);
   if (!done) return hostd::client::print_errors(done.error());
   if (cluster->transport != "knet")
     say("Note: Relevo always encrypts cluster traffic, even with 'transport {}'.", cluster->transport);

@@ -5,6 +5,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "cli/cluster_admin/cloud.hpp"
 #include "cli/cluster_admin/service_procedure.hpp"
 #include "cli/cluster_admin/vip_cluster.hpp"
 #include "cli/commands/service/node_checks.hpp"
@@ -21,6 +22,7 @@
 #include "common/message/codes/service_update.hpp"
 #include "common/message/codes/vip_command.hpp"
 #include "resmgr/client/protocol.hpp"
+#include "resmgr/edit/virtual_addresses.hpp"
 
 namespace relevo::cli::service_command {
 namespace {
@@ -94,6 +96,13 @@ int configure(const Arguments& args, service::Request request) {
 
   auto session = cluster_admin::open_cluster();
   if (!session) return print_error(session.error());
+  const auto existing = edit::virtual_addresses(session->document());
+  for (const auto* addresses : {&request.vips, &request.add_vips})
+    for (const auto& typed : *addresses) {
+      const auto ip = parse_ip(typed.substr(0, typed.find('/')));
+      if (!ip || std::ranges::any_of(existing, [&](const auto& one) { return parse_ip(one) == ip; })) continue;
+      if (const auto usable = cluster_admin::check_plain_address(typed); !usable) return print_error(usable.error());
+    }
   return cluster_admin::update_service(*session, request.service, request, requested_mode(args));
 }
 

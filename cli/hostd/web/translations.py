@@ -21,6 +21,7 @@ SELECTION = {
               element_exists id_not_found""",
     "client": "invalid_byte",
     "clone_request": "* !constraint_*",
+    "cloud": "timers_short fix_timers",
     "container": "*",
     "controller": "* !connected !invalid_ancestry_* !leases_resumed !node_list_changed",
     "doctor": "*",
