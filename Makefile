@@ -49,12 +49,18 @@ RUN_TESTS = python3 -B tests/support/run_tests.py --jobs $(JOBS) $(if $(LABS),--
   $(if $(ALLOWED_SKIPS),--allowed-skips $(ALLOWED_SKIPS))
 
 .PHONY: all build programs demo test quick soak test-list test-services test-sanitizers build-sanitizers check-platforms install \
-  uninstall deb dist repo chaos web-packages web-check bench lint format verify clean help check-deps $(DEPS_TARGETS)
+  uninstall deb dist repo chaos web-packages web-check bench lint format verify clean help check-deps deps-moto $(DEPS_TARGETS)
 
 all: build
 
 $(DEPS_TARGETS):
 	@$(DEPENDENCIES) install $@ $(GROUPS_$@)
+
+# The test of the AWS hook needs the simulator moto, which Debian 12 does not have.
+deps-moto:
+	@command -v moto_server >/dev/null || [ -x build/moto/bin/moto_server ] || { \
+	  command -v micromamba >/dev/null || { echo "Cannot install moto: micromamba is missing. Install micromamba, or the package python3-moto." >&2; exit 1; }; \
+	  micromamba create --yes --quiet --prefix $(CURDIR)/build/moto --override-channels --channel conda-forge moto=5; }
 
 check-deps:
 	@$(DEPENDENCIES) check deps build
@@ -90,7 +96,7 @@ test-list: check-deps
 	@$(RUN_TESTS) build/$(PRESET) --list
 
 soak: deps-soak
-	-@$(MAKE) --no-print-directory web-packages
+	-@$(MAKE) --no-print-directory --keep-going web-packages deps-moto
 	@$(CONFIGURE_WITH_TESTS)
 	@$(NINJA) -C $(BUILD) -j$(JOBS)
 	@python3 -B tests/soak/soak.py $(BUILD) $(if $(SET),--set '$(SET)') $(if $(ONLY),--only '$(ONLY)') $(if $(RESTART),--restart)
@@ -248,6 +254,7 @@ help:
 	@echo "  make deps-optional    Install the large packages that some tests need, such as a browser and PostgreSQL."
 	@echo "  make deps-services    Install the databases and agents that 'make test-services' needs."
 	@echo "  make deps-peers       Install Pacemaker, Corosync, pcs and keepalived for comparison tests and benchmarks."
+	@echo "  make deps-moto        Install the AWS simulator moto from conda-forge in build/moto. Needs micromamba."
 	@echo "  make deps-lint        Install the formatter and the linters."
 	@echo "  make deps-fuzz        Install the compiler for the fuzzers, and the model checker."
 	@echo "  make deps-soak        Install the dependencies of 'make soak'."

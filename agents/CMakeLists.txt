@@ -1,4 +1,5 @@
 # Agents are small programs that must answer in about a millisecond.
+add_subdirectory(hooks)
 add_subdirectory(lib)
 add_subdirectory(probes)
 add_subdirectory(tracker)

@@ -24,10 +24,10 @@ Summary:        High-availability cluster manager
 License:        Apache-2.0
 BuildRequires:  boost-devel >= 1.81, bzip2-devel, cmake >= 3.25, golang-github-evanw-esbuild, expected-devel, fmt-devel >= 9, gcc-c++ >= 12
 BuildRequires:  json-devel >= 3.11, libsodium-devel, ncurses-devel, ninja-build, openssl-devel >= 3, pam-devel
-BuildRequires:  audit-libs-devel, corosynclib-devel, libyaml-devel, pugixml-devel, python3, systemd-devel
+BuildRequires:  audit-libs-devel, corosynclib-devel, libcurl-devel, libyaml-devel, pugixml-devel, python3, systemd-devel
 Requires:       systemd
 Requires(post): systemd, coreutils, sed
-Recommends:     relevo-hostd, logrotate, nftables, (iproute or iproute2)
+Recommends:     relevo-hostd, logrotate, nftables, (iproute or iproute2), libcurl.so.4()(64bit), ca-certificates
 Suggests:       resource-agents, fence-agents
 
 %description

@@ -94,7 +94,7 @@ class CloudApi:
             def do_GET(self) -> None:
                 api._serve(self)
 
-            do_POST = do_PUT = do_GET
+            do_POST = do_GET
 
             def log_message(self, *_: Any) -> None:
                 pass
@@ -227,19 +227,21 @@ class CloudApi:
         return self._start_action(request, target, {item["ip"]: node})
 
     def _digitalocean(self, request: Request) -> Reply:
-        if request.path == "/v2/droplets":
+        if request.path.startswith("/v2/droplets"):
             droplets = [{"id": s.id, "name": s.name, "region": {"slug": "ams3"},
                          "networks": {"v4": [{"ip_address": s.public, "type": "public"}, {"ip_address": s.private, "type": "private"}]}}
                         for s in self.servers]
+            if request.path != "/v2/droplets":
+                return next(((200, {"droplet": d}) for d in droplets if request.path.endswith(f"/{d['id']}")), error(404))
             items, following = self._page(request, droplets, 200)
             links = {"pages": {"next": f"{self.endpoint}/v2/droplets?page={following}"}} if following else {}
             return 200, {"droplets": items, "links": links}
-        found = re.fullmatch(r"/v2/(reserved_ips|reserved_ipv6)/([^/]+)(/actions)?", request.path)
-        if not found or (address := found[2]) not in self.reserved:
+        found = re.fullmatch(r"/v2/reserved_ips/([^/]+)(/actions)?", request.path)
+        if not found or (address := found[1]) not in self.reserved:
             return error(404)
         locked, owner = address in self._running.values(), self._owner_id(address)
-        if not found[3]:
-            return 200, {found[1].rstrip("s"): {"ip": address, "locked": locked, "region": {"slug": "ams3"}, "droplet": owner and {"id": owner}}}
+        if not found[2]:
+            return 200, {"reserved_ip": {"ip": address, "locked": locked, "region": {"slug": "ams3"}, "droplet": owner and {"id": owner}}}
         if not (node := self._name(request.body.get("droplet_id"))):
             return error(404)
         if locked or node == self.owner(address):

@@ -1,0 +1,1 @@
+relevo_library(agents_hooks_providers PURE DEPS relevo_common_base nlohmann_json::nlohmann_json)

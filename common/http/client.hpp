@@ -1,0 +1,39 @@
+// A blocking HTTP client for the APIs of providers. It loads libcurl on first use.
+// The two cluster daemons must not use it.
+#pragma once
+
+#include <chrono>
+#include <cstddef>
+#include <map>
+#include <string>
+
+#include "common/base/result.hpp"
+
+namespace relevo::http {
+
+/// One request and its limits.
+struct Request {
+  std::string method = "GET";
+  std::string url;
+  std::map<std::string, std::string> headers;
+  std::string body;
+  std::chrono::milliseconds timeout{10'000};  ///< for the whole request
+  std::size_t reply_limit = 8U << 20;         ///< in bytes, for the headers and the body together
+  std::string ca_file;                        ///< empty: the certificates of the system
+  bool allow_plain_http = false;              ///< Set this only for a URL that the user gave.
+};
+
+/// A reply with any status. A server can echo a credential, so remove secrets from any part that you print.
+struct Reply {
+  int status = 0;
+  std::map<std::string, std::string> headers;  ///< The names are in lower case.
+  std::string body;
+};
+
+/// Sends a request. It follows no redirect, and uses the proxy variables of the environment.
+///
+/// After `unsupported` (no libcurl), `invalid` or `not_connected`, nothing was sent. After `timeout` or `failed`, the
+/// request may have been applied. An error contains no header value, and neither the password nor the query of the URL.
+Result<Reply> send(const Request& request);
+
+}  // namespace relevo::http
