@@ -30,3 +30,7 @@ add_tutorial_test(shared_storage shared-storage.md /usr/lib/ocf/resource.d/heart
   mkfs.ext4:e2fsprogs fuser:psmisc)
 add_tutorial_test(fencing fencing.md)
 add_tutorial_test(firewalls firewalls.md firewall-cmd:firewalld ufw:ufw nft:nftables /lib/systemd/systemd:systemd)
+
+add_test(NAME docs.tutorial.bgp COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/bgp.py)
+set_tests_properties(docs.tutorial.bgp PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 480 LABELS system
+  ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")
