@@ -1,1 +1,1 @@
-relevo_library(agents_probes SHELL DEPS relevo_agents_tracker relevo_common_base relevo_common_io)
+relevo_library(agents_probes SHELL DEPS relevo_agents_tracker relevo_common_base relevo_common_io relevo_common_script_scan)

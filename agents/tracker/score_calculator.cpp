@@ -144,9 +144,13 @@ bool ScoreCalculator::has_all_results(const Instance& instance) const {
 std::optional<ScoreCalculator::InstanceState> ScoreCalculator::instance_state(const std::string& name) const {
   const auto found =
       std::find_if(rules_.instances.begin(), rules_.instances.end(), [&](const auto& one) { return one.name == name; });
-  if (found == rules_.instances.end() || !has_all_results(*found)) return std::nullopt;
-  const auto value = score_of(*found);
-  return InstanceState{value.has_value(), value ? vip_score::priority_of(*value) : found->priority};
+  return found == rules_.instances.end() ? std::nullopt : instance_state(*found);
+}
+
+std::optional<ScoreCalculator::InstanceState> ScoreCalculator::instance_state(const Instance& instance) const {
+  if (!has_all_results(instance)) return std::nullopt;
+  const auto value = score_of(instance);
+  return InstanceState{value.has_value(), value ? vip_score::priority_of(*value) : instance.priority};
 }
 
 vip_score::AllReasons ScoreCalculator::reasons(std::int64_t now) {

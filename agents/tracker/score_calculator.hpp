@@ -52,6 +52,7 @@ class ScoreCalculator {
   };
   /// Returns nothing for an unknown instance, and until each check of the instance has a result.
   [[nodiscard]] std::optional<InstanceState> instance_state(const std::string& instance) const;
+  [[nodiscard]] std::optional<InstanceState> instance_state(const Instance& instance) const;
   /// Returns the checks that fail or change the priority, for display. Instances without such checks are omitted.
   /// `now` is in seconds since 1970.
   [[nodiscard]] vip_score::AllReasons reasons(std::int64_t now);

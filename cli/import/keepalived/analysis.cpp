@@ -6,6 +6,7 @@
 
 #include "cli/import/keepalived/services.hpp"
 #include "cli/import/keepalived/timers.hpp"
+#include "common/message/codes/import_checks.hpp"
 #include "common/message/codes/keepalived.hpp"
 
 namespace relevo::cli::keepalived {
@@ -185,6 +186,12 @@ void note_heartbeat_interval(const Service& service, Findings& findings) {
 void check_addresses(const Service& service, Findings& findings) {
   if (service.addresses.empty())
     findings.add(Kind::note, service.at, msg::keepalived::service_without_address(service.name));
+  // The tracker receives the addresses in one environment variable, which the kernel limits to 128 KiB.
+  constexpr std::size_t max_list_size = 120'000;
+  std::size_t list_size = 0;
+  for (const auto& address : service.addresses) list_size += address.identity().size() + 1;
+  if (list_size > max_list_size)
+    findings.add(Kind::error, service.at, msg::import_checks::too_many_addresses(service.name, max_list_size));
   std::vector<std::set<std::string>> own(service.instances.size());
   for (std::size_t i = 0; i < own.size(); ++i)
     for (const auto* instance : service.instances[i])

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <ctime>
+#include <future>
 #include <nlohmann/json.hpp>
 #include <set>
 
@@ -12,6 +13,7 @@
 #include "cli/import/keepalived/import_change.hpp"
 #include "cli/import/keepalived/preflight.hpp"
 #include "cli/import/keepalived/rollback.hpp"
+#include "cli/import/keepalived/script_inspection.hpp"
 #include "cli/import/keepalived/timers.hpp"
 #include "cli/reports/vip_status.hpp"
 #include "cli/session/address_conflicts.hpp"
@@ -21,6 +23,7 @@
 #include "cli/support/process.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/general.hpp"
+#include "common/message/codes/import_checks.hpp"
 #include "common/message/codes/keepalived.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/vip/checks.hpp"
@@ -92,8 +95,12 @@ Status check_take_over(const ImportPlan& plan, const Reports& reports) {
   for (const auto& server : plan.node_files) {
     if (!reports.contains(node_of(plan, server.name)))
       return fail(ErrorKind::invalid, msg::keepalived::takeover_node_offline(server.name));
-    if (const auto& missing = server.configuration.missing_include)
-      return fail(ErrorKind::invalid, msg::keepalived::takeover_include_missing(to_string(*missing)));
+    // An include may match no file, but only the node itself can confirm that.
+    const auto& report = reports.at(node_of(plan, server.name));
+    const auto& missing = server.configuration.missing_includes;
+    for (std::size_t i = 0; i < missing.size(); ++i)
+      if (!report.has_inspected || report.problems.contains(fmt::format("include:{}", i)))
+        return fail(ErrorKind::invalid, msg::keepalived::takeover_include_missing(to_string(missing[i].at)));
   }
   for (const auto& [server, report] : reports)
     if (has_broken_program(report)) return fail(ErrorKind::invalid, msg::keepalived::takeover_program_broken(server));
@@ -176,13 +183,58 @@ Status verify_take_over(session::Session& session, const ImportPlan& plan, const
 std::string address_in_use(session::Session& session, const ImportPlan& plan) {
   std::set<std::string> known;
   for (const auto& status : reports::vip_statuses(session)) known.insert(status.address);
-  const auto probe = session::address_checker("");
+  std::vector<Address> added;
   for (const auto& service : plan.services)
     for (const auto& address : service.addresses)
-      if (const auto ip = parse_ip(address.ip); ip && !known.contains(address.ip))
-        if (const auto facts = probe({*ip, "", std::nullopt}); !facts.responder_mac.empty())
-          return fmt::format("{} ({})", address.ip, facts.responder_mac);
+      if (const auto ip = parse_ip(address.ip); ip && !known.contains(address.ip)) added.push_back(*ip);
+  // The probe of a free address lasts until its timeout, so 1,000 probes in sequence would take over a minute.
+  constexpr std::size_t parallel_probes = 50;
+  const auto probe = session::address_checker("");
+  for (std::size_t first = 0; first < added.size(); first += parallel_probes) {
+    std::map<Address, std::future<edit::AddressProbeResult>> results;
+    for (auto i = first; i < std::min(first + parallel_probes, added.size()); ++i)
+      results[added[i]] = std::async(probe, edit::AddressRequest{added[i], "", std::nullopt});
+    for (auto& [ip, result] : results)
+      if (const auto mac = result.get().responder_mac; !mac.empty()) return fmt::format("{} ({})", ip_text(ip), mac);
+  }
   return {};
+}
+
+/// Prints the findings that the preflight checks have added to the plan.
+void print_findings(const std::vector<Finding>& findings, const ImportOptions& settings) {
+  if (settings.as_json) return;
+  for (const auto& finding : findings) {
+    const auto escape = [](std::string_view text) { return escape_control_characters(std::string(text)); };
+    const auto line = msg::general::context(to_string(finding.at), finding.message.map_verbatim(escape));
+    if (finding.kind == Finding::Kind::error)
+      (void)print_error(Error(line));
+    else
+      finding.kind == Finding::Kind::note ? print_line(line.text()) : print_warning(line);
+  }
+}
+
+/// Runs the preflight checks. Fails if a script on a node depends on keepalived.
+Result<Reports> inspect_nodes(Preflight& preflight, ImportPlan& plan, const ImportOptions& settings) {
+  auto reports = preflight.collect_reports();
+  if (!reports) return reports;
+  const auto findings = reported_script_findings(plan, *reports);
+  plan.findings.add(findings);
+  print_findings(findings.list(), settings);
+  if (findings.has_errors()) return fail(ErrorKind::invalid, msg::import_checks::scripts_refused());
+  return reports;
+}
+
+/// Inspects the scripts of the other nodes for an import that changes nothing. They may have been edited, or their
+/// node may have joined after the last import.
+Status inspect_nodes_again(session::Session& session, ImportPlan& plan, const ImportOptions& settings) {
+  const auto has_remote_scripts = [&](const NodeFile& one) {
+    return one.node != session.snapshot().local_node && calls_script_files(plan, one);
+  };
+  if (!session.live() || !session.snapshot().quorate || std::ranges::none_of(plan.node_files, has_remote_scripts))
+    return {};
+  Preflight preflight(session, plan);
+  const auto reports = inspect_nodes(preflight, plan, settings);
+  return reports ? Status{} : pass(reports.error());
 }
 
 /// Prints the error, and with --json also the plan. Returns the exit code.
@@ -217,6 +269,8 @@ int apply_import(session::Session& session, ImportPlan plan, const ImportOptions
   for (const auto& refusal : wanted.conflicts) (void)print_error({refusal, ErrorKind::invalid});
   if (!wanted.conflicts.empty()) return exit_failed;
   if (wanted.operations.empty() && !settings.take_over) {
+    if (const auto inspected = inspect_nodes_again(session, plan, settings); !inspected)
+      return fail_import(inspected.error(), plan, settings);
     const bool changed = session.live() && apply_heartbeat_interval(plan);
     return finish_import(plan, settings, changed, changed ? "Done." : no_change_message);
   }
@@ -242,17 +296,12 @@ int apply_import(session::Session& session, ImportPlan plan, const ImportOptions
   {
     // The destructor removes the temporary preflight resource at the end of this block.
     Preflight preflight(session, plan);
-    const auto reports = preflight.collect_reports();
+    const auto reports = inspect_nodes(preflight, plan, settings);
     if (!reports) return fail_import(reports.error(), plan, settings);
     before = *reports;
     std::vector<Finding> new_findings;
     plan = apply_preflight_results(std::move(plan), *reports, new_findings);
-    if (!settings.as_json)
-      for (const auto& finding : new_findings) {
-        const auto escape = [](std::string_view text) { return escape_control_characters(std::string(text)); };
-        const auto line = msg::general::context(to_string(finding.at), finding.message.map_verbatim(escape));
-        finding.kind == Finding::Kind::note ? print_line(line.text()) : print_warning(line);
-      }
+    print_findings(new_findings, settings);
     if (const auto forbidden = forbidden_program(plan, *reports); !forbidden.empty())
       return fail_import({msg::keepalived::nothing_changed(forbidden), ErrorKind::invalid}, plan, settings);
     stopped = nodes_running_keepalived(plan, *reports);

@@ -299,7 +299,7 @@ Configuration read_configuration(const std::string& file, ParsedConfig text) {
   ConfigurationBuilder builder(file);
   for (const auto& statement : text.statements) builder.add_statement(statement);
   auto out = builder.finish();
-  out.missing_include = text.missing_include;
+  out.missing_includes = text.missing_includes;
   out.balancing_config = load_balancing_config(text.statements);
   if (out.load_balancing)
     out.findings.add(Kind::note, *out.load_balancing,

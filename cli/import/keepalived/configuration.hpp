@@ -165,11 +165,11 @@ struct Configuration {
   std::map<std::string, InterfaceDelays> interface_delays;  ///< by interface
   std::string default_interface;
   std::string vmac_prefix = "vrrp";
-  std::optional<SourceLocation> missing_include;  ///< the first include of a file that does not exist
-  int version = 2;                                ///< the default VRRP version
-  int garp_count = 5, garp_refresh_count = 0;     ///< the defaults for instances
-  std::optional<SourceLocation> load_balancing;   ///< the first virtual_server, virtual_server_group or SSL block
-  std::string balancing_config;                   ///< the result of load_balancing_config()
+  std::vector<MissingInclude> missing_includes;
+  int version = 2;                               ///< the default VRRP version
+  int garp_count = 5, garp_refresh_count = 0;    ///< the defaults for instances
+  std::optional<SourceLocation> load_balancing;  ///< the first virtual_server, virtual_server_group or SSL block
+  std::string balancing_config;                  ///< the result of load_balancing_config()
   std::map<CheckId, Check> checks;
   std::vector<Instance> instances;
   std::vector<SyncGroup> groups;

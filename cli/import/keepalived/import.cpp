@@ -2,6 +2,7 @@
 // It creates a cluster if there is none, and passes the plan to apply_import().
 #include "cli/import/keepalived/import.hpp"
 
+#include <net/if.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -15,8 +16,10 @@
 #include "cli/hostd/settings/settings.hpp"
 #include "cli/import/keepalived/apply.hpp"
 #include "cli/import/keepalived/import_change.hpp"
+#include "cli/import/keepalived/node_address.hpp"
 #include "cli/import/keepalived/node_matching.hpp"
 #include "cli/import/keepalived/plan.hpp"
+#include "cli/import/keepalived/script_inspection.hpp"
 #include "cli/import/keepalived/timers.hpp"
 #include "cli/session/session.hpp"
 #include "cli/supervisor/preflight.hpp"
@@ -27,6 +30,7 @@
 #include "common/config/link_numbers.hpp"
 #include "common/io/file.hpp"
 #include "common/io/root.hpp"
+#include "common/message/codes/import_checks.hpp"
 #include "common/message/codes/keepalived.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/vip/priorities.hpp"
@@ -60,6 +64,7 @@ Configuration read_with(NodeFileReader& reader, const ConfigSource& source) {
   // A failed copy leaves an empty file. Importing it would remove every address from that node.
   if (text.statements.empty() && !text.findings.has_errors())
     text.findings.add(Finding::Kind::error, {source.path, 0}, msg::keepalived::file_empty());
+  for (auto& missing : text.missing_includes) missing.pattern = reader.in_system_directory(missing.pattern);
   return read_configuration(source.path, std::move(text));
 }
 
@@ -126,23 +131,26 @@ std::vector<Host> hosts_of(const session::Session& session) {
   return hosts;
 }
 
-/// Creates a one-node cluster on this host, on the network of the first virtual IP that is in a local subnet.
+/// Creates a one-node cluster on this host, on the network that keepalived uses.
 Status create_first_node(const ImportPlan& plan) {
   if (::geteuid() != 0) return fail(ErrorKind::permission, msg::keepalived::root_required());
+  if (std::ranges::none_of(plan.services, is_importable))
+    return fail(ErrorKind::not_found, msg::keepalived::no_addresses());
   const auto host = this_host();
-  const bool has_local_file =
-      std::any_of(plan.node_files.begin(), plan.node_files.end(),
-                  [&host](const NodeFile& server) { return server.name.substr(0, server.name.find('.')) == host; });
-  if (!has_local_file)
+  const auto local = std::find_if(plan.node_files.begin(), plan.node_files.end(), [&host](const NodeFile& server) {
+    return server.name.substr(0, server.name.find('.')) == host;
+  });
+  if (local == plan.node_files.end())
     return fail(ErrorKind::invalid,
                 msg::keepalived::no_file_for_local_host(host, plan.node_files.front().configuration.file));
-  Status created = fail(ErrorKind::not_found, msg::keepalived::no_addresses());
-  // not_found means that no local subnet contains the address, so the next address is tried.
-  for (const auto& service : plan.services)
-    for (const auto& address : service.addresses)
-      if (const auto ip = parse_ip(address.ip); ip && !created && created.error().kind == ErrorKind::not_found)
-        created = cluster_admin::create_cluster(*ip);
-  return created;
+  const auto addresses = net::addresses();
+  if (!addresses) return pass(addresses.error());
+  std::map<std::string, int> interfaces;
+  for (const auto& instance : local->configuration.instances)
+    interfaces[instance.interface] = static_cast<int>(::if_nametoindex(instance.interface.c_str()));
+  const auto own = select_node_address(plan, local->configuration, *addresses, interfaces);
+  if (!own) return fail(ErrorKind::not_found, msg::import_checks::no_node_address(local->configuration.file));
+  return cluster_admin::create_cluster(*own, ip_text(*own));
 }
 
 /// Returns the nodes of the plan that have not joined the cluster yet.
@@ -246,11 +254,15 @@ int import_keepalived(const Arguments& args) {
 
   auto plan =
       make_plan(std::move(servers), settings.checks_decide, session && session->live() && has_imported_timers());
+  const auto script_findings = plan.services.empty() ? Findings() : inspect_scripts(plan, sources);
+  plan.findings.add(script_findings);
+  plan.findings.add(check_node_addresses(plan));
   if (!settings.as_json)
     for (const auto& line : plan_lines(plan)) print_line(line);
   if (plan.findings.has_errors()) {
     if (settings.as_json) print_json(plan_json(plan, false));
-    return print_error(Error(msg::keepalived::files_have_errors()));
+    return print_error(Error(script_findings.has_errors() ? msg::import_checks::scripts_refused()
+                                                          : msg::keepalived::files_have_errors()));
   }
   if (plan.services.empty()) return finish_import(plan, settings, false, "The files contain no virtual IP to import.");
   if (settings.dry_run) return finish_import(plan, settings, false, "Nothing was changed.");
@@ -289,9 +301,7 @@ std::vector<Configuration> read_node_configs(const std::vector<ConfigSource>& so
   std::vector<Configuration> configurations;
   std::map<std::string, std::size_t> first_reader;
   for (std::size_t i = 0; i < sources.size(); ++i) {
-    auto others = sources;
-    others.erase(others.begin() + static_cast<std::ptrdiff_t>(i));
-    NodeFileReader reader(sources[i], others);
+    NodeFileReader reader(sources, i);
     auto& configuration = configurations.emplace_back(read_with(reader, sources[i]));
     for (const auto& file : std::set(reader.included().begin(), reader.included().end()))
       if (const auto [first, is_new] = first_reader.emplace(file, i); !is_new)

@@ -7,6 +7,7 @@
 #include "cli/support/glob.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/keepalived.hpp"
+#include "common/script_scan/scan.hpp"
 
 namespace relevo::cli::keepalived {
 namespace {
@@ -56,14 +57,15 @@ bool is_in_system_directory(const std::string& path) {
   return std::ranges::any_of(system_directories, [&](const char* one) { return real_path(one) == directory_of(path); });
 }
 
-NodeFileReader::NodeFileReader(const ConfigSource& source, const std::vector<ConfigSource>& others)
-    : source_(source), directory_(directory_of(source.path)), top_(directory_) {
+NodeFileReader::NodeFileReader(const std::vector<ConfigSource>& sources, std::size_t index)
+    : source_(sources[index]), directory_(directory_of(source_.path)), top_(directory_) {
   origins_.assign(system_directories.begin(), system_directories.end());
   if (directory_.string().ends_with(system_directories[1])) std::swap(origins_[0], origins_[1]);
   std::vector<Path> foreign;
-  foreign.reserve(origins_.size() + others.size());
+  foreign.reserve(origins_.size() + sources.size());
   for (const auto& origin : origins_) foreign.push_back(real_path(origin));
-  for (const auto& other : others) {
+  for (const auto& other : sources) {
+    if (&other == &sources[index]) continue;
     foreign.push_back(directory_of(other.path));
     is_shared_ |= foreign.back() == directory_;
     // The nodes of a cluster usually keep their files in the same place.
@@ -74,11 +76,12 @@ NodeFileReader::NodeFileReader(const ConfigSource& source, const std::vector<Con
                                [&](const Path& one) { return is_within(one, directory) || is_within(directory, one); });
   };
   while (top_.has_relative_path() && !has_foreign_files(top_.parent_path())) top_ = top_.parent_path();
+  directory_on_node_[source_.path] = source_.is_local ? directory_ : origins_.front();
 }
 
 Result<SourceFile> NodeFileReader::read_main() {
   auto file = read_source(source_.path);
-  if (file) file->directory = directory_on_node_[source_.path] = source_.is_local ? directory_ : origins_.front();
+  if (file) file->directory = directory_on_node_.at(source_.path);
   return file;
 }
 
@@ -109,6 +112,21 @@ std::vector<std::string> NodeFileReader::patterns_in_copy(const std::string& nam
     if (is_within(on_node, origin))
       patterns.insert(patterns.begin() + first_mirror, pattern_below(directory_, on_node.lexically_relative(origin)));
   return patterns;
+}
+
+std::vector<std::string> NodeFileReader::find_scripts(const std::string& pattern) const {
+  if (source_.is_local) return script_scan::regular_files(pattern);
+  for (const auto& in_copy : patterns_in_copy(pattern, source_.path)) {
+    auto paths = script_scan::regular_files(in_copy);
+    std::erase_if(paths, [this](const std::string& path) { return !is_in_copy(path); });
+    if (!paths.empty()) return paths;
+  }
+  return {};
+}
+
+std::string NodeFileReader::in_system_directory(const std::string& path) const {
+  if (!source_.is_local || !is_within(path, directory_)) return path;
+  return (origins_.front() / Path(path).lexically_relative(directory_)).string();
 }
 
 Result<std::vector<SourceFile>> NodeFileReader::read_included(const std::string& name, const std::string& from) {

@@ -27,13 +27,17 @@ struct ConfigSource {
 /// full paths, as in `node2/etc/keepalived`.
 class NodeFileReader {
  public:
-  /// `others` are the sources of the other nodes.
-  NodeFileReader(const ConfigSource& source, const std::vector<ConfigSource>& others);
+  /// Reads the files of the node `index`. `sources` has all nodes.
+  NodeFileReader(const std::vector<ConfigSource>& sources, std::size_t index);
 
   /// Reads the main file. Accepts only a regular file, because reading a pipe or a device might never finish.
   [[nodiscard]] Result<SourceFile> read_main();
   /// Reads the files that match the pattern `name`, as an Include function does.
   [[nodiscard]] Result<std::vector<SourceFile>> read_included(const std::string& name, const std::string& from);
+  /// Returns the files on this host that stand for an absolute path or pattern on the node.
+  [[nodiscard]] std::vector<std::string> find_scripts(const std::string& pattern) const;
+  /// Moves a path below the directory of the main file to /etc/keepalived. Even this host's main file can be a copy.
+  [[nodiscard]] std::string in_system_directory(const std::string& path) const;
   /// Returns the included files that were read, with symbolic links resolved.
   [[nodiscard]] const std::vector<std::string>& included() const { return included_; }
 

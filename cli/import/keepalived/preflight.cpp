@@ -7,6 +7,7 @@
 #include <ctime>
 
 #include "cli/import/keepalived/import_change.hpp"
+#include "cli/import/keepalived/script_inspection.hpp"
 #include "cli/session/resource_location.hpp"
 #include "cli/support/process.hpp"
 #include "common/base/text.hpp"
@@ -53,6 +54,14 @@ PreflightReport read_report(const std::string& text) {
   for (const auto& word : words(text)) {
     out.runs_keepalived = out.runs_keepalived || word == "running";
     out.is_enabled_at_boot = out.is_enabled_at_boot || word == "at-boot";
+    out.has_inspected = out.has_inspected || word == "inspected";
+    if (const auto fields = split(word, ':'); fields.size() >= 5 && fields[0] == "uses") {
+      const auto number = [&fields](std::size_t i) { return parse_uint(fields[i]).value_or(0); };
+      out.keepalived_uses.insert(
+          {number(1),
+           {join({fields.begin() + 4, fields.end()}, ":"), number(3), static_cast<script_scan::Action>(number(2))}});
+      continue;
+    }
     if (constexpr std::string_view holds = "holds:"; word.starts_with(holds))
       out.holds.insert(word.substr(holds.size()));
     if (const auto equals = word.find('='); equals != std::string::npos)
@@ -68,6 +77,10 @@ Preflight::Preflight(session::Session& session, const ImportPlan& plan)
   for (const auto& server : plan.node_files) {
     auto& pairs = by_node_[node_of(plan, server.name)] = tracker_parameters(plan, server.name);
     if (server.configuration.script_security) pairs.emplace_back("secure", "yes");
+    for (int i = 0; const auto& command : imported_commands(plan, server))
+      pairs.emplace_back(fmt::format("inspect-{}", i++), command.text);
+    for (int i = 0; const auto& missing : server.configuration.missing_includes)
+      pairs.emplace_back(fmt::format("include-{}", i++), missing.pattern);
   }
   for (auto& [node, pairs] : by_node_) pairs.emplace_back("scout", request_id_);
   // Catch Ctrl-C so that the destructor runs and removes the temporary clone.

@@ -10,6 +10,7 @@
 
 #include "cli/import/keepalived/plan.hpp"
 #include "cli/session/session.hpp"
+#include "common/script_scan/scan.hpp"
 #include "resmgr/edit/pairs.hpp"
 
 namespace relevo::cli::keepalived {
@@ -26,8 +27,11 @@ struct PreflightReport {
   bool is_enabled_at_boot = false;  ///< keepalived is enabled at boot
   std::set<std::string> holds;      ///< the instances that have an address on the node
   /// Problems, keyed by `KIND:NAME`. For example, `check:chk_http` maps to `missing`, and `nic:eth1` to `eth0.`.
-  /// The kinds are `check`, `script`, `nic` (a missing interface) and `open` (a program that others can modify).
+  /// The kinds are `check`, `script`, `nic` (a missing interface), `include` (by its index) and `open` (a program that
+  /// others can modify).
   std::map<std::string, std::string> problems;
+  bool has_inspected = false;  ///< the node has inspected its scripts and includes, which release 0.3.0 does not do
+  std::multimap<std::size_t, script_scan::KeepalivedUse> keepalived_uses;  ///< by index in imported_commands()
 };
 /// The reports of the online nodes, by node name.
 using Reports = std::map<std::string, PreflightReport>;

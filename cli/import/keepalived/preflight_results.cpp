@@ -5,6 +5,7 @@
 
 #include "cli/import/keepalived/import_change.hpp"
 #include "cli/import/keepalived/preflight.hpp"
+#include "cli/import/keepalived/script_inspection.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/keepalived.hpp"
 
@@ -154,6 +155,7 @@ ImportPlan apply_preflight_results(ImportPlan plan, const Reports& reports, Warn
       warn(new_findings, check_location(node_files, id), msg::keepalived::check_fails_on_all_nodes(id.name));
   // The services were derived from the configurations before these changes, so build the plan again.
   auto out = make_plan(std::move(node_files), plan.checks_decide, plan.had_fast_timers);
+  out.findings.add(reported_script_findings(out, reports));
   out.join_commands = std::move(plan.join_commands);
   for (const auto& finding : new_findings) out.findings.add(finding.kind, finding.at, finding.message);
   return out;

@@ -295,11 +295,13 @@ void Reader::read_included(const Statement& statement) {
     return error(statement.at, msg::keepalived::include_limit_exceeded());
   }
   const auto files = include_(statement.words[1], statement.at.file);
+  if (!files || files->empty())
+    out_.missing_includes.push_back(
+        {statement.at, (statement.words[1].starts_with('/') ? "" : directory_ + "/") + statement.words[1]});
   if (!files && files.error().kind == ErrorKind::not_found &&
       files.error().reason.is(msg::keepalived::include_not_copied)) {
     out_.findings.add(statement.words[0] == "include" ? Kind::warning : Kind::error, statement.at,
                       files.error().reason);
-    if (!out_.missing_include) out_.missing_include = statement.at;
     return;
   }
   if (!files) return error(statement.at, files.error().reason);
@@ -312,7 +314,6 @@ void Reader::read_included(const Statement& statement) {
     const bool has_wildcard = name.find_first_of("*?[") != std::string::npos;
     const bool is_required = keyword == "includea" || keyword == (has_wildcard ? "includew" : "includem");
     out_.findings.add(is_required ? Kind::error : Kind::warning, statement.at, msg::keepalived::file_missing(name));
-    if (!has_wildcard && !out_.missing_include) out_.missing_include = statement.at;
   }
   for (const auto& file : *files) {
     if (trim(file.text).empty())

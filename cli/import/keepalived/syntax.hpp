@@ -4,7 +4,6 @@
 
 #include <cstddef>
 #include <functional>
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -38,11 +37,17 @@ struct SourceFile {
 /// The error `include_not_copied` of the kind not_found counts as a missing file.
 using Include = std::function<Result<std::vector<SourceFile>>(const std::string& name, const std::string& from)>;
 
+/// An include that matches no file on this host.
+struct MissingInclude {
+  SourceLocation at;
+  std::string pattern;  ///< the path on the node, which may contain wildcards
+};
+
 /// The parsed files of one node.
 struct ParsedConfig {
   std::vector<Statement> statements;
   Findings findings;
-  std::optional<SourceLocation> missing_include;  ///< the first include whose files are missing
+  std::vector<MissingInclude> missing_includes;
 };
 
 /// Parses the configuration of one node. Syntax errors are recorded in the result's findings.

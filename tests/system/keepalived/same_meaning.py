@@ -73,9 +73,10 @@ def test() -> None:
 
         write(lab, "")
         lab.sh("nodo1", "sh", "-c", "echo 'include missing.conf' >> /tmp/nodo2.conf")
+        lab.sh("nodo2", "touch", "/etc/keepalived/missing.conf")
         refused = files.bring(lab, "nodo1=/tmp/nodo1.conf", "nodo2=/tmp/nodo2.conf", "--take-over")
         expect(refused.returncode == 1 and "the included file is missing" in refused.stderr and interface_with_address(lab, "nodo1") == "vrrp_ext",
-               f"a take-over with a missing include is refused: {refused.stderr}")
+               f"a take-over with an include that was not copied is refused: {refused.stderr}")
 
         lab.sh("nodo1", "env", "OCF_ROOT=/usr/lib/ocf", "OCF_RESOURCE_INSTANCE=vip-scout-1", "OCF_RESKEY_scout=1",
                f"{BIN}/../ocf/resource.d/relevo/tracker", "stop")

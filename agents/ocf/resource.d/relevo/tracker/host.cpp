@@ -27,19 +27,21 @@ std::string network_namespace_of(const std::string& process) {
 
 }  // namespace
 
-std::map<std::string, CreationTime> local_addresses(const std::vector<Instance>& instances) {
-  // Looking up the names costs a system call for each address, so it is done only where they are needed.
+std::optional<std::map<std::string, CreationTime>> local_addresses(const std::vector<Instance>& instances) {
   const bool with_interfaces = std::ranges::any_of(instances, [](const Instance& instance) {
     return std::ranges::any_of(instance.addresses, [](const auto& one) { return one != without_interface(one); });
   });
+  const auto all = net::addresses();
+  if (!all) return std::nullopt;
   std::map<std::string, CreationTime> out;
-  if (const auto all = net::addresses())
-    for (const auto& one : *all) {
-      out[ip_text(one.ip)] = one.created;
-      if (std::array<char, IF_NAMESIZE> name{};
-          with_interfaces && ::if_indextoname(static_cast<unsigned>(one.interface), name.data()) != nullptr)
-        out[ip_text(one.ip) + "%" + name.data()] = one.created;
-    }
+  std::map<int, std::array<char, IF_NAMESIZE>> names;
+  for (const auto& one : *all) {
+    out[ip_text(one.ip)] = one.created;
+    if (!with_interfaces) continue;
+    const auto [name, is_new] = names.try_emplace(one.interface);
+    if (is_new) (void)::if_indextoname(static_cast<unsigned>(one.interface), name->second.data());
+    out[ip_text(one.ip) + "%" + name->second.data()] = one.created;
+  }
   return out;
 }
 

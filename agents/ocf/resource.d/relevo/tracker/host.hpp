@@ -18,8 +18,9 @@ namespace relevo::agents::tracker {
 /// The creation time of an address or a state file. It changes if the object is removed and added again.
 using CreationTime = std::uint64_t;
 /// Returns the IP addresses that this host has now. If an instance names an address as `ADDRESS%INTERFACE`, the result
-/// also lists each address in that form.
-[[nodiscard]] std::map<std::string, CreationTime> local_addresses(const std::vector<Instance>& instances);
+/// also lists each address in that form. Returns nothing if the kernel gives no consistent list.
+[[nodiscard]] std::optional<std::map<std::string, CreationTime>> local_addresses(
+    const std::vector<Instance>& instances);
 /// Returns `fe80::1` for `fe80::1%eth0`.
 [[nodiscard]] inline std::string without_interface(const std::string& address) {
   return address.substr(0, address.find('%'));

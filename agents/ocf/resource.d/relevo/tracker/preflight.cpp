@@ -21,6 +21,7 @@
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/tracker.hpp"
+#include "common/script_scan/scan.hpp"
 #include "resmgr/model/ocf.hpp"
 
 namespace relevo::agents::tracker {
@@ -111,11 +112,44 @@ std::string interface_for(const std::vector<std::string>& addresses) {
   return {};
 }
 
-/// Returns whether this node has at least one address of the instance.
-bool has_address(const Instance& instance) {
-  const auto local = local_addresses({instance});
-  return std::any_of(instance.addresses.begin(), instance.addresses.end(),
-                     [&local](const std::string& address) { return local.contains(address); });
+/// Returns the instances of which this node has at least one address.
+std::vector<std::string> held_instances(const Rules& rules) {
+  const auto local = local_addresses(rules.instances);
+  // The list is unavailable while many addresses change. They must not count as released then.
+  const auto is_local = [&local](const std::string& address) { return !local || local->contains(address); };
+  std::vector<std::string> out;
+  for (const auto& instance : rules.instances)
+    if (std::ranges::any_of(instance.addresses, is_local)) out.push_back(instance.name);
+  return out;
+}
+
+/// Returns the `uses:` words of the report.
+std::string keepalived_uses(const Call& call) {
+  constexpr std::size_t max_size = 2000;  // limits the size of the node attribute
+  std::string out;
+  for (int i = 0; const auto command = call.parameter(fmt::format("inspect-{}", i)); ++i)
+    for (const auto& use : script_scan::scan_command(*command).uses)
+      if (out.size() < max_size)
+        out += fmt::format(" uses:{}:{}:{}:{}", i, static_cast<int>(use.action), use.line, join(words(use.file), "?"));
+  return out;
+}
+
+/// Returns whether an include matches a file. The import assumes that the main file is in /etc/keepalived, so the
+/// other default directory and that of `keepalived -f FILE` are also searched.
+bool include_matches(const std::string& pattern) {
+  constexpr std::string_view assumed = "/etc/keepalived/";
+  if (!script_scan::regular_files(pattern).empty()) return true;
+  if (!pattern.starts_with(assumed)) return false;
+  std::set<fs::path> directories = {"/usr/local/etc/keepalived"};
+  for (const auto pid : keepalived_processes(KeepalivedRole::addresses))
+    for (std::string previous; const auto& argument : command_line(fmt::format("/proc/{}", pid))) {
+      if (previous == "-f" || previous == "--use-file" || argument.starts_with("--use-file="))
+        directories.insert(fs::path(argument.substr(argument.find('=') + 1)).parent_path());
+      previous = argument;
+    }
+  return std::ranges::any_of(directories, [&](const fs::path& directory) {
+    return !script_scan::regular_files(directory / pattern.substr(assumed.size())).empty();
+  });
 }
 
 /// Returns the value of `vip-scout`. Checks are skipped after `max_preflight_time`, so that the probe does not time
@@ -127,8 +161,12 @@ std::string report(const Call& call, const Rules& rules) {
   };
   if (!keepalived_processes(KeepalivedRole::addresses).empty()) out += " running";
   if (starts_at_boot()) out += " at-boot";
-  for (const auto& instance : rules.instances)
-    if (has_address(instance)) out += " holds:" + instance.name;
+  for (const auto& instance : held_instances(rules)) out += " holds:" + instance;
+  out += " inspected";
+  // A check that depends on keepalived could stop it, so the inspection comes before any check runs.
+  if (const auto uses = keepalived_uses(call); !uses.empty()) return out + uses;
+  for (int i = 0; const auto pattern = call.parameter(fmt::format("include-{}", i)); ++i)
+    if (include_matches(*pattern)) add("include", std::to_string(i), "exists");
   const auto start_time = std::time(nullptr);
   for (const auto& [name, check] : rules.checks) {
     if (check.is_tracked_file || name.starts_with("interface-") ||
@@ -175,7 +213,7 @@ Answer run_preflight(const Call& call, const Rules& rules) {
 Answer stop_keepalived(const Call& call, const Rules& rules) {
   constexpr auto active_node_delay = std::chrono::milliseconds(800), stop_poll_interval = std::chrono::milliseconds(20);
   constexpr int max_polls = 1000;
-  const auto has_any = [&rules] { return std::any_of(rules.instances.begin(), rules.instances.end(), has_address); };
+  const auto has_any = [&rules] { return !held_instances(rules).empty(); };
   if (const auto saved = record_keepalived(call.state_folder()); !saved)
     return {model::ocf_error, saved.error().reason};
   // Disabling the unit takes time, so it is done before the addresses are released and the downtime begins.

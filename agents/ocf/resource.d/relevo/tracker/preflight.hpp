@@ -21,6 +21,9 @@ namespace relevo::agents::tracker {
 /// - `nic:NAME=OTHER.`: a tracked interface is missing. OTHER is the interface with the instance's subnet, if any.
 /// - `open:NAME=PATH`: a script runs as root, and other users can modify PATH. With the parameter `secure`, such a
 ///   check is not run.
+/// - `inspected`: the probe has examined the parameters `inspect-N` and `include-N`, which are numbered from 0.
+/// - `uses:N:ACTION:LINE:FILE`: the command `inspect-N` depends on keepalived. The probe then runs no check.
+/// - `include:N=exists`: the pattern `include-N` matches a file.
 ///
 /// With the parameter `restarts`, the probe first starts keepalived again. With `ends`, it publishes nothing and
 /// returns whether keepalived is running. The resource is disabled, so the cluster stops it where it is found running.

@@ -138,12 +138,10 @@ void TrackerProcess::start() {
   if (const auto saved_run = notify_state_.last_events().find(run_id_key);
       saved_run != notify_state_.last_events().end() && saved_run->second != env_.run_id)
     for (const auto& instance : all) notify(instance, notify_state_.stop(instance.name));
-  for (const auto& instance : all) {
+  for (const auto& instance : all)
     if (instance.addresses.empty()) (void)watcher_->watch_file(dummy_state_file(env_, instance));
-    if (has_any_notifications())
-      for (const auto& address : instance.addresses)
-        (void)watcher_->watch_file(net::claim_path(env_.state_dir, without_interface(address)));
-  }
+  // Each claim file is renamed into the same directory, so one watch reports them all.
+  if (has_any_notifications()) (void)watcher_->watch_file(net::claim_path(env_.state_dir, ""));
   step();
   schedule_republish();
 }
@@ -186,16 +184,24 @@ void TrackerProcess::run(const Check& check) {
 
 /// The addresses come from the kernel, so it does not matter which program added them. An instance without addresses
 /// is present if the state file of its Dummy resource exists.
-std::optional<CreationTime> TrackerProcess::acquired_at(const Instance& instance,
-                                                        const std::map<std::string, CreationTime>& addresses) const {
+std::optional<CreationTime> TrackerProcess::acquired_at(const Instance& instance) const {
   if (instance.addresses.empty()) return modification_time(dummy_state_file(env_, instance));
   CreationTime out = 0;
   for (const auto& address : instance.addresses) {
-    const auto found = addresses.find(address);
-    if (found == addresses.end()) return std::nullopt;
+    const auto found = addresses_.find(address);
+    if (found == addresses_.end()) return std::nullopt;
     out = std::max(out, found->second);
   }
   return out;
+}
+
+void TrackerProcess::read_addresses() {
+  auto addresses = local_addresses(calculator_.instances());
+  are_addresses_current_ = addresses.has_value();
+  if (addresses)
+    addresses_ = std::move(*addresses);
+  else
+    addresses_timer_.after(poll_interval, [this] { step(); });
 }
 
 /// Runs the checks that are due, publishes changed scores, reports state changes, and sets the timer for the next step.
@@ -203,8 +209,10 @@ void TrackerProcess::step() {
   const auto wall = std::chrono::system_clock::now().time_since_epoch();
   for (const auto* check : calculator_.start_due_checks(loop_.now(), wall - loop_.now().time_since_epoch()))
     run(*check);
-  const auto is_held = [this](const Instance& instance) {
-    return acquired_at(instance, local_addresses(calculator_.instances())).has_value();
+  bool has_read_addresses = false;
+  const auto is_held = [&](const Instance& instance) {
+    if (!std::exchange(has_read_addresses, true)) read_addresses();
+    return acquired_at(instance).has_value();
   };
   const auto changes = calculator_.changes(loop_.now(), is_held);
   for (const auto& [instance, score] : changes)
@@ -243,6 +251,7 @@ void TrackerProcess::schedule_republish() {
   republish_timer_.after(republish_interval, [this] {
     calculator_.reset_published();
     published_reasons_.reset();
+    are_addresses_current_ = false;
     on_watch_event();  // inotify does not report a file system that is mounted over a watched directory
     schedule_republish();
   });
@@ -284,33 +293,33 @@ void TrackerProcess::update_attribute(const std::string& name) {
 /// Returns whether, since the last call, another node has released all addresses of the instance while this node held
 /// them too. The resource manager writes a claim file for each such address after a split-brain.
 bool TrackerProcess::had_address_conflict(const Instance& instance) {
-  std::vector<CreationTime> claims;
-  claims.reserve(instance.addresses.size());
-  for (const auto& address : instance.addresses)
-    claims.push_back(modification_time(net::claim_path(env_.state_dir, without_interface(address))).value_or(0));
-  if (claims.empty()) return false;
-  const auto [oldest, newest] = std::minmax_element(claims.begin(), claims.end());
-  auto& seen = claim_times_.try_emplace(instance.name, *newest).first->second;
-  if (*oldest <= seen) return false;
-  seen = *newest;
-  return true;
+  const auto [seen, is_first] = claim_times_.try_emplace(instance.name, 0);
+  CreationTime newest = 0;
+  for (const auto& address : instance.addresses) {
+    const auto claim = modification_time(net::claim_path(env_.state_dir, without_interface(address))).value_or(0);
+    if (!is_first && claim <= seen->second) return false;
+    newest = std::max(newest, claim);
+  }
+  seen->second = newest;
+  return !is_first && newest != 0;
 }
 
 /// Determines the state of each instance on this node, and reports the changes.
 void TrackerProcess::report_state_changes() {
   if (!has_any_notifications()) return;
-  const auto addresses = local_addresses(calculator_.instances());
+  if (watcher_->take_network_change() || !are_addresses_current_) read_addresses();
+  if (!are_addresses_current_) return;
   for (const auto& instance : calculator_.instances()) {
-    const auto state = calculator_.instance_state(instance.name);
+    const auto state = calculator_.instance_state(instance);
     if (!state || (fifos_.empty() && !has_notifications(instance))) continue;
-    const auto acquired = acquired_at(instance, addresses);
+    const auto acquired = acquired_at(instance);
     const auto [seen, is_first] = acquired_times_.try_emplace(instance.name, acquired.value_or(0));
     // Another node held the addresses at the same time, or in between. Its notify scripts may have moved external
     // state to that node, so MASTER is reported again.
     const bool is_new = had_address_conflict(instance) || (acquired && !is_first && *acquired != seen->second);
     if (acquired) seen->second = *acquired;
     const bool has_some = std::any_of(instance.addresses.begin(), instance.addresses.end(),
-                                      [&](const std::string& one) { return addresses.contains(one); });
+                                      [&](const std::string& one) { return addresses_.contains(one); });
     const auto held = acquired ? Held::all : has_some ? Held::some : Held::none;
     notify(instance, notify_state_.update(instance.name, state->is_eligible, held, is_new));
   }
@@ -319,7 +328,7 @@ void TrackerProcess::report_state_changes() {
 /// Queues the scripts and mails for `events`, writes the events to the FIFOs, and saves the notification state.
 void TrackerProcess::notify(const Instance& instance, const std::vector<std::string>& events) {
   if (events.empty()) return;
-  const auto state = calculator_.instance_state(instance.name);
+  const auto state = calculator_.instance_state(instance);
   const auto priority = state ? state->priority : instance.priority;
   auto& queue = notify_queues_[instance.name];
   auto& mails = notify_queues_[mail_queue_key];
@@ -364,6 +373,7 @@ void TrackerProcess::cancel_checks() {
   timer_.cancel();
   republish_timer_.cancel();
   reasons_timer_.cancel();
+  addresses_timer_.cancel();
   running_.clear();
   async_checks_.clear();
 }

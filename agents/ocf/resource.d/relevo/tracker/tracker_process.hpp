@@ -49,8 +49,9 @@ class TrackerProcess {
   void delete_stale_attributes();
   void create_tracked_files(bool is_new_run);
   /// Returns when the instance's newest address was added. Returns nothing unless all its addresses are on this node.
-  [[nodiscard]] std::optional<CreationTime> acquired_at(const Instance& instance,
-                                                        const std::map<std::string, CreationTime>& addresses) const;
+  [[nodiscard]] std::optional<CreationTime> acquired_at(const Instance& instance) const;
+  /// Reads the host's addresses. If that fails, it keeps the previous ones and schedules another step.
+  void read_addresses();
   void step();
   void save_scores() const;
   void on_watch_event();
@@ -79,6 +80,10 @@ class TrackerProcess {
   std::map<std::string, std::unique_ptr<AsyncCheck>> async_checks_;  ///< connection and unit checks, by check
   std::map<std::string, std::string> processes_;                     ///< the last matching process, by check
   std::map<std::string, AttributeUpdate> updates_;                   ///< by attribute name
+
+  std::map<std::string, CreationTime> addresses_;  ///< the last result of local_addresses()
+  bool are_addresses_current_ = false;
+  io::Timer addresses_timer_{loop_};  ///< repeats a failed read_addresses()
 
   NotifyState notify_state_;
   std::map<std::string, CreationTime> acquired_times_, claim_times_;  ///< times of addresses and claims, by instance

@@ -2,6 +2,8 @@
 // Source: inotify(7), "Limitations and caveats"; rtnetlink(7).
 #include "agents/ocf/resource.d/relevo/tracker/watcher.hpp"
 
+#include <arpa/inet.h>
+#include <linux/filter.h>
 #include <linux/magic.h>
 #include <linux/rtnetlink.h>
 #include <sys/inotify.h>
@@ -12,6 +14,7 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
+#include <cstddef>
 #include <deque>
 #include <filesystem>
 #include <utility>
@@ -34,12 +37,39 @@ bool is_local(const fs::path& path) {
          std::find(local.begin(), local.end(), static_cast<long>(found.f_type)) != local.end();
 }
 
+/// Makes the kernel drop the events of lease renewals, so that they do not wake the process. A new address has equal
+/// creation and update times, and a renewed one does not. Without the filter, the tracker only does more work.
+void ignore_renewals(const io::Fd& socket) {
+  constexpr std::uint32_t times = sizeof(nlattr);
+  std::array<sock_filter, 14> code = {{
+      {BPF_LD | BPF_H | BPF_ABS, 0, 0, offsetof(nlmsghdr, nlmsg_type)},
+      {BPF_JMP | BPF_JEQ | BPF_K, 0, 11, htons(RTM_NEWADDR)},
+      // Find the attribute with the times.
+      {BPF_LD | BPF_IMM, 0, 0, sizeof(nlmsghdr) + sizeof(ifaddrmsg)},
+      {BPF_LDX | BPF_IMM, 0, 0, IFA_CACHEINFO},
+      {BPF_LD | BPF_B | BPF_ABS, 0, 0, static_cast<std::uint32_t>(SKF_AD_OFF + SKF_AD_NLATTR)},
+      {BPF_JMP | BPF_JEQ | BPF_K, 7, 0, 0},
+      {BPF_MISC | BPF_TAX, 0, 0, 0},
+      // Compare them.
+      {BPF_LD | BPF_IND, 0, 0, times + offsetof(ifa_cacheinfo, cstamp)},
+      {BPF_ST, 0, 0, 0},
+      {BPF_LD | BPF_IND, 0, 0, times + offsetof(ifa_cacheinfo, tstamp)},
+      {BPF_LDX | BPF_MEM, 0, 0, 0},
+      {BPF_JMP | BPF_JEQ | BPF_X, 1, 0, 0},
+      {BPF_RET | BPF_K, 0, 0, 0},           // drop
+      {BPF_RET | BPF_K, 0, 0, UINT32_MAX},  // deliver
+  }};
+  const sock_fprog program{code.size(), code.data()};
+  (void)::setsockopt(socket.get(), SOL_SOCKET, SO_ATTACH_FILTER, &program, sizeof program);
+}
+
 io::Fd network_socket(bool watch_addresses) {
   io::Fd fd(::socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC | SOCK_NONBLOCK, NETLINK_ROUTE));
   sockaddr_nl to{};
   to.nl_family = AF_NETLINK;
   to.nl_groups = RTMGRP_LINK | (watch_addresses ? RTMGRP_IPV4_IFADDR | RTMGRP_IPV6_IFADDR : 0);
   if (!fd.valid() || ::bind(fd.get(), reinterpret_cast<const sockaddr*>(&to), sizeof to) != 0) return {};
+  ignore_renewals(fd);
   return fd;
 }
 
@@ -67,6 +97,7 @@ void Watcher::wait(EventSource& source) {
       wait(source);
     else
       source.pause.after(debounce_delay, [this, &source] { wait(source); });
+    source.has_event = true;
     on_change_();
   });
 }

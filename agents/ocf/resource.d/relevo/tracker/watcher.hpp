@@ -7,6 +7,7 @@
 #include <memory>
 #include <set>
 #include <string>
+#include <utility>
 
 #include "common/io/fd.hpp"
 #include "common/io/loop.hpp"
@@ -18,7 +19,7 @@ namespace relevo::agents::tracker {
 class Watcher {
  public:
   /// `on_change` is called when a watched object may have changed. It is also called for unrelated changes.
-  /// `watch_addresses` adds address changes. It is optional because each lease renewal counts as such a change.
+  /// `watch_addresses` adds the addition and removal of addresses, but not the renewal of their lifetimes.
   Watcher(io::Loop& loop, bool watch_addresses, std::function<void()> on_change);
 
   /// Watches a file for creation, deletion, replacement and writes, even if its parent directories do not exist yet.
@@ -27,6 +28,8 @@ class Watcher {
   bool watch_file(const std::string& path);
   /// Returns whether changes of an interface's carrier are reported.
   [[nodiscard]] bool watches_carriers() const { return network_.ready != nullptr; }
+  /// Returns whether an interface or a watched address may have changed since the last call.
+  [[nodiscard]] bool take_network_change() { return std::exchange(network_.has_event, false) || !watches_carriers(); }
 
  private:
   /// One source of events: the inotify descriptor or the netlink socket.
@@ -35,6 +38,7 @@ class Watcher {
     std::unique_ptr<io::Readable> ready;
     io::Timer pause;
     Instant last_event{};  ///< the time of the last event
+    bool has_event = false;
   };
   void attach(EventSource& source, io::Fd fd);
   void wait(EventSource& source);

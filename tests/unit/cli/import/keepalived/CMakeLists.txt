@@ -1,1 +1,1 @@
-relevo_test(unit_keepalived PATHS SOURCES test_syntax.cpp test_import_change.cpp test_configuration.cpp test_files.cpp test_included_files.cpp test_balancing.cpp test_meaning.cpp DEPS relevo_agents_tracker relevo_cli_import_keepalived relevo_resmgr_edit)
+relevo_test(unit_keepalived PATHS SOURCES test_syntax.cpp test_import_change.cpp test_configuration.cpp test_files.cpp test_included_files.cpp test_balancing.cpp test_meaning.cpp test_node_address.cpp DEPS relevo_agents_tracker relevo_cli_import_keepalived relevo_resmgr_edit)

@@ -71,7 +71,8 @@ TEST_CASE("keepalived: a file of this host never replaces one that was not copie
     CHECK(read.findings.has_errors());
     CHECK(has_finding(read, msg::keepalived::include_not_copied));
   }
-  CHECK(files.read("include /nowhere/*.conf").missing_include);
+  CHECK(files.read("include /nowhere/*.conf").missing_includes.at(0).pattern == "/nowhere/*.conf");
+  CHECK(files.read("include conf.d/*").missing_includes.at(0).pattern == "/etc/keepalived/conf.d/*");
   std::filesystem::create_symlink(files.top / "n1/role.conf", files.top / "n2/role.conf");
   CHECK(has_finding(files.read("include role.conf"), msg::keepalived::include_leaves_copy));
 }

@@ -1,0 +1,1 @@
+relevo_library(common_script_scan SHELL DEPS relevo_common_base relevo_common_io)

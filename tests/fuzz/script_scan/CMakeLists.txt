@@ -1,0 +1,1 @@
+relevo_fuzz(script_scan SOURCES fuzz_script_scan.cpp DEPS relevo_common_script_scan)
