@@ -278,7 +278,10 @@ int import_keepalived(const Arguments& args) {
   }
   if (!session && session.error().kind == ErrorKind::permission && ::geteuid() != 0)
     return print_error({msg::keepalived::root_required(), ErrorKind::permission});
-  if (!session) return print_error(session.error());
+  if (!session) {
+    const auto alone = settings.target.file.empty() ? cluster_admin::check_no_corosync() : Status{};
+    return print_error(alone ? session.error() : Error{alone.error().reason, session.error().kind});
+  }
   // A user might run the import on each node with only that node's file. Each run would make the other nodes
   // ineligible for the addresses, so refuse it.
   if (const auto others = nodes_without_file(*session, plan); words.size() == 1 && !others.empty())
