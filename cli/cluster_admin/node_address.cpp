@@ -45,7 +45,7 @@ Address source_for(const char* destination) {
   return source;
 }
 
-/// The addresses of this host that are not known to be virtual IPs.
+/// The addresses and the default routes of this host.
 struct HostNetwork {
   std::vector<net::InterfaceAddress> addresses;
   std::vector<int> default_interfaces{};
@@ -95,14 +95,13 @@ Rank rank_of(const net::InterfaceAddress& own, const net::Link& link, const Addr
 
 }  // namespace
 
-Result<std::string> node_address_for(const Address& address, const std::vector<Address>& virtual_ips) {
+Result<std::string> node_address_for(const Address& address) {
   const auto all = net::addresses();
   const auto links = all ? net::links() : pass(all.error());
   if (!links) return pass(links.error());
   HostNetwork host{*all};
   for (const auto& own : *all)
     if (std::ranges::count(host.default_sources, own.ip) != 0) host.default_interfaces.push_back(own.interface);
-  std::erase_if(host.addresses, [&](const auto& own) { return std::ranges::count(virtual_ips, own.ip) != 0; });
   const auto first_in_subnet = std::ranges::find_if(
       host.addresses, [&](const auto& own) { return net::in_network(address, own.ip, own.prefix); });
   if (first_in_subnet != host.addresses.end() && first_in_subnet->ip == address)

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <string>
-#include <vector>
 
 #include "common/base/address.hpp"
 #include "common/base/result.hpp"
@@ -11,8 +10,7 @@ namespace relevo::cli::cluster_admin {
 
 /// Returns this host's own address for a cluster that manages the virtual IP `address`. The order of preference is a
 /// cloud's private network, the subnet of `address`, the source of the default route, and any other address.
-/// `virtual_ips` are never selected. This host may hold them already, as it does during an import.
 /// Errors: not_found (the host has no usable address), invalid (`address` is the host's own).
-Result<std::string> node_address_for(const Address& address, const std::vector<Address>& virtual_ips = {});
+Result<std::string> node_address_for(const Address& address);
 
 }  // namespace relevo::cli::cluster_admin

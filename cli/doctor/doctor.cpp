@@ -9,6 +9,7 @@
 #include "cli/doctor/local.hpp"
 #include "cli/doctor/parallel.hpp"
 #include "cli/hostd/client/client.hpp"
+#include "cli/support/dmi.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/doctor.hpp"
@@ -40,6 +41,7 @@ Input collect_input(const io::Root& root, const Selection& selection) {
   input.is_live = !cib.node.empty();
   input.config = hosts.config;
   input.membership = status::read_membership_settings(root);
+  input.cloud = local_cloud(root);
   input.now = io::local_now();
   if (input.is_live) input.conditions = status::conditions_of(cib.snapshot, root, input.now);
   if (input.cib && input.is_live)

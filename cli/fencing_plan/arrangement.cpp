@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/cloud.hpp"
 #include "common/message/codes/fencing_setup.hpp"
 
 namespace relevo::cli::fencing_plan {
@@ -28,6 +29,7 @@ bool can_use_watchdog(const Situation& situation, const Arrangement& arrangement
 
 /// Returns why the findings point to this type of device, or an empty string.
 std::string reason_for(const DeviceType& type, const Hosts& hosts) {
+  if (const auto* cloud = cloud_of(hosts)) return fmt::format("The cluster runs on {}.", cloud->title);
   const auto all_run_on = [&](Platform platform) {
     return std::ranges::all_of(hosts, [&](const auto& host) { return platform_of(host.second) == platform; });
   };
@@ -57,6 +59,12 @@ void add_watchdog_offers(const Situation& situation, std::vector<Offer>& offers)
   offers.push_back({with_arbiter, reason + ". A third machine decides which node continues after a split."});
 }
 
+UserMessage missing_agent(const DeviceType& type, const std::string& node) {
+  if (!type.is_cloud) return msg::fencing_setup::agent_missing(type.agent, node);
+  const auto missing = msg::cloud::agent_missing(type.agent, node);
+  return type.name == "hetzner" ? msg::cloud::hetzner_agent_version(missing) : missing;
+}
+
 }  // namespace
 
 std::vector<Offer> offers_for(const Situation& situation) {
@@ -67,8 +75,9 @@ std::vector<Offer> offers_for(const Situation& situation) {
   // whenever the device is unreachable, so it is used only on request.
   const bool has_fallback = common_watchdog(situation.hosts) == Watchdog::hardware && !situation.uses_watchdog &&
                             can_use_watchdog(situation, {});
-  if (situation.devices.empty())
-    for (const auto& type : device_types())
+  const auto* cloud = cloud_of(situation.hosts);
+  for (const auto& type : device_types())
+    if (situation.devices.empty() && (cloud == nullptr ? !type.is_cloud : type.name == cloud->name))
       offers.push_back({{.device = &type, .watchdog = has_fallback}, reason_for(type, situation.hosts)});
   add_watchdog_offers(situation, offers);
   std::ranges::stable_partition(offers, [](const Offer& offer) { return !offer.reason.empty(); });
@@ -86,7 +95,7 @@ Status check_arrangement(const Situation& situation, const Arrangement& arrangem
   const auto needed = arrangement.softdog ? Watchdog::softdog_available : Watchdog::best_effort;
   for (const auto& [node, host] : situation.hosts) {
     if (arrangement.device != nullptr && std::ranges::count(host.agents, arrangement.device->agent) == 0)
-      return fail(text::agent_missing(arrangement.device->agent, node));
+      return fail(missing_agent(*arrangement.device, node));
     if (!arrangement.watchdog || situation.uses_watchdog || host.watchdog >= needed) continue;
     if (!host.watchdog_problem.empty()) return fail(text::watchdog_unusable(node, host.watchdog_problem));
     return fail(host.watchdog == Watchdog::none ? text::watchdog_missing(node) : text::softdog_needed(node));
@@ -101,8 +110,11 @@ bool has_fence_race(const Situation& situation, const Arrangement& arrangement) 
 std::vector<UserMessage> limits_of(const Situation& situation, const Arrangement& arrangement) {
   std::vector<UserMessage> limits;
   if (arrangement.device != nullptr && !arrangement.watchdog && !situation.uses_watchdog)
-    limits.push_back(arrangement.device->is_hypervisor ? msg::fencing_setup::hypervisor_limit()
-                                                       : msg::fencing_setup::bmc_limit());
+    limits.push_back(arrangement.device->is_cloud        ? msg::cloud::api_limit()
+                     : arrangement.device->is_hypervisor ? msg::fencing_setup::hypervisor_limit()
+                                                         : msg::fencing_setup::bmc_limit());
+  if (arrangement.device != nullptr && arrangement.device->is_cloud && has_fence_race(situation, arrangement))
+    limits.push_back(msg::cloud::arbiter_recommended());
   if (situation.config.nodes.size() == 2 && situation.config.quorum.auto_tie_breaker && !arrangement.arbiter)
     limits.push_back(msg::fencing_setup::tie_breaker_limit());
   return limits;

@@ -24,10 +24,18 @@ struct DeviceType {
   bool is_hypervisor = false;     ///< the device controls several virtual machines
   bool uses_tls = false;
   bool uses_ssh = false;
-  edit::Pairs parameters{};  ///< defaults, which `--option` can replace
+  edit::Pairs parameters{};                      ///< defaults, which `--option` can replace
+  bool is_cloud = false;                         ///< the agent calls a provider's API, and needs no address
+  std::string_view user_parameter = "username";  ///< empty if the agent takes no user
 };
 
+/// How long a cloud's agent may take to fence a node.
+inline constexpr std::chrono::seconds cloud_fence_timeout{600};
+
 [[nodiscard]] std::span<const DeviceType> device_types();
+
+/// Returns whether the agent is that of a cloud in device_types().
+[[nodiscard]] bool is_cloud_agent(std::string_view agent);
 
 /// Errors: invalid, with the known names.
 Result<const DeviceType*> find_device_type(std::string_view name);
@@ -60,6 +68,14 @@ struct Devices {
 
 /// Returns whether the installed agent has the parameter.
 [[nodiscard]] bool has_parameter(const Devices& devices, std::string_view name);
+
+/// Returns the parameter of the installed agent that takes the password, key or token.
+[[nodiscard]] std::string password_parameter(const Devices& devices);
+/// Returns the same for a configured device.
+[[nodiscard]] std::string password_parameter(const DeviceType& type, const edit::Pairs& parameters);
+
+/// Returns the name by which a cloud's agent selects the node, or an empty string if the agent must list the machines.
+[[nodiscard]] std::string cloud_machine(const DeviceType& type, const std::string& node, const Host& host);
 
 /// Returns the parameters of a node's device, with the password in plain text.
 /// Omits the defaults that the installed agent does not have.

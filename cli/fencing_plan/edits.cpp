@@ -32,7 +32,7 @@ using edit::Draft;
 using edit::EditResult;
 
 /// The head start of the preferred node. It must cover the login to a device and the power-off.
-constexpr Duration race_delay = 10s;
+Duration race_delay(std::string_view agent) { return is_cloud_agent(agent) ? 60s : 10s; }
 
 std::map<std::string, fencer::FencingLevels> levels_in(const cib::Document& document, WallTime now) {
   return doctor::levels_by_node(document, scheduler::read_cluster_state(document, now));
@@ -70,10 +70,11 @@ void write_device(const edit::EditContext& context, const DeviceChange& change, 
              : xml::child(draft.section("resources"), "primitive", id);
   xml::set_attribute(primitive, "type", agent.type);
   auto parameters = device_parameters(change.devices, access);
+  const auto secret = password_parameter(change.devices);
   const auto encrypted = access.password.empty() ? Result<std::string>("") : change.encrypt(primitive, access.password);
   if (!encrypted) return result.add_error(encrypted.error().reason);
   if (!access.password.empty())
-    parameters = edit::merged_pairs(parameters, {{"password", std::string(model::secret_placeholder)}});
+    parameters = edit::merged_pairs(parameters, {{secret, std::string(model::secret_placeholder)}});
   edit::check_parameters(context, id, agent, change.devices.metadata, parameters, true, result);
   if (!is_new)
     for (const auto& [name, value] : old->parameters)
@@ -85,8 +86,11 @@ void write_device(const edit::EditContext& context, const DeviceChange& change, 
     edit::add_block(draft, primitive, "meta_attributes", {{"failure-timeout", "10min"}});
     edit::write_operation(draft, primitive, {"monitor", {{"interval", "60s"}}}, true);
   }
-  edit::update_block(draft, primitive, "meta_attributes",
-                     {{fmt::format("{}password", model::secret_attribute_prefix), *encrypted}});
+  const std::string prefix(model::secret_attribute_prefix);
+  edit::Pairs stored{{prefix + secret, *encrypted}};
+  if (const auto previous = is_new ? secret : password_parameter(*old->type, old->parameters); previous != secret)
+    stored.emplace_back(prefix + previous, "");
+  edit::update_block(draft, primitive, "meta_attributes", stored);
 }
 
 std::string location_id(const std::string& device) { return device + "-on-other-node"; }
@@ -133,7 +137,8 @@ void delay_fencing_of(const std::string& node, Draft& draft, WallTime now, EditR
   // A delay by priority must still win. This one then decides only between nodes of equal priority.
   const auto by_priority =
       scheduler::read_cluster_state(draft.document(), now).options.duration("priority-fencing-delay");
-  const auto time = by_priority > 0s ? std::clamp<Duration>(by_priority / 2, 1s, race_delay) : race_delay;
+  const auto longest = race_delay(device.type);
+  const auto time = by_priority > 0s ? std::clamp<Duration>(by_priority / 2, 1s, longest) : longest;
   const auto delay = fmt::format("{}s", time / 1s);
   if (const auto primitive = edit::find_resource(draft.document(), device.id))
     edit::update_block(draft, *primitive, "instance_attributes",
@@ -210,7 +215,7 @@ std::vector<std::string> delayed_devices(const cib::Document& document) {
   std::vector<std::string> ids;
   for (const auto& device : existing_devices(document))
     if (parse_duration(configured_delay(xml::child(document.section("resources"), "primitive", device.id))) ==
-        race_delay)
+        race_delay(device.type->agent))
       ids.push_back(device.id);
   return ids;
 }

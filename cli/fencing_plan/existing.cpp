@@ -30,12 +30,12 @@ edit::Pairs shared_parameters(const DeviceType& type, const ExistingDevices& exi
   return shared.value_or(edit::Pairs{});
 }
 
-Access access_from(const std::string& node, const edit::Pairs& parameters) {
+Access access_from(const DeviceType& type, const std::string& node, const edit::Pairs& parameters) {
   const auto value = [&](std::string_view name) { return edit::value_or(parameters, name); };
   return {.node = node,
           .address = value("ip"),
-          .user = value("username"),
-          .password = value("password"),
+          .user = value(type.user_parameter),
+          .password = value(password_parameter(type, parameters)),
           .ssh_key = value("identity_file"),
           .machine = value("plug"),
           .system = value(model::redfish_system_parameter),
@@ -46,6 +46,8 @@ Access access_from(const std::string& node, const edit::Pairs& parameters) {
 void use_identity_of(const Host& host, const DeviceType& type, Access& access) {
   const bool has_uuid = access.machine.size() == host.uuid.size() && std::ranges::count(access.machine, '-') == 4;
   if (type.uses_ssh && has_uuid && !equals_ignoring_case(access.machine, host.uuid)) access.machine = host.uuid;
+  if (host.cloud != nullptr && host.cloud->name == type.name && !host.instance_id.empty())
+    access.machine = host.instance_id;
   // A host reports only the IPv4 address of its BMC.
   const bool is_ipv4 = parse_ip(access.address) && access.address.find(':') == std::string::npos;
   if (!type.is_hypervisor && is_ipv4 && !host.bmc_address.empty()) access.address = host.bmc_address;
@@ -65,9 +67,10 @@ ExistingDevices existing_devices(const cib::Document& document) {
         edit::merged_pairs(edit::configured_pairs(primitive, "instance_attributes"), {{"pcmk_delay_base", ""}});
     const auto has = [&](const char* name) { return !edit::value_or(parameters, name).empty(); };
     const auto node = edit::value_or(parameters, "pcmk_host_list");
+    const bool has_access =
+        type->is_cloud ? has("plug") : has("ip") && has("username") && (has("password") || has("identity_file"));
     if (!is_device_id_of(id, node) || fencer::entries_of(node, ",;").size() != 1 || has("pcmk_host_map") ||
-        !has("ip") || !has("username") || (!has("password") && !has("identity_file")) ||
-        edit::value_or(edit::configured_pairs(primitive, "meta_attributes"), "failure-timeout").empty())
+        !has_access || edit::value_or(edit::configured_pairs(primitive, "meta_attributes"), "failure-timeout").empty())
       continue;
     devices.push_back(
         {id, node, &*type, parameters,
@@ -96,10 +99,10 @@ std::vector<Access> known_access(const DeviceType& type, const ExistingDevices& 
     const auto device = std::ranges::find(existing, node, &ExistingDevice::node);
     if (device == existing.end()) {
       if (std::ranges::count(without_device, node) == 0) continue;
-      selected.push_back(access_from(node, shared_parameters(type, existing)));
+      selected.push_back(access_from(type, node, shared_parameters(type, existing)));
       selected.back().id = device_id(with_former_nodes, node);
     } else if (device->type == &type) {
-      selected.push_back(access_from(node, device->parameters));
+      selected.push_back(access_from(type, node, device->parameters));
       selected.back().id = device->id;
       use_identity_of(host, type, selected.back());
     } else {
@@ -123,8 +126,10 @@ std::set<std::string> nodes_that_keep_new_machine(const ExistingDevices& existin
   const auto has_same_machine = [&](const std::string& node, const Access& access) {
     const auto previous = std::ranges::find(existing, node, &ExistingDevice::node);
     return previous == existing.end() ||
-           std::ranges::none_of(differences(*previous, devices, access),
-                                [](const auto& name) { return name == "agent" || name == "ip" || name == "plug"; });
+           std::ranges::none_of(differences(*previous, devices, access), [](const auto& name) {
+             return name == "agent" || name == "ip" || name == "plug" || name == "project" || name == "zone" ||
+                    name == "resourceGroup" || name == "subscriptionId";
+           });
   };
   std::set<std::string> nodes;
   for (const auto& access : devices.nodes)

@@ -20,6 +20,12 @@ Platform platform_of(const Host& host) {
   return host.is_virtual ? Platform::other_hypervisor : Platform::physical;
 }
 
+const config::Cloud* cloud_of(const Hosts& hosts) {
+  for (const auto& [name, host] : hosts)
+    if (host.cloud != nullptr) return host.cloud;
+  return nullptr;
+}
+
 std::string bmc_address_in(std::string_view lan_settings) {
   for (const auto& line : split(lan_settings, '\n')) {
     const auto parts = split(line, ':');
@@ -53,7 +59,9 @@ std::string describe(const Host& host) {
   constexpr std::array watchdogs{"no watchdog", "no watchdog, but softdog can be loaded",
                                  "software or virtual watchdog", "hardware watchdog"};
   std::vector<std::string> parts{platforms.at(static_cast<std::size_t>(platform_of(host)))};
-  if (!host.has_bmc)
+  if (host.cloud != nullptr)
+    parts.front() = std::string(host.cloud->title) + " instance";
+  else if (!host.has_bmc)
     parts.emplace_back("no BMC");
   else
     parts.push_back(host.bmc_address.empty() ? "BMC at an unknown address" : "BMC at " + host.bmc_address);

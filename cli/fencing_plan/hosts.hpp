@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "common/config/cloud.hpp"
 #include "common/message/message.hpp"
 
 namespace relevo::cli::fencing_plan {
@@ -28,12 +29,17 @@ struct Host {
   UserMessage watchdog_problem{};                     ///< why an existing watchdog cannot be used
   std::map<std::string, std::uint64_t> free_disks{};  ///< the size in bytes, by path in /dev/disk/by-id
   std::vector<std::string> agents{};                  ///< the installed agents of device_types()
+  const config::Cloud* cloud = nullptr;
+  std::string instance_id{};  ///< the provider's ID of the host, if DMI has it
 };
 
 /// The findings by node name.
 using Hosts = std::map<std::string, Host>;
 
 [[nodiscard]] Platform platform_of(const Host& host);
+
+/// Returns the provider of the first host that reports one, or null. A host of an earlier release reports none.
+[[nodiscard]] const config::Cloud* cloud_of(const Hosts& hosts);
 
 /// Returns the address in the output of `ipmitool lan print`, or an empty string if the BMC has none.
 [[nodiscard]] std::string bmc_address_in(std::string_view lan_settings);

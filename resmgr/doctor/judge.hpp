@@ -4,6 +4,7 @@
 #include <string_view>
 
 #include "common/base/local_time.hpp"
+#include "common/config/cloud.hpp"
 #include "common/config/cluster_config.hpp"
 #include "resmgr/doctor/facts.hpp"
 #include "resmgr/explain/verify_safety.hpp"
@@ -38,6 +39,7 @@ struct Input {
   LocalTime now{{}, {}};
   std::vector<UserMessage> status_warnings{};        ///< the warnings that `relevo status` shows
   std::optional<forecast::Conditions> conditions{};  ///< absent unless the CIB is live
+  const config::Cloud* cloud = nullptr;              ///< the provider of the local host
 };
 
 /// Returns the problems of each selected check, or one PASS for it. An unreachable host is reported with any selection.

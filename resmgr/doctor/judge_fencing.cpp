@@ -1,7 +1,8 @@
-// The checks of the area `fencing`.
+// The checks of the area `fencing`, and of the timers that fencing needs in a cloud.
 #include <algorithm>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/cloud.hpp"
 #include "common/message/codes/doctor.hpp"
 #include "common/message/codes/takeover.hpp"
 #include "resmgr/doctor/areas.hpp"
@@ -50,12 +51,21 @@ void judge_devices(const Input& input, const std::string& target, const fencer::
       {"fencing.device", may_work ? Grade::warn : Grade::fail, target, "", evidence, msg::doctor::fix_device()});
 }
 
+void judge_cloud_timers(const Input& input, bool has_fencing, Findings& out) {
+  if (input.cloud == nullptr || !input.config) return;
+  const auto needed = has_fencing ? input.cloud->fencing_token : config::cloud_token;
+  if (const auto tolerated = config::tolerated_pause(input.config->totem, has_fencing); tolerated < needed)
+    out.push_back({"hosts.stalls", Grade::warn, "", "", msg::cloud::timers_short(input.cloud->title, to_ms(tolerated)),
+                   msg::cloud::fix_timers(to_ms(needed))});
+}
+
 }  // namespace
 
 void judge_fencing(const Input& input, const scheduler::ClusterState& cluster, Findings& out) {
   namespace text = msg::doctor;
   const auto levels = levels_by_node(*input.cib, cluster);
   if (levels.size() == 1) return;
+  judge_cloud_timers(input, cluster.can_fence, out);
   if (!cluster.can_fence)
     for (const auto index : cluster.resources.indexes())
       if (needs_exclusive_access(cluster, index))

@@ -114,11 +114,13 @@ CommandTable commands() {
                     "  relevo fencing setup\n"
                     "  relevo fencing setup --device ipmi --user admin --password-file /root/bmc --yes\n"
                     "  relevo fencing setup --disk /dev/disk/by-id/wwn-0x5000 --test --yes",
-                    {{"--device TYPE", "Power off a failed node through ipmi, redfish, libvirt, proxmox or vmware"},
+                    {{"--device TYPE",
+                      "Power off a failed node through ipmi, redfish, libvirt, proxmox, vmware, aws, azure, google, "
+                      "hetzner or openstack"},
                      repeatable_option("--address [NODE=]HOST", "Reach the BMC or hypervisor at HOST"),
-                     repeatable_option("--user [NODE=]NAME", "Log in to the BMC or hypervisor as NAME"),
+                     repeatable_option("--user [NODE=]NAME", "Log in to the BMC, hypervisor or cloud as NAME"),
                      repeatable_option("--password-file [NODE=]FILE",
-                                       "Read the password from FILE, or from standard input with -"),
+                                       "Read the password or API key from FILE, or from standard input with -"),
                      {"--ssh-key FILE", "Log in to libvirt's host with this private key, which every node must have"},
                      repeatable_option("--vm NODE=NAME", "Name the virtual machine of a node (for Proxmox, its ID)"),
                      {"--insecure", "Do not verify the TLS certificate of the BMC or hypervisor"},

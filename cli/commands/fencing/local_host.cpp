@@ -13,6 +13,7 @@
 #include "cli/sbd_admin/cluster.hpp"
 #include "cli/sbd_admin/node_report.hpp"
 #include "cli/sbd_admin/watchdogs.hpp"
+#include "cli/support/dmi.hpp"
 #include "cli/support/process.hpp"
 #include "common/base/text.hpp"
 #include "common/io/child.hpp"
@@ -91,12 +92,15 @@ void examine_watchdog(const io::Root& root, fencing_plan::Host& host) {
 }  // namespace
 
 fencing_plan::Host examine_local_host(const io::Root& root) {
-  const std::string dmi = "/sys/class/dmi/id/";
   fencing_plan::Host host;
-  for (const auto* name : {"sys_vendor", "product_name", "bios_vendor"})
-    host.firmware += first_line_of(dmi + name) + " ";
+  for (const auto* name : {"sys_vendor", "product_name", "bios_vendor"}) host.firmware += read_dmi(root, name) + " ";
   host.is_virtual = watchdog::is_virtual_machine(root);
-  host.uuid = first_line_of(dmi + "product_uuid");
+  host.uuid = read_dmi(root, "product_uuid");
+  host.cloud = local_cloud(root);
+  if (host.cloud != nullptr && !host.cloud->instance_id_file.empty())
+    host.instance_id = to_lower(read_dmi(root, host.cloud->instance_id_file));
+  // Firmware fills an unused field with words such as "Not Specified".
+  if (host.instance_id.find(' ') != std::string::npos) host.instance_id.clear();
   // The firmware describes a BMC in a table of type 38, also if no IPMI driver is loaded.
   host.has_bmc = std::ranges::any_of(std::array{"/dev/ipmi0", "/sys/firmware/dmi/entries/38-0"}, io::file_exists);
   if (host.has_bmc) host.bmc_address = local_bmc_address();

@@ -5,6 +5,7 @@
 #include <array>
 
 #include "cli/commands/fencing/setup_requests.hpp"
+#include "cli/fencing_plan/devices.hpp"
 #include "cli/fencing_plan/edits.hpp"
 #include "cli/fencing_plan/reboot_check.hpp"
 #include "cli/sbd_admin/pause.hpp"
@@ -44,12 +45,13 @@ Status move_resources_off(session::Session& session, const std::string& node) {
 }
 
 Status fence_and_wait(const io::Root& root, session::Session& session, const std::string& node,
-                      const std::string& boot_id, bool tests_device) {
+                      const std::string& boot_id, bool tests_device, std::chrono::milliseconds timeout) {
   namespace text = msg::fencing_setup;
   say("Fencing {}.", node);
   const auto start = std::chrono::steady_clock::now();
   // A negative delay skips the delay that decides a fence race.
-  if (const auto fenced = session.client().fence({.node = node, .delay = -1ms, .client = "relevo"}); !fenced)
+  if (const auto fenced = session.client().fence({.node = node, .timeout = timeout, .delay = -1ms, .client = "relevo"});
+      !fenced)
     return fail(fenced.error().reason.find(msg::fencing::target_still_heard).empty()
                     ? text::fence_failed(node, fenced.error().reason)
                     : text::still_running(node));
@@ -103,7 +105,9 @@ Status test_by_reboot(const io::Root& root, const std::string& node) {
   print_on_interrupt(msg::fencing_setup::test_interrupted(node));
   // The watchdog would hide the failure of a device, because the fence succeeds with either.
   const bool tests_device = !levels.front().front().self_fencing;
-  const auto reboot = [&] { return fence_and_wait(root, *session, node, *boot_id, tests_device); };
+  const auto timeout =
+      fencing_plan::is_cloud_agent(levels.front().front().type) ? fencing_plan::cloud_fence_timeout : 0s;
+  const auto reboot = [&] { return fence_and_wait(root, *session, node, *boot_id, tests_device, timeout); };
   auto done = move_resources_off(*session, node);
   // The move can take minutes, in which the cluster may have lost its arbiter or another node.
   if (done) done = check_services();

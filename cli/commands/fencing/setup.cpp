@@ -10,6 +10,7 @@
 #include "cli/commands/fencing/reboot_test.hpp"
 #include "cli/commands/fencing/setup_requests.hpp"
 #include "cli/doctor/agents.hpp"
+#include "cli/fencing_plan/cloud.hpp"
 #include "cli/fencing_plan/edits.hpp"
 #include "cli/resource_admin/run_procedure.hpp"
 #include "cli/sbd_admin/checks.hpp"
@@ -23,6 +24,7 @@
 #include "common/base/text.hpp"
 #include "common/config/edit/quorum_device.hpp"
 #include "common/io/local_time.hpp"
+#include "common/message/codes/cloud.hpp"
 #include "common/message/codes/fencing_change.hpp"
 #include "common/message/codes/fencing_setup.hpp"
 #include "common/sbd/io/config_file.hpp"
@@ -51,6 +53,8 @@ class Setup {
     for (const auto check : {&Setup::examine, &Setup::keep_existing, &Setup::plan_delays, &Setup::check_new_devices,
                              &Setup::check_new_disk})
       if (auto passed = (this->*check)(); !passed) return passed;
+    pauses_ = fencing_plan::plan_pause_protection(situation_, plan_.arrangement, cluster_.file.text, before_,
+                                                  io::local_now().at);
     print_plan();
     if (options_.plan) return {};
     if (auto confirmed = confirm(); !confirmed) return confirmed;
@@ -60,6 +64,7 @@ class Setup {
     };
     steps.add(part(&Setup::add_arbiter), part(&Setup::remove_arbiter));
     steps.add(part(&Setup::check_arbiter));
+    steps.add(part(&Setup::raise_token), part(&Setup::restore_token));
     steps.add(part(&Setup::try_devices));
     steps.add(part(&Setup::add_devices), part(&Setup::revert_devices));
     steps.add(part(&Setup::query_all_devices));
@@ -113,10 +118,11 @@ class Setup {
     situation_.nodes_without_device = fencing_plan::nodes_without_device(before_, io::local_now().at);
     for (auto& device : situation_.existing) {
       if (device.is_stale) std::erase(situation_.devices, device.id);
-      if (device.is_stale || !model::needs_decryption(edit::value_or(device.parameters, "password"))) continue;
-      const auto password = session::read_secret(root_, before_, device.id, "password");
+      const auto name = fencing_plan::password_parameter(*device.type, device.parameters);
+      if (device.is_stale || !model::needs_decryption(edit::value_or(device.parameters, name))) continue;
+      const auto password = session::read_secret(root_, before_, device.id, name);
       if (!password) print_warning(msg::fencing_change::password_unreadable(device.id, password.error().reason));
-      device.parameters = edit::merged_pairs(device.parameters, {{"password", password.value_or("")}});
+      device.parameters = edit::merged_pairs(device.parameters, {{name, password.value_or("")}});
     }
   }
 
@@ -185,8 +191,10 @@ class Setup {
       if (auto answered =
               doctor::query_fence_device(root_, query_of(plan_.devices, access), doctor::Clock::now() + 60s);
           !answered)
-        return fail(
-            msg::fencing_setup::device_unreachable(plan_.devices.type->agent, access.address, answered.error().reason));
+        return fail(plan_.devices.type->is_cloud
+                        ? msg::cloud::device_failed(plan_.devices.type->agent, access.machine, answered.error().reason)
+                        : msg::fencing_setup::device_unreachable(plan_.devices.type->agent, access.address,
+                                                                 answered.error().reason));
     }
     return {};
   }
@@ -202,7 +210,8 @@ class Setup {
   void print_plan() const {
     say("\n{}", fencing_plan::describe(situation_, plan_.arrangement));
     for (const auto& access : plan_.devices.nodes) {
-      say("  Device {} fences {} through {}{}.", access.id, access.node, access.address,
+      say("  Device {} fences {} through {}{}.", access.id, access.node,
+          plan_.devices.type->is_cloud ? std::string(plan_.devices.type->agent) : access.address,
           access.machine.empty() ? "" : ", as the virtual machine " + fencing_plan::describe_machine(access));
       if (const auto changes = changes_of(access)) say("    These settings change: {}.", join(*changes, ", "));
     }
@@ -219,6 +228,9 @@ class Setup {
     if (!plan_.preferred_node.empty())
       say("  If the nodes lose contact, {} continues, because the other node must wait before it fences.",
           plan_.preferred_node);
+    if (pauses_.token)
+      say("  The token timeout rises to {} ms, so that a paused instance is not fenced.", to_ms(*pauses_.token));
+    for (const auto& warning : pauses_.warnings) print_warning(warning);
     for (const auto& limit : fencing_plan::limits_of(situation_, plan_.arrangement)) print_warning(limit);
     for (const auto& warning : device_warnings_) print_warning(warning);
   }
@@ -266,9 +278,25 @@ class Setup {
     return text ? sbd_admin::reload_with(*now, text) : pass(text.error());
   }
 
+  /// An empty value removes the option.
+  Status set_token(const std::string& value) {
+    const auto now = sbd_admin::read_cluster(root_);
+    return now ? sbd_admin::reload_with(*now, config::set_options(now->file.text, "totem", {{"token", value}}))
+               : pass(now.error());
+  }
+
+  Status raise_token() { return pauses_.token ? set_token(std::to_string(to_ms(*pauses_.token))) : Status(); }
+
+  Status restore_token() {
+    if (!pauses_.token) return {};
+    const auto& before = cluster_.config.raw;
+    return set_token(before.contains("totem.token") ? before.at("totem.token") : "");
+  }
+
   fencing_plan::DeviceChange device_change() {
     const auto encrypt = [this](pugi::xml_node device, const std::string& password) {
-      return session::encrypt_secret(session_, root_, device, "password", password);
+      return session::encrypt_secret(session_, root_, device, fencing_plan::password_parameter(plan_.devices),
+                                     password);
     };
     return {plan_.devices, encrypt, plan_.preferred_node, obsolete_delays_};
   }
@@ -394,6 +422,10 @@ class Setup {
     auto current = cluster ? session_.refresh() : pass(cluster.error());
     if (!current) return current;
     say("\nFencing is enabled.");
+    if (fencing_plan::cloud_of(situation_.hosts) != nullptr &&
+        (plan_.arrangement.device != nullptr || !situation_.devices.empty()))
+      say("A takeover takes about {} s, plus any fence delay and the time to power the node off.",
+          config::tolerated_pause(cluster->config.totem, true) / 1s);
     if (cluster->live) sbd_admin::print_node_table(*cluster, session_.document());
     if (!watchdogs_.empty())
       for (const auto& warning : sbd_admin::warnings_about(cluster->config, session_.document(), watchdogs_))
@@ -417,6 +449,7 @@ class Setup {
   std::vector<std::string> disks_;  ///< the SBD disks that were in use at the start
   fencing_plan::Situation situation_;
   SetupPlan plan_;
+  fencing_plan::PauseProtection pauses_;
   std::vector<UserMessage> device_warnings_;
   std::vector<std::string> obsolete_delays_;
   std::set<std::string> tested_;  ///< the nodes that have passed the reboot test

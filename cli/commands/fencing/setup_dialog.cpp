@@ -13,6 +13,7 @@
 #include "cli/support/prompt.hpp"
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/cloud.hpp"
 #include "common/message/codes/doctor.hpp"
 #include "common/message/codes/fencing_change.hpp"
 #include "common/message/codes/fencing_setup.hpp"
@@ -113,6 +114,11 @@ std::string options_for(const Arrangement& arrangement) {
 
 Result<Arrangement> choose_offer(const Situation& situation, const SetupOptions& options) {
   const auto offers = fencing_plan::offers_for(situation);
+  if (const auto* cloud = fencing_plan::cloud_of(situation.hosts);
+      cloud != nullptr && !fencing_plan::find_device_type(cloud->name)) {
+    if (offers.empty()) return fail(msg::cloud::no_fencing(cloud->title));
+    say("{} has no fence agent.", cloud->title);
+  }
   const bool has_recommendation = !offers.front().reason.empty();
   say("\n{}", has_recommendation
                   ? "Relevo recommends the first of these arrangements. " + offers.front().reason
@@ -157,9 +163,9 @@ Result<Arrangement> select_arrangement(const Situation& situation, const SetupOp
 Status check_options_apply(const SetupOptions& options, const Situation& situation, const Arrangement& arrangement) {
   const auto* type = arrangement.device;
   const std::vector<std::pair<const char*, bool>> unused{
-      {"--address", !options.addresses.empty() && type == nullptr},
-      {"--user", !options.users.empty() && type == nullptr},
-      {"--password-file", !options.password_files.empty() && type == nullptr},
+      {"--address", !options.addresses.empty() && (type == nullptr || type->is_cloud)},
+      {"--user", !options.users.empty() && (type == nullptr || type->user_parameter.empty())},
+      {"--password-file", !options.password_files.empty() && (type == nullptr || type->name == "google")},
       {"--option", !options.agent_options.empty() && type == nullptr},
       {"--vm", !options.machines.empty() && (type == nullptr || !type->is_hypervisor)},
       {"--ssh-key", !options.ssh_key.empty() && (type == nullptr || !type->uses_ssh)},
@@ -200,6 +206,31 @@ void ask_for_access(const fencing_plan::DeviceType& type, const fencing_plan::Ho
                           type.uses_ssh ? "--ssh-key FILE" : "--password-file FILE", previous.password, true);
 }
 
+/// Completes what a provider's agent needs. Without an account, most agents use the identity of the instance.
+void ask_for_cloud_access(fencing_plan::Devices& devices, const Access& previous, Access& access,
+                          Questions& questions) {
+  const auto& type = *devices.type;
+  const auto has = [&](const std::string& name) {
+    return !edit::value_or(fencing_plan::device_parameters(devices, access), name).empty();
+  };
+  const auto require = [&](const std::string& name, const char* subject) {
+    if (!has(name)) devices.options.emplace_back(name, questions.ask_for(subject, "--option " + name + "=VALUE"));
+  };
+  if (type.name == "aws") require("region", "AWS region");
+  const bool needs_keystone = type.name == "openstack" && !has("cloud") && !has("openrc");
+  if (!needs_keystone && type.name != "hetzner" && access.user.empty() && access.password.empty()) return;
+  if (type.name == "azure") require("tenantId", "Azure tenant ID");
+  if (needs_keystone) {
+    require("auth_url", "Keystone URL");
+    require("project_name", "OpenStack project");
+  }
+  if (access.user.empty() && !type.user_parameter.empty())
+    access.user = questions.ask_for("User or key ID that fences " + access.node, "--user NAME", previous.user);
+  if (access.password.empty())
+    access.password = questions.ask_for("Password or API key that fences " + access.node, "--password-file FILE",
+                                        previous.password, true);
+}
+
 /// Lists the virtual machines once for each server and account.
 class MachineLists {
  public:
@@ -221,11 +252,12 @@ class MachineLists {
 };
 
 UserMessage list_problem(const fencing_plan::DeviceType& type, const Access& access, const Result<std::string>& list) {
-  if (list) return text::machine_unknown(access.address, access.node);
+  const auto server = type.is_cloud ? std::string(type.title) : access.address;
+  if (list) return text::machine_unknown(server, access.node);
   // fence_pve 4.12 exits with this Python error if Proxmox sends the IDs as numbers.
   if (list.error().message.find("TypeError") != std::string::npos)
-    return text::list_failed(access.address, msg::fencing_change::list_unsupported(type.agent));
-  const auto failure = text::list_failed(access.address, list.error().reason);
+    return text::list_failed(server, msg::fencing_change::list_unsupported(type.agent));
+  const auto failure = text::list_failed(server, list.error().reason);
   return type.uses_tls ? msg::fencing_change::list_failed_check_access(failure) : failure;
 }
 
@@ -239,6 +271,11 @@ Status find_machines(const io::Root& root, const Situation& situation, const Nod
     // Unlike a name, the UUID cannot belong to another machine.
     if (devices.type->uses_ssh && access.machine.empty()) access.machine = situation.hosts.at(access.node).uuid;
     if (devices.type->uses_ssh && !access.machine.empty()) continue;
+    if (const auto own = fencing_plan::cloud_machine(*devices.type, access.node, situation.hosts.at(access.node));
+        !own.empty()) {
+      if (access.machine.empty()) access.machine = own;
+      continue;
+    }
     const auto& list = lists.of(access);
     const auto named = fencing_plan::machine_named(access.node, list.value_or(""));
     if (!named.empty() && named != access.machine && !given.contains(access.node)) {
@@ -314,7 +351,10 @@ Status collect_access(const Situation& situation, const SetupOptions& options, f
     // A new password replaces the old key, and a new key the old password.
     if (!ssh_key.empty() || passwords->contains(access.node)) access.ssh_key = ssh_key;
     if (!ssh_key.empty() && !passwords->contains(access.node)) access.password.clear();
-    ask_for_access(type, situation.hosts.at(access.node), previous, access, questions);
+    if (type.is_cloud)
+      ask_for_cloud_access(devices, previous, access, questions);
+    else
+      ask_for_access(type, situation.hosts.at(access.node), previous, access, questions);
     if (auto usable = fencing_plan::check_address(type, access.address); !usable) return usable;
     if (access.address != edit::value_or(access.kept, "ip")) access.system.clear();
     previous = access;

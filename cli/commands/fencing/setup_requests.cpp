@@ -28,6 +28,8 @@ nlohmann::json to_wire(const Host& host) {
   return hostd::protocol::with_message({{"firmware", host.firmware},
                                         {"virtual", host.is_virtual},
                                         {"uuid", host.uuid},
+                                        {"cloud", std::string(host.cloud == nullptr ? "" : host.cloud->name)},
+                                        {"instance_id", host.instance_id},
                                         {"bmc", host.has_bmc},
                                         {"bmc_address", host.bmc_address},
                                         {"watchdog", static_cast<unsigned>(host.watchdog)},
@@ -46,7 +48,9 @@ void from_wire(const nlohmann::json& answer, Host& host) {
           .bmc_address = text_of(answer, "bmc_address"),
           .watchdog = static_cast<Watchdog>(std::min(resmgr::number_of(answer, "watchdog"), best)),
           .watchdog_problem = hostd::protocol::stored_message(answer, "watchdog_problem"),
-          .agents = words(text_of(answer, "agents"))};
+          .agents = words(text_of(answer, "agents")),
+          .cloud = config::find_cloud(text_of(answer, "cloud")),
+          .instance_id = text_of(answer, "instance_id")};
   hostd::decode_into(hostd::object_of(answer, "disks"), host.free_disks);
 }
 
