@@ -52,7 +52,7 @@ model::Health Controller::health(const model::HealthCheck& check, Instant now, W
 
 Duration Controller::earliest_takeover() const {
   // A sync may begin at any time. The others leave a silent member out of it, and then wait for the process grace.
-  return impl_->settings.hello_timeout + impl_->replica.option("relevo-process-grace");
+  return impl_->settings.hello_timeout + impl_->replica.process_grace();
 }
 
 Snapshot Controller::Impl::snapshot() const {

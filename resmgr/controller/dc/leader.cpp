@@ -19,11 +19,15 @@ namespace relevo::controller {
 namespace {
 
 constexpr std::size_t default_node_limit = 8;
+constexpr std::size_t default_address_limit = 256;
+/// A node below this level runs a process for each operation of an address.
+constexpr std::uint8_t address_batch_level = 5;
 
-transition::Limits limits_of(const scheduler::Pace& pace) {
+transition::Limits limits_of(const scheduler::Pace& pace, std::uint8_t level) {
   transition::Limits limits;
   limits.batch_limit = pace.batch_limit > 0 ? static_cast<std::size_t>(pace.batch_limit) : 0;
   limits.node_limit = pace.node_action_limit > 0 ? static_cast<std::size_t>(pace.node_action_limit) : default_node_limit;
+  if (pace.node_action_limit <= 0 && level >= address_batch_level) limits.address_limit = default_address_limit;
   if (pace.migration_limit >= 0) limits.migration_limit = static_cast<std::size_t>(pace.migration_limit);
   limits.cluster_delay = pace.cluster_delay;
   return limits;
@@ -293,7 +297,7 @@ Duration Leader::patience(const Replica& replica, const Absent& absent) const {
   const auto least = absent.unseen ? found_again_within : Duration::zero();
   const bool process = absent.standing == Standing::process_gone || absent.lease;
   // The absent node keeps its resources and leases for the grace period, and needs the usual time after that.
-  auto wait = process ? replica.option("relevo-process-grace") : replica.guard_time();
+  auto wait = process ? replica.process_grace() : replica.guard_time();
   if (has_grace(replica, absent)) wait += absent.full_grace ? grace_.total : grace_.after_detection;
   return std::max(least, wait);
 }
@@ -400,7 +404,7 @@ void Leader::plan(const Replica& replica, Instant now, WallTime wall, Duties& du
   }
   constexpr std::chrono::milliseconds longest = std::chrono::days(365);  // an Instant ends after 292
   recheck_ = next_look.count() > 0 ? std::optional(now + std::min(next_look, longest)) : std::nullopt;
-  const auto limits = limits_of(plan.pace);
+  const auto limits = limits_of(plan.pace, replica.level());
   engine_.set_plan(std::move(plan), limits, nothing_happened);
 }
 

@@ -31,7 +31,7 @@ Instant UnobservedNodes::end_of(const Replica& replica, const FailureGrace& grac
   if (!replica.names().contains(node) || stays_stopped(replica, node)) return {};
   auto wait = replica.guard_time();
   // A node in the Totem ring may have lost its resource manager a moment ago, which then still has to probe.
-  if (replica.is_in_ring(node)) wait = std::max(wait, replica.option("relevo-process-grace"));
+  if (replica.is_in_ring(node)) wait = std::max(wait, replica.process_grace());
   // A node that loses quorum keeps its resources for the grace period. A node with a newer CIB may have enabled
   // fencing, and then has that period although this CIB does not show it.
   const bool may_be_ahead =

@@ -114,7 +114,7 @@ void Synchronizer::proceed_if_overdue(const groups::Member& me, const Replica& r
     unheard_since_ = turn.now;
     turn.say(Level::notice, msg::event::waiting_for_resource_manager(replica.name_of(missing.front())));
   }
-  if (turn.now < *unheard_since_ + replica.option("relevo-process-grace")) return;
+  if (turn.now < *unheard_since_ + replica.process_grace()) return;
   unheard_since_ = turn.now;
   turn.send(Proceed{replica.ring().ring});
 }

@@ -176,7 +176,7 @@ CutOffRule Replica::quorum_needs() const {
 Duration Replica::guard_time() const {
   // The guard time lets a node that is only cut off stop its resources. There is no point if it stops none.
   const bool stops_nothing = ignores_quorum() || cib_.exemptions(has_no_tie_breaker(quorum())).covers_all;
-  return stops_nothing ? Duration::zero() : option("relevo-guard-time");
+  return stops_nothing ? Duration::zero() : cib_.guard_time();
 }
 
 void Replica::refresh_attributes() {

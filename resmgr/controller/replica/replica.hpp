@@ -138,6 +138,7 @@ class Replica {
   [[nodiscard]] HistoryView history() const { return cib_.history(); }
   /// A cluster option that is a time.
   [[nodiscard]] Duration option(std::string_view name) const { return cib::duration_option(cib_.document(), name); }
+  [[nodiscard]] Duration process_grace() const { return cib_.process_grace(); }
   /// Each node of a partition without quorum stops all its resources by itself. Otherwise the DC still plans.
   [[nodiscard]] bool stops_without_quorum() const;
   [[nodiscard]] bool ignores_quorum() const { return cib_.ignores_quorum(); }

@@ -36,6 +36,8 @@ void SharedCib::read_properties() {
   has_watchdog_ = cib::bool_option(document_, "have-watchdog");
   no_quorum_policy_ = cib::text_option(document_, "no-quorum-policy");
   is_fencing_enabled_ = cib::bool_option(document_, "stonith-enabled");
+  guard_time_ = cib::duration_option(document_, "relevo-guard-time");
+  process_grace_ = cib::duration_option(document_, "relevo-process-grace");
 }
 
 void SharedCib::commit(const cib::Change& change, cib::Applied applied, std::uint64_t partition) {
@@ -82,6 +84,8 @@ bool SharedCib::has_fence_device() const {
 std::string_view SharedCib::find_stale_cache(bool has_no_tie_breaker) const {
   if (has_watchdog_ != cib::bool_option(document_, "have-watchdog") ||
       no_quorum_policy_ != cib::text_option(document_, "no-quorum-policy") ||
+      guard_time_ != cib::duration_option(document_, "relevo-guard-time") ||
+      process_grace_ != cib::duration_option(document_, "relevo-process-grace") ||
       is_fencing_enabled_ != cib::bool_option(document_, "stonith-enabled"))
     return "cluster properties";
   if (exemptions(has_no_tie_breaker) != find_exemptions(has_no_tie_breaker)) return "resources that need no quorum";

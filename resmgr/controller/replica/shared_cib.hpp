@@ -9,6 +9,7 @@
 #include <string_view>
 
 #include "resmgr/cib/apply.hpp"
+#include "resmgr/cib/properties.hpp"
 #include "resmgr/controller/replica/config_ancestry.hpp"
 #include "resmgr/controller/replica/history_index.hpp"
 
@@ -59,6 +60,8 @@ class SharedCib {
   /// Returns the property `have-watchdog`.
   [[nodiscard]] bool has_watchdog() const { return has_watchdog_; }
   [[nodiscard]] bool ignores_quorum() const { return no_quorum_policy_ == "ignore"; }
+  [[nodiscard]] Duration guard_time() const { return guard_time_; }
+  [[nodiscard]] Duration process_grace() const { return process_grace_; }
   /// Returns whether `no-quorum-policy` stops resources.
   [[nodiscard]] bool policy_stops_resources() const { return !ignores_quorum() && no_quorum_policy_ != "freeze"; }
   /// `has_no_tie_breaker` means that nothing decides an even split.
@@ -83,6 +86,8 @@ class SharedCib {
   mutable std::optional<CachedExemptions> exemptions_;
   bool is_fencing_enabled_ = true, has_watchdog_ = false;
   std::string no_quorum_policy_ = "stop";
+  Duration guard_time_ = cib::duration_option(document_, "relevo-guard-time");
+  Duration process_grace_ = cib::duration_option(document_, "relevo-process-grace");
   std::uint64_t lineage_ = 0;
   ConfigAncestry trail_;
   std::uint64_t position_ = 0;
